@@ -24,10 +24,14 @@ ANY: frozenset[str] | None = None
 
 @dataclass(frozen=True)
 class Grant:
-    """What a role may: on the rows of a scope, while they are in one of the states (ANY: in every state)."""
+    """What a role may: on the rows of a scope, while they are in one of the states (ANY: in every state).
+
+    `besides`: further rows, with a scope and states of their own.
+    """
 
     scope: Scope = Scope.WARD
     states: frozenset[str] | None = ANY
+    besides: "Grant | None" = None
 
 
 @dataclass(frozen=True)

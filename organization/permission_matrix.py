@@ -68,6 +68,8 @@ def _conditions(rule: Rule) -> str:
         if grant := rule.grants.get(role):
             words = [] if grant.scope in MARKS else [grant.scope.value]
             words += [] if grant.states is ANY else [", ".join(sorted(grant.states))]
+            if more := grant.besides:
+                words += [f"ほかに{more.scope.value}", ", ".join(sorted(more.states))]
             shared.setdefault("・".join(words), []).append(short)
     if len(shared) == 1:
         return next(iter(shared))

@@ -165,7 +165,8 @@ _SEE_PROPOSAL = {
 # Records that have been in force are open to all staff, those of open proposals as the proposal itself.
 _SEE_RECORD = {
     **_SEE_PROPOSAL,
-    **{role: Grant(Scope.OWN_OR_SHARED) for role in (Role.IT, Role.SECRETARIAT, Role.ADMIN)},
+    **{role: Grant(Scope.OWN_OR_SHARED, besides=_SEE_PROPOSAL[role]) for role in (Role.IT, Role.SECRETARIAT)},
+    Role.ADMIN: Grant(Scope.OWN_OR_SHARED),
 }
 
 

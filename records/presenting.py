@@ -39,6 +39,7 @@ class Card:
     remarks: list[str]
     asks_provider: bool
     may_answer: bool
+    may_open: bool
 
     @property
     def lacks_number(self) -> bool:
@@ -49,7 +50,7 @@ class Card:
 def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:
     """The sheets of a file in its order."""
     today = timezone.localdate()
-    answerable = _answerable(user, records)
+    answerable, closed = _answerable(user, records), _out_of_sight(user, records)
     return [
         Card(
             record=record,
@@ -61,9 +62,22 @@ def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:
             remarks=remarks(record),
             asks_provider=_asks_provider(record) and record.status != Status.DRAFT,
             may_answer=isinstance(record, OutOfPurposeUseVersion) and record.pk in answerable,
+            may_open=record not in closed,
         )
         for number, record in enumerate(records, start=1)
     ]
+
+
+def _out_of_sight(user: User, records: Iterable[RecordVersion]) -> set[RecordVersion]:
+    """Who sees a file only because they shall provide for it opens no other sheet before it is in force."""
+    uses = [record for record in records if isinstance(record, OutOfPurposeUseVersion)]
+    if not any(use.providing_department_id in user.department_ids_today for use in uses):
+        return set()
+    closed = set(records)
+    for kind in {type(record): kind_of(record) for record in records}.values():
+        rows = kind.model.objects.filter(proposal=uses[0].proposal_id)
+        closed -= set(rules.permitted(rows, user, kind.view_page))
+    return closed
 
 
 def _asks_provider(record: RecordVersion) -> bool:

@@ -108,11 +108,11 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
         """Its 記録票 in the order of the file, without those taken out of the draft."""
         if self.status != Status.WITHDRAWN:
             return self._records(lambda rows: rows.exclude(status=Status.WITHDRAWN))
-        return self._records(lambda rows: rows.exclude(_taken_out(rows)))
+        return self._records(lambda rows: rows.exclude(taken_out(rows.model)))
 
     def removed_records(self) -> list["RecordVersion"]:
         """The 記録票 taken out of the draft."""
-        return self._records(lambda rows: rows.filter(_taken_out(rows), status=Status.WITHDRAWN))
+        return self._records(lambda rows: rows.filter(taken_out(rows.model), status=Status.WITHDRAWN))
 
     def _records(self, narrowed: Callable[[QuerySet], QuerySet]) -> list["RecordVersion"]:
         """One statement asks which kinds there are, unless `with_kinds` has, and one each fetches these."""
@@ -130,6 +130,6 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
         return sorted(found, key=lambda record: (record.position, record.pk))
 
 
-def _taken_out(rows: QuerySet) -> Exists:
+def taken_out(model: type["RecordVersion"]) -> Exists:
     """取りやめ: whether a sheet was taken out by itself; the trail tells it from one withdrawn with its file."""
-    return Exists(rows.model.history.filter(id=OuterRef("pk"), action="remove_record"))
+    return Exists(model.history.filter(id=OuterRef("pk"), action="remove_record"))

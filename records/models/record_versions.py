@@ -13,7 +13,7 @@ from common.fields import PartialDateField
 from common.rows import Column, RowsField
 from history.versions import VersionModel
 from organization.scoping import DepartmentScoped
-from records.models.proposals import Proposal
+from records.models.proposals import Proposal, taken_out
 from records.states import SETTLED, UNDECIDED, WAITING, Route, Status
 from records.texts import long_text, reason_text
 from registry.models import Activity
@@ -79,6 +79,11 @@ class RecordVersion(DepartmentScoped, VersionModel):
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """Records that have been in force are open to all staff."""
         return Q(valid_from__isnull=False)
+
+    @classmethod
+    def once_submitted(cls) -> Q:
+        """Of a file that was submitted; not a sheet that was taken out of its draft."""
+        return Q(proposal__form_date__isnull=False) & (~Q(status=Status.WITHDRAWN) | ~taken_out(cls))
 
     def clean(self) -> None:
         """Only codes that the form knows (ValidationError by field)."""

@@ -1,0 +1,50 @@
+"""The page of an open 案件 leads to the sheets that its reader may open, and to no others."""
+
+import pytest
+
+from history.writing import SYSTEM
+from organization.models import Role
+from records.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.states import Status
+from tests.organization.factories import person
+from tests.records import factories as files
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.mark.parametrize(
+    ("role", "status", "answer"),
+    [
+        (Role.IT, Status.SUBMITTED, 200),
+        (Role.SECRETARIAT, Status.ACCEPTED, 200),
+        (Role.IT, Status.DRAFT, 404),
+        (Role.IT, Status.AWAITING_HEAD, 404),
+        (Role.SECRETARIAT, Status.SUBMITTED, 404),
+    ],
+)
+def test_a_sheet_is_seen_as_its_file_is(client, role, status, answer):
+    proposal = files.proposal_in(status)
+    client.force_login(person(role))
+    for row in (proposal, files.the_record(proposal)):
+        assert client.get(row.get_absolute_url()).status_code == answer
+
+
+def test_a_sheet_taken_out_of_the_draft_never_left_its_department(client):
+    proposal = files.draft()
+    removed = files.add_sheet(proposal, LINKAGE)
+    removed.status = Status.WITHDRAWN
+    removed.save_as(SYSTEM, action="remove_record")
+    files.carry_on(proposal, Status.SUBMITTED)
+    client.force_login(person(Role.IT))
+    assert client.get(removed.get_absolute_url()).status_code == 404
+
+
+def test_who_shall_provide_is_led_to_that_sheet_alone(client):
+    proposal = files.draft(OUT_OF_PURPOSE)
+    use, other = files.the_record(proposal), files.add_sheet(proposal, LINKAGE)
+    files.carry_on(proposal, Status.SUBMITTED)
+    client.force_login(person(Role.HEAD, use.providing_department))
+    page = client.get(proposal.get_absolute_url()).text
+    assert use.get_absolute_url() in page
+    assert other.get_absolute_url() not in page
+    assert page.count("様式を印刷") == 1

@@ -9,7 +9,8 @@ class SigninConfig(AppConfig):
 
     def ready(self) -> None:
         from history import casekeys
-        from signin import signals  # noqa: F401  (connects the receivers)
+        from signin import buffering, signals  # noqa: F401  (connects the receivers)
         from signin.services import rewrap_factors
 
         casekeys.also_rewrap(rewrap_factors)
+        casekeys.also_rewrap(buffering.rewrap)

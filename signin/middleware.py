@@ -11,7 +11,7 @@ from django.contrib.auth.views import redirect_to_login
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 
-from signin import keeping, visits
+from signin import buffering, keeping, visits
 from signin.services import LACKS, lacks_own_password, note_second_factor
 
 # What is open to a person who signed in with a password that the administrator chose; whose second factor is missing.
@@ -56,6 +56,9 @@ class StaffOnlyMiddleware(LoginRequiredMiddleware):
             response.setdefault("Cache-Control", "private, no-cache")
             if request.user.is_authenticated:
                 visits.note(request, response)
+                # A form that is taken leads on; one that is refused comes back.
+                if "Location" in response and buffering.FIELD in request.POST:
+                    buffering.forget(request.user, request.POST[buffering.FIELD])
             else:
                 response.headers["Clear-Site-Data"] = '"cache"'
         return response

@@ -7,6 +7,7 @@ from django.contrib.sessions.base_session import AbstractBaseSession
 from django.db import models
 from django.db.models import F, Q
 
+from history import casekeys
 from history.models import TrackedModel, TrackedQuerySet
 from organization.models import Role, User
 
@@ -41,6 +42,28 @@ class SharedNote(models.Model):
 
     def __str__(self) -> str:
         return self.key
+
+
+class FormBuffer(models.Model):
+    """画面の書きかけ: what one person typed into one form and did not send (signin.buffering). Not tracked."""
+
+    user = models.ForeignKey(User, models.CASCADE, related_name="+", verbose_name="利用者")
+    form = models.CharField("画面", max_length=64)
+    sealed = models.TextField("入力中の内容（暗号文）")
+    saved_at = models.DateTimeField("自動保存の時刻")
+
+    class Meta:
+        verbose_name = "画面の書きかけ"
+        verbose_name_plural = "画面の書きかけ"
+        constraints = [models.UniqueConstraint(name="formbuffer_one_a_user_and_form", fields=["user", "form"])]
+
+    def __str__(self) -> str:
+        return self.form
+
+    @property
+    def typed(self) -> str:
+        """As the page sent it. Raises WardKeyMissing."""
+        return casekeys.decrypt(self.sealed)
 
 
 class SecondFactorRuleQuerySet(TrackedQuerySet):

@@ -14,7 +14,8 @@ from history import casekeys
 from history.writing import Actor
 from organization import rules
 from organization.models import User
-from signin.models import SecondFactorRule, Session, SharedNote
+from signin.buffering import KEPT_FOR
+from signin.models import FormBuffer, SecondFactorRule, Session, SharedNote
 from signin.sessions import SessionStore, row_key
 
 LACKS_OWN = "lacks_own_password"  # in the session: a password was typed that the administrator chose
@@ -75,9 +76,10 @@ def rewrap_factors() -> int:
 
 
 def tidy(now: datetime) -> None:
-    """片付け: sessions and shared notes that are over, and what was noted of signing in more than a year ago."""
+    """片付け: sessions, notes and buffers that are over, and what was noted of signing in more than a year ago."""
     SessionStore.clear_expired()
     SharedNote.objects.filter(ends_at__lte=now).delete()
+    FormBuffer.objects.filter(saved_at__lte=now - KEPT_FOR).delete()
     AxesProxyHandler.reset_logs(age_days=KEEP_LOGS)
     AxesProxyHandler.reset_failure_logs(age_days=KEEP_LOGS)
 

@@ -20,6 +20,7 @@ urlpatterns = [
     path("login/from/<slug:provider_id>/", directory.login, name="openid_connect_login"),
     path("login/from/<slug:provider_id>/back/", directory.callback, name="openid_connect_callback"),
     path("login/continue/", views.continue_form, name="continue_form"),
+    path("buffer/", views.form_buffer, name="form_buffer"),
     path("logout/", auth.LogoutView.as_view(), name="logout"),
     path("password/", views.ChangePasswordView.as_view(), name="password_change"),
     path("password/done/", auth.PasswordChangeDoneView.as_view(), name="password_change_done"),

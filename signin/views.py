@@ -7,15 +7,18 @@ from allauth.mfa.models import Authenticator
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import views as auth
-from django.http import HttpRequest, HttpResponse
+from django.core.exceptions import BadRequest
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, render
-from django.views.decorators.cache import cache_control
+from django.utils import timezone
+from django.views.decorators.cache import cache_control, never_cache
 
+from common.templatetags.ui import moment_text
 from common.views import answer_form, go_to
 from organization import rules
 from organization.forms import LoginForm, PasswordForm
 from organization.models import User
-from signin import keeping, presenting, services
+from signin import buffering, keeping, presenting, services
 from signin.forms import RestoreForm
 
 
@@ -63,6 +66,23 @@ def continue_form(request: HttpRequest) -> HttpResponse:
         messages.info(request, "書きかけの入力を捨てました。")
         return go_to(request, "home")
     return render(request, "signin/continue_form.html", {"kept": keeping.kept(request)})
+
+
+@never_cache
+def form_buffer(request: HttpRequest) -> HttpResponse:
+    """画面の書きかけ, for scripts. GET: {typed, saved_at} or {}. POST: keeps `typed`, or forgets where it is empty."""
+    user, now = request.user, timezone.now()
+    if request.method != "POST":
+        kept = buffering.find(user, request.GET.get(buffering.FIELD, ""), now=now)
+        return JsonResponse({"typed": kept.typed, "saved_at": moment_text(kept.saved_at)} if kept else {})
+    address = request.POST.get(buffering.FIELD, "")
+    if not buffering.is_open_to(user, address):
+        raise BadRequest(buffering.FIELD)
+    if typed := request.POST.get("typed"):
+        buffering.keep(user, address, typed, at=now)
+    else:
+        buffering.forget(user, address)
+    return HttpResponse(status=204)
 
 
 def sign_in_settings(request: HttpRequest) -> HttpResponse:

@@ -15,6 +15,7 @@ LEFT_OUT = {
     "history.CaseKey": "開示等請求の暗号の鍵",
     "records.EditBuffer": "まだ保存していない書きかけ",
     "search.SearchDocument": "検索のための文書（台帳から作るもの）",
+    "signin.FormBuffer": "まだ送っていない画面の書きかけ",
     "signin.Session": "ログイン中の端末",
     "signin.SharedNote": "数分で消える控え（使われた確認コードなど）",
 }

@@ -7,6 +7,7 @@ import "./guard.js";
 import "./retry.js";
 import "./dates.js";
 import "./autosave.js";
+import "./buffer.js";
 import "./paper.js";
 import "./pick.js";
 import "./rows.js";

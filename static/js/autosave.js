@@ -7,16 +7,11 @@
 // The answer: 2xx or 422 with the fragment. 409 with words: no longer to be edited; they are shown, nothing is tried again.
 // A redirect, 401 or 403 means that the session has ended: the text stays.
 import { markSaved, PATIENCE_MS } from "./guard.js";
+import { element, NOT_SAVED, RETRY_MS, savedNow } from "./saving.js";
 import { afterPause, typedBefore } from "./typing.js";
 
 const SESSION_ENDED =
   "ログインの期限が切れました。入力した内容はこの画面に残っています。別のタブでログインしてから、「もういちど保存」を押してください。";
-const NOT_SAVED = "保存できていません。通信を確かめています。";
-const RETRY_MS = 5000;
-// The ward's time, whatever the machine is set to: the page shows times of the server beside it.
-const CLOCK = new Intl.DateTimeFormat("ja-JP", {
-  timeZone: "Asia/Tokyo", hour: "numeric", minute: "2-digit", hourCycle: "h23",
-});
 const busy = new WeakMap(); // form -> "sending" | "again": one request at a time, so that an older one cannot win
 
 const line = () => document.querySelector("[data-saved]");
@@ -27,8 +22,6 @@ const say = (text, kind, ...more) => {
   place.className = kind ? `saved ${kind}` : "saved";
   place.replaceChildren(text, ...more);
 };
-
-const element = (tag, text, attributes) => Object.assign(document.createElement(tag), { textContent: text, ...attributes });
 
 const sessionEnded = (form) => {
   form.dataset.sessionEnded = "yes";
@@ -73,7 +66,7 @@ const post = async (form) => {
   show(form, await answer.text());
   if (busy.get(form) === "again") return; // more was typed meanwhile: that is not saved yet
   markSaved(form);
-  say(`書きかけを${CLOCK.format(new Date()).replace(":", "時")}分に保存しました`, "ok");
+  say(savedNow(), "ok");
 };
 
 const save = async (form) => {

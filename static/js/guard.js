@@ -12,8 +12,10 @@ export const PATIENCE_MS = 10000; // a line that is cut somewhere on the way say
 const UNSENT = "サーバーにつながりませんでした。入力した内容は残っています。";
 const unsaved = new Set();
 const answered = new WeakSet(); // forms for which the server has just been asked
+const underWay = new WeakMap(); // form -> what has to reach the server before it
 
 export const markSaved = (form) => unsaved.delete(form);
+export const sendAfter = (form, request) => underWay.set(form, request);
 
 document.addEventListener("input", (event) => {
   const form = event.target.form;
@@ -68,7 +70,7 @@ window.addEventListener("submit", async (event) => {
   event.preventDefault();
   document.querySelector("[data-unsent]")?.remove();
   rest(form);
-  const isThere = await serverAnswers();
+  const [isThere] = await Promise.all([serverAnswers(), underWay.get(form)]);
   wake(form);
   if (isThere) {
     answered.add(form);

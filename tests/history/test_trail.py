@@ -26,6 +26,7 @@ EXEMPT = {
     "signin.Session": "who sits where now; that somebody signed in is noted by django-axes",
     "signin.SharedNote": "what is forgotten after minutes: codes that were used, how many were wrong",
     "search.SearchDocument": "derived: written anew from the registers, which have their own history (rebuild_search)",
+    "signin.FormBuffer": "autosave of the other forms: as records.EditBuffer",
     "records.EditBuffer": "autosave: what was typed and not saved yet is nobody's decision (architecture §4, Typing)",
 }
 WRITES_WITHOUT_HISTORY = re.compile(
@@ -40,6 +41,7 @@ ALLOWED_WRITES = {
     "home/bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
     "organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
     "records/buffering.py": {"update_or_create"},  # EditBuffer, exempt above
+    "signin/buffering.py": {"update_or_create"},  # FormBuffer, exempt above
     "search/writing.py": {"bulk_create"},  # SearchDocument, exempt above
 }
 

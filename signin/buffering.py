@@ -1,0 +1,63 @@
+"""画面の書きかけ: what is typed into any form with a long text, until the form is sent (static/js/buffer.js).
+
+Encrypted, since a form may hold who asks for a disclosure; given back to its writer alone (architecture §4, Typing).
+The editors of 記録票 and 資料 have buffers of their own, which draw the sheet and are handed over (records.buffering).
+"""
+
+from datetime import datetime, timedelta
+from hashlib import sha256
+from urllib.parse import urlsplit
+
+from django.db.models import QuerySet
+from django.urls import Resolver404, resolve
+
+from history import casekeys
+from organization import rules
+from organization.models import User
+from signin.models import FormBuffer
+
+FIELD = "buffered_as"  # in which a form says its own address
+KEPT_FOR = timedelta(days=7)
+
+
+def is_open_to(user: User, address: str) -> bool:
+    """Whether `address` is that of a form which a role of `user` may send today."""
+    try:
+        action = resolve(urlsplit(address).path).url_name
+    except (Resolver404, ValueError):
+        return False
+    return action in rules.RULES and rules.may(user, action)
+
+
+def keep(user: User, address: str, typed: str, *, at: datetime) -> None:
+    """Remember `typed`, which only the page reads, in place of what was kept of that form."""
+    values = {"sealed": casekeys.encrypt(typed), "saved_at": at}
+    FormBuffer.objects.update_or_create(user=user, form=_digest(address), defaults=values)
+
+
+def find(user: User, address: str, *, now: datetime) -> FormBuffer | None:
+    """What `user` left in that form within KEPT_FOR, while they may still send it."""
+    return _of(user, address).filter(saved_at__gt=now - KEPT_FOR).first() if is_open_to(user, address) else None
+
+
+def forget(user: User, address: str) -> None:
+    """The form was taken, or its text is not wanted."""
+    _of(user, address).delete()
+
+
+def rewrap() -> int:
+    """Put every buffer under the first of the ward's keys; how many they are."""
+    buffers = list(FormBuffer.objects.all())
+    for buffer in buffers:
+        buffer.sealed = casekeys.encrypt(buffer.typed)
+        buffer.save(update_fields=["sealed"])
+    return len(buffers)
+
+
+def _of(user: User, address: str) -> QuerySet:
+    return FormBuffer.objects.filter(user=user, form=_digest(address))
+
+
+def _digest(address: str) -> str:
+    """An address has any length, and may hold words that were searched for."""
+    return sha256(address.encode()).hexdigest()

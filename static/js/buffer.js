@@ -1,0 +1,128 @@
+// buffer.js — a form[data-guard] with a long text keeps what is typed on the server, and offers it when it is opened again.
+//
+// The server forgets it when it takes the form (signin.buffering). Nothing stays in the browser, which others use too.
+import { PATIENCE_MS, sendAfter } from "./guard.js";
+import { element, NOT_SAVED, RETRY_MS, savedNow } from "./saving.js";
+import { afterPause, typedBefore } from "./typing.js";
+
+const ADDRESS = "/buffer/";
+const FIELD = "buffered_as";
+const SESSION_ENDED = "ログインの期限が切れました。このまま送信すると、ログインのあとで、つづきを行えます。";
+const NO_PLACE = "そのあと画面の内容が変わったため、つぎの入力は、らんに戻せません。必要なところを写してください。";
+const ANEW_EACH_TIME = /token$/;
+const TYPED_INTO = "textarea, select, input:not([type=hidden], [type=file], [type=password], [type=submit])";
+
+const isTicked = (field) => field.type === "checkbox" || field.type === "radio";
+const keyOf = (field) => (isTicked(field) ? `${field.name}=${field.value}` : field.name);
+const boxesOf = (form) => new Map([...form.elements].filter((one) => one.name && one.matches(TYPED_INTO)).map((one) => [keyOf(one), one]));
+const labelOf = (field) => (field.ariaLabel ?? field.labels[0]?.textContent ?? "").replace(/必須|任意/, "").trim();
+
+// A text, whether it is ticked, or the list of what is chosen.
+const valueOf = (field) => {
+  if (field.options) return [...field.selectedOptions].map((option) => option.value);
+  return isTicked(field) ? field.checked : field.value;
+};
+
+const put = (field, value) => {
+  if (field.options) for (const option of field.options) option.selected = value.includes(option.value);
+  else field[isTicked(field) ? "checked" : "value"] = value;
+  field.closest("details")?.setAttribute("open", "");
+  field.dispatchEvent(new Event("input", { bubbles: true }));
+};
+
+class FormBuffer {
+  constructor(form, address) {
+    this.form = form;
+    this.address = address;
+    // Locks and the keys of rows: where they are others now, an old text would undo a newer one, or stand in a wrong row.
+    const hidden = [...form.elements].filter((one) => one.type === "hidden" && !ANEW_EACH_TIME.test(one.name));
+    this.base = JSON.stringify(hidden.map((one) => [one.name, one.value]));
+    this.line = element("span", "", { role: "status", className: "saved saved-form" });
+    this.last = Promise.resolve();
+    form.append(element("input", "", { type: "hidden", name: FIELD, value: address }));
+    const buttons = form.querySelector("footer > .push");
+    if (buttons) buttons.before(this.line);
+    else form.append(this.line);
+  }
+
+  ask(query, options) {
+    const usual = { redirect: "manual", signal: AbortSignal.timeout(PATIENCE_MS), headers: { "HX-Request": "true" } };
+    return fetch(`${ADDRESS}${query}`, { ...usual, ...options });
+  }
+
+  say(text, kind) {
+    // Not written again while it is the same: a screen reader would say it every time.
+    if (this.line.textContent !== text) Object.assign(this.line, { textContent: text, className: `saved saved-form ${kind}` });
+  }
+
+  // One request after the other, and the form itself after all of them: an older one must not win.
+  send(typed) {
+    clearTimeout(this.retry);
+    this.last = this.last.then(async () => {
+      const body = new FormData();
+      const fields = { [FIELD]: this.address, typed, csrfmiddlewaretoken: this.form.elements.csrfmiddlewaretoken.value };
+      for (const field of Object.entries(fields)) body.append(...field);
+      const answer = await this.ask("", { method: "POST", body }).catch(() => ({ status: 503 }));
+      if (answer.ok) return this.say(typed ? savedNow() : "書きかけを捨てました", "ok");
+      if (answer.status === 401) return this.say(SESSION_ENDED, "ng");
+      if (answer.status < 500) return this.say("書きかけを保存できません。", "ng");
+      this.say(NOT_SAVED, "warn");
+      this.retry = setTimeout(() => (typed ? this.save() : this.send("")), RETRY_MS);
+    });
+    sendAfter(this.form, this.last);
+  }
+
+  save() {
+    if (this.form.dataset.sending) return;
+    const fields = [...boxesOf(this.form)].map(([key, box]) => ({ key, label: labelOf(box), value: valueOf(box) }));
+    this.send(JSON.stringify({ base: this.base, fields }));
+  }
+
+  async offer() {
+    const answer = await this.ask(`?${new URLSearchParams({ [FIELD]: this.address })}`);
+    const kept = answer.ok ? await answer.json() : {};
+    if (!kept.typed) return;
+    const { base, fields } = JSON.parse(kept.typed);
+    const boxes = boxesOf(this.form);
+    const other = fields.filter(({ key, value }) => `${value}` !== `${boxes.has(key) ? valueOf(boxes.get(key)) : ""}`);
+    if (!other.length) return;
+    const note = element("div", "", { className: "note note-warn note-top row", role: "status" });
+    const [take, drop] = ["書きかけを戻す", "書きかけを捨てる"].map((words) => element("button", words, { type: "button", className: "btn btn-s" }));
+    take.onclick = () => this.restore(other, base === this.base ? boxes : new Map(), note);
+    drop.onclick = () => {
+      this.send("");
+      note.remove();
+      this.form.querySelector(TYPED_INTO).focus();
+    };
+    note.append(element("span", `${kept.saved_at}の書きかけがあります。`), take, drop);
+    (this.form.querySelector(":scope > .pb") ?? this.form).prepend(note);
+  }
+
+  restore(fields, boxes, note) {
+    const placed = fields.filter(({ key }) => boxes.has(key));
+    const left = fields.filter(({ key, value }) => !boxes.has(key) && typeof value === "string" && value);
+    for (const { key, value } of placed) put(boxes.get(key), value);
+    note.replaceChildren(placed.length < fields.length ? NO_PLACE : "書きかけを、らんに戻しました。");
+    for (const { label, value } of left) note.append(element("p", `${label}：${value}`, { className: "left-over" }));
+    note.tabIndex = -1;
+    note.focus();
+  }
+}
+
+const pause = afterPause(1500, (buffer) => buffer.save());
+const seen = [];
+for (const form of document.querySelectorAll("form[data-guard]:not([data-autosave-url]):has(textarea)")) {
+  const { pathname, search } = new URL(form.getAttribute("action") ?? "", location.href);
+  const target = pathname + search;
+  const buffer = new FormBuffer(form, `${target}#${seen.filter((one) => one === target).length}`);
+  seen.push(target);
+  form.addEventListener("input", (event) => pause.typed(event, buffer));
+  form.addEventListener("compositionstart", () => pause.composes(buffer));
+  form.addEventListener("compositionend", () => pause.composed(buffer));
+  form.addEventListener("submit", () => pause.cancel(buffer));
+  form.addEventListener("unsent", () => buffer.save());
+  // A form that came back with mistakes holds the newest text itself.
+  const isRefused = form.querySelector(".is-error, [role=alert]");
+  if (!isRefused) buffer.offer().catch(() => buffer.say("書きかけがあるかどうか、確かめられませんでした。", "warn"));
+  if (isRefused || typedBefore(form)) pause.composed(buffer);
+}

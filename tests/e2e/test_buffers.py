@@ -1,0 +1,65 @@
+"""A long text is there again after the window was closed, and gone once its form was taken."""
+
+import pytest
+from playwright.sync_api import expect
+
+from signin.models import FormBuffer
+from tests.e2e.filing import field, heading
+from tests.e2e.test_incident_case import SUMMARY, TITLE, day, report
+
+SAVED = "分に保存しました"
+
+
+@pytest.fixture
+def form(ward):
+    """The form of an incident in another browser, after the first was closed in the middle of it."""
+    first = ward.window("suishin-tanto")
+    first.goto("/incidents/")
+    first.get_by_role("link", name="事故を報告する").click()
+    field(first, "件名").fill(TITLE)
+    field(first, "種別").select_option("誤送信")
+    return reopened(ward, first, SUMMARY)
+
+
+def reopened(ward, page, summary):
+    with page.expect_response(lambda answer: summary in (answer.request.post_data or "")):
+        field(page, "内容").fill(summary)
+    expect(page.get_by_text(SAVED)).to_be_visible()
+    again, address = ward.window("suishin-tanto"), page.url
+    page.close()
+    again.goto(address)
+    return again
+
+
+def test_it_is_put_back_sent_and_then_forgotten(ward, form):
+    expect(form.get_by_text("の書きかけがあります")).to_be_visible()
+    ward.picture(form, "buffer")
+    form.get_by_role("button", name="書きかけを戻す").click()
+    expect(field(form, "内容")).to_have_value(SUMMARY)
+    field(form, "発生した日").fill(day(1))
+    form.get_by_role("button", name="報告する").click()
+    expect(heading(form)).to_have_text(TITLE)
+    ward.settle()
+    assert not FormBuffer.objects.exists()
+
+
+def test_it_is_thrown_away_by_who_does_not_want_it(ward, form):
+    form.get_by_role("button", name="書きかけを捨てる").click()
+    expect(form.get_by_text("書きかけを捨てました")).to_be_visible()
+    expect(field(form, "内容")).to_be_empty()
+    assert not FormBuffer.objects.exists()
+
+
+def test_it_does_not_take_the_place_of_what_somebody_saved_since(ward):
+    clerk, office = ward.window("suishin-tanto"), ward.window("kokai-tanto")
+    report(clerk, "2名分")
+    clerk.get_by_role("link", name="事実を直す").click()
+    clerk = reopened(ward, clerk, "担当の書きかけ")
+    office.goto(clerk.url)
+    field(office, "内容").fill("情報公開課が直した内容")
+    office.get_by_role("button", name="保存").click()
+    expect(heading(office)).to_have_text(TITLE)
+    clerk.reload()
+    clerk.get_by_role("button", name="書きかけを戻す").click()
+    expect(clerk.get_by_text("内容：担当の書きかけ")).to_be_visible()
+    expect(field(clerk, "内容")).to_have_value("情報公開課が直した内容")

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from home import administration, first_steps, manual, searching, trail, views
+from home import administration, first_steps, manual, outlook, searching, trail, views
 from home.due import views as due
 from home.health import views as health
 
@@ -13,6 +13,8 @@ urlpatterns = [
     path("calendar/due.ics", due.due_calendar_file, name="due_calendar_file"),
     path("trail-state/", trail.trail_state, name="trail_state"),
     path("stopped-parts/", administration.stopped_parts, name="stopped_parts"),
+    path("year-so-far/", outlook.year_so_far, name="year_so_far"),
+    path("next-meeting/", outlook.next_meeting, name="next_meeting"),
     path("first-steps/", first_steps.first_steps, name="first_steps"),
     path("health/live", health.health_live, name="health_live"),
     path("health/ready", health.health_ready, name="health_ready"),

@@ -3,6 +3,7 @@
 Each group is one statement, with the number of all rows beside the first of them.
 """
 
+from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 
@@ -74,6 +75,17 @@ def groups(user: User) -> list[Group]:
     made = [make(user) for action, make in makers if rules.may(user, action)]
     found = [group for each in made for group in (each if isinstance(each, list) else [each])]
     return sorted((group for group in found if group.total), key=lambda group: group.code in _LAST)
+
+
+def by_list(found: Iterable[Group]) -> Counter[str]:
+    """{path of a list: how many things wait in it}; a case that stands in two groups is one."""
+    shown: dict[str, str] = {}
+    counts: Counter[str] = Counter()
+    for group in found:
+        path = group.url.partition("?")[0]
+        shown |= {row.url: path for row in group.rows}
+        counts[path] += group.total - len(group.rows)
+    return counts + Counter(shown.values())
 
 
 def has_tasks(user: User) -> bool:

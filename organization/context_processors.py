@@ -23,8 +23,7 @@ class Item:
     url: str
     icon: str
     current: bool
-    count: int | None = None
-    todo: bool = False
+    count: int | None = None  # of what waits there, on a page that has counted it (`request.waiting`)
 
 
 @dataclass(frozen=True)
@@ -80,10 +79,10 @@ def _shell(request: HttpRequest) -> Shell:
 
 def _sections(request: HttpRequest) -> list[Section]:
     name = request.resolver_match.url_name if request.resolver_match else ""
-    sections = []
+    sections, waiting = [], getattr(request, "waiting", {})
     for title, entries in SECTIONS:
         items = [
-            Item(entry.label, entry.short, reverse(entry.url), entry.icon, current=name in entry.pages)
+            Item(entry.label, entry.short, url := reverse(entry.url), entry.icon, name in entry.pages, waiting.get(url))
             for entry in entries
             if rules.may(request.user, entry.action)
         ]

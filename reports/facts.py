@@ -79,18 +79,23 @@ def facts_of(year: int, *, as_recorded: bool = False) -> Facts:
 
 def stocks(*years: int) -> dict[int, dict[str, int | None]]:
     """How many of each register were in force at the end of these years; one statement a register."""
-    found: dict[int, dict[str, int | None]] = {year: {} for year in years}
-    days = {year: fiscal_year.last_day(year) for year in years}
-    last = max(days.values())
+    found = stocks_on(*map(fiscal_year.last_day, years))
+    return {year: found[fiscal_year.last_day(year)] for year in years}
+
+
+def stocks_on(*days: date) -> dict[date, dict[str, int | None]]:
+    """The same on any days; None where nothing had begun by then."""
+    found: dict[date, dict[str, int | None]] = {day: {} for day in days}
+    last = max(days)
     # What had begun less what was over: plain comparisons, all in the index of the periods.
     begun = {
-        f"begun_{year}": Count("valid_from", filter=Q(valid_from__lte=day)) if day < last else Count("*")
-        for year, day in days.items()
+        f"begun_{day:%Y%m%d}": Count("valid_from", filter=Q(valid_from__lte=day)) if day < last else Count("*")
+        for day in days
     }
-    over = {f"over_{year}": Count("valid_to", filter=Q(valid_to__lte=day)) for year, day in days.items()}
+    over = {f"over_{day:%Y%m%d}": Count("valid_to", filter=Q(valid_to__lte=day)) for day in days}
     for name, model in STOCKS.items():
         row = model.objects.filter(valid_from__lte=last).aggregate(**begun, **over)
-        for year in years:
-            number = row[f"begun_{year}"]
-            found[year][name] = number - row[f"over_{year}"] if number else None
+        for day in days:
+            number = row[f"begun_{day:%Y%m%d}"]
+            found[day][name] = number - row[f"over_{day:%Y%m%d}"] if number else None
     return found

@@ -9,7 +9,7 @@ from disclosures.statistics.behind import APPEALS, REQUESTERS, REQUESTS, Figure
 from records.models import Survey
 from reports.facts import Facts
 
-_LISTS = {
+LISTS = {
     "activities": "activity_list",
     "files": "personal_file_list",
     "outsourcings": "outsourcing_list",
@@ -24,7 +24,7 @@ def links_of(facts: Facts) -> dict[str, str]:
     """
     on_the_day = urlencode({"as_of": format_date(facts.last_day, "short")})
     counted = f"{reverse('request_list')}?figure="
-    found = {code: f"{reverse(page)}?{on_the_day}" for code, page in _LISTS.items()}
+    found = {code: f"{reverse(page)}?{on_the_day}" for code, page in LISTS.items()}
     found |= {
         "counted": counted,
         **{table: f"{counted}{Figure(facts.year, table).key}" for table in (REQUESTS, REQUESTERS, APPEALS)},

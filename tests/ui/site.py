@@ -69,8 +69,7 @@ SEEN = Seen()
 
 def _line(label: str, short: str, icon: str, url: str, here: str, count: int | None = None) -> SimpleNamespace:
     """One line of the navigation; a count of at most 9 stands for work to do."""
-    todo = count is not None and count < 10
-    return SimpleNamespace(label=label, short=short, icon=icon, url=url, count=count, todo=todo, current=url == here)
+    return SimpleNamespace(label=label, short=short, icon=icon, url=url, count=count, current=url == here)
 
 
 def shell(request: HttpRequest) -> dict:

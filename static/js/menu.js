@@ -14,3 +14,9 @@ document.addEventListener("keydown", (event) => {
 document.addEventListener("click", (event) => {
   for (const menu of open()) if (!menu.contains(event.target) || event.target.closest("a")) close(menu);
 });
+
+// 本文へ leaves the address alone: a form would take "#main" along, and the summary of its mistakes would not get the focus.
+document.querySelector(".skip").addEventListener("click", (event) => {
+  event.preventDefault();
+  document.querySelector("main").focus({ preventScroll: true });
+});

@@ -41,6 +41,11 @@ _EXAMPLES = 2
 ASKS_THE_DATABASE = {"db", "transactional_db", "live_server", "_served_ward"}
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """The browser tests go by keys, and check each state (tests/e2e/conftest.py), unless told."""
+    parser.addoption("--pointer", action="store_true", help="browser tests click, and leave out axe between the steps")
+
+
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Leave out, rather than skip, what this engine is not asked.
 

@@ -4,12 +4,12 @@ import pytest
 from django.conf import settings
 from django.db import connections
 from django.test import Client
-from playwright.sync_api import expect
+from playwright.sync_api import Locator, Page, expect
 
 from organization.models import User
 from tests import migrated
 from tests.conftest import VIEWPORT
-from tests.e2e import pictures
+from tests.e2e import access, keyboard, pictures
 from tests.e2e.databases import connected_to, copy_of
 from tests.e2e.serving import served
 from tests.wards import copy_ward
@@ -39,14 +39,17 @@ def _served_ward(django_db_setup, django_db_blocker, playwright):
 
 
 @pytest.fixture
-def ward(_served_ward, django_db_blocker, browser):
+def ward(_served_ward, django_db_blocker, browser, request, monkeypatch):
     """The ward as load_demo leaves it, and the people in it."""
     address, application, demo = _served_ward
     with django_db_blocker.unblock(), copy_of(demo) as own, connected_to(own):
         office = WardOffice(address, browser, application)
+        if not request.config.getoption("pointer"):
+            keyboard.take_the_pointer_away(monkeypatch)
+            office.check_each_state(monkeypatch, with_tree="main_flow" in request.keywords)
         yield office
         office.close()
-    assert office.complaints == []
+    assert office.complaints == [], "\n".join(office.complaints)
 
 
 class WardOffice:
@@ -58,6 +61,7 @@ class WardOffice:
         self._browser = browser
         self._application = application
         self._contexts = []
+        self._with_scripts = []  # axe is one
 
     def window(self, username="", **options):
         """An empty page in a fresh profile; with a `username` already signed in. `options` as of a browser context."""
@@ -65,10 +69,32 @@ class WardOffice:
         context = self._browser.new_context(base_url=self.address, **profile)
         context.set_default_timeout(PATIENCE)
         self._contexts.append(context)
+        if profile.get("java_script_enabled", True):
+            self._with_scripts.append(context)
         if username:
             context.add_cookies([{"name": "sessionid", "value": _session_of(username), "url": self.address}])
         context.on("page", self._listen)
         return context.new_page()
+
+    def check_each_state(self, monkeypatch, *, with_tree):
+        """Hold each page against tests.e2e.access as it is left: by a link or button, for an address, or for good."""
+
+        def check(page):
+            if page.context in self._with_scripts:
+                found = access.findings_of_a_new_state(page, with_tree=with_tree)
+                self.complaints += [f"{page.url}: {line}" for line in found]
+
+        def click(target, plain=Locator.click):
+            target.wait_for()
+            check(target.page)
+            plain(target)
+
+        def leaving(plain):
+            return lambda page, *args, **options: check(page) or plain(page, *args, **options)
+
+        monkeypatch.setattr(Locator, "click", click)
+        for name in ("goto", "reload", "close"):
+            monkeypatch.setattr(Page, name, leaving(getattr(Page, name)))
 
     def picture(self, page, name, at=""):
         """Keep what `page` shows, or what stands `at` another address for the same person, for docs/manual.md."""
@@ -78,7 +104,8 @@ class WardOffice:
         shown = page.context.new_page() if at else page
         if at:
             shown.goto(at)
-        shown.evaluate("scrollTo(0, 0)")
+        shown.wait_for_load_state("networkidle")
+        shown.evaluate("document.activeElement.blur(); scrollTo(0, 0)")
         path = album / f"{name}.png"
         shown.screenshot(path=path)
         pictures.lighten(path)
@@ -92,6 +119,8 @@ class WardOffice:
     def close(self):
         """Close every window, and let the server finish what they asked."""
         for context in self._contexts:
+            for page in context.pages:
+                page.close()
             context.close()
         self.settle()
 

@@ -54,6 +54,19 @@ def sign_in(page: Page, username: str) -> None:
     expect(page.get_by_role("heading", level=1)).to_have_text("はじめの画面")
 
 
+def sign_out(page: Page) -> None:
+    """The end of a day."""
+    page.get_by_role("button", name="ログアウト").click()
+    expect(page.get_by_label("利用者名")).to_be_visible()
+
+
+def open_from_the_menu(page: Page, label: str) -> None:
+    """To the page of that line, which the menu then says is the present one."""
+    line = page.get_by_role("navigation", name="主なメニュー").get_by_role("link", name=label, exact=True)
+    line.click()
+    expect(line).to_have_attribute("aria-current", "page")
+
+
 def create_proposal(page: Page, title: str) -> None:
     """From the first page to an empty file."""
     page.goto("/")

@@ -1,4 +1,4 @@
-"""監査 finds a change that somebody made, sees the sheet before and after it, and takes the proof along."""
+"""監査 finds a change that somebody made, sees the sheet before and after it, takes the proof along, plans an audit."""
 
 from zipfile import ZipFile
 
@@ -7,7 +7,8 @@ from playwright.sync_api import expect
 from audits.trail.indexing import complete
 from records.models import LinkageVersion
 from tests.e2e.drafts import person
-from tests.e2e.filing import field, heading
+from tests.e2e.filing import field, heading, open_from_the_menu, sign_in, sign_out
+from tests.e2e.test_mutual_audit import plan
 
 
 def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
@@ -15,14 +16,13 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     record.purpose = "あとで直した目的"
     record.save_as(person("kokai-tanto"), action="correct_record", reason="誤記のため")
     complete()
-    page = ward.window("kansa", accept_downloads=True)
-    page.goto("/")
+    page = ward.window(accept_downloads=True)
+    sign_in(page, "kansa")
     page.get_by_role("main").get_by_role("link", name="変更の記録").click()
     field(page, "対象の名称・変更の前と後の文").fill("直した目的")
     field(page, "理由・取込みのファイル").fill("誤記")
     page.get_by_role("button", name="この条件で探す").click()
     ward.picture(page, "auditor-changes")
-    ward.picture(page, "auditor-home", at="/")
     page.get_by_role("rowheader").get_by_role("link").click()
     expect(heading(page)).to_have_text(str(record))
     expect(page.locator(".chip", has_text="検証済")).to_be_visible()
@@ -31,3 +31,10 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     with page.expect_download() as found:
         page.get_by_role("link", name="証拠ファイル").click()
     assert "verify.py" in ZipFile(found.value.path()).namelist()
+
+    open_from_the_menu(page, "履歴の検証")
+    plan(page)
+    open_from_the_menu(page, "はじめの画面")
+    expect(page.get_by_role("region", name="監査の予定")).to_contain_text("区民部 収納課")
+    ward.picture(page, "auditor-home")
+    sign_out(page)

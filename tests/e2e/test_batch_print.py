@@ -8,7 +8,8 @@ from playwright.sync_api import expect
 
 from exchange import batch_pages
 from notices.models import Job
-from tests.e2e.test_every_page import axe_findings, too_wide
+from tests.e2e.access import axe_findings
+from tests.e2e.test_every_page import too_wide
 
 PRINT = "選んだ票を印刷"
 

@@ -34,17 +34,13 @@ def test_from_the_first_page_to_three_decided_papers(ward):
     file_collection(clerk, 電算結合の目的=PURPOSE.replace("および", "及び"))
     take_step(clerk, "課長の確認に出す")
     expect(state(clerk)).to_have_text("課長承認待ち")
-    ward.picture(head, "head-home", at="/")
-    ward.picture(head, "head-approve", at=f"{clerk.url}approve/")
     approve(head)
 
     open_waiting(office, COLLECTION_TITLE)
     take_step(office, "差し戻す", texts={"理由": RETURN_REASON})
 
-    ward.picture(clerk, "clerk-home", at="/")
     open_waiting(clerk, COLLECTION_TITLE)
     expect(clerk.get_by_text(RETURN_REASON)).to_be_visible()
-    ward.picture(clerk, "clerk-returned")
     expect(state(clerk)).to_contain_text("差戻し")
     clerk.get_by_role("link", name="編集する").first.click()
     field(clerk, "電算結合の目的").fill(PURPOSE)
@@ -54,7 +50,6 @@ def test_from_the_first_page_to_three_decided_papers(ward):
     approve(head)
 
     open_waiting(office, COLLECTION_TITLE)
-    ward.picture(office, "office-accept", at=f"{office.url}accept/")
     accept_for_the_council(office)
     take_step(
         office,

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from records.models import LinkageVersion
 from tests.e2e.drafts import FILLED, collection_draft, use_draft
 from tests.e2e.filing import field, save
+from tests.e2e.keyboard import with_the_pointer
 from tests.ui.test_typing import compose, press_enter_to_the_input_method
 
 BUSINESS = "軽自動車税に関する業務"
@@ -86,7 +87,7 @@ def test_a_click_on_any_box_moves_the_cursor_to_its_field(ward, kind):
     page.goto(f"/records/{kind}/{record.pk}/edit/")
     boxes = page.locator(".sheet [data-field]").evaluate_all("boxes => boxes.map(box => box.dataset.field)")
     for name in dict.fromkeys(name for name in boxes if name not in NOT_TYPED):
-        box(page, name).click(position={"x": 3, "y": 3})
+        with_the_pointer(box(page, name), position={"x": 3, "y": 3})
         assert page.evaluate(BOX_OF_THE_CURSOR) == name
         expect(box(page, name)).to_contain_class("is-cur")
 

@@ -3,20 +3,14 @@
 import gzip
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 
 from tests.e2e import pages
+from tests.e2e.access import axe_findings, unspoken
 
-AXE = Axe().axe_script
-RULES = {
-    "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
-    "resultTypes": ["violations"],
-    "preload": False,  # axe would read style sheets through style elements, which our own header refuses
-}
 NARROW = [320, 683]  # 683: the ward's screen at 200 %
 SCRIPTS, WHOLE = 60_000, 150_000  # ux.md §4: bytes, compressed as a proxy would
 REQUESTS = 40  # the page with all that it fetches, on a first visit
-SHIFT = 0.1  # nothing moves by itself; a table that arrives in two pieces may widen a column
+SHIFT = 0.001  # of the window: nothing that an eye would see
 # What a page fetched, and by how much of the window its parts have moved since it began to be drawn.
 MEASURES = """() => new Promise(resolve => {
   const fetched = [...new Set(performance.getEntriesByType('resource').map(entry => entry.name))];
@@ -35,14 +29,6 @@ ROWS_THAT_TAKE_NO_CELLS = """() => {
   return [...new Set(alone.filter(box => alike(box).length > 2).map(name))];
 }"""
 QUESTIONS = {"edit_checklist", "answer_duties"}  # each is thought over, not brought from a table
-
-
-def axe_findings(page):
-    """What axe finds on the page, one line each."""
-    page.evaluate(AXE)
-    # Only these leave the browser: what has passed is far more, and nobody reads it.
-    violations = page.evaluate("async rules => (await axe.run(rules)).violations", RULES)
-    return [f"{item['id']}: {[node['target'] for node in item['nodes']]}" for item in violations]
 
 
 def too_wide(page):
@@ -133,3 +119,11 @@ def test_axe_finds_nothing_on_a_refused_form_and_on_a_page_that_does_not_exist(w
     assert axe_findings(page) + too_wide(page) == []
     assert page.goto("/proposals/999999/").status == 404
     assert axe_findings(page) + too_wide(page) == []
+
+
+def test_a_button_without_words_is_found_by_axe_or_in_the_accessibility_tree(ward):
+    page = ward.window()
+    page.goto("/")
+    page.locator("main").evaluate("main => main.innerHTML += '<button></button><button>×</button>'")
+    assert "button-name" in axe_findings(page)[0]
+    assert sorted(unspoken(page)) == ["button is called ''", "button is called '×'"]

@@ -119,7 +119,6 @@ def test_a_mail_to_101_persons_is_reported_told_laid_before_the_council_and_clos
     expect(duties).to_contain_text("本人の数が100人をこえる：あたる")
     expect(duties).to_contain_text("本人への通知が必要です")
     ward.picture(office, "office-incident")
-    ward.picture(office, "office-home", at="/")
     office.get_by_role("button", name="終了にする").click()
     expect(office.get_by_role("main")).to_contain_text("終了にするには")
 

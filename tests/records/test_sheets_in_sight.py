@@ -1,6 +1,7 @@
 """The page of an open 案件 leads to the sheets that its reader may open, and to no others."""
 
 import pytest
+from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
@@ -25,8 +26,8 @@ pytestmark = pytest.mark.django_db
 def test_a_sheet_is_seen_as_its_file_is(client, role, status, answer):
     proposal = files.proposal_in(status)
     client.force_login(person(role))
-    for row in (proposal, files.the_record(proposal)):
-        assert client.get(row.get_absolute_url()).status_code == answer
+    for url in (reverse("view_proposal", args=[proposal.pk]), files.the_record(proposal).get_absolute_url()):
+        assert client.get(url).status_code == answer
 
 
 def test_a_sheet_taken_out_of_the_draft_never_left_its_department(client):
@@ -44,7 +45,7 @@ def test_who_shall_provide_is_led_to_that_sheet_alone(client):
     use, other = files.the_record(proposal), files.add_sheet(proposal, LINKAGE)
     files.carry_on(proposal, Status.SUBMITTED)
     client.force_login(person(Role.HEAD, use.providing_department))
-    page = client.get(proposal.get_absolute_url()).text
+    page = client.get(reverse("view_proposal", args=[proposal.pk])).text
     assert use.get_absolute_url() in page
     assert other.get_absolute_url() not in page
     assert page.count("様式を印刷") == 1

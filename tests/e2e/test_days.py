@@ -1,0 +1,143 @@
+"""The day of a role as docs/manual.md tells it, from signing in to signing out.
+
+The secretariat's: test_meeting; the auditor's: test_auditors_desk; the administrator's: test_administrators_day;
+anybody's: test_public.
+"""
+
+from datetime import timedelta
+
+from django.utils import timezone
+from playwright.sync_api import expect
+
+from common.wareki import PartialDate
+from history.writing import SYSTEM
+from records.services import steps
+from tests.councils.sittings import told
+from tests.e2e import test_incident_case as incident
+from tests.e2e import test_request_case as request
+from tests.e2e.councils import a_meeting
+from tests.e2e.drafts import FILLED, collection_draft, person, provision_in_force, send_to_the_office
+from tests.e2e.filing import (
+    COLLECTION_TITLE,
+    PURPOSE,
+    accept_for_the_council,
+    create_proposal,
+    field,
+    heading,
+    open_from_the_menu,
+    open_waiting,
+    save,
+    sign_in,
+    sign_out,
+    state,
+    take_step,
+)
+
+REASON = "電算結合の目的の「及び」は「および」と書いてください。"
+
+
+def test_the_clerk_mends_a_returned_file_answers_for_a_period_reports_an_incident_and_begins_a_file(ward):
+    returned = collection_draft(**FILLED | {"purpose": PURPOSE.replace("および", "及び")})
+    send_to_the_office(returned)
+    steps.return_proposal(returned.proposal, reason=REASON, actor=person("kokai-tanto"))
+    ending, last_day = provision_in_force(), timezone.localdate() + timedelta(days=30)
+    ending.period_from, ending.period_to = PartialDate.of(ending.valid_from), PartialDate.of(last_day)
+    ending.continues_from, ending.valid_to = "", last_day + timedelta(days=1)
+    ending.save_as(SYSTEM, action="load_demo")
+    page = ward.window()
+    sign_in(page, "shuno-tanto")
+    ward.picture(page, "clerk-home")
+
+    open_waiting(page, COLLECTION_TITLE)
+    expect(page.get_by_text(REASON)).to_be_visible()
+    ward.picture(page, "clerk-returned")
+    page.get_by_role("link", name="編集する").first.click()
+    field(page, "電算結合の目的").fill(PURPOSE)
+    save(page)
+    page.get_by_role("button", name="案件へ進む").click()
+    take_step(page, "課長の確認に出す")
+
+    open_from_the_menu(page, "はじめの画面")
+    page.get_by_role("link", name="事業は継続しますか").click()
+    with page.expect_navigation():
+        page.get_by_role("button", name="終了する").click()
+    incident.report(page, "2名分")
+    create_proposal(page, "あすつづきを書く案件")
+
+    open_from_the_menu(page, "はじめの画面")
+    expect(page.get_by_role("region", name="下書きと差し戻された案件").get_by_role("row")).to_contain_text(
+        ["あすつづき"]
+    )
+    expect(page.get_by_text("期間が終わる記録（90日以内）はありません")).to_be_visible()
+    sign_out(page)
+
+
+def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ahead(ward):
+    proposal = collection_draft(**FILLED).proposal
+    steps.request_approval(proposal, actor=person("shuno-tanto"))
+    page = ward.window()
+    sign_in(page, "shuno-kacho")
+    ward.picture(page, "head-home")
+    waiting = page.get_by_role("table", name="課長の承認を待っている案件")
+    expect(waiting.get_by_role("link").last).to_have_accessible_name(f"承認へ ：{COLLECTION_TITLE}")
+
+    open_waiting(page, COLLECTION_TITLE)
+    page.get_by_role("link", name="軽自動車税に関する業務", exact=True).click()
+    expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(FILLED["purpose"])
+    open_waiting(page, COLLECTION_TITLE)
+    take_step(page, "担当へ差し戻す", texts={"理由": "結合年月日を相手方に確かめてください。"})
+    ward.settle()
+    steps.request_approval(proposal, actor=person("shuno-tanto"))
+
+    open_waiting(page, COLLECTION_TITLE)
+    ward.picture(page, "head-approve", at=f"{page.url}approve/")
+    take_step(page, "承認して提出する")
+    expect(state(page)).to_have_text("提出済")
+    open_from_the_menu(page, "期限の暦")
+    open_from_the_menu(page, "はじめの画面")
+    expect(page.get_by_role("region", name="課長の承認を待っている案件")).to_have_count(0)
+    sign_out(page)
+
+
+def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calendar_and_year(ward):
+    send_to_the_office(collection_draft(**FILLED))
+    told(a_meeting())
+    incident.report(ward.window("suishin-tanto"), "101名分")
+    page = ward.window()
+    sign_in(page, "kokai-tanto")
+
+    incident.take_over(page)
+    incident.answer(page, "101")
+    _, title = request.receive(page)
+    request.refer(page)
+    open_from_the_menu(page, "はじめの画面")
+    expect(page.get_by_role("region", name="報告の期限がある事故")).to_contain_text(incident.TITLE)
+    expect(page.get_by_role("region", name="決定を待っている開示等請求")).to_contain_text(title)
+    expect(page.get_by_role("region", name="次回の審議会")).to_contain_text("1件のうち 0件")
+    ward.picture(page, "office-home")
+
+    open_waiting(page, COLLECTION_TITLE)
+    ward.picture(page, "office-accept", at=f"{page.url}accept/")
+    accept_for_the_council(page)
+    expect(state(page)).to_have_text("受理")
+
+    open_from_the_menu(page, "期限の暦")
+    open_from_the_menu(page, "はじめの画面")
+    page.get_by_role("region", name="の動き").get_by_role("link", name="開示等請求").click()
+    expect(heading(page)).to_contain_text("開示等請求")
+    open_from_the_menu(page, "運用状況")
+    sign_out(page)
+
+
+def test_the_systems_department_reads_a_submitted_sheet_and_looks_at_flows_and_server(ward):
+    record = collection_draft(**FILLED)
+    send_to_the_office(record)
+    page = ward.window()
+    sign_in(page, "joho-tanto")
+    open_from_the_menu(page, "案件")
+    page.locator(f'a[href="/proposals/{record.proposal_id}/"]').click()
+    page.get_by_role("link", name="軽自動車税に関する業務", exact=True).click()
+    expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(FILLED["purpose"])
+    open_from_the_menu(page, "情報の流れ")
+    open_from_the_menu(page, "稼働状況")
+    sign_out(page)

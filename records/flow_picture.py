@@ -38,7 +38,7 @@ class Side:
 
 @dataclass(frozen=True)
 class Line:
-    """図の線: a flow as a path; `url` leads to its records, "" where it stands for many partners."""
+    """図の線: a flow as a path; `url` leads to its records, to all of its department where it is of many."""
 
     flow: Flow
     path: str
@@ -79,7 +79,7 @@ def picture(found: Collection[Flow], day: date) -> Picture:
             flow,
             _path(left[flow.source].y + _SHIFTS[flow.kind.code], right[flow.target].y + _SHIFTS[flow.kind.code]),
             f"{_THIN + (_THICK - _THIN) * sqrt(flow.count / most):.1f}",
-            "" if flow.target == others else flow.url(day),
+            flow.url(day, to_anybody=flow.target == others),
         )
         for flow in sorted(shown, key=lambda flow: -flow.count)  # the thin ones last, so that none is hidden
     ]

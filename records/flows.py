@@ -53,10 +53,12 @@ class Flow:
             self, count=self.count + other.count, goes=self.goes or other.goes, comes=self.comes or other.comes
         )
 
-    def url(self, day: date) -> str:
-        """The list of its records on `day`."""
+    def url(self, day: date, *, to_anybody: bool = False) -> str:
+        """The list of its records on `day`; `to_anybody`: of all of that kind that leave its source."""
         sides = {"holder": self.source.pk, "partner": self.target}
-        if isinstance(self.target, Department):
+        if to_anybody:
+            sides = {"provider" if self.kind is OUT_OF_PURPOSE else "holder": self.source.pk}
+        elif isinstance(self.target, Department):
             sides = {"provider": self.source.pk, "holder": self.target.pk}
         return f"{reverse(self.kind.list_page)}?{urlencode({'as_of': format_date(day, 'short'), **sides})}"
 

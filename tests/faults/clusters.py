@@ -23,6 +23,10 @@ class Server:
 
     def __init__(self, folder: Path, source: str, *copying: str) -> None:
         self.folder = folder
+        folder.mkdir(parents=True)
+        if AS_SERVER:
+            folder.parent.chmod(0o755)
+            subprocess.run(["chown", "postgres:", folder], check=True)
         self._process: subprocess.Popen | None = None
         call = [PROGRAMS / "pg_basebackup", "-d", source, "-D", folder / "data", "-c", "fast", "--no-sync", *copying]
         subprocess.run([*AS_SERVER, *call], cwd="/", check=True)
@@ -52,6 +56,11 @@ class Server:
                 done = server.execute(statement)
             return done.fetchall() if done.description else []
 
+    def stop(self) -> None:
+        """As for maintenance: every connection is cut."""
+        self._process.send_signal(signal.SIGINT)
+        self._process.wait()
+
     def kill(self) -> None:
         """As a host that loses its power: all of its processes at once."""
         if self._process and self._process.poll() is None:
@@ -59,17 +68,18 @@ class Server:
             self._process.wait()
 
 
-def pair(folder: Path, source: str, database: str) -> tuple[Server, Server]:
-    """A primary that holds `database` of the server `source`, and a standby without which it confirms nothing."""
-    for name in ("first", "second"):
-        (folder / name).mkdir(parents=True)
-        if AS_SERVER:
-            os.chmod(folder, 0o755)
-            subprocess.run(["chown", "postgres:", folder / name], check=True)
+def alone(folder: Path, source: str, database: str) -> Server:
+    """A server that holds `database` of the server `source`."""
     first = Server(folder / "first", source)
     first.start()
     others = first.do("SELECT datname FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres'")
     first.do(*(f'DROP DATABASE "{name}"' for (name,) in others if name != database))
+    return first
+
+
+def pair(folder: Path, source: str, database: str) -> tuple[Server, Server]:
+    """The same as a primary, and a standby without which it confirms nothing."""
+    first = alone(folder, source, database)
     first.do("ALTER SYSTEM SET synchronous_standby_names = '*'", "SELECT pg_reload_conf()")
     second = Server(folder / "second", f"host={folder / 'first'} user=ward", "--write-recovery-conf")
     second.start()

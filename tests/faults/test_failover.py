@@ -30,13 +30,13 @@ from notices.models import Job, JobState
 from organization.models import Role
 from records.models import Partner
 from tests.faults.clients import NONE, ask, save
-from tests.faults.clusters import PROMOTE, pair
+from tests.faults.clusters import PROMOTE, alone, pair
 from tests.organization.factories import person
 from tests.setup.ports import free_port
 from tests.waiting import eventually
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.only_on("postgresql")]
-SECONDS = float(os.environ.get("FAULT_SECONDS", "1"))  # of writing, before the primary dies and after it
+SECONDS = float(os.environ.get("FAULT_SECONDS", "1"))  # of writing, before the primary dies and after it; of an absence
 CLIENTS = 4
 LIST = reverse_lazy("partner_list")
 READING = "いまは、見ることだけができます。"
@@ -170,3 +170,25 @@ def test_the_standby_takes_over_under_load_and_nothing_that_was_confirmed_is_los
             job = trail_checks.ask_for_check(actor=auditor)  # the worker has found the new server, too
             eventually(lambda: Job.objects.filter(pk=job.pk, state=JobState.DONE).exists(), seconds=60)
             assert TrailCheck.objects.get().fault_count == 0
+
+
+def test_a_lone_database_is_away_for_a_while_and_all_goes_on_without_a_new_start(folder):
+    session, name, port = session_of(person(Role.CLERK)), connection.settings_dict["NAME"], free_port()
+    with ExitStack() as running:
+        server = alone(folder, settings.DATABASE_URL, name)
+        running.callback(server.kill)
+        running.enter_context(host(folder / "pages", f"postgresql://ward@/{name}?host={server.folder}", *pages(port)))
+        eventually(lambda: ask(port, session, LIST) != NONE, seconds=60)
+        assert save(port, session, "前の相手方").status == 303
+
+        server.stop()
+        back = time.monotonic() + SECONDS
+        while time.monotonic() < back:
+            page = ask(port, session, LIST)
+            assert (page.status, "データベースにつながりません" in page.text) == (503, True), page.text
+
+        server.start()
+        eventually(lambda: "前の相手方" in ask(port, session, LIST).text, seconds=60)
+        assert save(port, session, "あとの相手方").status == 303
+        with asked(server):
+            assert list(verify()) == []

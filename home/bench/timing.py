@@ -10,6 +10,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 WARM_UP = 3
+WARM, ENOUGH = 500, 10_000  # milliseconds after which a pair is called no more: to warm it up, to measure it
 STATEMENTS = "statements"
 MEGABYTES = "MB"
 AT_ONCE = 300  # milliseconds
@@ -63,9 +64,7 @@ class Line:
 
 def timed(name: str, ours: Callable[[], object], floor: Callable[[], object], *, target: float, rounds: int) -> Line:
     """`ours` against `floor`, after a warm-up."""
-    for _ in range(min(WARM_UP, rounds)):
-        ours()
-        floor()
+    in_turn(ours, floor, min(WARM_UP, rounds), enough=WARM)
     gc.collect()
     return line(name, *in_turn(ours, floor, rounds), target=target)
 
@@ -77,9 +76,13 @@ def within(name: str, call: Callable[[], object], *, rounds: int) -> Line:
     return line(f"{name}／{AT_ONCE}ミリ秒", [milliseconds(call) for _ in range(rounds)], [AT_ONCE], target=1.0)
 
 
-def in_turn(ours: Callable[[], object], floor: Callable[[], object], rounds: int) -> tuple[list[float], list[float]]:
+def in_turn(
+    ours: Callable[[], object], floor: Callable[[], object], rounds: int, enough: int = ENOUGH
+) -> tuple[list[float], list[float]]:
     """Milliseconds of both sides: A B A B …, so that whatever else the machine does falls on both."""
-    pairs = [(milliseconds(ours), milliseconds(floor)) for _ in range(rounds)]
+    pairs: list[tuple[float, float]] = []
+    while len(pairs) < rounds and sum(map(sum, pairs)) < enough:
+        pairs.append((milliseconds(ours), milliseconds(floor)))
     return [a for a, _ in pairs], [b for _, b in pairs]
 
 

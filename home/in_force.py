@@ -57,7 +57,8 @@ def newest(user: User) -> list[Row]:
 
 
 def _in_force_of(kind: RecordKind, user: User) -> QuerySet:
-    rows = rules.permitted(kind.model.objects.filter(valid_from__isnull=False), user, kind.view_page).order_by()
+    seen = rules.permitted(kind.model.objects.filter(valid_from__isnull=False), user, kind.view_page)
+    rows = kind.model.objects.filter(pk__in=seen.order_by("-valid_from", "-pk").values("pk")[:SHOWN]).order_by()
     code = Value(kind.code, output_field=CharField())
     return rows.values("pk", "activity_name", "department_name", "status", "valid_from", kind_code=code)
 

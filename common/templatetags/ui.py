@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime
+from functools import cache
 from typing import Any
 
 from django import forms, template
@@ -47,6 +48,7 @@ def boxes_of(frame: Mapping[str, Any]) -> dict[str, Any]:
 
 
 @register.simple_tag
+@cache
 def icon(name: str, extra: str = "") -> SafeString:
     """`{% icon "home" %}`: a symbol of templates/ui/icons.svg, without words of its own.
 

@@ -35,6 +35,8 @@ def postgresql(url: str, *, pool: bool) -> dict:
             "DATABASE_URL は postgresql://利用者:パスワード@ホスト:ポート/データベース名 の形です。"
         )
     place = {key: options.pop(name, "") for key, name in _PLACE.items()}
+    # Over large tables the server would compile a page's statement for seconds, to run it in milliseconds.
+    options.setdefault("options", "-c jit=off")
     if pool:
         options = _IMPATIENT | options
         # Seconds: nobody waits longer for a server that is away, and the next one in the queue neither.

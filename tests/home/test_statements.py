@@ -9,7 +9,7 @@ from django.urls import reverse
 from pytest_django import DjangoDbBlocker
 
 from common.paging import PER_PAGE
-from home.bench import rows
+from home.bench import incidents, requests, rows
 from home.bench.forms import form_data
 from home.bench.pages import rows_a_page
 from home.bench.rows import BenchWard
@@ -72,11 +72,18 @@ def _count(call: Callable[..., Any], *arguments: Any, **keywords: Any) -> int:
     return statements(called)
 
 
-def test_lists_and_home_ask_as_much_for_many_rows_as_for_few_and_stay_within_seven(ward: BenchWard) -> None:
+def test_lists_and_home_ask_as_much_for_a_thousand_rows_as_for_ten_and_stay_within_seven(ward: BenchWard) -> None:
     visitors = [Visitor(_one_of(role, ward)) for role in STAFF]
     lists = [reverse(name) for name in LISTS]
-    few = [_counts(visitor, [*lists, reverse("home")]) for visitor in visitors]
-    rows.add(MANY)
+    office, cases = Visitor(ward.office), [reverse("incident_list"), reverse("request_list")]
+    cases.append(reverse("public_register", args=["activities"]))
+    with rows_a_page(10):
+        few = [_counts(visitor, [*lists, reverse("home")]) for visitor in visitors]
+        few_cases = _counts(office, cases)
+    for register in (rows, incidents, requests):
+        register.add(1000)
+    with rows_a_page(1000):
+        assert _counts(office, [*lists, reverse("home"), *cases]) == few[STAFF.index(Role.OFFICE)] | few_cases
     for visitor, expected in zip(visitors, few, strict=True):
         with rows_a_page(PER_PAGE * 2):
             assert _counts(visitor, lists) == {url: expected[url] for url in lists}

@@ -42,6 +42,10 @@ class BeginForm(ItemsForm):
 
     at = ClockField(label="時刻")
 
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        # It stands beside the form of the outcome, whose boxes its labels would tick.
+        super().__init__(*args, auto_id="begin_%s", **kwargs)
+
 
 class SettleForm(ItemsForm):
     """採決と結果."""

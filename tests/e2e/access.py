@@ -13,39 +13,42 @@ RULES = {
     "resultTypes": ["violations"],
     "preload": False,  # axe would read style sheets through style elements, which our own header refuses
 }
-# From the top of the page: a link that happens to be scrolled half under the bar is not too small for that.
-VIOLATIONS = """async rules => {
-  const place = [scrollX, scrollY];
-  scrollTo(0, 0);
-  const {violations} = await axe.run(rules);
-  scrollTo(...place);
-  return violations;
+# In forced colours axe reads the page's own colours, which nobody sees then (test_other_ways reads the painted ones).
+VIOLATIONS = """async options => {
+  const rules = {"color-contrast": {enabled: !matchMedia("(forced-colors: active)").matches}};
+  return (await axe.run({...options, rules})).violations;
 }"""
+# Amid a flow any link may be scrolled half under a bar, and is not too small for that; tests.e2e.keyboard sees to it
+# that what has the focus comes out.
+BARS = "place => document.querySelectorAll('.bar, .actionbar, .stick').forEach(bar => bar.style.position = place)"
 # A state: the page, whatever its numbers, and the sorts of parts that are on it. Nothing of a PDF or an empty window.
 STATE = """() => document.querySelector("html[lang=ja] main") && [
   location.pathname.replace(/[0-9]+/g, "#"),
   ...new Set([...document.querySelectorAll("main *, :popover-open")].map(
     part => [part.tagName, part.getAttribute("class"), part.role, part.open].join())),
 ].sort().join()"""
+# axe only doubts these, and a label then names, and works, the field of another form.
+IDS_USED_TWICE = """() => [...document.querySelectorAll("label[for]")].map(label => label.htmlFor)
+  .filter(id => document.querySelectorAll(`[id="${id}"]`).length > 1).map(id => `two fields are #${id}`)"""
 CONTROLS = {"button", "checkbox", "combobox", "link", "listbox", "radio", "searchbox", "spinbutton", "textbox"}
 SPOKEN = re.compile(r"\w")
 _checked = set()  # by this process: many flows pass the same states
 
 
 def axe_findings(page):
-    """What axe finds on the page, one line each."""
+    """What axe finds on the page, and fields that share a label; one line each."""
     page.evaluate(AXE)
     # Only these leave the browser: what has passed is far more, and nobody reads it.
     violations = page.evaluate(VIOLATIONS, RULES)
     _checked.add(page.evaluate(STATE))
-    return [f"{item['id']}: {[node['target'] for node in item['nodes']]}" for item in violations]
+    found = [f"{item['id']}: {[node['target'] for node in item['nodes']]}" for item in violations]
+    return found + page.evaluate(IDS_USED_TWICE)
 
 
 def unspoken(page):
     """What in the browser's own accessibility tree can be worked, and has no name that can be read aloud."""
-    session = page.context.new_cdp_session(page)
+    session = page.context.new_cdp_session(page)  # ends with the page: detaching would unplug a test's passkey
     nodes = session.send("Accessibility.getFullAXTree")["nodes"]
-    session.detach()
     named = [(node["role"]["value"], node.get("name", {}).get("value", "")) for node in nodes if not node["ignored"]]
     return [f"{role} is called {name!r}" for role, name in named if role in CONTROLS and not SPOKEN.search(name)]
 
@@ -59,8 +62,11 @@ def findings_of_a_new_state(page, *, with_tree):
         if not state or state in _checked:
             return []
         print("state checked:", page.url)
-        return axe_findings(page) + (unspoken(page) if with_tree else [])
+        page.evaluate(BARS, "static")
+        found = axe_findings(page) + (unspoken(page) if with_tree else [])
+        page.evaluate(BARS, "")
     except Error as error:
         if "navigation" not in error.message:
             raise
         return findings_of_a_new_state(page, with_tree=with_tree)  # the page went on by itself meanwhile
+    return found

@@ -56,7 +56,7 @@ def test_what_is_typed_before_the_scripts_have_come_is_shown_and_kept_too(ward, 
     )  # a slow line: the page is there long before its scripts
     with page.expect_request("**/js/app*.js"):
         page.goto(f"/records/linkage/{draft.pk}/edit/", wait_until="commit")
-    field(page, "電算結合の目的").fill("預金調査")
+    field(page, "電算結合の目的").press_sequentially("預金調査")
     expect(box(page, "purpose")).not_to_have_text("預金調査")
     while not held:
         page.wait_for_timeout(20)
@@ -161,5 +161,5 @@ def test_the_editor_fills_the_window_and_stays_where_it_is_when_it_saves(ward, d
     field(editor, "件名").fill("長い件名" * 50)
     save(editor)
     editor.goto(f"/records/linkage/{draft.pk}/edit/")
-    assert frame.bounding_box()["height"] < place["height"]
+    assert frame.bounding_box()["height"] == place["height"]  # a long title is cut short
     assert editor.evaluate(HEIGHT) == editor.viewport_size["height"]

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from records.models import Paper, ProtectiveMeasure
 from tests.e2e.drafts import collection_draft, outsourcing_change
 from tests.e2e.filing import field, save
+from tests.e2e.keyboard import with_the_pointer
 from tests.printing.papers import fold, text_of
 
 # As Word puts it on the clipboard: tabs behind the numbers, blanks for the indent, soft breaks.
@@ -50,7 +51,7 @@ def test_a_clerk_pastes_from_word_and_the_sheet_the_rows_and_the_print_follow(wa
     expect(box(editor, "protection").locator(".group").first).to_have_text("【区が講じる保護措置】")
     editor.get_by_label("（または送受信する個人情報）").check()
     expect(editor.locator(".sheet")).to_contain_text("（または送受信する個人情報）")
-    box(editor, "outline").click()
+    with_the_pointer(box(editor, "outline"))
     expect(editor.locator("#id_text_outline")).to_be_focused()
     save(editor)
     expect(editor.get_by_text("保護措置の種別（3件）")).to_be_visible()

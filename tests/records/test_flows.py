@@ -105,4 +105,5 @@ def test_the_picture_has_every_record_and_no_more_names_than_fit(partners, depar
         assert HEAD < heights[0] <= heights[-1] < drawn.height
     assert sum(line.flow.count for line in drawn.lines) == total
     assert drawn.is_by_division == (departments > MOST_SIDES)
-    assert any(not line.url for line in drawn.lines) == (partners > MOST_SIDES)
+    assert all("holder=" in line.url for line in drawn.lines)
+    assert any("partner=" not in line.url for line in drawn.lines) == (partners > MOST_SIDES)

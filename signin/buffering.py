@@ -4,11 +4,11 @@ Encrypted, since a form may hold who asks for a disclosure; given back to its wr
 The editors of 記録票 and 資料 have buffers of their own, which draw the sheet and are handed over (records.buffering).
 """
 
+import re
 from datetime import datetime, timedelta
 from hashlib import sha256
 from urllib.parse import urlsplit
 
-from django.db.models import QuerySet
 from django.urls import Resolver404, resolve
 
 from history import casekeys
@@ -16,7 +16,9 @@ from organization import rules
 from organization.models import User
 from signin.models import FormBuffer
 
-FIELD = "buffered_as"  # in which a form says its own address
+FIELD = "buffered_as"  # in which a form says which opening it is: figures that the page has drawn by lot
+OPENING = re.compile("[0-9]{1,20}")
+OFFERED = 3
 KEPT_FOR = timedelta(days=7)
 
 
@@ -29,20 +31,21 @@ def is_open_to(user: User, address: str) -> bool:
     return action in rules.RULES and rules.may(user, action)
 
 
-def keep(user: User, address: str, typed: str, *, at: datetime) -> None:
-    """Remember `typed`, which only the page reads, in place of what was kept of that form."""
-    values = {"sealed": casekeys.encrypt(typed), "saved_at": at}
-    FormBuffer.objects.update_or_create(user=user, form=_digest(address), defaults=values)
+def keep(user: User, address: str, opening: str, typed: str, *, at: datetime) -> None:
+    """Remember `typed`, which only the page reads, in place of what was kept of that opening of the form."""
+    values = {"form": _digest(address), "sealed": casekeys.encrypt(typed), "saved_at": at}
+    FormBuffer.objects.update_or_create(user=user, opening=opening, defaults=values)
 
 
-def find(user: User, address: str, *, now: datetime) -> FormBuffer | None:
-    """What `user` left in that form within KEPT_FOR, while they may still send it."""
-    return _of(user, address).filter(saved_at__gt=now - KEPT_FOR).first() if is_open_to(user, address) else None
+def find(user: User, address: str, *, now: datetime) -> list[FormBuffer]:
+    """The newest that `user` left in that form within KEPT_FOR, while they may still send it."""
+    rows = FormBuffer.objects.filter(user=user, form=_digest(address), saved_at__gt=now - KEPT_FOR)
+    return list(rows.order_by("-saved_at")[:OFFERED]) if is_open_to(user, address) else []
 
 
-def forget(user: User, address: str) -> None:
+def forget(user: User, opening: str) -> None:
     """The form was taken, or its text is not wanted."""
-    _of(user, address).delete()
+    FormBuffer.objects.filter(user=user, opening=opening).delete()
 
 
 def rewrap() -> int:
@@ -52,10 +55,6 @@ def rewrap() -> int:
         buffer.sealed = casekeys.encrypt(buffer.typed)
         buffer.save(update_fields=["sealed"])
     return len(buffers)
-
-
-def _of(user: User, address: str) -> QuerySet:
-    return FormBuffer.objects.filter(user=user, form=_digest(address))
 
 
 def _digest(address: str) -> str:

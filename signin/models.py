@@ -49,13 +49,14 @@ class FormBuffer(models.Model):
 
     user = models.ForeignKey(User, models.CASCADE, related_name="+", verbose_name="利用者")
     form = models.CharField("画面", max_length=64)
+    opening = models.CharField("画面を開いた回", max_length=20)  # two tabs, or today and yesterday, each have their own
     sealed = models.TextField("入力中の内容（暗号文）")
     saved_at = models.DateTimeField("自動保存の時刻")
 
     class Meta:
         verbose_name = "画面の書きかけ"
         verbose_name_plural = "画面の書きかけ"
-        constraints = [models.UniqueConstraint(name="formbuffer_one_a_user_and_form", fields=["user", "form"])]
+        constraints = [models.UniqueConstraint(name="formbuffer_one_an_opening", fields=["user", "opening"])]
 
     def __str__(self) -> str:
         return self.form

@@ -70,18 +70,19 @@ def continue_form(request: HttpRequest) -> HttpResponse:
 
 @never_cache
 def form_buffer(request: HttpRequest) -> HttpResponse:
-    """画面の書きかけ, for scripts. GET: {typed, saved_at} or {}. POST: keeps `typed`, or forgets where it is empty."""
-    user, now = request.user, timezone.now()
+    """画面の書きかけ of `?form=`, for scripts. GET: those that are kept. POST: keeps `typed`, or forgets for none."""
+    user, now, address = request.user, timezone.now(), request.GET.get("form", "")
     if request.method != "POST":
-        kept = buffering.find(user, request.GET.get(buffering.FIELD, ""), now=now)
-        return JsonResponse({"typed": kept.typed, "saved_at": moment_text(kept.saved_at)} if kept else {})
-    address = request.POST.get(buffering.FIELD, "")
-    if not buffering.is_open_to(user, address):
+        found = buffering.find(user, address, now=now)
+        kept = [{"opening": one.opening, "typed": one.typed, "at": moment_text(one.saved_at)} for one in found]
+        return JsonResponse({"kept": kept})
+    opening = request.POST.get(buffering.FIELD, "")
+    if not (buffering.is_open_to(user, address) and buffering.OPENING.fullmatch(opening)):
         raise BadRequest(buffering.FIELD)
     if typed := request.POST.get("typed"):
-        buffering.keep(user, address, typed, at=now)
+        buffering.keep(user, address, opening, typed, at=now)
     else:
-        buffering.forget(user, address)
+        buffering.forget(user, opening)
     return HttpResponse(status=204)
 
 

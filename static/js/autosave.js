@@ -6,7 +6,7 @@
 //
 // The answer: 2xx or 422 with the fragment. 409 with words: no longer to be edited; they are shown, nothing is tried again.
 // A redirect, 401 or 403 means that the session has ended: the text stays.
-import { markSaved, PATIENCE_MS } from "./guard.js";
+import { markSaved, PATIENCE_MS, refreshToken } from "./guard.js";
 import { element, NOT_SAVED, RETRY_MS, savedNow } from "./saving.js";
 import { afterPause, typedBefore } from "./typing.js";
 
@@ -29,13 +29,6 @@ const sessionEnded = (form) => {
   const again = element("button", "もういちど保存", { type: "button", className: "btn btn-s" });
   again.addEventListener("click", () => save(form));
   say(SESSION_ENDED, "ng", login, again);
-};
-
-// Signing in again changes the token; the one that was drawn with the page would be refused.
-const refreshToken = (form) => {
-  const cookie = document.cookie.match(/(?:^|; )(?:__Host-)?csrftoken=([^;]+)/);
-  const field = form.elements.csrfmiddlewaretoken;
-  if (cookie && field) field.value = cookie[1];
 };
 
 const show = (form, html) => {

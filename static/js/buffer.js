@@ -1,7 +1,7 @@
 // buffer.js — a form[data-guard] with a long text keeps what is typed on the server, and offers it when it is opened again.
 //
-// The server forgets it when it takes the form (signin.buffering). Nothing stays in the browser, which others use too.
-import { PATIENCE_MS, sendAfter } from "./guard.js";
+// The server forgets it when it takes the form (signin.buffering). No text stays in the browser, which others use too.
+import { PATIENCE_MS, refreshToken, sendAfter } from "./guard.js";
 import { element, NOT_SAVED, RETRY_MS, savedNow } from "./saving.js";
 import { afterPause, typedBefore } from "./typing.js";
 
@@ -13,8 +13,16 @@ const ANEW_EACH_TIME = /token$/;
 const TYPED_INTO = "textarea, select, input:not([type=hidden], [type=file], [type=password], [type=submit])";
 
 const isTicked = (field) => field.type === "checkbox" || field.type === "radio";
-const keyOf = (field) => (isTicked(field) ? `${field.name}=${field.value}` : field.name);
-const boxesOf = (form) => new Map([...form.elements].filter((one) => one.name && one.matches(TYPED_INTO)).map((one) => [keyOf(one), one]));
+const boxesOf = (form) => {
+  const boxes = new Map();
+  const counts = {}; // the boxes of repeated rows share their names
+  for (const field of [...form.elements].filter((one) => one.name && one.matches(TYPED_INTO))) {
+    const name = isTicked(field) ? `${field.name}=${field.value}` : `${field.name}=`;
+    counts[name] = (counts[name] ?? 0) + 1;
+    boxes.set(`${name}#${counts[name]}`, field);
+  }
+  return boxes;
+};
 const labelOf = (field) => (field.ariaLabel ?? field.labels[0]?.textContent ?? "").replace(/必須|任意/, "").trim();
 
 // A text, whether it is ticked, or the list of what is chosen.
@@ -30,6 +38,12 @@ const put = (field, value) => {
   field.dispatchEvent(new Event("input", { bubbles: true }));
 };
 
+// In place of its buttons, one of which had the focus.
+const tell = (note, words) => {
+  Object.assign(note, { textContent: words, tabIndex: -1 });
+  note.focus();
+};
+
 class FormBuffer {
   constructor(form, address) {
     this.form = form;
@@ -39,15 +53,16 @@ class FormBuffer {
     this.base = JSON.stringify(hidden.map((one) => [one.name, one.value]));
     this.line = element("span", "", { role: "status", className: "saved saved-form" });
     this.last = Promise.resolve();
-    form.append(element("input", "", { type: "hidden", name: FIELD, value: address }));
+    this.opening = element("input", "", { type: "hidden", name: FIELD, value: crypto.getRandomValues(new BigUint64Array(1))[0] });
+    form.append(this.opening);
     const buttons = form.querySelector("footer > .push");
     if (buttons) buttons.before(this.line);
     else form.append(this.line);
   }
 
-  ask(query, options) {
+  ask(options) {
     const usual = { redirect: "manual", signal: AbortSignal.timeout(PATIENCE_MS), headers: { "HX-Request": "true" } };
-    return fetch(`${ADDRESS}${query}`, { ...usual, ...options });
+    return fetch(`${ADDRESS}?${new URLSearchParams({ form: this.address })}`, { ...usual, ...options });
   }
 
   say(text, kind) {
@@ -56,56 +71,68 @@ class FormBuffer {
   }
 
   // One request after the other, and the form itself after all of them: an older one must not win.
-  send(typed) {
-    clearTimeout(this.retry);
+  send(typed, opening) {
     this.last = this.last.then(async () => {
+      refreshToken(this.form);
       const body = new FormData();
-      const fields = { [FIELD]: this.address, typed, csrfmiddlewaretoken: this.form.elements.csrfmiddlewaretoken.value };
+      const fields = { [FIELD]: opening, typed, csrfmiddlewaretoken: this.form.elements.csrfmiddlewaretoken.value };
       for (const field of Object.entries(fields)) body.append(...field);
-      const answer = await this.ask("", { method: "POST", body }).catch(() => ({ status: 503 }));
-      if (answer.ok) return this.say(typed ? savedNow() : "書きかけを捨てました", "ok");
+      const answer = await this.ask({ method: "POST", body }).catch(() => ({ status: 503 }));
+      if (answer.ok) return typed && this.say(savedNow(), "ok");
       if (answer.status === 401) return this.say(SESSION_ENDED, "ng");
       if (answer.status < 500) return this.say("書きかけを保存できません。", "ng");
       this.say(NOT_SAVED, "warn");
-      this.retry = setTimeout(() => (typed ? this.save() : this.send("")), RETRY_MS);
+      this.retry = setTimeout(() => (typed ? this.save() : this.send("", opening)), RETRY_MS);
     });
     sendAfter(this.form, this.last);
+    return this.last;
   }
 
   save() {
+    clearTimeout(this.retry);
     if (this.form.dataset.sending) return;
     const fields = [...boxesOf(this.form)].map(([key, box]) => ({ key, label: labelOf(box), value: valueOf(box) }));
-    this.send(JSON.stringify({ base: this.base, fields }));
+    this.send(JSON.stringify({ base: this.base, fields }), this.opening.value);
   }
 
-  async offer() {
-    const answer = await this.ask(`?${new URLSearchParams({ [FIELD]: this.address })}`);
-    const kept = answer.ok ? await answer.json() : {};
-    if (!kept.typed) return;
+  async offerAll() {
+    const answer = await this.ask();
+    if (answer.ok) (await answer.json()).kept.reverse().forEach((kept) => this.offer(kept));
+  }
+
+  offer(kept) {
     const { base, fields } = JSON.parse(kept.typed);
     const boxes = boxesOf(this.form);
     const other = fields.filter(({ key, value }) => `${value}` !== `${boxes.has(key) ? valueOf(boxes.get(key)) : ""}`);
-    if (!other.length) return;
+    if (!other.length) return this.goOnWith(kept);
     const note = element("div", "", { className: "note note-warn note-top row", role: "status" });
     const [take, drop] = ["書きかけを戻す", "書きかけを捨てる"].map((words) => element("button", words, { type: "button", className: "btn btn-s" }));
-    take.onclick = () => this.restore(other, base === this.base ? boxes : new Map(), note);
-    drop.onclick = () => {
-      this.send("");
-      note.remove();
-      this.form.querySelector(TYPED_INTO).focus();
+    take.onclick = () => {
+      if (this.restore(other, base === this.base ? boxes : new Map(), note)) this.goOnWith(kept);
+      else note.append(drop);
     };
-    note.append(element("span", `${kept.saved_at}の書きかけがあります。`), take, drop);
+    drop.onclick = async () => {
+      await this.send("", kept.opening);
+      tell(note, "書きかけを捨てました。");
+    };
+    note.append(element("span", `${kept.at}の書きかけがあります。`), take, drop);
     (this.form.querySelector(":scope > .pb") ?? this.form).prepend(note);
   }
 
+  // All of it stands in the form: it goes when this is sent.
+  goOnWith({ opening }) {
+    if (opening !== this.opening.value) this.send("", this.opening.value);
+    this.opening.value = opening;
+  }
+
+  // Whether everything found its box.
   restore(fields, boxes, note) {
     const placed = fields.filter(({ key }) => boxes.has(key));
     const left = fields.filter(({ key, value }) => !boxes.has(key) && typeof value === "string" && value);
     for (const { key, value } of placed) put(boxes.get(key), value);
-    note.replaceChildren(placed.length < fields.length ? NO_PLACE : "書きかけを、らんに戻しました。");
+    tell(note, placed.length < fields.length ? NO_PLACE : "書きかけを、らんに戻しました。");
     for (const { label, value } of left) note.append(element("p", `${label}：${value}`, { className: "left-over" }));
-    note.tabIndex = -1;
-    note.focus();
+    return placed.length === fields.length;
   }
 }
 
@@ -119,10 +146,14 @@ for (const form of document.querySelectorAll("form[data-guard]:not([data-autosav
   form.addEventListener("input", (event) => pause.typed(event, buffer));
   form.addEventListener("compositionstart", () => pause.composes(buffer));
   form.addEventListener("compositionend", () => pause.composed(buffer));
-  form.addEventListener("submit", () => pause.cancel(buffer));
+  form.addEventListener("submit", () => {
+    pause.cancel(buffer);
+    sessionStorage.setItem(buffer.address, buffer.opening.value);
+  });
   form.addEventListener("unsent", () => buffer.save());
   // A form that came back with mistakes holds the newest text itself.
   const isRefused = form.querySelector(".is-error, [role=alert]");
-  if (!isRefused) buffer.offer().catch(() => buffer.say("書きかけがあるかどうか、確かめられませんでした。", "warn"));
+  if (isRefused) buffer.opening.value = sessionStorage.getItem(buffer.address) ?? buffer.opening.value;
+  else buffer.offerAll().catch(() => buffer.say("書きかけがあるかどうか、確かめられませんでした。", "warn"));
   if (isRefused || typedBefore(form)) pause.composed(buffer);
 }

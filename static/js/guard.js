@@ -17,6 +17,13 @@ const underWay = new WeakMap(); // form -> what has to reach the server before i
 export const markSaved = (form) => unsaved.delete(form);
 export const sendAfter = (form, request) => underWay.set(form, request);
 
+// Signing in again, in another tab, changes the token; the one that was drawn with the page would be refused.
+export const refreshToken = (form) => {
+  const cookie = document.cookie.match(/(?:^|; )(?:__Host-)?csrftoken=([^;]+)/);
+  const field = form.elements.csrfmiddlewaretoken;
+  if (cookie && field) field.value = cookie[1];
+};
+
 document.addEventListener("input", (event) => {
   const form = event.target.form;
   if (form?.hasAttribute("data-guard")) unsaved.add(form);
@@ -73,6 +80,7 @@ window.addEventListener("submit", async (event) => {
   const [isThere] = await Promise.all([serverAnswers(), underWay.get(form)]);
   wake(form);
   if (isThere) {
+    refreshToken(form);
     answered.add(form);
     form.requestSubmit(submitter);
     answered.delete(form);

@@ -21,21 +21,24 @@ def form(ward):
     return reopened(ward, first, SUMMARY)
 
 
-def reopened(ward, page, summary):
+def reopened(ward, page, summary, label="内容", username="suishin-tanto"):
     with page.expect_response(lambda answer: summary in (answer.request.post_data or "")):
-        field(page, "内容").fill(summary)
+        field(page, label).fill(summary)
     expect(page.get_by_text(SAVED)).to_be_visible()
-    again, address = ward.window("suishin-tanto"), page.url
+    again, address = ward.window(username), page.url
     page.close()
     again.goto(address)
     return again
 
 
-def test_it_is_put_back_sent_and_then_forgotten(ward, form):
+def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
     expect(form.get_by_text("の書きかけがあります")).to_be_visible()
     ward.picture(form, "buffer")
     form.get_by_role("button", name="書きかけを戻す").click()
     expect(field(form, "内容")).to_have_value(SUMMARY)
+    form.get_by_role("button", name="報告する").click()
+    expect(form.get_by_role("alert")).to_be_visible()  # the day is missing
+    form.context.add_cookies([{"name": "csrftoken", "value": "a" * 32, "url": ward.address}])  # as a new sign-in does
     field(form, "発生した日").fill(day(1))
     form.get_by_role("button", name="報告する").click()
     expect(heading(form)).to_have_text(TITLE)
@@ -63,3 +66,13 @@ def test_it_does_not_take_the_place_of_what_somebody_saved_since(ward):
     clerk.get_by_role("button", name="書きかけを戻す").click()
     expect(clerk.get_by_text("内容：担当の書きかけ")).to_be_visible()
     expect(field(clerk, "内容")).to_have_value("情報公開課が直した内容")
+
+
+def test_each_row_comes_back_to_its_place_though_something_else_was_typed_in_between(ward):
+    page, where = ward.window("kokai-tanto"), ("請求する個人情報の内容", "kokai-tanto")
+    page.goto("/requests/receive/")
+    page.get_by_role("combobox", name="書類").first.select_option("運転免許証")
+    page = reopened(ward, reopened(ward, page, "はじめの請求", *where), "べつの請求", *where)
+    page.get_by_role("button", name="書きかけを戻す").nth(1).click()
+    expect(field(page, where[0])).to_have_value("はじめの請求")
+    expect(page.get_by_role("combobox", name="書類").first.locator("option:checked")).to_have_text("運転免許証")

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from itertools import islice, product
 from typing import Any
+from zlib import crc32
 
 from common.fields import typed_date
 from common.wareki import PartialDate
@@ -127,7 +128,7 @@ def _shared(life: Life, item: Mapping[str, Any]) -> dict[str, Any]:
         "department_name": _on_sheets(life.values["department"]),
         "responsible": life.values["responsible"],
         "purpose": life.values["purpose"],
-        "partner_name": item["partner"],
+        "partner_name": f"{item['partner']}{crc32(version.name.encode()) % item['partners'] + 1}",
     }
 
 

@@ -1,7 +1,11 @@
 """開示等請求 in the admin: what the ward has laid down about requests. The requests themselves are not there."""
 
-from django.contrib import admin
+from typing import Any
 
+from django.contrib import admin
+from django.http import HttpRequest
+
+from disclosures.demo import read
 from disclosures.forms.policies import TermPolicyForm
 from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKind, RequesterKind, TermPolicy
 from organization.admin_base import ReferenceAdmin
@@ -14,6 +18,12 @@ class TermPolicyAdmin(ReferenceAdmin):
     form = TermPolicyForm
     list_display = ["kind", "regime", "days", "extension_days", "valid_from", "valid_to"]
     list_filter = ["regime"]
+
+    def get_changeform_initial_data(self, request: HttpRequest) -> dict[str, Any]:
+        """What the Act says of the first kind of request that has no terms under it yet."""
+        known = set(TermPolicy.objects.values_list("regime", "kind"))
+        lacking = (terms for terms in read("disclosures")["act_terms"] if (terms["regime"], terms["kind"]) not in known)
+        return next(lacking, {}) | {"source_note": ""}
 
 
 @admin.register(RequesterKind)

@@ -22,7 +22,7 @@ def load_terms(ward: DemoWard) -> None:
     grounds = {ground.code: ground for ground in Ground.objects.all()}
     _write(Phrase, [item | {"ground": grounds[item["ground"]]} for item in everywhere["phrases"]])
     own = read(f"{ward.key}-disclosures")
-    _write(TermPolicy, own.get("terms", []))
+    _write(TermPolicy, own.get("terms", []) + (everywhere["act_terms"] if own.get("has_act_terms") else []))
     _write(DayBand, own.get("bands", []))
     _write(CountingPolicy, own.get("counting", []))
 

@@ -11,8 +11,10 @@ from django.views.decorators.http import require_GET
 
 from common.regime import Regime
 from councils.models import Body, BodyRule
-from disclosures.models import TermPolicy
+from disclosures.kinds import KINDS
+from disclosures.models import RequesterKind, TermPolicy
 from file_register.models import PersonalFileVersion
+from incidents.models import IncidentKind
 from organization import rules
 from organization.models import Assignment, Department, DepartmentKind, Role, User, Ward
 from public.models import PublicPolicy
@@ -38,6 +40,11 @@ class Step:
         return reverse(self.page, args=self.arguments)
 
 
+def _terms_of_every_kind() -> QuerySet:
+    terms = TermPolicy.objects.filter(regime=Regime.ACT)
+    return terms.filter(*(Exists(terms.filter(kind=kind)) for kind in KINDS[Regime.ACT]))
+
+
 _ORGANIZATION, _REFERENCE = "edit_organization", "edit_reference"
 STEPS = [
     Step(
@@ -59,8 +66,14 @@ STEPS = [
         ActivityVersion.objects.all, "import_register", ("registry",), "import_register",
     ),
     Step(
-        "files", "個人情報ファイル", "個人情報ファイル簿を移します。", "個人情報ファイルを取り込む",
+        "files", "個人情報ファイル", "ファイルの登録を移します。公表は、そのあと情報公開課が一件ずつ確かめて行います。",
+        "個人情報ファイルを取り込む",
         PersonalFileVersion.objects.all, "import_register", ("files",), "import_register",
+    ),
+    Step(
+        "choices", "はじめの区分", "請求者の区分、不開示の条文、事故の種別、保存年限などを、まとめて入れます。",
+        "はじめの区分を入れる",
+        lambda: IncidentKind.objects.filter(Exists(RequesterKind.objects.all())), "starting_choices", (), _REFERENCE,
     ),
     Step(
         "council", "審議会", "名称と種類を書きます。略号は半角の英字で決めます（例：council）。", "審議会を登録する",
@@ -71,9 +84,9 @@ STEPS = [
         BodyRule.objects.all, "admin:councils_bodyrule_add", (), _REFERENCE,
     ),
     Step(
-        "terms", "開示等請求の期限", "開示、訂正、利用停止のそれぞれに、決定までの日数と根拠を決めます。",
+        "terms", "開示等請求の期限", "開示、訂正、利用停止の三つです。法律の日数が入っているので、条例と見くらべます。",
         "期限の方針を登録する",
-        lambda: TermPolicy.objects.filter(regime=Regime.ACT), "admin:disclosures_termpolicy_add", (), _REFERENCE,
+        _terms_of_every_kind, "admin:disclosures_termpolicy_add", (), _REFERENCE,
     ),
     Step(
         "public", "公表の方針", "だれでも見られるものを決めます。それまで業務登録は出ません。", "公表の方針を登録する",

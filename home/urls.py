@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from home import administration, first_steps, manual, outlook, searching, trail, views
+from home import administration, first_steps, manual, outlook, searching, starting, trail, views
 from home.due import views as due
 from home.health import views as health
 
@@ -16,6 +16,7 @@ urlpatterns = [
     path("year-so-far/", outlook.year_so_far, name="year_so_far"),
     path("next-meeting/", outlook.next_meeting, name="next_meeting"),
     path("first-steps/", first_steps.first_steps, name="first_steps"),
+    path("first-steps/choices/", starting.starting_choices, name="starting_choices"),
     path("health/live", health.health_live, name="health_live"),
     path("health/ready", health.health_ready, name="health_ready"),
     path("metrics", health.metrics, name="metrics"),

@@ -44,6 +44,7 @@ def home(request: HttpRequest) -> HttpResponse:
         *spread_waiting.groups(user, today),
         *audit_waiting.groups(user, today),
     ]
+    lacks_meeting = Role.SECRETARIAT in user.roles_today and all(group.code != "meetings" for group in groups)
     request.waiting = waiting.by_list(groups)  # for the menu
     context = {
         "groups": [group for group in groups if not group.is_clock],
@@ -52,11 +53,11 @@ def home(request: HttpRequest) -> HttpResponse:
         "first_steps": 0 if groups else first_steps.left_for(user),
         "has_tasks": has_tasks,
         "administration": administration.figures(user, today),
-        "lacks_meeting": Role.SECRETARIAT in user.roles_today and all(group.code != "meetings" for group in groups),
+        "lacks_meeting": lacks_meeting,
         "ending": in_force.ending(user, today) if has_tasks else None,
         "newest": [] if has_tasks else in_force.newest(user),
         "may_see_year": rules.may(user, "year_so_far"),
-        "may_see_meeting": rules.may(user, "next_meeting"),
+        "may_see_meeting": rules.may(user, "next_meeting") and not lacks_meeting,
         "may_search_changes": rules.may(user, "change_list"),
         "may_edit_organization": rules.may(user, "edit_organization"),
         "may_create_proposal": rules.may(user, "create_proposal"),

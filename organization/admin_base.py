@@ -6,9 +6,10 @@ from django import forms
 from django.contrib import admin
 from django.contrib.admin.utils import unquote
 from django.contrib.admin.widgets import AdminTextInputWidget
-from django.db.models import Model, QuerySet
+from django.db.models import DateField, Model, QuerySet
 from django.http import HttpRequest
 
+from common.formfields import WholeDateField
 from history import changes
 from organization import rules
 
@@ -69,6 +70,7 @@ class ReferenceAdmin(ReadOnlyAdmin):
 
     # The line of the permission table that allows editing, and the trail's name for it.
     action = "edit_reference"
+    formfield_overrides = {DateField: {"form_class": WholeDateField, "widget": AdminTextInputWidget}}
 
     def has_add_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         """By the table."""

@@ -172,7 +172,7 @@ SECTIONS: list[tuple[str, list[Entry]]] = [
     (
         "管理",
         [
-            _entry("はじめての設定", "設定", "check", "first_steps"),
+            _entry("はじめての設定", "設定", "check", "first_steps", "starting_choices"),
             _entry("組織", "組織", "db", "department_list", "view_department", "reorganize"),
             _entry("担当と異動", "担当", "people", "people_list", "hand_over", "stand_in"),
             _entry("履歴の検証", "履歴", "shield", "trail_check_list", *_TRAIL_PAGES),

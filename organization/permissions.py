@@ -29,6 +29,7 @@ PAGES = {
     "due_calendar": page("期限の暦"),
     "due_calendar_file": page("期限の暦のファイル"),
     "first_steps": page("はじめての設定", Role.ADMIN, Role.OFFICE),
+    "starting_choices": page("はじめの区分の記入", Role.ADMIN, Role.OFFICE),
     "system_state": page("稼働状況", Role.ADMIN, Role.IT),
     "stopped_parts": page("はじめの画面の止まっているもの", Role.ADMIN),
     "year_so_far": page("はじめの画面の年度の動き", Role.OFFICE),

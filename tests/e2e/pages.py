@@ -224,6 +224,7 @@ def frame():
         Page("registration_status", "kansa"),
         Page("linkage_list", "kansa", query="?as_of=H1.1.7"),
         Page("first_steps", "kanri"),
+        Page("starting_choices", "kanri"),
         Page("system_state", "kanri"),
         Page("work_queue", "kanri"),
         Page("manual", "shuno-tanto"),

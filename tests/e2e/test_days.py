@@ -138,6 +138,7 @@ def test_the_systems_department_reads_a_submitted_sheet_and_looks_at_flows_and_s
     page.locator(f'a[href="/proposals/{record.proposal_id}/"]').click()
     page.get_by_role("link", name="軽自動車税に関する業務", exact=True).click()
     expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(FILLED["purpose"])
+    ward.picture(page, "systems-sheet")
     open_from_the_menu(page, "情報の流れ")
     open_from_the_menu(page, "稼働状況")
     sign_out(page)

@@ -9,6 +9,7 @@ from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.states import Status
 from tests.organization.factories import person
 from tests.records import factories as files
+from tests.seeds import seed_layouts
 
 pytestmark = pytest.mark.django_db
 
@@ -24,6 +25,7 @@ pytestmark = pytest.mark.django_db
     ],
 )
 def test_a_sheet_is_seen_as_its_file_is(client, role, status, answer):
+    seed_layouts(SYSTEM)
     proposal = files.proposal_in(status)
     client.force_login(person(role))
     for url in (reverse("view_proposal", args=[proposal.pk]), files.the_record(proposal).get_absolute_url()):

@@ -1,0 +1,66 @@
+"""はじめの区分: the choices without which a new ward can receive no request and report no incident.
+
+Those of the Act, and examples from the papers of the demo ward, marked so; the ward changes them in 基礎データ.
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.contrib import messages
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+
+from common.views import go_to
+from disclosures.demo import read
+from disclosures.models import Ground, ProofKind, RequesterKind
+from incidents.models import CauseCode, IncidentKind
+from organization import rules
+from organization.models import User
+from records.models import RetentionPeriod
+
+ACTION = "starting_choices"
+EXAMPLE = {"source_note": "見本：はじめの区分として入れた例"}
+
+
+def lacking() -> dict[Any, list[Mapping[str, Any]]]:
+    """{table: the values of its first rows}, of the tables that are still empty."""
+    act, incidents = read("disclosures"), read("nerima-incidents")
+    rows = {
+        RequesterKind: act["requester_kinds"],
+        ProofKind: act["proof_kinds"],
+        Ground: act["grounds"],
+        IncidentKind: _in_order(incidents["kinds"]),
+        CauseCode: _in_order(incidents["cause_codes"]),
+        RetentionPeriod: [item | EXAMPLE for item in read("nerima")["retention"]],
+    }
+    return {model: values for model, values in rows.items() if not model.objects.exists()}
+
+
+def _in_order(names: list[str]) -> list[Mapping[str, Any]]:
+    return [{"name": name, "position": place, **EXAMPLE} for place, name in enumerate(names)]
+
+
+@transaction.atomic
+def enter_choices(actor: User) -> None:
+    """Write what is `lacking`; a table that the ward has begun stays as it is. Raises NotPermitted."""
+    rules.require_action(actor, ACTION)
+    User.objects.select_for_update().earliest("pk")  # empty tables have no row to wait on for a second click
+    for model, items in lacking().items():
+        for values in items:
+            row = model(**values)
+            row.full_clean()
+            row.save_as(actor, action=ACTION)
+
+
+def starting_choices(request: HttpRequest) -> HttpResponse:
+    """はじめの区分: what would be entered, and the button that enters it."""
+    if request.method == "POST":
+        enter_choices(request.user)
+        messages.success(request, "はじめの区分を入れました。「基礎データ」で改められます。")
+        return go_to(request, "first_steps")
+    tables = [
+        (model._meta.verbose_name, [values.get("name") or values["article"] for values in items])
+        for model, items in lacking().items()
+    ]
+    return render(request, "home/starting_choices.html", {"tables": tables})

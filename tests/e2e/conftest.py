@@ -106,8 +106,8 @@ class WardOffice:
             shown.goto(at)
         shown.wait_for_load_state("networkidle")
         shown.evaluate("document.activeElement.blur(); scrollTo(0, 0)")
-        path = album / f"{name}.png"
-        shown.screenshot(path=path)
+        path = album / f"{name}.webp"
+        path.write_bytes(shown.screenshot())
         pictures.lighten(path)
         if at:
             shown.close()

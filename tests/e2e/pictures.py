@@ -20,4 +20,4 @@ def lighten(path: Path) -> None:
         if picture.mode == "P":
             return
         light = picture.convert("RGB").quantize(COLOURS, Image.Quantize.MAXCOVERAGE, kmeans=1, dither=Image.Dither.NONE)
-    light.save(path, optimize=True)
+    light.save(path, optimize=True, lossless=True)  # as PNG or WebP, by its name

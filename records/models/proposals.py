@@ -1,6 +1,7 @@
 """案件: the file that a department carries to the decision."""
 
 from collections.abc import Callable, Iterable
+from functools import cache
 from typing import TYPE_CHECKING, NamedTuple, Self
 
 from django.db import models
@@ -41,10 +42,15 @@ class ProposalQuerySet(TrackedQuerySet):
 
     def with_kinds(self) -> Self:
         """With the kinds of their 記録票, for pages that only read: `records` then need not ask which there are."""
-        from records.kinds import KINDS
+        return self.annotate(kinds=_kinds_there())
 
-        there = {code: kind.model.objects.filter(proposal=OuterRef("pk")) for code, kind in KINDS.items()}
-        return self.annotate(kinds=JSONObject(**{code: Exists(rows.order_by()) for code, rows in there.items()}))
+
+@cache  # putting it together takes longer than the database's answer
+def _kinds_there() -> JSONObject:
+    from records.kinds import KINDS
+
+    there = {code: kind.model.objects.filter(proposal=OuterRef("pk")) for code, kind in KINDS.items()}
+    return JSONObject(**{code: Exists(rows.order_by()) for code, rows in there.items()})
 
 
 class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
@@ -123,8 +129,8 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
             kinds = type(self).objects.with_kinds().values_list("kinds", flat=True).get(pk=self.pk)
         found: list[RecordVersion] = []
         for code, kind in KINDS.items():
-            rows = kind.model.objects.filter(proposal=self.pk).select_related(*kind.related)
-            found += narrowed(rows) if kinds[code] else ()
+            if kinds[code]:
+                found += narrowed(kind.model.objects.filter(proposal=self.pk).select_related(*kind.related).order_by())
         for record in found:
             record.proposal = self
         return sorted(found, key=lambda record: (record.position, record.pk))

@@ -111,12 +111,14 @@ def _seats(term: Term | None) -> dict[str, Appointment]:
 
 def _proposals(text: MinutesText, findings: Findings) -> dict[int, Proposal]:
     """The files that carry this day and number already, else those with the item's very title."""
-    found: dict[int, Proposal] = {}
+    carrying: dict[int, int] = {}
     for kind in KINDS.values():
         records = kind.model.objects.filter(council_date__start=text.held_on)
-        for record in records.select_related("proposal__department"):
-            if record.consultation_number.isdigit():
-                found.setdefault(int(record.consultation_number), record.proposal)
+        for printed, pk in records.values_list("consultation_number", "proposal"):
+            if printed.isdigit():
+                carrying.setdefault(int(printed), pk)
+    files = Proposal.objects.select_related("department").in_bulk(carrying.values())
+    found = {number: files[pk] for number, pk in carrying.items()}
     numbered = [item for item in text.items if item.consultation]
     titles = {fold(item.title): item.consultation for item in numbered if item.consultation not in found}
     for proposal in Proposal.objects.filter(title__in=[item.title for item in numbered]).select_related("department"):

@@ -123,7 +123,7 @@ def test_the_list_asks_as_much_for_many_jobs_as_for_one(job, kind, clerk, sign_i
         jobs.start(kind(lambda job, progress: None), title="まとめた印刷", owner=clerk)
     with CaptureQueriesContext(connection) as many:
         answer = client.get(reverse("job_list"))
-    assert "次" in answer.content.decode()
+    assert 'rel="next"' in answer.content.decode()
     assert len(few) == len(many) <= 7
 
 

@@ -8,8 +8,10 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from home.bench.timing import statements
+from organization import rules
 from organization.models import Role
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from records.models import Proposal
 from records.presenting import facts
 from records.services import drafting, papers, steps
 from records.services.papers import PaperEntry
@@ -38,7 +40,7 @@ ALL = list(KINDS.values())
 SEE = {
     "draft": {*OWN, "情報公開課", "監査"},
     "awaiting_head": {*OWN, "情報公開課", "監査"},
-    "submitted": {*OWN, "情報公開課", "監査"},
+    "submitted": {*OWN, "情報公開課", "情報政策課", "監査"},
 }
 
 
@@ -108,6 +110,7 @@ def test_what_is_under_way_is_found_by_those_who_see_the_file(kind, status):
     for who in (*OWN, *OTHERS, NOBODY):
         user = somebody(who, proposal.department)
         sees = who in SEE[status]
+        assert rules.permitted(Proposal.objects.filter(pk=proposal.pk), user, "view_proposal").exists() == sees, who
         assert found(SECRET, user) == ([(kind.code, record.pk)] if sees else []), who
     assert found(SECRET, None) == []
 

@@ -28,6 +28,7 @@ CHROMIUM_ARGUMENTS = [
     "--no-sandbox",  # CI runs as root, which Chromium's sandbox refuses; it opens only our own pages
     "--disable-gpu",
     "--disable-quic",
+    "--js-flags=--max-optimized-bytecode-size=0 --no-maglev",  # no page lives until optimising its scripts has paid
     "--no-first-run",
     "--disable-background-networking",
     "--disable-component-update",
@@ -128,6 +129,9 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> None:
     settings.LAST_BACKUP = tmp_path_factory.getbasetemp() / "last-backup"
     settings.CACHES["prints"]["LOCATION"] = tmp_path_factory.getbasetemp() / "prints"
     settings.STORAGES["files"]["OPTIONS"]["location"] = tmp_path_factory.getbasetemp() / "files"
+    own = tmp_path_factory.getbasetemp()
+    settings.CHECKED_STATES = (own.parent if "PYTEST_XDIST_WORKER" in os.environ else own) / "checked-states"
+    settings.CHECKED_STATES.mkdir(exist_ok=True)  # one for all processes (tests/e2e/access.py)
 
 
 THIS_MACHINE = {"127.0.0.1", "::1", "localhost", "", None}

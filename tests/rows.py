@@ -81,7 +81,8 @@ def _into_postgresql(rows: Rows) -> None:
                 copy.write(found)
         cursor.execute("SET LOCAL session_replication_role = DEFAULT")
         for name, number in rows.numbers.items():
-            cursor.execute("SELECT setval(%s::regclass, %s)", [f'"{name}"', number])
+            # Where the rows were read there may have been tables of some test's own models.
+            cursor.execute("SELECT setval(to_regclass(%s), %s)", [f'"{name}"', number])
 
 
 def _numbers() -> dict[str, int]:

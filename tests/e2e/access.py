@@ -1,8 +1,10 @@
 """What axe finds on a page, and what a screen reader is told of it; asked of every state that a test comes through."""
 
+import hashlib
 import re
 
 from axe_playwright_python.sync_playwright import Axe
+from django.conf import settings
 from playwright.sync_api import Error
 
 from tests.e2e.keyboard import arrived, loaded
@@ -32,15 +34,20 @@ IDS_USED_TWICE = """() => [...document.querySelectorAll("label[for]")].map(label
   .filter(id => document.querySelectorAll(`[id="${id}"]`).length > 1).map(id => `two fields are #${id}`)"""
 CONTROLS = {"button", "checkbox", "combobox", "link", "listbox", "radio", "searchbox", "spinbutton", "textbox"}
 SPOKEN = re.compile(r"\w")
-_checked = set()  # by this process: many flows pass the same states
+
+
+def _mark_of(state):
+    """The file that is there once a process of this run has checked `state`: many flows pass the same ones."""
+    return settings.CHECKED_STATES / hashlib.sha256(str(state).encode()).hexdigest()
 
 
 def axe_findings(page):
     """What axe finds on the page, and fields that share a label; one line each."""
-    page.evaluate(AXE)
+    if not page.evaluate("'axe' in window"):
+        page.evaluate(AXE)
     # Only these leave the browser: what has passed is far more, and nobody reads it.
     violations = page.evaluate(VIOLATIONS, RULES)
-    _checked.add(page.evaluate(STATE))
+    _mark_of(page.evaluate(STATE)).touch()
     found = [f"{item['id']}: {[node['target'] for node in item['nodes']]}" for item in violations]
     return found + page.evaluate(IDS_USED_TWICE)
 
@@ -59,11 +66,17 @@ def findings_of_a_new_state(page, *, with_tree):
     loaded(page)
     try:
         state = page.evaluate(STATE)
-        if not state or state in _checked:
+        if not state:
             return []
+        found = []
+        if with_tree and not (heard := _mark_of(state).with_suffix(".tree")).exists():
+            found += unspoken(page)
+            heard.touch()
+        if _mark_of(state).exists():
+            return found
         print("state checked:", page.url)
         page.evaluate(BARS, "static")
-        found = axe_findings(page) + (unspoken(page) if with_tree else [])
+        found += axe_findings(page)
         page.evaluate(BARS, "")
     except Error as error:
         if "navigation" not in error.message:

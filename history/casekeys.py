@@ -12,7 +12,7 @@ from datetime import datetime
 
 from cryptography.fernet import Fernet, InvalidToken, MultiFernet
 from django.conf import settings
-from django.db import models
+from django.db import connection, models
 
 from history.errors import DomainError
 
@@ -87,6 +87,24 @@ class CaseKey(models.Model):
             return _ward_keys().decrypt(bytes(self.secret))
         except InvalidToken as wrong:
             raise WardKeyMissing from wrong
+
+
+def count_unopened() -> int:
+    """How many keys that are not erased none of the ward's keys opens."""
+    count = 0
+    for key in CaseKey.objects.exclude(secret=None).iterator():
+        try:
+            key.encrypt("")
+        except WardKeyMissing:
+            count += 1
+    return count
+
+
+def purge_erased(now: datetime) -> None:
+    """Write the table anew: PostgreSQL keeps a row's former self in its file. SQLite overwrites it (secure_delete)."""
+    if connection.vendor == "postgresql" and CaseKey.objects.filter(erased_at__lte=now).exists():
+        with connection.cursor() as cursor:
+            cursor.execute(f"VACUUM FULL {CaseKey._meta.db_table}")
 
 
 def encrypt(text: str) -> str:

@@ -32,7 +32,16 @@ from files.models import StoredFile
 from files.storage import holds, place_of, store
 from history.anchors import Anchor, NotAnAnchor
 from home.backups import databases
-from home.backups.errors import ContentsLost, NotABackup, NotEmpty, OtherKeys, OtherProgram, OtherUser, ToolFailed
+from home.backups.errors import (
+    ContentsLost,
+    NotABackup,
+    NotEmpty,
+    OtherEngine,
+    OtherKeys,
+    OtherProgram,
+    OtherUser,
+    ToolFailed,
+)
 
 FORMAT = 1
 PREFIX, SUFFIX = "ward-", ".tar.gz.age"
@@ -45,7 +54,7 @@ _STORED = re.compile(r"files/[0-9a-f]{2}/[0-9a-f]{2}/[0-9a-f]{64}")
 def write(folder: Path, recipients: Sequence[str], at: datetime, *, keep: int | None = None) -> Path:
     """控えを作る: the file appears in `folder` when it is written to its end; then only the newest `keep` stay.
 
-    `recipients`: public keys of age. Raises ToolFailed, and ContentsLost when the file is there and lacks something.
+    `recipients`: public keys of age. Raises Damaged, ToolFailed, and ContentsLost when the file lacks something.
     """
     with _scratch() as scratch:
         for cut_off in folder.glob(f"{PREFIX}*.unfinished"):
@@ -155,8 +164,10 @@ def read(path: Path, identity: Path) -> str:
         databases.run(["age", "--decrypt", "--identity", str(identity), "--output", str(scratch / "tar"), str(path)])
         _unpack(scratch)
         about = json.loads((scratch / "manifest.json").read_text(encoding="utf-8"))
-        if (about["format"], about["engine"]) != (FORMAT, connection.vendor):
+        if about["format"] != FORMAT:
             raise NotABackup
+        if about["engine"] != connection.vendor:
+            raise OtherEngine(about["engine"])
         if newer.unknown((app, name) for app, name in about.get("migrations", [])):  # the first backups name none
             raise OtherProgram(about["program"])
         anchor = (scratch / "anchor.txt").read_text(encoding="utf-8")

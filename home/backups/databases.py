@@ -1,24 +1,25 @@
 """データベースの控え: a consistent copy of the running database, by the engine's own means, and its return."""
 
+import os
 import sqlite3
 import subprocess
 from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
-from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.db import connection
 
-from home.backups.errors import NotEmpty, ToolFailed
+from home.backups.errors import Damaged, NotEmpty, ToolFailed
 
 
 def copy_to(path: Path) -> None:
-    """Everything that is committed at one moment; others go on writing. Raises ToolFailed."""
+    """Everything that is committed at one moment; others go on writing. Raises Damaged, ToolFailed."""
     if connection.vendor == "postgresql":
-        run(["pg_dump", "--format=custom", "--no-owner", "--no-privileges", f"--file={path}", _address()])
+        _run_client("pg_dump", "--format=custom", f"--file={path}")
         return
     _copy(sqlite3.connect(f"file:{_file()}?mode=ro", uri=True), sqlite3.connect(path))
+    _require_sound(path)
 
 
 def require_empty() -> None:
@@ -28,19 +29,19 @@ def require_empty() -> None:
 
 
 def load_from(path: Path) -> None:
-    """Make the copy the database; all of it or nothing. Raises ToolFailed."""
+    """Make the copy the database; all of it or nothing. Raises Damaged, ToolFailed."""
     connection.close()
     if connection.vendor == "postgresql":
-        options = ["--no-owner", "--no-privileges", "--exit-on-error", "--single-transaction"]
-        run(["pg_restore", *options, f"--dbname={_address()}", str(path)])
+        _run_client("pg_restore", "--exit-on-error", "--single-transaction", str(path))
         return
+    _require_sound(path)
     _copy(sqlite3.connect(path), sqlite3.connect(_file()))
 
 
-def run(call: Sequence[str]) -> str:
-    """What a program of the system answers. Raises ToolFailed with its words."""
+def run(call: Sequence[str], **variables: str) -> str:
+    """What a program of the system answers, with these `variables` more. Raises ToolFailed with its words."""
     try:
-        done = subprocess.run(call, capture_output=True, text=True, check=False)  # noqa: S603 (no shell, no typed text)
+        done = subprocess.run(call, env=os.environ | variables, capture_output=True, text=True, check=False)  # noqa: S603 (no shell, no typed text)
     except FileNotFoundError:
         raise ToolFailed(call[0], "このプログラムがありません") from None
     if done.returncode:
@@ -61,6 +62,22 @@ def _file() -> str:
     return str(connection.settings_dict["NAME"])
 
 
-def _address() -> str:
-    """DATABASE_URL with the name of the database that is in use."""
-    return urlsplit(settings.DATABASE_URL)._replace(path=f"/{connection.settings_dict['NAME']}").geturl()
+def _require_sound(path: Path) -> None:
+    """SQLite copies pages without reading them, the damaged ones too."""
+    with closing(sqlite3.connect(path)) as copy:
+        try:
+            copy.execute("PRAGMA ignore_check_constraints = ON")  # they call functions that only Django brings
+            (found,) = copy.execute("PRAGMA quick_check(1)").fetchone()
+        except sqlite3.DatabaseError as fault:
+            raise Damaged(str(fault)) from fault
+    if found != "ok":
+        raise Damaged(found)
+
+
+def _run_client(program: str, *arguments: str) -> None:
+    """One of PostgreSQL's on the database in use; every user of the machine can read its arguments."""
+    from psycopg.conninfo import conninfo_to_dict, make_conninfo  # a start on SQLite does without the driver
+
+    place = conninfo_to_dict(settings.DATABASE_URL, dbname=connection.settings_dict["NAME"])
+    secret = {"PGPASSWORD": str(place.pop("password"))} if "password" in place else {}
+    run([program, "--no-owner", "--no-privileges", f"--dbname={make_conninfo('', **place)}", *arguments], **secret)

@@ -23,10 +23,24 @@ class ToolFailed(DomainError):
 
 
 class NotABackup(DomainError):
-    """控えでないもの: no file of this application, or of another engine."""
+    """控えでないもの: no file of this application."""
 
     def __init__(self) -> None:
-        super().__init__("このファイルは、このプログラムとデータベースで読める控えではありません。")
+        super().__init__("このファイルは、このプログラムで読める控えではありません。")
+
+
+class OtherEngine(DomainError):
+    """別の種類のデータベースの控え: each engine reads only its own."""
+
+    def __init__(self, engine: str) -> None:
+        super().__init__(f"この控えは {engine} のものです。同じ種類のデータベースに戻してください。")
+
+
+class Damaged(DomainError):
+    """壊れたデータベース: what the engine found first."""
+
+    def __init__(self, found: str) -> None:
+        super().__init__(f"データベースのファイルが壊れています。これより前の控えから戻してください（{found}）。")
 
 
 class OtherProgram(DomainError):

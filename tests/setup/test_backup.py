@@ -4,10 +4,13 @@ import os
 import re
 import resource
 import signal
+import sqlite3
 import subprocess
+from contextlib import closing
 
 import boto3
 import pytest
+from cryptography.fernet import Fernet
 from django.core.management import CommandError, call_command
 from django.db import connection, transaction
 from django.db.migrations.recorder import MigrationRecorder
@@ -19,8 +22,10 @@ from files.services import discard, store
 from files.storage import place_of
 from files.storage import store as storage
 from history import signing
+from history.casekeys import CaseKey
 from history.writing import SYSTEM
-from home.backups import archives
+from home.backups import archives, databases
+from home.backups.errors import Damaged
 from records.papers import attaching
 from tests import buckets
 from tests.elsewhere import another_machine, manage
@@ -57,6 +62,9 @@ def test_a_ward_comes_back_whole_where_its_public_key_is_known_and_over_nothing_
 ):
     private, public = key
     settings.HISTORY_KEY = signing.new_key()
+    CaseKey.objects.create()
+    settings.CASE_KEYS = [Fernet.generate_key().decode()]  # which the other machine has not
+    CaseKey.objects.create()
     folder = tmp_path / "backups"
     folder.mkdir()
     call_command("backup", folder, to=[public], keep=3)
@@ -67,6 +75,7 @@ def test_a_ward_comes_back_whole_where_its_public_key_is_known_and_over_nothing_
     elsewhere["HISTORY_PUBLIC_KEYS"] = signing.public_key()
     status, said, complaint = manage(elsewhere, "restore", made, "--identity", private)
     assert (status, "異常なし" in said) == (0, True), said + complaint
+    assert "案件の鍵のうち1件を開けません" in said
     status, _, complaint = manage(elsewhere, "restore", made, "--identity", private)
     assert (status, "空ではありません" in complaint) == (1, True), complaint
     count = "from files.models import StoredFile as S; print([(s.name, s.digest) for s in S.objects.all()])"
@@ -186,3 +195,35 @@ def test_a_stopped_backup_leaves_nothing_open_and_the_next_removes_what_a_killed
     with pytest.raises(SystemExit, match="143"):
         call_command("backup", tmp_path, to=[key[1]])
     assert [path.name for path in tmp_path.iterdir()] == ["backup-key.txt"]
+
+
+@pytest.mark.only_on("sqlite")
+def test_a_damaged_database_is_neither_backed_up_nor_restored_and_pushes_no_backup_out(key, tmp_path, monkeypatch):
+    damaged, earlier = tmp_path / "damaged", tmp_path / "ward-20260101-030000.tar.gz.age"
+    earlier.write_text("whole")
+    databases.copy_to(damaged)
+    with closing(sqlite3.connect(damaged)) as copy:
+        where = "SELECT rootpage, page_size FROM sqlite_master, pragma_page_size WHERE name = 'history_casekey'"
+        page, size = copy.execute(where).fetchone()
+    with damaged.open("r+b") as file:
+        file.seek((page - 1) * size)
+        file.write(bytes(size))
+    monkeypatch.setattr(databases, "_file", lambda: str(damaged))
+    with pytest.raises(CommandError, match="壊れています"):
+        call_command("backup", tmp_path, to=[key[1]], keep=1)
+    assert [*tmp_path.glob("*.age")] == [earlier]
+    with pytest.raises(Damaged):
+        databases.load_from(damaged)
+
+
+@pytest.mark.only_on("postgresql")
+def test_an_address_without_a_host_is_understood_and_its_password_stands_in_no_call(settings, tmp_path, monkeypatch):
+    calls, run = [], subprocess.run
+    monkeypatch.setattr(subprocess, "run", lambda call, **more: calls.append((call, more["env"])) or run(call, **more))
+    place = connection.settings_dict
+    settings.DATABASE_URL = f"postgresql:///ward?host={place['HOST']}&user={place['USER']}&password=aikotoba"
+    databases.copy_to(tmp_path / "copy")
+    [(call, environment)] = calls
+    assert "aikotoba" not in " ".join(call)
+    assert environment["PGPASSWORD"] == "aikotoba"
+    assert b"history_casekey" in (tmp_path / "copy").read_bytes()

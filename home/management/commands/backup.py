@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
+from django.db import DatabaseError
 from django.utils import timezone
 
 from history.errors import DomainError
@@ -35,6 +36,6 @@ class Command(BaseCommand):
             done = archives.write(folder, to, timezone.localtime(), keep=keep)
         except ContentsLost as lost:
             raise CommandError(str(lost)) from lost
-        except (DomainError, OSError) as refusal:
+        except (DatabaseError, DomainError, OSError) as refusal:
             raise CommandError(f"控えを作れませんでした。{refusal}") from refusal
         self.stdout.write(str(done))

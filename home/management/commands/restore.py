@@ -7,8 +7,10 @@ from typing import Any
 
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
+from django.db import DatabaseError
 
 from files.checking import missing_contents
+from history import casekeys
 from history.errors import DomainError
 from home.backups import archives
 from home.stopping import tidy_on_term
@@ -30,13 +32,15 @@ class Command(BaseCommand):
         """What was found."""
         try:
             anchor = archives.read(backup, identity)
-        except (DomainError, OSError) as refusal:
+        except (DatabaseError, DomainError, OSError) as refusal:
             raise CommandError(f"控えを戻せませんでした。{refusal}") from refusal
         call_command("migrate", interactive=False, verbosity=0, skip_checks=False)  # refuses one of a later version
         with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
             file.write(anchor)
             file.flush()
             call_command("verify_history", anchor=Path(file.name), stdout=self.stdout)
+        if closed := casekeys.count_unopened():  # no failure: a rehearsal does without the ward's keys
+            self.stdout.write(f"注意：いまの区の鍵（CASE_KEYS）では、案件の鍵のうち{closed:,}件を開けません。")
         if lost := missing_contents():
             names = "、".join(lost[:5])
             raise CommandError(f"控えは戻しましたが、内容のないファイルが{len(lost):,}件あります：{names}")

@@ -12,9 +12,12 @@ class DisposalConfig(AppConfig):
         from disposal.proposals import register_proposals
         from disposal.shares import register_shares
         from disposal.sheets import register_record
+        from history.casekeys import purge_erased
+        from notices import nightly
         from records.demo import register_part
 
         register_part(load_retention)
         register_proposals()
         register_shares()
         register_record()
+        nightly.register(purge_erased)

@@ -14,7 +14,8 @@ def sqlite(path: Path) -> dict:
             "transaction_mode": "IMMEDIATE",
             "timeout": 30,
             "cached_statements": 512,  # preparing a wide join costs more than running it, and 128 are soon used up
-            "init_command": "PRAGMA journal_mode=WAL;PRAGMA synchronous=NORMAL;",
+            # What was confirmed outlasts a power cut; what was erased is overwritten.
+            "init_command": "PRAGMA journal_mode=WAL;PRAGMA synchronous=FULL;PRAGMA secure_delete=ON;",
         },
     }
 

@@ -1,5 +1,7 @@
 """案件ごとの鍵: erasing a case's key erases the data everywhere, and the trail stays whole."""
 
+import subprocess
+import sys
 from datetime import UTC, datetime
 from io import StringIO
 
@@ -161,3 +163,29 @@ def test_a_new_key_is_one_that_works(settings):
     out = StringIO()
     call_command("case_keys", "new", stdout=out)
     assert Fernet(out.getvalue().strip())
+
+
+ERASE_AND_LOOK = """
+from django.db import connection
+from django.utils import timezone
+from history.casekeys import CaseKey, purge_erased
+
+with connection.schema_editor() as editor:
+    editor.create_model(CaseKey)
+erased, kept = CaseKey.objects.create(), CaseKey.objects.create()
+secrets = [erased.secret, kept.secret]
+for step in (erased.erase, purge_erased):
+    step(timezone.now())
+    cursor = connection.cursor()
+    cursor.execute("CHECKPOINT")
+    (file,) = cursor.execute("SELECT pg_read_binary_file(pg_relation_filepath('history_casekey'))").fetchone()
+    print(secrets[0] in file, secrets[1] in file)
+"""
+
+
+@pytest.mark.only_on("postgresql")
+def test_an_erased_key_leaves_the_file_of_its_table_with_the_purge(settings):
+    # On a server of its own: an open transaction of another test would hold the old row back.
+    call = ["bin/with-postgresql", sys.executable, "manage.py", "shell", "--no-imports", "-c", ERASE_AND_LOOK]
+    done = subprocess.run(call, cwd=settings.BASE_DIR, capture_output=True, text=True, check=False)
+    assert done.stdout.splitlines() == ["True True", "False True"], done.stderr

@@ -4,6 +4,7 @@ Forked, not started: another Python with Django in it takes seconds. A keeper st
 worker again when it dies, says so, and ends it when the server ends, even when that was killed.
 """
 
+import logging
 import os
 import signal
 import sys
@@ -17,7 +18,10 @@ from nerima_privacy.settings.checks import close_connections
 GLANCE = 0.3  # seconds between two looks at the worker and at the server
 PATIENCE = 20  # seconds that a worker may take to finish what it is doing, before it is killed
 PAUSES = (1, 5, 30, 60)  # seconds before each new start of a worker that keeps dying
-DIED = "背景処理のプログラムが止まりました（{status}）。{pause}秒後にもう一度動かします。"
+RECOVERED = 600  # seconds after which a worker does not count as one that keeps dying
+DIED = "背景処理のプログラムが止まりました（%s）。%s秒後にもう一度動かします。"
+
+logger = logging.getLogger(__name__)
 
 
 class WorkerBeside:
@@ -49,7 +53,9 @@ def _keep(server: int) -> None:
     told: list[int] = []
     signal.signal(signal.SIGTERM, lambda number, frame: told.append(number))
     signal.signal(signal.SIGINT, signal.SIG_IGN)
-    for start in range(sys.maxsize):
+    deaths = 0
+    while True:
+        started = time.monotonic()
         worker = os.fork()
         if not worker:
             _leave_with(_work)
@@ -58,8 +64,9 @@ def _keep(server: int) -> None:
                 _end(worker)
                 return
             time.sleep(GLANCE)
-        pause = PAUSES[min(start, len(PAUSES) - 1)]
-        print(DIED.format(status=os.waitstatus_to_exitcode(ended[1]), pause=pause), file=sys.stderr, flush=True)
+        deaths = 1 if time.monotonic() - started > RECOVERED else deaths + 1
+        pause = PAUSES[min(deaths, len(PAUSES)) - 1]
+        logger.error(DIED, os.waitstatus_to_exitcode(ended[1]), pause)
         until = time.monotonic() + pause
         while time.monotonic() < until and not told and os.getppid() == server:
             time.sleep(GLANCE)

@@ -4,6 +4,7 @@ import json
 import logging
 from collections.abc import Iterator
 from datetime import datetime
+from http.client import responses
 from traceback import extract_tb
 
 
@@ -15,11 +16,12 @@ class JsonLine(logging.Formatter):
 
     def format(self, record: logging.LogRecord) -> str:
         """The line."""
+        status = getattr(record, "status_code", None)  # Django's lines about a request quote its address
         line = {
             "time": datetime.fromtimestamp(record.created).astimezone().isoformat(timespec="milliseconds"),
             "level": record.levelname,
             "logger": record.name,
-            "message": record.getMessage(),
+            "message": responses.get(status) or record.getMessage(),
             "user": record.user_number,
             "request": record.request_id,
             **getattr(record, "fields", {}),

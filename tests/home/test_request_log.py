@@ -67,3 +67,9 @@ def test_a_fault_is_found_by_the_number_on_its_page_and_quotes_nothing_that_was_
     assert [error["sort"] for error in fault["errors"]] == ["django.db.utils.IntegrityError", "builtins.ValueError"]
     assert any("public/views.py" in place for place in fault["errors"][0]["places"])
     assert "練馬太郎" not in json.dumps(lines(), ensure_ascii=False)
+
+
+def test_an_address_that_leads_nowhere_is_not_written_down(client, lines):
+    client.get("/requests/nerima-taro/")
+    assert "Not Found" in [line["message"] for line in lines()]
+    assert "taro" not in json.dumps(lines())

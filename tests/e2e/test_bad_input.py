@@ -31,7 +31,9 @@ OVERLAPS = """() => {
       if (getComputedStyle(pane).overflowY !== "visible") panes.push(pane.getBoundingClientRect());
     const range = document.createRange();
     range.selectNodeContents(texts.currentNode);
-    for (const line of range.getClientRects())
+    // A line that ends in "…" is told twice, whole and as far as it is shown; the second is what is seen.
+    const byStart = new Map([...range.getClientRects()].map(line => [`${line.x} ${line.y}`, line]));
+    for (const line of byStart.values())
       if (panes.every(pane => line.top >= pane.top && line.bottom <= pane.bottom))
         lines.push({line, text: texts.currentNode.data.trim().slice(0, 20)});
   }

@@ -104,7 +104,7 @@ def purge_erased(now: datetime) -> None:
     """Write the table anew: PostgreSQL keeps a row's former self in its file. SQLite overwrites it (secure_delete)."""
     if connection.vendor == "postgresql" and CaseKey.objects.filter(erased_at__lte=now).exists():
         with connection.cursor() as cursor:
-            cursor.execute(f"VACUUM FULL {CaseKey._meta.db_table}")
+            cursor.execute("SELECT history_purge_keys()")  # as the table's owner, whoever serves
 
 
 def encrypt(text: str) -> str:

@@ -166,17 +166,20 @@ def test_a_new_key_is_one_that_works(settings):
 
 
 ERASE_AND_LOOK = """
+from django.core.management import call_command
 from django.db import connection
 from django.utils import timezone
 from history.casekeys import CaseKey, purge_erased
 
-with connection.schema_editor() as editor:
-    editor.create_model(CaseKey)
+call_command("migrate", "history", verbosity=0)
+cursor = connection.cursor()
+cursor.execute("CREATE ROLE ward_server; GRANT SELECT, UPDATE ON history_casekey TO ward_server")
 erased, kept = CaseKey.objects.create(), CaseKey.objects.create()
 secrets = [erased.secret, kept.secret]
 for step in (erased.erase, purge_erased):
+    cursor.execute("SET ROLE ward_server")
     step(timezone.now())
-    cursor = connection.cursor()
+    cursor.execute("RESET ROLE")
     cursor.execute("CHECKPOINT")
     (file,) = cursor.execute("SELECT pg_read_binary_file(pg_relation_filepath('history_casekey'))").fetchone()
     print(secrets[0] in file, secrets[1] in file)
@@ -184,7 +187,7 @@ for step in (erased.erase, purge_erased):
 
 
 @pytest.mark.only_on("postgresql")
-def test_an_erased_key_leaves_the_file_of_its_table_with_the_purge(settings):
+def test_an_erased_key_leaves_the_file_of_its_table_with_the_purge_of_a_role_that_does_not_own_it(settings):
     # On a server of its own: an open transaction of another test would hold the old row back.
     call = ["bin/with-postgresql", sys.executable, "manage.py", "shell", "--no-imports", "-c", ERASE_AND_LOOK]
     done = subprocess.run(call, cwd=settings.BASE_DIR, capture_output=True, text=True, check=False)

@@ -33,65 +33,78 @@ from files.storage import holds, place_of, store
 from history.anchors import Anchor, NotAnAnchor
 from home.backups import databases
 from home.backups.errors import (
-    ContentsLost,
     NotABackup,
     NotEmpty,
+    NotWhole,
     OtherEngine,
     OtherKeys,
     OtherProgram,
     OtherUser,
     ToolFailed,
 )
+from home.backups.rehearsing import Rehearsal
 
 FORMAT = 1
 PREFIX, SUFFIX = "ward-", ".tar.gz.age"
-LACKING = "-lacking"  # in the name of a backup without all contents
+LACKING = "-lacking"  # in the name of a backup that is not whole
 _SCRATCH = "backup-in-hand-"
 _PARTS = ("manifest.json", "anchor.txt", "database")
 _STORED = re.compile(r"files/[0-9a-f]{2}/[0-9a-f]{2}/[0-9a-f]{64}")
 
 
-def write(folder: Path, recipients: Sequence[str], at: datetime, *, keep: int | None = None) -> Path:
-    """控えを作る: the file appears in `folder` when it is written to its end; then only the newest `keep` stay.
+def write(
+    folder: Path, recipients: Sequence[str], at: datetime, *, keep: int | None = None, rehearse: bool = False
+) -> Path:
+    """控えを作る: the file appears in `folder` when it is written to its end; then only it and the newest stay, `keep`.
 
-    `recipients`: public keys of age. Raises Damaged, ToolFailed, and ContentsLost when the file lacks something.
+    `recipients`: public keys of age. `rehearse`: it counts as whole only once it was restored and proved.
+    Raises Damaged, ToolFailed, and NotWhole when the file is there and lacks something.
     """
     with _scratch() as scratch:
         for cut_off in folder.glob(f"{PREFIX}*.unfinished"):
             cut_off.unlink()
-        anchor = Anchor.now(at)  # before the copy, which then holds it
-        about = {
-            "format": FORMAT,
-            "made_at": at.isoformat(),
-            "program": _program(),
-            "migrations": sorted(MigrationRecorder(connection).applied_migrations()),
-            "engine": connection.vendor,
-            "links": anchor.count,
-        }
-        (scratch / "manifest.json").write_text(json.dumps(about), encoding="utf-8")
-        (scratch / "anchor.txt").write_text(anchor.signed, encoding="utf-8")
-        databases.copy_to(scratch / "database")
-        # The quickest packing: PostgreSQL's copy, PDFs and pictures are packed already.
-        with tarfile.open(scratch / "tar", "w:gz", compresslevel=1) as archive:
-            for part in _PARTS:
-                archive.add(scratch / part, arcname=part)
-            lost = _add_contents(archive)
-        done = folder / f"{PREFIX}{at:%Y%m%d-%H%M%S}{LACKING if lost else ''}{SUFFIX}"
-        unfinished = done.with_suffix(".unfinished")
-        keys = [word for key in recipients for word in ("--recipient", key)]
+        lost = _pack(scratch, at)
+        rehearsal = Rehearsal(scratch) if rehearse and not lost else None
+        name = f"{PREFIX}{at:%Y%m%d-%H%M%S}"
+        unfinished = folder / f"{name}.unfinished"
+        keys = [f"--recipient={key}" for key in [*recipients, *([rehearsal.recipient] if rehearsal else [])]]
         try:
             databases.run(["age", *keys, "--output", str(unfinished), str(scratch / "tar")])
+            (scratch / "tar").unlink()  # the rehearsal needs the room
             _sync(unfinished)  # before an older one goes for it
-            os.replace(unfinished, done)
+            found = rehearsal.faults(unfinished) if rehearsal else ""
+            done = unfinished.replace(folder / f"{name}{LACKING if lost or found else ''}{SUFFIX}")
             _sync(folder)
         finally:
             unfinished.unlink(missing_ok=True)
     if keep is not None:
-        _keep_newest(folder, keep)
-    if lost:
-        raise ContentsLost(done, lost)
+        _keep_newest(done, keep)
+    if lost or found:
+        raise NotWhole(done, lost, found)
     note_made()
     return done
+
+
+def _pack(scratch: Path, at: datetime) -> list[str]:
+    """Leave all parts in `scratch`/tar; answers the stored files that it lacks."""
+    anchor = Anchor.now(at)  # before the copy, which then holds it
+    about = {
+        "format": FORMAT,
+        "made_at": at.isoformat(),
+        "program": _program(),
+        "migrations": sorted(MigrationRecorder(connection).applied_migrations()),
+        "engine": connection.vendor,
+        "links": anchor.count,
+    }
+    (scratch / "manifest.json").write_text(json.dumps(about), encoding="utf-8")
+    (scratch / "anchor.txt").write_text(anchor.signed, encoding="utf-8")
+    databases.copy_to(scratch / "database")
+    # The quickest packing: PostgreSQL's copy, PDFs and pictures are packed already.
+    with tarfile.open(scratch / "tar", "w:gz", compresslevel=1) as archive:
+        for part in _PARTS:
+            archive.add(scratch / part, arcname=part)
+            (scratch / part).unlink()
+        return _add_contents(archive)
 
 
 def _add_contents(archive: tarfile.TarFile) -> list[str]:
@@ -144,17 +157,18 @@ def last_made() -> datetime | None:
         return None
 
 
-def _keep_newest(folder: Path, number: int) -> None:
-    """Those that lack something push no whole one out."""
+def _keep_newest(made: Path, number: int) -> None:
+    """Those that lack something push no whole one out; `made` is the newest, whatever the clock told the others."""
     for mark in ("", LACKING):
-        for path in sorted(folder.glob(f"{PREFIX}????????-??????{mark}{SUFFIX}"))[:-number]:
+        alike = made.parent.glob(f"{PREFIX}????????-??????{mark}{SUFFIX}")
+        for path in sorted(alike, key=lambda path: (path == made, path))[:-number]:
             path.unlink()
 
 
 def read(path: Path, identity: Path) -> str:
     """控えを戻す: into an empty database and an empty store; answers the anchor that the trail must reach.
 
-    `identity`: the file with age's private key. Raises what home.backups.errors holds, before anything is loaded.
+    `identity`: the file with age's private key. Raises what home.backups.errors holds, and leaves both empty then.
     """
     _require_owner()
     databases.require_empty()
@@ -175,11 +189,18 @@ def read(path: Path, identity: Path) -> str:
             Anchor.read(anchor)
         except NotAnAnchor:
             raise OtherKeys from None
-        databases.load_from(scratch / "database")
+        _load(scratch)
+        return anchor
+
+
+def _load(scratch: Path) -> None:
+    """The contents first: they can be taken out again, a loaded database cannot."""
+    with ExitStack() as undoing:
         for path in (scratch / "files").glob("*/*/*"):
             with path.open("rb") as content:
-                store().save(place_of(path.name), File(content))
-        return anchor
+                undoing.callback(store().delete, store().save(place_of(path.name), File(content)))
+        databases.load_from(scratch / "database")
+        undoing.pop_all()
 
 
 def _require_owner() -> None:
@@ -234,8 +255,9 @@ def _opened(path: Path) -> Iterator[int]:
         os.close(descriptor)
 
 
-def _holds_contents() -> bool:
+def _holds_contents(folder: str = "") -> bool:
     try:
-        return any(store().listdir(""))
+        folders, files = store().listdir(folder)
     except FileNotFoundError:  # the folder is made with the first content
         return False
+    return bool(files) or any(_holds_contents(f"{folder}{name}/") for name in folders)

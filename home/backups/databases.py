@@ -45,7 +45,7 @@ def run(call: Sequence[str], **variables: str) -> str:
     except FileNotFoundError:
         raise ToolFailed(call[0], "このプログラムがありません") from None
     if done.returncode:
-        raise ToolFailed(call[0], done.stderr)
+        raise ToolFailed(call[0], done.stderr or done.stdout)
     return done.stdout
 
 

@@ -19,7 +19,8 @@ class ToolFailed(DomainError):
     """外のプログラムの失敗: what it said."""
 
     def __init__(self, tool: str, said: str) -> None:
-        super().__init__(f"{tool} が失敗しました：{said.strip() or '理由は示されませんでした'}")
+        self.said = said.strip() or "理由は示されませんでした"
+        super().__init__(f"{tool} が失敗しました：{self.said}")
 
 
 class NotABackup(DomainError):
@@ -69,11 +70,13 @@ class OtherUser(DomainError):
         super().__init__(f"{settings.VAR_DIR} の持ち主は {owner} です。{owner} として実行してください。")
 
 
-class ContentsLost(DomainError):
-    """内容の欠けた控え: it was made of what there is; only the whole ones before it may hold the rest."""
+class NotWhole(DomainError):
+    """欠けのある控え: it was made of what there is; only the whole ones before it may hold the rest.
 
-    def __init__(self, made: Path, files: Sequence[str]) -> None:
-        super().__init__(
-            f"{made} を作りましたが、保管したファイルのうち{len(files):,}件は、内容が失われたか変わっています："
-            f"{'、'.join(files[:5])}。欠けのない控えは、これとは別に数えて残します。"
-        )
+    `files`: those whose content is gone or altered; else `found`, what a restore said of it.
+    """
+
+    def __init__(self, made: Path, files: Sequence[str], found: str) -> None:
+        lost = f"保管したファイルのうち{len(files):,}件は、内容が失われたか変わっています：{'、'.join(files[:5])}"
+        why = lost if files else f"試しに戻すと、異常がありました（{found}）"
+        super().__init__(f"{made} を作りましたが、{why}。欠けのない控えは、これとは別に数えて残します。")

@@ -1,5 +1,6 @@
 """控え: what was backed up comes back whole, for who has the key, and only into an empty place."""
 
+import errno
 import os
 import re
 import resource
@@ -21,8 +22,9 @@ from files.models import StoredFile
 from files.services import discard, store
 from files.storage import place_of
 from files.storage import store as storage
-from history import signing
+from history import signing, triggers
 from history.casekeys import CaseKey
+from history.links import Link
 from history.writing import SYSTEM
 from home.backups import archives, databases
 from home.backups.errors import Damaged
@@ -227,3 +229,41 @@ def test_an_address_without_a_host_is_understood_and_its_password_stands_in_no_c
     assert "aikotoba" not in " ".join(call)
     assert environment["PGPASSWORD"] == "aikotoba"
     assert b"history_casekey" in (tmp_path / "copy").read_bytes()
+
+
+def test_a_backup_that_does_not_prove_itself_in_a_rehearsal_pushes_no_whole_one_out(ward, key, settings, tmp_path):
+    settings.VAR_DIR = tmp_path
+    call_command("backup", tmp_path, to=[key[1]], keep=1, rehearse=True)
+    (whole,) = tmp_path.iterdir()
+    with transaction.atomic():
+        standing = triggers.drop(connection)
+        connection.cursor().execute("DELETE FROM history_link WHERE sequence = %s", [Link.objects.earliest("pk").pk])
+        triggers.install(connection, standing)
+    with pytest.raises(CommandError, match=r"-lacking.*試しに戻すと.*2件の異常"):
+        call_command("backup", tmp_path, to=[key[1]], keep=1, rehearse=True)
+    assert (whole.exists(), len([*tmp_path.iterdir()])) == (True, 2)
+
+
+def test_after_the_clock_was_set_back_the_backup_just_made_is_the_one_that_stays(key, tmp_path):
+    (tmp_path / "ward-20990101-030000.tar.gz.age").write_text("made before the clock was set back")
+    made = archives.write(tmp_path, [key[1]], timezone.localtime(), keep=1)
+    assert [*tmp_path.iterdir()] == [made]
+
+
+@pytest.mark.only_on("sqlite")
+def test_a_restore_that_ran_out_of_room_can_be_made_again(ward, key, settings, monkeypatch, tmp_path):
+    made = archives.write(tmp_path, [key[1]], timezone.localtime())
+    empty = {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": tmp_path / "files"}}
+    settings.STORAGES = {**settings.STORAGES, "files": empty}
+    monkeypatch.setattr(databases, "require_empty", lambda: None)
+    monkeypatch.setattr(databases, "_file", lambda: str(tmp_path / "restored"))
+
+    def no_room(path):
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    with monkeypatch.context() as full:
+        full.setattr(databases, "load_from", no_room)
+        with pytest.raises(OSError, match="No space"):
+            archives.read(made, key[0])
+    archives.read(made, key[0])
+    assert storage().exists(place_of(ward.digest))

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from history.errors import DomainError
 from home.backups import archives
-from home.backups.errors import ContentsLost
+from home.backups.errors import NotWhole
 from home.stopping import tidy_on_term
 
 
@@ -26,15 +26,16 @@ class Command(BaseCommand):
             "--to", action="append", required=True, metavar="KEY", help="開けられる人の公開鍵（age1…）。いくつでも"
         )
         parser.add_argument("--keep", type=int, metavar="N", help="新しい順にN個を残し、ほかの控えを消す")
+        parser.add_argument("--rehearse", action="store_true", help="使い捨ての場所に試しに戻し、履歴を検証する")
 
     @tidy_on_term()
-    def handle(self, *args: Any, folder: Path, to: list[str], keep: int | None, **options: Any) -> None:
+    def handle(self, *args: Any, folder: Path, to: list[str], keep: int | None, rehearse: bool, **options: Any) -> None:
         """The path of the new file."""
         if not folder.is_dir() or (keep is not None and keep < 1):
             raise CommandError("フォルダーがないか、--keep が1より小さい数です。", returncode=2)
         try:
-            done = archives.write(folder, to, timezone.localtime(), keep=keep)
-        except ContentsLost as lost:
+            done = archives.write(folder, to, timezone.localtime(), keep=keep, rehearse=rehearse)
+        except NotWhole as lost:
             raise CommandError(str(lost)) from lost
         except (DatabaseError, DomainError, OSError) as refusal:
             raise CommandError(f"控えを作れませんでした。{refusal}") from refusal

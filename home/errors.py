@@ -74,7 +74,8 @@ def is_away(error: BaseException | None) -> bool:
 def is_full(error: BaseException | None) -> bool:
     """Whether the disk took no more, of a file or of either database."""
     if isinstance(error, OperationalError):
-        return "disk is full" in str(error) or getattr(error.__cause__, "sqlstate", "") == "53100"
+        code = getattr(error.__cause__, "sqlite_errorname", "") or getattr(error.__cause__, "sqlstate", "")
+        return code in {"SQLITE_FULL", "SQLITE_IOERR_SHMSIZE", "53100"}
     return isinstance(error, OSError) and error.errno in {errno.ENOSPC, errno.EDQUOT}
 
 

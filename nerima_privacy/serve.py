@@ -61,7 +61,7 @@ def make_administrator() -> None:
 
 def _migrate() -> None:
     """Migrate when something is to be applied: an idle run would build every model of the history for nothing."""
-    checks.refuse_newer_tables()
+    checks.refuse_wrong_database()
     if not newer.is_migrated():
         call_command("migrate", interactive=False, verbosity=0)
 

@@ -113,9 +113,22 @@ def _newer_tables() -> list[str]:
     return [f"{error.msg}{error.hint}" for error in newer.check(["default"])]
 
 
-def refuse_newer_tables() -> None:
-    """新しいデータベース: an earlier program does not even prepare it; `migrate` finds nothing missing there."""
-    _refuse(_newer_tables())
+def refuse_wrong_database() -> None:
+    """準備の前の検査: a database that does not open, is of a later program, or is empty where a ward was."""
+    from django.db import DatabaseError, connection
+
+    try:
+        is_empty = not connection.introspection.table_names()
+    except DatabaseError as error:
+        _refuse([f"データベースを開けません。接続先と空き容量を確かめてください（{str(error).splitlines()[0]}）。"])
+    _refuse(_newer_tables())  # `migrate` finds nothing missing there
+    if is_empty and is_production() and any(map(Path.exists, (settings.HISTORY_ANCHOR, settings.LAST_BACKUP))):
+        _refuse(
+            [
+                f"{settings.VAR_DIR} は使われていた区のフォルダーですが、データベースが空です。"
+                "接続先を確かめるか、bin/restore で控えを戻してください。"
+            ]
+        )
 
 
 def close_connections() -> None:

@@ -10,6 +10,8 @@ def sqlite(path: Path) -> dict:
     return {
         "ENGINE": "history.databases.sqlite3",
         "NAME": path,
+        # A new connection reads the whole schema, and the first must write a file: a full disk would stop readers too.
+        "CONN_MAX_AGE": None,
         "OPTIONS": {
             "transaction_mode": "IMMEDIATE",
             "timeout": 30,

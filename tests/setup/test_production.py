@@ -264,3 +264,12 @@ def test_collected_files_carry_names_that_follow_from_their_content_and_lie_ther
     assert texts
     assert all(re.search(r"\.[0-9a-f]{12}\.(css|js)$", served) for served in texts.values())
     assert [served for served in texts.values() if not (static / f"{served}.gz").is_file()] == []
+
+
+@once
+def test_an_empty_database_in_the_folder_of_a_ward_that_was_used_is_not_made_a_new_ward(tmp_path):
+    (tmp_path / "last-backup").touch()
+    keys = {"SECRET_KEY": SECRET_KEY, "CASE_KEYS": CASE_KEYS, "HISTORY_KEY": HISTORY_KEY}
+    environment = production(**keys, ALLOWED_HOSTS="ward.example", VAR_DIR=str(tmp_path))
+    done = run("-m", "nerima_privacy.serve", environment=environment)
+    assert (done.returncode, "bin/restore で控えを戻してください" in done.stderr) == (3, True), done.stderr

@@ -149,10 +149,13 @@ def state_of_job(folder: Path, job: str) -> str:
         return ward.execute("SELECT state FROM notices_job WHERE id = ?", [job]).fetchone()[0]
 
 
-def test_the_served_ward_does_a_job_to_its_end(first_start, folder):
-    with served(folder):
+def test_the_served_ward_does_a_job_to_its_end_and_is_still_read_when_no_file_can_grow(first_start, folder):
+    with served(folder) as (_, address):
         job = in_ward(folder, PRINT_SOME)
         eventually(lambda: state_of_job(folder, job) not in {"waiting", "running"})
+        for process in processes_of(folder):
+            resource.prlimit(process, resource.RLIMIT_FSIZE, (0, 0))
+        assert [urllib.request.urlopen(f"{address}public/").status for _ in range(4)] == [200] * 4
     assert state_of_job(folder, job) == "done"
     assert [path for path in (folder / "files").rglob("*") if path.is_file()]
 

@@ -28,7 +28,7 @@ class DomainErrorMiddleware:
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         """The page for a domain error, or for a database that takes no writes now; None leaves the rest to Django."""
         if answer := unavailable(request, exception):
-            logger.warning("%s could not write to the database", request.path)
+            logger.warning("could not write to the database")
             return answer
         if not isinstance(exception, DomainError) or isinstance(exception, NotPermitted):
             return None

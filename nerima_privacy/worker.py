@@ -100,7 +100,7 @@ def _leave_with(call: Any) -> None:
     except SystemExit as leaving:
         status = leaving.code if isinstance(leaving.code, int) else 0
     except BaseException:
-        sys.excepthook(*sys.exc_info())
+        logger.exception("背景処理のプログラムが、誤りで終わります。")
     finally:
         sys.stderr.flush()
         os._exit(status)

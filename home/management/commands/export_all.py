@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from history.errors import DomainError
 from home.leaving import archives
+from home.stopping import tidy_on_term
 
 
 class Command(BaseCommand):
@@ -25,6 +26,7 @@ class Command(BaseCommand):
             help="開示等請求の暗号化した内容（氏名、住所など）も読める形で入れる",
         )
 
+    @tidy_on_term()
     def handle(self, *args: Any, path: Path, open_sealed: bool, **options: Any) -> None:
         """The path of the new file; on standard error what it lacks."""
         if path.exists() or not path.parent.is_dir():

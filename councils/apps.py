@@ -8,7 +8,7 @@ class CouncilsConfig(AppConfig):
     verbose_name = "審議会"
 
     def ready(self) -> None:
-        from councils import search, search_minutes
+        from councils import search, search_meetings, search_minutes
         from councils.demo import load_council
         from councils.distributing import register_work
         from councils.keeping import register_purposes
@@ -32,6 +32,7 @@ class CouncilsConfig(AppConfig):
         register_packet()
         register_purposes()
         search.register_documents()
+        search_meetings.register_documents()
         search_minutes.register_documents()
         register_mentions()
         register_part(load_council)

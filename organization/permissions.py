@@ -202,6 +202,7 @@ RECORDS = {
     "view_outsourcingversion": Rule("外部委託記録票を見る", _SEE_RECORD),
     "view_provisionversion": Rule("外部提供記録票を見る", _SEE_RECORD),
     "print_record": Rule("記録票の印刷", _SEE_RECORD),
+    "print_records": page("記録票のまとめた印刷"),
     "create_proposal": Rule("案件の起案", {Role.CLERK: own(), Role.HEAD: own(), Role.SYSTEM: ward()}),
     "edit_proposal": Rule("案件の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
     # The number comes from the ward's document system, before or after the decision.

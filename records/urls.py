@@ -50,6 +50,7 @@ urlpatterns = [
     path("partners/<int:pk>/edit/", views.edit_partner, name="edit_partner"),
     path("criteria/", views.criterion_list, name="criterion_list"),
     path("records/<kind:kind>/<int:pk>/sheet.pdf", views.print_record, name="print_record"),
+    path("records/<kind:kind>/print/", views.print_records, name="print_records"),
     path("records/<kind:kind>/<int:pk>/remove/", views.remove_record, name="remove_record"),
     path("records/<kind:kind>/<int:pk>/revise/", views.revise_record, name="revise_record"),
     path("records/<kind:kind>/<int:pk>/supervision/", views.supervision, name="supervision"),

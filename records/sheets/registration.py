@@ -4,6 +4,8 @@ from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any
 
+from exchange import batches
+from exchange.batches import Batch
 from printing.sheets import Sheet, register
 from records.kinds import KINDS
 from records.models import RecordVersion
@@ -28,10 +30,26 @@ _SHEETS: dict[str, tuple[Any, Callable[[Any], Mapping[str, Any]]]] = {
     "provision": (provision, provision_values),
 }
 
+BATCHES = {
+    code: Batch(
+        code=f"{code}-records",
+        sheet=kind.sheet_code,
+        title=kind.label,
+        headings=("業務登録番号", "業務の名称"),
+        action="print_record",
+        number=lambda record: record.activity_number,
+        name=str,
+        place=lambda record: record.department_name,
+        related=kind.related,
+    )
+    for code, kind in KINDS.items()
+}
+
 
 def register_sheets() -> None:
     """Called once, while the application starts."""
     for kind in KINDS.values():
+        batches.register(BATCHES[kind.code])
         module, values = _SHEETS[kind.code]
         register(
             Sheet(

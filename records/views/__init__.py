@@ -8,7 +8,7 @@ from records.views.endings import answer_ending
 from records.views.filing import export_filing_text, export_filing_word, filing_text, number_proposal
 from records.views.flows import flow_map
 from records.views.inquiries import answer_inquiry, ask_again, ask_inquiry, close_inquiry, view_inquiry
-from records.views.lists import proposal_list, record_list
+from records.views.lists import print_records, proposal_list, record_list
 from records.views.paper_parts import (
     attach_policies,
     edit_attachment,
@@ -110,6 +110,7 @@ __all__ = [
     "print_checklist",
     "print_paper",
     "print_record",
+    "print_records",
     "print_survey_sheet",
     "proposal_checks",
     "proposal_history",

@@ -1,18 +1,21 @@
 """一覧: proposals, and the records in force on a day."""
 
+from datetime import date
 from typing import Any
 from urllib.parse import urlencode
 
 from django.db.models import Count, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils import timezone
 
 from common import exporting
 from common.paging import page_of
 from common.views import as_of
 from common.wareki import format_date
+from exchange.batch_pages import bar, print_selected
 from exchange.states import by_number
 from organization import rules
 from records import exports, narrowing
@@ -20,6 +23,7 @@ from records.hits import PROPOSAL
 from records.kinds import KINDS, RecordKind
 from records.models import Proposal
 from records.search import VERSIONS
+from records.sheets.registration import BATCHES
 from records.states import Status
 from records.views.framing import list_frame, select_box
 from search.queries import matches
@@ -73,12 +77,8 @@ def record_list(request: HttpRequest, kind: RecordKind) -> HttpResponse:
     """電算結合・目的外利用・外部委託・外部提供の一覧: the records of a kind in force on a day, or over by then."""
     asked, state = as_of(request), request.GET.get("state", "")
     shown = narrowing.STATES.get(state, "")
-    rows, narrowed = narrowing.narrowed(
-        _listed(kind, narrowing.standing(kind, state, asked.day)), request.GET, asked.day
-    )
+    rows, narrowed = _found(kind, request.GET, asked.day)
     words = request.GET.get("q", "").strip()
-    if words:
-        rows = rows.filter(VERSIONS[kind.code].matches(words))
     columns = exports.record_columns(kind, asked.day, with_state=bool(shown))
     if exporting.asked(request):
         return exporting.answer(request, exporting.of(kind.short, columns, rows.iterator(), asked.day), rows)
@@ -95,11 +95,29 @@ def record_list(request: HttpRequest, kind: RecordKind) -> HttpResponse:
             select_box("state", "効力", narrowing.STATES.items(), state, everything=narrowing.IN_FORCE),
         ],
         "clear_url": "?" if words or holder or shown else "",
+        "batch": bar(BATCHES[kind.code], reverse("print_records", args=[kind]), request.GET.urlencode(), page.total),
         **exporting.offer(request, columns),
         **narrowed,
     }
     listed = [(record, exports.standing(record, asked.day) if shown else None) for record in page.rows]
     return render(request, f"records/{kind.list_page}.html", {"list": frame, "page": page, "rows": listed})
+
+
+def print_records(request: HttpRequest, kind: RecordKind) -> HttpResponse:
+    """記録票のまとめた印刷: the address carries the list's filters; who comes here by a new sign-in finds the list."""
+    if request.method != "POST":
+        return record_list(request, kind)
+    rows, _ = _found(kind, request.GET, as_of(request).day)
+    return print_selected(request, BATCHES[kind.code], rows, list_page=kind.list_page)
+
+
+def _found(kind: RecordKind, asked: QueryDict, day: date) -> tuple[QuerySet, dict[str, Any]]:
+    """The rows that the address asks for, and what ui/list.html says of its conditions."""
+    standing = narrowing.standing(kind, asked.get("state", ""), day)
+    rows, narrowed = narrowing.narrowed(_listed(kind, standing), asked, day)
+    if words := asked.get("q", "").strip():
+        rows = rows.filter(VERSIONS[kind.code].matches(words))
+    return rows, narrowed
 
 
 def _listed(kind: RecordKind, records: QuerySet) -> QuerySet:

@@ -102,6 +102,7 @@ EXCUSED = {
     "print_file_entry": "a PDF",
     "print_activities": "answers a POST with a PDF; its question is opened by test_batch_print.py",
     "print_file_entries": "as print_activities",
+    "print_records": "as print_activities",
     "download_file": "a file as it was stored",
     "restart_job": "answers a POST and leads to the job",
     "cancel_job": "answers a POST and leads to the job",

@@ -17,6 +17,7 @@ from records.flows import Flow, by_division, division, joined
 from records.kinds import KINDS
 
 MOST_SIDES = 40  # in one column
+MOST_STRONG = 30  # lines that an eye can follow; those of fewer records are drawn faintly behind them
 WIDTH, ROW, HEAD = 1200, 24, 40
 LEFT, RIGHT = 340, 860  # where the lines begin and end
 _MIDDLE = (LEFT + RIGHT) // 2
@@ -28,12 +29,16 @@ _LONGEST = 22  # characters of a name that fit beside the lines
 
 @dataclass(frozen=True)
 class Side:
-    """図の一方: a name, as much of it as fits, the number of its records, and the height at which it stands."""
+    """図の一方: a name, as much of it as fits, the number of its records, and the height at which it stands.
+
+    `narrowing`: the condition of the page that leaves this side alone; empty for the partners that are drawn as one.
+    """
 
     name: str
     short: str
     count: int
     y: int
+    narrowing: dict[str, str]
 
 
 @dataclass(frozen=True)
@@ -44,6 +49,7 @@ class Line:
     path: str
     thickness: str
     url: str
+    is_faint: bool
 
 
 @dataclass(frozen=True)
@@ -60,6 +66,11 @@ class Picture:
     right_edge: int = RIGHT + _GAP
 
     @property
+    def faint(self) -> int:
+        """How many lines are drawn faintly."""
+        return sum(line.is_faint for line in self.lines)
+
+    @property
     def kinds(self) -> list[tuple[str, str]]:
         """凡例: code and word of each kind that is drawn."""
         drawn = {line.flow.kind.code for line in self.lines}
@@ -71,18 +82,20 @@ def picture(found: Collection[Flow], day: date) -> Picture:
     is_by_division = len({flow.source for flow in found}) > MOST_SIDES
     shown, others = _without_rare(by_division(found) if is_by_division else found)
     height = HEAD + ROW * max(len({flow.source for flow in shown}), len({flow.target for flow in shown}), 1)
-    left = _column(_counts(shown, "source"), _in_order_of_the_ward, height)
-    right = _column(_counts(shown, "target"), _means(shown, left).__getitem__, height)
+    left = _column(_counts(shown, "source"), _in_order_of_the_ward, height, others)
+    right = _column(_counts(shown, "target"), _means(shown, left).__getitem__, height, others)
     most = max((flow.count for flow in shown), default=1)
     lines = [
         Line(
             flow,
             _path(left[flow.source].y + _SHIFTS[flow.kind.code], right[flow.target].y + _SHIFTS[flow.kind.code]),
-            f"{_THIN + (_THICK - _THIN) * sqrt(flow.count / most):.1f}",
+            f"{_THIN + (_THICK - _THIN) * sqrt(flow.count / most) * (place < MOST_STRONG):.1f}",
             flow.url(day, to_anybody=flow.target == others),
+            is_faint=place >= MOST_STRONG,
         )
-        for flow in sorted(shown, key=lambda flow: -flow.count)  # the thin ones last, so that none is hidden
+        for place, flow in enumerate(sorted(shown, key=lambda flow: -flow.count))
     ]
+    lines.sort(key=lambda line: not line.is_faint)  # of the strong ones the thin last, so that none is hidden
     return Picture(height, list(left.values()), list(right.values()), lines, is_by_division)
 
 
@@ -117,13 +130,19 @@ def _means(found: Collection[Flow], left: Mapping[Any, Side]) -> dict[Any, float
     return means
 
 
-def _column(counts: Mapping[Any, int], order: Callable[[Any], Any], height: int) -> dict[Any, Side]:
+def _column(counts: Mapping[Any, int], order: Callable[[Any], Any], height: int, others: str) -> dict[Any, Side]:
     """The sides of a column from top to bottom, spread over the whole height."""
     step = (height - HEAD) / max(1, len(counts))
     return {
-        side: Side(str(side), _short(str(side)), counts[side], round(HEAD + step * (place + 0.5)))
+        side: Side(str(side), _short(str(side)), counts[side], round(HEAD + step * (place + 0.5)), _only(side, others))
         for place, side in enumerate(sorted(counts, key=order))
     }
+
+
+def _only(side: Department | str, others: str) -> dict[str, str]:
+    if isinstance(side, Department):
+        return {"department": str(side.pk)}
+    return {} if side == others else {"partner": side}
 
 
 def _short(name: str) -> str:

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from organization.models import Department, DepartmentKind, Role
 from records import flows
-from records.flow_picture import HEAD, MOST_SIDES, picture
+from records.flow_picture import HEAD, MOST_SIDES, MOST_STRONG, picture
 from records.flows import Flow
 from records.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.organization.factories import person
@@ -107,3 +107,17 @@ def test_the_picture_has_every_record_and_no_more_names_than_fit(partners, depar
     assert drawn.is_by_division == (departments > MOST_SIDES)
     assert all("holder=" in line.url for line in drawn.lines)
     assert any("partner=" not in line.url for line in drawn.lines) == (partners > MOST_SIDES)
+
+
+def test_of_many_lines_those_of_the_most_records_are_drawn_strongly_over_the_others():
+    drawn = picture(many(MOST_STRONG + 5, 8), DAY)
+    assert [line.is_faint for line in drawn.lines] == [True] * 5 + [False] * MOST_STRONG
+    assert {line.flow.count for line in drawn.lines if line.is_faint} == {1, 2, 3, 4, 5}
+
+
+@pytest.mark.django_db
+def test_a_name_in_the_picture_leads_to_its_own_flows_of_the_same_day(clerk):
+    file = decided(LINKAGE, partner_name="ABC")
+    shown = clerk.get(reverse("flow_map"), {"as_of": "R4.6.30"}).text
+    assert f'href="?as_of=R4.6.30&amp;department={file.department_id}"' in shown
+    assert 'href="?as_of=R4.6.30&amp;partner=ABC"' in shown

@@ -102,6 +102,15 @@ def test_what_is_missing_is_marked_until_it_is_typed(editor):
     expect(box(editor, "purpose")).to_contain_class("is-miss")
 
 
+def test_the_list_of_sheets_says_of_the_open_one_what_it_lacks_now(ward):
+    editor = ward.window("shuno-tanto")
+    editor.goto(f"/records/linkage/{collection_draft([BUSINESS], **FILLED).pk}/edit/")
+    line = editor.locator(".secs [aria-current]")
+    expect(line).to_contain_text("記入済み")
+    field(editor, "電算結合の目的").fill("")
+    expect(line).to_contain_text("不足あり")
+
+
 def test_a_link_of_what_is_missing_leads_to_its_field(editor):
     editor.locator(".miss").get_by_role("link", name="相手方の名称").click()
     expect(field(editor, "相手方の名称")).to_be_focused()

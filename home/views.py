@@ -37,7 +37,7 @@ def home(request: HttpRequest) -> HttpResponse:
         *matter_waiting.groups(user, today),
         *referral_waiting.groups(user, today),
         *council_waiting.groups(user, today),
-        *waiting.groups(user),
+        *waiting.groups(user, today),
         *assessment_waiting.groups(user, today),
         *file_waiting.groups(user, today),
         *survey_waiting.groups(user, today),

@@ -6,14 +6,18 @@ Each group is one statement, with the number of all rows beside the first of the
 from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
+from datetime import date
+from functools import partial
 
-from django.db.models import Count, F, Q, QuerySet, Window
+from django.db.models import Count, F, Q, QuerySet, Subquery, Window
 from django.db.models.functions import RowNumber
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import Truncator
 
 from common.wareki import format_date
+from councils import readiness
+from councils.models import Meeting
 from organization import rules
 from organization.models import Role, User
 from records.inquiring import waiting_for
@@ -36,6 +40,7 @@ class Row:
     day: str = ""
     days_left: int | None = None
     ask_url: str = ""  # where a question about it is answered
+    step_url: str = ""  # where its button leads, if not to the thing itself
 
 
 @dataclass(frozen=True)
@@ -60,13 +65,13 @@ class Group:
 _LAST = {"to_decide", "drafts", "own_drafts", "activity_drafts"}
 
 
-def groups(user: User) -> list[Group]:
+def groups(user: User, today: date) -> list[Group]:
     """What waits for `user`, the most pressing first; only groups with something in them."""
     makers = [
         ("confirm_provision", _confirmations),
         ("answer_inquiry", _inquiries),
         ("approve_proposal", _to_approve),
-        ("accept_proposal", _at_the_office),
+        ("accept_proposal", partial(_at_the_office, today=today)),
         ("register_activity", _to_register),
         ("request_approval", _drafts),
         ("submit_proposal", _own_drafts),
@@ -108,11 +113,11 @@ def _inquiries(user: User) -> Group:
 
 def _to_approve(user: User) -> Group:
     rows = rules.permitted(Proposal.objects.all(), user, "approve_proposal").order_by("pk")
-    group = _proposals("to_approve", "課長の承認を待っている案件", "承認へ", rows, Status.AWAITING_HEAD)
-    return replace(group, day_label="")
+    url = f"{reverse('proposal_list')}?status={Status.AWAITING_HEAD}"
+    return group_of("to_approve", "課長の承認を待っている案件", "", "承認へ", rows, _approval_row, url)
 
 
-def _at_the_office(user: User) -> list[Group]:
+def _at_the_office(user: User, today: date) -> list[Group]:
     """Files to be accepted and files to be decided; one statement for both."""
     kinds = {
         Status.SUBMITTED: ("to_accept", "受付を待っている案件", "審査する", "accept_proposal"),
@@ -123,7 +128,9 @@ def _at_the_office(user: User) -> list[Group]:
     for *_, action in kinds.values():
         asked |= Q(pk__in=rules.permitted(Proposal.objects.all(), user, action).values("pk"))
     order = [F("form_date").asc(), F("pk").asc()]
+    meetings = Meeting.objects.filter(status__in=readiness.UNDER_WAY, papers_due_on__gte=today)
     numbered = Proposal.objects.filter(asked).annotate(
+        papers_due_on=Subquery(meetings.order_by("papers_due_on").values("papers_due_on")[:1]),
         total_rows=Window(Count("pk"), partition_by=F("status")),
         place=Window(RowNumber(), partition_by=F("status"), order_by=order),
     )
@@ -131,15 +138,16 @@ def _at_the_office(user: User) -> list[Group]:
     found = []
     for status, (code, title, action, _) in kinds.items():
         rows, url = [row for row in first if row.status == status], f"{reverse('proposal_list')}?status={status}"
-        found.append(Group(code, title, "提出日", action, list(map(proposal_row, rows)), _total(rows), url))
+        shown = [_review_row(row, today) if status == Status.SUBMITTED else proposal_row(row) for row in rows]
+        found.append(Group(code, title, "提出日", action, shown, _total(rows), url))
     return found
 
 
 def _drafts(user: User) -> Group:
     """Drafts of the department, returned ones first."""
     rows = rules.permitted(Proposal.objects.all(), user, "request_approval")
-    group = _proposals("drafts", "下書きと差し戻された案件", "続ける", _returned_first(rows), Status.DRAFT)
-    return replace(group, day_label="")
+    url = f"{reverse('proposal_list')}?status={Status.DRAFT}"
+    return group_of("drafts", "下書きと差し戻された案件", "", "続ける", _returned_first(rows), proposal_row, url)
 
 
 def _own_drafts(user: User) -> Group:
@@ -162,11 +170,6 @@ def _activity_drafts(user: User) -> Group:
 
 def _returned_first(rows: QuerySet) -> QuerySet:
     return rows.alias(is_returned=~Q(return_reason="")).order_by(F("is_returned").desc(), "-pk")
-
-
-def _proposals(code: str, title: str, action: str, rows: QuerySet, status: Status) -> Group:
-    url = f"{reverse('proposal_list')}?status={status}"
-    return group_of(code, title, "提出日", action, rows, proposal_row, url)
 
 
 def _activities(code: str, title: str, action: str, rows: QuerySet, status: ActivityStatus) -> Group:
@@ -202,6 +205,19 @@ def proposal_row(proposal: Proposal) -> Row:
         state_words=proposal.shown_state.label,
         day=format_date(proposal.form_date, "short") if proposal.form_date else "",
     )
+
+
+def _approval_row(proposal: Proposal) -> Row:
+    return replace(proposal_row(proposal), step_url=reverse("approve_proposal", args=[proposal.pk]))
+
+
+def _review_row(proposal: Proposal, today: date) -> Row:
+    """A file has no term of its own: its days are those until the papers of the next meeting are due."""
+    row = replace(proposal_row(proposal), step_url=reverse("accept_proposal", args=[proposal.pk]))
+    if (due := proposal.papers_due_on) is None:
+        return row
+    detail = f"{row.detail}　次回の会議の資料は{format_date(due, 'short')}まで"
+    return replace(row, detail=detail, days_left=(due - today).days)
 
 
 def _activity_row(version: ActivityVersion) -> Row:

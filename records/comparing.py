@@ -29,9 +29,9 @@ class Compared:
         return cls(label, marks.html(marks.runs(before, after)), marks.html(marks.runs(after, before)))
 
 
-def compared(record: RecordVersion) -> list[Compared]:
-    """The boxes in which `record` differs from the version that it changes; empty for a new record and for an end."""
-    return list(_between(record.replaces, record).values()) if record.is_change and not record.is_end else []
+def compared(record: RecordVersion) -> dict[str, Compared]:
+    """By field, the boxes in which `record` differs from the version that it changes; none of a new one or an end."""
+    return _between(record.replaces, record) if record.is_change and not record.is_end else {}
 
 
 def mended(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordVersion, dict[str, Compared]]:

@@ -17,8 +17,11 @@ from records.services.comments import Part
 from records.states import Status
 from records.views.closing import answer_closed, was_open
 
-# Where the comments become the reason.
-RETURNS = {Status.AWAITING_HEAD: "send_back_proposal", Status.SUBMITTED: "return_proposal"}
+# Where a button leads after saving, by the state of the file: to the step whose reason the comments become, or back.
+THEN = {
+    "return": {Status.AWAITING_HEAD: "send_back_proposal", Status.SUBMITTED: "return_proposal"},
+    "review": {Status.AWAITING_HEAD: "approve_proposal", Status.SUBMITTED: "accept_proposal"},
+}
 
 
 def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
@@ -39,8 +42,8 @@ def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     if form.is_valid():
         services.comment_on_proposal(proposal, part=part, places=places, texts=form.cleaned_data, actor=request.user)
         messages.success(request, "コメントを保存しました。")
-        if request.POST.get("then") == "return":
-            return go_to(request, RETURNS[proposal.status], pk=pk)
+        if pages := THEN.get(request.POST.get("then", "")):
+            return go_to(request, pages[proposal.status], pk=pk)
         return go_to(request, request.get_full_path())
     others = [one for one in said if one not in own]
     context = {

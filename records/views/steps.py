@@ -21,7 +21,7 @@ from organization.models import User
 from records import buffering
 from records.checks.running import Checks, check_file
 from records.commenting import as_reason
-from records.comparing import compared, mended
+from records.comparing import Compared, compared, mended
 from records.forms import (
     AcceptForm,
     ConfirmForm,
@@ -33,7 +33,7 @@ from records.forms import (
     WithoutFieldsForm,
 )
 from records.kinds import kind_of
-from records.models import CommentState, OutOfPurposeUseVersion, Proposal, RecordVersion
+from records.models import CommentState, OutOfPurposeUseVersion, Proposal, RecordVersion, ReviewComment
 from records.presenting import sheet_fragment
 from records.services import inquiries, settling, steps, undoing
 from records.services.locks import StaleStep, file_version, require_version
@@ -104,6 +104,9 @@ PROPOSAL_STEPS = [
     ),
 ]  # fmt: skip
 
+# 審査: a reviewer's way on, and the step that gives the file back instead.
+_STEPS = {page.action: page for page in PROPOSAL_STEPS}
+REVIEWS = {"approve_proposal": _STEPS["send_back_proposal"], "accept_proposal": _STEPS["return_proposal"]}
 # Before these the checks are shown once more: the department's two ways on, and the office's review.
 CHECKED = {"request_approval", "submit_proposal", "approve_proposal", "accept_proposal", "return_proposal"}
 # Before these the comments of the reviews are shown too.
@@ -160,7 +163,7 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
             messages.success(request, page.done)
             return go_to(request, "view_proposal", pk=proposal.pk)
     since_return = mended(proposal, records) if page.action in COMMENTED else {}
-    sheets = _sheets(records if row == proposal else [row], since_return)
+    sheets = _sheets(records if row == proposal else [row], since_return, comments)
     warning = inquiries.warning(proposal) if page.action in SETTLING else ""
     context = {"warning": warning, "page": page, "form": form, "proposal": proposal, "row": row, "sheets": sheets}
     if page.action in COMMENTED:
@@ -174,19 +177,32 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
         context["checks"] = checks = check_file(proposal)
         if page.refuses and request.GET.get("copy") == "checks":
             form.initial["reason"] = "\n".join(filter(None, [initial["reason"], _open_warnings(checks)]))
-    return answer_form(request, "records/step.html", context, invalid=form.is_bound)
+    context["otherwise"] = REVIEWS.get(page.action)
+    template = "records/review.html" if page.action in REVIEWS else "records/step.html"
+    return answer_form(request, template, context, invalid=form.is_bound)
 
 
-def _sheets(records: Sequence[RecordVersion], since_return: Mapping[RecordVersion, Mapping]) -> list[tuple]:
-    """Each sheet with its kind, as it prints, and what became of it: (heading, words for what was before, boxes)."""
+def _sheets(
+    records: Sequence[RecordVersion], since_return: Mapping[RecordVersion, Mapping], comments: Sequence[ReviewComment]
+) -> list[tuple]:
+    """Each sheet with its kind, as it prints, and what became of it: (heading, words for what was before, boxes).
+
+    A box is the name of its field, both texts, and what this review has said of it.
+    """
+    fresh = [one for one in comments if one.state == CommentState.UNDER_REVIEW]
+
+    def boxes(record: RecordVersion, changes: Mapping[str, Compared]) -> list[tuple]:
+        said = [one for one in fresh if one.is_about(record)]
+        return [(name, both, [one for one in said if one.field == name]) for name, both in changes.items()]
+
     return [
         (
             record,
             kind_of(record),
             sheet_fragment(record, marks_changes=True),
             [
-                ("差戻しのあとの直し", "差戻しのとき", since_return.get(record, {}).values()),
-                ("前回承認との比べ", "前回承認", compared(record)),
+                ("差戻しのあとの直し", "差戻しのとき", boxes(record, since_return.get(record, {}))),
+                ("前回承認との比べ", "前回承認", boxes(record, compared(record))),
             ],
         )
         for record in records

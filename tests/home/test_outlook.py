@@ -59,3 +59,16 @@ def test_a_case_that_waits_in_two_ways_is_one_and_rows_that_are_not_shown_count(
     case = Row("誤送付", "/incidents/1/", "", "", "")
     groups = [Group("", "", "", "", [case], total, f"/incidents/?status={total}") for total in (1, 4)]
     assert by_list(groups) == {"/incidents/": 4}
+
+
+def test_a_submitted_file_has_the_days_left_until_the_papers_of_the_next_meeting_are_due(office):
+    def days_left():
+        (group,) = (one for one in office.get(reverse("home")).context["groups"] if one.code == "to_accept")
+        return group.rows[0].days_left
+
+    files.submitted()
+    term, today = sitting().term, timezone.localdate()
+    meeting_of(term, today + timedelta(days=3), papers_due_on=today - timedelta(days=1))
+    assert days_left() is None
+    meeting_of(term, today + timedelta(days=12), papers_due_on=today + timedelta(days=5))
+    assert days_left() == 5

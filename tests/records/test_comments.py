@@ -18,6 +18,7 @@ from tests.organization.factories import person
 from tests.records.cast import NOBODY, OTHERS, OWN, REASON, somebody
 from tests.records.factories import (
     add_sheet,
+    change_of,
     decided,
     draft,
     proposal_in,
@@ -239,3 +240,24 @@ def test_the_pages_ask_as_much_for_many_comments_as_for_one():
         return [*found, statements(lambda: writer.get(editor))]
 
     assert asked(fields=1) == asked(fields=6)
+
+
+@pytest.mark.parametrize(
+    ("role", "review", "back"),
+    [(Role.HEAD, "approve_proposal", "send_back_proposal"), (Role.OFFICE, "accept_proposal", "return_proposal")],
+)
+def test_one_button_of_the_first_page_opens_comparison_comments_checks_and_both_ways_on(role, review, back):
+    change = change_of(the_record(decided()), changed_on="R9.4.1", purpose="給与も照会する。")
+    steps.request_approval(change, actor=SYSTEM)
+    if role == Role.OFFICE:
+        steps.approve_proposal(change, actor=SYSTEM)
+    reviewer = signed_in(person(role, change.department))
+    page, boxes = reverse(review, args=[change.pk]), reverse("comment_on_proposal", args=[change.pk])
+    assert f'href="{page}"' in reviewer.get(reverse("home")).text
+    assert f'href="{boxes}?part=1#id_purpose"' in reviewer.get(page).text
+    assert 'id="id_purpose"' in reviewer.get(boxes).text
+    assert reviewer.post(boxes, {"purpose": WORDS, "then": "review"}).headers["Location"] == page
+    shown = reviewer.get(page).text
+    assert WORDS in shown[shown.index("前回承認との比べ") : shown.index("</table>")]
+    assert "問題のなかった点検" in shown
+    assert f'href="{reverse(back, args=[change.pk])}"' in shown

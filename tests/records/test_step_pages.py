@@ -296,7 +296,7 @@ def test_what_a_change_changes_is_worded_without_asking_the_database(django_asse
     before = the_record(proposal_in(Status.DECIDED, OUTSOURCING))
     record = the_record(change_of(before, contract_renewal="yearly", work="申告書等の処理"))
     with django_assert_num_queries(0):
-        found = {line.label: (line.before, line.after) for line in compared(record)}
+        found = {line.label: (line.before, line.after) for line in compared(record).values()}
     assert found["契約の更新"] == ("", '<b class="chg">年度ごとに契約する</b>')
     assert set(found) == {"契約の更新", "委託内容"}
 
@@ -312,7 +312,7 @@ def test_a_reviewer_sees_what_was_mended_since_the_own_return_of_a_new_sheet(cli
     def shown(user, step):
         client.force_login(user)
         ((_, _, _, comparisons),) = client.get(reverse(step, args=[proposal.pk])).context["sheets"]
-        return {heading: [line.label for line in lines] for heading, _, lines in comparisons if lines}
+        return {heading: [line.label for _, line, _ in lines] for heading, _, lines in comparisons if lines}
 
     assert shown(head, "approve_proposal") == {"差戻しのあとの直し": ["提供する管理個人情報"]}
     steps.approve_proposal(proposal, actor=head)

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db import models
 
+from common import fiscal_year
 from common.templatetags.ui import moment_text
 from common.wareki import format_date
 
@@ -170,12 +171,14 @@ class _Names:
 
     def shown(self, field: models.Field, value: Any) -> str:
         """`value` of `field` as a person reads it; an empty text for nothing."""
-        if value is None or value == "":
+        if value in (None, "", {}):
             return ""
         if field.remote_field is not None:
             return self._related(field.remote_field.model, value)
         if field.flatchoices:
             return str(dict(field.flatchoices).get(value, value))
+        if field.name == "fiscal_year":
+            return fiscal_year.label(value)
         if isinstance(value, datetime):
             return moment_text(value)
         if isinstance(value, date):

@@ -1,7 +1,11 @@
 """事故 in the admin: kinds, causes and policies are edited here; the cases are read-only."""
 
+from typing import Any
+
+from django import forms
 from django.contrib import admin
 
+from common import leaks
 from incidents.models import CauseCode, Incident, IncidentKind, LeakPolicy, PublicationPolicy
 from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
 
@@ -27,10 +31,30 @@ class LeakPolicyAdmin(ReferenceAdmin):
     list_display = ["basis", "names_ordinance_care", "valid_from", "valid_to"]
 
 
+class PublicationPolicyForm(forms.ModelForm):
+    """公表の基準: the heads of the law are ticked by their words."""
+
+    at_once_heads = forms.MultipleChoiceField(
+        label="すぐに公表する号",
+        choices=[(head.code, f"{head.article}　{head.words}") for head in leaks.HEADS],
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+    )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.initial["at_once_heads"] = self.instance.head_codes
+
+    def clean_at_once_heads(self) -> str:
+        """As the column holds them."""
+        return ",".join(self.cleaned_data["at_once_heads"])
+
+
 @admin.register(PublicationPolicy)
 class PublicationPolicyAdmin(ReferenceAdmin):
     """公表の基準."""
 
+    form = PublicationPolicyForm
     list_display = ["basis", "batch_months", "by_decision", "valid_from", "valid_to"]
 
 

@@ -78,6 +78,7 @@ class CreateMeetingForm(OpennessForm):
     papers_due_on = day_field("資料の提出期限", required=False, help_text="期限の暦に出ます。")
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = ("body", "term", "number", "held_on", "starts_at", "place", "papers_due_on")
+    optional_notes = {"term": "期で数えるときは必須"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -419,3 +419,14 @@ def test_a_case_that_fell_under_a_head_since_its_decision_is_not_published_with_
     assert "いまの基準では" not in signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
     (incident,) = services.publish_batch(FIRST_HALF, **given)
     assert not incident.published_on.is_blank
+
+
+def test_the_administrator_ticks_the_heads_by_their_words(client, policy):
+    client.force_login(person(Role.ADMIN))
+    address = reverse("admin:incidents_publicationpolicy_change", args=[policy.pk])
+    shown = client.get(address)
+    assert "本人の数が100人をこえる" in shown.text
+    assert shown.context["adminform"].form["at_once_heads"].value() == policy.head_codes
+    typed = {"basis": "基準", "batch_months": 6, "at_once_heads": ["rule43-1", "mynumber-2"], "change_reason": "改正"}
+    assert client.post(address, typed).status_code == 302
+    assert PublicationPolicy.objects.get().head_codes == ["rule43-1", "mynumber-2"]

@@ -15,6 +15,11 @@ document.addEventListener("click", (event) => {
   for (const menu of open()) if (!menu.contains(event.target) || event.target.closest("a")) close(menu);
 });
 
+// The main menu is longer than the window: where one is stands in sight. Not by scrollIntoView, which moves where Tab begins.
+const here = document.querySelector(".nav [aria-current]");
+const nav = here?.closest(".nav");
+if (nav && here.offsetTop + here.offsetHeight > nav.clientHeight) nav.scrollTop = here.offsetTop - nav.clientHeight / 2;
+
 // 本文へ leaves the address alone: a form would take "#main" along, and the summary of its mistakes would not get the focus.
 document.querySelector(".skip").addEventListener("click", (event) => {
   event.preventDefault();

@@ -11,6 +11,8 @@ from django.core.servers.basehttp import ThreadedWSGIServer, WSGIRequestHandler
 class QuietHandler(WSGIRequestHandler):
     """Writes no lines about requests: a test looks at them in the browser."""
 
+    disable_nagle_algorithm = True  # else each answer's body waits 40 ms for the receipt of its head
+
     def log_message(self, *args):
         """Nothing."""
 

@@ -6,6 +6,7 @@ anybody's: test_public.
 
 from datetime import timedelta
 
+from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -89,9 +90,11 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
     ward.settle()
     steps.request_approval(proposal, actor=person("shuno-tanto"))
 
-    open_waiting(page, COLLECTION_TITLE)
-    ward.picture(page, "head-approve", at=f"{page.url}approve/")
-    take_step(page, "承認して提出する")
+    open_from_the_menu(page, "はじめの画面")
+    waiting.get_by_role("link").last.click()
+    expect(page.get_by_role("link", name="担当へ差し戻す")).to_be_visible()
+    ward.picture(page, "head-approve")
+    page.get_by_role("button", name="承認して提出する").click()
     expect(state(page)).to_have_text("提出済")
     open_from_the_menu(page, "期限の暦")
     open_from_the_menu(page, "はじめの画面")
@@ -122,10 +125,13 @@ def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calend
     expect(state(page)).to_have_text("受理")
 
     open_from_the_menu(page, "期限の暦")
+    ward.picture(page, "calendar")
     open_from_the_menu(page, "はじめの画面")
     page.get_by_role("region", name="の動き").get_by_role("link", name="開示等請求").click()
     expect(heading(page)).to_contain_text("開示等請求")
     open_from_the_menu(page, "運用状況")
+    ward.picture(page, "year-pictures", at=f"{reverse('annual_report_pictures')}?year=2021")
+    ward.picture(page, "search", at="/search/?q=収納")
     sign_out(page)
 
 
@@ -140,5 +146,7 @@ def test_the_systems_department_reads_a_submitted_sheet_and_looks_at_flows_and_s
     expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(FILLED["purpose"])
     ward.picture(page, "systems-sheet")
     open_from_the_menu(page, "情報の流れ")
+    ward.picture(page, "flows", at="/flows/?as_of=R4.3.31")
     open_from_the_menu(page, "稼働状況")
+    expect(page.locator(".nav [aria-current]")).to_be_in_viewport()
     sign_out(page)

@@ -18,6 +18,7 @@ from notices.auth import NoticeBackend
 from notices.models import Job
 from organization.models import User
 from organization.permissions import PUBLIC_PAGES, SIGN_IN
+from records.kinds import KINDS
 from tests.e2e import pages
 from tests.organization.addresses import row_of, status_for
 from tests.wards import standing_ward
@@ -87,6 +88,8 @@ def sent_beside(opened):
         if name in ROWS:
             table, *columns = ROWS[name]
             known = [reverse(name, args=row) for row in apps.get_model(table).objects.values_list(*columns)]
+        elif name == "print_records":
+            known = [reverse(name, args=[kind]) for kind in KINDS.values()]
         elif set(parameters) <= WORDS.keys():
             known = [reverse(name, kwargs={one: WORDS[one] for one in parameters})]
         else:

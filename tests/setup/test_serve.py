@@ -149,8 +149,12 @@ def state_of_job(folder: Path, job: str) -> str:
         return ward.execute("SELECT state FROM notices_job WHERE id = ?", [job]).fetchone()[0]
 
 
-def test_the_served_ward_does_a_job_to_its_end_and_is_still_read_when_no_file_can_grow(first_start, folder):
+def test_the_served_ward_does_a_job_to_its_end_and_is_still_read_when_no_file_can_grow(
+    first_start, folder, monkeypatch
+):
+    monkeypatch.setenv("WORKERS", "1")
     with served(folder) as (_, address):
+        urllib.request.urlopen(f"{address}public/")  # a process begins to count in a file, which lies in memory
         job = in_ward(folder, PRINT_SOME)
         eventually(lambda: state_of_job(folder, job) not in {"waiting", "running"})
         for process in processes_of(folder):

@@ -63,7 +63,7 @@ window.addEventListener(
 );
 
 const serverAnswers = () =>
-  fetch("/health/live", { method: "HEAD", signal: AbortSignal.timeout(PATIENCE_MS) }).then(
+  fetch("/health/live", { signal: AbortSignal.timeout(PATIENCE_MS) }).then(
     ({ status }) => status < 500,
     () => false,
   );

@@ -2,7 +2,6 @@
 
 import pkgutil
 from collections.abc import Iterable
-from pathlib import Path
 from typing import Any
 
 from django.apps import apps
@@ -13,12 +12,17 @@ from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
 
+def project_labels() -> set[str]:
+    """The labels of the project's own apps."""
+    return {config.label for config in apps.get_app_configs() if config.name in settings.PROJECT_APPS}
+
+
 def unknown(applied: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
     """Those of the `applied` migrations, (app, name), that this program lacks; only its own apps are looked at.
 
     A package may drop migrations of its own.
     """
-    own = {config.label for config in apps.get_app_configs() if Path(config.path).parent == settings.BASE_DIR}
+    own = project_labels()
     strange = {key for key in {*applied} - _on_disk() if key[0] in own}
     if strange:  # perhaps squashed since
         strange -= {old for new in MigrationLoader(None).disk_migrations.values() for old in new.replaces}

@@ -1,12 +1,12 @@
 """書き出す表: which tables and columns leave, and what each of them is, told by the models."""
 
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 from django.apps import apps
-from django.conf import settings
 from django.db.models import Field
+
+from common.newer import project_labels
 
 # What is no record of the ward: label → what the reader of the archive is told.
 LEFT_OUT = {
@@ -35,7 +35,7 @@ _CHANGES = {"+": "追加", "~": "変更", "-": "削除"}
 
 def leaving() -> list[Any]:
     """The models whose rows leave, their histories among them, in the order of their tables' names."""
-    ours = {app.label for app in apps.get_app_configs() if Path(app.path).parent == Path(settings.BASE_DIR)}
+    ours = project_labels()
     models = [model for model in apps.get_models(include_auto_created=True) if model._meta.app_label in ours]
     return sorted((m for m in models if m._meta.label not in LEFT_OUT), key=lambda model: model._meta.db_table)
 

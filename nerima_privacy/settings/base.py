@@ -2,14 +2,16 @@
 
 import os
 from datetime import timedelta
-from pathlib import Path
 
 from csp.constants import NONE, SELF
 
+from nerima_privacy import paths
 from nerima_privacy.settings import databases, env
 
-BASE_DIR = Path(__file__).resolve().parent.parent.parent
-VAR_DIR = Path(env.text("VAR_DIR", str(BASE_DIR / "var")))
+BASE_DIR = paths.BASE_DIR
+VAR_DIR = paths.var_dir()
+IS_INSTALLED = paths.IS_INSTALLED
+COMMAND_PREFIX = paths.COMMAND_PREFIX
 
 INSTALLED_APPS = [
     "django.contrib.auth",
@@ -49,6 +51,12 @@ INSTALLED_APPS = [
     "reports",
     "home",
     "nerima_privacy.admin_config.WardAdminConfig",
+]
+# An installed package has its apps beside those of the libraries, so the folder does not tell them apart.
+PROJECT_APPS = [
+    name
+    for name in INSTALLED_APPS
+    if not name.startswith(("django", "simple_history", "csp", "allauth", "axes", "nerima_privacy"))
 ]
 
 MIDDLEWARE = [
@@ -96,11 +104,12 @@ TEMPLATES = [
 ]
 FORM_RENDERER = "common.forms.JapaneseRenderer"
 
-DATABASE_URL = os.environ.get("DATABASE_URL", "")
+SQLITE_FILE = databases.sqlite_file(os.environ.get("DATABASE_URL", ""))
+DATABASE_URL = "" if SQLITE_FILE else os.environ.get("DATABASE_URL", "")  # of PostgreSQL
 DATABASES = {
     "default": databases.postgresql(DATABASE_URL, pool=True)
     if DATABASE_URL
-    else databases.sqlite(VAR_DIR / "ward.sqlite3")
+    else databases.sqlite(SQLITE_FILE or VAR_DIR / "ward.sqlite3")
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 

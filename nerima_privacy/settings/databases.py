@@ -1,6 +1,7 @@
 """The one place where SQLite and PostgreSQL differ in their settings."""
 
 from pathlib import Path
+from urllib.parse import unquote
 
 from django.core.exceptions import ImproperlyConfigured
 
@@ -22,6 +23,21 @@ def sqlite(path: Path) -> dict:
     }
 
 
+def sqlite_file(url: str) -> Path | None:
+    """The file of `sqlite:///relative/path` or `sqlite:////absolute/path`; None for a URL of another scheme."""
+    if not url.startswith("sqlite:"):
+        return None
+    name = unquote(url.removeprefix("sqlite:///"))
+    if not url.startswith("sqlite:///") or name in {"", ":memory:"} or "?" in url or Path(name).is_dir():
+        raise ImproperlyConfigured(f"DATABASE_URL に SQLite のファイルを指定してください。{_SQLITE_FORMS}")
+    path = Path(name).absolute()
+    if not path.parent.is_dir():
+        raise ImproperlyConfigured(
+            f"DATABASE_URL のフォルダー {path.parent} がありません。作成するか、指定を修正してください。{_SQLITE_FORMS}"
+        )
+    return path
+
+
 def postgresql(url: str, *, pool: bool) -> dict:
     """A URL as libpq reads it: `postgresql://user:password@host:port/name?option=…`, several hosts with commas."""
     # Here, because a start on SQLite does without the driver.
@@ -36,7 +52,7 @@ def postgresql(url: str, *, pool: bool) -> dict:
         options = {}
     if "dbname" not in options:
         raise ImproperlyConfigured(
-            "DATABASE_URL は postgresql://利用者:パスワード@ホスト:ポート/データベース名 の形です。"
+            "DATABASE_URL は postgresql://利用者:パスワード@ホスト:ポート/データベース名 の形です。" + _SQLITE_FORMS
         )
     place = {key: options.pop(name, "") for key, name in _PLACE.items()}
     # Over large tables the server would compile a page's statement for seconds, to run it in milliseconds.
@@ -57,6 +73,7 @@ def postgresql(url: str, *, pool: bool) -> dict:
     }
 
 
+_SQLITE_FORMS = "SQLite は sqlite:///相対パス、または sqlite:////絶対パス（斜線4本）の形です。"
 _PLACE = {"NAME": "dbname", "USER": "user", "PASSWORD": "password", "HOST": "host", "PORT": "port"}
 # A host that lost its power says nothing: after so many seconds (the last number: milliseconds) it is taken for away.
 _IMPATIENT = {

@@ -14,6 +14,9 @@ from django.core.management.commands import migrate
 from django.db import connections
 from django.db.backends.base.base import BaseDatabaseWrapper
 
+from common.initial_schema import create_initial_schema
+
+_SPECIAL_RUNS = ("app_label", "fake", "fake_initial", "plan", "check_unapplied", "prune")
 _LOCK = 4_207_135_902  # any number that no other advisory lock of the database has
 
 
@@ -23,6 +26,10 @@ class Command(migrate.Command):
     def handle(self, *args: Any, **options: Any) -> None:
         """Wait until nobody else migrates this database, then look what is missing."""
         with _alone(connections[options["database"]]):
+            if not any(options[name] for name in _SPECIAL_RUNS):
+                created = create_initial_schema(connections[options["database"]])
+                if created and options["verbosity"]:
+                    self.stdout.write(f"空のデータベースに表を作成しました（マイグレーション {created} 件）。")
             super().handle(*args, **options)
 
 

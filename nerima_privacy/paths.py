@@ -1,0 +1,26 @@
+"""Where the program's own files and its data are, in a checkout and in an installed package."""
+
+import os
+from pathlib import Path
+
+NAME = "nerima-privacy"
+
+_PACKAGE = Path(__file__).resolve().parent
+# The wheel carries templates, static files, fixtures and the manual in this folder (pyproject.toml).
+IS_INSTALLED = (_PACKAGE / "data").is_dir()
+BASE_DIR = _PACKAGE / "data" if IS_INSTALLED else _PACKAGE.parent
+# What messages put before `manage`, `serve` or `restore`.
+COMMAND_PREFIX = f"{NAME} " if IS_INSTALLED else "bin/"
+
+
+def default_var_dir() -> Path:
+    """`var/` of a checkout; when installed, the user's data folder (XDG Base Directory Specification)."""
+    if not IS_INSTALLED:
+        return BASE_DIR / "var"
+    data_home = Path(os.environ.get("XDG_DATA_HOME", ""))
+    return (data_home if data_home.is_absolute() else Path.home() / ".local" / "share") / NAME
+
+
+def var_dir() -> Path:
+    """The folder of the database, the stored files and the generated keys."""
+    return Path(os.environ.get("VAR_DIR") or default_var_dir())

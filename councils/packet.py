@@ -6,7 +6,6 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from io import BytesIO
 
-import pikepdf
 from django.template.loader import render_to_string
 
 from councils.agenda import fullwidth
@@ -131,6 +130,8 @@ def _wait_for(section: Section) -> None:
 
 
 def _section(paper: MeetingPaper, run: _Run) -> Section:
+    import pikepdf
+
     try:
         parts = [*_own(paper, run), *_attached(paper, run)]
         for part in parts:

@@ -6,3 +6,6 @@ class FilesConfig(AppConfig):
 
     name = "files"
     verbose_name = "添付"
+
+    def ready(self) -> None:
+        from files import checks  # noqa: F401  (registers itself)

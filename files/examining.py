@@ -7,9 +7,6 @@ from collections.abc import Callable, Collection
 from io import BytesIO
 from typing import Any, NamedTuple
 
-import pikepdf
-from PIL import Image, ImageFile, UnidentifiedImageError
-
 from files.errors import BrokenFile, EmptyFile, LockedFile, NamedOtherwise, TooLarge, TooManyPages, WrongType
 from files.kinds import SCANS, SUFFIXES, TABLES, TEXTS, FileType
 from files.purposes import Purpose
@@ -106,6 +103,8 @@ def _is_text(content: bytes) -> bool:
 
 
 def _examine_pdf(name: str, content: bytes) -> bool:
+    import pikepdf
+
     try:
         # No repairs: what has to be guessed today is not what was signed and scanned.
         with pikepdf.open(BytesIO(content), attempt_recovery=False) as pdf:
@@ -125,6 +124,8 @@ def _examine_pdf(name: str, content: bytes) -> bool:
 
 def acts(item: Any) -> bool:
     """Whether an object, or one that stands in it, is an action or holds a script or a file."""
+    import pikepdf
+
     if isinstance(item, pikepdf.Array):
         return any(acts(part) for part in item if not _is_reference(part))
     if not isinstance(item, pikepdf.Dictionary | pikepdf.Stream):
@@ -137,10 +138,14 @@ def acts(item: Any) -> bool:
 
 def _is_reference(item: Any) -> bool:
     """An object with a number of its own is among `pdf.objects` anyway."""
+    import pikepdf
+
     return isinstance(item, pikepdf.Object) and item.is_indirect
 
 
 def _examine_picture(name: str, content: bytes) -> bool:
+    from PIL import Image, ImageFile, UnidentifiedImageError
+
     # Printing switches it on for the whole process, and Pillow has no switch for one picture.
     lenient, ImageFile.LOAD_TRUNCATED_IMAGES = ImageFile.LOAD_TRUNCATED_IMAGES, False
     try:

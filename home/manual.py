@@ -16,7 +16,6 @@ from django.templatetags.static import static
 from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.http import require_GET
-from markdown import markdown
 
 from organization.navigation import SECTIONS
 
@@ -57,6 +56,8 @@ class Task:
     @property
     def html(self) -> SafeString:
         """The text as a page shows it; the file is the project's own."""
+        from markdown import markdown
+
         text = _LINE_END.sub("", _OTHER_FILE.sub(r"\1", self.text))
         text = _PICTURE.sub(f"]({static('manual/')}", text)
         text = _OTHER_TASK.sub(lambda found: f"]({_address_of(found[1])})", text)

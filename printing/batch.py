@@ -5,19 +5,23 @@ fonts each. Which page a sheet begins on is read off the laid-out pages, so a sh
 are stamped on the whole: so no chunk waits for those before it, and one that was printed before need not be again.
 """
 
+from __future__ import annotations
+
 import logging
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from io import BytesIO
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
-import pikepdf
 from django.template.loader import render_to_string
 
 from printing import glyphs, pdf
 from printing.press import PROCESSES, Order, Press
 from printing.stamping import stamp
+
+if TYPE_CHECKING:
+    import pikepdf
 
 logger = logging.getLogger(__name__)
 
@@ -108,6 +112,8 @@ class Volume:
         return pdf.document([entry.fragment for entry in entries], self.title)
 
     def _append(self, entries: Sequence[Entry], chunk: bytes) -> None:
+        import pikepdf
+
         with pikepdf.open(BytesIO(chunk)) as pages, pages.open_outline() as outline:
             titles = [title.destination for title in outline.root]
             starts = [pages.pages.index(pikepdf.Page(place[0])) for place in titles if isinstance(place, pikepdf.Array)]
@@ -120,6 +126,8 @@ class Volume:
 
     def finish(self) -> bytes:
         """The PDF: contents, sheets, outline, page labels. Equal sheets give equal bytes. ValueError when empty."""
+        import pikepdf
+
         if not self.listed:
             raise ValueError("a volume without sheets")
         with pikepdf.new() as joined:
@@ -147,6 +155,8 @@ class Volume:
 
     def _describe(self, joined: pikepdf.Pdf, front: int) -> None:
         """Outline, page labels, title and language: what joining leaves out."""
+        import pikepdf
+
         with joined.open_outline() as outline:
             outline.root.append(pikepdf.OutlineItem("目次", 0))
             for line in self.listed:
@@ -181,6 +191,8 @@ def _result(order: Order) -> bytes | None:
 
 def _link(joined: pikepdf.Pdf, front: int, starts: Sequence[int]) -> None:
     """Lead each line of the contents, on the first `front` pages, to the page its sheet begins on."""
+    import pikepdf
+
     for page in joined.pages[:front]:
         for link in page.obj.get("/Annots", pikepdf.Array()):
             address = str(link.get("/A", pikepdf.Dictionary()).get("/URI", ""))

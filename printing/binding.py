@@ -4,14 +4,18 @@ A stamp says which paper a page belongs to, the paper's own page, and the page o
 each paper's own. PDFs from elsewhere get the 資料番号 in a box too, which our own sheets print themselves.
 """
 
+from __future__ import annotations
+
 from collections.abc import Sequence
 from dataclasses import dataclass
 from io import BytesIO
-
-import pikepdf
+from typing import TYPE_CHECKING
 
 from printing.joining import Part, quieten
 from printing.stamping import Words, stamp
+
+if TYPE_CHECKING:
+    import pikepdf
 
 
 @dataclass(frozen=True)
@@ -40,6 +44,8 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
 
     `name`: whose copy it is, printed on its first page. Equal input gives equal bytes. ValueError for no section.
     """
+    import pikepdf
+
     if not sections:
         raise ValueError("nothing to bind")
     with pikepdf.new() as bound:
@@ -59,11 +65,15 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
 
 def pages_of(content: bytes) -> int:
     """How many pages a PDF has."""
+    import pikepdf
+
     with pikepdf.open(BytesIO(content)) as pdf:
         return len(pdf.pages)
 
 
 def _gathered(bound: pikepdf.Pdf, sections: Sequence[Section]) -> tuple[list[pikepdf.OutlineItem], list[_Page]]:
+    import pikepdf
+
     outline: list[pikepdf.OutlineItem] = []
     owners: list[tuple[Section, int, int, bool]] = []
     for section in sections:

@@ -1,37 +1,61 @@
 """起動時の検査: what a machine must have to print (printing.md §1 and §4)."""
 
+import ctypes
 from typing import Any
 
-from django.core.checks import CheckMessage, Error, register
+from django.core.checks import CheckMessage, register
 
+from common.system_packages import MissingPackage
 from printing import glyphs
 
 TAG = "printing"
+SUBSETTING_LIBRARY = "libharfbuzz-subset.so.0"
+LAYOUT_LIBRARIES = {"libpango-1.0.so.0": "libpango-1.0-0", "libpangoft2-1.0.so.0": "libpangoft2-1.0-0"}
+FONT_PACKAGES = (
+    "fontconfig",
+    "fonts-morisawa-bizud-mincho",
+    "fonts-morisawa-bizud-gothic",
+    "fonts-noto-cjk",
+    "fonts-dejavu-core",
+)
+
+
+@register(TAG)
+def layout_libraries_are_there(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
+    """Without them the import of WeasyPrint ends in a traceback."""
+    return [
+        MissingPackage(f"様式の印刷に必要な {package} が入っていません。", [package], id="printing.E010")
+        for library, package in LAYOUT_LIBRARIES.items()
+        if not _can_load(library)
+    ]
 
 
 @register(TAG)
 def subsetting_library_is_there(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
     """Without libharfbuzz-subset a form takes up to 57 times as long, and only a log line would tell."""
-    from weasyprint.text import ffi
-
-    if ffi.harfbuzz_subset:
+    if _can_load(SUBSETTING_LIBRARY):
         return []
-    hint = "管理者の権限で apt-get install libharfbuzz-subset0 を実行してください。"
-    return [Error("様式の印刷に必要な libharfbuzz-subset0 が入っていません。", hint=hint, id="printing.E001")]
+    message = "様式の印刷に必要な libharfbuzz-subset0 が入っていません。"
+    return [MissingPackage(message, ["libharfbuzz-subset0"], id="printing.E001")]
 
 
 @register(TAG)
 def fonts_are_there(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
     """Without the forms' own fonts another one would be used silently."""
-    hint = (
-        "管理者の権限で apt-get install fontconfig fonts-morisawa-bizud-mincho fonts-morisawa-bizud-gothic "
-        "fonts-noto-cjk fonts-dejavu-core を実行してください。"
-    )
     problems: list[CheckMessage] = []
     for number, family in enumerate((*glyphs.FAMILIES, *glyphs.OTHER_FAMILIES), start=2):
         try:
             glyphs.find_font(family)
-        except (glyphs.FontNotInstalled, OSError) as error:
-            message = f"様式の印刷に必要な字体がありません: {error}"
-            problems.append(Error(message, hint=hint, id=f"printing.E{number:03}"))
+        except (glyphs.FontNotInstalled, OSError):
+            message = f"様式の印刷に必要な字体「{family}」が入っていません。"
+            problems.append(MissingPackage(message, FONT_PACKAGES, id=f"printing.E{number:03}"))
     return problems
+
+
+def _can_load(library: str) -> bool:
+    """Asks the dynamic linker: importing WeasyPrint for the same answer takes a quarter of a second."""
+    try:
+        ctypes.CDLL(library)
+    except OSError:
+        return False
+    return True

@@ -12,8 +12,6 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Literal, NamedTuple
 
-from fontTools.ttLib import TTFont
-
 FAMILIES = ("BIZ UDMincho", "Noto Serif CJK JP")
 OTHER_FAMILIES = ("BIZ UDGothic", "DejaVu Sans")  # for marked changes; for ☑
 CHECK_MARKS = frozenset("☑☐")
@@ -71,7 +69,7 @@ def find_font(family: str) -> tuple[str, int]:
         text=True,
         check=True,
     ).stdout
-    names, path, index = found.split("\n")[:3]
+    names, path, index = [*found.split("\n"), "", ""][:3]  # a machine without any font answers nothing
     if family not in names.split(","):
         raise FontNotInstalled(family)
     return path, int(index) if path.endswith(".ttc") else -1
@@ -80,6 +78,8 @@ def find_font(family: str) -> tuple[str, int]:
 @cache
 def font_tables(family: str) -> FontTables:
     """What `family` covers (cmap and its format-14 part); read once per process, 20–90 ms. FontNotInstalled."""
+    from fontTools.ttLib import TTFont
+
     path, index = find_font(family)
     with TTFont(path, fontNumber=index, lazy=True) as font:
         variants: dict[int, list[tuple[int, str | None]]] = next(

@@ -1,12 +1,16 @@
 """一つのPDFに: own sheets and PDFs from elsewhere, one after the other, each findable (printing.md §6, §7c)."""
 
+from __future__ import annotations
+
 from collections.abc import Sequence
 from dataclasses import dataclass
 from io import BytesIO
-
-import pikepdf
+from typing import TYPE_CHECKING
 
 from printing.press import Order
+
+if TYPE_CHECKING:
+    import pikepdf
 
 _HARMLESS = ("/URI", "/GoTo")  # a link to a page of the net, and one within the file
 
@@ -31,6 +35,8 @@ def join(parts: Sequence[Part], *, title: str) -> bytes:
 
     What a PDF from elsewhere would do by itself stays behind. Equal parts give equal bytes. ValueError for none.
     """
+    import pikepdf
+
     if not parts:
         raise ValueError("nothing to join")
     with pikepdf.new() as joined:
@@ -59,6 +65,8 @@ def join(parts: Sequence[Part], *, title: str) -> bytes:
 
 
 def _label(prefix: str) -> pikepdf.Dictionary:
+    import pikepdf
+
     numbered = pikepdf.Dictionary(S=pikepdf.Name.D)
     if prefix:
         numbered.P = pikepdf.String(prefix)
@@ -67,6 +75,8 @@ def _label(prefix: str) -> pikepdf.Dictionary:
 
 def quieten(page: pikepdf.Object) -> None:
     """Take off what acts by itself: actions of the page, and every annotation but plain links (printing.md §6)."""
+    import pikepdf
+
     if "/AA" in page:
         del page["/AA"]
     if "/Annots" in page:

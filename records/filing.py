@@ -9,7 +9,6 @@ from printing.prose.setting import pieces
 from records.kinds import kind_of
 from records.models import ActGround, Ground, Proposal, RecordVersion
 from records.papers.composing import Composed, ComposedSection
-from records.papers.word import as_docx
 from records.presenting import facts
 from records.services.routes import offered_routes
 from records.states import Route
@@ -36,6 +35,8 @@ class Filing:
 
     def as_word(self) -> bytes:
         """The same as .docx, with the fonts and margins of the papers."""
+        from records.papers.word import as_docx
+
         parts = [("", self.head), *self.parts]
         return as_docx(
             Composed(

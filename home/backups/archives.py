@@ -20,6 +20,7 @@ import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from datetime import UTC, datetime
+from importlib import metadata
 from pathlib import Path
 
 from django.conf import settings
@@ -133,6 +134,8 @@ def _add_contents(archive: tarfile.TarFile) -> list[str]:
 
 def _program() -> str:
     """This version as bin/bundle names its archive, whether it came from one or is a copy of the repository."""
+    if settings.IS_INSTALLED:
+        return f"nerima-privacy-{metadata.version('nerima-privacy')}"
     with suppress(FileNotFoundError):
         return (settings.BASE_DIR / "VERSION").read_text(encoding="utf-8").strip()
     # Who serves need not own the program: git would not read it for them.

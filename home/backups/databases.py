@@ -10,6 +10,7 @@ from pathlib import Path
 from django.conf import settings
 from django.db import connection
 
+from common.system_packages import PROGRAMS, install_hint
 from home.backups.errors import Damaged, NotEmpty, ToolFailed
 
 
@@ -43,7 +44,8 @@ def run(call: Sequence[str], **variables: str) -> str:
     try:
         done = subprocess.run(call, env=os.environ | variables, capture_output=True, text=True, check=False)  # noqa: S603 (no shell, no typed text)
     except FileNotFoundError:
-        raise ToolFailed(call[0], "このプログラムがありません") from None
+        hint = f"。{install_hint([PROGRAMS[call[0]]])}" if call[0] in PROGRAMS else ""
+        raise ToolFailed(call[0], f"このプログラムがありません{hint}") from None
     if done.returncode:
         raise ToolFailed(call[0], done.stderr or done.stdout)
     return done.stdout

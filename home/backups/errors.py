@@ -59,7 +59,8 @@ class OtherKeys(DomainError):
     def __init__(self) -> None:
         super().__init__(
             "この控えの履歴は、ここで知られていない鍵で署名されています。"
-            "控えを作った区で bin/manage history_key public が示す公開鍵を、HISTORY_PUBLIC_KEYS に設定してください。"
+            f"控えを作った区で {settings.COMMAND_PREFIX}manage history_key public が示す公開鍵を、"
+            "HISTORY_PUBLIC_KEYS に設定してください。"
         )
 
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from functools import cache
 
+from django.conf import settings
 from django.core.files.base import ContentFile
 from django.db import DatabaseError
 from django.db.migrations.loader import MigrationLoader
@@ -41,7 +42,9 @@ def _database_and_worker() -> tuple[str, str]:
     except DatabaseError:
         return "応答がありません。データベースのサーバーと DATABASE_URL を確かめてください。", ""
     return (
-        "" if _newest_migrations() <= applied.keys() else "表が古いままです。bin/manage migrate を実行してください。",
+        ""
+        if _newest_migrations() <= applied.keys()
+        else f"表が古いままです。{settings.COMMAND_PREFIX}manage migrate を実行してください。",
         "" if any(applied.values()) else "止まっています。db_worker のサービスを動かしてください。",
     )
 

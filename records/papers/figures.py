@@ -5,7 +5,6 @@ from functools import lru_cache
 from io import BytesIO
 
 from django.urls import reverse
-from PIL import Image, ImageFile, ImageOps
 
 from files.kinds import FileType
 from files.models import StoredFile
@@ -14,7 +13,6 @@ from printing.pdf import PICTURE
 from printing.prose.reading import figure_names
 from records.models import Attachment, Paper
 
-ImageFile.LOAD_TRUNCATED_IMAGES = True  # as WeasyPrint has it: a stored picture prints as far as it goes
 MOST_POINTS = 2000  # on the longer side: 300 dpi over the width of the paper
 
 
@@ -40,6 +38,9 @@ def for_print(stored: StoredFile) -> bytes:
 
 @lru_cache(maxsize=8)
 def _scaled(digest: str, kind: FileType, content: bytes) -> bytes:
+    from PIL import Image, ImageFile, ImageOps
+
+    ImageFile.LOAD_TRUNCATED_IMAGES = True  # as WeasyPrint has it: a stored picture prints as far as it goes
     with Image.open(BytesIO(content), formats=["PNG", "JPEG"]) as opened:
         picture = ImageOps.exif_transpose(opened)
         picture.thumbnail((MOST_POINTS, MOST_POINTS))

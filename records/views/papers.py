@@ -32,7 +32,6 @@ from records.papers.layouts import offered, with_headings
 from records.papers.packet import print_packet
 from records.papers.previewing import preview, typed_texts
 from records.papers.sheets import PAPER, paper_pictures, paper_values, printed_values
-from records.papers.word import as_docx
 from records.services import papers as services
 from records.services.comments import answering_comments
 from records.services.paper_errata import correct_paper as correct
@@ -221,6 +220,8 @@ def print_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 def export_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料の書出し: the same paper as .docx."""
+    from records.papers.word import as_docx
+
     paper = rules.find(_papers(), request.user, "export_paper", pk=pk)
     content = as_docx(compose(printed_values(paper), _layout(paper).as_mapping()), paper_pictures(paper))
     response = HttpResponse(content, content_type=WORD)

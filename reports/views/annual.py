@@ -28,7 +28,6 @@ from reports.forms import EditReportForm, IssueReportForm
 from reports.links import links_of
 from reports.models import AnnualReport
 from reports.services import annual as services
-from reports.word import as_docx
 from reports.years import year_choices
 
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
@@ -112,6 +111,8 @@ def print_annual_report(request: HttpRequest, year: int) -> HttpResponse:
 @require_GET
 def export_annual_report(request: HttpRequest, year: int) -> HttpResponse:
     """運用状況の文の書出し: the same report as .docx."""
+    from reports.word import as_docx
+
     rules.require_action(request.user, "export_annual_report")
     report = _find(year)
     response = HttpResponse(as_docx(sheets.composed(report, timezone.localdate())), content_type=WORD)

@@ -6,7 +6,6 @@ import pikepdf
 import pytest
 from PIL import Image, ImageDraw
 
-from files import redaction
 from files.errors import TooIntricate
 from files.redaction import examine
 from files.redaction.findings import Hidden
@@ -208,6 +207,6 @@ def _swollen(opened):
 
 @pytest.mark.parametrize("hostile", [_nested, _swollen])
 def test_a_file_that_would_never_be_read_to_its_end_is_refused_in_words(hostile, monkeypatch):
-    monkeypatch.setattr(redaction, "_SECONDS", 2)
+    monkeypatch.setattr("files.redaction.examination._SECONDS", 2)
     with pytest.raises(TooIntricate, match="込み入って"):
         examine("写し.pdf", changed(written(), hostile))

@@ -3,7 +3,6 @@
 import pytest
 from django.core.management import call_command
 from django.core.management.base import SystemCheckError
-from weasyprint.text import ffi
 
 from printing import checks, glyphs
 
@@ -14,7 +13,7 @@ def test_this_machine_has_the_library_and_the_fonts():
 
 
 def test_a_missing_library_stops_the_start_and_says_what_to_install(monkeypatch):
-    monkeypatch.setattr(ffi, "harfbuzz_subset", None)
+    monkeypatch.setattr(checks, "SUBSETTING_LIBRARY", "libno-such.so.0")
     (problem,) = checks.subsetting_library_is_there(None)
     assert problem.id == "printing.E001"
     assert "apt-get install libharfbuzz-subset0" in problem.hint
@@ -28,6 +27,13 @@ def test_a_missing_font_stops_the_start_and_is_named(monkeypatch):
 
 
 def test_the_command_that_prints_asks_first(monkeypatch):
-    monkeypatch.setattr(ffi, "harfbuzz_subset", None)
+    monkeypatch.setattr(checks, "SUBSETTING_LIBRARY", "libno-such.so.0")
     with pytest.raises(SystemCheckError, match="libharfbuzz-subset0"):
         call_command("print_sheet", "--list", skip_checks=False)
+
+
+def test_a_missing_layout_library_is_named(monkeypatch):
+    assert checks.layout_libraries_are_there(None) == []
+    monkeypatch.setattr(checks, "LAYOUT_LIBRARIES", {"libno-such.so.0": "libpango-1.0-0"})
+    (problem,) = checks.layout_libraries_are_there(None)
+    assert "apt-get install libpango-1.0-0" in problem.hint

@@ -3,13 +3,12 @@
 from argparse import ArgumentParser
 from typing import Any
 
-from django.core.management.base import BaseCommand
-
 from audits.models import IndexedChange
 from audits.trail import indexing
+from common.commands import ProjectCommand
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """変更の索引をつくる。 Exit code 0: every change of the trail can be found."""
 
     help = "監査の「変更の記録」の索引に、まだ入っていない変更を入れます。何度行っても結果は同じです。"

@@ -6,8 +6,9 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 
+from common.commands import ProjectCommand
 from common.tables.shapes import TableError
 from councils.importing import Plan, plan_of
 from councils.services.importing import import_minutes, keep_file
@@ -17,7 +18,7 @@ from history.writing import SYSTEM, request_id
 USAGE = 2
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """会議要録を取り込む。 Exit codes: 0 done, 1 refused (nothing is written), 2 wrong call."""
 
     help = "会議要録のテキストを、会議・名簿・次第・資料・発言として取り込みます。"

@@ -5,8 +5,9 @@ from argparse import ArgumentParser
 from datetime import date
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 
+from common.commands import ProjectCommand
 from common.wareki import format_date, parse
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
@@ -16,7 +17,7 @@ from history.errors import DomainError
 USAGE = 2
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """開示等請求の期限を示す。 Exit codes: 0 done, 2 wrong call."""
 
     help = "請求の種類と、請求のあった日から、決定の期限とその理由を示します（docs/request-deadline.md）。"

@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
 from django.utils import timezone
 
+from common.commands import ProjectCommand
 from disclosures.services.reminding import remind_request_ends
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """`bin/manage send_request_reminders`: tell the office which requests must be decided soon; nobody twice."""
 
     help = "決定の期限が近い、またはすぎた開示等請求を、情報公開課に番号で知らせます。前とあとに一度ずつです。"

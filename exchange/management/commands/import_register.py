@@ -6,9 +6,10 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.utils import timezone
 
+from common.commands import ProjectCommand
 from common.tables.shapes import Table
 from exchange import importing, registers, services
 from exchange.applying import apply_run, check_run
@@ -22,7 +23,7 @@ from organization.models import User
 USAGE = 2
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """台帳にファイルを取り込む。 Exit codes: 0 done, 1 refused or wrong rows (nothing is written), 2 wrong call."""
 
     help = "台帳にCSVまたはExcelのファイルを取り込みます。誤りのある行が1つでもあれば、何も書き込みません。"

@@ -5,8 +5,10 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 
+from common.commands import ProjectCommand
+from files import checks
 from files.errors import FileRefused
 from files.redaction import examine
 from files.redaction.findings import Finding
@@ -14,10 +16,11 @@ from files.redaction.findings import Finding
 FOUND, USAGE = 1, 2
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """墨塗りしたPDFを検査する。 Exit codes: 0 nothing found, 1 something found, 2 not to be read."""
 
     help = "交付するPDFに、墨塗りの下の文字、隠れた層、文書の情報、添付などが残っていないかを検査します。"
+    requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The file and the form of the answer."""

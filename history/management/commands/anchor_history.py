@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
 from django.utils import timezone
 
+from common.commands import ProjectCommand
 from history.anchors import Anchor
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """履歴の錨を示す。"""
 
     help = "履歴の件数と末尾を、署名して示す。別の場所に保管し、verify_history --anchor で確かめる。"

@@ -6,14 +6,15 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 
+from common.commands import ProjectCommand
 from history.anchors import Anchor, NotAnAnchor
 from history.links import Link
 from history.verifying import verify
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """履歴を検証する。 Exit codes: 0 intact, 1 broken, 2 wrong call or an anchor that is none."""
 
     help = "履歴が書き換えられていないか、台帳が履歴のとおりかを検証する。"

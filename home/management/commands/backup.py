@@ -4,17 +4,18 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.db import DatabaseError
 from django.utils import timezone
 
+from common.commands import ProjectCommand
 from history.errors import DomainError
 from home.backups import archives
 from home.backups.errors import NotWhole
 from home.stopping import tidy_on_term
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """控えを作る。 Exit codes: 0 made; 1 failed (nothing half-written stays), or made and not whole; 2 wrong call."""
 
     help = "データベースと保管したファイルの控えを、暗号化したひとつのファイルに作ります。動いているあいだに行えます。"

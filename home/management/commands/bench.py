@@ -3,21 +3,25 @@
 from argparse import ArgumentParser
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.conf import settings
+from django.core.management.base import CommandError
 from django.db import DatabaseError
 
+from common.commands import ProjectCommand
 from home.bench.database import own_files, throw_away_database
 from home.bench.results import Result, this_machine
 from home.bench.timing import STATEMENTS, Line
 from home.stopping import tidy_on_term
+from printing import checks
 
 ROWS, ROUNDS = 500, 50
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """速さを測る。 Exit codes: 0 measured (also when a target is missed), 1 not measured."""
 
     help = "使い捨てのデータベースで速さを測り、同じ時に測った基準との比を示します。区のデータには触れません。"
+    requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The options of architecture.md §5."""
@@ -33,6 +37,8 @@ class Command(BaseCommand):
 
         if options["rows"] < 1 or options["rounds"] < 1:
             raise CommandError("--rows と --rounds は 1 以上で指定してください。")
+        if options["save"] and settings.IS_INSTALLED:
+            raise CommandError("--save はリポジトリの中でのみ使えます。結果は --format json で出力してください。")
         rows, rounds = options["rows"], options["rounds"]
         try:
             with throw_away_database(), own_files():

@@ -4,15 +4,16 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.utils import timezone
 
+from common.commands import ProjectCommand
 from history.errors import DomainError
 from home.leaving import archives
 from home.stopping import tidy_on_term
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """すべてを書き出す。 Exit codes: 0 whole, 1 failed (nothing stays) or stored files are missing, 2 wrong call."""
 
     help = "すべての表（CSV）と保管したファイルを、説明をつけてひとつのzipに書き出します。動いているあいだに行えます。"

@@ -5,15 +5,16 @@ from argparse import ArgumentParser
 from collections.abc import Sequence
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 
 from common import leaks
+from common.commands import ProjectCommand
 from common.wareki import format_date, parse
 
 USAGE = 2
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """漏えい等報告の期限を示す。 Exit codes: 0 done, 2 wrong call."""
 
     help = "知った日と、あてはまる号から、速報と確報の期限を法律ごとに示します（docs/leak-report.md）。"

@@ -6,15 +6,16 @@ from typing import Any
 
 from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.db import transaction
 
+from common.commands import ProjectCommand
 from history.writing import SYSTEM
 from organization import services
 from organization.models import Department, DepartmentKind, Role, User
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """管理者を作る。 Asks for the password twice. Exit codes: 0 done, 1 refused (the reasons, one a line)."""
 
     help = "管理者の利用者を作ります。パスワードは画面でたずねます。"

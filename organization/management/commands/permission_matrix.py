@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.conf import settings
-from django.core.management.base import BaseCommand
+from django.core.management.base import BaseCommand, CommandError
 
 from organization import permission_matrix
 
@@ -16,6 +16,8 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """The same text for the same table."""
+        if settings.IS_INSTALLED:
+            raise CommandError("このコマンドは、リポジトリの中でのみ使えます。")
         page = settings.BASE_DIR / "docs" / "permissions.md"
         page.write_text(permission_matrix.written())
         self.stdout.write(f"{page} を書き出しました。")

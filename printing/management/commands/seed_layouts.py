@@ -2,13 +2,12 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
-
+from common.commands import ProjectCommand
 from history.writing import SYSTEM
 from printing.layouts import seed_layouts
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """様式の版を登録する。 Exit code 0: every sheet that the application knows has its layouts."""
 
     help = "新しい様式の版を登録します。すでにある版は変えません。何度行っても結果は同じです。"

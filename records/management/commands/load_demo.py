@@ -3,13 +3,14 @@
 from argparse import ArgumentParser
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 
+from common.commands import ProjectCommand
 from organization import demo
 from records.demo import DatabaseFilled, load_ward
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """見本データを取り込む。 Exit codes: 0 done (or nothing to do with --if-empty), 1 the database is not empty."""
 
     help = "空のデータベースに見本の区を取り込みます。"

@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from django.core.management.base import BaseCommand
 from django.utils import timezone
 
+from common.commands import ProjectCommand
 from records.services.endings import send_reminders
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """`bin/manage send_reminders`: tell the departments whose records end soon; nobody twice."""
 
     help = "期間の終わりが近い記録票の所管課に「事業は継続しますか」と知らせます。同じ時期には一度だけです。"

@@ -4,10 +4,11 @@ import json
 from argparse import ArgumentParser
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.utils import timezone
 
 from common import fiscal_year
+from common.commands import ProjectCommand
 from registry import statistics
 from registry.statistics import Figures
 
@@ -15,7 +16,7 @@ USAGE = 2
 COLUMNS = ("start", "new", "abolished", "changed", "end")
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """登録状況を書き出す。 Exit codes: 0 done, 2 wrong call."""
 
     help = "年度の登録状況（年度末(A)、新規(B)、廃止(C)、変更(D)、年度末(A+B−C)）を実施機関ごとに示します。"

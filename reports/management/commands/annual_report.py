@@ -5,11 +5,13 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.utils import timezone
 
 from common import fiscal_year
+from common.commands import ProjectCommand
 from common.tables.writing import csv_bytes
+from printing import checks
 from printing.errors import MissingGlyphs
 from registry import statistics
 from reports import incident_table, sheets
@@ -20,10 +22,11 @@ USAGE = 2
 MISSING = 3
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """運用状況を書き出す。 Exit codes: 0 done, 2 wrong call, 3 characters without a shape."""
 
     help = "年度の個人情報保護制度の運用状況を示します（docs/annual-report.md）。まだ登録されていない数は null です。"
+    requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The options of architecture.md §5."""

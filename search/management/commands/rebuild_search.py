@@ -3,12 +3,11 @@
 from argparse import ArgumentParser
 from typing import Any
 
-from django.core.management.base import BaseCommand
-
+from common.commands import ProjectCommand
 from search import documents, writing
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """検索文書をつくり直す。 Exit code 0: every document stands as the registers say."""
 
     help = "検索文書を台帳からつくり直します。何度行っても結果は同じです。"

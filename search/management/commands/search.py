@@ -5,15 +5,15 @@ from argparse import ArgumentParser
 from datetime import date
 from typing import Any
 
-from django.core.management.base import BaseCommand
 from django.utils import timezone
 
+from common.commands import ProjectCommand
 from history.writing import SYSTEM
 from search import marking, queries
 from search.models import SearchDocument
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """検索する。 Exit code 0 also when nothing is found."""
 
     help = "台帳を検索します。既定では「システム」として、--public ではだれでも見られる台帳だけを探します。"

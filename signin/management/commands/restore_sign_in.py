@@ -3,14 +3,15 @@
 from argparse import ArgumentParser
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 
+from common.commands import ProjectCommand
 from history.writing import SYSTEM
 from organization.models import User
 from signin import services
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """利用者がまたログインできるようにする。 Exit codes: 0 done, 1 nobody has this name."""
 
     help = "ログインの停止を解きます。--forget-factors で、二段階認証の登録も消します。"

@@ -10,7 +10,6 @@ import gc
 import os
 import sys
 from io import StringIO
-from pathlib import Path
 
 from django.contrib.auth import get_user_model
 from django.core.management import CommandError, call_command
@@ -18,10 +17,11 @@ from django.urls import reverse
 from gunicorn.app.wsgiapp import WSGIApplication
 
 from common import newer
+from nerima_privacy import paths
 from nerima_privacy.settings import checks
 from nerima_privacy.worker import WorkerBeside
 
-CONFIGURATION = Path(__file__).resolve().parent.parent / "bin" / "gunicorn.conf.py"
+CONFIGURATION = paths.BASE_DIR / "bin" / "gunicorn.conf.py"
 
 
 class ServedApplication(WSGIApplication):
@@ -72,7 +72,7 @@ def announcement(port: str, *, is_new_ward: bool) -> str:
         nobody = (
             ""
             if get_user_model().objects.exists()
-            else "bin/manage create_admin で、はじめの管理者を作ってください。\n"
+            else f"{paths.COMMAND_PREFIX}manage create_admin で、はじめの管理者を作ってください。\n"
         )
         return f"{nobody}本番の設定で動いています: http://127.0.0.1:{port}/"
     if is_new_ward:
@@ -84,11 +84,10 @@ def announcement(port: str, *, is_new_ward: bool) -> str:
     return f"\n{who}\nここを開いてください: http://127.0.0.1:{port}/\n止めるには Ctrl-C を押します。"
 
 
-def main() -> None:
+def run(*, is_new_ward: bool) -> None:
     """Prepare, then become gunicorn on `PORT`, for this machine alone unless `LISTEN` says otherwise."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "nerima_privacy.settings.dev")
     port = os.environ.get("PORT", "8000")
-    is_new_ward = "--new-ward" in sys.argv
     address = f"{os.environ.get('LISTEN', '127.0.0.1')}:{port}"
     sys.argv = ["gunicorn", f"--config={CONFIGURATION}", f"--bind={address}", "nerima_privacy.wsgi"]
     # Before Django: gunicorn's settings say where the processes count together, which is asked once.
@@ -98,6 +97,7 @@ def main() -> None:
     gc.set_threshold(1_000_000)
     checks.set_up()
     checks.refuse_unsafe_settings()
+    checks.refuse_missing_packages()
     prepare(is_new_ward=is_new_ward)
     checks.refuse_unsafe_start()
     sys.stdout.flush()  # what the commands said comes before what gunicorn says, in a pipe too
@@ -107,6 +107,11 @@ def main() -> None:
     gc.set_threshold(*usual)
     ServedApplication.worker.start()
     server.run()
+
+
+def main() -> None:
+    """`python -m nerima_privacy.serve`."""
+    run(is_new_ward="--new-ward" in sys.argv)
 
 
 if __name__ == "__main__":

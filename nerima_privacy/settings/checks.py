@@ -15,11 +15,13 @@ from typing import Any
 import django
 from cryptography.fernet import Fernet
 from django.conf import settings
-from django.core.checks import Error
+from django.core.checks import Error, run_checks
 from django.core.exceptions import ImproperlyConfigured
 
 from history import signing
+from nerima_privacy.paths import COMMAND_PREFIX
 
+MANAGE = f"{COMMAND_PREFIX}manage"
 NO_SECRET_KEY = "unset"  # noqa: S105  what stands in for a secret that was not given
 SECRET_KEY_LENGTH = 50  # characters, as Django's own generator makes them
 GUNICORN_HALTS = 3  # a worker's exit status that makes gunicorn give up instead of trying again
@@ -33,11 +35,14 @@ def settings_refusals() -> Iterator[tuple[str, str]]:
     elif len(secret) < SECRET_KEY_LENGTH or len(set(secret)) < 10 or secret.startswith("django-insecure-"):
         yield "secret_key", f"SECRET_KEY は{SECRET_KEY_LENGTH}文字以上の推測できない文字列にしてください。"
     if not settings.CASE_KEYS:
-        yield "case_keys", "CASE_KEYS を設定してください（bin/manage case_keys new で作れます）。"
+        yield "case_keys", f"CASE_KEYS を設定してください（{MANAGE} case_keys new で作れます）。"
     elif not all(_is_key(key) for key in settings.CASE_KEYS):
-        yield "case_keys", "CASE_KEYS に、鍵でないものがあります（bin/manage case_keys new で作れます）。"
+        yield "case_keys", f"CASE_KEYS に、鍵でないものがあります（{MANAGE} case_keys new で作れます）。"
     if not signing.is_key(settings.HISTORY_KEY):
-        yield "history_key", "HISTORY_KEY に鍵を設定してください（bin/manage history_key new で作れます）。"
+        yield (
+            "history_key",
+            f"HISTORY_KEY に鍵を設定してください（{MANAGE} history_key new で作れます）。",
+        )
     if settings.DEBUG:
         yield "debug", "DEBUG を設定しないでください。本番では使えません。"
     if not settings.ALLOWED_HOSTS or "*" in settings.ALLOWED_HOSTS:
@@ -95,13 +100,14 @@ def installation_refusals() -> Iterator[str]:
     from django.db import DatabaseError
 
     if not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
-        yield "画面の部品がありません。bin/manage collectstatic を実行してください。"
+        yield f"画面の部品がありません。{MANAGE} collectstatic を実行してください。"
     try:
         yield from _newer_tables()
         names = users_with_demo_password()
     except DatabaseError as error:
         reason = str(error).strip().splitlines()[0]
-        yield f"データベースを使えません。接続先を確かめ、bin/manage migrate を実行してください（{reason}）。"
+        advice = f"接続先を確かめ、{MANAGE} migrate を実行してください"
+        yield f"データベースを使えません。{advice}（{reason}）。"
         return
     if names:
         yield f"見本のパスワードで入れる利用者がいます。パスワードを変えるか無効にしてください: {'、'.join(names)}"
@@ -126,7 +132,7 @@ def refuse_wrong_database() -> None:
         _refuse(
             [
                 f"{settings.VAR_DIR} は使われていた区のフォルダーですが、データベースが空です。"
-                "接続先を確かめるか、bin/restore で控えを戻してください。"
+                f"接続先を確かめるか、{COMMAND_PREFIX}restore で控えを戻してください。"
             ]
         )
 
@@ -158,6 +164,15 @@ def refuse_unsafe_settings() -> None:
     """設定の検査, before anything is prepared with them; nothing on one's own machine."""
     if is_production():
         _refuse([message for _, message in settings_refusals()])
+
+
+def refuse_missing_packages() -> None:
+    """End the process when a library, font or program of the system is missing, with one command for all of them."""
+    from common.system_packages import summary
+    from files import checks as redaction
+    from printing import checks as printing
+
+    _refuse(summary(run_checks(tags=[printing.TAG, redaction.TAG])))
 
 
 def refuse_unsafe_start() -> None:

@@ -3,6 +3,7 @@
 import secrets
 
 from cryptography.fernet import Fernet
+from django.core.exceptions import ImproperlyConfigured
 
 from history.signing import new_key
 from nerima_privacy.settings import env
@@ -14,8 +15,14 @@ ALLOWED_HOSTS = env.words("ALLOWED_HOSTS", "127.0.0.1,localhost,[::1]")
 
 _secret_file = VAR_DIR / "secret-key"
 if not _secret_file.exists():
-    VAR_DIR.mkdir(parents=True, exist_ok=True)
-    _secret_file.write_text(secrets.token_urlsafe(50))
+    try:
+        VAR_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
+        _secret_file.write_text(secrets.token_urlsafe(50))
+    except OSError as error:
+        raise ImproperlyConfigured(
+            f"データの保存先 {VAR_DIR} に書き込めません（{error.strerror}）。"
+            "書き込めるフォルダーを VAR_DIR に指定してください。"
+        ) from error
     _secret_file.chmod(0o600)
 SECRET_KEY = _secret_file.read_text()
 

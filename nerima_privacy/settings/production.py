@@ -9,7 +9,7 @@ from django.core.checks import Tags, register
 
 from nerima_privacy.settings import checks, env
 from nerima_privacy.settings.base import *  # noqa: F403
-from nerima_privacy.settings.base import DATABASE_URL, LOGGING, STORAGES
+from nerima_privacy.settings.base import DATABASE_URL, LOGGING, SQLITE_FILE, STORAGES
 
 DEBUG = env.flag("DEBUG", False)
 SECRET_KEY = env.text("SECRET_KEY", checks.NO_SECRET_KEY)
@@ -17,7 +17,7 @@ CASE_KEYS = env.words("CASE_KEYS")
 HISTORY_KEY = env.text("HISTORY_KEY", "")
 ALLOWED_HOSTS = env.words("ALLOWED_HOSTS")
 # Without either, base would quietly begin an empty SQLite file in the source tree.
-DATABASE_IS_CHOSEN = bool(DATABASE_URL or os.environ.get("VAR_DIR"))
+DATABASE_IS_CHOSEN = bool(DATABASE_URL or SQLITE_FILE or os.environ.get("VAR_DIR"))
 
 SESSION_COOKIE_SECURE = True
 CSRF_COOKIE_SECURE = True

@@ -4,7 +4,7 @@ import os
 
 from nerima_privacy.settings import databases
 from nerima_privacy.settings.base import *  # noqa: F403
-from nerima_privacy.settings.base import BASE_DIR, DATABASE_URL, VAR_DIR
+from nerima_privacy.settings.base import BASE_DIR, DATABASE_URL, SQLITE_FILE, VAR_DIR
 
 DEBUG = False
 SECRET_KEY = "for tests only, never served"
@@ -17,7 +17,7 @@ REQUESTS_A_MINUTE = {}
 DATABASES = {
     "default": databases.postgresql(DATABASE_URL, pool=False)
     if DATABASE_URL
-    else databases.sqlite(VAR_DIR / "test.sqlite3")
+    else databases.sqlite(SQLITE_FILE or VAR_DIR / "test.sqlite3")
 }
 HISTORY_KEY = "dGVzdHMgb25seSwgbmV2ZXIgc2VydmVkLCAzMiBieXQ="
 # What a test database begins as a copy of: tests/migrated.py names it to the processes that it starts.

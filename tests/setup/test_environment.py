@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ImproperlyConfigured
 
 from nerima_privacy.settings import databases, env
+from tests.elsewhere import manage
 
 NAME = "SETTING_UNDER_TEST"
 
@@ -78,3 +79,22 @@ def test_nobody_waits_for_minutes_for_a_database_that_is_away():
 def test_any_other_database_url_stops_the_start(url):
     with pytest.raises(ImproperlyConfigured, match="DATABASE_URL"):
         databases.postgresql(url, pool=False)
+
+
+def test_a_sqlite_url_names_an_absolute_file_with_four_slashes_and_a_relative_one_with_three(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    assert databases.sqlite_file(f"sqlite:///{tmp_path}/my%20ward.db") == tmp_path / "my ward.db"
+    assert databases.sqlite_file("sqlite:///ward.db") == tmp_path / "ward.db"
+    assert databases.sqlite_file("postgresql://ward@/privacy") is None
+
+
+@pytest.mark.parametrize("rest", ["//", "///", "//ward.db", "///:memory:", "////tmp", "///nowhere/ward.db", "///a?b=c"])
+def test_a_sqlite_url_without_a_usable_file_stops_the_start_and_shows_the_form(rest):
+    with pytest.raises(ImproperlyConfigured, match="sqlite:////絶対パス"):
+        databases.sqlite_file(f"sqlite:{rest}")
+
+
+def test_the_settings_take_the_file_of_a_sqlite_url(tmp_path):
+    place = {"VAR_DIR": str(tmp_path), "DATABASE_URL": f"sqlite:///{tmp_path}/own.db"}
+    assert manage(place | {"DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.dev"}, "migrate", "sessions")[0] == 0
+    assert [path.name for path in tmp_path.iterdir() if path.suffix in {".db", ".sqlite3"}] == ["own.db"]

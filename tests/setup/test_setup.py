@@ -1,6 +1,7 @@
 """bin/setup on a copy of the scripts, where parts can be taken away without harm. None of it needs a network."""
 
 import os
+import re
 import resource
 import shutil
 import subprocess
@@ -92,6 +93,31 @@ def test_an_environment_whose_python_is_gone_is_made_anew(ready):
     (ready / "var/venv/bin/python").unlink()
     assert run(ready).returncode == 0
     assert run(ready, "--check").returncode == 0
+
+
+def test_serving_needs_no_browser_database_server_or_test_tool(project):
+    packages = project / "bin/system-packages.txt"
+    listed = packages.read_text().replace("/usr/lib/postgresql", "/nowhere").replace("/usr/bin/chromium", "/nowhere/")
+    packages.write_text(listed.replace("/usr/bin/systemd", "/nowhere/"))
+    (project / "requirements-serve.txt").write_text(NOTHING_TO_INSTALL)
+    (project / "requirements.txt").write_text("no-such-test-tool==1\n")
+    assert run(project, "--serve").returncode == 0
+    assert run(project, "--check", "--serve").returncode == 0
+    assert {"postgresql", "chromium", "systemd"} <= set(run(project, "--check").stderr.split())
+
+
+def test_an_environment_with_everything_serves_too(ready):
+    assert run(ready, "--serve", "--check").returncode == 0
+
+
+def test_the_pins_for_serving_are_those_of_the_tests_without_their_tools():
+    serving, testing = (
+        set(re.findall(r"^([\w-]+)==(\S+)", (settings.BASE_DIR / name).read_text(), re.M))
+        for name in ("requirements-serve.txt", "requirements.txt")
+    )
+    assert serving < testing
+    assert {"django", "weasyprint"} <= dict(serving).keys()
+    assert not {"pytest", "playwright", "mypy", "ruff", "moto"} & dict(serving).keys()
 
 
 def test_checking_changes_nothing(project):

@@ -1,0 +1,99 @@
+"""The command `nerima-privacy`. The scripts in bin/ and manage.py call the same functions."""
+
+import gc
+import os
+import socket
+import sys
+from collections.abc import Sequence
+
+from nerima_privacy import paths
+
+USAGE = """\
+使い方:
+  {0}serve                見本の区で起動します（http://127.0.0.1:8000/ 、ポートは PORT で変更）
+  {0}serve --new-ward     見本のない、新しい区で起動します
+  {0}serve --production   本番の設定で起動します
+  {0}manage コマンド …    管理コマンドを実行します（一覧は manage help）
+  {0}backup フォルダー --to age1…
+  {0}restore ファイル --identity 秘密鍵のファイル
+  nerima-privacy --version
+
+データの保存先: {1}（VAR_DIR で変更）"""
+WRONG_CALL = 2
+
+
+def main(arguments: Sequence[str] | None = None) -> None:
+    """Run the subcommand that `arguments` name; by default those of the process."""
+    match list(sys.argv[1:] if arguments is None else arguments):
+        case ["serve"]:
+            serve()
+        case ["serve", "--new-ward" | "--production" as option]:
+            serve(option)
+        case ["manage", *rest]:
+            manage([f"{paths.COMMAND_PREFIX}manage", *rest])
+        case ["backup" | "restore" as command, *rest]:
+            manage([paths.NAME, command, *rest])
+        case ["--version"]:
+            print(paths.NAME, version())
+        case ["-h" | "--help"] | ["serve", "-h" | "--help"]:
+            print(_usage())
+        case _:
+            print(_usage(), file=sys.stderr)
+            sys.exit(WRONG_CALL)
+
+
+def version() -> str:
+    """The version that pyproject.toml gives."""
+    import tomllib
+    from importlib import metadata
+
+    if paths.IS_INSTALLED:
+        return metadata.version(paths.NAME)
+    return tomllib.loads((paths.BASE_DIR / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]
+
+
+def serve(option: str = "") -> None:
+    """Choose the settings and the data folder for `option`, then start the server."""
+    if option == "--new-ward":
+        os.environ["VAR_DIR"] = os.environ.get("VAR_DIR") or str(paths.default_var_dir() / "ward")
+    elif option == "--production":
+        os.environ["DJANGO_SETTINGS_MODULE"] = "nerima_privacy.settings.production"
+    os.environ["PORT"] = os.environ.get("PORT") or "8000"
+    _require_free_port(os.environ["PORT"])
+    from nerima_privacy.serve import run
+
+    run(is_new_ward=option == "--new-ward")
+
+
+def manage(argv: list[str]) -> None:
+    """Run a management command; `argv` as Django takes it, with the program's name first."""
+    # What a start imports stays alive, so collecting garbage meanwhile only costs time.
+    gc.disable()
+    import django
+    from django.core.exceptions import ImproperlyConfigured
+    from django.core.management import execute_from_command_line
+
+    # With the keys of the ward's server a command must never work as on one's own machine, which makes keys of its own.
+    usual = "production" if "HISTORY_KEY" in os.environ else "dev"
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", f"nerima_privacy.settings.{usual}")
+    try:
+        django.setup()
+    except ImproperlyConfigured as wrong:
+        sys.exit(f"設定を読めません: {wrong}")
+    gc.freeze()
+    gc.set_threshold(50_000)
+    gc.enable()
+    execute_from_command_line(argv)
+
+
+def _require_free_port(port: str) -> None:
+    example = f"PORT=8001 {paths.COMMAND_PREFIX}serve のように、ほかのポートを指定してください。"
+    if not (port.isascii() and port.isdigit() and int(port) < 2**16):
+        sys.exit(f"PORT は 65535 までの数字です（いまの値: {port}）。{example}")
+    with socket.socket() as probe:
+        if probe.connect_ex(("127.0.0.1", int(port))) == 0:
+            sys.exit(f"ポート {port} は使われています。{example}")
+
+
+def _usage() -> str:
+    return USAGE.format(paths.COMMAND_PREFIX, paths.var_dir())

@@ -1,0 +1,109 @@
+"""The wheel, unpacked as pip does it and used from outside the checkout."""
+
+import os
+import subprocess
+import sys
+import tomllib
+import urllib.request
+import zipfile
+from pathlib import Path
+
+import pytest
+from django.apps import apps
+from django.conf import settings
+from hatchling.builders.wheel import WheelBuilder
+
+from tests.printing.papers import text_of
+from tests.setup.ports import free_port
+
+ENTRY_POINT = "from importlib.metadata import *; distribution('nerima-privacy').entry_points['nerima-privacy'].load()()"
+
+
+@pytest.fixture(scope="module")
+def site_packages(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("installed")
+    [wheel] = WheelBuilder(str(settings.BASE_DIR)).build(directory=str(folder), versions=["standard"])
+    zipfile.ZipFile(wheel).extractall(folder / "site-packages")
+    return folder / "site-packages"
+
+
+@pytest.fixture
+def command(site_packages, tmp_path):
+    """Starts `nerima-privacy` for a user whose home is `tmp_path`."""
+
+    def start(*arguments, **variables):
+        environment = {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "PYTHONPATH": str(site_packages)}
+        return subprocess.Popen(
+            [sys.executable, "-c", ENTRY_POINT, *arguments],
+            cwd=tmp_path,
+            env=environment | variables,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
+
+    return start
+
+
+def result(process):
+    output, _ = process.communicate(timeout=120)
+    return process.returncode, output
+
+
+def files(folder, pattern="*"):
+    found = (path for path in folder.rglob(pattern) if path.is_file() and "__pycache__" not in path.parts)
+    return {path.relative_to(folder) for path in found}
+
+
+def test_project_apps_are_those_of_the_repository():
+    own = [config.name for config in apps.get_app_configs() if Path(config.path).parent == settings.BASE_DIR]
+    assert own == settings.PROJECT_APPS
+
+
+def test_it_holds_every_app_with_templates_static_files_fixtures_and_the_manual(site_packages):
+    packages = {*settings.PROJECT_APPS, "nerima_privacy"}
+    assert {path.name for path in site_packages.iterdir() if path.suffix != ".dist-info"} == packages
+    for app in settings.PROJECT_APPS:
+        assert files(site_packages / app) == files(settings.BASE_DIR / app)
+    data = site_packages / "nerima_privacy/data"
+    for folder in ("templates", "fixtures", "static/css", "static/js", "static/manual"):
+        assert files(data / folder) == files(settings.BASE_DIR / folder)
+    assert (data / "docs/manual.md").is_file()
+
+
+def test_it_tells_its_version(command):
+    version = tomllib.loads((settings.BASE_DIR / "pyproject.toml").read_text())["project"]["version"]
+    assert result(command("--version")) == (0, f"nerima-privacy {version}\n")
+
+
+def test_a_wrong_call_shows_the_usage_and_the_data_folder(command):
+    status, output = result(command("serve", "--new", XDG_DATA_HOME="/srv/data"))
+    assert status == 2
+    assert "nerima-privacy serve --new-ward" in output
+    assert "/srv/data/nerima-privacy" in output
+
+
+def test_missing_fonts_and_programs_are_named_with_one_command_before_anything_is_prepared(command, tmp_path):
+    status, output = result(command("serve", PATH=str(tmp_path), PORT=str(free_port())))
+    [install] = [line for line in output.splitlines() if "apt-get install" in line]
+    assert status == 3
+    assert {"fontconfig", "fonts-morisawa-bizud-mincho", "poppler-utils"} <= set(install.split())
+    assert "Traceback" not in output
+    assert not list(tmp_path.rglob("*.sqlite3"))
+
+
+def test_it_serves_and_prints_from_the_users_data_folder(command, site_packages, tmp_path):
+    before, port = files(site_packages), free_port()
+    server = command("serve", PORT=str(port))
+    try:
+        announcement = next(line for line in server.stdout if "http://" in line)
+        assert f":{port}/" in announcement
+        for path in ("login/", "public/", "static/css/base.css", "static/manual/office-home.webp"):
+            assert urllib.request.urlopen(f"http://127.0.0.1:{port}/{path}").status == 200
+    finally:
+        server.terminate()
+        result(server)
+    assert result(command("manage", "print_sheet", "linkage-record", "1", "--out", "f.pdf"))[0] == 0
+    assert "第5号様式" in text_of((tmp_path / "f.pdf").read_bytes()).replace(" ", "").replace("５", "5")
+    assert (tmp_path / ".local/share/nerima-privacy/ward.sqlite3").is_file()
+    assert files(site_packages) == before

@@ -45,5 +45,5 @@ def test_a_ward_of_an_earlier_release_is_brought_up_to_date(release, tmp_path):
         else:
             assert tables_of_file(tmp_path / "var" / "test.sqlite3") == tables_of_file(migrated.template())
         _, figures, complaint = manage(place, "annual_report", 2021, "--format", "json")
-        then = HERE / f"{release.name[:10]}-figures.json"
+        then = HERE / f"{release.name.rpartition('-')[0]}-figures.json"
         assert json.loads(figures) == json.loads(then.read_text()), complaint

@@ -3,7 +3,6 @@
 import gc
 import os
 import socket
-from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,6 +10,7 @@ import hypothesis
 import pytest
 from django.conf import settings
 from django.db import connection
+from django.test import TransactionTestCase
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, sync_playwright
 
 from tests import migrated
@@ -37,32 +37,23 @@ CHROMIUM_ARGUMENTS = [
 VIEWPORT = {"width": 1366, "height": 768}  # the ward's notebooks
 
 
-EACH_EXAMPLE = ("tests/common/", "tests/history/", "tests/search/", "tests/e2e/")
-_EXAMPLES = 2
 ASKS_THE_DATABASE = {"db", "transactional_db", "live_server", "_served_ward"}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """The browser tests go by keys, and check each state (tests/e2e/conftest.py), unless told."""
-    parser.addoption("--pointer", action="store_true", help="browser tests click, and leave out axe between the steps")
+    """The main flows go by keys and check each state; other browser tests click (tests/e2e/conftest.py)."""
+    parser.addoption("--keyboard", action="store_true", help="all browser tests go by keys, with axe on each state")
+    parser.addoption("--pointer", action="store_true", help="the main flows click too, without axe between the steps")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Leave out, rather than skip, what this engine is not asked.
+    """Leave out, rather than skip, what cannot show anything on this engine.
 
-    That is what is marked `only_on` for the other engine and, on PostgreSQL, every test that asks no database: its
-    answer was the same on SQLite. Of a test with many examples PostgreSQL gets the first two, except where the engines
-    themselves differ (EACH_EXAMPLE) and in the browser, which runs there alone.
+    That is what is marked `only_on` for the other engine and, on PostgreSQL, every test that uses no database.
     """
     here = "postgresql" if settings.DATABASE_URL else "sqlite"
     kept, left_out = [], []
-    examples: Counter[str] = Counter()
     for item in items:
-        name = item.nodeid.partition("[")[0]
-        examples[name] += 1
-        if here == "postgresql" and examples[name] > _EXAMPLES and not name.startswith(EACH_EXAMPLE):
-            left_out.append(item)
-            continue
         marker = item.get_closest_marker("only_on")
         engines = marker.args if marker else ("sqlite", "postgresql") if _asks_the_database(item) else ("sqlite",)
         (kept if here in engines else left_out).append(item)
@@ -71,10 +62,16 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         items[:] = kept
 
 
+def pytest_collection() -> None:
+    """What the collection imports stays to the end, so a search for garbage would find nothing."""
+    gc.disable()
+
+
 def pytest_collection_finish() -> None:
-    """All modules and ten thousand tests stay to the end: no search for garbage shall walk through them again."""
+    """All modules and tests stay to the end: no search for garbage shall walk through them again."""
     gc.freeze()
     gc.set_threshold(20_000)
+    gc.enable()
 
 
 def _asks_the_database(item: pytest.Item) -> bool:
@@ -119,6 +116,16 @@ def django_db_setup(django_db_setup: None, tmp_path_factory: pytest.TempPathFact
     """The file goes with the last test."""
     yield
     (tmp_path_factory.getbasetemp() / "ward.sqlite3").unlink(missing_ok=True)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _quick_flush() -> Iterator[None]:
+    """Django has no public hook for how a test that commits is cleaned up."""
+    from tests.flushing import empty_used_tables
+
+    with pytest.MonkeyPatch.context() as patched:
+        patched.setattr(TransactionTestCase, "_fixture_teardown", lambda case: empty_used_tables())
+        yield
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -1,4 +1,4 @@
-"""移行ずみの空のデータベース: migrating takes over a minute, so it is done once for each state of the migrations."""
+"""移行ずみの空のデータベース: migrating takes seconds, so it is done once for each state of the migrations."""
 
 import os
 import shutil

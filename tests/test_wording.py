@@ -91,9 +91,9 @@ def foreign_words(name: str, text: str) -> list[str]:
     ]
 
 
-@pytest.mark.parametrize("name", [name for name in files() if name not in QUOTATIONS])
-def test_is_written_in_the_wards_words(name):
-    assert foreign_words(name, (ROOT / name).read_text(encoding="utf-8")) == []
+def test_everything_is_written_in_the_wards_words():
+    names = [name for name in files() if name not in QUOTATIONS]
+    assert [line for name in names for line in foreign_words(name, (ROOT / name).read_text(encoding="utf-8"))] == []
 
 
 @pytest.mark.parametrize("name", QUOTATIONS)

@@ -57,6 +57,7 @@ def test_an_assessment_of_all_items_from_the_judgement_to_the_publication():
     assert (line.kind, line.departments) == ("全項目評価", ["保健予防課", "住民接種担当課"])
 
 
+@pytest.mark.both_engines
 def test_nothing_is_published_before_it_was_submitted():
     row = with_sheet(started(work(persons=1_000)))
     with pytest.raises(StepsMissing, match="個人情報保護委員会への提出"):
@@ -71,6 +72,7 @@ def test_nothing_is_published_before_it_was_submitted():
         publish_assessment(row, published_on=TODAY - timedelta(days=1), lock=row.lock, on=TODAY, actor=SYSTEM)
 
 
+@pytest.mark.both_engines
 def test_the_database_keeps_the_days_in_order_whatever_lies_between_them():
     row = assessed(work(), judged_on=date(2023, 5, 1))
     row.judged_on = date(2024, 2, 1)

@@ -9,7 +9,7 @@ from search import queries
 from tests.assessments.factories import assessed, work
 from tests.organization.factories import DepartmentFactory, person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 def found(text, user=SYSTEM):

@@ -20,7 +20,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import decided, the_record
 from tests.seeds import seed_layouts
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 LIST = reverse("change_list")
 
 

@@ -11,7 +11,7 @@ from tests.audits.factories import eight_items, found, reported, trained
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 def hits(text, user=SYSTEM):

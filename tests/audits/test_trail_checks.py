@@ -32,7 +32,7 @@ from tests.printing.papers import fold, text_of
 from tests.reports.factories import issued, table_issued
 from tests.seeds import seed_layouts
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 TRAIL = "organization_historicaldepartment"
 WARD = timezone.get_default_timezone()
 

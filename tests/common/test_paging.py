@@ -13,7 +13,7 @@ from history.writing import SYSTEM
 from registry.models import ActivityVersion
 from tests.registry.factories import activity_draft
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 NUMBERS = ["0103-01", "0101-01", None, "0102-01", None, "0101-02", "0104-01"]
 
 

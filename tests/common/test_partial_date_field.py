@@ -16,6 +16,9 @@ from common.fields import PartialDateField, PartialDateFormField
 from common.wareki import BLANK, PartialDate, Precision, parse
 from history.writing import SYSTEM, Write, writing
 
+pytestmark = pytest.mark.both_engines
+
+
 BLANK_TEMPLATE = "令和　　年　　月　　日"
 
 

@@ -12,7 +12,7 @@ from tests.councils.factories import TermFactory, meeting_of
 from tests.records.factories import accepted
 from tests.records.test_at_once import WRITERS, all_at_once
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 
 def test_of_sixteen_orders_at_once_one_is_taken_and_the_others_are_told():

@@ -10,7 +10,7 @@ from tests.councils.factories import meeting_of
 from tests.councils.sittings import sitting
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 def test_a_meeting_without_items_is_found_by_its_number_its_day_and_its_place(client):

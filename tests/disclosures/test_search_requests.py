@@ -10,7 +10,7 @@ from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.ending import written_documents
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 def found(text, user):

@@ -68,6 +68,7 @@ def test_what_does_not_fit_is_refused_beside_its_box(changed, field, words):
     assert TermPolicy.objects.count() == 1
 
 
+@pytest.mark.both_engines
 def test_the_database_refuses_two_policies_of_one_start_and_a_period_without_a_day():
     policy(valid_from=ACT)
     wrong = [

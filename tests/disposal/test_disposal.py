@@ -41,7 +41,7 @@ from tests.printing.papers import fold, text_of
 from tests.records.factories import carry_on, change_of, draft, section, the_record, token
 from tests.records.paper_factories import TEXTS, paper_draft
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 CONTENTS = [pdf(), pdf(lambda made: made.add_blank_page()), pdf(lambda made: made.pages.extend([made.pages[0]] * 2))]
 ON = date(2031, 5, 1)  # what ended in 令和7年度 and is kept for five years ran out on April 1

@@ -44,9 +44,10 @@ def ward(_served_ward, django_db_blocker, browser, request, monkeypatch):
     address, application, demo = _served_ward
     with django_db_blocker.unblock(), copy_of(demo) as own, connected_to(own):
         office = WardOffice(address, browser, application)
-        if not request.config.getoption("pointer"):
+        is_main_flow, option = "main_flow" in request.keywords, request.config.getoption
+        if (is_main_flow or option("keyboard")) and not option("pointer"):
             keyboard.take_the_pointer_away(monkeypatch)
-            office.check_each_state(monkeypatch, with_tree="main_flow" in request.keywords)
+            office.check_each_state(monkeypatch, with_tree=is_main_flow)
         yield office
         office.close()
     assert office.complaints == [], "\n".join(office.complaints)

@@ -1,6 +1,6 @@
 """Keys in place of the pointer: whatever a test clicks, fills, ticks or chooses is reached by Tab and done by a key.
 
-So every flow is a test of the keyboard too, and is written once. With `--pointer` the tests run as they are written.
+So a main flow is a test of the keyboard too, and is written once. With `--keyboard` every browser test is.
 """
 
 from playwright.sync_api import Locator, expect

@@ -5,6 +5,9 @@ from playwright.sync_api import expect
 
 from tests.e2e.filing import field, heading
 
+pytestmark = pytest.mark.main_flow
+
+
 NAME, PASSWORD = "shuno-shinjin", "kagi-wa-hitotsu"
 
 

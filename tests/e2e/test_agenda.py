@@ -2,7 +2,6 @@
 
 from datetime import date
 
-import pytest
 from playwright.sync_api import expect
 
 from councils import agenda
@@ -10,8 +9,6 @@ from history.writing import SYSTEM
 from records.kinds import LINKAGE, OUTSOURCING
 from tests.e2e.councils import a_meeting
 from tests.records.factories import accepted
-
-pytestmark = pytest.mark.main_flow
 
 
 def press(page, role, words):

@@ -2,13 +2,11 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from reports.models import AnnualReport
 from tests.e2e.filing import field, heading
 
-pytestmark = pytest.mark.main_flow
 YEAR = "/reports/?year=2021"
 
 

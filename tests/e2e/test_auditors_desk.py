@@ -2,6 +2,7 @@
 
 from zipfile import ZipFile
 
+import pytest
 from playwright.sync_api import expect
 
 from audits.trail.indexing import complete
@@ -9,6 +10,8 @@ from records.models import LinkageVersion
 from tests.e2e.drafts import person
 from tests.e2e.filing import field, heading, open_from_the_menu, sign_in, sign_out
 from tests.e2e.test_mutual_audit import plan
+
+pytestmark = pytest.mark.main_flow
 
 
 def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):

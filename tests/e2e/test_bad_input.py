@@ -61,6 +61,7 @@ def record(ward):
         return first.save_as(clerk, action="edit_record")
 
 
+@pytest.mark.sweep
 def test_the_main_pages_keep_their_shape_and_their_time(ward, record):
     page = ward.window("shuno-tanto")
     file = f"/proposals/{record.proposal_id}/"

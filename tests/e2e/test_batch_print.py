@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from django.core.management import call_command
 from playwright.sync_api import expect
 
@@ -20,7 +19,6 @@ def work(ward):
     call_command("db_worker", batch=True, interval=0, startup_delay=False, verbosity=0)
 
 
-@pytest.mark.main_flow
 def test_the_box_in_the_head_chooses_what_is_shown_and_the_figure_is_said(ward):
     page = ward.window("kokai-tanto")
     page.goto("/activities/")
@@ -43,7 +41,6 @@ def test_without_scripts_all_of_the_filter_become_a_pdf(ward):
     assert answered.value.headers["content-type"] == "application/pdf"
 
 
-@pytest.mark.main_flow
 def test_a_large_print_is_watched_until_its_result_can_be_opened(ward, monkeypatch):
     monkeypatch.setattr(batch_pages, "AT_ONCE", 1)
     page = ward.window("kokai-tanto")

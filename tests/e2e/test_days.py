@@ -6,6 +6,7 @@ anybody's: test_public.
 
 from datetime import timedelta
 
+import pytest
 from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
@@ -37,6 +38,7 @@ from tests.e2e.filing import (
 REASON = "電算結合の目的の「及び」は「および」と書いてください。"
 
 
+@pytest.mark.sweep
 def test_the_clerk_mends_a_returned_file_answers_for_a_period_reports_an_incident_and_begins_a_file(ward):
     returned = collection_draft(**FILLED | {"purpose": PURPOSE.replace("および", "及び")})
     send_to_the_office(returned)
@@ -73,6 +75,7 @@ def test_the_clerk_mends_a_returned_file_answers_for_a_period_reports_an_inciden
     sign_out(page)
 
 
+@pytest.mark.sweep
 def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ahead(ward):
     proposal = collection_draft(**FILLED).proposal
     steps.request_approval(proposal, actor=person("shuno-tanto"))
@@ -102,6 +105,7 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
     sign_out(page)
 
 
+@pytest.mark.sweep
 def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calendar_and_year(ward):
     send_to_the_office(collection_draft(**FILLED))
     told(a_meeting())
@@ -135,6 +139,7 @@ def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calend
     sign_out(page)
 
 
+@pytest.mark.main_flow
 def test_the_systems_department_reads_a_submitted_sheet_and_looks_at_flows_and_server(ward):
     record = collection_draft(**FILLED)
     send_to_the_office(record)

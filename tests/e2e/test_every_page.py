@@ -93,6 +93,7 @@ def test_every_page_of_the_resolver_is_opened_here_or_excused_with_a_reason(ward
     assert not opened & pages.EXCUSED.keys()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("part", [*pages.PARTS, pages.of_the_admin], ids=lambda part: part.__name__)
 def test_axe_finds_nothing_narrow_windows_fit_it_is_light_rows_take_cells_the_header_is_strict(ward, measured, part):
     found = {}

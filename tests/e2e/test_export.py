@@ -37,7 +37,6 @@ def rows_shown(page):
     return [[" ".join(cell.split()) for cell in row.locator("th, td:not(.pick)").all_inner_texts()] for row in rows]
 
 
-@pytest.mark.main_flow
 def test_the_file_has_the_rows_of_the_filtered_list(officer):
     officer.goto("/activities/?as_of=R4.6.1&q=税")
     shown = rows_shown(officer)

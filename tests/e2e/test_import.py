@@ -2,14 +2,12 @@
 
 import re
 
-import pytest
 from django.core.management import call_command
 from playwright.sync_api import expect
 
 from registry.models import ActivityVersion
 from tests.exchange.conftest import HEADER, table
 
-pytestmark = pytest.mark.main_flow
 RIGHT = ("1309-01", "学童の見守りに関する業務", "収納課", "平成12年4月1日")
 WRONG = ("1309-02", "通学路の点検に関する業務", "収能課", "令和3年2月30日")
 CORRECTED = (WRONG[0], WRONG[1], "収納課", "令和3年2月28日")

@@ -12,8 +12,6 @@ from incidents.models import Incident, Statement
 from tests.e2e.filing import field, heading
 from tests.printing.papers import fold, text_of
 
-pytestmark = pytest.mark.main_flow
-
 TITLE = "講座の受講者あての一斉メールの誤送信"
 SUMMARY = "受講者にメールを一斉送信する際、同報者のメールアドレスをBCCに設定すべきところ、TOに設定し、送信"
 CAUSE = "メール送信時の内容確認が不十分であったため"
@@ -110,6 +108,7 @@ def issue(page):
     page.get_by_role("link", name=TITLE, exact=True).click()
 
 
+@pytest.mark.main_flow
 def test_a_mail_to_101_persons_is_reported_told_laid_before_the_council_and_closed(ward):
     clerk, office = ward.window("suishin-tanto"), ward.window("kokai-tanto")
     report(clerk, "101名分")

@@ -50,7 +50,6 @@ def draft(clerk):
     expect(heading(clerk)).to_have_text(NAME)
 
 
-@pytest.mark.main_flow
 def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_thousand(ward, clerk, office):
     draft(clerk)
     assert findings(clerk) == []

@@ -12,6 +12,9 @@ from tests.e2e.pictures import folder, lighten
 from tests.printing.papers import poppler
 from tests.records.papers import PAPERS, fragment
 
+pytestmark = pytest.mark.sweep
+
+
 DOTS_PER_INCH = "80"
 SMALL = "60"
 

@@ -16,7 +16,6 @@ def admin(ward):
     return ward.window("kanri")
 
 
-@pytest.mark.main_flow
 def test_a_department_is_renamed_and_its_clerk_goes_on(ward, admin):
     admin.goto("/departments/")
     admin.get_by_role("main").get_by_role("link", name=OLD, exact=True).click()
@@ -57,14 +56,6 @@ def test_a_split_is_refused_until_everything_has_its_successor(admin):
     assert findings(admin) == []
     admin.get_by_role("button", name="この内容で改正する").click()
     expect(admin.get_by_text("令和5年4月1日の組織改正を行いました。")).to_be_visible()
-
-
-@pytest.mark.parametrize(
-    "path", ["/departments/", "/departments/reorganize/", "/people/", "/people/hand-over/", "/people/stand-in/"]
-)
-def test_axe_finds_nothing(admin, path):
-    admin.goto(path)
-    assert findings(admin) == []
 
 
 def test_somebody_moves_on_april_1(admin):

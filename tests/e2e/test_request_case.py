@@ -16,8 +16,6 @@ from tests.disclosures.factories import SUBJECT
 from tests.e2e.filing import downloaded, field, heading
 from tests.printing.papers import fold, text_of
 
-pytestmark = pytest.mark.main_flow
-
 PERSON = SAMPLE | {"name": "見本　はるか"}  # nobody of the demo ward, whom the office would be asked about
 TITLE = "健康相談票（見本）"
 WITHHELD = "同席した見本　次郎の氏名"
@@ -113,6 +111,7 @@ def close(page):
     expect(page.locator(".head .chip")).to_have_text("終了")
 
 
+@pytest.mark.main_flow
 def test_a_request_at_the_counter_is_answered_in_part_and_its_copy_fetched(ward, caplog):
     caplog.set_level(logging.INFO)
     office = ward.window("kokai-tanto")

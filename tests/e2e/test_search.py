@@ -21,7 +21,6 @@ def renamed(ward):
     register_activity(submitted_change_of(first, name="健康相談の業務"), on=date(2022, 4, 1), actor=SYSTEM)
 
 
-@pytest.mark.main_flow
 def test_from_any_page_by_the_keyboard_alone(ward, renamed):
     page = ward.window("shuno-tanto")
     page.goto("/")

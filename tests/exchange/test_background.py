@@ -25,7 +25,7 @@ from tests.organization.factories import person
 from tests.registry.factories import registered_activity
 
 __all__ = ["worker"]
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 ROWS = [(f"{at // 100:04}-{at % 100:02}", f"業務{at}", "収納課", "R3.4.1") for at in range(600)]
 
 

@@ -19,7 +19,7 @@ from registry.kinds import ItemKind
 from registry.migrating import migrate_activities
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 TODAY = date(2030, 4, 1)
 ENCODINGS = ["cp932", "utf-8", "utf-8-sig", "xlsx"]
 

@@ -23,7 +23,7 @@ from tests.organization.factories import person
 from tests.setup.ports import free_port
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 CLIENTS, WRITES, KILLED_AFTER = 8, 200, 50
 
 

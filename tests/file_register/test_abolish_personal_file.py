@@ -80,6 +80,7 @@ def test_before_the_file_began_is_refused_and_said_beside_the_day(department, no
     assert "より後の日にしてください" in answer.context["form"].errors["on"][0]
 
 
+@pytest.mark.both_engines
 @pytest.mark.parametrize("values", [{"abolished_on": ON}, {"abolition_reason": "理由だけ"}])
 def test_the_database_refuses_a_day_without_a_reason_and_a_reason_without_a_day(values):
     with pytest.raises(IntegrityError), transaction.atomic():

@@ -111,6 +111,7 @@ def test_changes_nothing_when_the_history_cannot_be_written(file, history_breaks
         count(file)
 
 
+@pytest.mark.both_engines
 @pytest.mark.parametrize("values", [{"lowest": 5, "highest": 4}, {"counted_on": ON}])
 def test_the_database_refuses_bounds_in_disorder_and_two_counts_of_a_day(values, file):
     count(file)

@@ -182,6 +182,7 @@ def test_page_offers_the_register_that_the_rule_names(persons, register, departm
     assert form["register"].value() == register
 
 
+@pytest.mark.both_engines
 @pytest.mark.parametrize("field", ["removed_on", "corrected_on"])
 def test_the_database_refuses_an_end_before_the_beginning_and_two_open_entries(field, department):
     entry = published(registered_file(department), on=LATER)

@@ -15,6 +15,9 @@ from history.casekeys import CaseKey, CaseKeyErased, WardKeyMissing
 from history.models import TrackedModel
 from history.writing import SYSTEM
 
+pytestmark = pytest.mark.both_engines
+
+
 ERASED_AT = datetime(2032, 4, 1, tzinfo=UTC)
 NAME = "練馬 太郎"
 

@@ -21,7 +21,7 @@ from history.writing import SYSTEM
 from organization.models import Department
 from tests.organization.factories import DivisionFactory, OrganFactory
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 LIVE, TRAIL, CHAIN = "organization_department", "organization_historicaldepartment", "history_link"
 
 

@@ -10,6 +10,8 @@ from history.verifying import verify
 from history.writing import SYSTEM
 from tests.organization.factories import OrganFactory
 
+pytestmark = pytest.mark.both_engines
+
 
 @pytest.mark.django_db(transaction=True)
 def test_what_is_written_after_the_clock_was_set_back_an_hour_still_comes_last(monkeypatch):

@@ -8,7 +8,7 @@ from history.writing import SYSTEM
 from records.kinds import OUT_OF_PURPOSE
 from tests.records.factories import draft, the_record
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 def test_a_refused_row_has_the_words_of_its_constraint_and_is_not_written():

@@ -13,6 +13,9 @@ from history.models import TrackedWrites, Trail
 from organization.models import Department
 from tests.organization.factories import OrganFactory
 
+pytestmark = pytest.mark.both_engines
+
+
 # The applications of the project: those that stand in its own folder.
 OURS = [app.label for app in apps.get_app_configs() if Path(app.path).parent == Path(settings.BASE_DIR)]
 EXEMPT = {

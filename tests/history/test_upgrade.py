@@ -12,7 +12,7 @@ from history.verifying import verify
 from history.writing import SYSTEM
 from incidents.models import LeakPolicy
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 APP, LIVE, TRAIL = "incidents", "leakpolicy", "historicalleakpolicy"
 OPERATIONS = [
     operation

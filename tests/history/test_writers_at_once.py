@@ -12,7 +12,7 @@ from history.writing import SYSTEM
 from organization.models import Department
 from tests.organization.factories import OrganFactory
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 WRITERS, TIMES = 8, 5
 
 

@@ -73,6 +73,8 @@ def _bench(*arguments: str, **environment: str) -> subprocess.CompletedProcess:
     )
 
 
+@pytest.mark.both_engines
+@pytest.mark.sweep
 @pytest.mark.django_db
 def test_prints_each_line_once_with_ratios_of_the_same_run_and_leaves_no_database_behind() -> None:
     run = _bench("--rows", "55", "--rounds", "1", "--format", "json")

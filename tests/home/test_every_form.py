@@ -153,6 +153,7 @@ def forms_of(listed):
                 yield client, address, form
 
 
+@pytest.mark.sweep
 @pytest.mark.usefixtures("_ward")
 @pytest.mark.parametrize("part", pages.PARTS, ids=lambda part: part.__name__)
 def test_a_form_full_of_nonsense_is_answered_with_a_message_and_with_what_was_typed(part):

@@ -30,7 +30,7 @@ from tests.records.factories import carry_on, submitted
 from tests.reports.factories import matter
 from tests.seeds import seed_layouts
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 MOST = 7
 OVER = {"audit_list": 9, "training_list": 8}  # each box of the list asks what it can offer; may only go down
 SHOWN = 4

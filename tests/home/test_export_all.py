@@ -27,7 +27,7 @@ from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 PICTURE = SAMPLES[FileType.PNG]
 HASH = "argon2$the-hash-of-a-password"
 

@@ -16,6 +16,9 @@ from printing import caching
 from records.models import Partner
 from tests.organization.factories import person
 
+pytestmark = pytest.mark.both_engines
+
+
 WORDS = "サーバーの空き容量がなくなりました。この操作では、何も保存されていません。"
 
 

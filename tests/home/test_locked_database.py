@@ -16,6 +16,9 @@ from organization.models import Role
 from records.models import Partner
 from tests.organization.factories import person
 
+pytestmark = pytest.mark.both_engines
+
+
 WRITERS, TIMES = 16, 4
 WORDS = "いま大きな取込みを書き込んでいます。しばらくして、もう一度お試しください。"
 

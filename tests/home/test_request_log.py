@@ -13,7 +13,7 @@ from organization.models import Role
 from signin.log_lines import WhoAsked
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 @pytest.fixture

@@ -48,6 +48,7 @@ def white_edge(page):
     return min(left, upper, page.width - right, page.height - lower)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("ward", ["nerima", "shinjuku"])
 def test_every_sheet_of_a_demo_ward_stays_within_its_paper_and_has_its_picture_in_the_docs(ward, tmp_path):
     copy_ward(ward)

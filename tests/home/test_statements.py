@@ -72,7 +72,8 @@ def _count(call: Callable[..., Any], *arguments: Any, **keywords: Any) -> int:
     return statements(called)
 
 
-def test_lists_and_home_ask_as_much_for_a_thousand_rows_as_for_ten_and_stay_within_seven(ward: BenchWard) -> None:
+@pytest.mark.parametrize("count", [MANY, pytest.param(1000, marks=pytest.mark.sweep)])
+def test_lists_and_home_ask_as_much_for_many_rows_as_for_ten_and_stay_within_seven(ward: BenchWard, count: int) -> None:
     visitors = [Visitor(_one_of(role, ward)) for role in STAFF]
     lists = [reverse(name) for name in LISTS]
     office, cases = Visitor(ward.office), [reverse("incident_list"), reverse("request_list")]
@@ -81,8 +82,8 @@ def test_lists_and_home_ask_as_much_for_a_thousand_rows_as_for_ten_and_stay_with
         few = [_counts(visitor, [*lists, reverse("home")]) for visitor in visitors]
         few_cases = _counts(office, cases)
     for register in (rows, incidents, requests):
-        register.add(1000)
-    with rows_a_page(1000):
+        register.add(count)
+    with rows_a_page(count):
         assert _counts(office, [*lists, reverse("home"), *cases]) == few[STAFF.index(Role.OFFICE)] | few_cases
     for visitor, expected in zip(visitors, few, strict=True):
         with rows_a_page(PER_PAGE * 2):

@@ -26,7 +26,7 @@ from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, UserFactory
 from tests.records.cast import somebody
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 TODAY = date(2024, 6, 1)
 
 

@@ -16,7 +16,7 @@ from tests.incidents.factories import known, spread
 from tests.organization.factories import DepartmentFactory
 from tests.records.test_at_once import WRITERS, all_at_once
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 TODAY = date(2024, 6, 3)
 

@@ -11,7 +11,7 @@ from notices.models import Notice
 from organization.models import MailTiming, Role
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 
 def reader(timing=MailTiming.DAILY, address="shuno@example.jp"):

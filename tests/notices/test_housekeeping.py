@@ -10,7 +10,7 @@ from notices import housekeeping, jobs
 from notices.models import Job, JobState, Notice
 from notices.services import tell
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 
 def days(number):

@@ -24,7 +24,7 @@ from tests.organization.factories import OrganFactory, person
 from tests.waiting import eventually
 
 # The worker has transactions of its own; so have the tests.
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 
 class Refused(DomainError):

@@ -21,7 +21,7 @@ from organization.models import Role
 from organization.rules import NotPermitted
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 
 @pytest.fixture

@@ -153,6 +153,7 @@ class Walk:
             self.wrong.append(f"{user} {address}: {got}, not {expected}")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("part", pages.PARTS, ids=lambda part: part.__name__)
 def test_everybody_gets_what_the_table_says(part, people):
     opened = {page.address.partition("?")[0]: page.name for page in part() if page.name not in OWN}

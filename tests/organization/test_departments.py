@@ -52,6 +52,7 @@ def test_what_cannot_be_is_refused_in_japanese(values, message):
         add_department(name="どこかの組織", actor=SYSTEM, **values)
 
 
+@pytest.mark.both_engines
 def test_the_database_refuses_a_section_without_a_place_in_the_tree():
     department = DepartmentFactory()
     with pytest.raises(IntegrityError), transaction.atomic(), connection.cursor() as cursor:
@@ -67,6 +68,7 @@ def test_only_the_administrator_changes_the_tree():
     assert add_department(kind=DepartmentKind.ORGAN, name="議会", actor=person(Role.ADMIN)).pk
 
 
+@pytest.mark.both_engines
 def test_there_is_one_ward_and_naming_it_again_renames_it():
     name_ward("練馬区", actor=SYSTEM)
     name_ward("新宿区", actor=SYSTEM)

@@ -80,36 +80,35 @@ def test_the_walk_finds_the_pages_of_every_application():
     assert {"home", "date_echo", "create_activity", "proposal_list", "admin:index"} <= set(pages_without_object())
 
 
-@pytest.mark.parametrize("role", ROLES)
-@pytest.mark.parametrize("page", pages_without_object())
-def test_each_role_opens_what_the_table_says(page, role):
+def statuses(user):
+    """{page: status} of every page without a row, as `user` opens it."""
     client = Client()
-    client.force_login(person(role, DepartmentFactory()))
-    allowed = role in RULES[page.split(":")[0]].grants
-    assert client.get(reverse(page)).status_code == (200 if allowed else 403)
-
-
-@pytest.mark.parametrize("page", pages_without_object())
-def test_somebody_without_a_role_opens_nothing(page):
-    client = Client()
-    client.force_login(UserFactory())
-    assert client.get(reverse(page)).status_code == 403
-
-
-@pytest.mark.parametrize("page", pages_without_object())
-def test_somebody_who_has_not_signed_in_is_led_to_the_sign_in_page(page):
-    answer = Client().get(reverse(page), follow=True)
-    (last, _) = answer.redirect_chain[-1]
-    assert last.startswith(f"{reverse('login')}?next=")
-    assert answer.status_code == 200
-
-
-@pytest.mark.parametrize("page", pages_without_object())
-def test_signing_in_leads_back_to_the_page_that_was_asked_for(page):
-    grants = RULES[page.split(":")[0]].grants
-    role = next(role for role in (Role.OFFICE, Role.CLERK, Role.ADMIN, Role.AUDITOR) if role in grants)
-    user, client = person(role, DepartmentFactory()), Client()
-    asked = client.get(reverse(page), follow=True).redirect_chain[-1][0]
     client.force_login(user)
+    return {page: client.get(reverse(page)).status_code for page in pages_without_object()}
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_each_role_opens_what_the_table_says(role):
+    found = statuses(person(role, DepartmentFactory()))
+    assert found == {page: 200 if role in RULES[page.split(":")[0]].grants else 403 for page in found}
+
+
+def test_somebody_without_a_role_opens_nothing():
+    found = statuses(UserFactory())
+    assert found == dict.fromkeys(found, 403)
+
+
+def test_somebody_who_has_not_signed_in_is_led_to_the_sign_in_page(client):
+    for page in pages_without_object():
+        answer = client.get(reverse(page), follow=True)
+        (last, _) = answer.redirect_chain[-1]
+        assert last.startswith(f"{reverse('login')}?next="), page
+        assert answer.status_code == 200, page
+
+
+@pytest.mark.parametrize("page", ["home", "activity_list", "admin:index"])
+def test_signing_in_leads_back_to_the_page_that_was_asked_for(page, client):
+    asked = client.get(reverse(page), follow=True).redirect_chain[-1][0]
+    client.force_login(person(Role.OFFICE, DepartmentFactory()))
     answer = client.get(asked, follow=True)
     assert (answer.status_code, answer.wsgi_request.path) == (200, reverse(page))

@@ -80,6 +80,7 @@ def test_nobody_is_the_system_or_their_own_deputy():
         assign(user, department, Role.HEAD, actor=SYSTEM, stands_in_for=user)
 
 
+@pytest.mark.both_engines
 @pytest.mark.parametrize("change", ["valid_from = '2022-04-01', valid_to = '2022-04-01'", "stands_in_for_id = user_id"])
 def test_the_database_refuses_an_empty_charge_and_ones_own_deputy(change):
     charge = AssignmentFactory()

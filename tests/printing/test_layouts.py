@@ -72,6 +72,7 @@ def test_a_day_without_a_layout_is_named():
         sheets.layout_for(sheet_of(CODE), COLLECTION, today=date(2022, 3, 31))
 
 
+@pytest.mark.both_engines
 @pytest.mark.parametrize(
     "second",
     [
@@ -88,6 +89,7 @@ def test_the_database_refuses_two_first_two_open_and_empty_periods(second):
     assert SheetLayout.objects.count() == 1
 
 
+@pytest.mark.both_engines
 def test_the_database_refuses_two_versions_from_the_same_day():
     write(layout(valid_from=date(2022, 4, 1), valid_to=date(2023, 4, 1)))
     with pytest.raises(IntegrityError), transaction.atomic():

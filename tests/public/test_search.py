@@ -12,7 +12,7 @@ from tests.file_register.factories import changed_file, entry_of_old, published,
 from tests.public.factories import public_policy
 from tests.registry.factories import abolished_activity, registered_activity
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 def found(client, text):

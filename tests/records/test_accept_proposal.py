@@ -6,7 +6,6 @@ import pytest
 
 from history.writing import SYSTEM
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion
 from records.services.errors import ProviderNotAsked, RouteDoesNotFit
@@ -14,8 +13,8 @@ from records.services.settling import accept_proposal
 from records.services.steps import approve_proposal, confirm_provision, object_to_provision
 from records.states import Route
 from tests.organization.factories import person
-from tests.records.cast import REASON, all_but, somebody, states_but
-from tests.records.factories import FOR_COUNCIL, awaiting_head, proposal_in, provider_of, submitted, the_record
+from tests.records.cast import REASON
+from tests.records.factories import FOR_COUNCIL, awaiting_head, provider_of, submitted, the_record
 
 pytestmark = pytest.mark.django_db
 
@@ -86,22 +85,6 @@ def test_an_objection_is_no_confirmation(nothing_is_written):
     object_to_provision(the_record(proposal), reason=REASON, actor=person(Role.HEAD, provider_of(proposal)))
     with nothing_is_written(ProviderNotAsked):
         call(proposal, office)
-
-
-@pytest.mark.parametrize("status", states_but("submitted"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.OFFICE)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("情報公開課"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = submitted()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

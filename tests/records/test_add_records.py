@@ -5,14 +5,12 @@ from django.test import Client
 from django.urls import reverse
 
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.models import Linkage
 from records.presenting import sheet_fragment
 from records.services.drafting import AlreadyRemoved, add_records, create_proposal, edit_record, remove_record
 from tests.organization.factories import person
-from tests.records.cast import all_but, somebody, states_but
-from tests.records.factories import LINKAGE_VALUES, VALUES, draft, ensure_criteria, proposal_in, section, token
+from tests.records.factories import LINKAGE_VALUES, VALUES, draft, ensure_criteria, section, token
 from tests.registry.factories import registered_activity
 
 pytestmark = pytest.mark.django_db
@@ -93,22 +91,6 @@ def test_the_same_token_after_the_sheet_was_taken_out_says_so(collection, nothin
     remove_record(record, actor=clerk)
     with nothing_is_written(AlreadyRemoved):
         call(proposal, clerk, activities=activities[:1], token=key)
-
-
-@pytest.mark.parametrize("status", states_but("draft"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.CLERK, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("担当", "課長"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = draft()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_adds_all_three_or_none(collection, history_breaks):

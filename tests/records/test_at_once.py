@@ -20,7 +20,7 @@ from tests.organization.factories import person
 from tests.records.factories import COUNCIL_DATE, accepted, add_sheet, draft, section, submitted, the_record, token
 from tests.registry.factories import registered_activity
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 WRITERS = 16
 
 

@@ -21,7 +21,7 @@ from tests.records.factories import (
 )
 from tests.registry.factories import registered_activity
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 def write(row, **columns):

@@ -7,13 +7,12 @@ from django.core.exceptions import ValidationError
 
 from history.errors import ReasonRequired, StaleEdit
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import OUT_OF_PURPOSE, PROVISION
 from records.models import LinkageVersion, OutOfPurposeUseVersion
 from records.services.amending import correct_record
 from records.services.errors import NotInForceYet, RecordIncomplete, RouteDoesNotFit
 from tests.organization.factories import person
-from tests.records.cast import REASON, all_but, somebody, states_but
+from tests.records.cast import REASON
 from tests.records.factories import accepted, carry_on, change_of, decided, proposal_in, reported, the_record
 from tests.registry.factories import registered_activity
 
@@ -130,21 +129,6 @@ def test_a_stale_correction_is_refused(nothing_is_written):
     call(proposal, office)
     with nothing_is_written(StaleEdit):
         call(proposal, office, stale, purpose="後の人の訂正")
-
-
-@pytest.mark.parametrize("status", states_but("accepted", "scheduled", "decided", "reported", "notified"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal, office = proposal_in(status), person(Role.OFFICE)
-    with nothing_is_written(NotPermitted):
-        call(proposal, office)
-
-
-@pytest.mark.parametrize("who", all_but("情報公開課"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = decided()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_needs_a_reason(nothing_is_written):

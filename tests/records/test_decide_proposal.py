@@ -6,13 +6,11 @@ import pytest
 
 from history.writing import SYSTEM
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.services.drafting import add_records, edit_record
 from records.services.errors import ConsultationNumberMissing, NothingToDecide
 from records.services.settling import decide_proposal, report_proposal
 from tests.organization.factories import person
-from tests.records.cast import all_but, somebody, states_but
 from tests.records.factories import (
     COUNCIL_DATE,
     FOR_COUNCIL,
@@ -20,7 +18,6 @@ from tests.records.factories import (
     add_sheet,
     carry_on,
     draft,
-    proposal_in,
     the_record,
     token,
 )
@@ -80,22 +77,6 @@ def test_a_decision_needs_its_number(number, nothing_is_written):
     proposal, office = accepted(), person(Role.OFFICE)
     with nothing_is_written(ConsultationNumberMissing):
         call(proposal, office, number=number)
-
-
-@pytest.mark.parametrize("status", states_but("accepted", "scheduled"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.OFFICE)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("情報公開課", "審議会事務局"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = accepted()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

@@ -10,8 +10,8 @@ from organization.rules import NotPermitted
 from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.services.drafting import add_records, edit_record
 from tests.organization.factories import person
-from tests.records.cast import all_but, everything, somebody, states_but
-from tests.records.factories import add_sheet, draft, proposal_in, section, the_record, token
+from tests.records.cast import everything
+from tests.records.factories import add_sheet, draft, section, the_record, token
 from tests.registry.factories import registered_activity
 
 pytestmark = pytest.mark.django_db
@@ -130,22 +130,6 @@ def test_a_draft_may_hold_both_period_lines_while_it_is_written():
     proposal = draft(OUT_OF_PURPOSE)
     record = call(proposal, person(Role.CLERK, proposal.department), continues_from="平成12年4月1日")
     assert (bool(record.period_from), bool(record.continues_from)) == (True, True)
-
-
-@pytest.mark.parametrize("status", states_but("draft"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.CLERK, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("担当", "課長"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = draft()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_saves_all_sheets_or_none(history_breaks):

@@ -10,7 +10,6 @@ from django.urls import reverse
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.models import Precedent, Proposal
 from records.presenting import sheet_fragment
@@ -25,7 +24,7 @@ from records.services.errors import (
 )
 from records.states import Route, Status
 from tests.organization.factories import person
-from tests.records.cast import REASON, all_but, somebody
+from tests.records.cast import REASON
 from tests.records.factories import COUNCIL_DATE, NUMBER, change_of, decided, draft, proposal_in, the_record, token
 
 pytestmark = pytest.mark.django_db
@@ -204,14 +203,6 @@ def test_needs_a_reason(nothing_is_written):
         end(record, clerk, reason="")
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    record = in_force()
-    actor = somebody(who, record.proposal.department)
-    with nothing_is_written(NotPermitted):
-        end(record, actor)
-
-
 def test_a_correction_of_the_record_keeps_its_end():
     record = in_force()
     accepted_end(record)
@@ -253,6 +244,7 @@ def test_its_day_and_reason_are_mended_and_its_sheet_is_not():
         drafting.edit_record(draft, values={"purpose": "別の目的"}, lock=1, actor=clerk)
 
 
+@pytest.mark.both_engines
 @EVERY_KIND
 def test_the_database_refuses_an_end_of_nothing_and_an_end_with_a_validity_of_its_own(kind):
     record = in_force(kind)

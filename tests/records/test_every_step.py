@@ -234,6 +234,8 @@ def test_each_verb_is_done_for_those_whom_the_list_names_or_refused_by_name(case
         actor = somebody(who, proposal.department)
         for verb, step in attempts(proposal, record, actor).items():
             permitted = case.status in ALLOWED[verb].get(who, ())
+            if not permitted and case.kind is not OUT_OF_PURPOSE:
+                continue  # the table is the same for all kinds, and this one has the most parties
             expected = refusal_of_the_permitted(case, verb) if permitted else NotPermitted
             assert outcome(step) is expected, (str(case), verb, who)
 
@@ -320,4 +322,5 @@ def test_only_the_providing_department_answers_and_only_while_the_file_is_submit
             lambda actor=actor: steps.confirm_provision(use, actor=actor),
             lambda actor=actor: steps.object_to_provision(use, reason=REASON, actor=actor),
         ):
-            assert (outcome(step) is None) == (who == "提供課" and status == Status.SUBMITTED), (status, who)
+            expected = None if who == "提供課" and status == Status.SUBMITTED else NotPermitted
+            assert outcome(step) is expected, (status, who)

@@ -13,7 +13,7 @@ from records.models import LinkageVersion
 from records.states import Status
 from tests.records.factories import decided, draft, the_record
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 DAY = date(2022, 4, 1)
 CHANGES: list[dict[str, Any]] = [
     {},

@@ -4,11 +4,10 @@ import pytest
 
 from history.errors import ReasonRequired
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import OUT_OF_PURPOSE
 from records.services.steps import object_to_provision
 from tests.organization.factories import person
-from tests.records.cast import REASON, all_but, somebody, states_but
+from tests.records.cast import REASON
 from tests.records.factories import proposal_in, provider_of, submitted, the_record
 
 pytestmark = pytest.mark.django_db
@@ -41,22 +40,6 @@ def test_needs_a_reason(nothing_is_written):
     provider = person(Role.HEAD, provider_of(proposal))
     with nothing_is_written(ReasonRequired):
         call(proposal, provider, reason="")
-
-
-@pytest.mark.parametrize("status", states_but("submitted"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = use_in(status)
-    actor = person(Role.HEAD, provider_of(proposal))
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but())
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = submitted_use()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

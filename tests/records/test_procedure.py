@@ -297,8 +297,9 @@ class Procedure(RuleBasedStateMachine):
 
 @pytest.mark.django_db
 @pytest.mark.usefixtures("layouts")
-def test_whatever_is_tried_in_whatever_order_file_sheets_validity_and_trail_stay_in_step():
+@pytest.mark.parametrize("examples", [8, pytest.param(25, marks=pytest.mark.sweep)])
+def test_whatever_is_tried_in_whatever_order_file_sheets_validity_and_trail_stay_in_step(examples):
     run_state_machine_as_test(
         Procedure,
-        settings=settings(max_examples=25, stateful_step_count=25, suppress_health_check=list(HealthCheck)),
+        settings=settings(max_examples=examples, stateful_step_count=25, suppress_health_check=list(HealthCheck)),
     )

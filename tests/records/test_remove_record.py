@@ -4,14 +4,13 @@ import pytest
 
 from organization import rules
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion, Proposal
 from records.services.drafting import remove_record
 from records.states import Status
 from tests.organization.factories import person
-from tests.records.cast import all_but, somebody, states_but
-from tests.records.factories import add_sheet, carry_on, draft, proposal_in
+from tests.records.cast import somebody
+from tests.records.factories import add_sheet, carry_on, draft
 
 pytestmark = pytest.mark.django_db
 
@@ -42,22 +41,6 @@ def test_a_department_named_on_a_removed_sheet_never_sees_it_nor_the_file():
     carry_on(proposal, Status.ACCEPTED)
     assert not rules.permitted(OutOfPurposeUseVersion.objects.all(), named, "view_outofpurposeuseversion").exists()
     assert not rules.permitted(Proposal.objects.all(), named, "view_proposal").exists()
-
-
-@pytest.mark.parametrize("status", states_but("draft"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.CLERK, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("担当", "課長"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = draft()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

@@ -5,13 +5,11 @@ from datetime import date
 import pytest
 
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import OUT_OF_PURPOSE
 from records.services.errors import NothingToDecide
 from records.services.settling import report_proposal
 from tests.organization.factories import person
-from tests.records.cast import all_but, somebody, states_but
-from tests.records.factories import COUNCIL_DATE, accepted, proposal_in, the_record
+from tests.records.factories import COUNCIL_DATE, accepted, the_record
 
 pytestmark = pytest.mark.django_db
 
@@ -37,22 +35,6 @@ def test_a_file_that_needs_a_consultation_cannot_be_reported_away(nothing_is_wri
     proposal, office = accepted(), person(Role.OFFICE)
     with nothing_is_written(NothingToDecide):
         call(proposal, office)
-
-
-@pytest.mark.parametrize("status", states_but("accepted", "scheduled"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.OFFICE)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("情報公開課", "審議会事務局"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = accepted_use()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

@@ -3,14 +3,12 @@
 import pytest
 
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.services.drafting import remove_record
 from records.services.errors import NothingToSubmit, RecordIncomplete
 from records.services.steps import request_approval
 from tests.organization.factories import person
-from tests.records.cast import all_but, somebody, states_but
-from tests.records.factories import draft, proposal_in, the_record
+from tests.records.factories import draft, the_record
 
 pytestmark = pytest.mark.django_db
 
@@ -52,22 +50,6 @@ def test_a_file_whose_only_sheet_was_taken_out_cannot_go(nothing_is_written):
     remove_record(the_record(proposal), actor=clerk)
     with nothing_is_written(NothingToSubmit):
         call(proposal, clerk)
-
-
-@pytest.mark.parametrize("status", states_but("draft"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.CLERK, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("担当"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = draft()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

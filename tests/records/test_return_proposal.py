@@ -4,11 +4,10 @@ import pytest
 
 from history.errors import ReasonRequired
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.services.steps import return_proposal
 from tests.organization.factories import person
-from tests.records.cast import REASON, all_but, somebody, states_but
-from tests.records.factories import carry_on, proposal_in, submitted, the_record
+from tests.records.cast import REASON
+from tests.records.factories import carry_on, submitted, the_record
 
 pytestmark = pytest.mark.django_db
 
@@ -36,22 +35,6 @@ def test_needs_a_reason(nothing_is_written):
     proposal, office = submitted(), person(Role.OFFICE)
     with nothing_is_written(ReasonRequired):
         call(proposal, office, reason="")
-
-
-@pytest.mark.parametrize("status", states_but("submitted"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.OFFICE)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("情報公開課"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = submitted()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

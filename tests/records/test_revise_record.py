@@ -6,7 +6,6 @@ import pytest
 
 from history.errors import ReasonRequired
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import OUT_OF_PURPOSE
 from records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
 from records.services.amending import revise_record
@@ -15,7 +14,7 @@ from records.services.errors import AlreadyChanged, ChangeUnderWay, RecordIncomp
 from records.services.settling import decide_proposal
 from records.services.steps import request_approval, withdraw_proposal
 from tests.organization.factories import person
-from tests.records.cast import REASON, all_but, somebody, states_but
+from tests.records.cast import REASON
 from tests.records.factories import (
     LINKAGE_VALUES,
     UNDER_THE_ACT,
@@ -24,7 +23,6 @@ from tests.records.factories import (
     carry_on,
     change_of,
     decided,
-    proposal_in,
     reported,
     the_record,
     token,
@@ -154,22 +152,6 @@ def test_a_linkage_that_waits_for_the_council_is_not_changed_but_corrected(nothi
 def test_a_use_in_force_before_its_report_can_be_changed():
     proposal = accepted(OUT_OF_PURPOSE)
     assert call(proposal, person(Role.CLERK, proposal.department)).status == "draft"
-
-
-@pytest.mark.parametrize("status", states_but("accepted", "scheduled", "decided", "reported", "notified"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.CLERK, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("担当", "課長"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = decided()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_needs_a_reason(nothing_is_written):

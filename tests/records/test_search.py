@@ -34,7 +34,7 @@ from tests.records.factories import (
 from tests.records.paper_factories import TEXTS, layout, paper_draft
 from tests.registry.factories import registered_activity
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 SECRET = "秘密語句"
 ALL = list(KINDS.values())
 SEE = {

@@ -3,14 +3,12 @@
 import pytest
 
 from organization.models import Role
-from organization.rules import NotPermitted
 from records.kinds import LINKAGE
 from records.services.drafting import add_records, create_proposal, edit_record
 from records.services.errors import RecordIncomplete, WrittenByAnother
 from records.services.steps import submit_proposal
 from tests.organization.factories import person
-from tests.records.cast import all_but, somebody, states_but
-from tests.records.factories import LINKAGE_VALUES, SUBMITTED_ON, draft, proposal_in, section, the_record, token
+from tests.records.factories import LINKAGE_VALUES, SUBMITTED_ON, section, the_record, token
 
 pytestmark = pytest.mark.django_db
 
@@ -63,22 +61,6 @@ def test_names_what_is_not_filled_in(nothing_is_written):
     proposal = written_by(head, department, purpose="")
     with nothing_is_written(RecordIncomplete):
         call(proposal, head)
-
-
-@pytest.mark.parametrize("status", states_but("draft"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.HEAD, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("課長"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = draft()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

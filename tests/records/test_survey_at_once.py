@@ -11,7 +11,7 @@ from tests.records.factories import draft, section, token
 from tests.records.survey_factories import DUE_ON, OPENED_ON, YEAR, answer, opened, record_in_force, survey_of_one
 from tests.records.test_at_once import WRITERS, all_at_once
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 
 def test_sixteen_clicks_with_one_token_open_one_survey():

@@ -472,6 +472,7 @@ def test_a_record_corrected_out_of_the_year_keeps_its_row_and_is_no_longer_count
 # --- what the database refuses
 
 
+@pytest.mark.both_engines
 @pytest.mark.parametrize(
     ("changed", "name"),
     [
@@ -490,6 +491,7 @@ def test_the_database_refuses_a_row_that_cannot_be(changed, name):
         row.save_as(SYSTEM, action="answer_survey")
 
 
+@pytest.mark.both_engines
 def test_the_database_refuses_two_rows_of_one_record_and_a_submitted_sheet_without_a_day():
     sheet, row, _ = survey_of_one()
     row.pk = None

@@ -20,7 +20,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import REASON
 from tests.records.factories import accepted, carry_on, change_of, decided, draft, submitted, the_record, token
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 DAY = timedelta(days=1)
 
 

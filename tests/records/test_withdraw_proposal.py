@@ -15,7 +15,7 @@ from records.services.errors import AlreadySettled, InForce
 from records.services.settling import decide_proposal
 from records.services.steps import withdraw_proposal
 from tests.organization.factories import person
-from tests.records.cast import REASON, all_but, somebody, states_but
+from tests.records.cast import REASON, somebody
 from tests.records.factories import (
     COUNCIL_DATE,
     UNDER_THE_ACT,
@@ -107,22 +107,6 @@ def test_needs_a_reason(nothing_is_written):
     proposal, office = submitted(), person(Role.OFFICE)
     with nothing_is_written(ReasonRequired):
         call(proposal, office, reason=" ")
-
-
-@pytest.mark.parametrize("status", states_but("draft", "awaiting_head", "submitted", "accepted", "scheduled"))
-def test_is_refused_from_every_other_state(status, nothing_is_written):
-    proposal = proposal_in(status)
-    actor = person(Role.OFFICE)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
-
-
-@pytest.mark.parametrize("who", all_but("担当", "課長", "情報公開課"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = submitted()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):

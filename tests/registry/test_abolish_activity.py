@@ -99,6 +99,7 @@ def test_leaves_the_number_with_the_business(department, nothing_is_written):
         register_activity(other, on=date(2024, 4, 1), actor=office)
 
 
+@pytest.mark.both_engines
 def test_leaves_the_number_with_the_business_in_the_database_too(department):
     abolished_activity(department, number_as_printed="1309-14")
     other = submitted_activity(department).activity
@@ -107,6 +108,7 @@ def test_leaves_the_number_with_the_business_in_the_database_too(department):
         other.save_as(SYSTEM, action="register_activity")
 
 
+@pytest.mark.both_engines
 @pytest.mark.parametrize(
     "changes",
     [

@@ -30,7 +30,7 @@ from tests.registry.factories import (
     written_version,
 )
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 YEAR, BEFORE, IN = 2022, date(2020, 4, 1), date(2022, 7, 1)
 COLUMNS = ["start", "new", "abolished", "changed", "end"]
 # 中野区, 令和4年度 (the issue): A, B, C, D, A+B−C by four 実施機関.

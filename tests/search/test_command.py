@@ -10,7 +10,7 @@ from tests.registry.factories import activity_draft, registered_activity
 
 NAMED = "母子保健に関する業務"
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 def search(*arguments):

@@ -12,7 +12,7 @@ from search.words import understand
 from tests.ending import written_documents
 from tests.search.conftest import document
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 # Few characters, so that words meet: kanji with variants, both kana, widths, the prolonged sound, signs, SQL's own.
 JAPANESE = "保健福祉課学級高髙柴崎﨑あアｱいイーﾞ゛-－・、 　1１9aＡ_%'\"\\(*:&|々〇𠮷"

@@ -15,7 +15,7 @@ from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.records.cast import somebody
 from tests.registry.factories import activity_in, change_of, registered_activity, submitted_change_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 SECRET = "未公開語句"
 SEES = {
     "担当": True,

@@ -34,7 +34,7 @@ from tests.elsewhere import another_machine, manage
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import OrganFactory
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 PICTURE = SAMPLES[FileType.PNG]
 
 

@@ -12,7 +12,7 @@ from django.conf import settings
 
 from tests.setup.ports import NO_NETWORK
 
-pytestmark = pytest.mark.only_on("sqlite")
+pytestmark = [pytest.mark.only_on("sqlite"), pytest.mark.sweep]
 
 ABOUT = {
     "METADATA": "Metadata-Version: 2.1\nName: greeting\nVersion: 1.0\n",

@@ -8,7 +8,7 @@ from django.core.management import call_command
 from django.core.management.commands import migrate
 from django.db import connection
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 
 def test_two_that_begin_at_once_migrate_one_after_the_other(monkeypatch):

@@ -92,6 +92,7 @@ def test_missing_fonts_and_programs_are_named_with_one_command_before_anything_i
     assert not list(tmp_path.rglob("*.sqlite3"))
 
 
+@pytest.mark.sweep
 def test_it_serves_and_prints_from_the_users_data_folder(command, site_packages, tmp_path):
     before, port = files(site_packages), free_port()
     server = command("serve", PORT=str(port))

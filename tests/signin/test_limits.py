@@ -9,7 +9,7 @@ from signin import limits
 from tests.organization.factories import person
 from tests.security.addresses import url_patterns
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 
 @pytest.fixture(autouse=True)

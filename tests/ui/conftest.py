@@ -8,19 +8,15 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 from django.core.handlers.wsgi import WSGIHandler
-from django.core.servers.basehttp import ThreadedWSGIServer, WSGIRequestHandler
+from django.core.servers.basehttp import ThreadedWSGIServer
 from django.test import override_settings
 from playwright.sync_api import Page
 
+from tests.e2e.serving import QuietHandler
 from tests.ui import site
 
 # Sign-in and the permission table need a database; the shell's own pages must stand without one.
 _LEFT_OUT = ("StaffOnlyMiddleware", "RequestIdMiddleware", "PermissionTableMiddleware")
-
-
-class _QuietHandler(WSGIRequestHandler):
-    def log_message(self, *args: object) -> None:
-        """Nothing: the requests of a test are looked at in the browser."""
 
 
 def _templates() -> list[dict]:
@@ -47,7 +43,7 @@ def _ui_settings() -> Iterator[None]:
 
 @pytest.fixture(scope="package")
 def _server(_ui_settings: None) -> Iterator[str]:
-    server = ThreadedWSGIServer(("127.0.0.1", 0), _QuietHandler)
+    server = ThreadedWSGIServer(("127.0.0.1", 0), QuietHandler)
     server.set_app(WSGIHandler())
     thread = threading.Thread(target=server.serve_forever, daemon=True)
     thread.start()

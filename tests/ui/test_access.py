@@ -37,6 +37,7 @@ def test_axe_finds_nothing_and_the_security_header_is_kept(ui, watched, path):
     assert findings(watched) == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("width", [320, 683])  # 683: the ward's screen at 200 %
 @pytest.mark.parametrize("path", PAGES)
 def test_a_narrow_window_does_not_scroll_sideways(ui, watched, path, width):

@@ -8,6 +8,7 @@ from tests.ui.test_typing import PURPOSE, compose
 
 # No database is asked: one run is enough, on the engine that a quick run takes.
 pytestmark = pytest.mark.only_on("sqlite")
+PATIENCE, RETRY = 10_000, 5000  # milliseconds, as in static/js/guard.js and saving.js
 
 
 def test_the_sheet_follows_the_text_and_the_draft_is_kept_at_pauses_only(ui, watched):
@@ -96,6 +97,7 @@ def test_after_signing_in_again_the_draft_is_kept_and_can_be_filed(ui, watched):
 
 
 def test_a_server_that_is_away_leaves_page_and_text_and_is_tried_again(ui, page):
+    page.clock.install()
     page.goto(ui + "/editor/")
     page.route("**", lambda route: route.abort())
     page.get_by_label(PURPOSE).fill("効率")
@@ -104,7 +106,8 @@ def test_a_server_that_is_away_leaves_page_and_text_and_is_tried_again(ui, page)
     page.get_by_role("button", name="課長の確認に出す").click()
     page.get_by_text("サーバーにつながりませんでした。入力した内容は残っています。").wait_for()
     page.unroute("**")
-    page.get_by_text("分に保存しました").wait_for(timeout=10_000)
+    page.clock.run_for(RETRY)
+    page.get_by_text("分に保存しました").wait_for()
     assert SEEN.saved[-1]["r1-purpose"] == "効率化"
     assert SEEN.sent == []
     page.get_by_role("button", name="課長の確認に出す").click()
@@ -113,12 +116,16 @@ def test_a_server_that_is_away_leaves_page_and_text_and_is_tried_again(ui, page)
 
 
 def test_a_line_that_says_nothing_is_not_taken_for_saved(ui, page):
+    page.clock.install()
     page.goto(ui + "/editor/")
     page.wait_for_load_state("networkidle")
     unanswered = []
     page.route("**", lambda route: route.continue_() if unanswered else unanswered.append(route))
-    page.get_by_label(PURPOSE).fill("効率化")
+    with page.expect_request("**"):
+        page.get_by_label(PURPOSE).fill("効率化")
+    page.clock.run_for(PATIENCE)
     page.get_by_text("保存できていません。").wait_for()
+    page.clock.run_for(RETRY)
     page.get_by_text("分に保存しました").wait_for()
     assert SEEN.saved[-1]["r1-purpose"] == "効率化"
     unanswered[0].abort()

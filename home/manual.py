@@ -24,6 +24,7 @@ _TASK = re.compile(r"^## (?P<title>[^\n]+)\n<!-- (?P<pages>[a-z_ ]+) -->\n(?P<te
 _LINE_END = re.compile(r"(?<=[^\x00-\x7f])\n *(?=[^\x00-\x7f])")
 # static/manual leads to docs/images.
 _PICTURE = re.compile(r"\]\(images/")
+_IMAGE_SOURCE = re.compile(r'src="[^"]*/manual/([^"]+)"')
 # `[words](#heading)`, as the file's own anchors are written.
 _OTHER_TASK = re.compile(r"\]\(#([^)]+)\)")
 # The other files of docs/ speak to who runs the application.
@@ -61,7 +62,17 @@ class Task:
         text = _LINE_END.sub("", _OTHER_FILE.sub(r"\1", self.text))
         text = _PICTURE.sub(f"]({static('manual/')}", text)
         text = _OTHER_TASK.sub(lambda found: f"]({_address_of(found[1])})", text)
-        return mark_safe(markdown(text, extensions=["tables", "sane_lists"]))  # noqa: S308
+        html = markdown(text, extensions=["tables", "sane_lists"])
+        return mark_safe(_IMAGE_SOURCE.sub(lambda found: f"{found[0]} {_dimensions(found[1])}", html))  # noqa: S308
+
+
+@cache
+def _dimensions(name: str) -> str:
+    """The attributes that keep an image's place free, so that the text does not jump when it arrives."""
+    from PIL import Image
+
+    with Image.open(settings.BASE_DIR / "static" / "manual" / name) as image:
+        return f'width="{image.width}" height="{image.height}"'
 
 
 @cache

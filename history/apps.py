@@ -12,7 +12,7 @@ class HistoryConfig(AppConfig):
     verbose_name = "履歴"
 
     def ready(self) -> None:
-        from history import signals  # noqa: F401  (connects the receivers)
+        from history import checks, signals  # noqa: F401  (connects the receivers)
 
         pre_migrate.connect(_put_triggers_away, sender=self)
         post_migrate.connect(_close_the_trail, sender=self)

@@ -100,6 +100,25 @@ def count_unopened() -> int:
     return count
 
 
+def opens_any() -> bool | None:
+    """Whether the ward's keys open a case key; None where there is none to try."""
+    answer = None
+    for key in CaseKey.objects.exclude(secret=None).order_by("pk").iterator(50):
+        try:
+            key.encrypt("")
+        except WardKeyMissing:
+            answer = False
+        else:
+            return True
+    return answer
+
+
+def bind_ward_keys() -> None:
+    """Leave a key that belongs to no case, unless one opens already: other ward keys are told by it from now on."""
+    if not opens_any():
+        CaseKey.objects.create()
+
+
 def purge_erased(now: datetime) -> None:
     """Write the table anew: PostgreSQL keeps a row's former self in its file. SQLite overwrites it (secure_delete)."""
     if connection.vendor == "postgresql" and CaseKey.objects.filter(erased_at__lte=now).exists():

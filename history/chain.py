@@ -5,20 +5,21 @@ asks for no other lock any more: writers wait for one another a moment, and neve
 """
 
 import json
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache
-from hashlib import sha256
 from typing import Any
 from uuid import UUID
 
 from django.apps import apps
+from django.conf import settings
 from django.db import connection, models
 from django.db.backends.base.base import BaseDatabaseWrapper
 
 from common.batches import batched
 from common.wareki import PartialDate
-from history import signing
+from history import keys, signing
 from history.links import Link
+from history.signing import digest_of
 
 _LOCK = 4_207_135_901  # any number that no other advisory lock of the database has
 _BATCH = 500
@@ -36,12 +37,18 @@ def await_link(model: Any, rows: Collection[int]) -> None:
 
 def link(using: BaseDatabaseWrapper, unlinked: Mapping[Any, Collection[int]]) -> None:
     """Write the links of these history rows, by model, as they stand; what a savepoint took back is passed over."""
+    append(using, _contents(unlinked))
+
+
+def append(using: BaseDatabaseWrapper, contents: Iterable[tuple[str, int, str]]) -> None:
+    """Write a link for each (table, row, content), inside a transaction. Raises WrongKeys."""
     with using.cursor() as cursor:
         if using.vendor == "postgresql":
             cursor.execute("SELECT pg_advisory_xact_lock(%s)", [_LOCK])
-        cursor.execute(f"SELECT sequence, digest FROM {Link._meta.db_table} ORDER BY sequence DESC LIMIT 1")  # noqa: S608
-        sequence, previous = cursor.fetchone() or (0, "")
-        for rows in batched(_contents(unlinked), _BATCH):
+        cursor.execute(_ENDS)
+        sequence, previous, last_key, first_key = cursor.fetchone() or (0, "", "", "")
+        _require_keys(using, is_usual=keys.is_usual_signer(first_key, last_key))
+        for rows in batched(contents, _BATCH):
             links = []
             for table, row, content in rows:
                 sequence, digest = sequence + 1, digest_of(previous, content)
@@ -52,15 +59,24 @@ def link(using: BaseDatabaseWrapper, unlinked: Mapping[Any, Collection[int]]) ->
             cursor.executemany(_INSERT, links)
 
 
+_ENDS = (
+    f'SELECT sequence, digest, "key", (SELECT "key" FROM {Link._meta.db_table} ORDER BY sequence LIMIT 1) '  # noqa: S608
+    f"FROM {Link._meta.db_table} ORDER BY sequence DESC LIMIT 1"
+)
 _COLUMNS = ["sequence", "table", "row", "content", "previous", "digest", "signature", "key"]
 _INSERT = 'INSERT INTO {} ("{}") VALUES ({})'.format(  # noqa: S608
     Link._meta.db_table, '", "'.join(_COLUMNS), ", ".join(["%s"] * len(_COLUMNS))
 )
 
 
-def digest_of(previous: str, content: str) -> str:
-    """What a link is known by: SHA-256 over the digest before it and its own content."""
-    return sha256(f"{previous}\n{content}".encode()).hexdigest()
+def _require_keys(using: Any, *, is_usual: bool) -> None:
+    """The case keys are checked once for each connection: that takes a query of its own."""
+    if not is_usual and (problem := keys.history_key_problem()):
+        raise keys.WrongKeys(problem)
+    if using.checked_case_keys != settings.CASE_KEYS:
+        if problem := keys.case_keys_problem():
+            raise keys.WrongKeys(problem)
+        using.checked_case_keys = list(settings.CASE_KEYS)
 
 
 def _contents(unlinked: Mapping[Any, Collection[int]]) -> Iterator[tuple[str, int, str]]:

@@ -35,6 +35,16 @@ def key_name() -> str:
     return _name(public_key())
 
 
+def known_keys() -> dict[str, str]:
+    """The ward's public keys by name: the one in use and the earlier ones."""
+    return {_name(one): one for one in (public_key(), *settings.HISTORY_PUBLIC_KEYS)}
+
+
+def digest_of(previous: str, content: str) -> str:
+    """What a link is known by: SHA-256 over the digest before it and its own content."""
+    return sha256(f"{previous}\n{content}".encode()).hexdigest()
+
+
 def sign(digest: str) -> str:
     """The signature over `digest` as base64."""
     return b64encode(_private(settings.HISTORY_KEY).sign(digest.encode())).decode()
@@ -42,7 +52,7 @@ def sign(digest: str) -> str:
 
 def is_signed(digest: str, signature: str, key: str) -> bool:
     """Whether one of the ward's keys, the one named `key`, signed `digest`."""
-    known = {_name(one): one for one in (public_key(), *settings.HISTORY_PUBLIC_KEYS)}
+    known = known_keys()
     if key not in known:
         return False
     try:

@@ -13,7 +13,7 @@ from django.db import connection, models
 from django.db.models import Exists, Max, OuterRef
 
 from common.batches import batched
-from history import signing, triggers
+from history import adoptions, signing, triggers
 from history.anchors import Anchor
 from history.chain import content_of, contents_of, digest_of, tables
 from history.links import Link
@@ -125,6 +125,8 @@ def _fits(link: Link) -> bool:
 
 
 def _is_signed(link: Link) -> bool:
+    if link.key not in signing.known_keys():
+        return link.digest in adoptions.digests()
     return signing.is_signed(link.digest, link.signature, link.key)
 
 

@@ -83,7 +83,12 @@ def manage(argv: list[str]) -> None:
     gc.freeze()
     gc.set_threshold(50_000)
     gc.enable()
-    execute_from_command_line(argv)
+    from history.keys import WrongKeys
+
+    try:
+        execute_from_command_line(argv)
+    except WrongKeys as wrong:
+        sys.exit(f"実行できません（何も保存していません）: {wrong}")
 
 
 def _require_free_port(port: str) -> None:

@@ -43,6 +43,8 @@ def prepare(*, is_new_ward: bool = False) -> None:
         make_administrator()
     elif not checks.is_production():
         call_command("load_demo", if_empty=True)
+    if not checks.is_production():  # there the application does it, however it is started
+        checks.note_keys()
     call_command("seed_layouts", stdout=StringIO())
     call_command("rebuild_search", if_missing=True)
     call_command("index_changes", stdout=StringIO())

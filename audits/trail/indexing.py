@@ -86,7 +86,7 @@ def _row(link: Link, changes: list[Change], subjects: Mapping[Record, str]) -> I
     said = json.loads(link.content)["values"]
     model = tables().get(link.table)
     register = model.instance_type._meta.label_lower if model else link.table
-    subject = subjects.get((register, said["id"]), register)
+    subject = subjects.get((register, said["id"]), register if model else said["action_label"])
     words = [subject, *(text for change in changes for text in (change.before, change.after))]
     return IndexedChange(
         sequence=link.sequence,

@@ -17,6 +17,7 @@ class LinkingWrapper(BaseDatabaseWrapper):
         super().__init__(*args, **kwargs)
         self.last_acts: dict[Callable[[Any], None], Any] = {}
         self.unlinked: dict[Any, dict[int, None]] = {}
+        self.checked_case_keys: list[str] | None = None
 
     @property
     def is_read_only(self) -> bool:

@@ -32,6 +32,7 @@ from common import newer
 from files.models import StoredFile
 from files.storage import holds, place_of, store
 from history.anchors import Anchor, NotAnAnchor
+from history.keys import require_history_key
 from home.backups import databases
 from home.backups.errors import (
     NotABackup,
@@ -61,6 +62,7 @@ def write(
     `recipients`: public keys of age. `rehearse`: it counts as whole only once it was restored and proved.
     Raises Damaged, ToolFailed, and NotWhole when the file is there and lacks something.
     """
+    require_history_key()  # a backup whose anchor another key signed could not be restored
     with _scratch() as scratch:
         for cut_off in folder.glob(f"{PREFIX}*.unfinished"):
             cut_off.unlink()

@@ -180,6 +180,9 @@ CACHES = {
 }
 JOBS_DIR = VAR_DIR / "jobs"  # on SQLite how far the running ones are; the worker and the pages share this folder
 
+# Where the keys are files (settings.dev): the path of each by its setting, and the settings whose file is missing.
+KEY_FILES: dict = {}
+MISSING_KEYS: set[str] = set()
 # With which earlier parts of the trail were signed (history.signing).
 HISTORY_PUBLIC_KEYS = env.words("HISTORY_PUBLIC_KEYS")
 # How long the chain of the trail was when it was last found whole (history.anchors).

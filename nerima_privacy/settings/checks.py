@@ -9,6 +9,7 @@ import hashlib
 import sys
 from collections import defaultdict
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -102,7 +103,7 @@ def installation_refusals() -> Iterator[str]:
     if not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
         yield f"画面の部品がありません。{MANAGE} collectstatic を実行してください。"
     try:
-        yield from _newer_tables()
+        yield from _database_refusals()
         names = users_with_demo_password()
     except DatabaseError as error:
         reason = str(error).strip().splitlines()[0]
@@ -113,21 +114,39 @@ def installation_refusals() -> Iterator[str]:
         yield f"見本のパスワードで入れる利用者がいます。パスワードを変えるか無効にしてください: {'、'.join(names)}"
 
 
-def _newer_tables() -> list[str]:
+def _database_refusals() -> list[str]:
+    """Tables of a later version, an unfinished move, or keys of another ward."""
     from common import newer
+    from history import keys
+    from home import database_move
 
-    return [f"{error.msg}{error.hint}" for error in newer.check(["default"])]
+    if database_move.is_unfinished():
+        return [f"データベースの移行が完了していません。移行元で {MANAGE} move_database をもう一度実行してください。"]
+    return [f"{error.msg}{error.hint}" for error in newer.check(["default"])] or keys.problems()
+
+
+@cache  # the server asks before it starts, and again when it loads the application
+def note_keys() -> None:
+    """Bind the database to the ward's case keys, and warn of what other keys have left in it."""
+    from django.db import connection
+
+    from history import casekeys, keys
+
+    if not connection.is_read_only:
+        casekeys.bind_ward_keys()
+    for line in keys.warnings():
+        print(f"注意: {line}", file=sys.stderr, flush=True)
 
 
 def refuse_wrong_database() -> None:
-    """準備の前の検査: a database that does not open, is of a later program, or is empty where a ward was."""
+    """準備の前の検査: a database that does not open, does not fit program or keys, or is empty where a ward was."""
     from django.db import DatabaseError, connection
 
     try:
         is_empty = not connection.introspection.table_names()
     except DatabaseError as error:
         _refuse([f"データベースを開けません。接続先と空き容量を確かめてください（{str(error).splitlines()[0]}）。"])
-    _refuse(_newer_tables())  # `migrate` finds nothing missing there
+    _refuse(_database_refusals())  # `migrate` finds nothing missing there
     if is_empty and is_production() and any(map(Path.exists, (settings.HISTORY_ANCHOR, settings.LAST_BACKUP))):
         _refuse(
             [
@@ -180,6 +199,8 @@ def refuse_unsafe_start() -> None:
     refuse_unsafe_settings()
     if is_production():
         refusals = list(installation_refusals())
+        if not refusals:
+            note_keys()
         close_connections()
         _refuse(refusals)
 

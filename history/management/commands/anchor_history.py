@@ -5,6 +5,7 @@ from typing import Any
 from django.utils import timezone
 
 from common.commands import ProjectCommand
+from history import keys
 from history.anchors import Anchor
 
 
@@ -15,4 +16,5 @@ class Command(ProjectCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """The five lines of the anchor."""
+        keys.require_history_key()
         self.stdout.write(Anchor.now(timezone.now()).signed, ending="")

@@ -4,10 +4,12 @@ from argparse import ArgumentParser
 from typing import Any
 
 from cryptography.fernet import Fernet
+from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 from django.db import transaction
 
-from history.casekeys import CaseKey, WardKeyMissing, rewrap_others
+from history import keys
+from history.casekeys import CaseKey, WardKeyMissing, bind_ward_keys, count_unopened, rewrap_others
 
 
 class Command(BaseCommand):
@@ -18,23 +20,37 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """What to do."""
-        parser.add_argument("what", choices=["new", "rewrap"], help="new: つくって表示する。rewrap: かけ直す")
+        parser.add_argument(
+            "what",
+            choices=["new", "rewrap", "accept"],
+            help="new: つくって表示する。rewrap: かけ直す。accept: 以前の鍵を失ったとき、いまの鍵で運用を続ける",
+        )
 
     def handle(self, *args: Any, **options: Any) -> None:
         """One line: the key, or how many were put under the first one."""
+        if options["what"] == "accept":
+            self._accept()
+            return
         self.stdout.write(Fernet.generate_key().decode() if options["what"] == "new" else f"{_rewrap()}件")
+
+    def _accept(self) -> None:
+        keys.require_history_key()
+        if "CASE_KEYS" in settings.MISSING_KEYS:
+            raise CommandError(f"先に、case_keys new の鍵を {settings.KEY_FILES['CASE_KEYS']} に保存してください。")
+        bind_ward_keys()
+        self.stdout.write(f"いまの鍵で運用を続けます。開けない案件の鍵：{count_unopened():,}件")
 
 
 @transaction.atomic
 def _rewrap() -> int:
     """All keys that are not erased, or none of them."""
-    keys = list(CaseKey.objects.select_for_update().exclude(secret=None))
-    for key in keys:
+    case_keys = list(CaseKey.objects.select_for_update().exclude(secret=None))
+    for key in case_keys:
         try:
             key.rewrap()
         except WardKeyMissing as refusal:
             raise CommandError(f"{refusal}（{key}）どの鍵もかけ直していません。") from refusal
     try:
-        return len(keys) + rewrap_others()
+        return len(case_keys) + rewrap_others()
     except WardKeyMissing as refusal:
         raise CommandError(f"{refusal}どの鍵もかけ直していません。") from refusal

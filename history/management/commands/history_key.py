@@ -3,9 +3,10 @@
 from argparse import ArgumentParser
 from typing import Any
 
+from django.conf import settings
 from django.core.management.base import BaseCommand
 
-from history import signing
+from history import keys, signing
 
 
 class Command(BaseCommand):
@@ -20,4 +21,6 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """One line: the key."""
+        if options["what"] == "public" and "HISTORY_KEY" in settings.MISSING_KEYS:
+            keys.require_history_key()
         self.stdout.write(signing.new_key() if options["what"] == "new" else signing.public_key())

@@ -9,6 +9,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from common.commands import ProjectCommand
+from history import keys
 from history.anchors import Anchor, NotAnAnchor
 from history.links import Link
 from history.verifying import verify
@@ -41,6 +42,8 @@ class Command(ProjectCommand):
                 self.stdout.write(f"{fault.table}　{'' if fault.row is None else fault.row}　{fault.what}")
             self.stdout.write(f"履歴{count:,}件：{'異常なし' if not faults else f'{len(faults):,}件の異常'}")
         if faults:
+            for line in [*filter(None, [keys.history_key_problem()]), *keys.warnings()]:
+                self.stderr.write(f"注意：{line}")
             sys.exit(1)
 
     def _tell(self, count: int) -> None:

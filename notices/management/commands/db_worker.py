@@ -7,6 +7,7 @@ from django.utils import timezone
 from django_tasks_db.compat import TASKS_LOGGER
 from django_tasks_db.management.commands import db_worker
 
+from history import keys
 from notices import housekeeping, nightly
 from notices.life import signs
 
@@ -25,6 +26,7 @@ class Command(db_worker.Command):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Tidy up, then work until told to stop; who only empties the queue stays for no night."""
+        keys.require_fitting()
         with signs().of_worker():
             housekeeping.tidy(timezone.now())
             if not options["batch"]:

@@ -1,0 +1,84 @@
+"""The keys of a ward on one's own machine: files in VAR_DIR, generated for a database that has no trail yet."""
+
+import os
+import secrets
+import sqlite3
+from collections.abc import Callable
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+from cryptography.fernet import Fernet
+from django.core.exceptions import ImproperlyConfigured
+
+from history.signing import new_key
+
+_KEYS: dict[str, tuple[str, Callable[[], str]]] = {
+    "SECRET_KEY": ("secret-key", lambda: secrets.token_urlsafe(50)),
+    "CASE_KEYS": ("case-key", lambda: Fernet.generate_key().decode()),
+    "HISTORY_KEY": ("history-key", new_key),
+}
+_ANY_LINK = "SELECT 1 FROM history_link LIMIT 1"
+
+
+def paths(folder: Path) -> dict[str, Path]:
+    """The file of each setting."""
+    return {name: folder / file for name, (file, _) in _KEYS.items()}
+
+
+def read(folder: Path, database: dict[str, Any], url: str) -> tuple[dict[str, str], set[str]]:
+    """The value of each setting, and the names of those whose file is missing.
+
+    A missing key gets a value for this process alone, so that commands can still read; history.keys refuses to write.
+    """
+    files = paths(folder)
+    missing = {name for name, path in files.items() if not path.exists()}
+    # A new SECRET_KEY beside the ward's other keys only ends the sessions.
+    if missing == {"SECRET_KEY"} or (missing and _is_unused(database, url)):
+        for name in missing:
+            _create(files[name], _KEYS[name][1]())
+        missing = set()
+    try:
+        return {name: _KEYS[name][1]() if name in missing else files[name].read_text() for name in files}, missing
+    except OSError as error:
+        raise _unusable(folder, error) from error
+
+
+def _create(path: Path, key: str) -> None:
+    """Nobody reads half a key, and one that another process has just written stays."""
+    draft = path.with_name(f"{path.name}.{os.getpid()}")
+    try:
+        path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        draft.touch(mode=0o600)
+        draft.write_text(key)
+        if not path.exists():
+            draft.replace(path)
+        draft.unlink(missing_ok=True)
+    except OSError as error:
+        raise _unusable(path.parent, error) from error
+
+
+def _unusable(folder: Path, error: OSError) -> ImproperlyConfigured:
+    return ImproperlyConfigured(
+        f"データの保存先 {folder} を使えません（{error.strerror}）。"
+        "読み書きできるフォルダーを VAR_DIR に指定してください。"
+    )
+
+
+def _is_unused(database: dict[str, Any], url: str) -> bool:
+    """Django is not set up yet, so the drivers are asked. A database that does not answer counts as used."""
+    if url:
+        import psycopg
+
+        try:
+            with psycopg.connect(url, connect_timeout=5) as server:
+                return server.execute(_ANY_LINK).fetchone() is None
+        except psycopg.Error as error:
+            return isinstance(error, psycopg.errors.UndefinedTable)
+    if not Path(database["NAME"]).exists():
+        return True
+    try:
+        with closing(sqlite3.connect(database["NAME"])) as file:
+            return file.execute(_ANY_LINK).fetchone() is None
+    except sqlite3.Error as error:
+        return "no such table" in str(error)

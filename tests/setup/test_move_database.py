@@ -1,0 +1,71 @@
+"""move_database: the demo ward of release b92490c0 goes from SQLite to PostgreSQL."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+from hashlib import sha256
+
+import psycopg
+import pytest
+from django.conf import settings
+
+from tests.elsewhere import another_machine, manage
+from tests.upgrade.test_upgrade import HERE
+
+pytestmark = pytest.mark.only_on("postgresql")
+NEXT_ROW = """
+from history.writing import SYSTEM
+from organization.services import add_user
+from search.models import SearchDocument
+add_user(username="new", name="見本", password=None, actor=SYSTEM)
+print(SearchDocument.objects.count())
+"""
+
+
+@pytest.fixture
+def target(tmp_path):
+    with another_machine(tmp_path / "var") as place:
+        yield place
+
+
+@pytest.fixture
+def source(target):
+    return target | {"DATABASE_URL": ""}
+
+
+def interrupt(source, url):
+    """Kill a move amid its copying."""
+    call = [sys.executable, "manage.py", "move_database", "--to", url]
+    with subprocess.Popen(call, cwd=settings.BASE_DIR, env=os.environ | source, stdout=subprocess.PIPE) as move:
+        next(line for line in move.stdout if b"%" in line)
+        move.send_signal(signal.SIGKILL)
+
+
+def test_an_interrupted_move_is_run_again_and_the_ward_goes_on_as_it_was(source, target, tmp_path):
+    url, file = target["DATABASE_URL"], tmp_path / "var/test.sqlite3"
+    assert manage(source, "restore", HERE / "b92490c0-sqlite.tar.gz.age", "--identity", HERE / "key.txt")[0] == 0
+    before = sha256(file.read_bytes()).digest()
+    interrupt(source, url)
+    status, _, complaint = manage(target, "shell", "-c", "from nerima_privacy.serve import *; prepare()")
+    assert (status, "移行が完了していません" in complaint) == (3, True), complaint
+
+    status, said, complaint = manage(source, "move_database", "--to", url)
+
+    assert (status, "100%" in said, "異常なし" in said) == (0, True, True), said + complaint
+    assert sha256(file.read_bytes()).digest() == before
+    figures = manage(target, "annual_report", 2021, "--format", "json")[1]
+    assert json.loads(figures) == json.loads((HERE / "b92490c0-figures.json").read_text())
+    status, _, complaint = manage(source, "move_database", "--to", url)
+    assert (status, "空ではありません" in complaint) == (1, True)
+    documents = [manage(place, "shell", "-v0", "-c", NEXT_ROW)[:2] for place in (source, target)]
+    assert documents[0] == documents[1] != (1, "")
+    with psycopg.connect(url) as moved:
+        assert moved.execute("SELECT count(*) FROM audits_indexedchange").fetchone()[0] > 1000
+
+
+def test_a_missing_source_is_refused_and_not_created(source, target, tmp_path):
+    status, _, complaint = manage(source, "move_database", "--to", target["DATABASE_URL"])
+    assert (status, "VAR_DIR を確認" in complaint) == (1, True)
+    assert list((tmp_path / "var").glob("*.sqlite3")) == []

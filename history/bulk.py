@@ -14,7 +14,7 @@ from common.batches import batched
 from history import actions
 from history.chain import await_link
 from history.signals import describe, rows_written
-from history.writing import Actor, Write
+from history.writing import Actor, Write, writing
 
 BATCH = 500  # rows a statement; SQLite allows 32,766 parameters
 
@@ -64,4 +64,5 @@ def _leave_trail(rows: Sequence[Any], write: Write, kind: str) -> None:
         with connection.cursor() as cursor:
             cursor.execute(statement, [*said, *batch])
             await_link(model, [key for (key,) in cursor.fetchall()])
-    rows_written.send(type(rows[0]), rows=rows)
+    with writing(write):
+        rows_written.send(type(rows[0]), rows=rows)

@@ -8,6 +8,7 @@ from django.utils import timezone
 from common.fields import PartialDateFormField
 from common.wareki import PartialDate, Precision, era_of, readings_without_era
 from home import (
+    access_changes,
     administration,
     assessment_waiting,
     audit_waiting,
@@ -53,6 +54,7 @@ def home(request: HttpRequest) -> HttpResponse:
         "first_steps": 0 if groups else first_steps.left_for(user),
         "has_tasks": has_tasks,
         "administration": administration.figures(user, today),
+        "access_changes": access_changes.for_dashboard(user, timezone.now()),
         "lacks_meeting": lacks_meeting,
         "ending": in_force.ending(user, today) if has_tasks else None,
         "newest": [] if has_tasks else in_force.newest(user),

@@ -8,4 +8,8 @@ class NoticesConfig(AppConfig):
     verbose_name = "お知らせ"
 
     def ready(self) -> None:
-        from notices import queue  # noqa: F401  (it listens to the worker)
+        from history.signals import rows_written
+        from notices import access_changes, queue  # noqa: F401  (the queue listens to the worker)
+        from organization.models import AccessChange
+
+        rows_written.connect(access_changes.notify, sender=AccessChange)

@@ -3,14 +3,18 @@
 from typing import Any
 
 from django import forms
-from django.contrib import admin
+from django.contrib import admin, messages
+from django.contrib.admin.widgets import AdminTextInputWidget
 from django.contrib.auth.models import Group
 from django.contrib.auth.password_validation import validate_password
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
 from django_tasks_db.models import DBTaskResult
 
+from history import actions
+from organization import access_changes
 from organization.admin_base import ReferenceAdmin
-from organization.models import Assignment, Department, Succession, User, Ward
+from organization.models import AccessChange, AccessChangeStatus, Assignment, Department, Succession, User, Ward
 
 # Roles stand in the permission table; Django's groups have no part in it. The queue's own table asks nobody's
 # permission in it either; people see their jobs under 処理の状況.
@@ -90,20 +94,81 @@ class UserAdmin(OrganizationAdmin):
 
     def save_model(self, request: HttpRequest, obj: User, form: Any, change: bool) -> None:
         """A new user without a password cannot sign in. That somebody else's password was set stands in the trail."""
-        if form.cleaned_data["new_password"]:
-            obj.set_password(form.cleaned_data["new_password"])
+        password, reason = form.cleaned_data["new_password"], form.cleaned_data.get("change_reason", "")
+        if password and change and obj != request.user:
+            is_pending = _is_pending(
+                request, access_changes.set_password(obj, password, actor=request.user, reason=reason)
+            )
+            form.cleaned_data["change_reason"] = f"{reason}（パスワードの設定{'の申請' if is_pending else ''}）"
+        elif password:
+            obj.set_password(password)
             obj.has_first_password = obj != request.user
-            reason = form.cleaned_data.get("change_reason", "")
             form.cleaned_data["change_reason"] = f"{reason}（パスワードの設定）"
         elif not change:
             obj.set_unusable_password()
         super().save_model(request, obj, form, change)
 
 
+def _is_pending(request: HttpRequest, change: AccessChange) -> bool:
+    """Whether `change` waits for an approval, which the administrator is told."""
+    if change.status != AccessChangeStatus.PENDING:
+        return False
+    messages.warning(request, f"{change.summary}を申請しました。ほかの管理者が承認すると有効になります。")
+    return True
+
+
+class AssignmentForm(forms.ModelForm):
+    """担当, with the reason that a new one needs for a watched role."""
+
+    change_reason = forms.CharField(
+        label="理由",
+        required=False,
+        widget=AdminTextInputWidget,
+        help_text="開示等請求や事故を読む役割と、管理者の役割には必要です。監査と情報公開課に通知されます。",
+    )
+
+    def clean(self) -> dict[str, Any]:
+        """As `access_changes.watch_assignments` asks, beside the field."""
+        values = super().clean()
+        reason = values.get("change_reason")
+        if values.get("role") in access_changes.WATCHED_ROLES and reason in {
+            "",
+            actions.label(OrganizationAdmin.action),
+        }:
+            self.add_error("change_reason", "この役割を付与する理由を入力してください。")
+        return values
+
+
 @admin.register(Assignment)
 class AssignmentAdmin(OrganizationAdmin):
     """担当."""
 
+    form = AssignmentForm
     list_display = ["user", "department", "role", "valid_from", "valid_to", "stands_in_for"]
     list_filter = ["role"]
     list_select_related = ["user", "department__parent", "stands_in_for"]
+
+    def save_model(self, request: HttpRequest, obj: Assignment, form: Any, change: bool) -> None:
+        """More access for oneself becomes a request, where another administrator can approve it."""
+        before, actor = Assignment.objects.filter(pk=obj.pk).first(), request.user
+        if access_changes.is_self_grant(obj, before, actor) and access_changes.approvers(actor):
+            reason = form.cleaned_data["change_reason"]
+            obj.is_requested = _is_pending(request, access_changes.request_assignment(obj, actor=actor, reason=reason))
+        else:
+            super().save_model(request, obj, form, change)
+
+    def log_addition(self, request: HttpRequest, obj: Assignment, message: Any) -> Any:
+        """A request has added nothing."""
+        return None if obj.pk is None else super().log_addition(request, obj, message)
+
+    def response_add(self, request: HttpRequest, obj: Assignment, post_url_continue: Any = None) -> HttpResponse:
+        """A request leads to its list."""
+        return _after_request(obj) or super().response_add(request, obj, post_url_continue)
+
+    def response_change(self, request: HttpRequest, obj: Assignment) -> HttpResponse:
+        """As `response_add`."""
+        return _after_request(obj) or super().response_change(request, obj)
+
+
+def _after_request(assignment: Assignment) -> HttpResponse | None:
+    return redirect("access_change_list") if getattr(assignment, "is_requested", False) else None

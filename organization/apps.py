@@ -17,3 +17,9 @@ class OrganizationConfig(AppConfig):
         from organization.shares import register_shares
 
         register_shares()
+
+        from history.signals import rows_written
+        from organization.access_changes import watch_assignments
+        from organization.models import Assignment
+
+        rows_written.connect(watch_assignments, sender=Assignment)

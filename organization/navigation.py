@@ -174,7 +174,7 @@ SECTIONS: list[tuple[str, list[Entry]]] = [
         [
             _entry("はじめての設定", "設定", "check", "first_steps", "starting_choices"),
             _entry("組織", "組織", "db", "department_list", "view_department", "reorganize"),
-            _entry("担当と異動", "担当", "people", "people_list", "hand_over", "stand_in"),
+            _entry("担当と異動", "担当", "people", "people_list", "hand_over", "stand_in", "access_change_list"),
             _entry("履歴の検証", "履歴", "shield", "trail_check_list", *_TRAIL_PAGES),
             _entry("閲覧の記録", "閲覧", "people", "look_list"),
             _entry("稼働状況", "稼働", "chart", "system_state", "work_queue"),

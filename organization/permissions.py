@@ -441,6 +441,17 @@ SIGN_IN = {
     "restore_sign_in": Rule("ログインの回復", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
 }
 
+ACCESS_CHANGES = {
+    "access_change_list": page("権限の変更の一覧", Role.ADMIN, Role.OFFICE, Role.AUDITOR),
+    "view_accesschange": page("権限の変更を見る", Role.ADMIN, Role.OFFICE, Role.AUDITOR),
+    "change_credentials": Rule(
+        "他人のパスワード・二段階認証の変更", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True
+    ),
+    "request_access_change": Rule("権限の変更の申請", {Role.ADMIN: ward()}, needs_reason=True),
+    "approve_access_change": Rule("権限の変更の承認", {Role.ADMIN: ward("pending")}),
+    "reject_access_change": Rule("権限の変更の却下・取下げ", {Role.ADMIN: ward("pending")}),
+}
+
 # Departments and people through time: the administrator changes them, the office reads.
 ORGANIZATION = {
     "department_list": page("組織の一覧", Role.ADMIN, Role.OFFICE),
@@ -484,7 +495,7 @@ PARTS: dict[str, dict[str, Rule]] = {
     "reports": REPORTS,
     "audits": AUDITS,
     "notices": NOTICES,
-    "signin": SIGN_IN,
+    "signin": SIGN_IN | ACCESS_CHANGES,
     "organization": ORGANIZATION | REFERENCE,
     "exchange": EXCHANGE,
 }

@@ -58,15 +58,15 @@ def add_user(*, username: str, name: str, password: str | None, actor: Actor) ->
 @transaction.atomic
 def assign(
     user: User, department: Department, role: Role, *, actor: Actor, valid_from: date | None = None,
-    stands_in_for: User | None = None,
+    stands_in_for: User | None = None, reason: str = "",
 ) -> Assignment:  # fmt: skip
-    """担当の付与. Raises ValidationError."""
+    """担当の付与. Raises ValidationError, and as `access_changes.watch_assignments`."""
     rules.require_action(actor, "edit_organization")
     assignment = Assignment(
         user=user, department=department, role=role, valid_from=valid_from, stands_in_for=stands_in_for
     )
     assignment.full_clean()
-    return assignment.save_as(actor, action="edit_organization")
+    return assignment.save_as(actor, action="edit_organization", reason=reason)
 
 
 def one_at_a_time(department: Department) -> None:

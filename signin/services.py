@@ -12,8 +12,8 @@ from django.utils import timezone
 
 from history import casekeys
 from history.writing import Actor
-from organization import rules
-from organization.models import User
+from organization import access_changes, rules
+from organization.models import AccessChange, AccessChangeKind, User
 from signin.buffering import KEPT_FOR
 from signin.models import FormBuffer, SecondFactorRule, Session, SharedNote
 from signin.sessions import SessionStore, row_key
@@ -51,17 +51,27 @@ def end_other_sessions(request: HttpRequest) -> int:
 
 
 @transaction.atomic
-def restore_sign_in(user: User, *, forget_factors: bool, actor: Actor, reason: str) -> None:
+def restore_sign_in(user: User, *, forget_factors: bool, actor: Actor, reason: str) -> AccessChange | None:
     """ログインの回復: lift a lock-out; with `forget_factors` take the second factor away that the person has lost.
 
-    With the factor go the open sessions: whoever found the telephone may sit in one. Raises NotPermitted.
+    Where another administrator can approve the removal it is only requested; the request is returned.
+    Raises NotPermitted.
     """
     rules.require_action(actor, "restore_sign_in")
     AxesProxyHandler.reset_attempts(username=user.username)
-    if forget_factors:
-        Authenticator.objects.filter(user=user).delete()
-        Session.objects.filter(user=user).delete()
     user.save_as(actor, action="restore_sign_in", reason=reason)
+    if forget_factors and user != actor and access_changes.approvers(actor):
+        return access_changes.request_factor_removal(user, actor=actor, reason=reason)
+    if forget_factors:
+        remove_factors(user, actor=actor, reason=reason)
+    return None
+
+
+def remove_factors(user: User, *, actor: Actor, reason: str) -> None:
+    """With the factor go the open sessions: whoever found the telephone may sit in one."""
+    Authenticator.objects.filter(user=user).delete()
+    Session.objects.filter(user=user).delete()
+    access_changes.record(AccessChangeKind.SECOND_FACTOR, user, actor=actor, reason=reason)
 
 
 def rewrap_factors() -> int:

@@ -117,7 +117,9 @@ def restore_sign_in(request: HttpRequest, pk: int) -> HttpResponse:
     user = get_object_or_404(User, pk=pk)
     form = RestoreForm(request.POST if request.method == "POST" else None)
     if form.is_valid():
-        services.restore_sign_in(user, actor=request.user, **form.cleaned_data)
-        messages.success(request, f"{user.name}さんが、またログインできるようにしました。")
+        if requested := services.restore_sign_in(user, actor=request.user, **form.cleaned_data):
+            messages.warning(request, f"停止を解除しました。{requested.summary}は、ほかの管理者の承認後に行われます。")
+        else:
+            messages.success(request, f"{user.name}さんが、またログインできるようにしました。")
         return go_to(request, "people_list")
     return answer_form(request, "signin/restore.html", {"form": form, "person": user}, invalid=form.is_bound)

@@ -1,11 +1,15 @@
 """組織: the ward, its departments through time, its users and what they are charged with."""
 
+from organization.models.access_changes import AccessChange, AccessChangeKind, AccessChangeStatus
 from organization.models.departments import Department, DepartmentKind, Succession, Ward
 from organization.models.handovers import HandOver
 from organization.models.saved_lists import SavedList
 from organization.models.users import Assignment, MailTiming, Role, User
 
 __all__ = [
+    "AccessChange",
+    "AccessChangeKind",
+    "AccessChangeStatus",
     "Assignment",
     "Department",
     "DepartmentKind",

@@ -76,6 +76,8 @@ EXCUSED = {
     "mfa_authenticate": "open only between the password and the first page: test_second_factor.py",
     "openid_connect_login": "leads to the ward's directory",
     "openid_connect_callback": "leads from the ward's directory to the first page",
+    "approve_access_change": "answers a POST and leads to the list",
+    "reject_access_change": "answers a POST and leads to the list",
     "end_sessions": "answers a POST and leads to the settings of signing in",
     "date_echo": "a fragment beside a field; the pages with dates are opened with theirs",
     "trail_state": "a fragment of the auditor's first page, which is opened with it",

@@ -12,6 +12,7 @@ from organization.permissions import PUBLIC_PAGES
 # The beginning of an address, its numbers written as #, → the table whose row the last number names; where another
 # row decides, how to come to it. An address stands on the longest beginning that fits.
 STANDS_ON = {
+    "access-changes/#": "organization.AccessChange",
     "activities/#": "registry.Activity",
     "activities/scans/#": "registry.ActivityScan.version",
     "activities/versions/#": "registry.ActivityVersion",

@@ -31,6 +31,8 @@ OWN = {*SIGN_IN, "account_reauthenticate", "login"} - {"restore_sign_in"}
 SENT = pages.EXCUSED.keys() - OWN - PUBLIC_PAGES
 # Those of them beside which no page has the same numbers in its address: the table and its columns that have them.
 ROWS = {
+    "approve_access_change": ("organization.AccessChange", "pk"),
+    "reject_access_change": ("organization.AccessChange", "pk"),
     "download_file": ("files.StoredFile", "pk"),
     "own_attachment": ("records.PaperAttachment", "pk"),
     "read_notice": ("notices.Notice", "pk"),

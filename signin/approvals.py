@@ -1,0 +1,57 @@
+"""The second administrator's decision on a requested access change (権限の変更の承認・却下)."""
+
+from django.db import transaction
+
+from history.errors import DomainError
+from organization import access_changes, rules
+from organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, Assignment, User
+from signin.services import remove_factors
+
+
+class OwnRequest(DomainError):
+    """Nobody approves what they asked for."""
+
+    def __init__(self) -> None:
+        super().__init__("自分の申請は承認できません。ほかの管理者に依頼してください。")
+
+
+@transaction.atomic
+def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
+    """権限の変更の承認: it takes effect. Raises NotPermitted, OwnRequest, ValidationError."""
+    change = _locked(change, actor, "approve_access_change")
+    if change.actor == actor:
+        raise OwnRequest
+    reason = f"{change.reason}（{change.actor_label}の申請を承認）"
+    if change.kind == AccessChangeKind.ROLE:
+        _assign(change, actor, reason)
+    elif change.kind == AccessChangeKind.PASSWORD:
+        access_changes.apply_password(change.user, change.password, actor=actor, reason=reason)
+    else:
+        remove_factors(change.user, actor=actor, reason=reason)
+    return _close(change, AccessChangeStatus.APPROVED, actor, "approve_access_change")
+
+
+@transaction.atomic
+def reject_access_change(change: AccessChange, *, actor: User) -> AccessChange:
+    """権限の変更の却下; who asked may withdraw the request this way. Raises NotPermitted."""
+    change = _locked(change, actor, "reject_access_change")
+    return _close(change, AccessChangeStatus.REJECTED, actor, "reject_access_change")
+
+
+def _locked(change: AccessChange, actor: User, action: str) -> AccessChange:
+    locked = AccessChange.objects.select_for_update().get(pk=change.pk)
+    rules.require(actor, action, locked)
+    return locked
+
+
+def _assign(change: AccessChange, actor: User, reason: str) -> None:
+    assignment = Assignment.objects.select_for_update().filter(pk=change.assignment["id"]).first() or Assignment()
+    for name, value in change.assignment.items():
+        setattr(assignment, name, value)
+    assignment.full_clean()
+    assignment.save_as(actor, action="approve_access_change", reason=reason)
+
+
+def _close(change: AccessChange, status: AccessChangeStatus, actor: User, action: str) -> AccessChange:
+    change.status, change.password = status, ""
+    return change.save_as(actor, action=action)

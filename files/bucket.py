@@ -16,7 +16,14 @@ from storages.backends.s3 import S3Storage
 from files.errors import StoreAway
 
 # Seconds: a page must answer before gunicorn ends it.
-CONFIGURATION = Config(connect_timeout=3, read_timeout=15, retries={"total_max_attempts": 2})
+CONFIGURATION = Config(
+    connect_timeout=3,
+    read_timeout=15,
+    retries={"total_max_attempts": 2},
+    # Several S3-compatible stores reject the checksums that boto3 adds by default.
+    request_checksum_calculation="when_required",
+    response_checksum_validation="when_required",
+)
 
 
 class BucketStorage(S3Storage):

@@ -20,7 +20,7 @@ class UploadLimitMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         announced = _announced(request)
-        if announced <= settings.UPLOAD_LIMIT:
+        if announced <= settings.UPLOAD_LIMIT and "X-Body-Too-Large" not in request.headers:  # deploy/nginx.conf
             return self.get_response(request)
         remaining = min(announced, settings.UPLOAD_LIMIT * PATIENCE)
         while remaining > 0 and (chunk := request.read(min(CHUNK, remaining))):

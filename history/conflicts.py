@@ -65,21 +65,26 @@ def refuse_form(form: forms.BaseForm, stale: StaleEdit, fresh: forms.BaseForm) -
     refuse(form, stale)
     for name in form.fields:  # of a row that is saved together with another, the other's too
         if name.endswith("_lock") and name in fresh.fields:
-            form.data[name] = fresh[name].value()  # type: ignore[index]  # a copy since `refuse`
+            form.data[name] = _bound_field(fresh, name).value()  # type: ignore[index]  # a copy since `refuse`
     return [
         Difference(str(form[name].label), saved, typed)
         for name in form.fields
         if name in fresh.fields and _was_shown(form, name)
-        if (saved := one_text(fresh[name])) != (typed := one_text(form[name])) and not _is_same(form, fresh, name)
+        if (saved := one_text(_bound_field(fresh, name))) != (typed := one_text(form[name]))
+        and not _is_same(form, fresh, name)
     ]
 
 
 def reopened(form: forms.BaseForm, shown: Mapping[str, Any]) -> forms.BaseForm:
-    """The form as it opens, unbound, with `shown` in its boxes."""
+    """The form as it opens, unbound, with `shown` in its boxes; for `refuse_form`."""
     fresh = copy(form)
     fresh.is_bound, fresh.data, fresh.initial = False, {}, dict(shown)
-    fresh._bound_fields_cache = {}  # type: ignore[attr-defined]  # else the boxes of `form`
     return fresh
+
+
+def _bound_field(form: forms.BaseForm, name: str) -> forms.BoundField:
+    """Not `form[name]`: a copy of a form shares the cached bound fields of the original."""
+    return form.fields[name].get_bound_field(form, name)
 
 
 def _was_shown(form: forms.BaseForm, name: str) -> bool:
@@ -94,7 +99,7 @@ def _is_same(form: forms.BaseForm, fresh: forms.BaseForm, name: str) -> bool:
     """Whether two texts are one value in two spellings, as a day is in 和暦 and in the calendar."""
     field = form.fields[name]
     try:
-        return bool(field.clean(form[name].data) == field.clean(fresh[name].value()))
+        return bool(field.clean(form[name].data) == field.clean(_bound_field(fresh, name).value()))
     except ValidationError:
         return False
 

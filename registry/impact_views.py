@@ -3,10 +3,12 @@
 from datetime import date
 from functools import partial
 
+from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import path
 
+from common.formfields import WholeDateField
 from common.views import as_of
 from printing.answering import answer_pdf
 from registry import impact, impact_paper
@@ -35,8 +37,8 @@ def print_impact(request: HttpRequest, kind: str, pk: int, day: str) -> HttpResp
 
 def _day(text: str) -> date:
     try:
-        return date.fromisoformat(text)
-    except ValueError:
+        return WholeDateField().clean(date.fromisoformat(text).isoformat())  # a day that 和暦 can say
+    except (ValueError, ValidationError):
         raise Http404 from None
 
 

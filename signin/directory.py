@@ -1,15 +1,21 @@
 """The setting SOCIALACCOUNT_ADAPTER: who comes from the ward's directory (OpenID Connect) is a user of the office."""
 
+import logging
+from collections.abc import Callable
+from functools import wraps
 from typing import Any, NoReturn
 
 from allauth.account.utils import perform_login
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 from django.conf import settings
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from requests import RequestException
 
 from organization.models import User
+
+logger = logging.getLogger(__name__)
 
 
 class DirectoryAdapter(DefaultSocialAccountAdapter):
@@ -26,4 +32,22 @@ class DirectoryAdapter(DefaultSocialAccountAdapter):
 
     def on_authentication_error(self, request: HttpRequest, provider: Any, **kwargs: Any) -> NoReturn:
         """Cancelled there, or the directory does not answer."""
-        raise ImmediateHttpResponse(render(request, "signin/directory_failed.html", status=403))
+        raise ImmediateHttpResponse(_failed(request))
+
+
+def with_failure_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
+    """django-allauth reads the directory's configuration outside of its own error handling."""
+
+    @wraps(view)
+    def guarded(request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        try:
+            return view(request, **kwargs)
+        except (RequestException, KeyError) as error:  # KeyError: JSON that is no such configuration
+            logger.warning("the directory is unavailable (%s)", type(error).__name__)
+            return _failed(request)
+
+    return guarded
+
+
+def _failed(request: HttpRequest) -> HttpResponse:
+    return render(request, "signin/directory_failed.html", status=403)

@@ -1,6 +1,7 @@
 """二段階認証の入力らん: django-allauth's forms in the ward's look and words."""
 
 import json
+import unicodedata
 from typing import Any
 
 from allauth.account.forms import ReauthenticateForm as BaseReauthenticateForm
@@ -12,9 +13,16 @@ from django import forms
 from common.forms import WardForm, WardFormMixin
 
 
+class _CodeField(forms.CharField):
+    """An input method makes full-width digits, and authenticator apps show a space amid them."""
+
+    def to_python(self, value: Any) -> str:
+        return "".join(unicodedata.normalize("NFKC", super().to_python(value)).split())
+
+
 def _code(help_text: str) -> forms.CharField:
     attributes = {"autocomplete": "one-time-code", "inputmode": "numeric"}
-    return forms.CharField(label="確認コード", max_length=20, widget=forms.TextInput(attributes), help_text=help_text)
+    return _CodeField(label="確認コード", max_length=20, widget=forms.TextInput(attributes), help_text=help_text)
 
 
 class CodeForm(WardFormMixin, AuthenticateForm):

@@ -10,6 +10,7 @@ from django.contrib.auth import views as auth
 from django.urls import path, reverse_lazy
 
 from signin import access_views, views
+from signin.directory import with_failure_page
 
 REMOVE_PASSKEY = passkeys.RemoveWebAuthnView.as_view(success_url=reverse_lazy("mfa_index"))
 
@@ -17,8 +18,8 @@ urlpatterns = [
     path("login/", views.LoginView.as_view(), name="login"),
     path("login/", views.LoginView.as_view(), name="account_login"),
     path("login/code/", mfa.authenticate, name="mfa_authenticate"),
-    path("login/from/<slug:provider_id>/", directory.login, name="openid_connect_login"),
-    path("login/from/<slug:provider_id>/back/", directory.callback, name="openid_connect_callback"),
+    path("login/from/<slug:provider_id>/", with_failure_page(directory.login), name="openid_connect_login"),
+    path("login/from/<slug:provider_id>/back/", with_failure_page(directory.callback), name="openid_connect_callback"),
     path("login/continue/", views.continue_form, name="continue_form"),
     path("buffer/", views.form_buffer, name="form_buffer"),
     path("logout/", auth.LogoutView.as_view(), name="logout"),

@@ -41,7 +41,7 @@ class _Device(PDFPageAggregator):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.unseen: set[int] = set()
+        self.unseen: set[tuple[int, int]] = set()  # by container and place in it
         self._is_unseen = False
 
     def render_string(self, textstate: Any, *args: Any) -> None:
@@ -53,7 +53,7 @@ class _Device(PDFPageAggregator):
         """One letter, as the last of what is painted."""
         width: float = super().render_char(*args)
         if self._is_unseen:
-            self.unseen.add(id(self.cur_item._objs[-1]))
+            self.unseen.add((id(self.cur_item), len(self.cur_item) - 1))
         return width
 
 
@@ -69,13 +69,13 @@ def pages_of(content: bytes) -> Iterator[list[Painted]]:
         raise ValueError(str(refusal)) from refusal
 
 
-def _flat(container: LTContainer, unseen: set[int]) -> Iterator[Painted]:
-    for item in container:
+def _flat(container: LTContainer, unseen: set[tuple[int, int]]) -> Iterator[Painted]:
+    for place, item in enumerate(container):
         if isinstance(item, LTContainer):
             yield from _flat(item, unseen)
         elif isinstance(item, LTChar):
             if item.get_text().strip():
-                yield Painted(_box(item), item.get_text(), id(item) in unseen)
+                yield Painted(_box(item), item.get_text(), (id(container), place) in unseen)
         elif isinstance(item, LTImage):
             is_masked = any(item.stream.get_any((key,)) for key in _MASKS)
             yield Painted(_box(item), is_image=True, is_solid=not is_masked)

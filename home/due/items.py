@@ -31,6 +31,7 @@ class Due:
     url: str
     departments: Sequence[str] = ()  # by their full names
     is_event: bool = False
+    part: str = ""  # tells several deadlines of one row apart, and stays when the row is edited
 
     @property
     def sort_label(self) -> str:

@@ -40,7 +40,14 @@ def _incidents(user: User, today: date) -> Iterator[Due]:
         judged = "" if duties.running else "（判断待ち）"
         for deadline in duties.awaited:
             title = f"{deadline.label}{judged}：{case}"
-            yield Due(deadline.last, "incidents", title, case.get_absolute_url(), _of(case))
+            yield Due(
+                deadline.last,
+                "incidents",
+                title,
+                case.get_absolute_url(),
+                _of(case),
+                part=f"{deadline.law} {deadline.kind}",
+            )
 
 
 def _requests(user: User, today: date) -> Iterator[Due]:
@@ -70,7 +77,7 @@ def _meetings(user: User, today: date) -> Iterator[Due]:
         # Never late here: whether papers or answers are still missing, the meeting's own page says.
         for words, day in (("資料の提出期限", meeting.papers_due_on), ("出欠の回答期限", meeting.reply_by)):
             if day is not None:
-                yield Due(day, "meetings", f"{words}：{meeting}", url, is_event=True)
+                yield Due(day, "meetings", f"{words}：{meeting}", url, is_event=True, part=words)
 
 
 def _follow_ups(user: User, today: date) -> Iterator[Due]:
@@ -124,7 +131,14 @@ def _assessments(user: User, today: date) -> Iterator[Due]:
         for point in standing.points:
             if point.last is not None:
                 title = f"{standing.work.name}：{point.words}"
-                yield Due(point.last, "assessments", title, standing.work.get_absolute_url(), sharing)
+                yield Due(
+                    point.last,
+                    "assessments",
+                    title,
+                    standing.work.get_absolute_url(),
+                    sharing,
+                    part=f"{point.kind} {point.action}",
+                )
 
 
 def _endings(user: User, today: date) -> Iterator[Due]:

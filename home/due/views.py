@@ -52,9 +52,9 @@ def due_calendar(request: HttpRequest) -> HttpResponse:
 
 @require_GET
 def due_calendar_file(request: HttpRequest) -> HttpResponse:
-    """期限の暦のファイル: what is due from today on, as iCalendar; the filters of the page hold."""
+    """期限の暦のファイル: what is overdue or due from today on, as iCalendar; the filters of the page hold."""
     today = timezone.localdate()
-    found = [due for due in _narrowed(dues(request.user, today), request.GET) if due.day >= today]
+    found = [due for due in _narrowed(dues(request.user, today), request.GET) if due.day >= today or due.is_late(today)]
     answer = HttpResponse(calendar_file(found, request.build_absolute_uri), content_type="text/calendar; charset=utf-8")
     answer.headers["Content-Disposition"] = content_disposition_header(True, f"期限_{today:%Y%m%d}.ics")
     return answer

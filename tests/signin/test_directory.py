@@ -10,6 +10,7 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role, User
 from signin.services import LACKS
+from tests.setup.ports import free_port
 
 pytestmark = pytest.mark.django_db
 
@@ -72,3 +73,12 @@ def test_nobody_who_comes_from_there_is_asked_to_change_a_password(come, clerk, 
 def test_who_turns_back_at_the_directory_is_told_what_to_do(come, clerk):
     answer = come(clerk.username, action="deny")
     assert (answer.status_code, "確認できませんでした" in answer.text) == (403, True)
+
+
+@pytest.mark.parametrize("page", ["openid_connect_login", "openid_connect_callback"])
+def test_a_directory_that_is_down_gives_the_failure_page(come, client, settings, page):
+    there = client.get(reverse("openid_connect_login", args=["directory"])).headers["Location"]
+    [app] = settings.SOCIALACCOUNT_PROVIDERS["openid_connect"]["APPS"]
+    app["settings"]["server_url"] = f"http://127.0.0.1:{free_port()}"
+    answer = client.get(f"{reverse(page, args=['directory'])}?code=1&{urlsplit(there).query}")
+    assert (answer.status_code, "認証基盤が応答しませんでした" in answer.text) == (403, True)

@@ -1,0 +1,57 @@
+"""Dates and numbers in URLs: whatever stands there, the answer is a page or 404."""
+
+import re
+from urllib.parse import urlencode
+
+import pytest
+from django.urls import resolve
+
+from tests.e2e import pages
+from tests.home.test_every_form import _ward, signed_in  # noqa: F401
+from tests.upgrade.interface import routes
+
+pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.usefixtures("_ward")]
+NUMBERS = ["0", "1872", "9999", "2147483648", "9" * 25]
+DAYS = ["0001-01-01", "1872-12-31", "1873-01-01", "9999-12-31"]
+NUMBER_PARAMETERS = (
+    "activity body charge copy department holder issue item member months number of one organ other outcome page "
+    "part partner reply said than user utterance year"
+)
+QUERIES = [
+    *(dict.fromkeys(NUMBER_PARAMETERS.split(), number) for number in ("0", "9999", "9" * 25)),
+    *({"as_of": day, "day": day, "since": day, "until": day, "month": day[:7], "year": day[:4]} for day in DAYS),
+]
+
+
+def failures(client, urls):
+    responses = ((url, client.get(url)) for url in urls)
+    return [(url[:90], repr(response.exc_info[1])) for url, response in responses if response.status_code >= 500]
+
+
+def test_a_day_before_the_calendar_or_at_its_end_is_no_server_error():
+    assert failures(signed_in("kokai-tanto"), [f"/impact/activity/1/{day}.pdf" for day in DAYS]) == []
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("username", ["kokai-tanto", "kanri", "shuno-tanto"])
+def test_no_number_in_a_path_is_a_server_error(username):
+    patterns = {line.partition(" ")[2] for line in routes() if "<int:" in line}
+    words = {"<kind:kind>": "linkage", "<slug:kind>": "activity", "<slug:day>": DAYS[0], "<slug:rule>": "K8"}
+    urls = set()
+    for pattern in patterns:
+        path = re.sub("|".join(words), lambda found: words[found[0]], pattern)
+        for number in NUMBERS:
+            last = re.sub(r"<int:\w+>(?!.*<int:)", number, path)
+            urls.add(re.sub(r"<int:\w+>", "1", last))
+    assert failures(signed_in(username), sorted(urls)) == []
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("part", pages.PARTS, ids=lambda part: part.__name__)
+def test_no_number_or_date_in_a_query_is_a_server_error(part):
+    found = []
+    for page in {page.name: page for page in part()}.values():
+        path = page.address.partition("?")[0]
+        if "<int:pk>" not in resolve(path).route or page.query:
+            found += failures(signed_in(page.username), [f"{path}?{urlencode(query)}" for query in QUERIES])
+    assert found == []

@@ -1,4 +1,4 @@
-"""gunicorn's settings, for bin/serve and for the ward's server: two processes forked from one warm parent."""
+"""gunicorn's settings, for bin/serve and for the ward's server: processes forked from one warm parent."""
 
 import atexit
 import gc
@@ -10,7 +10,7 @@ import tempfile
 from gunicorn.workers.base import Worker
 
 preload_app = True
-workers = int(os.environ.get("WORKERS", "2"))  # sync: a page takes milliseconds, a sheet about 30
+workers = int(os.environ.get("WORKERS", "4"))  # sync; two slow requests leave two for the pages
 timeout = 60  # seconds; a packet of many sheets takes several
 graceful_timeout = 10  # seconds until a worker that does not hear it should stop is ended
 loglevel = "error"  # its warnings quote the address that was asked for

@@ -16,6 +16,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.models import TermPolicy
         from disclosures.search import register_documents
         from disclosures.services.deadlines import recount_all
+        from disclosures.services.redacting import register_jobs
         from disclosures.services.reminding import remind_request_ends
         from disclosures.shares import register_shares
         from disclosures.sheets.erasure import register_erasure
@@ -31,6 +32,7 @@ class DisclosuresConfig(AppConfig):
         register_documents()
         register_shares()
         register_erasure()
+        register_jobs()
         register_requests()
         housekeeping.register(lambda now: remind_request_ends(timezone.localdate(now)))
         register_letters()

@@ -3,6 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from django.conf import settings
+from django.core.cache import cache
+
+from files.errors import FileRefused, TooIntricate
+from files.private import LIFETIME, LIFETIME_WORDS
 from files.redaction import examine
 from files.redaction.findings import Finding
 from files.storage import digest_of
@@ -24,8 +29,29 @@ class FitCopy:
     digest: str
 
 
+class CheckedElsewhere(FileRefused):
+    """The check of this PDF takes too long for a request."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "このPDFは検査に時間がかかります。先に「墨塗りの検査」で検査し、"
+            f"問題がなければ、{LIFETIME_WORDS}以内に同じファイルをもう一度選択してください。"
+        )
+
+
 def fit_copy(name: str, content: bytes, most_pages: int) -> FitCopy:
-    """The copy, examined; it takes seconds, so no transaction waits for it. Raises UnfitCopy, FileRefused."""
-    if findings := examine(name, content, most_pages=most_pages):
-        raise UnfitCopy(findings)
-    return FitCopy(digest_of(content))
+    """The copy, examined now or a short while ago; no transaction waits for it. Raises UnfitCopy, FileRefused."""
+    digest = digest_of(content)
+    if not cache.get(f"fit-copy:{digest}"):
+        try:
+            findings = examine(name, content, most_pages=most_pages, seconds=settings.REQUEST_WORK_SECONDS)
+        except TooIntricate:
+            raise CheckedElsewhere from None
+        if findings:
+            raise UnfitCopy(findings)
+    return FitCopy(digest)
+
+
+def note_fit(content: bytes) -> None:
+    """Remember, by its digest, that a PDF has passed the check."""
+    cache.set(f"fit-copy:{digest_of(content)}", True, LIFETIME.total_seconds())

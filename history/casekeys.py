@@ -128,13 +128,23 @@ def purge_erased(now: datetime) -> None:
 
 def encrypt(text: str) -> str:
     """`text` under the first of the ward's keys: for what belongs to no case."""
-    return _ward_keys().encrypt(text.encode()).decode("ascii")
+    return encrypt_bytes(text.encode()).decode("ascii")
 
 
 def decrypt(token: str) -> str:
     """What `encrypt` was given. Raises WardKeyMissing."""
+    return decrypt_bytes(token.encode("ascii")).decode()
+
+
+def encrypt_bytes(content: bytes) -> bytes:
+    """As `encrypt`, of a file."""
+    return _ward_keys().encrypt(content)
+
+
+def decrypt_bytes(token: bytes) -> bytes:
+    """What `encrypt_bytes` was given. Raises WardKeyMissing."""
     try:
-        return _ward_keys().decrypt(token.encode("ascii")).decode()
+        return _ward_keys().decrypt(token)
     except InvalidToken as wrong:
         raise WardKeyMissing from wrong
 

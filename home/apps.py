@@ -8,6 +8,7 @@ class HomeConfig(AppConfig):
     verbose_name = "はじめの画面"
 
     def ready(self) -> None:
+        from files import private
         from files.services import discard_old_files
         from history.writing import SYSTEM
         from notices import housekeeping
@@ -15,5 +16,6 @@ class HomeConfig(AppConfig):
         from signin import services
 
         housekeeping.register(lambda now: discard_old_files(actor=SYSTEM, at=now))
+        housekeeping.register(private.sweep)
         housekeeping.register(services.tidy)
         housekeeping.register(caching.tidy)

@@ -24,6 +24,10 @@ _ANSWER = {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN), Role.SYSTEM: ward(OPEN)}
 
 DISCLOSURES: dict[str, Rule] = {
     "check_redaction": page("墨塗りの検査", Role.CLERK, Role.HEAD, Role.OFFICE),
+    # Each opens only to who uploaded the file (files.private).
+    "view_redaction": page("墨塗りの検査の結果と写し", Role.CLERK, Role.HEAD, Role.OFFICE),
+    "flatten_copy": page("交付用の写しの作成", Role.CLERK, Role.HEAD, Role.OFFICE),
+    "copy_page": page("交付用の写しのページ", Role.CLERK, Role.HEAD, Role.OFFICE),
     "request_figures": page("開示等請求の状況", Role.OFFICE, Role.AUDITOR),
     "view_disclosurerequest": Rule("開示等請求を見る", _SEE),
     "view_referral": Rule("開示等請求の照会を見る", _SEE),

@@ -122,7 +122,7 @@ SECTIONS: list[tuple[str, list[Entry]]] = [
             _entry("案件", "案件", "doc", "proposal_list", *_PROPOSAL_PAGES),
             _entry("処理の状況", "処理", "clock", "job_list", "view_job"),
             _entry("開示等請求", "請求", "inbox", "request_list", *_REQUEST_PAGES),
-            _entry("墨塗りの検査", "墨塗り", "shield", "check_redaction"),
+            _entry("墨塗りの検査", "墨塗り", "shield", "check_redaction", "view_redaction", "flatten_copy"),
         ],
     ),
     (

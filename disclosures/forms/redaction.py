@@ -12,12 +12,12 @@ MOST_BYTES = 30 * MEGABYTE
 
 
 class RedactionForm(WardForm):
-    """墨塗りの検査: a PDF that is looked at and not kept."""
+    """墨塗りの検査: the PDF to be looked at."""
 
     file = forms.FileField(
         label="交付するPDF",
         widget=forms.FileInput(attrs={"accept": ".pdf", "data-limit": MOST_BYTES}),
-        help_text=f"墨塗りをすませた、交付するそのままのPDF。{MOST_BYTES // MEGABYTE}MBまで。検査のあとは残りません。",
+        help_text=f"墨塗りをすませた、交付するそのままのPDF。{MOST_BYTES // MEGABYTE}MBまで。",
         error_messages={"empty": "ファイルが空です。"},
     )
 
@@ -27,3 +27,34 @@ class RedactionForm(WardForm):
         if upload.size > MOST_BYTES:
             raise ValidationError(f"{MOST_BYTES // MEGABYTE}MBまでのPDFを選んでください。")
         return upload
+
+
+class FlattenForm(WardForm):
+    """交付用の写しの作成."""
+
+    colour = forms.TypedChoiceField(
+        label="写しの色",
+        choices=[("grey", "グレー"), ("colour", "カラー")],
+        initial="grey",
+        coerce=lambda choice: choice == "colour",
+        widget=forms.RadioSelect,
+    )
+
+
+class ConfirmPagesForm(WardForm):
+    """The clerk has looked at every page of the copy."""
+
+    pages = forms.MultipleChoiceField(label="確認したページ", required=False, widget=forms.CheckboxSelectMultiple)
+
+    def __init__(self, *args: Any, count: int, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["pages"].choices = [(str(page), f"{page}ページを確認しました") for page in range(1, count + 1)]
+
+    def clean_pages(self) -> list[str]:
+        """All of them."""
+        left = [page for page, _ in self.fields["pages"].choices if page not in self.cleaned_data["pages"]]
+        if left:
+            raise ValidationError(
+                f"未確認のページがあります（{'、'.join(left)}ページ）。確認してチェックを付けてください。"
+            )
+        return self.cleaned_data["pages"]

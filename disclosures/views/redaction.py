@@ -1,29 +1,77 @@
-"""墨塗りの検査: a copy is examined before it is handed out."""
+"""墨塗りの検査: a copy is examined before it is handed out, and made anew from pictures where it is not fit."""
 
-from django.http import HttpRequest, HttpResponse
+from typing import Any
+from uuid import UUID
 
-from common.views import answer_form
-from disclosures.forms.redaction import RedactionForm
+from django.http import Http404, HttpResponse
+from django.utils.http import content_disposition_header
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_GET, require_POST
+
+from common.views import answer_form, go_to
+from disclosures.forms.redaction import ConfirmPagesForm, FlattenForm, RedactionForm
+from disclosures.services import redacting
 from files.errors import FileRefused
-from files.redaction import examine
-from files.redaction.findings import Finding
-from organization import rules
+from files.private import LIFETIME_WORDS, PrivateFolder
 
-MOST_PAGES = 100  # what the page can look at while somebody waits; the command takes more
+MOST_PAGES = 100  # what a clerk can confirm page by page; the command takes more
 
 
-def check_redaction(request: HttpRequest) -> HttpResponse:
-    """墨塗りの検査: what a PDF still holds, with the places; it is neither kept nor changed."""
-    rules.require_action(request.user, "check_redaction")
+def check_redaction(request: Any) -> HttpResponse:
+    """墨塗りの検査: what a PDF still holds, with the places."""
     form = RedactionForm(request.POST, request.FILES) if request.method == "POST" else RedactionForm()
-    found: list[Finding] | None = None
-    name = ""
-    if form.is_bound and form.is_valid():
+    check = None
+    if form.is_valid():
         upload = form.cleaned_data["file"]
-        name = upload.name
         try:
-            found = examine(name, upload.read(), most_pages=MOST_PAGES)
+            check = redacting.check_redaction(upload.name, upload.read(), most_pages=MOST_PAGES, actor=request.user)
         except FileRefused as refusal:
             form.add_error("file", str(refusal))
-    context = {"form": form, "name": name, "found": found, "is_examined": found is not None}
-    return answer_form(request, "disclosures/check_redaction.html", context, invalid=bool(form.errors))
+    if check and check.job:
+        return go_to(request, "view_job", pk=check.job.pk)
+    return _page(request, check, form)
+
+
+@never_cache
+def view_redaction(request: Any, key: UUID) -> HttpResponse:
+    """The result of a check; with a copy its pages, and the download once each is confirmed."""
+    folder = PrivateFolder.of(request.user, key)
+    check = redacting.read_check(folder)
+    if not check.copy_pages:
+        return _page(request, check, RedactionForm())
+    form = ConfirmPagesForm(request.POST if request.method == "POST" else None, count=check.copy_pages)
+    if form.is_valid():
+        response = HttpResponse(redacting.download_copy(folder, actor=request.user), content_type="application/pdf")
+        response["Content-Disposition"] = content_disposition_header(True, "交付用の写し.pdf") or ""
+        return response
+    context = {"check": check, "form": form, "lifetime": LIFETIME_WORDS}
+    return answer_form(request, "disclosures/confirm_copy.html", context, invalid=form.is_bound)
+
+
+@require_POST
+def flatten_copy(request: Any, key: UUID) -> HttpResponse:
+    """交付用の写しの作成."""
+    folder, form = PrivateFolder.of(request.user, key), FlattenForm(request.POST)
+    if not form.is_valid():
+        return _page(request, redacting.read_check(folder), RedactionForm(), form)
+    job = redacting.flatten_copy(folder, colour=form.cleaned_data["colour"], actor=request.user)
+    return go_to(request, "view_job", pk=job.pk)
+
+
+@require_GET
+@never_cache
+def copy_page(request: Any, key: UUID, number: int) -> HttpResponse:
+    """The picture of one page of the copy."""
+    picture = PrivateFolder.of(request.user, key).read(f"page-{number}") if number <= MOST_PAGES else None
+    if picture is None:
+        raise Http404
+    return HttpResponse(picture, content_type="image/jpeg")
+
+
+def _page(
+    request: Any, check: redacting.Check | None, form: RedactionForm, flatten_form: FlattenForm | None = None
+) -> HttpResponse:
+    flatten_form = flatten_form or FlattenForm()
+    context = {"form": form, "check": check, "flatten_form": flatten_form, "lifetime": LIFETIME_WORDS}
+    is_invalid = bool(form.errors or flatten_form.errors)
+    return answer_form(request, "disclosures/check_redaction.html", context, invalid=is_invalid)

@@ -1,40 +1,58 @@
 """別のプロセス: a stranger's file is read in a process of its own, which can be ended and cannot take all memory."""
 
 import multiprocessing
+import os
 import resource
+import signal
+import time
 from collections.abc import Callable
+from contextlib import suppress
 from multiprocessing.connection import Connection
 from typing import TypeVar
 
 _MEMORY = 3 * 1024**3  # far more than an honest file needs
 Answer = TypeVar("Answer")
+Report = Callable[[int, int], None]
 
 
 class Ended(Exception):
     """途中で終わった: it took too long or too much memory, or brought its reader down."""
 
 
-def apart(work: Callable[[], Answer], seconds: int) -> Answer:
-    """The answer of `work`, which starts with all that this process holds and changes nothing of it. Raises Ended."""
+def apart(work: Callable[[Report], Answer], seconds: int, progress: Report | None = None) -> Answer:
+    """The answer of `work`, which starts with all that this process holds and changes nothing of it. Raises Ended.
+
+    `progress` hears what the work reports. It is a job's, so the work then gives way to those who wait for a page.
+    """
     forking = multiprocessing.get_context("fork")
     receiver, sender = forking.Pipe(duplex=False)
-    process = forking.Process(target=_answer, args=(work, sender, seconds))
+    process = forking.Process(target=_answer, args=(work, sender, seconds, progress is not None))
     process.start()
     sender.close()
+    until = time.monotonic() + seconds
     try:
-        if receiver.poll(seconds):
-            return receiver.recv()  # type: ignore[no-any-return]
+        while receiver.poll(max(0.0, until - time.monotonic())):
+            is_answer, value = receiver.recv()
+            if is_answer:
+                return value  # type: ignore[no-any-return]
+            if progress:
+                progress(*value)
     except EOFError:
         pass
     finally:
+        with suppress(ProcessLookupError):
+            os.killpg(process.pid, signal.SIGKILL)  # with the programs that it started
         process.kill()
         process.join()
         receiver.close()
     raise Ended
 
 
-def _answer(work: Callable[[], Answer], sender: Connection, seconds: int) -> None:
+def _answer(work: Callable[[Report], Answer], sender: Connection, seconds: int, gives_way: bool) -> None:
+    os.setpgid(0, 0)
+    if gives_way:
+        os.nice(19)
     # A program that it calls inherits both: left alone, it still comes to an end.
     resource.setrlimit(resource.RLIMIT_AS, (_MEMORY, _MEMORY))
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
-    sender.send(work())
+    sender.send((True, work(lambda done, total: sender.send((False, (done, total))))))

@@ -1,16 +1,20 @@
 """覆われたもの: letters and pictures that nobody sees and everybody can take out, and annotations over them."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
+from urllib.parse import unquote
 
 import pikepdf
 
 from files.redaction.findings import Box, Finding, Hidden
+from files.redaction.objects import is_hidden
 from files.redaction.painting import Painted
-from files.redaction.seeing import lost_pictures, words_of
+from files.redaction.seeing import black_boxes, lost_pictures, words_of
+from files.redaction.telling import folded, is_read
 
 _HALF = 0.5  # a letter is under something when that much of it is
 _WITHIN = 0.9  # a picture lies on another when that much of it does
@@ -35,6 +39,7 @@ class Sheet:
             yield Finding(Hidden.OUTSIDE, f"紙の外に文字があります（{outside}文字）", self.number)
         yield from self._pictures()
         yield from self._annotations()
+        yield from self._links()
         if "/Thumb" in self.page.obj:
             yield Finding(Hidden.THUMBNAIL, "縮小画像が付いています。墨塗りの前の姿かもしれません", self.number)
 
@@ -95,7 +100,7 @@ class Sheet:
         pictures = [one for one in self.painted if one.is_image]
         if not pictures:
             return
-        lost = [box for box in lost_pictures(self.page) if box.area >= _SMALLEST]
+        lost = [] if self._is_one_picture() else [box for box in lost_pictures(self.page) if box.area >= _SMALLEST]
         lost += [one.box for one in pictures if not self._seen.holds(one.box, _EDGE)]
         # All pictures are drawn alike: one that lies on another is told by its place.
         solid = [one.box for one in pictures if one.is_solid]
@@ -105,6 +110,30 @@ class Sheet:
         for box in lost:
             what = "画像の見えない部分が、そのまま残っています（墨塗りの下、切り取った外側など）"
             yield Finding(Hidden.IMAGE, what, self.number, box, self._seen.y1)
+
+    def _is_one_picture(self) -> bool:
+        """A plain scan: nothing can cover or clip it, so it need not be drawn."""
+        operators = [str(one.operator) for one in pikepdf.parse_content_stream(self.page)]
+        objects = list(self.page.resources.get("/XObject", {}).values())
+        is_image = len(objects) == 1 and objects[0].get("/Subtype") == "/Image"
+        return (
+            is_image and len(self.painted) == 1 and self.painted[0].is_solid and {*operators} <= {"q", "Q", "cm", "Do"}
+        )
+
+    def _links(self) -> Iterator[Finding]:
+        """A link's address may differ from its words, but it must hang on something that is left to be seen."""
+        links = [(one, _address(one)) for one in self.page.obj.get("/Annots", []) if one.get("/Subtype") == "/Link"]
+        unread = [(one, address) for one, address in links if address and not is_read(address, folded(self.text))]
+        if not unread:
+            return
+        is_blacked_out = black_boxes(self.page)
+        shown = [one for one in self.painted if (one.text and one not in self._hidden) or one.is_image]
+        for link, address in unread:
+            box = _placed(self.page, link["/Rect"])
+            hangs = any(max(box.shared(one.box), one.box.shared(box)) >= _HALF for one in shown)
+            if not hangs or is_hidden(link) or "@" in address or is_blacked_out(box):
+                what = "ページに表示されていないリンク先（URL・メールアドレス）が残っています"
+                yield Finding(Hidden.LINK, what, self.number, box, self._seen.y1)
 
     def _annotations(self) -> Iterator[Finding]:
         for annotation in self.page.obj.get("/Annots", []):
@@ -125,6 +154,13 @@ class Sheet:
     def _seen(self) -> Box:
         """What one sees of the sheet."""
         return _placed(self.page, self.page.cropbox)
+
+
+def _address(link: Any) -> str:
+    """Where a link leads outside of the document, as a page would spell it."""
+    action = link.get("/A")
+    uri = str(action.get("/URI", "")) if isinstance(action, pikepdf.Dictionary) else ""
+    return unquote(re.sub(r"^(https?://|mailto:|tel:)", "", uri))
 
 
 def _around(items: Iterable[Painted]) -> Box:

@@ -1,19 +1,23 @@
 """墨塗りの検査: whether a PDF that is about to be handed out still holds what its black boxes hide.
 
 `examine` puts together what the pages paint and nobody sees (`covering`, from `painting` and `seeing`), texts that
-stand for it (`telling`) and what lies in the document around the pages (`parts`). It changes nothing in the file:
-whoever finds something makes the copy anew.
+stand for it (`telling`), what lies around the pages (`parts`) and every other object (`accounting`).
+It changes nothing in the file: whoever finds something makes the copy anew.
 """
 
 import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
 from io import BytesIO
+from pathlib import Path
 
 import pikepdf
 from PIL import UnidentifiedImageError
 
 from files.errors import BrokenFile, LockedFile, TooIntricate, TooManyPages
 from files.examining import MAX_PAGES
-from files.redaction.apart import Ended, apart
+from files.redaction.accounting import unaccounted
+from files.redaction.apart import Ended, Report, apart
 from files.redaction.covering import Sheet
 from files.redaction.findings import Finding
 from files.redaction.painting import pages_of
@@ -22,8 +26,9 @@ from files.redaction.telling import unshown
 
 _SECONDS = 50  # the server takes a request for a dead one soon after
 _PAGES_A_SECOND = 2  # of a longer file, which only the command reads
+_JOB_FACTOR = 10  # nobody waits for a job, and it gives way to the pages
 # What the readers say of a page that they cannot make sense of.
-_UNREADABLE = (
+UNREADABLE = (
     pikepdf.PdfError,
     subprocess.CalledProcessError,
     ArithmeticError,
@@ -37,33 +42,44 @@ _UNREADABLE = (
 )
 
 
-def examine(name: str, content: bytes, most_pages: int = MAX_PAGES) -> list[Finding]:
+def examine(
+    name: str, content: bytes, most_pages: int = MAX_PAGES, *, seconds: int = 0, progress: Report | None = None
+) -> list[Finding]:
     """What could be lifted off, read or restored in the PDF `content`, in the order of its pages; none: fit to go out.
 
-    `name` is how messages call it. Raises LockedFile, BrokenFile, TooManyPages (more than `most_pages`), TooIntricate:
-    what cannot be read to the end is not let out either.
+    `name` is how messages call it; `seconds` is a shorter time limit; `progress` is that of a job. Raises LockedFile,
+    BrokenFile, TooManyPages (more than `most_pages`), TooIntricate: what cannot be read to the end is not let out.
     """
+    with opened(name, BytesIO(content), most_pages) as pdf:
+        limit = max(_SECONDS, len(pdf.pages) // _PAGES_A_SECOND) * (_JOB_FACTOR if progress else 1)
+        try:
+            found = apart(lambda report: _findings(pdf, content, report), min(seconds or limit, limit), progress)
+        except Ended:
+            raise TooIntricate(name) from None
+    if found is None:
+        raise BrokenFile(name)
+    return found
+
+
+@contextmanager
+def opened(name: str, source: BytesIO | Path, most_pages: int) -> Iterator[pikepdf.Pdf]:
+    """The PDF, read strictly. Raises LockedFile, BrokenFile, TooManyPages."""
     try:
-        with pikepdf.open(BytesIO(content), attempt_recovery=False) as pdf:
+        with pikepdf.open(source, attempt_recovery=False) as pdf:
             if pdf.is_encrypted:
                 raise LockedFile(name)
             if not pdf.pages:
                 raise BrokenFile(name)
             if len(pdf.pages) > most_pages:
                 raise TooManyPages(name, len(pdf.pages), most_pages)
-            found = apart(lambda: _findings(pdf, content), max(_SECONDS, len(pdf.pages) // _PAGES_A_SECOND))
+            yield pdf
     except pikepdf.PasswordError:
         raise LockedFile(name) from None
-    except _UNREADABLE:
+    except UNREADABLE:
         raise BrokenFile(name) from None
-    except Ended:
-        raise TooIntricate(name) from None
-    if found is None:
-        raise BrokenFile(name)
-    return found
 
 
-def _findings(pdf: pikepdf.Pdf, content: bytes) -> list[Finding] | None:
+def _findings(pdf: pikepdf.Pdf, content: bytes, report: Report) -> list[Finding] | None:
     """All that is found; None when something cannot be read."""
     found: list[Finding] = []
     words = []
@@ -72,6 +88,8 @@ def _findings(pdf: pikepdf.Pdf, content: bytes) -> list[Finding] | None:
             sheet = Sheet(number, page, painted)
             found += sheet.findings()
             words.append(sheet.text)
-        return [*found, *unshown(pdf, "".join(words)), *in_document(pdf, content)]
-    except _UNREADABLE:
+            report(number, len(pdf.pages))
+        shown = "".join(words)
+        return [*found, *unshown(pdf, shown), *in_document(pdf, content), *unaccounted(pdf, shown)]
+    except UNREADABLE:
         return None

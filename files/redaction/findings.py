@@ -25,6 +25,9 @@ class Hidden(StrEnum):
     REVISION = "earlier_revision"
     THUMBNAIL = "thumbnail"
     PRIVATE = "private_data"
+    REMOVED_PAGE = "removed_page"
+    UNDRAWN = "undrawn_object"
+    LINK = "hidden_link"
 
 
 @dataclass(frozen=True)

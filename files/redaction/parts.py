@@ -1,15 +1,27 @@
 """ページの外にあるもの: layers, metadata, attachments, scripts, values of forms, earlier revisions, private data."""
 
 from collections.abc import Iterator
+from typing import Any
 
 import pikepdf
+from defusedxml.ElementTree import ParseError, fromstring
 
 from files.examining import acts
 from files.redaction.findings import Finding, Hidden
+from files.redaction.objects import dictionaries
 
 # What names people and matters; who made the file, with what and when, does not.
 _UNTOLD = frozenset({"/Producer", "/Creator", "/CreationDate", "/ModDate", "/Trapped"})
-_TOLD_XMP = ("dc:title", "dc:creator", "dc:description", "dc:subject", "pdf:Keywords", "xmpMM:History")
+_UNTOLD_XMP = frozenset(
+    {
+        "amd", "conformance", "CreateDate", "CreatorTool", "date", "DocumentID", "format", "InstanceID", "language",
+        "MetadataDate", "ModifyDate", "OriginalDocumentID", "part", "PDFVersion", "Producer", "RenditionClass", "rev",
+        "schemas", "Trapped", "type", "VersionID",
+    }
+)  # fmt: skip
+_PADDING = 16  # bytes
+_RDF = "{http://www.w3.org/1999/02/22-rdf-syntax-ns#}"
+_XMP_PREFIXES = {"purl.org/dc": "dc:", "ns.adobe.com/pdf/": "pdf:", "/xap/1.0/mm/": "xmpMM:"}
 
 
 def in_document(pdf: pikepdf.Pdf, content: bytes) -> Iterator[Finding]:
@@ -27,7 +39,9 @@ def in_document(pdf: pikepdf.Pdf, content: bytes) -> Iterator[Finding]:
         yield Finding(Hidden.FORM, f"入力らんの値が残っています（{values}件）")
     if _revisions(pdf, content) > 1:
         yield Finding(Hidden.REVISION, "変更の前の版がファイルに残っています。別名で新しく保存し直してください")
-    if any("/PieceInfo" in item for item in (root, *(page.obj for page in pdf.pages))):
+    if len(content.rpartition(b"%%EOF")[2].strip(b"\0\t\r\n\x1a ")) > _PADDING:
+        yield Finding(Hidden.UNDRAWN, "PDFの末尾の後ろに、別のデータが付いています")
+    if any("/PieceInfo" in item for item in dictionaries(pdf)):
         yield Finding(Hidden.PRIVATE, "作成したソフトウェアの編集用のデータが残っています")
 
 
@@ -35,9 +49,30 @@ def _metadata(pdf: pikepdf.Pdf) -> list[str]:
     """The names of what tells of people or matters."""
     info = pdf.trailer.get("/Info", {})
     names = [name for name, value in info.items() if name not in _UNTOLD and str(value).strip()]
-    with pdf.open_metadata(set_pikepdf_as_editor=False, update_docinfo=False) as told:
-        names += [name for name in _TOLD_XMP if told.get(name)]
+    for item in pdf.objects:  # pages and images have their own
+        if isinstance(item, pikepdf.Stream) and item.get("/Type") == "/Metadata":
+            names += _xmp_properties(item.read_bytes())
     return sorted({name.removeprefix("/") for name in names})
+
+
+def _xmp_properties(packet: bytes) -> Iterator[str]:
+    """The names of those that have a value and are not known to be harmless."""
+    try:
+        descriptions = fromstring(packet.strip()).iterfind(f".//{_RDF}RDF/{_RDF}Description") if packet.strip() else []
+    except (ParseError, ValueError):
+        yield "XMP"
+        return
+    for description in descriptions:
+        values = {one.tag: "".join(one.itertext()) + _attributes(one) for one in description} | description.attrib
+        for name, value in values.items():
+            space, _, local = name.rpartition("}")
+            if value.strip() and local not in _UNTOLD_XMP and not name.startswith(_RDF):
+                yield next((prefix for part, prefix in _XMP_PREFIXES.items() if part in space), "XMP:") + local
+
+
+def _attributes(element: Any) -> str:
+    """The values that XMP's short form keeps in attributes."""
+    return "".join(value for one in element.iter() for name, value in one.attrib.items() if "w3.org" not in name)
 
 
 def _holds_files(item: object) -> bool:

@@ -5,7 +5,7 @@ no opacity, or is clipped away. What changes nothing in the drawing when it is t
 """
 
 import subprocess
-from collections.abc import Iterator, Set
+from collections.abc import Callable, Iterator, Set
 from dataclasses import dataclass
 from io import BytesIO
 from typing import Any
@@ -21,6 +21,8 @@ _LONGEST = 2000  # dots of the longer side, however large the sheet is
 _CONTRAST = 20  # of 255, in brightness: with less, nobody reads it
 _HALF = 0.5  # a letter is hidden when that much of its strokes is
 _CELL = 4  # dots, 1 mm: what covers less of a picture is a rule or a frame
+_SOLID = 7  # dots, 2 mm: no stroke of a letter is as wide
+_BLACK = 48  # of 255
 _FAR = 100_000  # points
 
 _WRITING = frozenset({"Tj", "TJ", "'", '"'})
@@ -147,6 +149,22 @@ def lost_pictures(page: pikepdf.Page) -> Iterator[Box]:
         x0, y0, x1, y1 = ImageChops.subtract(before, cells).getbbox()
         top = hidden.height / dots
         yield Box(x0 * size, top - y1 * size, x1 * size, top - y0 * size)
+
+
+def black_boxes(page: pikepdf.Page) -> Callable[[Box], bool]:
+    """Tells whether a place of the page touches an area of solid black. Raises CalledProcessError."""
+    dots = _dots(page)
+    (drawing,) = _draw(page, dots, _AS_IT_IS)
+
+    def touches(box: Box) -> bool:
+        left, right = round(box.x0 * dots), round(box.x1 * dots)
+        top, bottom = drawing.height - round(box.y1 * dots), drawing.height - round(box.y0 * dots)
+        place = drawing.crop(
+            (max(left, 0), max(top, 0), max(left + 1, min(right, drawing.width)), max(top + 1, bottom))
+        )
+        return place.filter(ImageFilter.MaxFilter(_SOLID)).getextrema()[0] < _BLACK
+
+    return touches
 
 
 def _dots(page: pikepdf.Page) -> float:

@@ -22,10 +22,15 @@ _Numbers = dict[tuple[int, int], int]
 
 def unshown(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
     """Texts that no page shows; `shown` is all that one reads in the document."""
-    read = _folded(shown)
-    found = Counter((number, name) for number, name, text in _told(pdf) if not _is_read(text, read))
+    read = folded(shown)
+    found = Counter((number, name) for number, name, text in _told(pdf) if not is_read(text, read))
     for (number, name), times in sorted(found.items()):
         yield Finding(Hidden.UNSHOWN, f"紙に出ていない文字が残っています（{name}、{times}件）", number or None)
+
+
+def judged_keys(item: Any) -> set[str]:
+    """The keys of a dictionary whose texts `unshown` judges."""
+    return {key for key, beside, _ in _TEXTS if not beside or beside in item}
 
 
 def _told(pdf: pikepdf.Pdf) -> Iterator[tuple[int, str, str]]:
@@ -74,11 +79,11 @@ def _number(item: Any, numbers: _Numbers) -> int:
     return next(filter(None, pages), 0)
 
 
-def _is_read(text: str, read: str) -> bool:
+def is_read(text: str, read: str) -> bool:
     """Whether each of its words is; a bookmark names together what stands apart on the page."""
-    return all(_folded(word) in read for word in text.split())
+    return all(folded(word) in read for word in text.split())
 
 
-def _folded(text: str) -> str:
+def folded(text: str) -> str:
     """Letters and digits alone, of one width."""
     return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text)))

@@ -27,6 +27,8 @@ pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
 
 # One's own signing in, which nobody does for somebody else: tests/signin.
 OWN = {*SIGN_IN, "account_reauthenticate", "login"} - {"restore_sign_in"}
+# One's own upload: tests/disclosures/test_redaction_copy.py.
+OWN |= {"view_redaction", "flatten_copy", "copy_page"}
 # Forms, fragments and downloads: what has no page.
 SENT = pages.EXCUSED.keys() - OWN - PUBLIC_PAGES
 # Those of them beside which no page has the same numbers in its address: the table and its columns that have them.

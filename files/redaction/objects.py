@@ -1,0 +1,127 @@
+"""The objects of a PDF: which streams its pages show, and every dictionary in the file."""
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+import pikepdf
+
+Number = tuple[int, int]
+
+# Keys under which a stream serves the object that names it: a font program, a colour profile, a mask, a function.
+_SERVING = frozenset(
+    {
+        "/Alternate", "/BG", "/BG2", "/CIDSet", "/CIDToGIDMap", "/CS", "/Colorants", "/ColorSpace", "/DecodeParms",
+        "/DescendantFonts", "/DestOutputProfile", "/Encoding", "/FontDescriptor", "/FontFile", "/FontFile2",
+        "/FontFile3", "/Function", "/Functions", "/Group", "/HT", "/JBIG2Globals", "/Mask", "/SMask", "/Shading",
+        "/TR", "/TR2", "/ToUnicode", "/UCR", "/UCR2", "/UseCMap",
+    }
+)  # fmt: skip
+_RESOURCE_OF = {"Do": "/XObject", "Tf": "/Font", "gs": "/ExtGState", "scn": "/Pattern", "SCN": "/Pattern"}
+_HIDDEN_FLAGS = 2 | 32  # Hidden, NoView
+
+
+def is_hidden(annotation: Any) -> bool:
+    """Whether no viewer shows the annotation."""
+    return bool(int(annotation.get("/F", 0)) & _HIDDEN_FLAGS)
+
+
+def is_dictionary(item: Any) -> bool:
+    """Whether `item` has keys; a stream has."""
+    return isinstance(item, pikepdf.Dictionary | pikepdf.Stream)
+
+
+def dictionaries(pdf: pikepdf.Pdf) -> Iterator[Any]:
+    """Every dictionary and stream of the file, whether or not anything refers to it."""
+    for item in pdf.objects:
+        yield from _inner(item)
+
+
+def _inner(item: Any) -> Iterator[Any]:
+    if is_dictionary(item):
+        yield item
+    for part in children(item):
+        if not part.is_indirect:
+            yield from _inner(part)
+
+
+def children(item: Any) -> list[Any]:
+    """The objects in an array or dictionary."""
+    parts: Iterable[Any] = item if isinstance(item, pikepdf.Array) else ()
+    if is_dictionary(item):
+        parts = [value for _, value in item.items()]
+    return [part for part in parts if isinstance(part, pikepdf.Object)]
+
+
+def below(items: Iterable[Any], stop: Iterable[str] = ("/P", "/Parent", "/Pg", "/Dest", "/D")) -> set[Number]:
+    """The numbers of all objects that `items` lead to, but for the way back to a page."""
+    found: set[Number] = set()
+    waiting = [item for item in items if isinstance(item, pikepdf.Object)]
+    while waiting:
+        item = waiting.pop()
+        if item.is_indirect and item.objgen in found:
+            continue
+        found.add(item.objgen)
+        parts = [value for key, value in item.items() if key not in stop] if is_dictionary(item) else children(item)
+        waiting += [part for part in parts if isinstance(part, pikepdf.Object)]
+    return found - {(0, 0)}
+
+
+class Drawn:
+    """The numbers of the objects that drawing the pages reads. Naming a resource does not draw it."""
+
+    def __init__(self, pdf: pikepdf.Pdf) -> None:
+        self.numbers: set[Number] = set()
+        for page in pdf.pages:
+            resources = page.obj.get("/Resources", {})
+            self.numbers |= below([page.obj.get("/Contents")])
+            self._serve(page.obj.get("/Group"))
+            self._content(page, resources)
+            for annotation in page.obj.get("/Annots", []):
+                if not is_hidden(annotation):
+                    self._appearance(annotation.get("/AP"), resources)
+        self._serve(pdf.Root.get("/OutputIntents"))
+        for font in children(pdf.Root.get("/AcroForm", {}).get("/DR", {}).get("/Font")):
+            self._use(font, {})
+
+    def _content(self, stream: Any, resources: Any) -> None:
+        for kind in ("/ColorSpace", "/Shading"):
+            for item in children(resources.get(kind)):
+                self._serve(item)
+        used = {
+            (_RESOURCE_OF[str(instruction.operator)], str(operand))
+            for instruction in pikepdf.parse_content_stream(stream, " ".join(_RESOURCE_OF))
+            for operand in instruction.operands
+            if isinstance(operand, pikepdf.Name)
+        }
+        for kind, name in used:
+            self._use(resources.get(kind, {}).get(name), resources)
+
+    def _use(self, item: Any, inherited: Any) -> None:
+        """An image, form, font, pattern or graphics state that a content stream calls."""
+        if not is_dictionary(item) or (item.is_indirect and item.objgen in self.numbers):
+            return
+        self._serve(item)
+        resources = item.get("/Resources", inherited)
+        if isinstance(item, pikepdf.Stream) and item.get("/Subtype") != "/Image":
+            self._content(item, resources)
+        for glyph in children(item.get("/CharProcs")):
+            self._use(glyph, resources)
+        if isinstance(mask := item.get("/SMask"), pikepdf.Dictionary):
+            self._use(mask.get("/G"), resources)
+        if isinstance(font := item.get("/Font"), pikepdf.Array):
+            self._use(font[0], resources)
+
+    def _appearance(self, item: Any, resources: Any) -> None:
+        if isinstance(item, pikepdf.Stream):
+            self._use(item, resources)
+        elif isinstance(item, pikepdf.Dictionary):
+            for state in children(item):
+                self._appearance(state, resources)
+
+    def _serve(self, item: Any) -> None:
+        if not isinstance(item, pikepdf.Object) or (item.is_indirect and item.objgen in self.numbers):
+            return
+        if item.is_indirect:
+            self.numbers.add(item.objgen)
+        for part in [item[key] for key in _SERVING & set(item.keys())] if is_dictionary(item) else children(item):
+            self._serve(part)

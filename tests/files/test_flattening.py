@@ -1,0 +1,65 @@
+"""交付用の写し: pictures of the pages and nothing else; refused where the picture would show what is hidden."""
+
+from io import BytesIO, StringIO
+
+import pikepdf
+import pytest
+from django.core.management import CommandError, call_command
+
+from tests.files.test_redaction import BLACK, NAME, WORDS, annotated, changed, kinds, pdf, written
+from tests.printing.papers import text_of
+
+BOX = f'<div style="{BLACK}"></div>'
+
+
+@pytest.fixture
+def flatten(tmp_path):
+    def run(content, *options):
+        (tmp_path / "in.pdf").write_bytes(content)
+        call_command(
+            "redaction_check", tmp_path / "in.pdf", "--flatten", tmp_path / "out.pdf", *options, stdout=StringIO()
+        )
+        return (tmp_path / "out.pdf").read_bytes()
+
+    return run
+
+
+def pictures(content):
+    with pikepdf.open(BytesIO(content)) as opened:
+        return [pikepdf.PdfImage(page.Resources.XObject.Page).as_pil_image().convert("RGB") for page in opened.pages]
+
+
+def test_the_copy_passes_the_check_holds_no_text_and_looks_like_the_pages(flatten):
+    second = '<p style="break-before: page; color: red; font-size: 99pt; margin: 0">■</p>'
+    source = changed(written(more=f"{BOX}<p>1</p>{second}"), lambda opened: opened.pages[1].rotate(90, relative=True))
+    copy = flatten(source)
+    assert (kinds(copy), text_of(copy).strip()) == ([], "")
+    first, turned = pictures(copy)
+    assert (first.size, turned.size) == ((2481, 3508), (3508, 2481))
+    assert first.crop((270, 470, 900, 570)).convert("L").getextrema() == (0, 0)
+    assert turned.getchannel("R") == turned.getchannel("G")
+    coloured = pictures(flatten(source, "--colour"))[1]
+    assert coloured.getchannel("R") != coloured.getchannel("G")
+
+
+@pytest.mark.parametrize(
+    ("make", "words"),
+    [
+        (lambda: changed(written(), annotated("/Redact", [56, 690, 300, 740])), "確定していません（1ページ）"),
+        (lambda: written(more=f'<div style="{BLACK}; opacity: .5"></div>'), "透けています（1ページ）"),
+        (lambda: written(more=f'<div style="{BLACK}; background: rgba(0, 0, 0, .97)"></div>'), "透けています"),
+        (lambda: changed(written(), annotated("/Square", [56, 690, 300, 740], IC=[0, 0, 0], CA=0.8)), "透けています"),
+        (lambda: pdf(f'<div style="{BLACK}; background: #111"></div><p style="{WORDS}">{NAME}</p>'), "透けています"),
+    ],
+    ids=["marked", "half", "nearly opaque", "annotation", "black on nearly black"],
+)
+def test_a_redaction_that_the_picture_would_not_hide_is_refused(flatten, tmp_path, make, words):
+    with pytest.raises(CommandError, match=words) as refusal:
+        flatten(make())
+    assert refusal.value.returncode == 1
+    assert [path.name for path in tmp_path.iterdir()] == ["in.pdf"]
+
+
+def test_white_headings_shaded_rows_and_markers_are_no_redactions(flatten):
+    styles = ["background: #222; color: #fff", "background: rgba(0, 0, 0, .08)", "background: rgba(255, 255, 0, .5)"]
+    assert len(pictures(flatten(pdf("".join(f'<p style="{style}; padding: 4mm">{NAME}</p>' for style in styles))))) == 1

@@ -6,10 +6,12 @@ What a test asks of the loading itself (refusals, the command) calls `records.de
 import pickle
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from copy import deepcopy
 from functools import cache, partial
 from pathlib import Path
 from typing import TypeVar
 
+import pytest
 from django.conf import settings
 from django.db import connection, transaction
 from django.utils import timezone
@@ -65,3 +67,21 @@ def standing_ward(name: str, blocker: DjangoDbBlocker) -> Iterator[None]:
     """The demo ward `name`, as `standing` has it."""
     with standing(lambda: copy_ward(name), blocker):
         yield
+
+
+def shared(build: Callable[[], Loaded]) -> tuple:
+    """Two fixtures for costly rows: one builds them once for the module, the other gives each test its own objects.
+
+    `_rows, business = shared(build)`. Every test of the module finds the rows in the database.
+    """
+
+    @pytest.fixture(scope="module", autouse=True, name="_shared_rows")
+    def rows_of_the_module(django_db_setup, django_db_blocker):
+        with standing(build, django_db_blocker) as built:
+            yield built
+
+    @pytest.fixture
+    def own_copy(_shared_rows, db):
+        return deepcopy(_shared_rows)
+
+    return rows_of_the_module, own_copy

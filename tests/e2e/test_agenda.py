@@ -2,6 +2,7 @@
 
 from datetime import date
 
+import pytest
 from playwright.sync_api import expect
 
 from councils import agenda
@@ -9,6 +10,8 @@ from history.writing import SYSTEM
 from records.kinds import LINKAGE, OUTSOURCING
 from tests.e2e.councils import a_meeting
 from tests.records.factories import accepted
+
+pytestmark = pytest.mark.sweep
 
 
 def press(page, role, words):

@@ -2,10 +2,14 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from reports.models import AnnualReport
 from tests.e2e.filing import field, heading
+
+pytestmark = pytest.mark.sweep
+
 
 YEAR = "/reports/?year=2021"
 

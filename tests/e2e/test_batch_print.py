@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.core.management import call_command
 from playwright.sync_api import expect
 
@@ -41,6 +42,7 @@ def test_without_scripts_all_of_the_filter_become_a_pdf(ward):
     assert answered.value.headers["content-type"] == "application/pdf"
 
 
+@pytest.mark.sweep
 def test_a_large_print_is_watched_until_its_result_can_be_opened(ward, monkeypatch):
     monkeypatch.setattr(batch_pages, "AT_ONCE", 1)
     page = ward.window("kokai-tanto")

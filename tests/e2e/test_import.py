@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.core.management import call_command
 from playwright.sync_api import expect
 
@@ -48,6 +49,7 @@ def test_a_file_with_errors_is_corrected_and_stands_in_the_list(ward):
     expect(page.get_by_role("row").filter(has_text="通学路の点検に関する業務")).to_have_count(1)
 
 
+@pytest.mark.sweep
 def test_a_long_file_is_looked_at_and_written_in_the_background(ward):
     page = ward.window("kokai-tanto")
     rows = [(f"{8000 + at // 100}-{at % 100:02}", f"試験の業務{at}", "収納課", "R3.4.1") for at in range(600)]

@@ -146,6 +146,7 @@ def test_a_mail_to_101_persons_is_reported_told_laid_before_the_council_and_clos
     expect(clerk.locator(".chip", has_text="終了").first).to_be_visible()
 
 
+@pytest.mark.sweep
 def test_a_mail_to_100_persons_owes_nothing_under_head_4_and_is_closed(ward):
     clerk, office = ward.window("suishin-tanto"), ward.window("kokai-tanto")
     report(clerk, "100名分")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -11,6 +12,9 @@ from files.services import content_of
 from tests.audits.factories import picture
 from tests.e2e.filing import field, heading
 from tests.printing.papers import fold, text_of
+
+pytestmark = pytest.mark.sweep
+
 
 AUDIT = "区民部 収納課"
 FINDING = "年度内に課内研修が行われていない。"

@@ -3,6 +3,7 @@
 import re
 import tempfile
 
+import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -11,6 +12,9 @@ from records.models import OutsourcingVersion, Paper
 from tests.e2e.drafts import WINDOW_WORK, outsourcing_in_force
 from tests.e2e.filing import accept_for_the_council, field, fill, heading, open_waiting, save, state, take_step
 from tests.printing.papers import fold, poppler, text_of
+
+pytestmark = pytest.mark.sweep
+
 
 TITLE = "軽自動車税に関する業務に係る外部委託の一部変更について"
 ADDED = "＜追加する業務＞\n(1)軽自動車税の証明書発行手数料の領収・領収書の発行（窓口・郵送）"

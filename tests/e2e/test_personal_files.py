@@ -9,6 +9,9 @@ from file_register.models import PersonalFile, PublicEntry
 from tests.e2e.filing import field, heading
 from tests.ui.test_access import findings
 
+pytestmark = pytest.mark.sweep
+
+
 NAME = "納税相談ファイル"
 ENTRY = {
     "個人情報ファイルの利用目的": "納税の相談に応じるため",

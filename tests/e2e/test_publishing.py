@@ -11,6 +11,8 @@ from tests.e2e.filing import field
 from tests.file_register.factories import counted, entry_of_old, registered_file
 from tests.ui.test_access import findings
 
+pytestmark = pytest.mark.sweep
+
 
 @pytest.fixture
 def office(ward):

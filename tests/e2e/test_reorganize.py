@@ -7,6 +7,9 @@ from organization.models import Department
 from tests.e2e.filing import field
 from tests.ui.test_access import findings
 
+pytestmark = pytest.mark.sweep
+
+
 OLD, NEW = "収納課", "納税収納課"
 
 

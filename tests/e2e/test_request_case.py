@@ -141,6 +141,7 @@ def test_a_request_at_the_counter_is_answered_in_part_and_its_copy_fetched(ward,
     assert [(place, words) for place, text in told.items() for words in SECRETS if words in text] == []
 
 
+@pytest.mark.sweep
 def test_a_request_is_extended_and_then_withdrawn(ward):
     office = ward.window("kokai-tanto")
     receive(office)

@@ -3,6 +3,7 @@
 import datetime
 import re
 
+import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -23,6 +24,9 @@ from tests.e2e.filing import (
     state,
     take_step,
 )
+
+pytestmark = pytest.mark.sweep
+
 
 BUSINESS = "児童生徒指導上の課題対応に関する業務"
 # As tests/printing lists them: the label reads alike on every sheet, and the leftover of an older sheet is not copied.

@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from records.models import LinkageVersion, Paper, Proposal
-from tests.e2e.drafts import FILLED, collection_draft, send_to_the_office, use_draft
-from tests.e2e.filing import COLLECTION_TITLE, accept_for_the_council, field
+from tests.e2e.drafts import FILLED, collection_draft, send_to_the_office
+from tests.e2e.filing import COLLECTION_TITLE, field
 
 BUSINESS = "軽自動車税に関する業務"
 
@@ -43,17 +43,8 @@ def editor(ward):
     return page
 
 
-@pytest.mark.parametrize(
-    ("typed", "message"),
-    [
-        ("令和4年2月30日", "令和4年2月30日"),
-        ("昭和64年1月8日", "昭和64年1月8日"),
-        ("令和0年5月1日", "令和0年"),
-        ("平成32年5月1日", "令和2年5月1日"),
-        ("そのうち", "そのうち"),
-    ],
-)
-def test_a_date_that_does_not_exist_is_refused_by_name(ward, editor, typed, message):
+def test_a_date_that_does_not_exist_is_refused_by_name(ward, editor):
+    typed, message = "平成32年5月1日", "令和2年5月1日"  # the other kinds: tests/common/test_wareki_refusals.py
     field(editor, "結合年月日").fill(typed)
     assert send(editor, "保存") == 422
     expect(field(editor, "結合年月日")).to_have_value(typed)
@@ -68,30 +59,6 @@ def test_a_number_that_is_none_is_refused_and_kept(editor):
     assert send(editor, "保存") == 422
     expect(field(editor, "業務登録番号")).to_have_value("701")
     expect_refusal(editor, "業務登録番号", "業務登録番号として読めません")
-
-
-def test_both_lines_of_the_period_are_refused(ward):
-    record = use_draft()
-    page = ward.window("shien-tanto")
-    page.goto(f"/records/out-of-purpose/{record.pk}/edit/")
-    period = {"利用期間の初日": "令和3年11月30日", "利用期間の末日": "令和4年3月31日", "以降継続の初日": "平成12年4月"}
-    for label, typed in period.items():
-        field(page, label).fill(typed)
-    assert send(page, "保存") == 422
-    for label, typed in period.items():
-        expect(field(page, label)).to_have_value(typed)
-    expect_refusal(page, "以降継続の初日", "期間と「以降継続」は一方だけ")
-
-
-def test_a_period_that_ends_before_it_begins_is_refused(ward):
-    record = use_draft()
-    page = ward.window("shien-tanto")
-    page.goto(f"/records/out-of-purpose/{record.pk}/edit/")
-    field(page, "利用期間の初日").fill("R4.4.1")
-    field(page, "利用期間の末日").fill("R4.3.31")
-    assert send(page, "保存") == 422
-    expect(page.get_by_role("alert")).to_contain_text("期間の末日は、初日より前にはできません")
-    expect(field(page, "利用期間の末日")).to_have_value("R4.3.31")
 
 
 def test_an_empty_title_is_refused(ward):
@@ -124,20 +91,6 @@ def test_a_return_without_a_reason_is_refused(ward):
     page.goto(f"/proposals/{record.proposal_id}/return/")
     assert send(page, "差し戻す") == 422
     expect_refusal(page, "理由", "理由を入力してください")
-
-
-def test_a_decision_on_a_day_that_does_not_exist_is_refused(ward):
-    record = collection_draft([BUSINESS], **FILLED)
-    send_to_the_office(record)
-    page = ward.window("kokai-tanto")
-    page.goto(f"/proposals/{record.proposal_id}/")
-    accept_for_the_council(page)
-    page.get_by_role("link", name="審議会の決定を記入する").click()
-    field(page, "審議会の日付").fill("R4.2")
-    field(page, "諮問番号").fill("26")
-    assert send(page, "決定を記入する") == 422
-    expect(field(page, "諮問番号")).to_have_value("26")
-    expect_refusal(page, "審議会の日付", "年月日まで書いてください")
 
 
 @pytest.mark.parametrize("scripts", [True, False])

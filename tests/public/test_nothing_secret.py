@@ -282,6 +282,7 @@ def test_the_walk_sees_what_a_policy_opens(scene):
     assert opened == expected
 
 
+@pytest.mark.sweep
 def test_no_secret_is_found_by_the_search(scene):
     for mark in scene.marks.secret:
         answer = Client().get(reverse("public_search"), {"q": mark})

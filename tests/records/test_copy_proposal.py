@@ -7,6 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from history.errors import ReasonRequired
+from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -28,20 +29,25 @@ from tests.records.factories import (
     token,
 )
 from tests.records.paper_factories import paper_draft, texts_of
+from tests.seeds import seed_layouts
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = pytest.mark.django_db
 OPEN_END = {"period_from": "", "period_to": "", "continues_from": "令和4年4月1日"}
 
 
-@pytest.fixture
-def earlier():
+def build_earlier():
     """A decided file with a record of each kind, all in force, and a paper."""
+    seed_layouts(SYSTEM)
     proposal = draft(LINKAGE, linked_on="令和4年4月1日")
     add_sheet(proposal, OUTSOURCING, contract_number="契約第5号", contract_from="令和4年4月1日")
     add_sheet(proposal, OUT_OF_PURPOSE, **FOR_COUNCIL | OPEN_END)
     add_sheet(proposal, PROVISION, grounds=["council"], **OPEN_END)
     paper_draft(proposal)
     return carry_on(proposal, Status.DECIDED)
+
+
+_rows, earlier = shared(build_earlier)
 
 
 def call(proposal, actor=None, **changed):

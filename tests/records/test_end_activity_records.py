@@ -27,15 +27,17 @@ from tests.records.factories import (
     token,
 )
 from tests.registry.factories import registered_activity
+from tests.seeds import seed_layouts
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = pytest.mark.django_db
 LAST_DAY = date(2099, 3, 31)
 NUMBER = "1309-14"
 
 
-@pytest.fixture
-def business():
+def build_business():
     """A business with one record of each kind in force, and the use that another business makes of its data."""
+    seed_layouts(SYSTEM)
     department = section("収納課")
     version = registered_activity(department, number_as_printed=NUMBER, name="終わる業務")
     of_it = {"activity_number": NUMBER, "activity_name": "終わる業務"}
@@ -48,6 +50,9 @@ def business():
     others = draft(OUT_OF_PURPOSE, **FOR_COUNCIL | open_end, providing_number=NUMBER, providing_department=department)
     carry_on(others, "decided")
     return version
+
+
+_rows, business = shared(build_business)
 
 
 def call(version, actor, **changed):

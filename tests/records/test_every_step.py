@@ -144,6 +144,11 @@ CASES = [
 ]
 
 
+def in_its_run(case):
+    """The table is the same for all kinds: the one with the most parties stands for them, the others are a sweep."""
+    return pytest.param(case, marks=[] if case.kind is OUT_OF_PURPOSE else [pytest.mark.sweep])
+
+
 def refusal_of_the_permitted(case: Case, verb: str) -> type[DomainError] | None:
     """What those hear whom the table lets try, in this very case; None: it is done."""
     by_council = case.route == Route.CONSULTATION
@@ -226,7 +231,7 @@ def outcome(step):
 
 
 @pytest.mark.usefixtures("internal_meeting")
-@pytest.mark.parametrize("case", CASES, ids=str)
+@pytest.mark.parametrize("case", [in_its_run(case) for case in CASES], ids=str)
 def test_each_verb_is_done_for_those_whom_the_list_names_or_refused_by_name(case):
     proposal = case.proposal()
     record = the_record(proposal)
@@ -234,8 +239,6 @@ def test_each_verb_is_done_for_those_whom_the_list_names_or_refused_by_name(case
         actor = somebody(who, proposal.department)
         for verb, step in attempts(proposal, record, actor).items():
             permitted = case.status in ALLOWED[verb].get(who, ())
-            if not permitted and case.kind is not OUT_OF_PURPOSE:
-                continue  # the table is the same for all kinds, and this one has the most parties
             expected = refusal_of_the_permitted(case, verb) if permitted else NotPermitted
             assert outcome(step) is expected, (str(case), verb, who)
 

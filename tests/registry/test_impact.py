@@ -21,14 +21,15 @@ from tests.printing.papers import text_of
 from tests.records.factories import FOR_COUNCIL, decided, draft, reported, section, the_record
 from tests.registry.factories import activity_draft, registered_activity
 from tests.seeds import seed_layouts
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 IN_FORCE, ENDED, FILES_ON, LINKED_ON = date(2022, 3, 31), date(2022, 4, 1), date(2023, 4, 1), date(2022, 6, 30)
 
 
-@pytest.fixture
-def ward():
+def build_ward():
     """A 課 whose business lets a school's business use its data, is linked by computer, and has a file."""
+    seed_layouts(SYSTEM)
     schools = section("区立中学校")
     support = section("学校教育支援センター")
     providing = registered_activity(schools, number_as_printed="1303-02", name="指導に関する業務").activity
@@ -46,6 +47,9 @@ def ward():
     return {
         "providing": providing, "using": using, "use": use, "linkage": linkage, "file": file, "schools": schools,
     }  # fmt: skip
+
+
+_rows, ward = shared(build_ward)
 
 
 @pytest.fixture

@@ -231,6 +231,7 @@ def test_an_address_without_a_host_is_understood_and_its_password_stands_in_no_c
     assert b"history_casekey" in (tmp_path / "copy").read_bytes()
 
 
+@pytest.mark.sweep
 def test_a_backup_that_does_not_prove_itself_in_a_rehearsal_pushes_no_whole_one_out(ward, key, settings, tmp_path):
     settings.VAR_DIR = tmp_path
     call_command("backup", tmp_path, to=[key[1]], keep=1, rehearse=True)

@@ -60,6 +60,7 @@ def ask(tmp_path):
     server.wait(timeout=60)
 
 
+@pytest.mark.sweep
 @pytest.mark.only_on("sqlite")
 @pytest.mark.django_db(transaction=True)
 def test_without_any_network_people_sign_in_read_and_print(ask):

@@ -43,6 +43,7 @@ def interrupt(source, url):
         move.send_signal(signal.SIGKILL)
 
 
+@pytest.mark.sweep
 def test_an_interrupted_move_is_run_again_and_the_ward_goes_on_as_it_was(source, target, tmp_path):
     url, file = target["DATABASE_URL"], tmp_path / "var/test.sqlite3"
     assert manage(source, "restore", HERE / "b92490c0-sqlite.tar.gz.age", "--identity", HERE / "key.txt")[0] == 0

@@ -149,6 +149,7 @@ def state_of_job(folder: Path, job: str) -> str:
         return ward.execute("SELECT state FROM notices_job WHERE id = ?", [job]).fetchone()[0]
 
 
+@pytest.mark.sweep
 def test_the_served_ward_does_a_job_to_its_end_and_is_still_read_when_no_file_can_grow(
     first_start, folder, monkeypatch
 ):

@@ -97,7 +97,7 @@ def test_an_environment_whose_python_is_gone_is_made_anew(ready):
 
 def test_serving_needs_no_browser_database_server_or_test_tool(project):
     packages = project / "bin/system-packages.txt"
-    listed = packages.read_text().replace("/usr/lib/postgresql", "/nowhere").replace("/usr/bin/chromium", "/nowhere/")
+    listed = packages.read_text().replace("/usr/lib/postgresql", "/nowhere").replace("/usr/bin/chromium", "/nowhere/x")
     packages.write_text(listed.replace("/usr/bin/systemd", "/nowhere/"))
     (project / "requirements-serve.txt").write_text(NOTHING_TO_INSTALL)
     (project / "requirements.txt").write_text("no-such-test-tool==1\n")

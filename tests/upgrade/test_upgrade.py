@@ -13,8 +13,11 @@ from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 
 HERE = Path(__file__).parent
+NEWEST = "b92490c0"
 RELEASES = [
-    pytest.param(path, id=path.name, marks=pytest.mark.only_on(engine))
+    pytest.param(
+        path, id=path.name, marks=[pytest.mark.only_on(engine), *([] if NEWEST in path.name else [pytest.mark.sweep])]
+    )
     for engine in ("sqlite", "postgresql")
     for path in sorted(HERE.glob(f"*-{engine}.tar.gz.age"))
 ]

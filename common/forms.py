@@ -17,6 +17,7 @@ from django.forms.renderers import BaseRenderer, EngineMixin
 from django.template.backends.django import DjangoTemplates
 from django.utils.functional import cached_property
 
+from common.limits import limit_texts
 from common.markup import first_tag
 from common.text import control_fault
 
@@ -122,6 +123,7 @@ class WardFormMixin:
         for name, field in self.fields.items():
             _speak_japanese(field, str(field.label or name))
             _take_texts_only(field, str(field.label or name))
+        limit_texts(self)
         super().full_clean()  # type: ignore[misc]  # the form that this is mixed into
         self._refuse_markup()
 

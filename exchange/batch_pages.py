@@ -9,6 +9,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
+from common.limits import holds_overlong_text
 from common.views import go_to
 from exchange import batches
 from exchange.batches import AT_ONCE, GETA, LEAVE, Batch
@@ -30,9 +31,11 @@ def print_selected(request: HttpRequest, batch: Batch, rows: QuerySet, *, list_p
         return go_to(request, back)
     missing = request.POST.get("missing", "")
     if len(pks) > AT_ONCE:
-        return _as_job(request, batch, pks, missing, back)
+        return print_as_job(request, batch, pks, back=back)
     today = timezone.localdate()
     found = {row.pk: row for row in batch.rows(request.user, pks)}
+    if any(map(holds_overlong_text, found.values())):
+        return print_as_job(request, batch, pks, back=back)
     prepared = batches.prepare(batch, [found[pk] for pk in pks if pk in found], today=today)
     problems = [one for one in prepared if one.problem]
     absent = len(pks) - len(found)
@@ -44,9 +47,11 @@ def print_selected(request: HttpRequest, batch: Batch, rows: QuerySet, *, list_p
     return response
 
 
-def _as_job(request: HttpRequest, batch: Batch, pks: list[int], missing: str, back: str) -> HttpResponse:
+def print_as_job(request: HttpRequest, batch: Batch, pks: list[int], *, back: str) -> HttpResponse:
+    """For many sheets, or a very long one: ask first, then begin the job."""
+    missing = request.POST.get("missing", "")
     if missing not in {GETA, LEAVE}:
-        return _ask(request, batch, pks, back, {"problems": [], "absent": 0}, status=200)
+        return _ask(request, batch, pks, back, {"problems": [], "absent": 0, "in_background": True}, status=200)
     job = batches.start(batch, pks, missing=missing, owner=request.user, today=timezone.localdate())
     return go_to(request, "view_job", pk=job.pk)
 
@@ -57,7 +62,7 @@ def _ask(
     """What to do with characters without a shape; the choice of rows goes along as it was made."""
     posted = request.POST
     keep = [(name, value) for name in ("all", "page", "shown", "row") for value in posted.getlist(name)]
-    context = {"batch": batch, "count": len(pks), "in_background": len(pks) > AT_ONCE, "keep": keep, "back": back}
+    context = {"batch": batch, "count": len(pks), "in_background": False, "keep": keep, "back": back}
     return render(request, "exchange/batch.html", context | more, status=status)
 
 

@@ -6,6 +6,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from import_export.fields import Field
 
+from common.limits import MAX_TEXT
 from common.text import control_fault
 from exchange.cells import PartialDay, Text
 from exchange.drafts import Draft
@@ -51,6 +52,9 @@ class Column(Field):
             instance.values[self.attribute] = self.widget.clean(row[self.label], row, draft=instance)
         except ValidationError as error:
             raise ValueError(" ".join(error.messages)) from error
+        text = instance.values[self.attribute]
+        if isinstance(text, str) and len(text) > MAX_TEXT and not self.same(instance.state.get(self.attribute), text):
+            raise ValueError(f"{MAX_TEXT:,}文字以内にしてください（いま{len(text):,}文字です）。")
 
     def get_value(self, instance: Mapping[str, Any]) -> Any:
         """The value in a row's state."""

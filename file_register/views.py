@@ -11,10 +11,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common import exporting
+from common.limits import holds_overlong_text
 from common.paging import page_of
 from common.views import answer_form, as_of, go_to
 from common.wareki import format_date
-from exchange.batch_pages import bar
+from exchange.batch_pages import bar, print_as_job
 from file_register import exports, listing, presenting, reading, services, sheets
 from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
@@ -145,6 +146,8 @@ def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
         return output.print_one(printing.get(sheets.CODE), version, timezone.localdate(), allow_missing)
 
     back = reverse("view_personalfile", args=[version.file_id])
+    if holds_overlong_text(version) and sheets.has_sheet(version):
+        return print_as_job(request, sheets.BATCH, [pk], back=back)
     return answer_pdf(request, printed, name=f"{sheets.CODE}-{version.pk}", record=version, back=back)
 
 

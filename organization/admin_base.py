@@ -10,6 +10,7 @@ from django.db.models import DateField, Model, QuerySet
 from django.http import HttpRequest
 
 from common.formfields import WholeDateField
+from common.limits import limit_texts
 from history import changes
 from organization import rules
 
@@ -18,6 +19,14 @@ class _WithReason(forms.ModelForm):
     """変更の理由, for the trail; no column of the table."""
 
     change_reason = forms.CharField(label="変更の理由", widget=AdminTextInputWidget, help_text="履歴に残ります。")
+
+
+class _WithLimits(forms.ModelForm):
+    """Every text has a limit, as on the application's own pages."""
+
+    def full_clean(self) -> None:
+        limit_texts(self)
+        super().full_clean()
 
 
 class ReadOnlyAdmin(admin.ModelAdmin):
@@ -82,8 +91,8 @@ class ReferenceAdmin(ReadOnlyAdmin):
 
     def get_form(self, request: HttpRequest, obj: Any = None, **kwargs: Any) -> type[forms.ModelForm]:
         """With a box for the reason where a row that stands is changed: the ward's rules follow from these tables."""
-        if obj is not None and self.has_change_permission(request, obj):
-            kwargs["form"] = type(self.form.__name__, (_WithReason, self.form), {})
+        is_change = obj is not None and self.has_change_permission(request, obj)
+        kwargs["form"] = type(self.form.__name__, (*([_WithReason] if is_change else []), _WithLimits, self.form), {})
         return super().get_form(request, obj, **kwargs)
 
     def save_model(self, request: HttpRequest, obj: Any, form: Any, change: bool) -> None:

@@ -2,7 +2,8 @@
 
 from django.core.validators import MaxLengthValidator
 
-MAX_TEXT = 10_000  # characters of one box
+from common.limits import MAX_TEXT
+
 MAX_REASON = 2_000  # characters of a reason or an opinion
 _TOO_LONG = "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
 

@@ -9,7 +9,9 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils import timezone
 
+from common.limits import holds_overlong_text
 from common.views import answer_form, go_to
+from exchange.batch_pages import print_as_job
 from history.errors import DomainError
 from organization import rules
 from printing import output, sheets
@@ -17,7 +19,7 @@ from printing.answering import answer_pdf
 from registry import collecting
 from registry.forms import CollectingForms, LockForm
 from registry.models import ActivityVersion
-from registry.sheets import CODE
+from registry.sheets import BATCH, CODE
 
 
 def print_activity(request: HttpRequest, pk: int) -> HttpResponse:
@@ -25,12 +27,15 @@ def print_activity(request: HttpRequest, pk: int) -> HttpResponse:
     sheet = sheets.get(CODE)
     rules.find(ActivityVersion.objects.all(), request.user, "print_activity", pk=pk)
     version = sheet.queryset().get(pk=pk)
+    back = reverse("view_activity", args=[version.activity_id])
+    if holds_overlong_text(version):
+        return print_as_job(request, BATCH, [pk], back=back)
     return answer_pdf(
         request,
         partial(output.print_one, sheet, version, timezone.localdate()),
         name=f"{CODE}-{version.pk}",
         record=version,
-        back=reverse("view_activity", args=[version.activity_id]),
+        back=back,
     )
 
 

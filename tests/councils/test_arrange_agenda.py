@@ -215,6 +215,7 @@ def test_once_the_members_are_convened_an_item_goes_with_a_reason_and_its_papers
     assert "監査" not in titles(meeting)
 
 
+@pytest.mark.both_engines
 def test_a_closed_item_needs_its_ground(meeting):
     item = item_of(meeting, "監査")
     with pytest.raises(ValidationError, match="非公開の議題には、その理由が必要です"):

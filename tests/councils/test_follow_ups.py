@@ -93,6 +93,7 @@ def test_two_answers_at_once_do_not_lose_one():
     assert "あとの回答" in words
 
 
+@pytest.mark.both_engines
 def test_it_is_told_at_a_later_meeting_only_and_after_its_answer():
     meeting = sitting()
     row = promised(meeting)

@@ -110,6 +110,7 @@ def test_the_notice_asks_for_the_answer_on_a_slip(secretary):
         assert line in words
 
 
+@pytest.mark.both_engines
 def test_a_reply_after_the_meeting_is_no_reply(secretary):
     meeting = planned()
     late = (meeting.held_on + timedelta(days=1)).isoformat()

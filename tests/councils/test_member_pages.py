@@ -40,6 +40,7 @@ def boxes(client, url):
     }
 
 
+@pytest.mark.both_engines
 def test_two_of_one_surname_are_told_apart(secretary):
     term = TermFactory()
     AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname="中村", distinction="三"))
@@ -94,6 +95,7 @@ def test_a_choice_is_compared_by_its_words_and_a_day_by_its_meaning(secretary, t
     assert told == [("区分", Category.EXPERT.label, Category.RESIDENT.label)]
 
 
+@pytest.mark.both_engines
 def test_the_name_is_that_of_the_seats_in_all_terms(term):
     seat = AppointmentFactory(term=term)
     other = AppointmentFactory(term=TermFactory(body=term.body, number=9), member=seat.member)

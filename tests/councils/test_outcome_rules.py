@@ -77,6 +77,7 @@ def test_nobody_votes_after_the_close(meeting):
         settle_items(meeting, [item], result=Result.APPROVED, taken_at=time(23, 59), **HANDS)
 
 
+@pytest.mark.both_engines
 def test_a_meeting_is_not_closed_before_what_was_dealt_with(meeting):
     item = told(meeting)
     outcomes.begin_items(meeting, [item], at=time(11), actor=SYSTEM)

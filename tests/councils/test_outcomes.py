@@ -200,6 +200,7 @@ def test_an_outcome_is_entered_once_and_corrected_with_a_reason():
     assert [row.history_change_reason for row in outcome.history.order_by("history_id")][1] == "採決の記入もれ"
 
 
+@pytest.mark.both_engines
 def test_a_file_settled_before_the_meeting_was_entered_is_left_as_it_is():
     meeting, proposal = sitting(), accepted()
     item = consulted(meeting, proposal, number=8)

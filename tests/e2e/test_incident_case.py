@@ -108,6 +108,7 @@ def issue(page):
     page.get_by_role("link", name=TITLE, exact=True).click()
 
 
+@pytest.mark.sweep
 @pytest.mark.main_flow
 def test_a_mail_to_101_persons_is_reported_told_laid_before_the_council_and_closed(ward):
     clerk, office = ward.window("suishin-tanto"), ward.window("kokai-tanto")

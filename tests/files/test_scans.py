@@ -119,6 +119,7 @@ def test_without_a_title_it_is_called_as_its_file(register):
     assert attached(register, register.registered(), title=" ").title == "票.pdf"
 
 
+@pytest.mark.both_engines
 def test_taking_off_needs_a_reason_marks_the_row_and_deletes_nothing(register):
     office = person(Role.OFFICE)
     scan = attached(register, register.registered())

@@ -44,6 +44,7 @@ def is_done(user, code):
     return next(state.is_done for state in states(user) if state.step.code == code)
 
 
+@pytest.mark.both_engines
 def test_one_button_gives_the_forms_their_choices_once_and_leaves_the_wards_own(client):
     officer, own = person(Role.OFFICE), IncidentKindFactory()
     client.force_login(officer)

@@ -107,6 +107,7 @@ def test_a_name_means_the_department_that_bore_it_when_the_case_occurred(kinds, 
     assert {row.department for row in IncidentDepartment.objects.filter(name="生活衛生課")} == {then}
 
 
+@pytest.mark.both_engines
 def test_a_name_that_two_bore_when_the_case_occurred_is_not_that_of_the_one_left_today(kinds, run):
     for organ, end in (("区長", None), ("教育委員会", date(2023, 4, 1))):
         DepartmentFactory(name="生活衛生課", parent=OrganFactory(name=organ), valid_to=end)

@@ -292,6 +292,7 @@ def test_two_units_of_one_name_are_told_apart_where_they_are_chosen():
     assert shown == {units[0]: "区長 総務部（2課）", units[1]: "教育委員会 総務部（1課）"}
 
 
+@pytest.mark.both_engines
 def test_a_case_about_which_others_are_still_asked_is_not_cancelled():
     two_sections()
     asked = spread(on=TODAY)

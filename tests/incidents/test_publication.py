@@ -128,6 +128,7 @@ def test_a_case_is_published_on_a_day_after_it_was_known_and_not_in_the_future()
         services.publish_incident(incident, published_on=ON, lock=incident.lock, **given)
 
 
+@pytest.mark.both_engines
 def test_of_a_published_case_only_the_words_are_corrected_and_with_a_reason():
     incident = decided(opened())
     (incident,) = services.publish_batch(FIRST_HALF, incidents=[incident.pk], published_on=ON, on=ON, actor=SYSTEM)

@@ -140,6 +140,7 @@ def test_a_second_click_makes_no_second_draft():
     assert Statement.objects.count() == 1
 
 
+@pytest.mark.both_engines
 def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_being_looked_into():
     statement = drafted(kind=StatementKind.PROMPT, law="act")
     items = [row for row in statement.sections.all() if row.style != "head"]

@@ -64,6 +64,7 @@ def test_who_holds_the_charge_already_does_not_hold_it_twice(department):
     assert Assignment.objects.as_of(ON).get().user == colleague
 
 
+@pytest.mark.both_engines
 def test_those_who_stand_in_for_the_person_or_for_whom_the_person_stands_in_are_no_more(department):
     head, deputy, coming = person(Role.HEAD, department), person(Role.CLERK, department), UserFactory()
     charge = head.assignments.get()

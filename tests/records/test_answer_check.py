@@ -114,6 +114,7 @@ def test_a_second_answer_takes_the_place_of_the_first_which_the_trail_keeps():
     assert CheckAnswer.objects.get().reason == "概数も分からないため"
 
 
+@pytest.mark.both_engines
 def test_nobody_writes_over_an_answer_that_they_have_not_seen():
     proposal = draft()
     answer(proposal)

@@ -90,6 +90,7 @@ def test_the_office_prepares_the_file_for_the_department_which_is_told_and_carri
     assert steps.request_approval(proposal, actor=clerk).status == "awaiting_head"
 
 
+@pytest.mark.both_engines
 def test_a_record_with_a_change_under_way_keeps_all_of_them_out(business, nothing_is_written):
     clerk = person(Role.CLERK, business.department)
     (linkage, *_) = record_ends.records_of_activity(business, timezone.localdate(), actor=SYSTEM)

@@ -220,6 +220,7 @@ def test_a_copy_under_way_gets_the_right_words_and_marks_what_it_marked_before(p
     assert "操作の記録を取得する。" in measures
 
 
+@pytest.mark.both_engines
 def test_a_copy_rewritten_just_there_is_left_alone_and_named(paper):
     copy = copy_of(paper, start="令和5年4月")
     before = {section.key: (section.text, section.baseline_text) for section in copy.sections.all()}

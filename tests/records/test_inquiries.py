@@ -97,6 +97,7 @@ def test_the_asker_asks_again_and_ends_it_and_then_a_new_question_is_needed(file
     assert outcome(lambda: inquiries.ask_again(inquiry, text="また", token=token(), actor=office)) is InquiryClosed
 
 
+@pytest.mark.both_engines
 def test_a_second_click_writes_nothing_more(file, office):
     first, second = token(), token()
     inquiry = ask(file, office, token=first)

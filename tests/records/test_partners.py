@@ -52,6 +52,7 @@ def test_a_record_finds_its_partner_by_the_present_and_by_a_former_name():
     assert found == [partner, partner, None, None]
 
 
+@pytest.mark.both_engines
 def test_a_stale_edit_and_a_stranger_to_the_table_are_refused():
     partner = made()
     edit_partner(partner, values={"note": "一"}, lock=0, on=DAY, actor=person(Role.OFFICE))

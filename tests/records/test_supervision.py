@@ -139,6 +139,7 @@ def test_entries_are_seen_by_the_own_department_and_the_offices_that_look_after_
         assert seen.exists() == (who in seeing), who
 
 
+@pytest.mark.both_engines
 def test_a_correction_keeps_what_stood_before_and_one_struck_out_counts_no_more(linkage, clerk):
     entry = correct(add(linkage, clerk), clerk, text="1件を確かめた。")
     assert [row.text for row in entry.history.order_by("history_id")] == ["不審な操作はない。", "1件を確かめた。"]

@@ -51,6 +51,7 @@ def test_changes_a_line_and_takes_one_out_without_deleting_it(department):
     assert second.history.count() == 2
 
 
+@pytest.mark.both_engines
 def test_writes_no_history_for_a_line_that_stays_the_same(department):
     version = call(activity_draft(department))
     (form,) = version.forms_in_use

@@ -140,6 +140,7 @@ def test_what_the_commission_asks_stands_on_the_first_page_until_it_is_answered(
     assert "回答済" in office.get(row.get_absolute_url()).content.decode()
 
 
+@pytest.mark.both_engines
 def test_a_matter_is_put_right_and_answered_by_the_office_alone():
     row = matter()
     auditor = person(Role.AUDITOR, DepartmentFactory())

@@ -218,6 +218,7 @@ def no_database(environment: dict[str, str]) -> Iterator[None]:
         server.execute(f"ALTER DATABASE {name} ALLOW_CONNECTIONS true")
 
 
+@pytest.mark.sweep
 @on_the_wards_engine
 def test_a_demo_password_stops_the_serving_until_it_is_changed(demo_ward):
     [line] = refusal(demo_ward)
@@ -256,6 +257,7 @@ def test_a_demo_password_stops_the_serving_until_it_is_changed(demo_ward):
         assert "データベース" not in asked(ward, "/public/", HTTPS)  # back by itself, at the first request
 
 
+@pytest.mark.sweep
 @on_the_wards_engine
 def test_collected_files_carry_names_that_follow_from_their_content_and_lie_there_compressed(demo_ward):
     static = Path(demo_ward["VAR_DIR"]) / "static"

@@ -36,6 +36,7 @@ def test_the_file_is_asked_what_the_council_asked():
     names_the_same_items_and_partner_on_paper_and_sheet(checks)
 
 
+@pytest.mark.both_engines
 def test_an_item_of_the_checklist_counts_once_it_is_answered_with_yes():
     answer("i4", Answer("no"))
     assert "K3" in codes(checks_of("shinjuku", "notices"))

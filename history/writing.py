@@ -18,7 +18,9 @@ class ActorText(NamedTuple):
 class Actor(Protocol):
     """Whoever can stand in the trail: a user, or the system itself (pk None)."""
 
-    pk: int | None
+    @property
+    def pk(self) -> int | None:
+        """The user's number."""
 
     def acting_as(self, action: str = "") -> ActorText:
         """The texts that the trail keeps of whoever does `action`."""

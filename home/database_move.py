@@ -145,7 +145,7 @@ def _copy(model: Any, target: BaseDatabaseWrapper) -> None:
     import psycopg
 
     fields, quote = model._meta.local_concrete_fields, target.ops.quote_name
-    rows = models.QuerySet(model).order_by("pk").values_list(*(field.attname for field in fields))
+    rows: Any = models.QuerySet(model).order_by("pk").values_list(*(field.attname for field in fields))
     statement = f"COPY {quote(model._meta.db_table)} ({', '.join(quote(field.column) for field in fields)}) FROM STDIN"
     try:
         with target.cursor() as cursor, cursor.copy(statement) as copy:

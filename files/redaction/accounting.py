@@ -13,10 +13,10 @@ import pikepdf
 
 from files.redaction import objects, telling
 from files.redaction.findings import Finding, Hidden
+from files.redaction.parts import count_values
 
 # What lies under these keys has a finding of its own (parts, covering).
 _REPORTED = ("/Thumb", "/PieceInfo", "/EmbeddedFiles", "/EF", "/JS", "/XFA", "/OCProperties")
-_REPORTED_STRINGS = frozenset({"/JS", "/V"})
 _TECHNICAL = frozenset(
     {
         "/CharSet", "/ColorSpace", "/CreationDate", "/CS", "/DA", "/DS", "/FontFamily", "/FontName", "/Info", "/Lang",
@@ -64,7 +64,9 @@ def _reported(pdf: pikepdf.Pdf) -> set[objects.Number]:
     parts = [item[key] for item in objects.dictionaries(pdf) for key in _REPORTED if key in item]
     annotations = [one for page in pdf.pages for one in page.obj.get("/Annots", [])]
     comments = [one for one in annotations if one.get("/Subtype") not in ("/Link", "/Widget", "/Popup")]
-    return objects.below([*parts, *comments, pdf.trailer.get("/Info")])
+    form: Any = pdf.Root.get("/AcroForm", {})
+    filled = [field for field in form.get("/Fields", []) if count_values(field)]
+    return objects.below([*parts, *comments, *filled, pdf.trailer.get("/Info")])
 
 
 def _kind(stream: pikepdf.Stream) -> str:
@@ -131,7 +133,7 @@ def _strings_of(item: Any, key: str, addresses: set[str], depth: int = 0) -> Ite
             if _is_text(part) or (_is_own(part) and not item.is_indirect):
                 yield from _strings_of(part, key, addresses, depth + 1)
     elif objects.is_dictionary(item) and item.get("/Type") != "/XRef":
-        skipped = _TECHNICAL | _REPORTED_STRINGS | set(_REPORTED) | telling.judged_keys(item)
+        skipped = _TECHNICAL | set(_REPORTED) | telling.judged_keys(item)
         for name, part in item.items():
             if name not in skipped and (_is_text(part) or _is_own(part)):
                 yield from _strings_of(part, name, addresses)

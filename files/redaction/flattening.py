@@ -17,7 +17,7 @@ from files.redaction.apart import Ended, Report, apart
 from files.redaction.examination import UNREADABLE, opened
 
 DOTS = 300  # an inch
-PDFTOPPM = ("pdftoppm", "-r", str(DOTS), "-cropbox", "-jpeg", "-jpegopt", "quality=85", "-progress")
+PDFTOPPM = ("pdftoppm", "-r", str(DOTS), "-cropbox", "-jpeg", "-jpegopt", "quality=75", "-progress")
 _SECONDS, _SECONDS_A_PAGE = 60, 5
 _LONGEST = 3400  # points: A0
 

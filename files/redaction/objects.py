@@ -72,7 +72,7 @@ class Drawn:
     def __init__(self, pdf: pikepdf.Pdf) -> None:
         self.numbers: set[Number] = set()
         for page in pdf.pages:
-            resources = page.obj.get("/Resources", {})
+            resources: Any = page.obj.get("/Resources", {})
             self.numbers |= below([page.obj.get("/Contents")])
             self._serve(page.obj.get("/Group"))
             self._content(page, resources)
@@ -80,7 +80,8 @@ class Drawn:
                 if not is_hidden(annotation):
                     self._appearance(annotation.get("/AP"), resources)
         self._serve(pdf.Root.get("/OutputIntents"))
-        for font in children(pdf.Root.get("/AcroForm", {}).get("/DR", {}).get("/Font")):
+        form: Any = pdf.Root.get("/AcroForm", {})
+        for font in children(form.get("/DR", {}).get("/Font")):
             self._use(font, {})
 
     def _content(self, stream: Any, resources: Any) -> None:

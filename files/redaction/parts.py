@@ -82,12 +82,13 @@ def _holds_files(item: object) -> bool:
 
 def _form_values(root: pikepdf.Dictionary) -> int:
     form = root.get("/AcroForm")
-    return sum(_values(field) for field in form.get("/Fields", [])) if form is not None else 0
+    return sum(count_values(field) for field in form.get("/Fields", [])) if form is not None else 0
 
 
-def _values(field: pikepdf.Dictionary) -> int:
+def count_values(field: pikepdf.Dictionary) -> int:
+    """How many values a form field and those below it hold."""
     own = int(bool(str(field.get("/V", "")).strip()))
-    return own + sum(_values(child) for child in field.get("/Kids", []))
+    return own + sum(count_values(child) for child in field.get("/Kids", []))
 
 
 def _revisions(pdf: pikepdf.Pdf, content: bytes) -> int:

@@ -47,7 +47,7 @@ class _Drawing:
             del drawn[key]
         drawn.externalize_inline_images()
         drawn.Contents = pdf.make_stream(self._content(drawn))
-        masks = _masks(pdf)
+        masks = masks_of(pdf)
         for item in pdf.objects:
             kind = item.get("/Subtype") if isinstance(item, pikepdf.Stream) else None
             if kind == "/Form":
@@ -79,7 +79,7 @@ class _Drawing:
             picture.Subtype = pikepdf.Name.PS
 
 
-def _masks(pdf: pikepdf.Pdf) -> set[tuple[int, int]]:
+def masks_of(pdf: pikepdf.Pdf) -> set[tuple[int, int]]:
     """Pictures that only say how opaque something else is: a picture, or what is drawn in a state."""
     found = set()
     for item in pdf.objects:

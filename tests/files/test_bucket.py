@@ -7,6 +7,7 @@ import pytest
 from django.utils import timezone
 
 from files import services
+from files.bucket import BucketStorage
 from files.errors import ContentChanged, StoreAway
 from files.kinds import FileType
 from files.storage import place_of
@@ -53,3 +54,8 @@ def page_of(size):
 def is_writable():
     """What 稼働状況 says of the store."""
     return next(not part.fault for part in parts() if part.name == "ファイルの保管場所")
+
+
+def test_checksums_are_sent_only_where_the_protocol_requires_them():
+    configuration = BucketStorage(bucket_name="ward").client_config
+    assert {configuration.request_checksum_calculation, configuration.response_checksum_validation} == {"when_required"}

@@ -123,5 +123,4 @@ def test_a_tagged_pdf_of_chromium_passes(page):
         <a href="#top">先頭へ</a></p><ul><li>項目</li></ul>
         <table border="1"><tr><th>見出し<td style="background: linear-gradient(#fff, #ddd)">値</table>"""
     )
-    content = page.pdf(tagged=True, outline=True, print_background=True)
-    assert kinds(changed(content, lambda opened: opened.docinfo.__delitem__("/Title"))) == []
+    assert kinds(page.pdf(tagged=True, outline=True, print_background=True)) == []

@@ -1,5 +1,6 @@
 """期限の暦: everything that is due, by day, as far as the person sees it."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -11,7 +12,8 @@ from common.wareki import format_date
 from disclosures.models import Referral
 from home.bench.timing import statements
 from home.bench.visitors import Visitor
-from home.due.items import SORTS
+from home.due.feed import calendar_file
+from home.due.items import SORTS, Due
 from home.due.sources import dues
 from home.due.views import IN_A_BOX
 from organization.models import Role
@@ -109,17 +111,24 @@ def test_the_secretariat_says_by_when_papers_are_due_and_the_office_sees_it(clie
     assert told(Role.OFFICE) == {("meetings", str(meeting)), ("meetings", f"資料の提出期限：{meeting}")}
 
 
-def test_the_file_holds_what_is_to_come_and_two_of_them_name_it_alike():
-    coming, _ = received(days_ago(1)), received(days_ago(40))
-    office = Visitor(person(Role.OFFICE))
+def test_the_file_holds_what_is_overdue_and_what_is_to_come():
+    coming, late = received(days_ago(1)), received(days_ago(40))
+    calendar = Calendar.from_ical(Visitor(person(Role.OFFICE)).get(reverse(FILE)).content)
+    events = [(event["dtstart"].dt, str(event["summary"])) for event in calendar.walk("VEVENT")]
+    assert events == [(case.due_on, f"【{SORTS['requests']}】{case}") for case in (late, coming)]
 
-    def events():
-        calendar = Calendar.from_ical(office.get(reverse(FILE)).content)
-        return [(str(event["uid"]), event["dtstart"].dt, str(event["summary"])) for event in calendar.walk("VEVENT")]
 
-    (event,) = first = events()
-    assert event[1:] == (coming.due_on, f"【{SORTS['requests']}】{coming}")
-    assert events() == first
+def test_an_event_keeps_its_uid_when_title_and_day_change():
+    def uid(due):
+        (event,) = Calendar.from_ical(calendar_file([due], str)).walk("VEVENT")
+        return event["uid"]
+
+    due = Due(days_ago(1), "meetings", "第1回", "/council/meetings/1/")
+    assert uid(due) == uid(replace(due, title="第2回", day=days_ago(2))) != uid(replace(due, part="資料の提出期限"))
+
+
+def test_an_empty_calendar_has_a_component():
+    assert [part.name for part in Calendar.from_ical(calendar_file([], str)).subcomponents] == ["VTIMEZONE"]
 
 
 def test_many_ask_for_no_more_than_one_does():

@@ -32,7 +32,7 @@ class PurposeForm(WardFormMixin, forms.Form):
 def test_a_text_over_the_limit_is_refused_unless_it_is_the_stored_one():
     assert PurposeForm({"purpose": "あ\r\n" * (MAX_TEXT // 2)}).is_valid()
     assert PurposeForm({"purpose": LONG}).errors["purpose"] == [
-        "業務の目的は10,000文字以内で入力してください（いま10001文字です）。"
+        "業務の目的は10000文字以内で入力してください（いま10001文字です）。"
     ]
     assert PurposeForm({"purpose": LONG}, initial={"purpose": LONG}).is_valid()
 

@@ -13,7 +13,7 @@ from exchange.models import RunState
 from history import actions
 from history.writing import SYSTEM
 from organization import rules
-from organization.models import Role, User
+from organization.models import AccessChangeStatus, Role, User
 from organization.permissions import PARTS, PUBLIC_PAGES, RULES, Scope
 from organization.services import succeed
 from records.models import Party, Proposal, SurveyStatus
@@ -116,6 +116,7 @@ def test_the_states_that_the_table_names_are_those_of_the_documents():
         *AmendmentStage,
         *AuditStatus,
         *ItemStatus,
+        *AccessChangeStatus,
         "registered",
     }
     named = {state for rule in RULES.values() for grant in rule.grants.values() for state in grant.states or ()}

@@ -59,7 +59,7 @@ def test_only_the_administrator_adds_people_and_gives_charges():
             assign(actor, department, Role.ADMIN, actor=actor)
     admin = person(Role.ADMIN)
     added = add_user(username="x", name="新任", password=None, actor=admin)
-    assert assign(added, department, Role.CLERK, actor=admin).role == "clerk"
+    assert assign(added, department, Role.CLERK, actor=admin, reason="着任").role == "clerk"
 
 
 @pytest.mark.parametrize(("password", "told"), [("", "異動"), ("ame-nochi-hare", "異動（パスワードの設定）")])

@@ -65,6 +65,14 @@ def test_after_the_password_comes_the_code_and_then_the_page_that_was_asked_for(
     assert answer.headers["Location"] == "/search/"
 
 
+def test_a_code_in_full_width_digits_with_a_space_is_taken(clerk, set_up, sign_in, client):
+    code = code_of(set_up(clerk), steps=1).translate(str.maketrans("0123456789", "０１２３４５６７８９"))
+    client.post(reverse("logout"))
+    sign_in(clerk)
+    client.post(reverse("mfa_authenticate"), {"code": f"{code[:3]}　{code[3:]}"})
+    assert "_auth_user_id" in client.session
+
+
 def test_a_recovery_code_stands_in_once(clerk, set_up, sign_in, client):
     set_up(clerk)
     code = client.get(reverse("mfa_view_recovery_codes")).context["unused_codes"][0]

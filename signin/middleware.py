@@ -50,7 +50,7 @@ class StaffOnlyMiddleware(LoginRequiredMiddleware):
     def process_response(self, request: HttpRequest, response: HttpResponse) -> HttpResponse:
         """Note that the person was here; no proxy keeps what they were shown, nor does the browser once they sign out.
 
-        No page says no-store: the browser's "back" would then lose what was typed on it.
+        Not no-store, unless a view says so: the browser's "back" would then lose what was typed on it.
         """
         if getattr(request, "is_visit", False):
             response.setdefault("Cache-Control", "private, no-cache")

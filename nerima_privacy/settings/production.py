@@ -1,4 +1,4 @@
-"""For the ward's server, behind a proxy that speaks TLS. `docs/operations.md` lists the environment variables.
+"""For the ward's server, behind a proxy that speaks TLS. `docs/configure.md` lists the environment variables.
 
 Nothing here stops the start by itself: `checks` names everything that is wrong at once, one line each.
 """

@@ -14,7 +14,7 @@ AS_SERVER = ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"
 PROGRAMS = max(Path("/usr/lib/postgresql").glob("*/bin"), key=lambda path: int(path.parent.name))
 
 
-# What an administrator does at a failover (docs/operations.md, several hosts).
+# What an administrator does at a failover (docs/several-hosts.md).
 PROMOTE = ["ALTER SYSTEM RESET synchronous_standby_names", "SELECT pg_reload_conf()", "SELECT pg_promote()"]
 
 

@@ -1,6 +1,6 @@
 """予備への切替え: the primary dies under load, the standby takes over; pages are readable meanwhile, no save is lost.
 
-A short form of it is a test; FAULT_SECONDS=300 makes it a longer one (docs/operations.md, several hosts).
+A short form of it is a test; FAULT_SECONDS=300 makes it a longer one (docs/several-hosts.md).
 """
 
 import os

@@ -234,7 +234,7 @@ def _anchored():
 
 @pytest.mark.only_on("postgresql")
 def test_the_role_that_serves_cannot_switch_the_protection_off(organs):
-    told = (settings.BASE_DIR / "docs" / "operations.md").read_text(encoding="utf-8")
+    told = (settings.BASE_DIR / "docs" / "configure.md").read_text(encoding="utf-8")
     suffix = uuid4().hex[:8]
     statements = told.partition("```sql")[2].partition("```")[0]
     statements = statements.replace("ward_owner", f"owner_{suffix}").replace("ward_server", f"server_{suffix}")

@@ -46,7 +46,7 @@ def own_database(server: str) -> Iterator[dict[str, str]]:
 
 
 def production(folder: str) -> dict[str, str]:
-    """The variables of docs/operations.md for a server behind a proxy that speaks TLS, and none of another ward."""
+    """The variables of docs/configure.md for a server behind a proxy that speaks TLS, and none of another ward."""
     return {
         **{name: os.environ[name] for name in OF_THE_SHELL if name in os.environ},
         "DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.production",

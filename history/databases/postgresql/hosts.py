@@ -1,4 +1,4 @@
-"""複数のデータベースサーバー: which of the hosts in DATABASE_URL is asked (docs/operations.md, several hosts)."""
+"""複数のデータベースサーバー: which of the hosts in DATABASE_URL is asked (docs/several-hosts.md)."""
 
 from typing import Any, Self
 

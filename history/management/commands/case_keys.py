@@ -1,4 +1,4 @@
-"""区の鍵: make a new one, and put the keys of all cases under the first of them (docs/operations.md)."""
+"""区の鍵: make a new one, and put the keys of all cases under the first of them (docs/configure.md)."""
 
 from argparse import ArgumentParser
 from typing import Any

@@ -1,4 +1,4 @@
-"""履歴の署名の鍵: make a new one, or show what everybody may know of the one in use (docs/operations.md)."""
+"""履歴の署名の鍵: make a new one, or show what everybody may know of the one in use (docs/configure.md)."""
 
 from argparse import ArgumentParser
 from typing import Any

@@ -21,7 +21,7 @@ _TECHNICAL = frozenset(
     {
         "/CharSet", "/ColorSpace", "/CreationDate", "/CS", "/DA", "/DS", "/FontFamily", "/FontName", "/Info", "/Lang",
         "/LastModified", "/M", "/ModDate", "/NS", "/Ordering", "/OutputCondition", "/OutputConditionIdentifier",
-        "/Panose", "/Registry", "/RegistryName",
+        "/Panose", "/Registry", "/RegistryName", "/Tabs",
     }
 )  # fmt: skip
 # Names that parts of a document call each other by: harmless unless they are words.

@@ -82,6 +82,10 @@ def test_content_that_no_page_shows_is_found(change, kind):
     assert kinds(changed(written(), change)) == [kind]
 
 
+def test_the_tab_order_that_libreoffice_writes_as_a_string_is_no_text():
+    assert kinds(changed(written(), lambda opened: setattr(opened.pages[0], "Tabs", "S"))) == []
+
+
 def test_data_behind_the_end_of_the_file_is_found():
     assert kinds(written() + NAME.encode() * 3) == [Hidden.UNDRAWN]
 

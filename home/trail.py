@@ -5,10 +5,12 @@ A fragment that the first page fetches: bringing the index up to date may take s
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from audits.models import IndexedChange, TrailCheck
 from audits.trail import indexing
+from home import access_changes
 
 SHOWN = 8
 
@@ -18,4 +20,9 @@ def trail_state(request: HttpRequest) -> HttpResponse:
     """履歴のようす: the last verification, and the newest changes."""
     indexing.catch_up()
     changes = IndexedChange.objects.order_by("-sequence")[:SHOWN]
-    return render(request, "home/_trail.html", {"check": TrailCheck.objects.last(), "changes": changes})
+    context = {
+        "check": TrailCheck.objects.last(),
+        "changes": changes,
+        "access_changes": access_changes.recent(timezone.now()),
+    }
+    return render(request, "home/_trail.html", context)

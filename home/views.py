@@ -54,7 +54,7 @@ def home(request: HttpRequest) -> HttpResponse:
         "first_steps": 0 if groups else first_steps.left_for(user),
         "has_tasks": has_tasks,
         "administration": administration.figures(user, today),
-        "access_changes": access_changes.for_dashboard(user, timezone.now()),
+        "access_changes": access_changes.pending(user),
         "lacks_meeting": lacks_meeting,
         "ending": in_force.ending(user, today) if has_tasks else None,
         "newest": [] if has_tasks else in_force.newest(user),

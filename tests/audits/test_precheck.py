@@ -21,6 +21,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import accepted_under_the_act, draft, the_record, token
 from tests.records.survey_factories import answered as answered_sheet
 from tests.registry.factories import registered_activity, written_abolition
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -107,8 +108,7 @@ PLANTS = {
 }
 
 
-@pytest.fixture
-def department():
+def department_in_order():
     """A department that has everything in order, with the items of an audit."""
     eight_items()
     department = DepartmentFactory(name="収納課")
@@ -120,6 +120,9 @@ def department():
     in_force(OUT_OF_PURPOSE, department, activity_name="期間内の利用", **period)
     in_force(PROVISION, department, activity_name="文書のある提供", **BY_LAW | DOCUMENT | period)
     return department
+
+
+_rows, department = shared(department_in_order)
 
 
 def faults(department, day=DAY, reader=SYSTEM):
@@ -148,10 +151,11 @@ def test_nothing_is_found_where_everything_is_in_order(department):
     assert faults(department) == []
 
 
-@pytest.mark.parametrize("mark", PLANTS)
-def test_a_fault_of_another_department_is_not_this_one_s(department, mark):
+def test_a_fault_of_another_department_is_not_this_one_s(department):
     trained(department, date(2024, 5, 1))
-    PLANTS[mark](DepartmentFactory(name="別の課"))
+    other = DepartmentFactory(name="別の課")
+    for plant in PLANTS.values():
+        plant(other)
     assert faults(department) == []
 
 

@@ -32,7 +32,7 @@ from tests.printing.papers import fold, text_of
 from tests.reports.factories import issued, table_issued
 from tests.seeds import seed_layouts
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db(transaction=True)
 TRAIL = "organization_historicaldepartment"
 WARD = timezone.get_default_timezone()
 
@@ -70,6 +70,7 @@ def test_the_button_has_the_trail_checked_and_the_page_says_that_it_is_whole(org
     assert "署名" in auditor.get(check.get_absolute_url()).content.decode()
 
 
+@pytest.mark.both_engines
 def test_what_is_found_is_told_once_and_named_with_both_sides(organ):
     office, auditor = person(Role.OFFICE), person(Role.AUDITOR)
     row = organ.history.get().history_id
@@ -172,6 +173,7 @@ def test_the_worker_checks_each_night_and_plans_the_next(organ):
     assert following.run_after - timezone.now() <= timedelta(days=1)
 
 
+@pytest.mark.both_engines
 def test_a_check_sees_one_moment_and_keeps_nobody_from_writing(organ):
     found = verifying.verify(tell=lambda count: _elsewhere(lambda: OrganFactory(name="教育委員会")))
     assert list(found) == []

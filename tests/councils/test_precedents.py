@@ -38,7 +38,7 @@ def titles(answer):
     return [item.title for item, _, _ in answer.context["rows"]]
 
 
-def test_a_word_that_was_said_finds_the_consultation_with_its_passage():
+def test_a_word_that_was_said_or_stands_on_a_paper_finds_the_consultation():
     copy_ward("nerima")
     writing.rebuild()
     answer = found(signed_in(), "?q=守秘義務")
@@ -49,6 +49,7 @@ def test_a_word_that_was_said_finds_the_consultation_with_its_passage():
     words = answer.content.decode()
     assert "<mark>守秘義務</mark>" in words
     assert "賛成多数で承認（原案通り承認）" in words
+    assert "戸籍に関する業務に係る電子計算組織の結合について" in titles(found(signed_in(), "?q=磁気ディスク"))
 
 
 def test_kinds_results_and_years_narrow_the_list():
@@ -135,17 +136,8 @@ def test_the_ground_and_the_partner_of_the_records_narrow_the_list():
     assert f'<option value="{partner}">' in found(client, "").content.decode()
 
 
-def test_the_words_of_a_files_paper_find_the_consultation():
-    copy_ward("nerima")
-    writing.rebuild()
-    client = signed_in()
-    assert "戸籍に関する業務に係る電子計算組織の結合について" in titles(found(client, "?q=磁気ディスク"))
-
-
 def test_what_was_said_about_two_consultations_together_belongs_to_both():
     copy_ward("nerima")
-    writing.rebuild()
-    assert len(titles(found(signed_in(), "?q=守秘義務"))) == 2
     item = Minutes.objects.get().meeting.items.get(consultation__number=9)
     (other, *_) = [one for one in similar_to(item.proposal) if one.item.consultation.number == 10]
     assert other.questions

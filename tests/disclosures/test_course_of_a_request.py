@@ -158,8 +158,9 @@ class Course(RuleBasedStateMachine):
 
 
 @pytest.mark.django_db
-def test_no_order_of_steps_tears_a_request_apart():
+@pytest.mark.parametrize("examples", [4, pytest.param(12, marks=pytest.mark.sweep)])
+def test_no_order_of_steps_tears_a_request_apart(examples):
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
     run_state_machine_as_test(
-        Course, settings=settings(max_examples=12, stateful_step_count=25, suppress_health_check=checks)
+        Course, settings=settings(max_examples=examples, stateful_step_count=25, suppress_health_check=checks)
     )

@@ -6,7 +6,7 @@ from allauth.mfa.recovery_codes.internal.auth import RecoveryCodes
 from history import casekeys
 from history.writing import SYSTEM
 from organization.access_changes import request_factor_removal
-from organization.models import Department, Role
+from organization.models import Role
 from organization.services import add_user, assign
 from tests.e2e.drafts import person
 from tests.e2e.page import Page
@@ -21,7 +21,7 @@ def sign_in():
         factor.save()
     RecoveryCodes.activate(auditor)
     second = add_user(username="kanri2", name="管理者（見本）", password=None, actor=SYSTEM)
-    assign(second, Department.objects.get(name="収納課"), Role.ADMIN, actor=SYSTEM)
+    assign(second, auditor.assignments.get().department, Role.ADMIN, actor=SYSTEM)
     for administrator in (person("kanri"), second):
         request_factor_removal(auditor, actor=administrator, reason="端末の紛失")
     without = ["mfa_index", "mfa_activate_totp", "mfa_add_webauthn", "account_reauthenticate", "continue_form"]

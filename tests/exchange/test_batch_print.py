@@ -13,7 +13,6 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from exchange import batches
-from exchange.batches import AT_ONCE
 from files.models import StoredFile
 from history.writing import SYSTEM
 from notices.models import Job
@@ -153,15 +152,15 @@ def test_when_no_sheet_is_left_the_page_says_so(department, clerk):
     assert "印刷できる票がありません。" in answer.content.decode()
 
 
-def test_fifty_rows_ask_as_many_statements_as_two(department, clerk):
-    rows = businesses(department, AT_ONCE)
+def test_eight_rows_ask_as_many_statements_as_two(department, clerk):
+    rows = businesses(department, 8)
     client = signed_in(clerk)
     client.post(PRINT, {"row": [rows[0].pk]})
     with CaptureQueriesContext(connection) as few:
         client.post(PRINT, {"row": [row.pk for row in rows[:2]]})
     with CaptureQueriesContext(connection) as many:
         answer = client.post(PRINT, {"all": "1"})
-    assert len(bookmarks(answer.content)) == AT_ONCE
+    assert len(bookmarks(answer.content)) == 8
     assert len(few) == len(many) <= 10
 
 

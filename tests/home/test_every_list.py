@@ -16,7 +16,8 @@ from history.writing import SYSTEM
 from home.bench.pages import rows_a_page
 from home.bench.timing import statements
 from home.bench.visitors import Visitor
-from organization.models import Role
+from organization import access_changes
+from organization.models import AccessChangeKind, Role
 from organization.permissions import PUBLIC_PAGES, RULES
 from records.kinds import PROVISION
 from records.services.partners import create_partner
@@ -35,6 +36,7 @@ MOST = 7
 OVER = {"audit_list": 9, "training_list": 8}  # each box of the list asks what it can offer; may only go down
 SHOWN = 4
 HERE = {
+    "access_change_list": Role.AUDITOR,
     "audit_list": Role.OFFICE,
     "finding_list": Role.OFFICE,
     "look_list": Role.AUDITOR,
@@ -80,6 +82,7 @@ def one_more(office, number):
     planned(department, fiscal_year=fiscal_year.of(today), planned_on=today)  # the list begins with this year's
     trained(department)
     matter()
+    access_changes.record(AccessChangeKind.PASSWORD, person(Role.CLERK, department), actor=SYSTEM, reason="失念")
     check = TrailCheck(begun_at=timezone.now(), ended_at=timezone.now(), is_full=True, links=number, fault_count=1)
     check.save_as(SYSTEM, action="check_trail")
     create_partner(values={"name": f"{number}社"}, token=uuid.uuid4(), actor=SYSTEM)

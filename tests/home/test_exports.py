@@ -125,6 +125,7 @@ def visitor_of(role):
     return Visitor(User.objects.filter(assignments__role=role).earliest("pk"))
 
 
+@pytest.mark.sweep
 def test_the_file_has_the_headings_and_rows_of_the_whole_list(ward):
     officer, administrator = visitor_of(Role.OFFICE), visitor_of(Role.ADMIN)
     rows.add(PER_PAGE + 1)

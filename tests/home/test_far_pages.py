@@ -11,7 +11,7 @@ from home.bench.visitors import Visitor
 from organization.models import User
 from tests.wards import copy_ward
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 LONG = [
     "activity_list", "incident_list", "linkage_list", "look_list", "out_of_purpose_list", "outsourcing_list",
     "personal_file_list", "proposal_list", "request_list",

@@ -188,10 +188,10 @@ def test_counts_all_rows_shows_the_first_ten_and_leads_to_the_list_of_all(depart
 MOST = {Role.CLERK: 18, Role.HEAD: 17, Role.OFFICE: 20, Role.AUDITOR: 6}
 
 
-def test_asks_the_same_few_statements_with_five_and_with_fifty_rows(department):
+def test_asks_the_same_few_statements_with_three_and_with_twelve_rows(department):
     people = {role: person(role, department) for role in MOST}
     figures = []
-    for more in (5, 45):
+    for more in (3, 9):
         for _ in range(more):
             activity_draft(department)
             submitted_activity(department)

@@ -18,7 +18,7 @@ from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import activity_draft, registered_activity, submitted_change_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 URL = reverse("search")
 
 

@@ -82,7 +82,8 @@ def test_the_only_administrator_gets_the_role_and_everybody_is_told_that_it_is_b
     office = person(Role.OFFICE, department)
     add_role(admin, admin, department, change_reason="兼務")
     assert "office" in roles(admin)
-    for told in (auditor.notices.get().text, office.notices.get().text, browser(auditor).get("/").content.decode()):
+    dashboard = browser(auditor).get(reverse("trail_state")).text
+    for told in (auditor.notices.get().text, office.notices.get().text, dashboard):
         assert all(words in told for words in ("役割「情報公開課」の付与", "令和2年4月1日", "【遡及】", "兼務"))
 
 

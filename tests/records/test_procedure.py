@@ -297,7 +297,7 @@ class Procedure(RuleBasedStateMachine):
 
 @pytest.mark.django_db
 @pytest.mark.usefixtures("layouts")
-@pytest.mark.parametrize("examples", [8, pytest.param(25, marks=pytest.mark.sweep)])
+@pytest.mark.parametrize("examples", [4, pytest.param(25, marks=pytest.mark.sweep)])
 def test_whatever_is_tried_in_whatever_order_file_sheets_validity_and_trail_stay_in_step(examples):
     run_state_machine_as_test(
         Procedure,

@@ -34,7 +34,7 @@ from tests.records.factories import (
 from tests.records.paper_factories import TEXTS, layout, paper_draft
 from tests.registry.factories import registered_activity
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 SECRET = "秘密語句"
 ALL = list(KINDS.values())
 SEE = {
@@ -87,6 +87,7 @@ def test_rows_are_words_too():
     assert found("見本データ株式会社") == [("outsourcing", record.outsourcing_id)]
 
 
+@pytest.mark.both_engines
 def test_an_old_version_is_found_and_what_holds_is_shown(client):
     record = in_force(LINKAGE, partner_name="旧データ株式会社")
     changed = change_of(record, changed_on="令和5年4月1日", partner_name="新データ株式会社")
@@ -150,6 +151,7 @@ def test_a_number_that_comes_later_is_followed():
     assert found("0701-02") == [("linkage", record.linkage_id)]
 
 
+@pytest.mark.both_engines
 def test_renaming_a_department_is_followed():
     record = in_force(LINKAGE, department_name="課")
     department = record.proposal.department
@@ -203,6 +205,7 @@ def test_one_page_shows_hits_of_all_kinds_within_eight_statements(client, layout
     assert statements(lambda: client.get(address)) <= 8
 
 
+@pytest.mark.both_engines
 def test_rebuilding_writes_the_same(layouts):
     for kind in ALL:
         in_force(kind)

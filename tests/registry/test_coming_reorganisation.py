@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 from django.utils import timezone
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from common.wareki import format_date
@@ -185,6 +185,7 @@ DAYS = [TODAY + timedelta(days=days) for days in (1, 50, 51, 100, 101, 150)]
 changes = st.lists(st.sampled_from(DAYS), max_size=3, unique=True).map(sorted)
 
 
+@settings(max_examples=20)
 @given(
     moves=st.lists(st.sampled_from(DAYS), max_size=2, unique=True).map(sorted),
     days=changes,

@@ -63,6 +63,7 @@ def test_a_ward_comes_back_whole_where_its_public_key_is_known_and_over_nothing_
     ward, key, elsewhere, settings, tmp_path
 ):
     private, public = key
+    settings.HISTORY_PUBLIC_KEYS = [signing.public_key()]
     settings.HISTORY_KEY = signing.new_key()
     CaseKey.objects.create()
     settings.CASE_KEYS = [Fernet.generate_key().decode()]  # which the other machine has not

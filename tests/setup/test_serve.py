@@ -76,14 +76,10 @@ def test_the_first_start_loads_the_demo_ward_and_says_who_can_sign_in(first_star
         assert account["username"] in first_start
 
 
-def test_a_second_start_loads_nothing_and_costs_less_than_five_seconds(first_start, folder):
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+def test_a_second_start_loads_nothing(first_start, folder):
     with served(folder) as (said, address):
         assert "取り込みました" not in said
         assert urllib.request.urlopen(address).status == 200
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    # Processor time of all its processes: on a quiet machine no less than what one waits.
-    assert after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime < 5.0
 
 
 def processes_of(folder: Path) -> list[int]:

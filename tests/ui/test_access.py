@@ -28,7 +28,7 @@ def findings(page: Page) -> list[str]:
     return [f"{item['id']}: {[node['target'] for node in item['nodes']]}" for item in violations]
 
 
-@pytest.mark.parametrize("path", PAGES)
+@pytest.mark.parametrize("path", [*PAGES[:4], *(pytest.param(path, marks=pytest.mark.sweep) for path in PAGES[4:])])
 def test_axe_finds_nothing_and_the_security_header_is_kept(ui, watched, path):
     answer = watched.goto(ui + path)
     policy = answer.headers["content-security-policy"]

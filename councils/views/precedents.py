@@ -34,7 +34,7 @@ COLUMNS = [
 # The boxes of the ordinance's form and those of the Act, each with its article where it has one.
 GROUNDS = [*Ground.choices, *ActGround.choices]
 _WITH_PARTNER = [kind.model for kind in KINDS.values() if issubclass(kind.model, WithPartner)]
-_FIRST_YEAR, _NO_YEAR = 1873, 10_000  # what a calendar and the eras know
+_FIRST_YEAR, _NO_YEAR = 1873, 9999  # what a calendar and the eras know
 
 
 def outcome_words(item: AgendaItem) -> str:

@@ -53,7 +53,7 @@ def examine(
     with opened(name, BytesIO(content), most_pages) as pdf:
         limit = max(_SECONDS, len(pdf.pages) // _PAGES_A_SECOND) * (_JOB_FACTOR if progress else 1)
         try:
-            found = apart(lambda report: _findings(pdf, content, report), min(seconds or limit, limit), progress)
+            found = apart(lambda report: findings_in(pdf, content, report), min(seconds or limit, limit), progress)
         except Ended:
             raise TooIntricate(name) from None
     if found is None:
@@ -79,8 +79,8 @@ def opened(name: str, source: BytesIO | Path, most_pages: int) -> Iterator[pikep
         raise BrokenFile(name) from None
 
 
-def _findings(pdf: pikepdf.Pdf, content: bytes, report: Report) -> list[Finding] | None:
-    """All that is found; None when something cannot be read."""
+def findings_in(pdf: pikepdf.Pdf, content: bytes, report: Report) -> list[Finding] | None:
+    """All that is found, in this process and without limits; None when something cannot be read."""
     found: list[Finding] = []
     words = []
     try:

@@ -17,6 +17,7 @@ from common import fiscal_year
 from common.text import row_number
 from common.views import answer_form, go_to
 from common.wareki import format_date
+from common.wareki.eras import FIRST_DAY
 from history import conflicts
 from history.errors import DomainError, StaleEdit
 from incidents import yearly
@@ -97,6 +98,8 @@ def edit_yearly_table(request: HttpRequest, year: int) -> HttpResponse:
 def year_choices(asked: str, on: date) -> list[tuple[int, str, bool]]:
     """The fiscal years with cases up to the day `on`, newest first; the asked one, else the one before, is marked."""
     this_year = fiscal_year.of(on)
+    if this_year <= FIRST_DAY.year:  # the year before it has no era to be named by
+        raise Http404
     years = range(this_year, min(yearly.first_year() or this_year, this_year - 1) - 1, -1)
     wanted = year if (year := row_number(asked)) in years else this_year - 1
     return [(year, fiscal_year.label(year), year == wanted) for year in years]

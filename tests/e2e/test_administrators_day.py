@@ -38,7 +38,7 @@ def add_person(page):
     page.get_by_label("利用者").select_option("収納課 新人")
     page.get_by_label("所属").select_option("区民部 収納課")
     page.get_by_label("役割").select_option("所管課 担当")
-    field(page, "理由").fill("新規採用")
+    page.get_by_label("理由").fill("新規採用")
     page.get_by_role("button", name="保存", exact=True).click()
     expect(page.locator(".messagelist")).to_be_visible()
 

@@ -6,6 +6,7 @@ import pikepdf
 import pytest
 from django.core.management import CommandError, call_command
 
+from files.redaction.translucency import see_through_pages
 from tests.files.test_redaction import BLACK, NAME, WORDS, annotated, changed, kinds, pdf, written
 from tests.printing.papers import text_of
 
@@ -43,15 +44,27 @@ def test_the_copy_passes_the_check_holds_no_text_and_looks_like_the_pages(flatte
 
 
 @pytest.mark.parametrize(
+    ("make", "pages"),
+    [
+        (lambda: written(more=BOX), []),
+        (lambda: written(more=f'<div style="{BLACK}; background: rgba(0, 0, 0, .97)"></div>'), [1]),
+        (lambda: changed(written(), annotated("/Square", [56, 690, 300, 740], IC=[0, 0, 0], CA=0.8)), [1]),
+        (lambda: pdf(f'<div style="{BLACK}; background: #111"></div><p style="{WORDS}">{NAME}</p>'), [1]),
+    ],
+    ids=["opaque", "nearly opaque", "annotation", "black on nearly black"],
+)
+def test_a_box_that_lets_words_through_is_found(tmp_path, make, pages):
+    (tmp_path / "in.pdf").write_bytes(make())
+    assert list(see_through_pages(tmp_path / "in.pdf", tmp_path)) == pages
+
+
+@pytest.mark.parametrize(
     ("make", "words"),
     [
         (lambda: changed(written(), annotated("/Redact", [56, 690, 300, 740])), "確定していません（1ページ）"),
         (lambda: written(more=f'<div style="{BLACK}; opacity: .5"></div>'), "透けています（1ページ）"),
-        (lambda: written(more=f'<div style="{BLACK}; background: rgba(0, 0, 0, .97)"></div>'), "透けています"),
-        (lambda: changed(written(), annotated("/Square", [56, 690, 300, 740], IC=[0, 0, 0], CA=0.8)), "透けています"),
-        (lambda: pdf(f'<div style="{BLACK}; background: #111"></div><p style="{WORDS}">{NAME}</p>'), "透けています"),
     ],
-    ids=["marked", "half", "nearly opaque", "annotation", "black on nearly black"],
+    ids=["marked", "see-through"],
 )
 def test_a_redaction_that_the_picture_would_not_hide_is_refused(flatten, tmp_path, make, words):
     with pytest.raises(CommandError, match=words) as refusal:

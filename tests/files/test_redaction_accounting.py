@@ -7,8 +7,15 @@ import pytest
 from pikepdf import Array, Dictionary, Name
 from PIL import Image
 
+from files.redaction.examination import findings_in
 from files.redaction.findings import Hidden
-from tests.files.test_redaction import BLACK, NAME, WORDS, changed, kinds, pdf, written
+from tests.files.test_redaction import BLACK, NAME, WORDS, changed, pdf, written
+
+
+def kinds(content):
+    """Without the process of its own, which test_redaction.py covers."""
+    with pikepdf.open(BytesIO(content)) as opened:
+        return [one.kind for one in findings_in(opened, content, lambda done, total: None)]
 
 
 def jpeg(**saving):

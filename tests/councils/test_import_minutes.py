@@ -18,6 +18,7 @@ from councils.reading.minutes import NotMinutes, parse
 from councils.services.importing import CannotImport, UnknownMembers, import_minutes, keep_file
 from history.writing import SYSTEM
 from tests.councils.factories import AppointmentFactory, BodyFactory, BodyRuleFactory, MemberFactory, TermFactory
+from tests.records.factories import decided, draft
 
 pytestmark = pytest.mark.django_db
 
@@ -231,3 +232,13 @@ def test_the_command_says_what_it_understood_and_writes_only_when_asked(tmp_path
     assert Minutes.objects.get().utterances.count() == 126
     with pytest.raises(CommandError, match="読めません"):
         call_command("import_minutes", str(tmp_path / "ない.txt"), stdout=out)
+
+
+def test_a_file_is_found_by_its_title_unless_another_consultation_decided_it():
+    seventh_term()
+    first, second, *_ = [item for item in parse(SOURCE).items if item.consultation]
+    files = [draft(), decided()]
+    for proposal, item in zip(files, (first, second), strict=True):
+        proposal.title = item.title
+        proposal.save_as(SYSTEM, action="edit_proposal")
+    assert plan_of(SOURCE.encode()).proposals == {first.consultation: files[0]}

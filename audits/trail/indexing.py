@@ -68,7 +68,8 @@ def _write(links: list[Link]) -> None:
 def told(links: Iterable[Link]) -> list[IndexedChange]:
     """What these links say, in words; not saved."""
     changes, subjects = _words(links)
-    return [_row(link, changes.get((link.table, link.row), []), subjects) for link in links]
+    known = tables()
+    return [_row(link, known.get(link.table), changes.get((link.table, link.row), []), subjects) for link in links]
 
 
 def earlier(links: Iterable[Link]) -> list[Link]:
@@ -81,10 +82,9 @@ def earlier(links: Iterable[Link]) -> list[Link]:
     return found
 
 
-def _row(link: Link, changes: list[Change], subjects: Mapping[Record, str]) -> IndexedChange:
+def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record, str]) -> IndexedChange:
     """Who, when and why from the link itself, as it was signed."""
     said = json.loads(link.content)["values"]
-    model = tables().get(link.table)
     register = model.instance_type._meta.label_lower if model else link.table
     subject = subjects.get((register, said["id"]), register if model else said["action_label"])
     words = [subject, *(text for change in changes for text in (change.before, change.after))]

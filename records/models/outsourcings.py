@@ -23,8 +23,9 @@ class Outsourcing(TrackedModel):
         verbose_name_plural = "外部委託"
 
     def __str__(self) -> str:
-        version = self.versions.order_by("-valid_from", "-pk").first()
-        return str(version.subject or version) if version else f"外部委託{self.pk}"
+        versions = self.versions.order_by("-valid_from", "-pk")
+        subject = versions.values_list("subject", flat=True).first()  # a whole version is a very wide row
+        return subject or str(versions.first() or f"外部委託{self.pk}")
 
 
 class Renewal(models.TextChoices):

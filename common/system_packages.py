@@ -22,8 +22,8 @@ class MissingPackage(Error):
 
 
 def install_hint(packages: Iterable[str]) -> str:
-    """The sentence that tells the administrator what to run."""
-    return f"管理者の権限で apt-get install {' '.join(dict.fromkeys(packages))} を実行してください。"
+    """What the administrator shall run, on a line of its own so that it can be copied."""
+    return f"管理者の権限で、以下のコマンドを実行してください。\n  apt-get install {' '.join(sorted(set(packages)))}"
 
 
 def summary(problems: Sequence[CheckMessage]) -> list[str]:

@@ -83,12 +83,32 @@ def manage(argv: list[str]) -> None:
     gc.freeze()
     gc.set_threshold(50_000)
     gc.enable()
+    from django.db import OperationalError, ProgrammingError
+
     from history.keys import WrongKeys
 
     try:
         execute_from_command_line(argv)
     except WrongKeys as wrong:
         sys.exit(f"実行できません（何も保存していません）: {wrong}")
+    except (OperationalError, ProgrammingError):
+        if "migrate" in argv or not _lacks_tables():
+            raise
+        sys.exit(
+            f"データベースの表がないか、古いままです（データの保存先: {paths.var_dir()}）。"
+            f"VAR_DIR と DATABASE_URL を確認するか、先に {paths.COMMAND_PREFIX}serve を実行してください。"
+        )
+
+
+def _lacks_tables() -> bool:
+    from django.db import Error
+
+    from common import newer
+
+    try:
+        return not newer.is_migrated()
+    except Error:  # the database does not answer at all, which the first error says
+        return False
 
 
 def _require_free_port(port: str) -> None:

@@ -61,6 +61,7 @@ class OtherKeys(DomainError):
             "この控えの履歴は、ここで知られていない鍵で署名されています。"
             f"控えを作った区で {settings.COMMAND_PREFIX}manage history_key public が示す公開鍵を、"
             "HISTORY_PUBLIC_KEYS に設定してください。"
+            "鍵がファイルの区では、代わりに元の VAR_DIR の history-key と case-key をここの VAR_DIR にコピーします。"
         )
 
 

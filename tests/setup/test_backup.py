@@ -86,6 +86,11 @@ def test_a_ward_comes_back_whole_where_its_public_key_is_known_and_over_nothing_
     assert StoredFile.objects.count() == 1
 
 
+def test_a_missing_folder_is_named(key, tmp_path):
+    with pytest.raises(CommandError, match="nowhere がありません"):
+        call_command("backup", tmp_path / "nowhere", to=[key[1]])
+
+
 @pytest.mark.only_on("postgresql")
 def test_files_in_a_bucket_are_backed_up_and_come_back_in_another(settings, key, elsewhere, tmp_path):
     private, public = key

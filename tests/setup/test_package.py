@@ -92,6 +92,13 @@ def test_missing_fonts_and_programs_are_named_with_one_command_before_anything_i
     assert not list(tmp_path.rglob("*.sqlite3"))
 
 
+def test_a_command_before_the_first_start_names_the_data_folder_and_the_way_out(command, tmp_path):
+    status, output = result(command("manage", "print_sheet", "linkage-record", "1", "--out", "f.pdf"))
+    assert (status, "Traceback" in output) == (1, False)
+    assert str(tmp_path) in output
+    assert "nerima-privacy serve" in output
+
+
 @pytest.mark.sweep
 def test_it_serves_and_prints_from_the_users_data_folder(command, site_packages, tmp_path):
     before, port = files(site_packages), free_port()

@@ -32,8 +32,10 @@ class Command(ProjectCommand):
     @tidy_on_term()
     def handle(self, *args: Any, folder: Path, to: list[str], keep: int | None, rehearse: bool, **options: Any) -> None:
         """The path of the new file."""
-        if not folder.is_dir() or (keep is not None and keep < 1):
-            raise CommandError("フォルダーがないか、--keep が1より小さい数です。", returncode=2)
+        if not folder.is_dir():
+            raise CommandError(f"フォルダー {folder} がありません。先に作成してください。", returncode=2)
+        if keep is not None and keep < 1:
+            raise CommandError("--keep には1以上の数を指定してください。", returncode=2)
         try:
             done = archives.write(folder, to, timezone.localtime(), keep=keep, rehearse=rehearse)
         except NotWhole as lost:

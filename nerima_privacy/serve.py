@@ -47,7 +47,6 @@ def prepare(*, is_new_ward: bool = False) -> None:
         checks.note_keys()
     call_command("seed_layouts", stdout=StringIO())
     call_command("rebuild_search", if_missing=True)
-    call_command("index_changes", stdout=StringIO())
     call_command("collectstatic", interactive=False, verbosity=0)
 
 

@@ -20,8 +20,7 @@ SAY_WHEN_INTERRUPTED = """
 import os, time
 try:
     print(os.environ["DATABASE_URL"], flush=True)
-    for _ in range(600):  # a signal that comes just before one long sleep would wait for its end
-        time.sleep(0.1)
+    time.sleep(60)
 except KeyboardInterrupt:
     print("stopped")
 """

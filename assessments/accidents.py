@@ -28,7 +28,9 @@ def accidents_before(day: date) -> list[Accident]:
     year_ago = months_before(day, 12).isoformat()
     cases = Incident.objects.as_of(day).exclude(has_my_number=False)
     # 令和6年 or 令和6年5月 counts while its last day does.
-    cases = cases.filter(Q(occurred_on__end__gte=year_ago) | Q(occurred_on__end=""))
+    # As a subquery, so that the index of the last day is taken, and not that of the first, which holds all years.
+    recent = Incident.objects.filter(Q(occurred_on__end__gte=year_ago) | Q(occurred_on__end=""))
+    cases = cases.filter(pk__in=recent.values("pk"))
     affected = Quantity.objects.filter(is_removed=False, counted=Counted.AFFECTED)
     cases = cases.prefetch_related(Prefetch("quantities", affected, to_attr="counts"))
     answers = DutyAnswer.objects.filter(incident=OuterRef("pk"))

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, F, Q, QuerySet, Window
-from django.db.models.functions import RowNumber
+from django.db.models import Case, Q, QuerySet, When
 from django.urls import reverse
 
+from common.expressions import CountOf
 from common.wareki import format_date
 from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.narrowing import KEPT_ENOUGH, by_urgency
@@ -34,14 +34,11 @@ def groups(user: User, today: date) -> list[Group]:
 
 def _first_rows(today: date) -> QuerySet:
     """The first rows of each group with the number of all."""
-    rows = DisclosureRequest.objects
-    waiting = Q(pk__in=rows.running().values("pk")) | Q(pk__in=rows.kept_long_enough(today).values("pk"))
-    order = [F("runs_until").asc(nulls_last=True), F("fiscal_year").desc(), F("serial").desc()]
-    numbered = by_urgency(with_waits(rows.filter(waiting))).annotate(
-        total_rows=Window(Count("pk"), partition_by=F("status")),
-        nth=Window(RowNumber(), partition_by=F("status"), order_by=order),
-    )
-    return numbered.filter(nth__lte=SHOWN).order_by("status", "nth")
+    running, erasable = DisclosureRequest.objects.running(), DisclosureRequest.objects.kept_long_enough(today)
+    first = Q(pk__in=by_urgency(running).values("pk")[:SHOWN])
+    first |= Q(pk__in=erasable.order_by("-fiscal_year", "-serial").values("pk")[:SHOWN])
+    total = Case(When(status=RequestStatus.OPEN, then=CountOf(running)), default=CountOf(erasable))
+    return by_urgency(with_waits(DisclosureRequest.objects.filter(first))).annotate(total_rows=total)
 
 
 def _group(status: str, rows: Sequence[Any], today: date) -> Group:

@@ -14,8 +14,10 @@ from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from common.wareki import format_date
+from history.memo import Memo
 from organization.models import Department, DepartmentKind
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
+from records.models import Partner, Proposal
 from records.search import VERSIONS
 from registry.models import ActivityVersion
 
@@ -63,6 +65,11 @@ class Flow:
         return f"{reverse(self.kind.list_page)}?{urlencode({'as_of': format_date(day, 'short'), **sides})}"
 
 
+_MEMO: Memo[list[Flow]] = Memo(
+    [*(kind.model for kind in KINDS.values()), ActivityVersion, Department, Partner, Proposal]
+)
+
+
 def with_sides(rows: QuerySet, day: date) -> QuerySet:
     """Records with `holder`: the department that runs the business on `day`.
 
@@ -81,7 +88,15 @@ def _runs(day: date, business: str, written: str) -> Coalesce:
 
 
 def flows(day: date, kinds: Iterable[str], text: str = "") -> list[Flow]:
-    """What goes on `day` by the records of `kinds` in which `text` stands: a statement a kind, and one."""
+    """What goes on `day` by the records of `kinds` in which `text` stands: a statement a kind, and two.
+
+    Grouping reads every record in force, so without `text` the result is kept until one of them changes.
+    """
+    codes = tuple(kinds)
+    return _grouped(day, codes, text) if text else list(_MEMO.get((day, codes), lambda: _grouped(day, codes, "")))
+
+
+def _grouped(day: date, kinds: Iterable[str], text: str) -> list[Flow]:
     departments = Department.objects.select_related("parent").in_bulk()
     return [flow for code in kinds for flow in _of_kind(KINDS[code], day, text, departments)]
 

@@ -6,10 +6,10 @@ from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
-from django.db.models.functions import ExtractYear
 from django.urls import reverse
 
 from common import fiscal_year, regime
+from common.expressions import FirstDayOfFiscalYear
 from common.regime import Regime
 from disclosures.kinds import RequestKind
 from disclosures.models.choices import Intake, RequestStatus
@@ -74,11 +74,9 @@ class DisclosureRequestQuerySet(TrackedQuerySet):
         Without those that a 廃棄予定一覧 keeps longer.
         """
         extended = DisposalItem.objects.kept_longer(fiscal_year.of(day)).filter(kind=DISPOSAL_KIND)
-        before_april = models.Case(models.When(closed_on__month__lt=4, then=1), default=0)
-        closed_in = ExtractYear("closed_on") - before_april
         rows = self.filter(status=RequestStatus.CLOSED, erased_on=None, retention_years__isnull=False)
         rows = rows.exclude(pk__in=extended.values("document"))
-        return rows.alias(kept_until=closed_in + 1 + F("retention_years")).filter(kept_until__lte=fiscal_year.of(day))
+        return rows.filter(closed_on__lt=FirstDayOfFiscalYear(fiscal_year.of(day) - F("retention_years")))
 
 
 # How pages show a state.

@@ -10,7 +10,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from common import fiscal_year
-from common.fields import PartialDateField, StartTransform
+from common.fields import EndTransform, PartialDateField, StartTransform
 from common.wareki import PartialDate
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -162,6 +162,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
         # By the day of occurrence: the list in its order, and what is counted of one cause or kind in a period.
         indexes = [
             models.Index(StartTransform("occurred_on"), "id", name="incident_by_day"),
+            models.Index(EndTransform("occurred_on"), name="incident_by_last_day"),
             models.Index(fields=["status"], name="incident_by_status"),
             models.Index("cause_code", StartTransform("occurred_on"), name="incident_by_cause"),
             models.Index("kind", StartTransform("occurred_on"), name="incident_by_kind"),

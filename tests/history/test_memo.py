@@ -1,0 +1,29 @@
+"""A kept result holds until one of its tables changes, and no longer."""
+
+import pytest
+from django.db import transaction
+
+from history.memo import Memo
+from organization.models import Department, Role
+from tests.organization.factories import DepartmentFactory, person
+
+
+@pytest.mark.both_engines
+@pytest.mark.django_db(transaction=True)
+def test_it_is_computed_again_after_a_change_of_its_own_tables_alone(django_assert_num_queries):
+    department, memo = DepartmentFactory(), Memo([Department])
+
+    def count():
+        return memo.get("all", Department.objects.count)
+
+    before = count()
+    person(Role.CLERK, department)
+    with django_assert_num_queries(1):
+        assert count() == before
+    DepartmentFactory(parent=department.parent)
+    assert count() == before + 1
+    with transaction.atomic():
+        DepartmentFactory(parent=department.parent)
+        assert count() == before + 2
+        transaction.set_rollback(True)
+    assert count() == before + 1

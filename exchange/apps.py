@@ -9,7 +9,7 @@ class ExchangeConfig(AppConfig):
 
     def ready(self) -> None:
         from common.tables.limits import MAX_BYTES
-        from exchange import applying, registers, services
+        from exchange import applying, registers, services, slow_requests
         from exchange.department_table import DepartmentResource
         from exchange.user_table import UserResource
         from files import purposes
@@ -23,5 +23,6 @@ class ExchangeConfig(AppConfig):
         registers.register(registers.Register("users", "利用者", UserResource, "people_list", also="edit_organization"))
         jobs.register(services.CHECK, applying.work_check, name="取込みの確認", repeatable=True)
         jobs.register(services.APPLY, applying.work_apply, name="取込み")
+        slow_requests.register_job()
         # Kept for good: the history of every row that came in names the file.
         purposes.register(purposes.Purpose(services.PURPOSE, "台帳の取込み", TABLES, MAX_BYTES, services.may_read))

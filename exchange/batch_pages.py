@@ -10,9 +10,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.limits import holds_overlong_text
+from common.progress import OutOfTime
 from common.views import go_to
 from exchange import batches
 from exchange.batches import AT_ONCE, GETA, LEAVE, Batch
+from exchange.slow_requests import time_limit
 
 MOST_DIGITS = 18
 
@@ -41,7 +43,12 @@ def print_selected(request: HttpRequest, batch: Batch, rows: QuerySet, *, list_p
     absent = len(pks) - len(found)
     if (problems or absent) and missing not in {GETA, LEAVE}:
         return _ask(request, batch, pks, back, {"problems": problems, "absent": absent}, status=422)
-    pdf = batches.print_at_once(batch, prepared, missing=missing or GETA, today=today)
+    try:
+        with time_limit(request):
+            pdf = batches.print_at_once(batch, prepared, missing=missing or GETA, today=today)
+    except OutOfTime:
+        job = batches.start(batch, pks, missing=missing or GETA, owner=request.user, today=today)
+        return go_to(request, "view_job", pk=job.pk)
     response = HttpResponse(pdf, content_type="application/pdf")
     response.headers["Content-Disposition"] = f'inline; filename="{batch.sheet}-{len(found)}.pdf"'
     return response

@@ -14,6 +14,7 @@ from django.conf import settings
 from django.template.loader import render_to_string
 from django.utils.safestring import mark_safe
 
+from common import progress
 from printing import glyphs
 
 if TYPE_CHECKING:
@@ -61,7 +62,16 @@ class _Tools(threading.local):
 
 @cache
 def _tools() -> _Tools:
+    steps = logging.getLogger("weasyprint.progress")  # its only word of how far a layout is
+    steps.setLevel(logging.INFO)
+    steps.addFilter(_report_page)
     return _Tools()
+
+
+def _report_page(step: logging.LogRecord) -> bool:
+    if "Creating layout" in step.msg:
+        progress.report()
+    return False
 
 
 def fonts() -> "FontConfiguration":

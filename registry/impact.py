@@ -13,6 +13,7 @@ from typing import Any
 from django.db.models import Exists, OuterRef, QuerySet
 from django.http import Http404
 
+from common import progress
 from common.wareki import format_date
 from history.versions import VersionModel
 from organization import rules
@@ -193,10 +194,11 @@ def _collect(
 ) -> None:
     rows = source.rows(asked, day)
     same_row = rows.model._default_manager.filter(pk=OuterRef("pk"))
-    listed = list(rows.annotate(may_be_seen=Exists(rules.permitted(same_row, user, source.view))))
+    marked = rows.annotate(may_be_seen=Exists(rules.permitted(same_row, user, source.view)))
+    listed = list(progress.tracked(marked.iterator(500)))
     if not listed:
         return
-    for row, entries in zip(listed, source.entries(listed, asked, day), strict=True):
+    for row, entries in zip(progress.tracked(listed), source.entries(listed, asked, day), strict=True):
         for entry in entries:
             found.setdefault(entry.group, ([], []))[0 if row.may_be_seen else 1].append(entry)
 

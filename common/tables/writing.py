@@ -9,6 +9,7 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any, BinaryIO
 
+from common import progress
 from common.tables import limits
 from common.tables.characters import code_points, in_cp932, twinned, twins, units
 from common.tables.guards import guard, guard_typed
@@ -33,7 +34,7 @@ def csv_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], encoding: s
     text = io.StringIO(newline="")
     writer = csv.writer(text, quoting=csv.QUOTE_ALL)
     written = Written(b"", [], [])
-    for number, cells in enumerate((columns, *rows), start=_FIRST_ROW - 1):
+    for number, cells in enumerate(progress.tracked((columns, *progress.tracked(rows))), start=_FIRST_ROW - 1):
         if encoding == "cp932":
             cells = [_fitted(number, name, cell, written) for name, cell in zip(columns, cells, strict=True)]
         writer.writerow([guard(cell) for cell in cells])
@@ -58,9 +59,9 @@ def xlsx_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], title: str
     from openpyxl.styles import Font
     from openpyxl.utils import get_column_letter
 
-    rows = list(rows)
+    rows = list(progress.tracked(rows))
     texts = [[_text(1, name, name) for name in columns]]
-    for number, cells in enumerate(rows, start=_FIRST_ROW):
+    for number, cells in enumerate(progress.tracked(rows), start=_FIRST_ROW):
         texts.append([_text(number, name, cell) for name, cell in zip(columns, cells, strict=True)])
     book = Workbook(write_only=True)
     sheet = book.create_sheet(_sheet_title(title))
@@ -68,10 +69,12 @@ def xlsx_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], title: str
     for position, width in enumerate(_widths(columns, rows), start=1):
         sheet.column_dimensions[get_column_letter(position)].width = width
     sheet.append([_cell(sheet, text, font=Font(bold=True)) for text in texts[0]])
-    for line in texts[1:]:
-        sheet.append([_cell(sheet, text) for text in line])
     file = io.BytesIO()
-    book.save(file)
+    try:
+        for line in progress.tracked(texts[1:]):
+            sheet.append([_cell(sheet, text) for text in line])
+    finally:
+        book.save(file)  # also when the work is abandoned: only this removes the sheet's temporary file
     return file.getvalue()
 
 

@@ -80,6 +80,7 @@ MIDDLEWARE = [
     "organization.middleware.PermissionTableMiddleware",
     "signin.limits.LimitMiddleware",
     "home.middleware.DomainErrorMiddleware",
+    "exchange.slow_requests.SlowRequestMiddleware",
     "axes.middleware.AxesMiddleware",
 ]
 
@@ -178,7 +179,7 @@ CACHES = {
         "OPTIONS": {"MAX_ENTRIES": 2000},
     },
 }
-REQUEST_WORK_SECONDS = 2  # a redaction check that takes longer goes on as a job
+REQUEST_WORK_SECONDS = 2  # a redaction check, print or export that takes longer goes on as a job
 JOBS_DIR = VAR_DIR / "jobs"  # on SQLite how far the running ones are; the worker and the pages share this folder
 
 # Where the keys are files (settings.dev): the path of each by its setting, and the settings whose file is missing.

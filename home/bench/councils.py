@@ -97,6 +97,10 @@ def _as_one_html(meeting: Meeting) -> Callable[[], object]:
 
 
 def _import_line() -> Line:
+    return line("会議要録の取込み（126発言）／5,000ミリ秒", [import_time()], [IMPORT_WITHIN], target=1.0)
+
+
+def import_time() -> float:
     """The 要録 of 2013 under another number, so that it is new: read, checked, written with history and documents."""
     path = Path(settings.BASE_DIR) / "fixtures" / "demo" / "minutes-2013-01-17.txt"
     text = path.read_text(encoding="utf-8").replace("第７期第７回", "第７期第９９回")
@@ -105,7 +109,7 @@ def _import_line() -> Line:
     with transaction.atomic():
         took = milliseconds(lambda: import_minutes(keep_file("要録.txt", text.encode(), actor=SYSTEM), actor=SYSTEM))
         transaction.set_rollback(True)
-    return line("会議要録の取込み（126発言）／5,000ミリ秒", [took], [IMPORT_WITHIN], target=1.0)
+    return took
 
 
 def _search_line(ward: BenchWard, count: int) -> Line:

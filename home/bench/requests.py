@@ -21,11 +21,11 @@ TEXTS = {"subject": "測定用の記録", "name": "見本　花子", "address": 
 OUTCOMES = (OutcomeKind.FULL, OutcomeKind.PARTIAL, OutcomeKind.ABSENT, OutcomeKind.WITHDRAWN)
 
 
-def add(count: int) -> None:
-    """`count` finished requests, as many in each of the years; every third is of somebody who asked before."""
+def add(count: int, first: int = 0) -> None:
+    """Finished requests `first` to `count`, as many in each year; every third is of somebody who asked before."""
     a_year = math.ceil(count / YEARS)
     for year in range(FIRST_YEAR, FIRST_YEAR + YEARS):
-        for start in range(0, a_year, BATCH):
+        for start in range(math.ceil(first / YEARS), a_year, BATCH):
             _add_batch(year, range(start, min(start + BATCH, a_year)))
 
 

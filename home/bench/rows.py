@@ -73,13 +73,13 @@ def add_sheets(proposal: Proposal, *, kind: RecordKind, count: int, actor: User)
     ]
 
 
-def add(count: int) -> None:
-    """`count` more businesses, and as many files of a linkage, a use and an outsourcing each, all in force today."""
+def add(count: int, first: int = 0) -> None:
+    """Businesses number `first` to `count`, each with a file of a linkage, a use and an outsourcing in force."""
     version = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED).earliest("pk")
     linkage = LinkageVersion.objects.filter(status=Status.DECIDED).select_related("proposal").earliest("pk")
     use = OutOfPurposeUseVersion.objects.filter(valid_from__isnull=False).earliest("pk")
     outsourcing = OutsourcingVersion.objects.filter(valid_from__isnull=False, valid_to__isnull=True).earliest("pk")
-    for start in range(0, count, BATCH):
+    for start in range(first, count, BATCH):
         _add_batch(version, [linkage, use, outsourcing], range(start, min(start + BATCH, count)))
 
 

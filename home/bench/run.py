@@ -7,10 +7,12 @@ from django.test import override_settings
 from home.bench import (
     answers,
     councils,
+    growth,
     imports,
     incidents,
     pages,
     prints,
+    redaction,
     reports,
     requests,
     roles,
@@ -33,11 +35,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         few_in_search = searches.search_statements(ward)
         few_of_incidents, few_of_requests = incidents.incident_statements(ward), requests.request_statements(ward)
         few_of_a_report = reports.report_statements()
-        with words_indexed_afterwards():
-            rows.add(row_count)
-            incidents.add(row_count)
-            requests.add(row_count)
-        settle()
+        yield from _grow(ward, row_count)
         many_in_search = searches.search_statements(ward)
         many, many_in_save = pages.page_statements(ward), saves.save_statements(ward)
         yield from prints.print_lines(ward)
@@ -57,6 +55,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield from incidents.incident_lines(ward)
         yield from requests.request_lines(ward)
         yield from reports.report_lines(ward)
+        yield from redaction.flatten_lines(ward)
         yield from trail.trail_lines(ward)
         yield from pages.list_statement_lines(ward)
         yield from pages.page_statement_lines(few, many)
@@ -65,3 +64,19 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield reports.report_statement_line(few_of_a_report, reports.report_statements())
         yield searches.search_statement_line(few_in_search, many_in_search)
         yield saves.save_statement_line(few_in_save, many_in_save)
+
+
+def _grow(ward: rows.BenchWard, row_count: int) -> Iterator[Line]:
+    """Fill the registers; beyond 500 rows in two steps, which are compared."""
+    _fill(0, min(row_count, growth.FEW))
+    if row_count > growth.FEW:
+        few = growth.sample(ward, growth.FEW, of_run=row_count)
+        _fill(growth.FEW, row_count)
+        yield from growth.growth_lines(few, growth.sample(ward, row_count, of_run=row_count))
+
+
+def _fill(first: int, count: int) -> None:
+    with words_indexed_afterwards():
+        for register in (rows, incidents, requests):
+            register.add(count, first)
+    settle()

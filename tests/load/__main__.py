@@ -1,6 +1,6 @@
 """負荷試験: makes a ward that is thrown away, serves it as in production, lets people work in it, and ends everything.
 
-bin/load-test [--users 200] [--minutes 10]
+bin/load-test [--users 200] [--minutes 10] [--jobs 0]
 """
 
 import os
@@ -98,6 +98,7 @@ def main() -> int:
     )
     parser.add_argument("--users", type=int, default=200, help="職員の人数（初期値: 200）")
     parser.add_argument("--minutes", type=float, default=10, help="続ける時間（分、初期値: 10）")
+    parser.add_argument("--jobs", type=int, default=0, help="後半に続ける、100ページの墨塗りの検査の数（初期値: 0）")
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     with TemporaryDirectory(prefix="load-") as folder, own_database(os.environ.get("DATABASE_URL", "")) as database:
@@ -107,14 +108,15 @@ def main() -> int:
             return subprocess.call([sys.executable, "manage.py", *command], env=environment)
 
         print("使い捨ての区をつくっています（数分かかります）…", flush=True)
-        filling = f"from tests.load.ward import fill; fill({options.users})"
+        paper = Path(folder) / "long.pdf"
+        filling = f"from tests.load.ward import fill; fill({max(options.users, options.jobs * 20)}, {str(paper)!r})"
         if manage("migrate", "-v0") or manage("shell", "-v0", "-c", filling):
             return 1
         log = Path(folder) / "server.log"
         with served(environment, log) as address:
             print(f"{options.users}人が{options.minutes:g}分のあいだ使います…", flush=True)
             people = [PEOPLES_PYTHON, "-m", "tests.load.people", address, str(options.users), str(options.minutes)]
-            failed = subprocess.call(people)
+            failed = subprocess.call([*people, str(options.jobs), str(paper)])
         print("".join(line for line in log.open() if '"level": "ERROR"' in line), end="", flush=True)
         broken = manage("verify_history")  # also after a page that failed
         return failed or broken

@@ -1,6 +1,6 @@
 """職員の動き: people who open pages, read, type and save, each after a while of thinking.
 
-    var/load/bin/python -m tests.load.people ADDRESS PEOPLE MINUTES
+    var/load/bin/python -m tests.load.people ADDRESS PEOPLE MINUTES JOBS PDF
 
 They know the addresses of the menu; everything else they find as links and forms in the pages, as a browser does.
 Exit status 1: a page failed, lacked what somebody looked for, or did not show what was saved there before.
@@ -12,6 +12,8 @@ import random
 import sys
 from http.cookiejar import DefaultCookiePolicy
 from itertools import count
+from pathlib import Path
+from statistics import quantiles
 from typing import Any
 from urllib.parse import urlencode, urljoin, urlsplit
 
@@ -37,6 +39,7 @@ LISTS = {
 NEW_FILE = "/proposals/new/"
 LEAVING = "//form[@action='/logout/']"  # on every page of somebody who is signed in
 WORDS = ["保健", "要介護認定", "埋葬", "収納", "申請 審査", "住民"]
+CHECKING = "墨塗りの検査"
 arrivals = count()
 
 
@@ -171,6 +174,52 @@ class Official(FastHttpUser):
         return page
 
 
+class Redactor(Official):
+    """Somebody of the office who has one long PDF checked after the other."""
+
+    def __init__(self, environment: Environment, number: int, paper: bytes) -> None:
+        super().__init__(environment)
+        self.number, self.paper, self.checked = number * 20, paper, 0  # every twentieth is of the office
+
+    def check_for_ever(self) -> None:
+        """Upload, watch the job's page until it has a result, and again."""
+        self.on_start()
+        while True:
+            form = form_with("file", self.open(CHECKING, "/redaction-check/"))
+            part = "--part\r\nContent-Disposition: form-data; name={}\r\n\r\n"
+            token = part.format('"csrfmiddlewaretoken"') + form.fields["csrfmiddlewaretoken"] + "\r\n"
+            body = (token + part.format('"file"; filename="a.pdf"')).encode() + self.paper + b"\r\n--part--\r\n"
+            headers = {"Content-Type": "multipart/form-data; boundary=part"}
+            page = self.page_of(self.client.post(form.action, body, headers=headers, name=CHECKING))
+            while watching := page.xpath("//*[@id='job']/@hx-get"):
+                gevent.sleep(1)
+                page = self.open(CHECKING, watching[0])
+            self.checked += 1
+
+
+def beside_jobs(environment: Environment, seconds: float, jobs: int, paper: bytes) -> list[str]:
+    """Half of the time without jobs and half beside them; says the 95 % point of the others' pages in both."""
+    halves: list[list[float]] = [[]]
+
+    @environment.events.request.add_listener
+    def note(name: str, response_time: float, **_: Any) -> None:
+        if name != CHECKING:
+            halves[-1].append(response_time)
+
+    gevent.sleep(seconds / 2)
+    halves.append([])
+    redactors = [Redactor(environment, number, paper) for number in range(jobs)]
+    working = [gevent.spawn(one.check_for_ever) for one in redactors]
+    gevent.sleep(seconds / 2)
+    assert not any(one.dead for one in working), f"墨塗りの検査ができません: {[one.exception for one in working]}"
+    gevent.killall(working)
+    without, beside = (quantiles(half, n=20)[-1] for half in halves)
+    return [
+        f"95％点: 処理なし {without:.0f}ミリ秒（{len(halves[0]):,}回）、処理{jobs}件と同時 {beside:.0f}ミリ秒"
+        f"（{len(halves[1]):,}回）、比 {beside / without:.2f}。終わった検査 {sum(one.checked for one in redactors)}件"
+    ]
+
+
 def form_with(field: str, page: Any) -> Any:
     """The form of the page that asks for `field`."""
     return next(form for form in page.forms if field in form.fields)
@@ -197,9 +246,14 @@ def main() -> None:
     environment = Environment(user_classes=[Official], host=address, events=events, stop_timeout=FINISHING)
     runner = environment.create_local_runner()
     runner.start(people, spawn_rate=people / (minutes * 60 * ARRIVING))
-    gevent.sleep(minutes * 60)
+    gevent.sleep(minutes * 60 * ARRIVING)
+    rest, compared = minutes * 60 * (1 - ARRIVING), []
+    if jobs := int(sys.argv[4]):
+        compared = beside_jobs(environment, rest, jobs, Path(sys.argv[5]).read_bytes())
+    else:
+        gevent.sleep(rest)
     runner.quit()
-    print("\n".join(table(environment)))
+    print("\n".join([*table(environment), *compared]))
     wrong = [f"{error.occurrences}回 {error.name}: {error.error}" for error in environment.stats.errors.values()]
     wrong += [f"{fault['count']}回 {fault['msg']}\n{fault['traceback']}" for fault in runner.exceptions.values()]
     for line in wrong:

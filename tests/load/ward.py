@@ -1,12 +1,13 @@
 """負荷試験の区: the demo ward with further rows, as the bench makes them, and somebody to sign in for each person."""
 
 from itertools import cycle
+from pathlib import Path
 
 from django.contrib.auth.hashers import make_password
 
 from history import bulk
 from history.writing import SYSTEM
-from home.bench import rows
+from home.bench import redaction, rows
 from organization.models import Assignment, Role, User
 from tests.load import PASSWORD, username
 
@@ -19,7 +20,7 @@ ROLES = [
 ]
 
 
-def fill(people: int) -> None:
+def fill(people: int, paper: str) -> None:
     """Everything into an empty database with all tables; production refuses the demo ward's own users."""
     rows.load()
     rows.add(ROWS)
@@ -27,6 +28,7 @@ def fill(people: int) -> None:
         user.set_unusable_password()
         user.save(update_fields=["password"])
     _add_people(people)
+    Path(paper).write_bytes(redaction.document(redaction.PAGES))
 
 
 def _add_people(count: int) -> None:

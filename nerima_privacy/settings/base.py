@@ -38,6 +38,8 @@ INSTALLED_APPS = [
     "search",
     "files",
     "exchange",
+    "web",
+    "administration",
     "registry",
     "file_register",
     "records",

@@ -20,7 +20,7 @@ worker_tmp_dir = "/dev/shm" if os.path.isdir("/dev/shm") else None  # noqa: S108
 control_socket_disable = True  # nobody steers a running server from outside
 
 if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:  # it stands there already when this file is read again (HUP)
-    # Where the processes count together (home.health.counting), from zero with each start.
+    # Where the processes count together (operations.health.counting), from zero with each start.
     server, counts = os.getpid(), tempfile.mkdtemp(prefix="nerima-privacy-", dir=worker_tmp_dir)
     os.environ["PROMETHEUS_MULTIPROC_DIR"] = counts
     atexit.register(lambda: os.getpid() == server and shutil.rmtree(counts, ignore_errors=True))

@@ -11,7 +11,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
-from home.health.parts import parts
+from operations.health.parts import parts
 from organization import rules
 from organization.models import Assignment, Department, User
 

@@ -4,7 +4,6 @@ from django.urls import path
 
 from home import administration, first_steps, manual, outlook, searching, starting, trail, views
 from home.due import views as due
-from home.health import views as health
 
 urlpatterns = [
     path("", views.home, name="home"),
@@ -17,10 +16,6 @@ urlpatterns = [
     path("next-meeting/", outlook.next_meeting, name="next_meeting"),
     path("first-steps/", first_steps.first_steps, name="first_steps"),
     path("first-steps/choices/", starting.starting_choices, name="starting_choices"),
-    path("health/live", health.health_live, name="health_live"),
-    path("health/ready", health.health_ready, name="health_ready"),
-    path("metrics", health.metrics, name="metrics"),
-    path("system-state/", health.system_state, name="system_state"),
     path("manual/", manual.manual, name="manual"),
     path("manual/<slug:slug>/", manual.manual_task, name="manual_task"),
     path("search/", searching.search, name="search"),

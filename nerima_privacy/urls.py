@@ -5,6 +5,7 @@ from django.urls import include, path
 
 urlpatterns = [
     path("", include("home.urls")),
+    path("", include("operations.urls")),
     path("", include("signin.urls")),
     path("", include("organization.urls")),
     path("", include("notices.urls")),

@@ -9,12 +9,12 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.files.base import ContentFile
 from django.db import connection
 
+from bench.database import words_indexed_afterwards
 from common.batches import batched
 from files.models import StoredFile
 from files.services import content_of
 from files.storage import place_of, store
 from history import triggers
-from home.bench.database import words_indexed_afterwards
 
 FILLED_BY_MIGRATING = {ContentType, Permission}
 

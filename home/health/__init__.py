@@ -1,1 +1,1 @@
-"""稼働状況: what the machine that watches the server, and the administrator, are told of it."""
+"""Released paths that a ward's own settings may name. The code is in `operations.health`."""

@@ -51,7 +51,9 @@ INSTALLED_APPS = [
     "councils",
     "public",
     "reports",
+    "operations",
     "home",
+    "bench",
     "nerima_privacy.admin_config.WardAdminConfig",
 ]
 # An installed package has its apps beside those of the libraries, so the folder does not tell them apart.
@@ -67,7 +69,7 @@ MIDDLEWARE = [
     "csp.middleware.CSPMiddleware",  # before who answers for the static files: their headers are as strict
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "history.middleware.RequestIdMiddleware",
-    "home.health.middleware.WatchMiddleware",
+    "operations.health.middleware.WatchMiddleware",
     "files.middleware.UploadLimitMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
@@ -192,7 +194,7 @@ HISTORY_PUBLIC_KEYS = env.words("HISTORY_PUBLIC_KEYS")
 # How long the chain of the trail was when it was last found whole (history.anchors).
 HISTORY_ANCHOR = VAR_DIR / "history-anchor.txt"
 LAST_BACKUP = VAR_DIR / "last-backup"  # its time of change says when
-# Who may read what the server counts (home.health.counting): addresses of the machines that watch it.
+# Who may read what the server counts (operations.health.counting): addresses of the machines that watch it.
 METRICS_HOSTS = env.words("METRICS_HOSTS")
 
 # Notices go out by mail too where a mail server is named; the address stands before the links in them.

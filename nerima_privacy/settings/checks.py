@@ -118,7 +118,7 @@ def _database_refusals() -> list[str]:
     """Tables of a later version, an unfinished move, or keys of another ward."""
     from common import newer
     from history import keys
-    from home import database_move
+    from operations import database_move
 
     if database_move.is_unfinished():
         return [f"データベースの移行が完了していません。移行元で {MANAGE} move_database をもう一度実行してください。"]

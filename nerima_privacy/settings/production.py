@@ -42,7 +42,7 @@ STORAGES = {
 
 LOGGING = {
     **LOGGING,
-    "formatters": {"line": {"()": "home.health.log_lines.JsonLine"}},
+    "formatters": {"line": {"()": "operations.health.log_lines.JsonLine"}},
     "loggers": {"home.health.middleware": {"level": "INFO"}},  # a line for each request
 }
 

@@ -8,10 +8,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from assessments.models import AssessedWork, Assessment, AssessmentStatus, Occasion
+from bench.timing import statements
+from bench.visitors import Visitor
 from common.protection import Level
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
 from tests.assessments.factories import assessed, counted, policy, started, with_sheet, work

@@ -8,10 +8,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from audits.models import IndexedChange, WatchPolicy
+from bench.timing import statements
 from common.tables.reading import read_table
 from history.links import Link
 from history.writing import SYSTEM
-from home.bench.timing import statements
 from organization.models import Role
 from tests.disclosures.factories import PERSON, received
 from tests.ending import end_transaction

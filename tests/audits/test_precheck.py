@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 
 from audits.precheck import precheck
+from bench.timing import statements
 from history.writing import SYSTEM
-from home.bench.timing import statements
 from organization.models import Role, Succession
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import Partner

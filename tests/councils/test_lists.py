@@ -6,13 +6,13 @@ from datetime import date, time, timedelta
 import pytest
 from django.urls import reverse
 
+from bench.pages import rows_a_page
+from bench.timing import statements
+from bench.visitors import Visitor
 from councils.models import Meeting
 from councils.services.follow_ups import create_followup
 from councils.services.meetings import close_meeting
 from history.writing import SYSTEM
-from home.bench.pages import rows_a_page
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization.models import Role
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.councils.sittings import sitting, told

@@ -10,6 +10,8 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from disclosures.models import Execution, Outcome, OutcomeKind, Phrase, Referral
 from disclosures.services.deciding import withdraw_request
 from disclosures.services.documents import Found
@@ -17,8 +19,6 @@ from disclosures.services.erasing import erase_request
 from files.models import StoredFile
 from files.storage import digest_of
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization.models import Role
 from tests.disclosures.factories import PERSON, SUBJECT, ground, received, reference
 from tests.disclosures.standing import again, closed

@@ -6,12 +6,12 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 
+from bench.timing import statements
 from common.working_days import is_closed
 from disclosures.models import DisclosureRequest, Outcome, RequesterIdentity
 from disclosures.statistics.checks import checks
 from disclosures.statistics.printed import headings, lead, remark
 from disclosures.statistics.reading import figures_of, requests_by_year
-from home.bench.timing import statements
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db

@@ -5,12 +5,12 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from disclosures.kinds import RequestKind
 from disclosures.models import BandKind, CountingPolicy, DayBand, DisclosureRequest, Outcome, TermPolicy
 from disclosures.statistics.comparing import Cell
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization.models import Role
 from tests.disclosures.factories import received, reference
 from tests.home.test_exports import exported

@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from disclosures.kinds import RequestKind
 from disclosures.models import Referral
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization.models import Role
 from tests.disclosures.factories import PERSON, SUBJECT, received, terms
 from tests.disclosures.standing import closed, decided, row_of

@@ -6,7 +6,7 @@ import pytest
 from django.db import transaction
 from playwright.sync_api import expect
 
-from home.bench.rows import add_sheets
+from bench.rows import add_sheets
 from organization.models import Department
 from records.kinds import LINKAGE
 from records.services import drafting

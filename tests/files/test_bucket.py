@@ -12,7 +12,7 @@ from files.errors import ContentChanged, StoreAway
 from files.kinds import FileType
 from files.storage import place_of
 from history.writing import SYSTEM
-from home.health.parts import parts
+from operations.health.parts import parts
 from organization.models import Role
 from tests import buckets
 from tests.files.conftest import SAMPLES, pdf

@@ -41,7 +41,7 @@ ALLOWED_WRITES = {
     "exchange/applying.py": {"bulk_create"},  # ImportRow, exempt above
     "history/bulk.py": {"bulk_create"},  # leaves the history rows itself
     "notices/services.py": {"update"},  # Notice, exempt above
-    "home/bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
+    "bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
     "organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
     "records/buffering.py": {"update_or_create"},  # EditBuffer, exempt above
     "signin/buffering.py": {"update_or_create"},  # FormBuffer, exempt above

@@ -8,10 +8,10 @@ from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from common.wareki import format_date
 from disclosures.models import Referral
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from home.due.feed import calendar_file
 from home.due.items import SORTS, Due
 from home.due.sources import dues

@@ -10,12 +10,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from audits.models import TrailCheck
+from bench.pages import rows_a_page
+from bench.timing import statements
+from bench.visitors import Visitor
 from common import fiscal_year
 from councils.services.minutes import publish_minutes
 from history.writing import SYSTEM
-from home.bench.pages import rows_a_page
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization import access_changes
 from organization.models import AccessChangeKind, Role
 from organization.permissions import PUBLIC_PAGES, RULES

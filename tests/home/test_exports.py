@@ -9,14 +9,14 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import escape
 
+from bench import rows
+from bench.pages import rows_a_page
+from bench.timing import statements
+from bench.visitors import Visitor
 from common import exporting, fiscal_year
 from common.paging import PER_PAGE
 from common.tables.reading import read_table
 from disposal.services.drawing_up import draw_up_disposal
-from home.bench import rows
-from home.bench.pages import rows_a_page
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization.models import Role, User
 from records.models import OutOfPurposeUseVersion
 from tests.audits.factories import found, planned, trained

@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 
+from bench import rows
+from bench.pages import rows_a_page
+from bench.visitors import Visitor
 from common import paging
 from disclosures.models import DisclosureRequest
-from home.bench import rows
-from home.bench.pages import rows_a_page
-from home.bench.visitors import Visitor
 from organization.models import User
 from tests.wards import copy_ward
 

@@ -7,10 +7,10 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from common.wareki import format_date
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from home.incident_waiting import groups
 from incidents.services.reporting import cancel_incident
 from organization.models import Role

@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
+from bench.timing import statements
+from bench.visitors import Visitor
 from home.request_waiting import groups
 from organization.models import Role
 from tests.disclosures.factories import PERSON, received

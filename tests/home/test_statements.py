@@ -8,13 +8,13 @@ import pytest
 from django.urls import reverse
 from pytest_django import DjangoDbBlocker
 
+from bench import incidents, requests, rows
+from bench.forms import form_data
+from bench.pages import rows_a_page
+from bench.rows import BenchWard
+from bench.timing import statements
+from bench.visitors import Visitor
 from common.paging import PER_PAGE
-from home.bench import incidents, requests, rows
-from home.bench.forms import form_data
-from home.bench.pages import rows_a_page
-from home.bench.rows import BenchWard
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization.models import Role, User
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal

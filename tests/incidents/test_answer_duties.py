@@ -7,10 +7,10 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from history.errors import StaleEdit
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from incidents.duties import found_heads
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, LeakPolicy

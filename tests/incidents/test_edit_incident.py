@@ -6,10 +6,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from common.wareki import parse
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from incidents.models import CauseCode, Counted, Incident, Part
 from organization.models import Role
 from records.kinds import OUTSOURCING, PROVISION

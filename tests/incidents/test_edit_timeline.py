@@ -3,10 +3,10 @@
 import pytest
 from django.urls import reverse
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from common.wareki import BLANK
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from incidents.chronicle_reading import read
 from incidents.models import TimelineEvent
 from incidents.services import reporting

@@ -4,11 +4,11 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.incidents import add
+from bench.timing import statements
+from bench.visitors import Visitor
 from common import fiscal_year
 from history.writing import SYSTEM
-from home.bench.incidents import add
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from incidents.models import CauseCode, Incident, IncidentDepartment
 from incidents.services.reporting import accept_incident, cancel_incident
 from organization.models import Role

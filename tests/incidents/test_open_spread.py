@@ -8,9 +8,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from bench.timing import statements
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
-from home.bench.timing import statements
 from incidents.addressees import SharedName, Whom, addressees, sections_on, units_of
 from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus
 from incidents.services import spreading

@@ -10,10 +10,10 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from incidents import publishing
 from incidents.models import DutyAnswer, Incident, Publication, PublicationPolicy, StatementKind
 from incidents.services import publishing as services

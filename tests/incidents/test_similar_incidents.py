@@ -8,9 +8,9 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from incidents.models import CauseCode
 from incidents.repeats import months_before, repeats
 from incidents.services.reporting import cancel_incident

@@ -4,10 +4,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.pages import rows_a_page
+from bench.timing import statements
+from bench.visitors import Visitor
 from history.writing import SYSTEM
-from home.bench.pages import rows_a_page
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from incidents.addressees import Whom
 from incidents.models import Incident, Spread, SpreadAnswer
 from incidents.services.spread_answers import answer_spread

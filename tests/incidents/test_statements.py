@@ -9,12 +9,12 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.timing import statements as asked
+from bench.visitors import Visitor
 from files.services import content_of
 from history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
 from history.once import AlreadySent
 from history.writing import SYSTEM
-from home.bench.timing import statements as asked
-from home.bench.visitors import Visitor
 from incidents.figures import parse
 from incidents.models import (
     Counted,

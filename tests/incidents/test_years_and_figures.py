@@ -9,12 +9,12 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from common import charts, fiscal_year
 from common.wareki import format_date
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from incidents import counts
 from incidents.models import CauseCode, Incident, YearlyTable
 from incidents.services.reporting import accept_incident, cancel_incident

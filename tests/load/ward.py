@@ -5,9 +5,9 @@ from pathlib import Path
 
 from django.contrib.auth.hashers import make_password
 
+from bench import redaction, rows
 from history import bulk
 from history.writing import SYSTEM
-from home.bench import redaction, rows
 from organization.models import Assignment, Role, User
 from tests.load import PASSWORD, username
 

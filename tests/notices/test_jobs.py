@@ -14,10 +14,10 @@ from django_tasks_db.models import DBTaskResult
 
 from files.errors import StoreAway
 from history.errors import DomainError
-from home.health.parts import parts
 from notices import jobs, progress
 from notices.errors import NotRepeatable
 from notices.models import Job, JobState, Notice
+from operations.health.parts import parts
 from organization.models import Department, Role
 from organization.rules import NotPermitted
 from tests.organization.factories import OrganFactory, person

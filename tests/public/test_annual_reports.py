@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from bench.timing import statements
 from common.tables.reading import read_table
-from home.bench.timing import statements
 from tests.printing.papers import text_of
 from tests.public.factories import public_policy
 from tests.registry.factories import registered_activity

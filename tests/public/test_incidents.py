@@ -7,9 +7,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from bench.timing import statements
 from common.tables.reading import read_table
 from history.writing import SYSTEM
-from home.bench.timing import statements
 from incidents.models import PublicationPolicy, YearlyTable
 from incidents.services.reporting import accept_incident, cancel_incident
 from incidents.services.yearly_tables import edit_yearly_table

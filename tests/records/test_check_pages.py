@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
+from bench.timing import statements
 from history.writing import SYSTEM
-from home.bench.timing import statements
 from organization.models import Role
 from records.kinds import LINKAGE, OUTSOURCING
 from records.models import CheckAnswer

@@ -4,8 +4,8 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from bench.timing import statements
 from history.writing import SYSTEM
-from home.bench.timing import statements
 from organization import rules
 from organization.models import Role
 from records.commenting import parts_of, places_of

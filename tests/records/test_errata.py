@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
+from bench.forms import form_data
 from history.writing import SYSTEM
-from home.bench.forms import form_data
 from organization.models import Role
 from organization.rules import NotPermitted
 from printing import sheets

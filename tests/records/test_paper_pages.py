@@ -7,8 +7,8 @@ from urllib.parse import unquote
 import pytest
 from django.urls import reverse
 
+from bench.timing import statements
 from history.writing import SYSTEM
-from home.bench.timing import statements
 from organization.models import Role, Ward
 from records.models import EditBuffer, Paper
 from records.services import papers as services

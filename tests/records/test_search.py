@@ -6,8 +6,8 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
+from bench.timing import statements
 from history.writing import SYSTEM
-from home.bench.timing import statements
 from organization import rules
 from organization.models import Role
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION

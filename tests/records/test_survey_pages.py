@@ -7,9 +7,9 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from home.bench.pages import rows_a_page
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
+from bench.pages import rows_a_page
+from bench.timing import statements
+from bench.visitors import Visitor
 from organization.models import Role
 from records.models import Survey, SurveyRow, SurveySheet
 from records.services import answering, surveying

@@ -6,9 +6,9 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from bench.visitors import Visitor
 from common.pictures import rows
 from common.tables.reading import read_table
-from home.bench.visitors import Visitor
 from organization.models import Role, User
 from reports.annual import annual_report
 from reports.pictures import pictures

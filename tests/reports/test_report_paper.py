@@ -9,11 +9,11 @@ from django.core.management import call_command
 from django.urls import reverse
 from docx import Document
 
+from bench.timing import statements
+from bench.visitors import Visitor
 from common.tables.reading import read_table
 from file_register.models import PublicEntry
 from history.writing import SYSTEM
-from home.bench.timing import statements
-from home.bench.visitors import Visitor
 from organization.models import Role, User
 from printing.layouts import read_seeds
 from reports import sheets

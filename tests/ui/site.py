@@ -15,7 +15,7 @@ from django.urls import path
 from django_htmx.http import HttpResponseClientRedirect
 
 from common.forms import WardForm
-from home.health.views import health_live
+from operations.health.views import health_live
 
 CHOICES = [("family_register", "戸籍等事項"), ("economy", "経済状況"), ("living", "生活状況")]
 

@@ -1,0 +1,83 @@
+"""速さを測る: every line a ratio to a baseline of the same run (architecture.md §5, docs/performance.md)."""
+
+from argparse import ArgumentParser
+from typing import Any
+
+from django.conf import settings
+from django.core.management.base import CommandError
+from django.db import DatabaseError
+
+from bench.database import own_files, throw_away_database
+from bench.results import Result, this_machine
+from bench.timing import STATEMENTS, Line
+from common.commands import ProjectCommand
+from operations.stopping import tidy_on_term
+from printing import checks
+
+ROWS, ROUNDS = 500, 50
+
+
+class Command(ProjectCommand):
+    """速さを測る。 Exit codes: 0 measured (also when a target is missed), 1 not measured."""
+
+    help = "使い捨てのデータベースで速さを測り、同じ時に測った基準との比を示します。区のデータには触れません。"
+    requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """The options of architecture.md §5."""
+        parser.add_argument("--rows", type=int, default=ROWS, help=f"各台帳に足す件数（初期値: {ROWS}）")
+        parser.add_argument("--rounds", type=int, default=ROUNDS, help=f"各項目を測る回数の上限（初期値: {ROUNDS}）")
+        parser.add_argument("--format", choices=["table", "json"], default="table", help="出力の形（初期値: table）")
+        parser.add_argument("--save", action="store_true", help="結果と図を docs/bench に残します")
+
+    @tidy_on_term()
+    def handle(self, *args: Any, **options: Any) -> None:
+        """Measure, print all lines, and say what is worse than in the last result that was kept."""
+        from bench import run
+
+        if options["rows"] < 1 or options["rounds"] < 1:
+            raise CommandError("--rows と --rounds は 1 以上で指定してください。")
+        if options["save"] and settings.IS_INSTALLED:
+            raise CommandError("--save はリポジトリの中でのみ使えます。結果は --format json で出力してください。")
+        rows, rounds = options["rows"], options["rounds"]
+        try:
+            with throw_away_database(), own_files():
+                machine = this_machine()
+                result = Result.of(list(run.lines(rows, rounds)), rows=rows, rounds=rounds, machine=machine)
+        except DatabaseError as error:
+            raise CommandError(f"測定用のデータベースを使えません: {error}") from error
+        self.stdout.write(result.as_json() if options["format"] == "json" else "\n".join(_table(result.lines)))
+        before = Result.last(result.lines[0].database, result.rows)
+        told = [*_compared(result, before), *([f"{result.keep()} に残しました。"] if options["save"] else [])]
+        self.stderr.write("\n".join(told), str)  # beside the lines, which a program may read, and not in red
+
+
+def _compared(result: Result, before: Result | None) -> list[str]:
+    """What became worse since, in words."""
+    if before is None:
+        return ["同じデータベースと件数の、前の結果はありません。"]
+    worse = result.worse_than(before)
+    if not worse:
+        return [f"{before.measured_on}の結果より悪くなった項目はありません。"]
+    return [f"{before.measured_on}の結果より悪くなった項目:", *(f"  {_change(*pair)}" for pair in worse)]
+
+
+def _change(line: Line, old: Line) -> str:
+    if line.unit == STATEMENTS:
+        return f"{line.name}: {old.value:.0f}文 → {line.value:.0f}文"
+    return f"{line.name}: 比 {old.ratio:.2f} → {line.ratio:.2f}"
+
+
+def _table(lines: list[Line]) -> list[str]:
+    """One line of text for each; the name comes last, because its width on a screen is nobody's to know."""
+    sides = "".join(f"{words:>8}" for words in ("最小", "中央", "95%", "最小", "中央", "95%"))
+    rows = [f"{'値':>16}{'基準':>25}", f"{sides}{'単位':>4}{'比':>8}{'目標':>6}  判定  項目（{lines[0].database}）"]
+    for line in lines:
+        unit, digits = ("文", 0) if line.unit == STATEMENTS else (line.unit, 2)
+        figures = (line.value_min, line.value, line.value_p95, line.floor_min, line.floor, line.floor_p95)
+        verdict = "○" if line.holds else "×"
+        rows.append(
+            "".join(f"{figure:>10.{digits}f}" for figure in figures)
+            + f"{unit:>6}{line.ratio:>9.3f}{line.target:>8g}   {verdict}   {line.name}"
+        )
+    return rows

@@ -1,0 +1,51 @@
+"""役割ごとの画面の速さ: what each role opens most, against the plain admin's list of the same files."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from django.urls import reverse
+
+from bench.rows import BenchWard
+from bench.timing import Line, timed
+from bench.visitors import Visitor, of_django
+from councils.models import Meeting
+from organization.models import Role, User
+from records.kinds import LINKAGE
+from records.models import Proposal
+from records.states import Status
+
+ROUNDS = 15
+TO_ADMIN = 3.0  # chosen: no design names it
+
+
+def role_lines(ward: BenchWard) -> Iterator[Line]:
+    """The main pages of each role; what everybody reads is seen by the office."""
+    admin = partial(of_django(ward.office).get, reverse("plain:records_proposal_changelist"))
+    rounds = min(ROUNDS, ward.most_rounds)
+    for words, (user, url) in _pages(ward).items():
+        page = partial(Visitor(user).get, url)
+        yield timed(f"{words}／素の管理画面の一覧", page, admin, target=TO_ADMIN, rounds=rounds)
+
+
+def _pages(ward: BenchWard) -> dict[str, tuple[User, str]]:
+    """Who opens what."""
+    clerk, office, home = ward.clerk, ward.office, reverse("home")
+    head = User.objects.get(assignments__role=Role.HEAD, assignments__department=ward.draft.proposal.department)
+    secretariat, auditor = (
+        User.objects.filter(assignments__role=role).earliest("pk") for role in (Role.SECRETARIAT, Role.AUDITOR)
+    )
+    accepted = Proposal.objects.filter(status=Status.ACCEPTED).earliest("pk")
+    return {
+        "はじめの画面（所管課の担当）": (clerk, home),
+        "はじめの画面（所管課の課長）": (head, home),
+        "はじめの画面（情報公開課）": (office, home),
+        "はじめの画面（審議会事務局）": (secretariat, home),
+        "はじめの画面（監査）": (auditor, home),
+        "記録票の編集": (clerk, reverse("edit_record", args=[LINKAGE, ward.draft.pk])),
+        "案件の審査": (office, reverse("view_proposal", args=[accepted.pk])),
+        "期限の暦": (office, reverse("due_calendar")),
+        "情報の流れ": (office, reverse("flow_map")),
+        "運用状況": (office, reverse("annual_report")),
+        "審議会の会議": (secretariat, Meeting.objects.latest("pk").get_absolute_url()),
+        "公表の業務登録": (office, reverse("public_register", args=["activities"])),
+    }

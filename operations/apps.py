@@ -1,0 +1,8 @@
+from django.apps import AppConfig
+
+
+class OperationsConfig(AppConfig):
+    """Running a server: backup and restore, the full export, the database move, health checks."""
+
+    name = "operations"
+    verbose_name = "運用管理"

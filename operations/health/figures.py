@@ -1,0 +1,29 @@
+"""稼働の数字: what waits or went wrong in the background, and when the ward was last backed up and its trail proved."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.db.models import Count
+
+from audits.models import TrailCheck
+from notices.models import SETTLED, Job, JobState
+from operations.backups import archives
+
+
+@dataclass(frozen=True)
+class Figures:
+    """稼働の数字 of one moment; `backup` and `check` are None before the first."""
+
+    jobs: dict[JobState, int]
+    backup: datetime | None
+    check: TrailCheck | None
+
+
+def read() -> Figures:
+    """Two statements."""
+    counted = dict(Job.objects.order_by().values_list("state").annotate(Count("pk")))
+    return Figures(
+        jobs={state: counted.get(state, 0) for state in JobState if state not in SETTLED},
+        backup=archives.last_made(),
+        check=TrailCheck.objects.last(),
+    )

@@ -1,0 +1,45 @@
+"""控えを作る: database and stored files in one encrypted file (docs/backups.md)."""
+
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import CommandError
+from django.db import DatabaseError
+from django.utils import timezone
+
+from common.commands import ProjectCommand
+from history.errors import DomainError
+from operations.backups import archives
+from operations.backups.errors import NotWhole
+from operations.stopping import tidy_on_term
+
+
+class Command(ProjectCommand):
+    """控えを作る。 Exit codes: 0 made; 1 failed (nothing half-written stays), or made and not whole; 2 wrong call."""
+
+    help = "データベースと保管したファイルの控えを、暗号化したひとつのファイルに作ります。動いているあいだに行えます。"
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """Where, for whose keys, how many stay."""
+        parser.add_argument("folder", type=Path, help="控えを置くフォルダー")
+        parser.add_argument(
+            "--to", action="append", required=True, metavar="KEY", help="開けられる人の公開鍵（age1…）。いくつでも"
+        )
+        parser.add_argument("--keep", type=int, metavar="N", help="新しい順にN個を残し、ほかの控えを消す")
+        parser.add_argument("--rehearse", action="store_true", help="使い捨ての場所に試しに戻し、履歴を検証する")
+
+    @tidy_on_term()
+    def handle(self, *args: Any, folder: Path, to: list[str], keep: int | None, rehearse: bool, **options: Any) -> None:
+        """The path of the new file."""
+        if not folder.is_dir():
+            raise CommandError(f"フォルダー {folder} がありません。先に作成してください。", returncode=2)
+        if keep is not None and keep < 1:
+            raise CommandError("--keep には1以上の数を指定してください。", returncode=2)
+        try:
+            done = archives.write(folder, to, timezone.localtime(), keep=keep, rehearse=rehearse)
+        except NotWhole as lost:
+            raise CommandError(str(lost)) from lost
+        except (DatabaseError, DomainError, OSError) as refusal:
+            raise CommandError(f"控えを作れませんでした。{refusal}") from refusal
+        self.stdout.write(str(done))

@@ -1,0 +1,46 @@
+"""控えを戻す: into an empty place, brought up to date, and proved (docs/backups.md)."""
+
+import tempfile
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import Any
+
+from django.core.management import call_command
+from django.core.management.base import BaseCommand, CommandError
+from django.db import DatabaseError
+
+from files.checking import missing_contents
+from history import casekeys
+from history.errors import DomainError
+from operations.backups import archives
+from operations.stopping import tidy_on_term
+
+
+class Command(BaseCommand):
+    """控えを戻す。 Exit codes: 0 restored and proved, 1 refused, or restored and not whole, 2 wrong call."""
+
+    help = "控えを、空のデータベースとフォルダーに戻し、履歴と保管したファイルを検証します。"
+    requires_system_checks = []
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """The file, and the key that opens it."""
+        parser.add_argument("backup", type=Path, help="backup が作ったファイル")
+        parser.add_argument("--identity", type=Path, required=True, help="age の秘密鍵のファイル")
+
+    @tidy_on_term()
+    def handle(self, *args: Any, backup: Path, identity: Path, **options: Any) -> None:
+        """What was found."""
+        try:
+            anchor = archives.read(backup, identity)
+        except (DatabaseError, DomainError, OSError) as refusal:
+            raise CommandError(f"控えを戻せませんでした。{refusal}") from refusal
+        call_command("migrate", interactive=False, verbosity=0, skip_checks=False)  # refuses one of a later version
+        with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
+            file.write(anchor)
+            file.flush()
+            call_command("verify_history", anchor=Path(file.name), stdout=self.stdout)
+        if closed := casekeys.count_unopened():  # no failure: a rehearsal does without the ward's keys
+            self.stdout.write(f"注意：いまの区の鍵（CASE_KEYS）では、案件の鍵のうち{closed:,}件を開けません。")
+        if lost := missing_contents():
+            names = "、".join(lost[:5])
+            raise CommandError(f"控えは戻しましたが、内容のないファイルが{len(lost):,}件あります：{names}")

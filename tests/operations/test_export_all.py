@@ -1,0 +1,128 @@
+"""すべての書き出し: whoever leaves takes every row and file along, can read them, and carries no secret out."""
+
+import csv
+import json
+import subprocess
+from io import StringIO
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+from django.apps import apps
+from django.conf import settings
+from django.core.management import CommandError, call_command
+from django.db.models import JSONField, QuerySet
+
+from common.tables.guards import unguard
+from files.kinds import FileType
+from files.services import store
+from files.storage import place_of
+from files.storage import store as storage
+from history.links import Link
+from history.sealed import SealedField
+from history.writing import SYSTEM
+from operations.leaving.tables import LEFT_OUT
+from records.papers import attaching
+from tests.disclosures.factories import PERSON, SUBJECT, received
+from tests.files.conftest import SAMPLES
+from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory
+
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+PICTURE = SAMPLES[FileType.PNG]
+HASH = "argon2$the-hash-of-a-password"
+
+
+@pytest.fixture
+def stored():
+    """A ward with a person, a request, a file, and a name that a spreadsheet would calculate."""
+    UserFactory(password=HASH)
+    DepartmentFactory(name="=1+1", parent=OrganFactory(name="「区長」,\n'改行'"))
+    received()
+    return store("はじめの画面.png", PICTURE, purpose=attaching.PURPOSE, actor=SYSTEM)
+
+
+def exported(folder, *options):
+    """The parts of the archive by their names."""
+    path = folder / "ward.zip"
+    call_command("export_all", path, *options, stdout=StringIO())
+    assert [one.name for one in folder.iterdir()] == ["ward.zip"]
+    with ZipFile(path) as archive:
+        return {name: archive.read(name) for name in archive.namelist()}
+
+
+def rows_of(part):
+    """A table as another program reads it, by what はじめに.txt says."""
+    read = csv.DictReader(StringIO(part.decode("utf-8-sig"), newline=""))
+    return [{name: unguard(cell) for name, cell in row.items()} for row in read]
+
+
+def value_of(field, cell):
+    """What a cell says, in the terms of its column."""
+    if cell == "" and field.null:
+        return None
+    kind = field.target_field if field.is_relation else field
+    return json.loads(cell) if isinstance(kind, JSONField) else kind.to_python(cell)
+
+
+def ours():
+    """Every table of the project's own applications but those that are left out with a reason."""
+    own = {app.label for app in apps.get_app_configs() if Path(app.path).parent == Path(settings.BASE_DIR)}
+    models = apps.get_models(include_auto_created=True)
+    return [m for m in models if m._meta.app_label in own and m._meta.label not in LEFT_OUT]
+
+
+def test_every_row_of_every_table_comes_back_from_the_files(stored, tmp_path):
+    parts = exported(tmp_path)
+    counts = {row["表"]: int(row["行数"]) for row in rows_of(parts["tables.csv"])}
+    assert counts == {model._meta.db_table: QuerySet(model).count() for model in ours()}
+    for model in ours():
+        fields = [field for field in model._meta.concrete_fields if field.name != "password"]
+        open_fields = [f for f in fields if not isinstance(f, SealedField) and (model, f.name) != (Link, "content")]
+        read = [
+            tuple(value_of(field, row[field.column]) for field in open_fields)
+            for row in rows_of(parts[f"tables/{model._meta.db_table}.csv"])
+        ]
+        names = [field.attname for field in open_fields]
+        assert read == list(QuerySet(model).order_by("pk").values_list(*names)), model
+
+
+def test_the_schema_names_every_column_and_where_each_key_leads(stored, tmp_path):
+    parts = exported(tmp_path)
+    schema = rows_of(parts["columns.csv"])
+    for name in (name for name in parts if name.startswith("tables/")):
+        header = next(csv.reader(StringIO(parts[name].decode("utf-8-sig"))))
+        assert [row["列"] for row in schema if row["表"] == Path(name).stem] == header
+    told = {(row["表"], row["列"]): row for row in schema}
+    assert all(row["列の名称"] and row["型"] for row in schema)
+    leads_to = {(row["参照先の表"], row["参照先の列"]) for row in schema if row["参照先の表"]}
+    assert leads_to - set(told) == {("history_casekey", "id")}
+    assert told["organization_department", "parent_id"]["参照先の表"] == "organization_department"
+    assert "draft＝下書き" in told["records_proposal", "status"]["値の意味"]
+    assert "health＝心身健康" in told["records_historicaloutofpurposeuseversion", "kinds"]["値の意味"]
+
+
+def test_nothing_secret_leaves_but_requesters_for_who_asks_for_them(stored, tmp_path):
+    secrets = [HASH, *PERSON.values(), SUBJECT, "gAAAA"]  # so begins every encrypted text
+    whole = "\n".join(part.decode("utf-8", "replace") for part in exported(tmp_path).values())
+    assert [secret for secret in secrets if secret in whole] == []
+    (tmp_path / "ward.zip").unlink()
+    parts = exported(tmp_path, "--open-sealed")
+    for table in ("disclosures_requesteridentity", "disclosures_historicalrequesteridentity"):
+        (person,) = rows_of(parts[f"tables/{table}.csv"])
+        assert {name: person[name] for name in PERSON} == PERSON
+    assert HASH not in "\n".join(part.decode("utf-8", "replace") for part in parts.values())
+
+
+def test_files_are_there_with_checksums_and_a_lost_one_is_told(stored, tmp_path):
+    parts = exported(tmp_path)
+    assert parts[f"files/{stored.digest}.png"] == PICTURE
+    with ZipFile(tmp_path / "ward.zip") as archive:
+        archive.extractall(tmp_path / "unpacked")
+    checked = subprocess.run(["sha256sum", "--check", "--strict", "SHA256SUMS"], cwd=tmp_path / "unpacked", check=False)
+    assert (checked.returncode, parts["SHA256SUMS"].count(b"\n")) == (0, len(parts) - 1)
+    with pytest.raises(CommandError, match="すでにある"):
+        call_command("export_all", tmp_path / "ward.zip")
+    storage().delete(place_of(stored.digest))
+    with pytest.raises(CommandError, match=stored.digest):
+        call_command("export_all", tmp_path / "second.zip", stdout=StringIO())
+    assert (tmp_path / "second.zip").exists()

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 from django.apps import apps
 
-from organization.grants import ANY, Rule, Scope
 from organization.models.users import Role
 from organization.permissions import PARTS, PUBLIC_PAGES
+from organization.permissions.grants import ANY, Rule, Scope
 
 HEAD = """# 権限表 / Who may do what
 
-Written by `bin/manage permission_matrix` from `organization/permissions.py`, the one table that pages, lists, buttons,
+Written by `bin/manage permission_matrix` from `organization/permissions/`, the one table that pages, lists, buttons,
 downloads and commands ask ([decisions/0003](decisions/0003-permission-table.md)).
 The code is also the page's URL name and the word of the trail. Roles are held for a department and a period (担当).
 

@@ -6,7 +6,6 @@ import pytest
 from django.test import Client
 from django.urls import NoReverseMatch, URLPattern, URLResolver, get_resolver, reverse
 
-from organization.council_permissions import COUNCILS
 from organization.models import Role
 from organization.permissions import (
     FILES,
@@ -19,6 +18,7 @@ from organization.permissions import (
     RULES,
     SURVEYS,
 )
+from organization.permissions.councils import COUNCILS
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 
 pytestmark = pytest.mark.django_db

@@ -1,0 +1,23 @@
+"""Rules for importing registers."""
+
+from organization.models.users import Role
+from organization.permissions.grants import Rule, page, ward
+
+# Registers from and to files; exchange.registers says what a register asks beside.
+_IMPORT = {role: ward() for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)}
+# One that stands as being written may be looked at again once its process has died; the service asks that.
+_LOOK = {role: ward("uploaded", "ready", "wrong", "refused", "applying") for role in (Role.OFFICE, Role.ADMIN)}
+EXCHANGE = {
+    "import_list": page("取込みの一覧", Role.OFFICE, Role.ADMIN),
+    "import_register": Rule("台帳の取込み", _IMPORT, needs_reason=True),
+    "blank_table": Rule("取込みのひな型", _IMPORT),
+    "view_importrun": Rule("取込みの内容を見る", _IMPORT),
+    "view_import": Rule("取込みの内容", _IMPORT),
+    "import_errors": Rule("取込みの誤りの一覧", _IMPORT),
+    "check_import": Rule("取込みの確認", _LOOK),
+    "confirm_import": Rule("取込みの確定", {role: ward("ready") for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)}),
+    "cancel_import": Rule(
+        "取込みの取りやめ",
+        {role: ward("uploaded", "ready", "wrong", "refused", "applying") for role in (Role.OFFICE, Role.ADMIN)},
+    ),
+}

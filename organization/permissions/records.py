@@ -1,0 +1,234 @@
+"""Rules for proposals and their records (案件, 記録票), inquiries and supervision."""
+
+from organization.models.users import Role
+from organization.permissions.grants import STAFF, Grant, Rule, Scope, own, page, ward
+from organization.permissions.states import (
+    ACCEPTED,
+    AWAITING_HEAD,
+    DRAFT,
+    LEFT_THE_DEPARTMENT,
+    OPEN,
+    REJECTED,
+    SCHEDULED,
+    SETTLED,
+    SUBMITTED,
+    WAITING,
+)
+
+_SEE_PROPOSAL = {
+    Role.CLERK: Grant(Scope.OWN_OR_SHARED),
+    Role.HEAD: Grant(Scope.OWN_OR_SHARED),
+    Role.OFFICE: ward(),
+    # A draft withdrawn before it was ever submitted never left its department.
+    Role.IT: Grant(Scope.ONCE_SUBMITTED, frozenset(LEFT_THE_DEPARTMENT)),
+    Role.SECRETARIAT: ward(*WAITING, *SETTLED, REJECTED),
+    Role.AUDITOR: ward(),
+    Role.SYSTEM: ward(),
+}
+# Records that have been in force are open to all staff, those of open proposals as the proposal itself.
+_SEE_RECORD = {
+    **_SEE_PROPOSAL,
+    **{role: Grant(Scope.OWN_OR_SHARED, besides=_SEE_PROPOSAL[role]) for role in (Role.IT, Role.SECRETARIAT)},
+    Role.ADMIN: Grant(Scope.OWN_OR_SHARED),
+}
+
+
+def _council(*states: str) -> dict[Role, Grant]:
+    """What the office, the secretariat and the system do with the files that wait for the council."""
+    return {role: ward(*states) for role in (Role.OFFICE, Role.SECRETARIAT, Role.SYSTEM)}
+
+
+_WRITE = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT)}
+_ANSWER_CHECK = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT, AWAITING_HEAD)}
+RECORDS = {
+    "proposal_list": page("案件の一覧", *[role for role in STAFF if role != Role.ADMIN]),
+    "linkage_list": page("電算結合の一覧"),
+    "out_of_purpose_list": page("目的外利用の一覧"),
+    "outsourcing_list": page("外部委託の一覧"),
+    "provision_list": page("外部提供の一覧"),
+    "flow_map": page("情報の流れ"),
+    "partner_list": page("相手方の一覧"),
+    "view_partner": page("相手方を見る"),
+    "create_partner": Rule(
+        "相手方の登録", {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
+    ),
+    "edit_partner": Rule("相手方の編集", {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward()}),
+    "criterion_list": page("審議会事前一括承認基準"),
+    "view_proposal": Rule("案件を見る", _SEE_PROPOSAL),
+    "proposal_history": Rule("案件の履歴を見る", _SEE_PROPOSAL),
+    "view_linkageversion": Rule("電算結合記録票を見る", _SEE_RECORD),
+    "view_outofpurposeuseversion": Rule("目的外利用記録票を見る", _SEE_RECORD),
+    "view_outsourcingversion": Rule("外部委託記録票を見る", _SEE_RECORD),
+    "view_provisionversion": Rule("外部提供記録票を見る", _SEE_RECORD),
+    "print_record": Rule("記録票の印刷", _SEE_RECORD),
+    "print_records": page("記録票のまとめた印刷"),
+    "create_proposal": Rule("案件の起案", {Role.CLERK: own(), Role.HEAD: own(), Role.SYSTEM: ward()}),
+    "edit_proposal": Rule("案件の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    # The number comes from the ward's document system, before or after the decision.
+    "number_proposal": Rule(
+        "文書番号・保存年限の記入",
+        {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(*LEFT_THE_DEPARTMENT), Role.SYSTEM: ward()},
+    ),
+    "filing_text": Rule("起案文", _SEE_PROPOSAL),
+    "export_filing_text": Rule("起案文の書出し（テキスト）", _SEE_PROPOSAL),
+    "export_filing_word": Rule("起案文の書出し（Word）", _SEE_PROPOSAL),
+    "add_record": Rule("記録票の追加", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "remove_record": Rule("記録票の取りやめ", _WRITE),
+    "autosave_record": Rule("下書きの自動保存", _WRITE),
+    "discard_buffer": Rule("書きかけの破棄", _WRITE),
+    "edit_record": Rule("記録票の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "view_paper": Rule("資料を見る", _SEE_PROPOSAL),
+    "print_paper": Rule("資料の印刷", _SEE_PROPOSAL),
+    "export_paper": Rule("資料の書出し（Word）", _SEE_PROPOSAL),
+    "create_paper": Rule("資料の追加", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "edit_paper": Rule("資料の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "autosave_paper": Rule("資料の自動保存", _WRITE),
+    "discard_paper_buffer": Rule("資料の書きかけの破棄", _WRITE),
+    "remove_paper": Rule("資料の取りやめ", _WRITE),
+    "view_attachment": Rule("添付資料を見る", _SEE_PROPOSAL),
+    "edit_attachment": Rule("添付資料の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "own_attachment": Rule("添付資料を資料だけのものにする", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "attach_policies": Rule("相手方の文書の添付", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "view_checklist": Rule("チェックリストを見る", _SEE_PROPOSAL),
+    "edit_checklist": Rule("チェックリストの記入", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "print_checklist": Rule("チェックリストの印刷", _SEE_PROPOSAL),
+    "proposal_checks": Rule("提出前の点検を見る", _SEE_PROPOSAL),
+    # The department answers what is asked of its file; the head also while the file waits for approval.
+    "answer_check": Rule("点検への答え（該当なし）", _ANSWER_CHECK),
+    "take_back_answer": Rule("点検への答えの取消し", _ANSWER_CHECK),
+    # Whoever may write them reads them while the file is looked through; then whoever sees the file.
+    "comment_on_proposal": Rule("らんへのコメント", {Role.HEAD: own(AWAITING_HEAD), Role.OFFICE: ward(SUBMITTED)}),
+    "answer_comments": Rule("コメントへの対応", _WRITE),
+    "keep_templates": Rule("空欄の書式の引継ぎ", {Role.SYSTEM: ward(DRAFT)}),
+    "request_approval": Rule("課長の確認に出す", {Role.CLERK: own(DRAFT), Role.SYSTEM: ward(DRAFT)}),
+    "submit_proposal": Rule("自ら起案した案件の提出", {Role.HEAD: own(DRAFT)}),
+    "approve_proposal": Rule("課長承認", {Role.HEAD: own(AWAITING_HEAD), Role.SYSTEM: ward(AWAITING_HEAD)}),
+    "send_back_proposal": Rule("課内での差戻し", {Role.HEAD: own(AWAITING_HEAD)}, needs_reason=True),
+    "confirm_provision": Rule(
+        "提供課の確認",
+        {
+            Role.CLERK: Grant(Scope.PROVIDER, frozenset({SUBMITTED})),
+            Role.HEAD: Grant(Scope.PROVIDER, frozenset({SUBMITTED})),
+            Role.SYSTEM: ward(SUBMITTED),
+        },
+    ),
+    "object_to_provision": Rule(
+        "提供課の異議",
+        {
+            Role.CLERK: Grant(Scope.PROVIDER, frozenset({SUBMITTED})),
+            Role.HEAD: Grant(Scope.PROVIDER, frozenset({SUBMITTED})),
+        },
+        needs_reason=True,
+    ),
+    "return_proposal": Rule("差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True),
+    "accept_proposal": Rule("受理", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}),
+    # 付議 and what comes of it: from the agenda and the outcomes of a meeting; decision and report also by hand.
+    "schedule_proposal": Rule("付議", _council(ACCEPTED)),
+    "unschedule_proposal": Rule("付議の取りやめ", _council(SCHEDULED)),
+    "report_instead": Rule("諮問から報告への変更", _council(*WAITING)),
+    "decide_proposal": Rule("審議会の決定の記入", _council(*WAITING)),
+    "report_proposal": Rule("審議会への報告の記入", _council(*WAITING)),
+    "reject_proposal": Rule("審議会の不承認の記入", _council(*WAITING), needs_reason=True),
+    "undo_decision": Rule("結果の取消し", _council(*WAITING, *SETTLED, REJECTED), needs_reason=True),
+    "withdraw_proposal": Rule(
+        "取下げ",
+        {Role.CLERK: own(*OPEN), Role.HEAD: own(*OPEN), Role.OFFICE: ward(SUBMITTED, *WAITING)},
+        needs_reason=True,
+    ),
+    "revise_record": Rule(
+        "記録の変更の起案",
+        {
+            Role.CLERK: own(*SETTLED, *WAITING),
+            Role.HEAD: own(*SETTLED, *WAITING),
+            Role.SYSTEM: ward(*SETTLED, *WAITING),
+        },
+        needs_reason=True,
+    ),
+    "end_record": Rule(
+        "記録の終了の起案",
+        {
+            Role.CLERK: own(*SETTLED, *WAITING),
+            Role.HEAD: own(*SETTLED, *WAITING),
+            Role.SYSTEM: ward(*SETTLED, *WAITING),
+        },
+        needs_reason=True,
+    ),
+    # Asked of the business: the office, which abolishes it, prepares the file for its department.
+    "end_activity_records": Rule(
+        "業務の記録をまとめた終了の起案",
+        {Role.CLERK: own("registered"), Role.HEAD: own("registered"), Role.OFFICE: ward("registered")},
+        needs_reason=True,
+    ),
+    "edit_end": Rule("終了の編集", _WRITE),
+    "copy_proposal": Rule("前回の案件からの起案", {Role.CLERK: own(), Role.HEAD: own()}),
+    "correct_record": Rule("正誤（決定後の訂正）", {Role.OFFICE: ward(*SETTLED, *WAITING)}, needs_reason=True),
+    "correct_paper": Rule("資料の正誤", {Role.OFFICE: ward(*SETTLED)}, needs_reason=True),
+    # What a 変更 under way copied with the slip in it; a part of these two.
+    "carry_correction": Rule("変更前の正誤の引継ぎ", {Role.OFFICE: ward(*OPEN)}, needs_reason=True),
+}
+
+# 照会: seen by those who may see the file and have a hand in it. The states of an answer are the parties it waits for.
+_SEE_INQUIRY = {
+    Role.CLERK: Grant(Scope.OWN_OR_SHARED),
+    Role.HEAD: Grant(Scope.OWN_OR_SHARED),
+    Role.OFFICE: ward(),
+    Role.IT: Grant(Scope.TECHNICAL),
+    Role.AUDITOR: ward(),
+    Role.SYSTEM: ward(),
+}
+_HAVE_A_HAND = {role: _SEE_INQUIRY[role] for role in (Role.CLERK, Role.HEAD, Role.OFFICE, Role.IT)}
+_ASK = frozenset([*OPEN, *SETTLED, REJECTED])
+INQUIRIES = {
+    "ask_inquiry": Rule(
+        "照会",
+        {
+            Role.CLERK: Grant(Scope.OWN_OR_SHARED, _ASK),
+            Role.HEAD: Grant(Scope.OWN_OR_SHARED, _ASK),
+            Role.OFFICE: ward(SUBMITTED, *WAITING, *SETTLED, REJECTED),
+            Role.IT: Grant(Scope.ONCE_SUBMITTED, frozenset([SUBMITTED, *WAITING, *SETTLED, REJECTED])),
+        },
+    ),
+    "view_inquiry": Rule("照会を見る", _SEE_INQUIRY),
+    "answer_inquiry": Rule(
+        "照会への回答",
+        {
+            Role.CLERK: Grant(Scope.ADDRESSED),
+            Role.HEAD: Grant(Scope.ADDRESSED),
+            Role.OFFICE: ward("office"),
+            Role.IT: Grant(Scope.TECHNICAL, frozenset({"it"})),
+        },
+    ),
+    # Only the side that asked may; the service knows which one that is.
+    "ask_again": Rule("再度の照会", _HAVE_A_HAND),
+    "close_inquiry": Rule("照会の終了", _HAVE_A_HAND),
+}
+RECORDS |= INQUIRIES
+
+# 監督: of what is in force, or was; complaints are not for all staff.
+_SEE_SUPERVISION = {
+    Role.CLERK: own(),
+    Role.HEAD: own(),
+    **{role: ward() for role in (Role.OFFICE, Role.IT, Role.SECRETARIAT, Role.AUDITOR, Role.SYSTEM)},
+}
+_IN_FORCE = [*SETTLED, *WAITING]
+SUPERVISION = {
+    "supervision": Rule("監督の記録", _SEE_SUPERVISION),
+    "view_supervisionentry": Rule("監督の記録を見る", _SEE_SUPERVISION),
+    "add_supervision": Rule(
+        "監督の記録の追加",
+        {
+            Role.CLERK: own(*_IN_FORCE),
+            Role.HEAD: own(*_IN_FORCE),
+            Role.OFFICE: ward(*_IN_FORCE),
+            Role.SYSTEM: ward(*_IN_FORCE),
+        },
+    ),
+    "correct_supervision": Rule(
+        "監督の記録の訂正", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward()}, needs_reason=True
+    ),
+    "supervision_list": page("検証がまだの委託・結合", Role.OFFICE, Role.AUDITOR),
+}
+RECORDS |= SUPERVISION
+
+# 期間の終わり: the question goes to the department, the answer comes from it.
+RECORDS["answer_ending"] = Rule("事業の継続の確認", {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE)})

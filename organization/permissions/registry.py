@@ -1,0 +1,119 @@
+"""Rules for activities (業務登録) and personal information files (個人情報ファイル)."""
+
+from organization.models.users import Role
+from organization.permissions.grants import DEPARTMENT, Grant, Rule, Scope, own, page, ward
+from organization.permissions.states import (
+    DRAFT,
+    SUBMITTED,
+)
+
+_SEE_ACTIVITY = {
+    **{role: Grant(Scope.OWN_OR_SHARED) for role in [*DEPARTMENT, Role.IT, Role.SECRETARIAT, Role.ADMIN]},
+    Role.OFFICE: ward(),
+    Role.AUDITOR: ward(),
+    Role.SYSTEM: ward(),
+}
+# The office takes no draft away from its department; what was submitted, it may.
+_WITHDRAW = {
+    Role.CLERK: own(DRAFT, SUBMITTED),
+    Role.HEAD: own(DRAFT, SUBMITTED),
+    Role.OFFICE: ward(SUBMITTED),
+    Role.SYSTEM: ward(DRAFT, SUBMITTED),
+}
+REGISTRY = {
+    "activity_list": page("業務登録の一覧"),
+    "view_activity": Rule("業務登録を見る", _SEE_ACTIVITY),
+    "view_activityversion": Rule("業務登録票を見る", _SEE_ACTIVITY),
+    "activity_history": Rule("業務登録の履歴を見る", _SEE_ACTIVITY),
+    "print_activity": Rule("業務登録票の印刷", _SEE_ACTIVITY),
+    "print_activities": page("業務登録票のまとめた印刷"),
+    "attach_activity_scan": Rule(
+        "業務登録の写しの添付",
+        {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(), Role.SYSTEM: ward()},
+    ),
+    "remove_activity_scan": Rule(
+        "業務登録の写しの取りはずし",
+        {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward()},
+        needs_reason=True,
+    ),
+    "registration_status": page("登録状況"),
+    "view_impact": page("影響一覧"),
+    "print_impact": page("影響一覧の印刷"),
+    "create_activity": Rule(
+        "業務登録の起案", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
+    ),
+    "edit_activity": Rule("業務登録の編集", {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT)}),
+    "edit_collecting_forms": Rule(
+        "帳票の編集",
+        {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)},
+    ),
+    "submit_activity": Rule(
+        "業務登録の提出",
+        {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)},
+    ),
+    "return_activity": Rule("業務登録の差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True),
+    "withdraw_activity": Rule("業務登録の取下げ", _WITHDRAW, needs_reason=True),
+    "register_activity": Rule("業務の登録", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}),
+    "revise_activity": Rule(
+        "業務登録の変更の起案",
+        {Role.CLERK: own("registered"), Role.HEAD: own("registered"), Role.OFFICE: ward("registered")},
+        needs_reason=True,
+    ),
+    "abolish_activity": Rule(
+        "業務の廃止", {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")}, needs_reason=True
+    ),
+}
+
+_DRAFT_FILE = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)}
+_COUNT_FILE = {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
+_PUBLISH_FILE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
+# 個人情報ファイル is seen as 業務登録: registered ones by all staff.
+FILES = {
+    "personal_file_list": page("個人情報ファイルの一覧"),
+    "view_personalfile": Rule("個人情報ファイルを見る", _SEE_ACTIVITY),
+    "view_personalfileversion": Rule("個人情報ファイルの登録を見る", _SEE_ACTIVITY),
+    "personal_file_history": Rule("個人情報ファイルの履歴を見る", _SEE_ACTIVITY),
+    "print_file_entry": Rule("単票の印刷", _SEE_ACTIVITY),
+    "print_file_entries": page("単票のまとめた印刷"),
+    "attach_file_scan": Rule("個人情報ファイルの写しの添付", {**_DRAFT_FILE, Role.OFFICE: ward(), Role.SYSTEM: ward()}),
+    "remove_file_scan": Rule(
+        "個人情報ファイルの写しの取りはずし",
+        {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward()},
+        needs_reason=True,
+    ),
+    "create_personal_file": Rule("個人情報ファイルの起案", _COUNT_FILE),
+    "edit_personal_file": Rule("個人情報ファイルの編集", _DRAFT_FILE),
+    "submit_personal_file": Rule("個人情報ファイルの提出", _DRAFT_FILE),
+    "return_personal_file": Rule("個人情報ファイルの差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True),
+    "withdraw_personal_file": Rule("個人情報ファイルの取下げ", _WITHDRAW, needs_reason=True),
+    "register_personal_file": Rule(
+        "個人情報ファイルの登録", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}
+    ),
+    "revise_personal_file": Rule(
+        "個人情報ファイルの変更の起案",
+        {Role.CLERK: own("registered"), Role.HEAD: own("registered"), Role.OFFICE: ward("registered")},
+        needs_reason=True,
+    ),
+    # The department that took over knows best which files are its own; nothing but the names can change.
+    "rename_file_section": Rule(
+        "所管課の名称の改め",
+        {
+            Role.CLERK: own("registered"),
+            Role.HEAD: own("registered"),
+            Role.OFFICE: ward("registered"),
+            Role.SYSTEM: ward("registered"),
+        },
+        needs_reason=True,
+    ),
+    "abolish_personal_file": Rule(
+        "個人情報ファイルの廃止",
+        {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")},
+        needs_reason=True,
+    ),
+    "count_personal_file": Rule("本人の数の記入", _COUNT_FILE),
+    "correct_file_count": Rule("本人の数の訂正", _COUNT_FILE, needs_reason=True),
+    "publish_file_entry": Rule("個人情報ファイル簿への掲載", _PUBLISH_FILE),
+    "correct_file_entry": Rule("個人情報ファイル簿の修正", _PUBLISH_FILE),
+    "remove_file_entry": Rule("個人情報ファイル簿からの消除", _PUBLISH_FILE, needs_reason=True),
+    "correct_entry_days": Rule("公表日・修正日・消除日の訂正", _PUBLISH_FILE, needs_reason=True),
+}

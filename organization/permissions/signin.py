@@ -1,0 +1,28 @@
+"""Rules for sign-in settings and changes of access."""
+
+from organization.models.users import Role
+from organization.permissions.grants import Rule, page, ward
+
+# One's own sign-in; the names that begin with mfa_ are those by which django-allauth leads to its pages.
+SIGN_IN = {
+    "mfa_index": page("ログインの設定"),
+    "end_sessions": page("ほかの端末のログアウト"),
+    "mfa_activate_totp": page("認証アプリの登録"),
+    "mfa_deactivate_totp": page("認証アプリの取りはずし"),
+    "mfa_view_recovery_codes": page("回復コード"),
+    "mfa_generate_recovery_codes": page("回復コードの作りなおし"),
+    "mfa_add_webauthn": page("パスキーの登録"),
+    "mfa_remove_webauthn": page("パスキーの取りはずし"),
+    "restore_sign_in": Rule("ログインの回復", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
+}
+
+ACCESS_CHANGES = {
+    "access_change_list": page("権限の変更の一覧", Role.ADMIN, Role.OFFICE, Role.AUDITOR),
+    "view_accesschange": page("権限の変更を見る", Role.ADMIN, Role.OFFICE, Role.AUDITOR),
+    "change_credentials": Rule(
+        "他人のパスワード・二段階認証の変更", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True
+    ),
+    "request_access_change": Rule("権限の変更の申請", {Role.ADMIN: ward()}, needs_reason=True),
+    "approve_access_change": Rule("権限の変更の承認", {Role.ADMIN: ward("pending")}),
+    "reject_access_change": Rule("権限の変更の却下・取下げ", {Role.ADMIN: ward("pending")}),
+}

@@ -1,0 +1,12 @@
+"""The status codes that grants name. The apps that define them are above this one."""
+
+DRAFT = "draft"
+AWAITING_HEAD = "awaiting_head"
+SUBMITTED = "submitted"
+ACCEPTED = "accepted"
+SCHEDULED = "scheduled"
+REJECTED = "rejected"
+WAITING = [ACCEPTED, SCHEDULED]
+OPEN = [DRAFT, AWAITING_HEAD, SUBMITTED, *WAITING]
+SETTLED = ["decided", "reported", "notified"]
+LEFT_THE_DEPARTMENT = [SUBMITTED, *WAITING, *SETTLED, REJECTED, "withdrawn"]

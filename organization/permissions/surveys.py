@@ -1,0 +1,31 @@
+"""Rules for the yearly survey (状況調査)."""
+
+from organization.models.users import Role
+from organization.permissions.grants import Rule, own, page, ward
+from organization.permissions.states import (
+    DRAFT,
+    SUBMITTED,
+)
+
+_READ_SURVEYS = {Role.OFFICE: ward(), Role.AUDITOR: ward(), Role.SYSTEM: ward()}
+_SEE_SURVEY_SHEET = {**_READ_SURVEYS, Role.CLERK: own(), Role.HEAD: own()}
+_RUN_SURVEY = {Role.OFFICE: ward("open"), Role.SYSTEM: ward("open")}
+_ANSWER_SURVEY = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.SYSTEM: ward(DRAFT)}
+# 状況調査: the office runs it, each department answers its own sheet.
+SURVEYS = {
+    "survey_list": page("状況調査の一覧", Role.OFFICE, Role.AUDITOR),
+    "view_survey": Rule("状況調査を見る", _READ_SURVEYS),
+    "survey_row_list": Rule("状況調査の行の一覧", _READ_SURVEYS),
+    "open_survey": Rule("状況調査の開始", {Role.OFFICE: ward(), Role.SYSTEM: ward()}),
+    "refresh_survey": Rule("状況調査の対象の読み直し", _RUN_SURVEY),
+    "remind_survey": Rule("状況調査の督促", _RUN_SURVEY),
+    "close_survey": Rule("状況調査の締切り", _RUN_SURVEY),
+    "move_survey_due": Rule("状況調査の回答期限の変更", _RUN_SURVEY, needs_reason=True),
+    "reopen_survey": Rule("状況調査の締切りの取消し", {Role.OFFICE: ward("closed")}, needs_reason=True),
+    "survey_sheet_list": page("自課の状況調査票の一覧", Role.CLERK, Role.HEAD),
+    "view_surveysheet": Rule("状況調査票を見る", _SEE_SURVEY_SHEET),
+    "print_survey_sheet": Rule("状況調査票の印刷", _SEE_SURVEY_SHEET),
+    "answer_survey": Rule("状況調査の回答", _ANSWER_SURVEY),
+    "submit_survey": Rule("状況調査票の提出", _ANSWER_SURVEY),
+    "return_survey": Rule("状況調査票の返却", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True),
+}

@@ -8,15 +8,15 @@ from django.db.models import QuerySet
 from organization.models import Assignment, User
 
 if TYPE_CHECKING:
-    from exchange.registers import Register
+    from exchange.resources import RegisterResource
 
 
-def whole(register: "Register", rows: QuerySet) -> tuple[list[str], Iterable[Sequence[Any]]]:
+def whole(resource: "type[RegisterResource]", rows: QuerySet) -> tuple[list[str], Iterable[Sequence[Any]]]:
     """The columns of the register, and the cells of the list's rows in their order.
 
     The statements grow with the register's batches, not with its rows.
     """
-    dataset = register.resource().export(_of_register(rows))
+    dataset = resource().export(_of_register(rows))
     return list(dataset.headers), dataset
 
 

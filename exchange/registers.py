@@ -34,7 +34,7 @@ _REGISTERS: dict[str, Register] = {}
 def register(entry: Register) -> None:
     """Make a register known, and offer all its items on its list; called while the applications start."""
     _REGISTERS[entry.code] = entry
-    offer_all_items(entry.list_url, lambda rows: whole(entry, rows))
+    offer_all_items(entry.list_url, lambda rows: whole(entry.resource, rows))
 
 
 def get(code: str) -> Register:

@@ -9,7 +9,7 @@ class NoticesConfig(AppConfig):
 
     def ready(self) -> None:
         from history.signals import rows_written
-        from notices import access_changes, queue  # noqa: F401  (the queue listens to the worker)
+        from notices import access_changes, queue, receivers  # noqa: F401  (the last two listen to the worker)
         from organization.models import AccessChange
 
         rows_written.connect(access_changes.notify, sender=AccessChange)

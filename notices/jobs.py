@@ -25,6 +25,7 @@ from notices.life import signs
 from notices.models import Job, JobState
 from notices.progress import Progress, alive, standing
 from notices.services import tell
+from notices.tasks import run_job
 from organization import rules
 from organization.models import User
 
@@ -228,8 +229,6 @@ def _wait(job: Job, *, message: str, pause: timedelta = timedelta()) -> None:
 
 
 def _enqueue(job: Job, *, pause: timedelta = timedelta()) -> None:
-    from notices.tasks import run_job  # the task calls back into this module
-
     task = run_job.using(run_after=timezone.now() + pause) if pause else run_job
     task.enqueue(job.pk)
 

@@ -13,6 +13,7 @@ from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
 from notices import housekeeping, services
+from notices.tasks import run_nightly
 
 HOUR = 2  # in the ward's time
 
@@ -27,8 +28,6 @@ def register(work: Callable[[datetime], object]) -> None:
 @transaction.atomic
 def plan(now: datetime) -> None:
     """Put the coming night into the queue, unless one waits there."""
-    from notices.tasks import run_nightly  # the task calls back into this module
-
     waiting = DBTaskResult.objects.filter(task_path=run_nightly.module_path, status=TaskResultStatus.READY)
     if not waiting.exists():
         tonight = timezone.localtime(now).replace(hour=HOUR, minute=0, second=0, microsecond=0)

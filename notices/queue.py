@@ -18,6 +18,7 @@ from django_tasks_db.models import DBTaskResult, get_date_max
 
 from notices import jobs
 from notices.models import Job, JobState
+from notices.tasks import run_job
 
 logger = logging.getLogger(__name__)
 
@@ -91,6 +92,4 @@ def _put_back(entry: DBTaskResult, at: datetime) -> None:
 
 
 def _job_of(entry: DBTaskResult) -> str:
-    from notices.tasks import run_job  # the tasks call back into this application
-
     return str(entry.args_kwargs["args"][0]) if entry.task_path == run_job.module_path else ""

@@ -6,6 +6,7 @@ from datetime import datetime
 from django.db import transaction
 
 from notices.models import Notice
+from notices.tasks import send_digest, send_notice, send_text
 from organization import rules
 from organization.models import MailTiming, User
 
@@ -17,8 +18,6 @@ def tell(user: User, text: str, url: str = "") -> Notice:
     Both come with the caller's transaction or not at all. The worker sends the mail, so that a mail server that is
     slow or away neither delays nor breaks the step.
     """
-    from notices.tasks import send_notice  # the tasks call back into this application
-
     notice = Notice(user=user, text=text, url=url, awaits_digest=user.mail_timing == MailTiming.DAILY)
     notice.full_clean()
     notice.save()
@@ -30,8 +29,6 @@ def tell(user: User, text: str, url: str = "") -> Notice:
 @transaction.atomic
 def mail(people: Iterable[User], subject: str, text: str) -> None:
     """メールだけ: for what somebody shall keep outside of the application; to those with an address, by the worker."""
-    from notices.tasks import send_text
-
     for user in people:
         if user.email and user.is_active:
             send_text.enqueue(user.email, subject, text)
@@ -78,8 +75,6 @@ def _send_digest(person: int) -> None:
 
     So it goes out once, however often the night's work runs and wherever it is killed.
     """
-    from notices.tasks import send_digest
-
     waiting = list(Notice.objects.select_for_update().filter(user=person, awaits_digest=True).order_by("pk"))
     Notice.objects.filter(pk__in=[notice.pk for notice in waiting]).update(awaits_digest=False)
     if unread := [notice.pk for notice in waiting if notice.read_at is None]:

@@ -1,6 +1,7 @@
 """What the worker is asked to do, one function for each kind of entry in its queue.
 
-What raises is tried again, later and later (notices.queue).
+What raises is tried again, later and later (notices.queue). The queue stores each task by its dotted path, so
+the tasks stay in this module. Whoever enqueues them imports it; it imports none of them.
 """
 
 import logging
@@ -8,11 +9,10 @@ import logging
 from django.conf import settings
 from django.core.mail import send_mail
 from django.urls import reverse
-from django.utils import timezone
 from django_tasks import task
 
-from notices import housekeeping, jobs, nightly
 from notices.models import Notice
+from notices.signals import job_due, night_due
 from organization.models import User
 
 logger = logging.getLogger(__name__)
@@ -23,14 +23,13 @@ SUBJECT_START, SUBJECT_LENGTH = "［個人情報保護 台帳と審議］", 60
 @task()
 def run_job(job_pk: int) -> None:
     """背景処理."""
-    jobs.run(job_pk)
-    housekeeping.tidy_daily(timezone.now())
+    job_due.send(sender=None, job_pk=job_pk)
 
 
 @task()
 def run_nightly() -> None:
     """毎晩の仕事."""
-    nightly.run(timezone.now())
+    night_due.send(sender=None)
 
 
 @task()

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from django.apps import apps
 
-from organization.models.users import Role
 from organization.permissions import PARTS, PUBLIC_PAGES
 from organization.permissions.grants import ANY, Rule, Scope
+from organization.roles import Role
 
 HEAD = """# 権限表 / Who may do what
 

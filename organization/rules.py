@@ -46,8 +46,10 @@ class NotPermitted(DomainError):
 
 def charges(actor: Actor, action: str) -> list[Assignment]:
     """Today's charges whose role has `action`, on whatever row; none for the system."""
-    grants = RULES[action].grants
-    return [charge for charge in actor.assignments_today if charge.role in grants] if isinstance(actor, User) else []
+    if isinstance(actor, User):
+        return actor.assignments_for(action)
+    RULES[action]  # a misspelt action is a KeyError, whoever asks
+    return []
 
 
 def may(actor: Actor, action: str) -> bool:

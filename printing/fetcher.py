@@ -10,11 +10,9 @@ from urllib.parse import unquote, urlsplit
 
 from weasyprint.urls import FatalURLFetchingError, URLFetcher, URLFetcherResponse
 
-from printing.pdf import PICTURE
-
 
 class StaticOnly(URLFetcher):
-    """Allows `data:`, files under `root` and `pictures` by their digests; others are refused and noted in `refused`.
+    """Allows `data:`, files under `root` and `pictures` by their URLs; others are refused and noted in `refused`.
 
     A refused picture is left out and the print goes on; with `strict` the print stops instead.
     """
@@ -28,7 +26,7 @@ class StaticOnly(URLFetcher):
 
     def fetch(self, url: str, headers: Any = None) -> Any:
         """The content of an allowed address; ValueError (strict: FatalURLFetchingError) for any other."""
-        if url.startswith(PICTURE) and (content := self.pictures.get(url.removeprefix(PICTURE))):
+        if content := self.pictures.get(url):
             return URLFetcherResponse(url, content)
         if not self._allowed(url):
             self.refused.append(url)

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from history.models import TrackedModel, TrackedQuerySet
+from printing.catalog import problem_with
 
 
 class SheetLayoutQuerySet(TrackedQuerySet):
@@ -67,13 +68,11 @@ class SheetLayout(TrackedModel):
 
     def clean(self) -> None:
         """Periods of one sheet must not overlap, and the wording must be complete (ValidationError)."""
-        from printing import layouts
-
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if SheetLayout.objects.filter(later, earlier, code=self.code).exclude(pk=self.pk).exists():
             raise ValidationError({"valid_from": "この様式のほかの版と、使用する期間が重なっています。"})
-        if problem := layouts.problem_with(self.as_mapping()):
+        if problem := problem_with(self.as_mapping()):
             raise ValidationError({"wording": problem})
 
     def as_mapping(self) -> Mapping[str, Any]:

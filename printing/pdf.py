@@ -133,7 +133,8 @@ def _laid_out(html: str, *, more_css: str = "", pictures: Pictures = None) -> La
 
     from printing.fetcher import StaticOnly
 
-    fetcher, tools = StaticOnly(static_root(), pictures=pictures), _tools()
+    by_url = {PICTURE + digest: content for digest, content in (pictures or {}).items()}
+    fetcher, tools = StaticOnly(static_root(), pictures=by_url), _tools()
     own = [CSS(string=more_css, font_config=tools.fonts, url_fetcher=fetcher)] if more_css else []
     page = HTML(string=html, url_fetcher=fetcher)
     return LaidOut(page.render(stylesheets=[*tools.styles, *own], font_config=tools.fonts), fetcher.refused)

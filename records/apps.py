@@ -12,7 +12,9 @@ class RecordsConfig(AppConfig):
 
         from notices import housekeeping
         from records.impact import register_impact
+        from records.kinds import KINDS
         from records.links import register_links
+        from records.models.proposals import register_kind
         from records.offers import register_offers
         from records.papers.attaching import register_attachments
         from records.papers.sheets import register_papers
@@ -22,6 +24,8 @@ class RecordsConfig(AppConfig):
         from records.sheets.registration import register_sheets
         from records.sheets.survey import register_survey_sheet
 
+        for kind in KINDS.values():
+            register_kind(kind.code, kind.model, kind.related)
         register_sheets()
         register_papers()
         register_survey_sheet()

@@ -14,7 +14,7 @@ from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnder
 from file_register.services.locks import locked_file, locked_version
 from history.writing import Actor
 from organization import rules
-from organization.scoping import heir_for
+from organization.models.departments import heir_for
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
 REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]

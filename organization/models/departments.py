@@ -12,6 +12,7 @@ from common import regime
 from common.regime import Body
 from common.text import name_key
 from history.models import TrackedModel, TrackedQuerySet
+from history.writing import Actor
 from organization.models.walking import reached
 from organization.scoping import DepartmentScoped
 
@@ -230,3 +231,15 @@ def successors_on(department: Department, day: date) -> list[Department]:
     ties = Succession.objects.filter(on__lte=day).values_list("before_id", "after_id")
     later = Department.objects.filter(pk__in=reached([department.pk], ties) - {department.pk}).as_of(day)
     return list(later.select_related("parent").order_by("pk"))
+
+
+def heir_for(actor: Actor, department: Department, day: date) -> Department:
+    """Under which department `actor` continues on `day` what `department` filed.
+
+    Itself while it exists, else its one successor; after a split the one that the actor belongs to.
+    """
+    found = successors_on(department, day)
+    own = getattr(actor, "department_ids_today", set())
+    if len(found) > 1:
+        found = [one for one in found if one.pk in own]
+    return found[0] if found else department

@@ -15,19 +15,8 @@ from history.models import TrackedModel, TrackedQuerySet, TrackedWrites, trail
 from history.writing import ActorText
 from organization.models.departments import Department, Succession, each_with_predecessors
 from organization.models.handovers import HandOver, with_forerunners
-
-
-class Role(models.TextChoices):
-    """役割: the columns of the permission table."""
-
-    CLERK = "clerk", "所管課 担当"
-    HEAD = "head", "所管課 課長"
-    OFFICE = "office", "情報公開課"
-    IT = "it", "情報政策課"
-    SECRETARIAT = "secretariat", "審議会事務局"
-    AUDITOR = "auditor", "監査"
-    ADMIN = "admin", "管理者"
-    SYSTEM = "system", "システム"
+from organization.permissions import RULES
+from organization.roles import Role
 
 
 class MailTiming(models.TextChoices):
@@ -145,28 +134,27 @@ class User(AbstractBaseUser, TrackedWrites):
         """By action: the charges that allowed it on the row last asked about (filled by `rules.require`)."""
         return {}
 
+    def assignments_for(self, action: str) -> list["Assignment"]:
+        """Today's assignments whose role has `action`, on whatever row. An unknown action is a KeyError."""
+        grants = RULES[action].grants
+        return [assignment for assignment in self.assignments_today if assignment.role in grants]
+
     def acting_as(self, action: str = "") -> ActorText:
         """What the trail keeps of this person now.
 
         With an `action`: only the charges by which the person does it; all charges when none is named or none fits.
         """
-        charges = self.charges_used.get(action) or self._charges_for(action) or self.assignments_today
+        able = self.assignments_for(action) if action in RULES else []
+        charges = self.charges_used.get(action) or able or self.assignments_today
         departments = "・".join(dict.fromkeys(charge.department.full_name for charge in charges))
         roles = "・".join(dict.fromkeys(charge.title for charge in charges))
         return ActorText(self.name, departments, roles or "役割なし")
-
-    def _charges_for(self, action: str) -> list["Assignment"]:
-        from organization import rules  # the table reads Role from this module
-
-        return rules.charges(self, action) if action in rules.RULES else []
 
     # Django's admin asks these; the answer is the permission table's.
     @property
     def is_staff(self) -> bool:
         """Whether the person may open the reference data pages at all."""
-        from organization import rules  # the table reads Role from this module
-
-        return rules.may(self, "admin")
+        return bool(self.assignments_for("admin"))
 
     def get_short_name(self) -> str:
         """What the admin greets the person with."""

@@ -1,7 +1,7 @@
 """権限表の中身（特定個人情報保護評価）: departments write their 評価書, the office brings them out."""
 
-from organization.models.users import Role
 from organization.permissions.grants import Rule, own, ward
+from organization.roles import Role
 
 _OFFICE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 _OWN_OR_OFFICE = {Role.CLERK: own(), Role.HEAD: own(), **_OFFICE}

@@ -1,7 +1,7 @@
 """権限表の中身（監査・研修）: the office and 監査 plan and settle, whoever audits writes, a department puts right."""
 
-from organization.models.users import Role
 from organization.permissions.grants import DEPARTMENT, STAFF, Grant, Rule, Scope, own, page, ward
+from organization.roles import Role
 
 PLANNED = "planned"
 SETTLED = "settled"

@@ -1,7 +1,7 @@
 """権限表の中身（審議会）: the secretariat and the office keep the meetings; all staff may read them."""
 
-from organization.models.users import Role
 from organization.permissions.grants import STAFF, Grant, Rule, own, ward
+from organization.roles import Role
 
 PREPARING = "preparing"
 CONVENED = "convened"

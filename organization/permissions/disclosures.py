@@ -1,7 +1,7 @@
 """権限表の中身（開示等請求）: the office works on a request, a department sees what it is asked, others nothing."""
 
-from organization.models.users import Role
 from organization.permissions.grants import Grant, Rule, own, page, ward
+from organization.roles import Role
 
 OPEN = "open"
 DECIDED = "decided"

@@ -1,7 +1,7 @@
 """権限表の中身（廃棄）: the office draws the list up, departments keep what they need, the office's head decides."""
 
-from organization.models.users import Role
 from organization.permissions.grants import Grant, Rule, Scope, own, ward
+from organization.roles import Role
 
 OPEN = "open"
 DECIDED = "decided"

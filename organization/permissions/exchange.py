@@ -1,7 +1,7 @@
 """Rules for importing registers."""
 
-from organization.models.users import Role
 from organization.permissions.grants import Rule, page, ward
+from organization.roles import Role
 
 # Registers from and to files; exchange.registers says what a register asks beside.
 _IMPORT = {role: ward() for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)}

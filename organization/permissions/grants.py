@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from enum import Enum
 
-from organization.models.users import Role
+from organization.roles import Role
 
 
 class Scope(Enum):

@@ -1,7 +1,7 @@
 """Rules for the dashboard and the other pages that have no row of their own."""
 
-from organization.models.users import Role
 from organization.permissions.grants import page
+from organization.roles import Role
 
 PAGES = {
     "home": page("はじめの画面"),

@@ -1,7 +1,7 @@
 """権限表の中身（事故）: a department reports its own, the office completes; others do not see them."""
 
-from organization.models.users import Role
 from organization.permissions.grants import DEPARTMENT, Grant, Rule, Scope, own, page, ward
+from organization.roles import Role
 
 REPORTED = "reported"
 OPEN = "open"

@@ -1,7 +1,7 @@
 """Rules for background jobs, notices, saved lists and downloads."""
 
-from organization.models.users import Role
 from organization.permissions.grants import STAFF, Grant, Rule, Scope, page, ward
+from organization.roles import Role
 
 # What the application does in the background for a person, and what it tells them.
 _MINE = {role: Grant(Scope.MINE) for role in STAFF}

@@ -1,7 +1,7 @@
 """Rules for departments, people and reference data."""
 
-from organization.models.users import Role
 from organization.permissions.grants import STAFF, Grant, Rule, page, ward
+from organization.roles import Role
 
 # Departments and people through time: the administrator changes them, the office reads.
 ORGANIZATION = {

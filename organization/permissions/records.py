@@ -1,6 +1,5 @@
 """Rules for proposals and their records (案件, 記録票), inquiries and supervision."""
 
-from organization.models.users import Role
 from organization.permissions.grants import STAFF, Grant, Rule, Scope, own, page, ward
 from organization.permissions.states import (
     ACCEPTED,
@@ -14,6 +13,7 @@ from organization.permissions.states import (
     SUBMITTED,
     WAITING,
 )
+from organization.roles import Role
 
 _SEE_PROPOSAL = {
     Role.CLERK: Grant(Scope.OWN_OR_SHARED),

@@ -1,11 +1,11 @@
 """Rules for activities (業務登録) and personal information files (個人情報ファイル)."""
 
-from organization.models.users import Role
 from organization.permissions.grants import DEPARTMENT, Grant, Rule, Scope, own, page, ward
 from organization.permissions.states import (
     DRAFT,
     SUBMITTED,
 )
+from organization.roles import Role
 
 _SEE_ACTIVITY = {
     **{role: Grant(Scope.OWN_OR_SHARED) for role in [*DEPARTMENT, Role.IT, Role.SECRETARIAT, Role.ADMIN]},

@@ -1,7 +1,7 @@
 """権限表の中身（運用状況）: the office writes and issues the report, an auditor reads it."""
 
-from organization.models.users import Role
 from organization.permissions.grants import Rule, page, ward
+from organization.roles import Role
 
 _OFFICE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 _SEE = {**_OFFICE, Role.AUDITOR: ward()}

@@ -1,7 +1,7 @@
 """Rules for sign-in settings and changes of access."""
 
-from organization.models.users import Role
 from organization.permissions.grants import Rule, page, ward
+from organization.roles import Role
 
 # One's own sign-in; the names that begin with mfa_ are those by which django-allauth leads to its pages.
 SIGN_IN = {

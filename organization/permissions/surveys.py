@@ -1,11 +1,11 @@
 """Rules for the yearly survey (状況調査)."""
 
-from organization.models.users import Role
 from organization.permissions.grants import Rule, own, page, ward
 from organization.permissions.states import (
     DRAFT,
     SUBMITTED,
 )
+from organization.roles import Role
 
 _READ_SURVEYS = {Role.OFFICE: ward(), Role.AUDITOR: ward(), Role.SYSTEM: ward()}
 _SEE_SURVEY_SHEET = {**_READ_SURVEYS, Role.CLERK: own(), Role.HEAD: own()}

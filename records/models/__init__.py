@@ -1,5 +1,7 @@
 """案件と記録票: proposals, the versions of the records that they carry, and what these refer to."""
 
+# Django orders inherited fields as they were created: those of the mixins come before those of RecordVersion.
+from records.models import parts  # noqa: F401
 from records.models.buffers import EditBuffer
 from records.models.checks import CheckAnswer
 from records.models.comments import CommentState, ReviewComment

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from functools import cache
-from typing import TYPE_CHECKING, NamedTuple, Self
+from typing import NamedTuple, Self
 
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -12,12 +12,26 @@ from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from organization.models import Department, User
 from organization.scoping import DepartmentScoped
+from records.models.record_versions import RecordVersion, taken_out
 from records.models.retention import RetentionPeriod
 from records.states import FINAL, WAITING, Route, Status
 from records.texts import long_text, reason_text
 
-if TYPE_CHECKING:
-    from records.models.record_versions import RecordVersion
+
+class _Kind(NamedTuple):
+    """What a proposal needs of a kind of record to load its versions."""
+
+    model: type[RecordVersion]
+    related: tuple[str, ...]
+
+
+_KINDS: dict[str, _Kind] = {}
+
+
+def register_kind(code: str, model: type[RecordVersion], related: tuple[str, ...]) -> None:
+    """Let proposals carry versions of `model`, loaded with `select_related(*related)`; called in AppConfig.ready."""
+    _KINDS[code] = _Kind(model, related)
+    _kinds_there.cache_clear()
 
 
 class ShownState(NamedTuple):
@@ -32,10 +46,8 @@ class ProposalQuerySet(TrackedQuerySet):
 
     def awaiting_report(self) -> Self:
         """報告待ち: accepted files with a record that has yet to be reported to the council."""
-        from records.kinds import KINDS
-
         waiting = Q()
-        for kind in KINDS.values():
+        for kind in _KINDS.values():
             rows = kind.model.objects.filter(status__in=WAITING, route=Route.REPORT)
             waiting |= Exists(rows.filter(proposal=OuterRef("pk")).order_by())
         return self.filter(waiting, status__in=WAITING)
@@ -47,9 +59,7 @@ class ProposalQuerySet(TrackedQuerySet):
 
 @cache  # putting it together takes longer than the database's answer
 def _kinds_there() -> JSONObject:
-    from records.kinds import KINDS
-
-    there = {code: kind.model.objects.filter(proposal=OuterRef("pk")) for code, kind in KINDS.items()}
+    there = {code: kind.model.objects.filter(proposal=OuterRef("pk")) for code, kind in _KINDS.items()}
     return JSONObject(**{code: Exists(rows.order_by()) for code, rows in there.items()})
 
 
@@ -98,9 +108,8 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """From submission on, also the department that shall provide for a 目的外利用 sees it."""
-        from records.models.out_of_purpose import OutOfPurposeUseVersion
-
-        shown = OutOfPurposeUseVersion.objects.filter(OutOfPurposeUseVersion.shown_to_provider(departments))
+        uses = _KINDS["out-of-purpose"].model
+        shown = uses.objects.filter(uses.shown_to_provider(departments))
         return Q(pk__in=shown.values("proposal"))
 
     @property
@@ -110,32 +119,25 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
             return ShownState("returned", "差戻し")
         return ShownState(self.status, Status(self.status).label)  # a list asks for each of its rows
 
-    def records(self) -> list["RecordVersion"]:
+    def records(self) -> list[RecordVersion]:
         """Its 記録票 in the order of the file, without those taken out of the draft."""
         if self.status != Status.WITHDRAWN:
             return self._records(lambda rows: rows.exclude(status=Status.WITHDRAWN))
         return self._records(lambda rows: rows.exclude(taken_out(rows.model)))
 
-    def removed_records(self) -> list["RecordVersion"]:
+    def removed_records(self) -> list[RecordVersion]:
         """The 記録票 taken out of the draft."""
         return self._records(lambda rows: rows.filter(taken_out(rows.model), status=Status.WITHDRAWN))
 
-    def _records(self, narrowed: Callable[[QuerySet], QuerySet]) -> list["RecordVersion"]:
+    def _records(self, narrowed: Callable[[QuerySet], QuerySet]) -> list[RecordVersion]:
         """One statement asks which kinds there are, unless `with_kinds` has, and one each fetches these."""
-        from records.kinds import KINDS
-
         kinds = getattr(self, "kinds", None)
         if kinds is None:
             kinds = type(self).objects.with_kinds().values_list("kinds", flat=True).get(pk=self.pk)
         found: list[RecordVersion] = []
-        for code, kind in KINDS.items():
+        for code, kind in _KINDS.items():
             if kinds[code]:
                 found += narrowed(kind.model.objects.filter(proposal=self.pk).select_related(*kind.related).order_by())
         for record in found:
             record.proposal = self
         return sorted(found, key=lambda record: (record.position, record.pk))
-
-
-def taken_out(model: type["RecordVersion"]) -> Exists:
-    """取りやめ: whether a sheet was taken out by itself; the trail tells it from one withdrawn with its file."""
-    return Exists(model.history.filter(id=OuterRef("pk"), action="remove_record"))

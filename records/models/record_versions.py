@@ -6,14 +6,13 @@ from operator import and_
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 
 from common.fields import PartialDateField
 from common.rows import Column, RowsField
 from history.versions import VersionModel
 from organization.scoping import DepartmentScoped
-from records.models.proposals import Proposal, taken_out
 from records.states import SETTLED, UNDECIDED, WAITING, Route, Status
 from records.texts import long_text, reason_text
 from registry.models import Activity
@@ -35,7 +34,7 @@ class RecordVersion(DepartmentScoped, VersionModel):
     # Name of the foreign key to what the record is a version of; set by each kind.
     IDENTITY: str
 
-    proposal = models.ForeignKey(Proposal, models.PROTECT, related_name="%(class)ss", verbose_name="案件")
+    proposal = models.ForeignKey("records.Proposal", models.PROTECT, related_name="%(class)ss", verbose_name="案件")
     position = models.PositiveSmallIntegerField("案件の中の順", default=0)
     # A copy of the proposal's state, kept in step by records.services.states: constraints and lists need it here.
     status = models.CharField("状態", max_length=16, choices=Status, default=Status.DRAFT)
@@ -101,6 +100,11 @@ class RecordVersion(DepartmentScoped, VersionModel):
     def is_end(self) -> bool:
         """終了: whether this version takes the one before it out of force."""
         return self.ends_on is not None
+
+
+def taken_out(model: type[RecordVersion]) -> Exists:
+    """取りやめ: whether a sheet was taken out by itself; the trail tells it from one withdrawn with its file."""
+    return Exists(model.history.filter(id=OuterRef("pk"), action="remove_record"))
 
 
 def end_in_effect() -> Q:

@@ -10,7 +10,7 @@ from common.wareki import BLANK, PartialDate
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
-from organization.scoping import heir_for
+from organization.models.departments import heir_for
 from records.kinds import kind_of
 from records.models import Proposal, RecordVersion
 from records.models.record_versions import end_in_effect

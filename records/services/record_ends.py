@@ -19,7 +19,7 @@ from history.writing import Actor
 from notices.services import tell
 from organization import rules
 from organization.models import Assignment, Department, Role
-from organization.scoping import heir_for
+from organization.models.departments import heir_for
 from records.kinds import KINDS, kind_of
 from records.models import Proposal, RecordVersion
 from records.services.amending import require_latest

@@ -11,7 +11,7 @@ from django.conf import settings
 def ranks():
     """How high each app stands, by the layers that the import check keeps too."""
     settled = tomllib.loads((Path(settings.BASE_DIR) / "pyproject.toml").read_text(encoding="utf-8"))
-    (contract,) = settled["tool"]["importlinter"]["contracts"]
+    (contract,) = (one for one in settled["tool"]["importlinter"]["contracts"] if one["type"] == "layers")
     return {name.strip(): rank for rank, layer in enumerate(reversed(contract["layers"])) for name in layer.split("|")}
 
 

@@ -23,7 +23,7 @@ def forms(monkeypatch):
     """Sheets whose rows are the stored layouts: each prints the values in `filled`."""
     seed_layouts(SYSTEM)
     filled = dict(COLLECTION)
-    monkeypatch.setattr(sheets, "_SHEETS", {})
+    monkeypatch.setattr("printing.catalog._SHEETS", {})
     for code in LAYOUTS:
         fields = {
             "queryset": lambda code=code: SheetLayout.objects.filter(code=code),

@@ -1,0 +1,16 @@
+"""The roles, apart from the models: the permission table names them, and `User` reads the table."""
+
+from django.db import models
+
+
+class Role(models.TextChoices):
+    """役割: the columns of the permission table."""
+
+    CLERK = "clerk", "所管課 担当"
+    HEAD = "head", "所管課 課長"
+    OFFICE = "office", "情報公開課"
+    IT = "it", "情報政策課"
+    SECRETARIAT = "secretariat", "審議会事務局"
+    AUDITOR = "auditor", "監査"
+    ADMIN = "admin", "管理者"
+    SYSTEM = "system", "システム"

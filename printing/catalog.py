@@ -1,0 +1,84 @@
+"""The registry of printable sheets. It imports no model, so `SheetLayout.clean` can check a wording against it."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.db.models import QuerySet
+
+from printing.errors import UnknownSheet
+
+Values = Mapping[str, Any]
+Layout = Mapping[str, Any]
+Context = Callable[[Values, Layout, Values | None], dict[str, Any]]
+
+
+@dataclass(frozen=True)
+class Sheet:
+    """様式: one kind of printed form.
+
+    `queryset()` gives the rows that can be printed (versions where there are versions), `values(row)` their texts as
+    printed, `context` turns values and a layout into the template's context (pure, half-filled values allowed),
+    `form_date(row)` is the day that chooses the layout (None: not submitted yet), `label(row)` names a row in a list.
+    A sheet whose rows follow different layouts gives the code of each by `layout_code(row)`; they begin with `family`.
+    `pictures(row)` are those that its fragment shows, by their digests (printing.fetcher).
+    `complete(rows, today)` reads, before `values`, what the sheets of all rows print from other tables on their day.
+    `bound(row, today, allow_missing)` gives the PDF of a row that is more than one fragment: a packet of many papers.
+    """
+
+    code: str
+    title: str
+    template: str
+    queryset: Callable[[], QuerySet[Any]]
+    values: Callable[[Any], Values]
+    context: Context
+    form_date: Callable[[Any], date | None]
+    label: Callable[[Any], str]
+    family: str = ""
+    layout_code: Callable[[Any], str] | None = None
+    complete: Callable[[Sequence[Any], date], None] | None = None
+    pictures: Callable[[Any], Mapping[str, bytes]] | None = None
+    bound: Callable[[Any, date, bool], bytes] | None = None
+
+
+_SHEETS: dict[str, Sheet] = {}
+
+
+def register(sheet: Sheet) -> None:
+    """Make `sheet` known under its code; a second one of the same code replaces it."""
+    _SHEETS[sheet.code] = sheet
+
+
+def get(code: str) -> Sheet:
+    """The sheet of this code; UnknownSheet when there is none."""
+    try:
+        return _SHEETS[code]
+    except KeyError:
+        raise UnknownSheet(code) from None
+
+
+def for_layout(code: str) -> Sheet:
+    """The sheet that a layout of this code belongs to: of the same code, or of its family; UnknownSheet for none."""
+    family = next((sheet for sheet in _SHEETS.values() if sheet.family and code.startswith(sheet.family)), None)
+    return family or get(code)
+
+
+def all_sheets() -> list[Sheet]:
+    """All sheets, in the order of their registration."""
+    return list(_SHEETS.values())
+
+
+def problem_with(layout: Mapping[str, Any]) -> str:
+    """What a sheet would miss in this layout's wording, in Japanese; empty when an empty form can be filled with it."""
+    try:
+        sheet = for_layout(layout["code"])
+    except UnknownSheet as error:
+        return str(error)
+    try:
+        sheet.context({}, layout, None)
+    except KeyError as error:
+        return f"文言に「{error.args[0]}」がありません。"
+    except (TypeError, AttributeError, ValueError):
+        return "文言の組立てが、この様式に合いません。"
+    return ""

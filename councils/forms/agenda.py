@@ -7,12 +7,12 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm
+from common.validators import reason_text
 from councils.agenda import Part
 from councils.lawful import GROUNDS, ground_of
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
 from councils.ordering import Order, block_moved, item_moved, parse, placed
-from records.forms.records import area
-from records.texts import reason_text
+from web.forms import area
 
 # A file comes from the list of what waits, 事前一括承認基準の適用 with it.
 _FREE_SUBJECTS = [

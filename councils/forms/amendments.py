@@ -6,11 +6,11 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm
+from common.validators import long_text, reason_text
 from councils.forms.meetings import day_field
 from councils.models import Amendment, Body
 from councils.services.amendments import EDITABLE, texts_of
-from records.forms.records import area
-from records.texts import long_text, reason_text
+from web.forms import area
 
 
 class AmendmentForm(WardForm):

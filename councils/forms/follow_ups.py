@@ -6,11 +6,11 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm
+from common.validators import reason_text
 from councils.forms.meetings import day_field
 from councils.models import FollowUp, FollowUpKind, Meeting
 from organization.models import Department
-from records.forms.records import area
-from records.texts import reason_text
+from web.forms import area
 
 
 class EditFollowUpForm(WardForm):

@@ -10,13 +10,13 @@ from django.utils import timezone
 from common import wareki
 from common.formfields import ClockField, WholeDateField
 from common.forms import WardForm
+from common.validators import long_text, reason_text
 from councils import stretches
 from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Term
 from councils.numbering import next_meetings
 from councils.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.services.meetings import EDITABLE
-from records.forms.records import ECHO, area
-from records.texts import long_text, reason_text
+from web.forms import ECHO, area
 
 COUNT = {"class": "num-in", "inputmode": "numeric"}
 MOST = 999

@@ -6,12 +6,12 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm, WardModelForm
+from common.validators import long_text, reason_text
 from councils.keeping import LIMIT
 from councils.models import AgendaItem, Minutes, Utterance
 from councils.services.minutes import HEADINGS
 from files.kinds import MEGABYTE
-from records.forms.records import area
-from records.texts import long_text, reason_text
+from web.forms import area
 
 _SPEAKERS = ["委員", "会長", "副会長"]
 

@@ -8,13 +8,13 @@ from django.utils import timezone
 
 from audits.models import AuditPaper
 from common.forms import WardForm
+from common.validators import text_up_to
 from councils.forms.meetings import MOST
 from councils.models import AgendaItem, Meeting, MeetingAttachment, MeetingPaper
 from councils.models.papers import MAX_FREE_PAPER
 from files.services import content_of
 from incidents.models import Statement, StatementKind
-from records.forms.records import area
-from records.texts import text_up_to
+from web.forms import area
 
 _NUMBER = {"class": "num-in", "inputmode": "numeric"}
 

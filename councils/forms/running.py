@@ -6,10 +6,10 @@ from django import forms
 
 from common.formfields import ClockField
 from common.forms import WardForm
+from common.validators import reason_text
 from councils.agenda import Part
 from councils.models import Extent, Meeting, Method, OutcomePhrase, Result
 from councils.models.votes import FITTING
-from records.texts import reason_text
 
 MOST_VOTES = 999
 _COUNT = {"class": "num-in", "inputmode": "numeric"}

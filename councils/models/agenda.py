@@ -4,12 +4,12 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
+from common.validators import reason_text
 from councils.models.bodies import Body
 from councils.models.meetings import Meeting, OfMeeting
 from history.locking import CountedSaves
 from history.models import TrackedModel
 from records.models import Proposal
-from records.texts import reason_text
 
 
 class BlockKind(models.TextChoices):

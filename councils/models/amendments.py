@@ -5,10 +5,10 @@ from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
 
+from common.validators import long_text, reason_text
 from councils.models.bodies import Body
 from history.locking import CountedSaves
 from history.models import TrackedModel
-from records.texts import long_text, reason_text
 
 
 class AmendmentStage(models.TextChoices):

@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from common.validators import reason_text
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
 from councils.models.minutes import Utterance
@@ -14,7 +15,6 @@ from history.models import TrackedModel
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
-from records.texts import reason_text
 
 
 class FollowUpKind(models.TextChoices):

@@ -8,13 +8,13 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common import fiscal_year
+from common.validators import long_text, reason_text
 from councils.models.bodies import Body, Term
 from councils.models.members import Appointment, Office
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from records.models.proposals import ShownState
-from records.texts import long_text, reason_text
 
 
 class MeetingStatus(models.TextChoices):

@@ -4,12 +4,12 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from common.validators import long_text, reason_text
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel
-from records.texts import long_text, reason_text
 
 
 class MinutesStatus(models.TextChoices):

@@ -4,13 +4,13 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
+from common.validators import text_up_to
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting, OfMeeting
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel
 from records.models import Paper
-from records.texts import text_up_to
 
 MAX_FREE_PAPER = 100_000  # characters
 

@@ -3,11 +3,11 @@
 from django.db import models
 from django.db.models import F, Q
 
+from common.validators import reason_text
 from councils.models.agenda import AgendaItem, BlockKind
 from councils.models.bodies import Body
 from councils.models.meetings import Meeting, OfMeeting
 from history.models import TrackedModel
-from records.texts import reason_text
 
 
 class Method(models.TextChoices):

@@ -7,6 +7,7 @@ from django import forms
 from django.core import signing
 from django.core.exceptions import ValidationError
 
+from common.validators import long_text
 from disclosures.copies import FitCopy, UnfitCopy, fit_copy
 from disclosures.forms.parts import day_box, text_box
 from disclosures.forms.redaction import RedactionForm
@@ -16,8 +17,7 @@ from disclosures.services.documents import undecided
 from disclosures.services.executing import EXECUTION_FIELDS
 from files.errors import FileRefused
 from files.redaction.findings import Finding
-from records.forms.cases import CaseForm
-from records.texts import long_text
+from web.forms import CaseForm
 
 MOST_PAGES = 100  # what can be examined while somebody waits
 _DAYS_TO_OBJECT = 14

@@ -3,7 +3,7 @@
 from django import forms
 
 from disclosures.services.closing import MOST_YEARS
-from records.forms.cases import CaseForm
+from web.forms import CaseForm
 
 
 class CloseForm(CaseForm):

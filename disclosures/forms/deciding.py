@@ -10,7 +10,7 @@ from disclosures.models import DisclosureRequest, OutcomeKind
 from disclosures.outcomes import REASONED, outcomes_of
 from disclosures.services.deciding import Scope
 from disclosures.services.documents import undecided
-from records.forms.cases import CaseForm
+from web.forms import CaseForm
 
 _PART_HELP = "文書ではなく言葉で分けるときに書きます。請求のすべてについてなら、文書も選ばず、空欄にします。"
 

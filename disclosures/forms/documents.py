@@ -12,7 +12,7 @@ from disclosures.forms.parts import phrases_of, text_box
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
 from disclosures.services.documents import Found, Held, grounds_of, undecided
-from records.forms.cases import CaseForm
+from web.forms import CaseForm
 
 _BLANK_ROWS = 4
 _MOST_PAGES = 99_999

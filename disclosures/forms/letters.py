@@ -7,15 +7,14 @@ from django import forms
 from django.utils import timezone
 
 from common.formfields import WholeDateField
+from common.validators import long_text, reason_text
 from common.wareki import format_date
 from disclosures.letters.drafting import Words
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
 from disclosures.services.letters import HEAD, words_of
 from printing.prose.cleaning import BAR, clean
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import long_text, reason_text
+from web.forms import ECHO, CaseForm, area
 
 
 class DraftLetterForm(CaseForm):

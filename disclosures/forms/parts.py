@@ -6,11 +6,10 @@ from typing import Any
 from django import forms
 
 from common.formfields import WholeDateField
+from common.validators import reason_text
 from disclosures.models import DisclosureRequest, Phrase
 from disclosures.services.documents import grounds_of
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import reason_text
+from web.forms import ECHO, CaseForm, area
 
 
 def day_box(label: str, **given: Any) -> WholeDateField:

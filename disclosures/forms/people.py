@@ -8,7 +8,7 @@ from disclosures.forms.fields import EarlierRequestField
 from disclosures.models import DisclosureRequest
 from disclosures.services.people import PERSON, look_at_requester
 from organization.models import User
-from records.forms.cases import CaseForm
+from web.forms import CaseForm
 
 
 class PersonFields(forms.Form):

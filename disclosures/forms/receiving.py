@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from common.formfields import WholeDateField
 from common.rows import Column, RowsFormField
+from common.validators import long_text
 from common.wareki import format_date
 from disclosures.forms.fields import EarlierRequestField
 from disclosures.forms.people import PersonFields
@@ -18,9 +19,7 @@ from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, Intake, ProofKind, RequesterKind
 from disclosures.services.people import PERSON, Proof
 from disclosures.services.receiving import EDITABLE, Received
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import long_text
+from web.forms import ECHO, CaseForm, area
 
 _RESIDENT = {"yes": True, "no": False}
 _CHOOSE = "選んでください"

@@ -10,7 +10,7 @@ from django import forms
 from common.working_days import rolled
 from disclosures.forms.parts import day_box, text_box
 from organization.models import Department
-from records.forms.cases import CaseForm
+from web.forms import CaseForm
 
 _DAYS_TO_ANSWER = 7
 _BOXES = ("first", "second", "third")  # whoever asks more departments opens the page again

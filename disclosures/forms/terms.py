@@ -4,11 +4,10 @@ from typing import Any
 
 from django import forms
 
+from common.validators import reason_text
 from disclosures.forms.receiving import day_box
 from disclosures.models import DisclosureRequest
-from records.forms.cases import CaseForm
-from records.forms.records import area
-from records.texts import reason_text
+from web.forms import CaseForm, area
 
 
 class AskCorrectionForm(CaseForm):

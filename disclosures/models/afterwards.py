@@ -3,12 +3,12 @@
 from django.db import models
 from django.db.models import F, Q
 
+from common.validators import MAX_REASON, reason_text
 from disclosures.models.choices import Method, Ruling
 from disclosures.models.handling import Document, Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
 from history.models import TrackedModel
 from history.sealed import SealedField
-from records.texts import MAX_REASON, reason_text
 
 
 class ThirdParty(AboutRequest, TrackedModel):

@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
 
+from common.validators import MAX_REASON
 from disclosures.models.choices import OutcomeKind
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
@@ -13,7 +14,6 @@ from history.locking import CountedSaves
 from history.models import TrackedModel
 from history.sealed import SealedField
 from organization.models import Department
-from records.texts import MAX_REASON
 
 
 class RequestCorrection(AboutRequest, TrackedModel):

@@ -11,6 +11,7 @@ from django.urls import reverse
 from common import fiscal_year, regime
 from common.expressions import FirstDayOfFiscalYear
 from common.regime import Regime
+from common.validators import MAX_TEXT, reason_text
 from disclosures.kinds import RequestKind
 from disclosures.models.choices import Intake, RequestStatus
 from disclosures.models.reference import RequesterKind
@@ -21,7 +22,6 @@ from history.models import TrackedModel, TrackedQuerySet
 from history.sealed import HoldsSealed, SealedField
 from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
-from records.texts import MAX_TEXT, reason_text
 
 DISPOSAL_KIND = "request"  # what a 廃棄予定一覧 calls them
 

@@ -10,8 +10,8 @@ from django.utils import timezone
 from disclosures.models import DisclosureRequest
 from disclosures.services.people import note_reading
 from organization import rules
-from records.forms.cases import CaseForm
 from records.views import answering
+from web.forms import CaseForm
 
 
 def find_request(request: HttpRequest, action: str, pk: int) -> DisclosureRequest:

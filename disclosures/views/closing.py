@@ -14,7 +14,7 @@ from disclosures.sheets.erasure import CODE
 from disclosures.views.answering import answer_service, find_request
 from printing import output, sheets
 from printing.answering import answer_pdf
-from records.forms.cases import ReasonForm
+from web.forms import ReasonForm
 
 
 def close_request(request: HttpRequest, pk: int) -> HttpResponse:

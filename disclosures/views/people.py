@@ -18,7 +18,7 @@ from disclosures.views.guarding import confidential
 from history import conflicts
 from history.errors import DomainError
 from organization import rules
-from records.forms.cases import CaseForm, ReasonForm
+from web.forms import CaseForm, ReasonForm
 
 SHOWN_LOOKS = 10
 

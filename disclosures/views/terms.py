@@ -15,7 +15,7 @@ from disclosures.services.deadlines import deadline_of
 from disclosures.views.answering import answer_service, find_request
 from disclosures.views.guarding import confidential
 from organization import rules
-from records.forms.cases import ReasonForm
+from web.forms import ReasonForm
 
 
 def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from common.validators import reason_text
 from incidents import figures, sharing
 from incidents.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
 from incidents.models import Counted, Incident
@@ -14,8 +15,7 @@ from incidents.services.publishing import is_published
 from incidents.services.reporting import EDITABLE
 from organization import rules
 from organization.models import Department, User
-from records.forms.records import area
-from records.texts import reason_text
+from web.forms import area
 
 _FOR_OFFICE = ("office_knew_on", "reported_on", "departments")
 

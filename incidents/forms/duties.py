@@ -7,12 +7,11 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.utils.html import format_html
 
+from common.validators import reason_text
 from incidents.duties.asking import Question
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
-from records.forms.cases import CaseForm
-from records.forms.records import area
-from records.texts import reason_text
+from web.forms import CaseForm, area
 
 _STRAY = "「あたる」とされていますが、知った日からは問わない号です。知った日か判断を改めないと、終了にできません。"
 

@@ -7,6 +7,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from common.fields import PartialDateFormField
+from common.validators import long_text, reason_text
 from incidents import figures
 from incidents.forms.registered import registered_fields
 from incidents.models import (
@@ -21,9 +22,7 @@ from incidents.models import (
     SecondaryDamage,
 )
 from incidents.services.reporting import EDITABLE
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import long_text, reason_text
+from web.forms import ECHO, CaseForm, area
 
 NOT_KNOWN = ("", "（まだ分からない）")
 _KNOWN = {"": None, "yes": True, "no": False}

@@ -6,12 +6,11 @@ from typing import Any
 from django import forms
 
 from common.formfields import WholeDateField
+from common.validators import reason_text
 from incidents.models import Measure
 from incidents.services.measures import MEASURE_FIELDS
 from incidents.stamps import stamp
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import reason_text
+from web.forms import ECHO, CaseForm, area
 
 
 class MeasureForm(CaseForm):

@@ -5,12 +5,11 @@ from typing import Any
 from django import forms
 
 from common.formfields import WholeDateField
+from common.validators import long_text, reason_text
 from common.wareki import Precision
 from incidents.models import Incident, Publication
 from incidents.services.publishing import is_published
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import long_text, reason_text
+from web.forms import ECHO, CaseForm, area
 
 
 class DecidePublicationForm(CaseForm):

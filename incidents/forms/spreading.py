@@ -8,13 +8,12 @@ from django import forms
 from django.utils import timezone
 
 from common.formfields import WholeDateField
+from common.validators import long_text, reason_text
 from common.working_days import rolled
 from incidents.addressees import Whom, others_on, partners_on, units_of
 from incidents.models import Incident, SpreadAnswer, SpreadReply
 from incidents.spread_drafts import draft
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import long_text, reason_text
+from web.forms import ECHO, CaseForm, area
 
 DAYS_TO_ANSWER = 14
 _LONGEST = 200  # characters of a name

@@ -9,14 +9,13 @@ from django.utils import timezone
 
 from common.formfields import WholeDateField
 from common.leaks import Law
+from common.validators import long_text
 from common.wareki import format_date
 from incidents.duties import found_heads
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, StatementSection, Style
 from incidents.services.statements import Words
 from printing.prose.cleaning import clean
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import long_text
+from web.forms import ECHO, CaseForm, area
 
 _HINTS = {
     Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",

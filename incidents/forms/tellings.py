@@ -5,15 +5,14 @@ from typing import Any
 
 from django import forms
 
+from common.validators import reason_text
 from files.forms import CheckedFileField
 from incidents.forms.facts import day_box
 from incidents.keeping import LETTER
 from incidents.models import Audience, Means, Telling
 from incidents.services.tellings import TELLING_FIELDS
 from incidents.stamps import stamp
-from records.forms.cases import CaseForm
-from records.forms.records import area
-from records.texts import reason_text
+from web.forms import CaseForm, area
 
 MOST_PERSONS = 999_999_999
 

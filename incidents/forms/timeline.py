@@ -4,15 +4,14 @@ from typing import Any
 
 from django import forms
 
+from common.validators import long_text, reason_text
 from common.wareki import PartialDate
 from incidents.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
 from incidents.forms.facts import day_box
 from incidents.models import Strand, TimelineEvent
 from incidents.services.timeline import EVENT_FIELDS
 from incidents.stamps import stamp
-from records.forms.cases import CaseForm
-from records.forms.records import area
-from records.texts import long_text, reason_text
+from web.forms import CaseForm, area
 
 
 class EnterLinesForm(CaseForm):

@@ -5,10 +5,9 @@ from typing import Any
 from django import forms
 
 from common.formfields import WholeDateField
+from common.validators import reason_text
 from incidents.models import YearlyTable
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import reason_text
+from web.forms import ECHO, CaseForm, area
 
 
 class YearlyTableForm(CaseForm):

@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from common import fiscal_year
 from common.fields import EndTransform, PartialDateField, StartTransform
+from common.validators import long_text, reason_text
 from common.wareki import PartialDate
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -32,7 +33,6 @@ from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models import Partner
 from records.models.proposals import ShownState
-from records.texts import long_text, reason_text
 
 
 class IncidentQuerySet(TrackedQuerySet):

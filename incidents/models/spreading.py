@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import Case, F, Q, When
 from django.urls import reverse
 
+from common.validators import long_text, reason_text
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.choices import IncidentStatus
@@ -16,7 +17,6 @@ from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models import Partner
 from records.models.proposals import ShownState
-from records.texts import long_text, reason_text
 
 
 class SpreadStatus(models.TextChoices):

@@ -10,13 +10,13 @@ from django.urls import reverse
 
 from common import fiscal_year
 from common.leaks import Law
+from common.validators import long_text, reason_text
 from files.models import StoredFile
 from history.errors import IssuedIsFrozen
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.incidents import Incident
-from records.texts import long_text, reason_text
 
 
 class StatementKind(models.TextChoices):

@@ -6,10 +6,10 @@ from typing import Self
 from django.db import models
 
 from common.fields import PartialDateField
+from common.validators import reason_text
 from files.models import StoredFile
 from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.incidents import Incident
-from records.texts import reason_text
 
 
 class Audience(models.TextChoices):

@@ -8,9 +8,9 @@ from django.db import models
 from django.db.models import Q
 
 from common.fields import PartialDateField
+from common.validators import reason_text
 from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.incidents import Incident
-from records.texts import reason_text
 
 
 class Strand(models.TextChoices):

@@ -8,8 +8,8 @@ from django.http import HttpRequest, HttpResponse
 
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from organization import rules
-from records.forms.cases import CaseForm
 from records.views import answering
+from web.forms import CaseForm
 
 
 def with_parts(rows: QuerySet[Incident]) -> QuerySet[Incident]:

@@ -26,7 +26,7 @@ from incidents.views.tellings import tellings_panel
 from incidents.views.timeline import timeline_panel
 from organization import rules
 from organization.models import Role
-from records.forms.cases import ReasonForm
+from web.forms import ReasonForm
 
 _ACTIONS = [
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",

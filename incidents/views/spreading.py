@@ -18,9 +18,9 @@ from incidents.models import Incident, Spread, SpreadReply, SpreadStatus
 from incidents.services import spreading as services
 from incidents.views.answering import answer_service, find_incident
 from organization import rules
-from records.forms.campaigns import MoveDueForm
 from records.views.campaigns import CampaignStep, step_view
 from records.views.framing import list_frame
+from web.forms import MoveDueForm
 
 ANSWERS = [
     Column("照会先", lambda row: row.name),

@@ -22,7 +22,7 @@ from incidents.views.answering import answer_service, find_incident
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
-from records.forms.cases import ReasonForm
+from web.forms import ReasonForm
 
 _ACTIONS = ["edit_statement", "redraft_section", "issue_statement", "drop_statement"]
 

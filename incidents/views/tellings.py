@@ -13,7 +13,7 @@ from incidents.forms.tellings import EditTellingForm, TellingForm
 from incidents.models import Incident, Telling
 from incidents.services import tellings as services
 from incidents.views.answering import answer_service, find_incident
-from records.forms.cases import ReasonForm
+from web.forms import ReasonForm
 
 
 def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:

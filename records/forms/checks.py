@@ -3,7 +3,7 @@
 from django import forms
 
 from common.forms import WardForm
-from records.texts import reason_text
+from common.validators import reason_text
 
 
 class AnswerCheckForm(WardForm):

@@ -7,10 +7,10 @@ from django import forms
 from django.forms.boundfield import BoundField
 
 from common.forms import WardForm
-from records.forms.records import area
+from common.validators import reason_text
 from records.models import CommentState, ReviewComment
 from records.services.comments import Place
-from records.texts import reason_text
+from web.forms import area
 
 ANSWER = "answer_"  # begins the name of a tick box; the number of its comment follows
 

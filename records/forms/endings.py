@@ -3,8 +3,8 @@
 from django import forms
 
 from common.forms import WardForm
-from records.forms.records import area
-from records.texts import reason_text
+from common.validators import reason_text
+from web.forms import area
 
 
 class EndingForm(WardForm):

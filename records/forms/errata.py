@@ -5,12 +5,13 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm
+from common.validators import long_text, reason_text
 from printing.models import SheetLayout
-from records.forms.records import area, evidence_field
+from records.forms.records import evidence_field
 from records.models import Paper
 from records.papers.composing import heading_of
 from records.services.paper_errata import correctable
-from records.texts import long_text, reason_text
+from web.forms import area
 
 _WIDE_LINE = 38
 

@@ -5,13 +5,14 @@ from typing import Any, NamedTuple
 
 from django import forms
 
+from common.validators import reason_text
 from records.forms.proposals import TokenForm
-from records.forms.records import area, typed_fields
+from records.forms.records import typed_fields
 from records.kinds import kind_of
 from records.models import Paper, Proposal, RecordVersion
 from records.papers.layouts import headings_of
 from records.services.inquiries import Participant, participants, sides_of
-from records.texts import reason_text
+from web.forms import area
 
 
 class Subject(NamedTuple):

@@ -3,9 +3,10 @@
 from django import forms
 
 from records.forms.parts import PARTNER_BOXES, PARTNER_HELP, OutsourcingField
-from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, area, date_boxes, typed_fields
+from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.kinds import LINKAGE
 from records.models import LinkageVersion
+from web.forms import area
 
 
 class LinkageForm(RecordForm):

@@ -18,9 +18,10 @@ from records.forms.parts import (
     PeriodForm,
     with_criterion,
 )
-from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, area, checked_number, date_boxes, typed_fields
+from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, checked_number, date_boxes, typed_fields
 from records.kinds import OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion
+from web.forms import area
 
 
 class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):

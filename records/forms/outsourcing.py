@@ -5,9 +5,10 @@ from typing import Any
 from django import forms
 
 from records.forms.parts import PARTNER_BOXES, PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
-from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, area, date_boxes, typed_fields
+from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.kinds import OUTSOURCING
 from records.models import OutsourcingVersion
+from web.forms import area
 
 _CONTRACT = (
     "contract_number", "contract_from", "contract_to", "contract_renewal", "contract_method", "clauses_signed_on",

@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm
+from common.validators import text_up_to
 from files.forms import CheckedFileField
 from printing.models import SheetLayout
 from records.models import Attachment, Checklist, Paper
@@ -12,7 +13,6 @@ from records.models.papers import MAX_ATTACHMENT
 from records.papers.attaching import PURPOSE
 from records.services.paper_parts import Answer
 from records.services.policies import Policy
-from records.texts import text_up_to
 
 
 class AttachmentForm(WardForm):

@@ -8,6 +8,7 @@ from django import forms
 from django.forms.boundfield import BoundField
 
 from common.forms import WardForm
+from common.validators import long_text
 from common.wareki import format_date
 from organization.models import User
 from printing.models import SheetLayout
@@ -16,7 +17,6 @@ from records.models import MeasureKind, Paper, ProtectiveMeasure
 from records.papers.composing import heading_of, number_of
 from records.papers.copying import papers_to_copy
 from records.services.papers import PaperEntry
-from records.texts import long_text
 
 _WIDE_LINE = 38  # characters of a line of the editor
 

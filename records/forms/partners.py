@@ -6,8 +6,8 @@ from typing import Any
 from django import forms
 
 from common.forms import WardModelForm
-from records.forms.records import area
 from records.models import Partner
+from web.forms import area
 
 
 class PartnerForm(WardModelForm):

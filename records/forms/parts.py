@@ -7,11 +7,11 @@ from django import forms
 from django.db.models import Q
 
 from common.wareki import format_date
-from records.forms.records import area
 from records.kinds import is_judged_by_act, kind_of
 from records.models import Criterion, Ground, Outsourcing, OutsourcingVersion, UseForm
 from records.regimes import CRITERIA_CLOSED
 from registry.kinds import ItemKind
+from web.forms import area
 
 BOTH_PERIODS = "期間と「以降継続」は一方だけ記入してください。"
 PERIOD_NOTES = {

@@ -9,11 +9,11 @@ from django.utils import timezone
 
 from common.formfields import RowsChosenField
 from common.forms import WardForm
+from common.validators import long_text, reason_text
 from organization import rules
 from organization.models import Department, User
 from records.kinds import KINDS, RecordKind
 from records.models import Proposal, RetentionPeriod
-from records.texts import long_text, reason_text
 from registry.models import ActivityVersion
 
 

@@ -17,9 +17,10 @@ from records.forms.parts import (
     PeriodForm,
     with_criterion,
 )
-from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, area, date_boxes, typed_fields
+from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.kinds import PROVISION
 from records.models import ProvisionVersion
+from web.forms import area
 
 
 class ProvisionForm(PeriodForm, GroundsForm, RecordForm):

@@ -7,11 +7,11 @@ from django import forms
 
 from common.formfields import WholeDateField
 from common.forms import WardForm
+from common.validators import reason_text
 from records.forms.proposals import TokenForm
-from records.forms.records import ECHO, area
 from records.kinds import kind_of
 from records.models import RecordVersion
-from records.texts import reason_text
+from web.forms import ECHO, area
 
 
 def _last_day() -> WholeDateField:

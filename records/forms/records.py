@@ -5,24 +5,18 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django import forms
-from django.urls import reverse_lazy
 
 from common.business_number import validate_business_number
 from common.forms import WardModelForm
 from common.rows import RowsWidget
+from common.validators import reason_text
 from records.kinds import RecordKind, kind_of
 from records.models import RecordVersion
-from records.texts import reason_text
+from web.forms import ECHO, area
 
-ECHO = {"data-date-echo": reverse_lazy("date_echo"), "class": "w-date"}
 NUMBER_BOX = {"class": "num-in", "inputmode": "text"}
 MAX_EVIDENCE = 200  # characters
 NUMBER_NOTE = "空欄でも提出できます。効力が生じるまでに必要です"
-
-
-def area(rows: int) -> forms.Textarea:
-    """A box for several lines."""
-    return forms.Textarea(attrs={"rows": rows, "class": "in-t"})
 
 
 def date_boxes(*names: str) -> dict[str, forms.TextInput]:

@@ -8,11 +8,11 @@ from django import forms
 
 from common.formfields import WholeDateField
 from common.forms import WardForm
-from records.forms.records import ECHO
+from common.validators import reason_text
 from records.models import RecordVersion
 from records.services.routes import offered_routes
 from records.states import Route
-from records.texts import reason_text
+from web.forms import ECHO
 
 
 class WithoutFieldsForm(WardForm):

@@ -7,10 +7,10 @@ from django import forms
 
 from common.formfields import WholeDateField
 from common.forms import WardForm
-from records.forms.records import ECHO, area
+from common.validators import long_text, reason_text
 from records.models import SUPERVISION_KINDS, SupervisionEntry
 from records.services.supervision import FIELDS
-from records.texts import long_text, reason_text
+from web.forms import ECHO, area
 
 
 def _asking(what: str) -> str:

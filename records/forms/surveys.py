@@ -13,13 +13,12 @@ from django.utils import timezone
 from common import fiscal_year
 from common.formfields import WholeDateField
 from common.forms import WardForm
-from records.forms.campaigns import StepForm
+from common.validators import reason_text
 from records.forms.proposals import TokenForm
-from records.forms.records import ECHO
 from records.models import Survey, SurveyRow, SurveySheet
 from records.models.surveys import MOST_PERSONS, MOST_TIMES
 from records.services.answering import ANSWERED, Answer, Limits, StaleAnswers, faults
-from records.texts import reason_text
+from web.forms import ECHO, StepForm
 
 YEARS = 10
 DAYS_TO_ANSWER = 30

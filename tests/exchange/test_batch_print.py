@@ -167,7 +167,7 @@ def test_eight_rows_ask_as_many_statements_as_two(department, clerk):
 @pytest.fixture
 def at_once(monkeypatch):
     """More than two rows are printed in the background, three to a chunk."""
-    monkeypatch.setattr("exchange.batch_pages.AT_ONCE", 2)
+    monkeypatch.setattr("web.batches.AT_ONCE", 2)
     monkeypatch.setattr("exchange.batches.CHUNK", 3)
 
 

@@ -1,15 +1,38 @@
-"""一件ごとの入力らんの土台: forms about an incident or a request, whose boxes are the arguments of one service."""
+"""Forms whose fields are the arguments of one service, and the widgets that all apps use."""
 
 from dataclasses import dataclass
 from typing import Any
 
 from django import forms
 from django.forms.boundfield import BoundField
+from django.urls import reverse_lazy
 
+from common.formfields import WholeDateField
 from common.forms import WardForm
 from common.tables.characters import lost_in_cp932
-from records.forms.records import area
-from records.texts import reason_text
+from common.validators import reason_text
+
+ECHO = {"data-date-echo": reverse_lazy("date_echo"), "class": "w-date"}
+
+
+def area(rows: int) -> forms.Textarea:
+    """A box for several lines."""
+    return forms.Textarea(attrs={"rows": rows, "class": "in-t"})
+
+
+class StepForm(WardForm):
+    """A form for one service; by itself that of a step which asks nothing."""
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return dict(self.cleaned_data)
+
+
+class MoveDueForm(StepForm):
+    """回答期限の変更, also when what was closed goes on."""
+
+    due_on = WholeDateField(label="新しい回答期限", widget=forms.TextInput(attrs=ECHO))
+    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
 
 
 @dataclass(frozen=True)
@@ -21,16 +44,12 @@ class Section:
     is_open: bool
 
 
-class CaseForm(WardForm):
-    """A form about a case: what it holds are the arguments of one service."""
+class CaseForm(StepForm):
+    """A form in two columns, with sections that fold away and a note on characters that CP932 lacks."""
 
     # Heading and boxes of what is folded away; the other boxes stand above.
     SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = ()
     opens_all = False
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        return self.cleaned_data
 
     @property
     def lost_characters(self) -> list[str]:

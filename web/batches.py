@@ -4,24 +4,49 @@ from typing import Any
 
 from django.contrib import messages
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseNotAllowed
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
 from common.limits import holds_overlong_text
+from common.paging import ListPage
 from common.progress import OutOfTime
 from common.views import go_to
 from exchange import batches
 from exchange.batches import AT_ONCE, GETA, LEAVE, Batch
 from exchange.slow_requests import time_limit
+from web.lists import ListView
 
 MOST_DIGITS = 18
 
 
-def bar(batch: Batch, address: str, query: str, total: int) -> dict[str, Any]:
-    """What ui/list.html needs to let rows be chosen; `query` is the list's own, without the page."""
-    return {"url": f"{address}?{query}" if query else address, "total": total, "what": batch.title}
+class BatchListView(ListView):
+    """A list whose rows can be chosen and printed together.
+
+    A second route of the same view, `get_print_url`, takes the POST; its query string carries the list's filters.
+    """
+
+    batch: Batch
+    list_route = ""
+    print_route = ""
+
+    def get_print_url(self) -> str:
+        """Without a query string."""
+        return reverse(self.print_route)
+
+    def get_frame(self, page: ListPage) -> dict[str, Any]:
+        """With the bar that prints the chosen rows."""
+        query = self.request.GET.copy()
+        query.pop("page", None)
+        url = f"{self.get_print_url()}?{query.urlencode()}".removesuffix("?")
+        return super().get_frame(page) | {"batch": {"url": url, "total": page.total}}
+
+    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        """Only the route whose permission is to print."""
+        if self.url_name != self.print_route:
+            return HttpResponseNotAllowed(["GET"])
+        return print_selected(request, self.batch, self.get_rows(), list_page=self.list_route)
 
 
 def print_selected(request: HttpRequest, batch: Batch, rows: QuerySet, *, list_page: str) -> HttpResponse:

@@ -1,0 +1,38 @@
+"""What the list and form views share: who asks, on which day, about which row."""
+
+from datetime import date
+from typing import Any, cast
+
+from django.db.models import QuerySet
+from django.http import HttpRequest
+from django.utils import timezone
+from django.utils.functional import cached_property
+
+from organization import rules
+from organization.models import User
+
+
+class PageMixin:
+    """A page for staff. Its permission is the name of its route, which the middleware has asked the table about."""
+
+    request: HttpRequest
+    kwargs: dict[str, Any]
+
+    @property
+    def user(self) -> User:
+        """Nobody reaches a staff page without signing in."""
+        return cast("User", self.request.user)
+
+    @cached_property
+    def today(self) -> date:
+        """One day for the whole request."""
+        return timezone.localdate()
+
+    @property
+    def url_name(self) -> str:
+        """The route's name."""
+        return self.request.resolver_match.url_name or "" if self.request.resolver_match else ""
+
+    def find(self, rows: QuerySet, permission: str = "") -> Any:
+        """The row of the URL's `pk`: 404 out of sight, 403 where the permission does not hold for it."""
+        return rules.find(rows, self.user, permission or self.url_name, pk=self.kwargs["pk"])

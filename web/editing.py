@@ -1,0 +1,203 @@
+"""Pages that write: find the row, bind a form, call one service, show a refusal or redirect."""
+
+import inspect
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from django.contrib import messages
+from django.db.models import QuerySet
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import resolve_url
+from django.views import generic
+
+from common.views import answer_form, go_to
+from common.wareki import format_date
+from history import conflicts
+from history.errors import DomainError, StaleEdit
+from web.base import PageMixin
+from web.forms import StepForm
+from web.refusals import refusals_as_message, refusals_in
+
+
+class ServiceView(PageMixin, generic.View):
+    """Calls `service(row, actor=user, …)`. A service that requires `on`, and gets none from the form, gets today.
+
+    queryset         where the URL's `pk` is looked up; without one the service gets no row
+    permission       on that row; the route's name unless told
+    success_message  formatted with `object`, `result`, `view` and `today`; empty for none
+    success_url      a route without arguments; else the user returns to the subject, or goes to the new row
+    list_page        the label and the route of the list above the subject
+    """
+
+    service: Callable[..., Any]
+    object: Any = None
+    queryset: QuerySet | None = None
+    permission = ""
+    success_message = ""
+    success_url: Any = ""
+    list_page: tuple[str, str] | None = None
+
+    def get_object(self) -> Any:
+        """The row that the service acts on."""
+        return None if self.queryset is None else self.find(self.queryset.all(), self.permission)
+
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """The row is found first, so that 403 and 404 are not taken for refusals of the service."""
+        if (request.method or "").lower() in self.http_method_names:
+            self.object = self.get_object()
+        return super().dispatch(request, *args, **kwargs)
+
+    @property
+    def subject(self) -> Any:
+        """The row from whose page the user came."""
+        return self.object
+
+    def get_back_url(self) -> str:
+        """Where cancelling leads."""
+        if self.subject is not None:
+            return str(self.subject.get_absolute_url())
+        return resolve_url(self.list_page[1] if self.list_page else "home")
+
+    def get_success_url(self, result: Any) -> Any:
+        """A URL, a route's name or a row."""
+        return self.success_url or (result if self.subject is None else self.get_back_url())
+
+    def get_success_message(self, result: Any) -> str:
+        """What the next page says."""
+        return self.success_message.format(object=self.object, result=result, view=self, today=format_date(self.today))
+
+    def call_service(self, **arguments: Any) -> Any:
+        """The service's result."""
+        service = inspect.getattr_static(self, "service")  # a function must not become a method
+        on = inspect.signature(service).parameters.get("on")
+        if on is not None and on.default is on.empty:
+            arguments.setdefault("on", self.today)
+        row = self.get_service_row()
+        return service(*(() if row is None else (row,)), actor=self.user, **arguments)
+
+    def get_service_row(self) -> Any:
+        """The service's first argument; None where it has none."""
+        return self.object
+
+    def succeed(self, result: Any) -> HttpResponse:
+        """Message and redirect."""
+        if message := self.get_success_message(result):
+            messages.success(self.request, message)
+        return go_to(self.request, self.get_success_url(result))
+
+
+class ActionView(ServiceView):
+    """A button without a page: POST only. A refusal is a message on the page that it returns to."""
+
+    http_method_names = ["post"]
+
+    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        """Call the service."""
+        with refusals_as_message(request):
+            return self.succeed(self.perform())
+        return go_to(request, self.get_back_url())
+
+    def perform(self) -> Any:
+        """The service's result."""
+        return self.call_service()
+
+
+class ServiceFormView(ServiceView, generic.FormView):
+    """A page with one form: 200 when fresh, 422 with what was typed when refused, 303 after the service.
+
+    The form opens with `form_class.of(row)`, and the service gets `form.arguments()`, where the form has these; else
+    it opens empty and the service gets its cleaned data.
+
+    context_object_name  another name for `object` in the template
+    error_fields         the field beside which a kind of DomainError stands; the first that fits holds, "" for none
+    """
+
+    template_name = "web/form.html"
+    form_class: Any = StepForm
+    heading = ""
+    explanation = ""
+    submit_label = "保存"
+    is_destructive = False
+    success_message = "保存しました（{view.title}、{today}）。"
+    context_object_name = "object"
+    error_fields: Mapping[type[DomainError], str] = {}
+    http_method_names = ["get", "head", "post"]
+
+    differences: list[conflicts.Difference] = []
+
+    @property
+    def title(self) -> str:
+        """`heading`, formatted with `object`; a step without one is called as its button."""
+        return self.heading.format(object=self.object) or self.submit_label
+
+    def get_explanation(self) -> str:
+        """`explanation`, formatted with `object`."""
+        return self.explanation.format(object=self.object)
+
+    def get_initial(self) -> dict[str, Any]:
+        """What the fields hold when the page opens."""
+        has_values = self.object is not None and hasattr(self.form_class, "of")
+        return self.form_class.of(self.object) if has_values else {}
+
+    def form_options(self) -> dict[str, Any]:
+        """The form's own keyword arguments."""
+        return {}
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        """Django's, and `form_options`."""
+        kwargs = super().get_form_kwargs() | self.form_options()
+        return {name: value for name, value in kwargs.items() if name not in _OPTIONAL or value}
+
+    def form_valid(self, form: BaseForm) -> HttpResponse:
+        """Call the service."""
+        with refusals_in(form):
+            try:
+                return self.succeed(self.perform(form))
+            except StaleEdit as conflict:
+                self.differences = self.compare(form, conflict)
+            except tuple(self.error_fields) as refusal:
+                field = next(name for kind, name in self.error_fields.items() if isinstance(refusal, kind))
+                if not field:
+                    raise
+                form.add_error(field, str(refusal))
+        return self.form_invalid(form)
+
+    def perform(self, form: Any) -> Any:
+        """The service's result for the valid `form`."""
+        return self.call_service(**(form.arguments() if hasattr(form, "arguments") else form.cleaned_data))
+
+    def compare(self, form: BaseForm, conflict: StaleEdit) -> list[conflicts.Difference]:
+        """Refuse the form, and list where it differs from the one that would open now."""
+        vars(self).pop("subject", None)  # where a view keeps it
+        self.object = self.get_object()
+        unbound = {name: value for name, value in self.get_form_kwargs().items() if name not in {"data", "files"}}
+        return conflicts.refuse_form(form, conflict, self.get_form_class()(**unbound))
+
+    def get_breadcrumbs(self) -> list[str]:
+        """Labels and URLs in turn, as the tag `crumbs` takes them, without this page."""
+        steps = [self.list_page[0], resolve_url(self.list_page[1])] if self.list_page else []
+        return steps if self.subject is None else [*steps, str(self.subject), self.subject.get_absolute_url()]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        """For web/form.html, and `page_context`."""
+        context = {
+            self.context_object_name: self.object,
+            "heading": self.title,
+            "explanation": self.get_explanation(),
+            "differences": self.differences,
+        }
+        context = super().get_context_data(**context | kwargs)
+        return context | self.page_context(context["form"])
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        """What the page's own template shows besides the form."""
+        return {}
+
+    def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
+        """Rendered at once, so that a fault in the template is the view's."""
+        invalid = self.request.method == "POST"
+        return answer_form(self.request, self.get_template_names()[0], context, invalid=invalid)
+
+
+_OPTIONAL = {"initial", "prefix", "files"}  # left out when empty: some forms set their own

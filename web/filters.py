@@ -1,0 +1,113 @@
+"""The filters of a list. Each reads one parameter of the query string, and ignores a value that it does not offer.
+
+A filter narrows by its `field` (its name unless told), or by the view's `filter_<name>(rows, value)` where there is
+one. Its choices are those declared, or the view's `<name>_choices()`.
+"""
+
+from collections.abc import Callable, Iterable
+from dataclasses import KW_ONLY, dataclass
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from django.db.models import Q, QuerySet
+
+from common import fiscal_year
+from common.text import row_number
+
+Choices = list[tuple[str, str]]
+
+
+@dataclass(frozen=True)
+class Filter:
+    """The base of all filters."""
+
+    name: str
+    label: str = ""
+    choices: Iterable[tuple[Any, Any]] = ()
+    _: KW_ONLY
+    field: str = ""
+
+    def get_choices(self, view: Any) -> Choices:
+        """Values and labels."""
+        own = getattr(view, f"{self.name}_choices", None)
+        return [(str(value), str(label)) for value, label in (own() if own else self.choices)]
+
+    def clean(self, text: str, view: Any) -> Any:
+        """The value that `text` asks for; None for none."""
+        return text if text in dict(view.choices_of(self)) else None
+
+    def apply(self, rows: Any, value: Any) -> Any:
+        """The rows that have `value`."""
+        return rows.filter(**{self.field or self.name: value})
+
+
+class SelectFilter(Filter):
+    """A drop-down. Its first line is 「すべての…」, or the label of the choice "" where there is one."""
+
+
+class ChipFilter(Filter):
+    """A link for each choice, which switches it on or off; the choice "" stands for none."""
+
+
+@dataclass(frozen=True)
+class SearchFilter(Filter):
+    """The search box; it finds its text in any of `fields`."""
+
+    name: str = "q"
+    fields: tuple[str, ...] = ()
+
+    def clean(self, text: str, view: Any) -> str | None:
+        """Without the spaces around it."""
+        return text.strip() or None
+
+    def apply(self, rows: Any, value: Any) -> Any:
+        """A substring, in any case."""
+        return rows.filter(reduce(or_, (Q((f"{name}__icontains", value)) for name in self.fields)))
+
+
+class FiscalYearFilter(SelectFilter):
+    """A drop-down of the fiscal years in which the rows' date `field` lies, the newest first."""
+
+    def get_choices(self, view: Any) -> Choices:
+        """Of the rows that the user may see."""
+        days = view.get_queryset().order_by().values_list(self.field, flat=True).distinct()
+        years = sorted({fiscal_year.of(day) for day in days if day}, reverse=True)
+        return [(str(year), fiscal_year.label(year)) for year in years]
+
+    def apply(self, rows: Any, value: Any) -> Any:
+        """From April to March."""
+        days = fiscal_year.first_day(int(value)), fiscal_year.last_day(int(value))
+        return rows.filter(**{f"{self.field}__range": days})
+
+
+@dataclass(frozen=True)
+class ModelFilter(SelectFilter):
+    """A drop-down of the rows of `queryset`."""
+
+    queryset: QuerySet | None = None
+
+    def get_choices(self, view: Any) -> Choices:
+        """By primary key."""
+        return [] if self.queryset is None else [(str(row.pk), str(row)) for row in self.queryset.all()]
+
+
+@dataclass(frozen=True)
+class LinkFilter(Filter):
+    """A row of `queryset` that a link from another page names; shown as a chip only while it holds."""
+
+    queryset: QuerySet | None = None
+    describe: Callable[[Any], str] = str
+
+    def clean(self, text: str, view: Any) -> Any:
+        """The row."""
+        key = row_number(text)
+        return None if key is None or self.queryset is None else self.queryset.filter(pk=key).first()
+
+
+def select_box(
+    name: str, label: str, options: Iterable[tuple[str, str]], chosen: str, *, everything: str = ""
+) -> dict[str, Any]:
+    """The context of ui/_select.html; `everything` is its first line."""
+    shown = [(value, words, value == chosen) for value, words in options]
+    return {"name": name, "label": label, "all": everything or f"すべての{label}", "options": shown}

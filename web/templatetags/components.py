@@ -1,0 +1,144 @@
+"""The components of staff pages. Load with `{% load components %}`; each tag's docstring shows its use."""
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from django import template
+from django.db.models import Model
+from django.template import Context
+from django.template.defaulttags import CsrfTokenNode
+from django.urls import reverse
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString, mark_safe
+
+from common.templatetags import ui
+from organization import rules
+from web.columns import Column
+
+register = template.Library()
+
+
+@register.simple_tag(takes_context=True)
+def action_link(context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
+    """`{% action_link "edit_training" training "編集" icon="pen" %}`: a link for whom the permission table allows it.
+
+    Between the action and the label stand the route's arguments; a row stands for its key, and is what the table is
+    asked about. Where the view has asked for all actions of the page in one query, its answer `may` holds instead.
+    `about` tells screen readers which of several rows is meant.
+    """
+    url = _permitted_url(context, action, rest[:-1])
+    return url and format_html('<a class="btn {}" href="{}">{}</a>', css, url, _label(rest[-1], icon, about))
+
+
+@register.simple_tag(takes_context=True)
+def action_button(
+    context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = ""
+) -> str:
+    """`{% action_button "settle_audit" audit "確定する" css="btn-p" %}`: as `action_link`, but it sends a POST."""
+    url = _permitted_url(context, action, rest[:-1])
+    return url and _post_form(context, url, _label(rest[-1], icon, about), css)
+
+
+@register.simple_tag(takes_context=True)
+def post_button(context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
+    """As `action_button`, under a condition of the template's own."""
+    return _post_form(context, _url(action, rest[:-1]), _label(rest[-1], icon, about), css)
+
+
+@register.simple_tag
+def link_button(action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
+    """As `action_link`, for everybody who sees the page, or under a condition of the template's own."""
+    return format_html(
+        '<a class="btn {}" href="{}">{}</a>', css, _url(action, rest[:-1]), _label(rest[-1], icon, about)
+    )
+
+
+def _permitted_url(context: Context, action: str, arguments: Sequence[Any]) -> str:
+    row = next((one for one in arguments if isinstance(one, Model)), None)
+    if row is None:
+        allowed = rules.may(context["user"], action)
+    else:
+        allowed = action in context["may"] if "may" in context else rules.may_on(context["user"], action, row)
+    return _url(action, arguments) if allowed else ""
+
+
+def _url(action: str, arguments: Sequence[Any]) -> str:
+    return reverse(action, args=[one.pk if isinstance(one, Model) else one for one in arguments])
+
+
+def _label(label: Any, icon: str, about: Any) -> SafeString:
+    hidden = format_html('<span class="vh">：{}</span>', about) if about else ""
+    return format_html("{}{}{}", ui.icon(icon) if icon else "", label, hidden)
+
+
+def _post_form(context: Context, url: str, label: SafeString, css: str) -> SafeString:
+    form = '<form method="post" action="{}">{}<button class="btn {}" type="submit">{}</button></form>'
+    return format_html(form, url, CsrfTokenNode().render(context), css, label)
+
+
+@register.inclusion_tag("ui/_crumbs.html")
+def breadcrumbs(steps: Sequence[str], here: str) -> dict[str, Any]:
+    """`{% breadcrumbs view.get_breadcrumbs heading %}`: as the tag `crumbs`, with the steps in a list."""
+    return ui.crumbs(*steps, here)
+
+
+@register.simple_block_tag
+def panel(content: str, key: str, heading: Any, css: str = "") -> SafeString:
+    """`{% panel "answers" "回答" %}…{% endpanel %}`: a section under its heading, whose id is `key`."""
+    section = '<section class="{}" aria-labelledby="{}"><header><h2 id="{}">{}</h2></header>{}</section>'
+    return format_html(section, f"panel {css}".strip(), key, key, heading, content)
+
+
+@register.simple_block_tag
+def table(content: str, caption: Any, *headings: str) -> SafeString:
+    """`{% table "回答の一覧" "課" "件数|r" %}<tr>…</tr>{% endtable %}`; behind a bar stand a heading's classes."""
+    parts = (heading.partition("|") for heading in headings)
+    cells = ((format_html(' class="{}"', css) if css else "", label) for label, _, css in parts)
+    return format_html(
+        '<div class="scroll"><table class="tbl tbl-c"><caption class="vh">{}</caption>'
+        "<thead><tr>{}</tr></thead><tbody>{}</tbody></table></div>",
+        caption,
+        format_html_join("", '<th scope="col"{}>{}</th>', cells),
+        content,
+    )
+
+
+@register.simple_tag
+def term(label: str, value: Any) -> SafeString:
+    """`{% term "実施日" audit.held_on|wareki %}`: one entry of a <dl>."""
+    return format_html("<dt>{}</dt><dd>{}</dd>", label, value)
+
+
+@register.simple_tag(takes_context=True)
+def tabs(context: Context, label: str, key: int, *pages: str) -> SafeString:
+    """`{% tabs "この業務の見方" pk "内容" "view_activity" "履歴" "activity_history" %}`: the pages of one row."""
+    here = context["request"].resolver_match.url_name
+    links = [
+        (reverse(route, args=[key]), mark_safe(' aria-current="page"') if route == here else "", name)
+        for name, route in zip(pages[::2], pages[1::2], strict=True)
+    ]
+    anchors = format_html_join("", '<a href="{}"{}>{}</a>', links)
+    return format_html('<nav class="seg sec" aria-label="{}">{}</nav>', label, anchors)
+
+
+@register.simple_tag
+def headings(columns: Iterable[Column]) -> SafeString:
+    """`{% headings columns %}`: the <th>s of a list."""
+    return mark_safe("".join(column.heading_cell() for column in columns))  # noqa: S308  a column escapes its texts
+
+
+@register.simple_tag
+def pick_row(columns: Sequence[Column], row: Any) -> SafeString:
+    """`{% pick_row columns row %}`: the cell with the box that chooses a row, named by its main column."""
+    return ui.pick(row.pk, _main(columns).text(row))
+
+
+def _main(columns: Sequence[Column]) -> Column:
+    return next((column for column in columns if column.is_main), columns[0])
+
+
+@register.simple_tag
+def cells(columns: Sequence[Column], row: Any) -> SafeString:
+    """`{% cells columns row %}`: the cells of one row of a list."""
+    main = _main(columns)
+    return mark_safe("".join([column.cell(row, is_main=column is main) for column in columns]))  # noqa: S308  as above

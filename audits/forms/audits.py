@@ -12,11 +12,10 @@ from audits.keeping import EVIDENCE
 from audits.models import Audit, AuditItem, AuditKind, Reply
 from audits.services.results import Said
 from common import fiscal_year
+from common.validators import long_text, reason_text
 from files.forms import CheckedFileField
 from organization.models import Department, User
-from records.forms.cases import CaseForm
-from records.forms.records import area
-from records.texts import long_text, reason_text
+from web.forms import CaseForm, area
 
 _YEARS_BACK = 3  # an audit that was held without a plan is entered afterwards
 

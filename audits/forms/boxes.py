@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common.formfields import WholeDateField
 from organization.models import Department
-from records.forms.records import ECHO
+from web.forms import ECHO
 
 
 def day_box(label: str, **options: Any) -> WholeDateField:

@@ -7,10 +7,9 @@ from django import forms
 from audits.forms.boxes import day_box
 from audits.keeping import PROOF
 from audits.models import AuditFinding, AuditItem
+from common.validators import reason_text
 from files.forms import CheckedFileField
-from records.forms.cases import CaseForm, ReasonForm
-from records.forms.records import area
-from records.texts import reason_text
+from web.forms import CaseForm, ReasonForm, area
 
 
 class FindingForm(CaseForm):

@@ -9,10 +9,9 @@ from django.utils import timezone
 from audits.forms.boxes import day_box
 from audits.models import Audit, AuditPaper
 from common import fiscal_year
+from common.validators import long_text
 from printing.prose.cleaning import clean
-from records.forms.cases import CaseForm
-from records.forms.records import area
-from records.texts import long_text
+from web.forms import CaseForm, area
 
 _CONVENTIONS = "⑴、ア、・で始まる行は箇条、「｜」は表の区切りです。Wordから貼り付けられます。"
 

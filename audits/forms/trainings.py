@@ -11,14 +11,13 @@ from audits.forms.boxes import day_box, sections_today
 from audits.keeping import MATERIAL
 from audits.models import Training, TrainingKind
 from audits.services.trainings import FIELDS
+from common.validators import reason_text
 from files.forms import CheckedFileField
 from incidents.models import Incident, Measure
 from organization import rules
 from organization.models import Department, Role, User
-from records.forms.cases import CaseForm
-from records.forms.records import area
 from records.models import Partner
-from records.texts import reason_text
+from web.forms import CaseForm, area
 
 _MOST = 999_999
 

@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from audits.models.items import AuditItem
 from common import fiscal_year
+from common.validators import long_text, reason_text
 from common.wareki import format_date
 from files.models import StoredFile
 from history.locking import CountedSaves
@@ -18,7 +19,6 @@ from history.models import TrackedModel, TrackedQuerySet
 from organization.models import Department, User
 from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
-from records.texts import long_text, reason_text
 
 
 class AuditStatus(models.TextChoices):

@@ -11,13 +11,13 @@ from django.urls import reverse
 
 from audits.models.audits import Audit, AuditStatus
 from audits.models.items import AuditItem
+from common.validators import reason_text
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
-from records.texts import reason_text
 
 
 class FindingStatus(models.TextChoices):

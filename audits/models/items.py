@@ -4,9 +4,9 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
+from common.validators import reason_text
 from history.models import TrackedModel
 from incidents.models.kinds import InForceQuerySet
-from records.texts import reason_text
 
 
 class Register(models.TextChoices):

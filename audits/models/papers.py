@@ -8,11 +8,11 @@ from django.db.models import Q
 from django.urls import reverse
 
 from common import fiscal_year
+from common.validators import long_text, reason_text
 from files.models import StoredFile
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.models import TrackedQuerySet
-from records.texts import long_text, reason_text
 
 
 class PaperStatus(models.TextChoices):

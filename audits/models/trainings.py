@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
 
+from common.validators import reason_text
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -16,7 +17,6 @@ from incidents.models.kinds import InForceQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models import Partner
-from records.texts import reason_text
 
 
 class TrainingKind(TrackedModel):

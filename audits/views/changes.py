@@ -18,25 +18,53 @@ from audits.trail.evidence import Evidence
 from audits.trail.recorded import Recorded
 from common import exporting
 from common.formfields import WholeDateField
+from common.paging import ListPage
 from common.views import answer_form, as_of
 from history import changes
 from history.links import Link
 from history.verifying import Fault, check
-from records.views.framing import list_frame
+from web.lists import ListView
 
 
-@require_GET
-def change_list(request: HttpRequest) -> HttpResponse:
-    """変更の記録: every change of every register, newest first, by what is asked."""
-    form = ChangeSearchForm(request.GET)
-    if not exporting.asked(request):
-        return _answer_list(request, form)
-    indexing.catch_up()
-    rows = _few(_found(form), searching.MOST_IN_A_FILE)
-    if rows is None:
-        return _answer_list(request, form, refusal=_too_many(searching.MOST_IN_A_FILE))
-    export = exporting.of("変更の記録", searching.COLUMNS, rows, timezone.localdate())
-    return exporting.answer(request, export, IndexedChange.objects.none())
+class ChangeListView(ListView):
+    """Every change of every register, newest first. It has a form of its own, and counts only so far."""
+
+    template_name = "audits/change_list.html"
+    title = "変更の記録"
+    caption = "変更の記録。新しい順。"
+    exportable = False  # its files have other columns than its page
+    form: Any = None
+    refusal = ""
+
+    def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        self.form, self.left = self.form or ChangeSearchForm(request.GET), indexing.catch_up()
+        if exporting.asked(request) and not self.refusal:
+            if (rows := _few(self.get_rows(), searching.MOST_IN_A_FILE)) is not None:
+                export = exporting.of(self.title, searching.COLUMNS, rows, self.today)
+                return exporting.answer(request, export, IndexedChange.objects.none())
+            self.refusal = _too_many(searching.MOST_IN_A_FILE)
+        return super().get(request)
+
+    def get_rows(self) -> Any:
+        return _found(self.form)
+
+    def paginate(self, rows: Any) -> ListPage:
+        return searching.page_of(self.request, rows)
+
+    def get_frame(self, page: ListPage) -> dict[str, Any]:
+        own = {"count": searching.count_in_words(page.total), "exports": exporting.menu(self.request)}
+        return super().get_frame(page) | own
+
+    def get_status(self) -> int:
+        return 422 if self.refusal or not self.form.is_valid() else 200
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        actor = self.form.is_valid() and self.form.cleaned_data["actor"]
+        return {
+            "form": self.form, "left": self.left, "refusal": self.refusal, "query": self.request.GET.urlencode(),
+            "activity": searching.activity_of(self.get_rows()) if actor else [],
+            "person": page.rows[0].actor_name if actor and page.rows else "",
+        }  # fmt: skip
 
 
 @require_GET
@@ -46,26 +74,10 @@ def change_evidence(request: HttpRequest) -> HttpResponse:
     form = ChangeSearchForm(request.GET)
     rows = _few(_found(form), evidence.MOST)
     if rows is None:
-        return _answer_list(request, form, refusal=_too_many(evidence.MOST))
+        return ChangeListView.as_view(form=form, refusal=_too_many(evidence.MOST))(request)
     links = list(Link.objects.filter(sequence__in=[row.sequence for row in rows]).order_by("sequence"))
     every = list({link.sequence: link for link in [*links, *indexing.earlier(links)]}.values())
     return _answer_evidence(request, "検索の結果", form.conditions(), links, every, check(every))
-
-
-def _answer_list(request: HttpRequest, form: ChangeSearchForm, refusal: str = "") -> HttpResponse:
-    left, rows = indexing.catch_up(), _found(form)
-    page = searching.page_of(request, rows)
-    listed = list_frame("変更の記録", page, caption="変更の記録。新しい順。") | {
-        "count": searching.count_in_words(page.total),
-        "exports": exporting.menu(request),
-    }
-    actor = form.is_valid() and form.cleaned_data["actor"]
-    context = {
-        "list": listed, "page": page, "form": form, "left": left, "refusal": refusal, "query": request.GET.urlencode(),
-        "activity": searching.activity_of(rows) if actor else [],
-        "person": page.rows[0].actor_name if actor and page.rows else "",
-    }  # fmt: skip
-    return answer_form(request, "audits/change_list.html", context, invalid=bool(refusal) or not form.is_valid())
 
 
 def _found(form: ChangeSearchForm) -> QuerySet[IndexedChange]:
@@ -132,7 +144,7 @@ def record_evidence(request: HttpRequest, register: str, pk: int) -> HttpRespons
     links = recorded.links()
     if len(links) > evidence.MOST:
         form = ChangeSearchForm({"register": register, "record": pk})
-        return _answer_list(request, form, refusal=_too_many(evidence.MOST))
+        return ChangeListView.as_view(form=form, refusal=_too_many(evidence.MOST))(request)
     about = [("台帳", searching.registers()[register])]
     return _answer_evidence(request, str(recorded.record), about, links, links, recorded.faults(links))
 

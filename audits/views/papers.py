@@ -1,6 +1,5 @@
 """監査の資料のページ: drafted, read as it prints, edited, issued."""
 
-from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -13,22 +12,27 @@ from audits.forms.papers import DraftPaperForm, EditPaperForm
 from audits.models import AuditPaper, PaperStatus
 from audits.services import papers as services
 from audits.sheets import CODE, values
-from audits.views.answering import answer_service
+from audits.views.base import LIST_PAGE
 from common.views import go_to
 from incidents.forms.statements import IssueForm
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
-from records.forms.cases import ReasonForm
+from web.editing import ServiceFormView
+from web.forms import ReasonForm
 
 _ACTIONS = ["edit_audit_paper", "issue_audit_paper", "drop_audit_paper"]
 
 
-def draft_audit_paper(request: HttpRequest) -> HttpResponse:
-    """監査の資料の作成."""
-    rules.require_action(request.user, "draft_audit_paper")
-    form = DraftPaperForm(request.POST or None, initial={"fiscal_year": request.GET.get("year")})
-    return answer_service(request, form, "監査の資料の作成", "監査の結果から作る", services.draft_audit_paper)
+class DraftAuditPaperView(ServiceFormView):
+    form_class = DraftPaperForm
+    service = services.draft_audit_paper
+    heading = "監査の資料の作成"
+    submit_label = "監査の結果から作る"
+    list_page = LIST_PAGE
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"fiscal_year": self.request.GET.get("year")}
 
 
 @require_GET
@@ -61,32 +65,32 @@ def print_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
-def edit_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
-    """監査の資料の編集."""
-    paper = _find(request, "edit_audit_paper", pk)
-    form = EditPaperForm(request.POST or None, initial=EditPaperForm.of(paper))
-    return _answer(request, form, "監査の資料の編集", "保存", paper, services.edit_audit_paper)
+class PaperFormView(ServiceFormView):
+    queryset = AuditPaper.objects.select_related("file")
+    list_page = LIST_PAGE
 
 
-def issue_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
-    """監査の資料の発出."""
-    paper = _find(request, "issue_audit_paper", pk)
-    form = IssueForm(request.POST or None, behind=(), initial=IssueForm.of(paper))
-    service = partial(services.issue_audit_paper, on=timezone.localdate())
-    return _answer(request, form, "監査の資料の発出", "発出する", paper, service)
+class EditAuditPaperView(PaperFormView):
+    form_class = EditPaperForm
+    service = services.edit_audit_paper
+    heading = "監査の資料の編集"
 
 
-def drop_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
-    """監査の資料の取りやめ."""
-    paper = _find(request, "drop_audit_paper", pk)
-    form = ReasonForm(request.POST or None)
-    return _answer(request, form, "監査の資料の取りやめ", "取りやめる", paper, services.drop_audit_paper)
+class IssueAuditPaperView(PaperFormView):
+    form_class = IssueForm
+    service = services.issue_audit_paper
+    heading = "監査の資料の発出"
+    submit_label = "発出する"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"behind": ()}
 
 
-def _answer(
-    request: HttpRequest, form: Any, heading: str, button: str, paper: AuditPaper, service: Callable[..., Any]
-) -> HttpResponse:
-    return answer_service(request, form, heading, button, partial(service, paper), paper)
+class DropAuditPaperView(PaperFormView):
+    form_class = ReasonForm
+    service = services.drop_audit_paper
+    heading = "監査の資料の取りやめ"
+    submit_label = "取りやめる"
 
 
 def _find(request: HttpRequest, action: str, pk: int) -> AuditPaper:

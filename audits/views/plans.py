@@ -1,35 +1,24 @@
 """監査の計画と結果の一覧: the audits of a year, as the council is told of them; and the steps of the plan."""
 
-from functools import partial
 from typing import Any
 
-from django.db.models import Prefetch
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
-from django.utils import timezone
-from django.views.decorators.http import require_GET, require_POST
+from django.shortcuts import get_object_or_404
+from django.utils.functional import cached_property
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
 
 from audits.forms.audits import EditAuditForm, NameAuditorForm, PlanAuditForm
-from audits.models import Audit, AuditFinding, Auditor, AuditPaper, AuditStatus
+from audits.models import Audit, AuditPaper, AuditStatus
 from audits.services import planning as services
-from audits.views.answering import answer_service, find_audit
-from common import exporting, fiscal_year
-from common.exporting import Column
-from common.paging import page_of
-from common.templatetags.wording import wareki_dense
+from audits.views.base import LIST_PAGE, AuditFormView, audits_with_parts
+from common import fiscal_year
+from common.paging import ListPage
 from organization import rules
-from records.forms.cases import ReasonForm
-from records.views.answering import answer_step
-from records.views.framing import list_frame, select_box
-
-COLUMNS = [
-    Column("監査対象", lambda row: row.name),
-    Column("監査予定日", lambda row: wareki_dense(row.planned_on)),
-    Column("監査実施日", lambda row: wareki_dense(row.held_on)),
-    Column("監査員", lambda row: "、".join(map(str, row.team))),
-    Column("指摘事項", lambda row: outcome_words(row)),
-    Column("状態", lambda row: row.shown_state.label),
-]
+from web.columns import DATE, Column, state_column
+from web.editing import ActionView, ServiceFormView
+from web.filters import SelectFilter
+from web.forms import ReasonForm
+from web.lists import ListView
 
 
 def outcome_words(audit: Audit) -> str:
@@ -39,83 +28,102 @@ def outcome_words(audit: Audit) -> str:
     return f"{len(audit.found)}件" if audit.found else "なし"
 
 
-@require_GET
-def audit_list(request: HttpRequest) -> HttpResponse:
-    """監査: the plan of a year with what came of it, and the papers about it."""
-    today = timezone.localdate()
-    in_sight = rules.permitted(Audit.objects.standing(), request.user, "view_audit")
-    years = _years(in_sight, fiscal_year.of(today))
-    year = next((one for one in years if str(one) == request.GET.get("year")), years[0])
-    team = Prefetch("auditors", Auditor.objects.in_use(), to_attr="team")
-    found = Prefetch("findings", AuditFinding.objects.standing(), to_attr="found")
-    rows = in_sight.in_fiscal_year(year).prefetch_related(team, found)
-    label = fiscal_year.label(year)
-    if exporting.asked(request):
-        return exporting.answer(request, exporting.of(f"監査_{label}", COLUMNS, rows.iterator(100), today), rows)
-    page = page_of(request, rows)
-    this_year, *others = [(str(one), fiscal_year.label(one)) for one in years]
-    listed = list_frame("監査", page, caption=f"{label}の監査。実施した日、予定の日の順。") | {
-        "selects": [select_box("year", "年度", others, str(year), everything=this_year[1])],
-        "empty": _empty(label, [one for one in years[1:] if one != year]),
-        **exporting.offer(request, COLUMNS),
-    }
-    papers = rules.permitted(AuditPaper.objects.standing(), request.user, "view_auditpaper").filter(fiscal_year=year)
-    actions = ("plan_audit", "draft_audit_paper", "view_auditpaper")
-    context = {
-        "list": listed, "page": page, "columns": COLUMNS, "year": year, "label": label, "papers": papers,
-        "may": {action for action in actions if rules.may(request.user, action)},
-    }  # fmt: skip
-    return render(request, "audits/audit_list.html", context)
+def _outcome_cell(audit: Audit) -> SafeString:
+    if audit.status == AuditStatus.SETTLED and audit.found:
+        return format_html('<a href="{}#findings">{}</a>', audit.get_absolute_url(), outcome_words(audit))
+    return format_html("{}", outcome_words(audit))
 
 
-def _empty(label: str, others: list[int]) -> dict[str, str]:
-    """Words for a year without an audit, and the way to the newest year that has one."""
-    way = {"url": f"?year={others[0]}", "action": f"{fiscal_year.label(others[0])}の監査を見る"} if others else {}
-    return {"title": f"{label}の監査はありません", "why": "", "url": "", "action": ""} | way
+class AuditListView(ListView):
+    """The plan of a year with what came of it, and the papers about it."""
+
+    template_name = "audits/audit_list.html"
+    title = "監査"
+    caption = "{view.label}の監査。実施した日、予定の日の順。"
+    queryset = audits_with_parts().standing()
+    columns = [
+        Column("監査対象", "name", link=True),
+        Column("監査予定日", "planned_on", DATE),
+        Column("監査実施日", "held_on", DATE),
+        Column("監査員", lambda row: "、".join(map(str, row.team))),
+        Column("指摘事項", outcome_words, "nowrap", html=_outcome_cell),
+        state_column(),
+    ]
+    filters = [SelectFilter("year", "年度")]
+    clearable = False
+    create = ("plan_audit", "監査を計画する")
+
+    @cached_property
+    def other_years(self) -> list[int]:
+        """Those with an audit in sight but the present one, the newest first."""
+        found = set(self.get_queryset().order_by().values_list("fiscal_year", flat=True).distinct())
+        return sorted(found - {fiscal_year.of(self.today)}, reverse=True)
+
+    @property
+    def year(self) -> int:
+        return int(self.values.get("year", fiscal_year.of(self.today)))
+
+    @property
+    def label(self) -> str:
+        return fiscal_year.label(self.year)
+
+    def year_choices(self) -> list[tuple[Any, str]]:
+        this_year = fiscal_year.label(fiscal_year.of(self.today))
+        return [("", this_year), *((year, fiscal_year.label(year)) for year in self.other_years)]
+
+    def filter_queryset(self, rows: Any) -> Any:
+        return rows.in_fiscal_year(self.year)
+
+    def get_export_title(self) -> str:
+        return f"監査_{self.label}"
+
+    def get_empty(self) -> dict[str, str]:
+        """With the way to the newest year that has an audit."""
+        other = next((year for year in self.other_years if year != self.year), None)
+        link = {"url": f"?year={other}", "action": f"{fiscal_year.label(other)}の監査を見る"} if other else {}
+        return {"title": f"{self.label}の監査はありません"} | link
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        papers = rules.permitted(AuditPaper.objects.standing(), self.user, "view_auditpaper")
+        may = {action for action in ("draft_audit_paper", "view_auditpaper") if rules.may(self.user, action)}
+        return {"year": self.year, "label": self.label, "papers": papers.filter(fiscal_year=self.year), "may": may}
 
 
-def _years(rows: Any, this_year: int) -> list[int]:
-    """The present year, then the others with an audit in sight, the newest first."""
-    found = set(rows.order_by().values_list("fiscal_year", flat=True).distinct())
-    return [this_year, *sorted(found - {this_year}, reverse=True)]
+class PlanAuditView(ServiceFormView):
+    form_class = PlanAuditForm
+    service = services.plan_audit
+    heading = "監査の計画"
+    submit_label = "計画に入れる"
+    list_page = LIST_PAGE
 
 
-def plan_audit(request: HttpRequest) -> HttpResponse:
-    """監査の計画."""
-    rules.require_action(request.user, "plan_audit")
-    form = PlanAuditForm(request.POST or None)
-    return answer_service(request, form, "監査の計画", "計画に入れる", services.plan_audit)
+class EditAuditView(AuditFormView):
+    form_class = EditAuditForm
+    service = services.edit_audit
+    heading = "監査の計画の編集"
 
 
-def edit_audit(request: HttpRequest, pk: int) -> HttpResponse:
-    """監査の計画の編集."""
-    audit = find_audit(request, "edit_audit", pk)
-    form = EditAuditForm(request.POST or None, initial=EditAuditForm.of(audit))
-    return answer_service(request, form, "監査の計画の編集", "保存", partial(services.edit_audit, audit), audit)
+class NameAuditorView(AuditFormView):
+    form_class = NameAuditorForm
+    service = services.name_auditor
+    heading = "監査員の指名"
+    submit_label = "指名する"
 
 
-def name_auditor(request: HttpRequest, pk: int) -> HttpResponse:
-    """監査員の指名."""
-    audit = find_audit(request, "name_auditor", pk)
-    form = NameAuditorForm(request.POST or None)
-    service = partial(services.name_auditor, audit, on=timezone.localdate())
-    return answer_service(request, form, "監査員の指名", "指名する", service, audit, to=audit.get_absolute_url())
+class RemoveAuditorView(ActionView):
+    service = services.remove_auditor
+    success_message = "監査員を取り消しました。経過は履歴に残ります。"
+
+    def get_object(self) -> Any:
+        return get_object_or_404(self.subject.auditors.all(), pk=self.kwargs["row"])
+
+    @cached_property
+    def subject(self) -> Any:
+        return self.find(Audit.objects.all())
 
 
-@require_POST
-def remove_auditor(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """監査員の取消し."""
-    audit = find_audit(request, "remove_auditor", pk)
-    auditor = get_object_or_404(audit.auditors.all(), pk=row)
-
-    def service(audit: Audit, *, actor: Any) -> Auditor:
-        return services.remove_auditor(auditor, actor=actor)
-
-    return answer_step(request, audit, service, "監査員を取り消しました。経過は履歴に残ります。")
-
-
-def drop_audit(request: HttpRequest, pk: int) -> HttpResponse:
-    """監査の取りやめ."""
-    audit = find_audit(request, "drop_audit", pk)
-    service = partial(services.drop_audit, audit)
-    return answer_service(request, ReasonForm(request.POST or None), "監査の取りやめ", "取りやめる", service, audit)
+class DropAuditView(AuditFormView):
+    form_class = ReasonForm
+    service = services.drop_audit
+    heading = "監査の取りやめ"
+    submit_label = "取りやめる"

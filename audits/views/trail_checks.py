@@ -5,12 +5,15 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils.functional import cached_property
+from django.utils.safestring import SafeString
 from django.views.decorators.http import require_GET
 
 from audits.forms.anchors import PrintedAnchorForm
 from audits.models import TrailCheck
 from audits.services import trail_checks as services
-from common.paging import page_of
+from common.paging import ListPage
+from common.templatetags.ui import chip
 from common.views import go_to
 from history.anchors import is_in_chain
 from history.chain import tables
@@ -19,7 +22,8 @@ from history.differences import differences
 from history.links import Link
 from notices.presenting import job_row
 from organization import rules
-from records.views.framing import list_frame
+from web.columns import NUMBER, Column
+from web.lists import ListView
 
 EXPLAINED = 20  # faults whose two sides are read for a page; the list names no more than these
 
@@ -34,32 +38,49 @@ class ShownFault:
     changes: list[Change]
 
 
-@require_GET
-def trail_check_list(request: HttpRequest) -> HttpResponse:
-    """履歴の検証: the newest on top, with what it found, and the one that runs; a printed anchor by its two figures."""
-    page = page_of(request, TrailCheck.objects.all())
-    last, job = TrailCheck.objects.last(), services.running()
-    asked = {"count", "head"} & set(request.GET)
-    form = PrintedAnchorForm(request.GET if asked else None)
-    context = {
-        "list": list_frame("履歴の検証", page, caption="履歴の検証、新しい順"),
-        "page": page,
-        "last": last,
-        "faults": shown_faults(last)[:EXPLAINED] if last else [],
-        "job": job and job_row(job),
-        "may_check": rules.may(request.user, "check_trail"),
-        "form": form,
-        "is_in_chain": is_in_chain(**form.cleaned_data) if asked and form.is_valid() else None,
-    }
-    return render(request, "audits/trail_check_list.html", context, status=422 if asked and form.errors else 200)
+def _result_cell(check: TrailCheck) -> SafeString:
+    return chip(str(check), "err", "alert") if check.fault_count else chip(str(check), "ok", "check")
 
 
-def check_trail(request: HttpRequest) -> HttpResponse:
+class TrailCheckListView(ListView):
+    """The newest on top, with what it found, and the one that runs; a printed anchor is checked by its two figures."""
+
+    template_name = "audits/trail_check_list.html"
+    title = "履歴の検証"
+    caption = "履歴の検証、新しい順"
+    queryset = TrailCheck.objects.all()
+    columns = [
+        Column("検証した日時", "begun_at", link=True),
+        Column("履歴の件数", "links", NUMBER),
+        Column("範囲", lambda row: "すべて" if row.is_full else "前の続き"),
+        Column("結果", str, html=_result_cell),
+    ]
+    exportable = False
+
+    @cached_property
+    def form(self) -> PrintedAnchorForm:
+        return PrintedAnchorForm(self.request.GET if {"count", "head"} & set(self.request.GET) else None)
+
+    def get_status(self) -> int:
+        return 422 if self.form.errors else 200
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        last, job = TrailCheck.objects.last(), services.running()
+        return {
+            "last": last,
+            "faults": shown_faults(last)[:EXPLAINED] if last else [],
+            "job": job and job_row(job),
+            "form": self.form,
+            "is_in_chain": is_in_chain(**self.form.cleaned_data) if self.form.is_valid() else None,
+        }
+
+
+class CheckTrailView(TrailCheckListView):
     """いま検証する; whom a new sign-in leads here finds the list."""
-    if request.method == "POST":
-        services.ask_for_check(actor=request.user)
+
+    def post(self, request: HttpRequest) -> HttpResponse:
+        services.ask_for_check(actor=self.user)
         return go_to(request, "trail_check_list")
-    return trail_check_list(request)
 
 
 @require_GET

@@ -12,7 +12,7 @@ from assessments.services.assessing import HEARING_FIELDS, REVIEW_FIELDS
 from assessments.services.past import PAST_FIELDS
 from disclosures.forms.parts import day_box, text_box
 from files.forms import CheckedFileField
-from records.forms.cases import CaseForm
+from web.forms import CaseForm
 
 # How old papers call it: whether an assessment was the first one, and else, where they say so, why it was done.
 _PAST = [(choice.value, choice.label) for choice in Occasion if choice != Occasion.CORRECTION]

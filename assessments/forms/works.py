@@ -9,14 +9,13 @@ from django.utils import timezone
 
 from assessments.models import AssessedWork, Exemption
 from assessments.services.works import END_FIELDS, WORK_FIELDS
+from common.validators import reason_text
 from disclosures.forms.parts import day_box
 from file_register.models import PersonalFile
 from incidents.forms.registered import OneActivityField, RegisteredField
 from organization import rules
 from organization.models import Department, User
-from records.forms.cases import CaseForm
-from records.forms.records import area
-from records.texts import reason_text
+from web.forms import CaseForm, area
 
 MOST_PERSONS = 999_999_999
 _LONGEST_NAME = 80  # as WorkDepartment.name

@@ -1,7 +1,6 @@
 """事務: its page, and how it is registered, edited, ended and taken back."""
 
 from dataclasses import dataclass
-from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
@@ -17,13 +16,13 @@ from assessments.procedure import Step, next_step, steps_of
 from assessments.services import works as services
 from assessments.standing import Standing, Ward, standings, ward_on
 from assessments.thresholds import told
-from assessments.views.answering import answer_service, find_work
+from assessments.views.base import WorkFormView
 from common.protection import BANDS, MANY_HANDLERS
 from common.views import as_of
 from incidents.models import Incident
 from organization import rules
 from organization.models import Role
-from records.forms.cases import ReasonForm
+from web.forms import ReasonForm
 
 _ACTIONS = [
     "edit_assessed_work", "end_assessed_work", "remove_assessed_work", "count_assessed_work", "remove_work_figure",
@@ -54,8 +53,8 @@ class ShownStep:
 @require_GET
 def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     """事務: what is due, the しきい値判断 of any day, its assessments and what they rest on."""
-    work, asked = find_work(request, "view_assessedwork", pk), as_of(request)
-    today = timezone.localdate()
+    work = rules.find(AssessedWork.objects.standing(), request.user, "view_assessedwork", pk=pk)
+    asked, today = as_of(request), timezone.localdate()
     ward, may = ward_on(asked.day), rules.allowed(request.user, _ACTIONS, work)
     rows = AssessedWork.objects.filter(pk=work.pk).select_related("activity")
     (standing,) = standings(rows, asked.day, ward)
@@ -83,35 +82,37 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "assessments/assessed_work.html", context)
 
 
-def register_assessed_work(request: HttpRequest) -> HttpResponse:
-    """事務の登録."""
-    rules.require_action(request.user, "register_assessed_work")
-    form = RegisterWorkForm(request.POST or None, actor=request.user)
-    return answer_service(request, form, "評価の対象の事務の登録", "登録する", services.register_assessed_work)
+class RegisterAssessedWorkView(WorkFormView):
+    form_class = RegisterWorkForm
+    service = services.register_assessed_work
+    heading = "評価の対象の事務の登録"
+    submit_label = "登録する"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"actor": self.user}
 
 
-def edit_assessed_work(request: HttpRequest, pk: int) -> HttpResponse:
-    """事務の編集."""
-    work = find_work(request, "edit_assessed_work", pk)
-    for_office = Role.OFFICE in request.user.roles_today
-    form = EditWorkForm(request.POST or None, for_office=for_office, initial=EditWorkForm.of(work))
-    service = partial(services.edit_assessed_work, work, on=timezone.localdate())
-    return answer_service(request, form, "事務の編集", "保存", service, work)
+class EditAssessedWorkView(WorkFormView):
+    form_class = EditWorkForm
+    service = services.edit_assessed_work
+    heading = "事務の編集"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"for_office": Role.OFFICE in self.user.roles_today}
 
 
-def end_assessed_work(request: HttpRequest, pk: int) -> HttpResponse:
-    """事務の終わり."""
-    work = find_work(request, "end_assessed_work", pk)
-    form = EndWorkForm(request.POST or None, initial=EndWorkForm.of(work))
-    service = partial(services.end_assessed_work, work, on=timezone.localdate())
-    return answer_service(request, form, "事務の終わり", "保存", service, work)
+class EndAssessedWorkView(WorkFormView):
+    form_class = EndWorkForm
+    service = services.end_assessed_work
+    heading = "事務の終わり"
 
 
-def remove_assessed_work(request: HttpRequest, pk: int) -> HttpResponse:
-    """事務の取消し; afterwards there is no page of it."""
-    work = find_work(request, "remove_assessed_work", pk)
-    service, form = partial(services.remove_assessed_work, work), ReasonForm(request.POST or None)
-    return answer_service(request, form, "事務の取消し", "取り消す", service, work, to=reverse("assessed_work_list"))
+class RemoveAssessedWorkView(WorkFormView):
+    form_class = ReasonForm
+    service = services.remove_assessed_work
+    heading = "事務の取消し"
+    submit_label = "取り消す"
+    success_url = "assessed_work_list"
 
 
 def _shown(point: Point, standing: Standing, today: Any, may: set[str]) -> ShownPoint:

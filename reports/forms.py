@@ -8,11 +8,10 @@ from typing import Any
 from django import forms
 
 from common.formfields import WholeDateField
-from records.forms.cases import CaseForm
-from records.forms.records import ECHO, area
-from records.texts import long_text, reason_text
+from common.validators import long_text, reason_text
 from reports.models import CommissionMatter, MatterKind
 from reports.texts import BLOCKS, FIGURES, WORDS
+from web.forms import ECHO, CaseForm, area
 
 
 class EditReportForm(CaseForm):

@@ -8,11 +8,11 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common import fiscal_year
+from common.validators import long_text, reason_text
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from records.models.proposals import ShownState
-from records.texts import long_text, reason_text
 
 
 class ReportStatus(models.TextChoices):

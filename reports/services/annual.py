@@ -8,12 +8,12 @@ from django.db import transaction
 from django.utils import timezone
 
 from common import fiscal_year
+from common.validators import MAX_TEXT
 from common.wareki import format_date
 from history.anchors import Anchor
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
-from records.texts import MAX_TEXT
 from reports import checks, sheets
 from reports.annual import data_of
 from reports.facts import Facts, facts_of

@@ -8,6 +8,7 @@ from typing import Any
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_GET
 
@@ -17,7 +18,6 @@ from incidents.models import IncidentKind
 from organization import rules
 from printing.answering import answer_pdf
 from printing.errors import NoLayout
-from records.views.answering import answer_service
 from registry import statistics
 from reports import sheets, trends
 from reports.checks import checks
@@ -29,6 +29,7 @@ from reports.links import links_of
 from reports.models import AnnualReport
 from reports.services import annual as services
 from reports.years import year_choices
+from web.editing import ServiceFormView
 
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 _STEPS = ("edit_annual_report", "issue_annual_report")
@@ -120,35 +121,50 @@ def export_annual_report(request: HttpRequest, year: int) -> HttpResponse:
     return response
 
 
-def edit_annual_report(request: HttpRequest, year: int) -> HttpResponse:
-    """運用状況の文の編集."""
-    rules.require_action(request.user, "edit_annual_report")
-    report = _find(year)
-    usual = sheets.wording_of(report)[sheets.CODE]["wording"]["phrases"]
+class ReportFormView(ServiceFormView):
+    context_object_name = "report"
+    list_page = ("運用状況", "annual_report")
 
-    def shown(row: AnnualReport) -> dict[str, Any]:
-        return {**usual, **row.texts, "lock": row.lock}
+    def get_object(self) -> Any:
+        return _find(self.kwargs["year"])
 
-    form = EditReportForm(request.POST or None, initial=shown(report), usual=usual)
-    form.of = shown
-    return answer_service(
-        request, form, partial(services.edit_annual_report, year), heading="文の編集", button="保存",
-        template="reports/edit_annual_report.html", context={"report": report},
-    )  # fmt: skip
+    def get_service_row(self) -> Any:
+        """A report is named by its year: it has no row until it is first saved."""
+        return self.kwargs["year"]
 
 
-def issue_annual_report(request: HttpRequest, year: int) -> HttpResponse:
-    """運用状況の発行."""
-    rules.require_action(request.user, "issue_annual_report")
-    report, today = _find(year), timezone.localdate()
-    form = IssueReportForm(request.POST or None, initial={"issued_on": today, "lock": report.lock})
-    form.of = lambda row: {"lock": row.lock}
-    found = [] if report.printed else checks(facts := facts_of(year), sheets.as_it_stands(report, facts))
-    return answer_service(
-        request, form, partial(services.issue_annual_report, year, on=today), heading="運用状況の発行",
-        button="発行する", template="reports/issue_annual_report.html",
-        context={"report": report, "checks": [check for check in found if not check.holds]},
-    )  # fmt: skip
+class EditAnnualReportView(ReportFormView):
+    form_class = EditReportForm
+    service = services.edit_annual_report
+    heading = "文の編集"
+    template_name = "reports/edit_annual_report.html"
+
+    @cached_property
+    def usual(self) -> Any:
+        return sheets.wording_of(self.object)[sheets.CODE]["wording"]["phrases"]
+
+    def get_initial(self) -> dict[str, Any]:
+        return {**self.usual, **self.object.texts, "lock": self.object.lock}
+
+    def form_options(self) -> dict[str, Any]:
+        return {"usual": self.usual}
+
+
+class IssueAnnualReportView(ReportFormView):
+    form_class = IssueReportForm
+    service = services.issue_annual_report
+    heading = "運用状況の発行"
+    submit_label = "発行する"
+    template_name = "reports/issue_annual_report.html"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"issued_on": self.today, "lock": self.object.lock}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        if self.object.printed:
+            return {"checks": []}
+        facts = facts_of(self.kwargs["year"])
+        return {"checks": [one for one in checks(facts, sheets.as_it_stands(self.object, facts)) if not one.holds]}
 
 
 @require_GET

@@ -1,6 +1,5 @@
 """委員会とのやりとりと、国への回答のページ."""
 
-from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
@@ -9,12 +8,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common import exporting, fiscal_year, regime
-from common.exporting import Column
-from common.paging import page_of
-from common.templatetags.wording import wareki_dense
 from organization import rules
-from records.views.answering import answer_service
-from records.views.framing import list_frame, select_box
 from reports import answers
 from reports.facts import facts_of
 from reports.forms import AnswerMatterForm, EditMatterForm, MatterForm
@@ -22,20 +16,15 @@ from reports.links import links_of
 from reports.models import CommissionMatter, MatterKind
 from reports.services import matters as services
 from reports.years import year_choices
+from web.columns import Column, state_column
+from web.editing import ServiceFormView
+from web.filters import ChipFilter, select_box
+from web.lists import ListView
 
-TITLE = "委員会とのやりとり"
-COLUMNS = [
-    Column("件名", str),
-    Column("種類", lambda row: row.get_kind_display()),
-    Column("受けた日", lambda row: wareki_dense(row.received_on)),
-    Column("状態", lambda row: row.shown_state.label),
-    Column("期限", lambda row: wareki_dense(row.due_on)),
-    Column("回答・提出した日", lambda row: wareki_dense(row.answered_on)),
-]
 ANSWERS = [
-    Column("区分", lambda row: row.part),
-    Column("項目", lambda row: row.question),
-    Column("回答", lambda row: row.text),
+    exporting.Column("区分", lambda row: row.part),
+    exporting.Column("項目", lambda row: row.question),
+    exporting.Column("回答", lambda row: row.text),
 ]
 # `?of=`: which of the yearly questions.
 QUESTIONS = {
@@ -45,64 +34,58 @@ QUESTIONS = {
 _CHANGES = ("edit_matter", "answer_matter")
 
 
-@require_GET
-def matter_list(request: HttpRequest) -> HttpResponse:
-    """委員会とのやりとりの一覧: what has to be answered first on top."""
-    kind = request.GET.get("kind", "")
-    rows = rules.permitted(CommissionMatter.objects.all(), request.user, "view_commissionmatter")
-    if kind in MatterKind.values:
-        rows = rows.filter(kind=kind)
-    rows = rows.by_urgency()
-    if exporting.asked(request):
-        return exporting.answer(request, exporting.of(TITLE, COLUMNS, rows.iterator(), timezone.localdate()), rows)
-    page = page_of(request, rows)
-    listed = list_frame(TITLE, page, caption="個人情報保護委員会とのやりとり。回答の期限の近い順。") | {
-        "filters": [
-            {"label": label, "url": "?" if value == kind else f"?kind={value}", "pressed": value == kind}
-            for value, label in MatterKind.choices
-        ],
-        **exporting.offer(request, COLUMNS),
-    }
-    context = {
-        "list": listed,
-        "columns": [column.label for column in COLUMNS],
-        "rows": [(row, [column.value(row) for column in COLUMNS[1:]]) for row in page.rows],
-        "may_record": rules.may(request.user, "record_matter"),
-    }
-    return render(request, "reports/matter_list.html", context)
+class MatterListView(ListView):
+    template_name = "reports/matter_list.html"
+    title = "委員会とのやりとり"
+    caption = "個人情報保護委員会とのやりとり。回答の期限の近い順。"
+    queryset = CommissionMatter.objects.by_urgency()
+    columns = [
+        Column("件名", str, link=True),
+        Column("種類", "get_kind_display", "nowrap"),
+        Column("受けた日", "received_on", "nowrap"),
+        state_column(css="nowrap"),
+        Column("期限", "due_on", "nowrap"),
+        Column("回答・提出した日", "answered_on", "nowrap"),
+    ]
+    filters = [ChipFilter("kind", choices=MatterKind.choices)]
+    clearable = False
+    create = ("record_matter", "やりとりを記入する")
 
 
 @require_GET
 def view_commissionmatter(request: HttpRequest, pk: int) -> HttpResponse:
     """委員会とのやりとり."""
-    matter = _find(request, "view_commissionmatter", pk)
+    matter = rules.find(CommissionMatter.objects.all(), request.user, "view_commissionmatter", pk=pk)
     return render(
         request, "reports/matter.html", {"matter": matter, "may": rules.allowed(request.user, _CHANGES, matter)}
     )
 
 
-def record_matter(request: HttpRequest) -> HttpResponse:
-    """やりとりの記入."""
-    rules.require_action(request.user, "record_matter")
-    form = MatterForm(request.POST or None)
-    service = partial(services.record_matter, on=timezone.localdate())
-    return _answer(request, form, service, "やりとりの記入")
+class MatterFormView(ServiceFormView):
+    queryset = CommissionMatter.objects.all()
+    list_page = ("委員会とのやりとり", "matter_list")
 
 
-def edit_matter(request: HttpRequest, pk: int) -> HttpResponse:
-    """やりとりの編集."""
-    matter = _find(request, "edit_matter", pk)
-    form = EditMatterForm(request.POST or None, initial=EditMatterForm.of(matter))
-    return _answer(
-        request, form, partial(services.edit_matter, matter, on=timezone.localdate()), "やりとりの編集", matter
-    )
+class RecordMatterView(MatterFormView):
+    form_class = MatterForm
+    service = services.record_matter
+    heading = "やりとりの記入"
+    queryset = None
 
 
-def answer_matter(request: HttpRequest, pk: int) -> HttpResponse:
-    """回答・提出の記入."""
-    matter, today = _find(request, "answer_matter", pk), timezone.localdate()
-    form = AnswerMatterForm(request.POST or None, initial=AnswerMatterForm.fresh(matter, today))
-    return _answer(request, form, partial(services.answer_matter, matter, on=today), "回答・提出の記入", matter)
+class EditMatterView(MatterFormView):
+    form_class = EditMatterForm
+    service = services.edit_matter
+    heading = "やりとりの編集"
+
+
+class AnswerMatterView(MatterFormView):
+    form_class = AnswerMatterForm
+    service = services.answer_matter
+    heading = "回答・提出の記入"
+
+    def get_initial(self) -> dict[str, Any]:
+        return AnswerMatterForm.fresh(self.object, self.today)
 
 
 @require_GET
@@ -128,14 +111,3 @@ def commission_answers(request: HttpRequest) -> HttpResponse:
         "exports": exporting.menu(request),
     }
     return render(request, "reports/commission_answers.html", context)
-
-
-def _find(request: HttpRequest, action: str, pk: int) -> CommissionMatter:
-    return rules.find(CommissionMatter.objects.all(), request.user, action, pk=pk)
-
-
-def _answer(request: HttpRequest, form: Any, service: Any, heading: str, matter: Any = None) -> HttpResponse:
-    return answer_service(
-        request, form, service, heading=heading, button="保存", template="reports/matter_form.html",
-        context={"matter": matter},
-    )  # fmt: skip

@@ -3,7 +3,7 @@
 from django import forms
 
 from disposal.services.extending import MOST_YEARS
-from records.forms.cases import CaseForm, ReasonForm
+from web.forms import CaseForm, ReasonForm
 
 
 class ExtendForm(ReasonForm):

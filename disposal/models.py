@@ -8,12 +8,12 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common import fiscal_year
+from common.validators import reason_text
 from disposal import kinds
 from history.models import TrackedModel, TrackedQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models import RetentionPeriod
-from records.texts import reason_text
 
 
 class KindRetention(TrackedModel):

@@ -6,7 +6,6 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.urls import reverse_lazy
 from django.utils import timezone
 
 from common.business_number import validate_business_number
@@ -19,15 +18,11 @@ from registry.coming import course_of
 from registry.kinds import ItemKind
 from registry.models import ActivityVersion, Collection
 from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
+from web.forms import ECHO, StepForm, area
 
-ECHO = {"data-date-echo": reverse_lazy("date_echo"), "class": "w-date"}
 NUMBER = {"class": "num-in"}
 NUMBER_HELP = "例：1309-14。まだないときは空欄で構いません。記録票の効力が生じるまでに必要です。"
 YES_NO = [("", "未記入"), ("True", "あり"), ("False", "なし")]
-
-
-def _area(rows: int) -> forms.Textarea:
-    return forms.Textarea(attrs={"rows": rows, "class": "in-t"})
 
 
 def _yes_no(label: str, help_text: str) -> forms.TypedChoiceField:
@@ -77,9 +72,9 @@ class ActivityForm(WardModelForm):
         labels = {"number_as_printed": "業務登録番号"}
         widgets = {
             "number_as_printed": forms.TextInput(attrs=NUMBER),
-            "purpose": _area(4),
-            "subjects": _area(3),
-            "items": _area(4),
+            "purpose": area(4),
+            "subjects": area(3),
+            "items": area(4),
             "started_on": forms.TextInput(attrs=ECHO),
         }
         help_texts = {
@@ -135,18 +130,10 @@ class CreateActivityForm(ActivityForm):
         self.fields["token"].initial = uuid.uuid4
 
 
-class StepForm(WardForm):
-    """A step that asks nothing."""
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        return dict(self.cleaned_data)
-
-
 class ReasonForm(StepForm):
     """A step that needs a reason."""
 
-    reason = forms.CharField(label="理由", widget=_area(4))
+    reason = forms.CharField(label="理由", widget=area(4))
 
 
 class RegisterActivityForm(StepForm):
@@ -171,7 +158,7 @@ class RegisterActivityForm(StepForm):
         widget=forms.TextInput(attrs=ECHO),
         help_text="空欄のときは、効力の始まる日と同じになります。",
     )
-    reason = forms.CharField(label="登録の理由", required=False, widget=_area(2))
+    reason = forms.CharField(label="登録の理由", required=False, widget=area(2))
 
     optional_notes = {"number": "まだないときは空欄", "registered_on": "任意"}
 
@@ -228,7 +215,7 @@ class CollectingFormLine(WardForm):
     pk = forms.IntegerField(widget=forms.HiddenInput, required=False)
     name = forms.CharField(label="帳票の名称", max_length=200, required=False)
     edition = forms.CharField(label="版", max_length=60, required=False, help_text="例：令和4年4月版")
-    items = forms.CharField(label="記録項目", required=False, widget=_area(2), help_text="例：氏名、住所、生年月日")
+    items = forms.CharField(label="記録項目", required=False, widget=area(2), help_text="例：氏名、住所、生年月日")
     remove = forms.BooleanField(label="この帳票を取りやめる", required=False)
 
     def clean(self) -> dict[str, Any]:

@@ -1,7 +1,9 @@
 """業務登録の一覧と登録状況: the register as a whole, on a day and over a year."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
@@ -11,73 +13,83 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
-from common import exporting, fiscal_year
+from common import fiscal_year
 from common.paging import ListPage, page_of
-from common.views import AsOf, as_of
-from common.wareki import format_date
-from exchange.batch_pages import bar
-from organization import rules
-from registry import exports, listing, presenting, statistics
+from registry import listing, presenting, statistics
 from registry.models import ActivityVersion
 from registry.search import VERSIONS
 from registry.sheets import BATCH
+from web.batches import BatchListView
+from web.columns import ASCENDING, Column
+from web.filters import SearchFilter, SelectFilter
+from web.routes import link_to
+from web.versions import found_by_old, state_chips, state_text
 
 
-def activity_list(request: HttpRequest) -> HttpResponse:
-    """業務登録の一覧: the businesses in force on a day, or those under way that the person may see."""
-    day = as_of(request)
-    wanted = listing.asked(request, day.day)
-    visible = rules.permitted(ActivityVersion.objects.all(), request.user, "view_activityversion")
-    organs = statistics.organs_by_department() if wanted.organ is not None else {}
-    found = listing.found(visible, wanted, organs)
-    listed = listing.listed(found.filter(wanted.condition), request.user)
-    if exporting.asked(request):
-        return exporting.answer(request, exports.activity_list(listed.iterator(), day.day), listed)
-    figures = listing.figures(found, wanted)
-    page = page_of(request, listed.defer(*VERSIONS.long), total=figures["shown"], keyset=True)
-    old = VERSIONS.other_texts(page.rows, wanted.text, day.day)
-    frame = _frame(wanted, day, page) | exporting.offer(request, exports.activity_columns(day.day))
-    frame["filters"] = listing.chips(wanted, figures, organs)
-    frame["batch"] = bar(BATCH, reverse("print_activities"), wanted.address().lstrip("?"), page.total)
-    frame["selects"] = [_departments(visible, wanted)]
-    context = {
-        "list": frame,
-        "rows": [(version, *presenting.state_of(version, day.day), old.get(version.pk)) for version in page.rows],
-        "deceased": statistics.deceased_note("この件数", figures["deceased_shown"], day.day),
-        "may_create": rules.may(request.user, "create_activity"),
-    }
-    return render(request, "registry/activity_list.html", context)
+class ActivityListView(BatchListView):
+    """The businesses in force on a day, or those under way that the user may see (registry.listing)."""
 
+    template_name = "registry/activity_list.html"
+    title = "業務登録"
+    caption = "業務登録（{view.wanted.words}）、業務登録番号の順、基準日 {day}"
+    queryset = ActivityVersion.objects.all()
+    filters = [SearchFilter(label="番号・名称・目的・所管課・記録項目などで探す"), SelectFilter("department", "所管課")]
+    has_as_of = True
+    only = [
+        "name", "number_as_printed", "item_kinds", "status", "return_reason", "valid_from", "valid_to", "abolished_on",
+        "is_migrated", "registered_on", "activity__number", "department__name", "department__parent__name",
+        "department__parent__kind",
+    ]  # fmt: skip
+    create = ("create_activity", "業務を登録する")
+    batch, list_route, print_route = BATCH, "activity_list", "print_activities"
+    old_texts: Mapping[int, Any] = {}
 
-def _frame(wanted: listing.Asked, day: AsOf, page: ListPage) -> dict[str, Any]:
-    """What ui/list.html asks for, but for the filters."""
-    words = format_date(day.day)
-    return {
-        "title": "業務登録",
-        "count": f"{wanted.words} {page.total:,}件",
-        "search": {
-            "name": "q",
-            "label": "番号・名称・目的・所管課・記録項目などで探す",
-            "value": wanted.query.get("q", ""),
-        },
-        "as_of": day,
-        "keep": wanted.keep(),
-        "clear_url": "" if wanted.is_usual else "?",
-        "caption": f"業務登録（{wanted.words}）、業務登録番号の順、基準日 {words}",
-        "has_rows": bool(page.rows),
-        "empty": {
-            "title": "この条件にあう業務はありません",
-            "why": f"基準日は{words}です。",
-            "url": "?",
-            "action": "条件を消す",
-        },
-        "pager": page,
-    }
+    def get_rows(self) -> QuerySet:
+        self.wanted = listing.asked(self.request, self.day)
+        self.organs = statistics.organs_by_department() if self.wanted.organ is not None else {}
+        self.found = listing.found(self.get_queryset(), self.wanted, self.organs)
+        return listing.listed(self.found.filter(self.wanted.condition), self.user)
 
+    def paginate(self, rows: QuerySet) -> ListPage:
+        self.figures = listing.figures(self.found, self.wanted)
+        page = page_of(self.request, rows.only(*self.only), total=self.figures["shown"], keyset=True)
+        self.old_texts = VERSIONS.other_texts(page.rows, self.wanted.text, self.day)
+        return page
 
-def _departments(visible: QuerySet, wanted: listing.Asked) -> dict[str, Any]:
-    options = [(pk, name, pk == wanted.department) for pk, name in listing.departments(visible)]
-    return {"name": "department", "label": "所管課", "all": "すべての課", "options": options}
+    def get_columns(self) -> list[Column]:
+        state = partial(presenting.state_of, day=self.day)
+        return [
+            Column("業務登録番号", lambda row: row.activity.number or row.number_as_printed, "num", heading=ASCENDING),
+            Column(
+                "業務の名称", "name", link=link_to("view_activity", "activity_id"), is_main=True,
+                below=lambda row: found_by_old(self.old_texts.get(row.pk)),
+            ),
+            Column("所管課", "department.name", tooltip="department.full_name"),
+            Column("記録の種別", lambda row: "・".join(row.item_kind_labels), "muted"),
+            Column("登録年月日", "first_registered_on", "num"),
+            Column("状態", lambda row: state_text(row, state(row)), html=lambda row: state_chips(row, state(row))),
+        ]  # fmt: skip
+
+    def department_choices(self) -> list[tuple[Any, str]]:
+        return [("", "すべての課"), *listing.departments(self.get_queryset())]
+
+    def get_count(self, page: ListPage) -> str:
+        return f"{self.wanted.words} {page.total:,}件"
+
+    def get_chips(self) -> list[dict[str, Any]]:
+        return listing.chips(self.wanted, self.figures, self.organs)
+
+    def get_hidden_filters(self) -> list[tuple[str, str]]:
+        return self.wanted.keep()
+
+    def is_filtered(self) -> bool:
+        return not self.wanted.is_usual
+
+    def get_empty(self) -> dict[str, str]:
+        return self.nothing_on_the_day("この条件にあう業務はありません")
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return {"deceased": statistics.deceased_note("この件数", self.figures["deceased_shown"], self.day)}
 
 
 @dataclass(frozen=True)

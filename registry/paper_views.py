@@ -3,16 +3,14 @@
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from common.limits import holds_overlong_text
-from common.views import answer_form, go_to
-from exchange.batch_pages import print_as_job
-from history.errors import DomainError
+from history.conflicts import Difference
+from history.errors import StaleEdit
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
@@ -20,6 +18,8 @@ from registry import collecting
 from registry.forms import CollectingForms, LockForm
 from registry.models import ActivityVersion
 from registry.sheets import BATCH, CODE
+from registry.views import VersionFormView
+from web.batches import print_as_job
 
 
 def print_activity(request: HttpRequest, pk: int) -> HttpResponse:
@@ -39,25 +39,35 @@ def print_activity(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
-def edit_collecting_forms(request: HttpRequest, pk: int) -> HttpResponse:
+class EditCollectingFormsView(VersionFormView):
     """帳票の編集: all lines of a draft on one page."""
-    versions = ActivityVersion.objects.select_related("activity", "department__parent")
-    version = rules.find(versions, request.user, "edit_collecting_forms", pk=pk)
-    posted = request.POST if request.method == "POST" else None
-    lock, lines = LockForm(posted, initial={"lock": version.lock}), CollectingForms(posted, initial=_standing(version))
-    if lock.is_valid() and lines.is_valid():
-        entries = [entry for line in lines.forms if (entry := line.entry())]
-        try:
-            collecting.edit_collecting_forms(
-                version, entries=entries, lock=lock.cleaned_data["lock"], actor=request.user
-            )
-        except (DomainError, ValidationError) as refusal:
-            lock.add_error(None, getattr(refusal, "messages", None) or str(refusal))
-        else:
-            messages.success(request, "帳票を保存しました。")
-            return go_to(request, "view_activity", pk=version.activity_id)
-    context = {"version": version, "form": lock, "lines": lines}
-    return answer_form(request, "registry/edit_collecting_forms.html", context, invalid=lock.is_bound)
+
+    template_name = "registry/edit_collecting_forms.html"
+    form_class = LockForm
+    service = collecting.edit_collecting_forms
+    success_message = "帳票を保存しました。"
+
+    @cached_property
+    def lines(self) -> Any:
+        return CollectingForms(self.get_form_kwargs().get("data"), initial=_standing(self.object))
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"lock": self.object.lock}
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        return super().form_valid(form) if self.lines.is_valid() else self.form_invalid(form)
+
+    def perform(self, form: Any) -> Any:
+        entries = [entry for line in self.lines.forms if (entry := line.entry())]
+        return self.call_service(entries=entries, lock=form.cleaned_data["lock"])
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
+        """The lock stays stale: the page cannot show the other's lines, which a second try would overwrite."""
+        form.add_error(None, str(conflict))
+        return []
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"lines": self.lines}
 
 
 def _standing(version: ActivityVersion) -> list[dict[str, Any]]:

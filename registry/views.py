@@ -1,19 +1,17 @@
 """業務登録のページ: read the request, ask the services, answer."""
 
-from collections.abc import Callable
+from copy import copy
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
-from django.db.models import QuerySet
-from django.forms import Form
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils import timezone
 
-from common.views import answer_form, as_of, go_to
+from common.views import as_of
 from history import changes, conflicts
-from history.errors import DomainError, StaleEdit
+from history.conflicts import Difference
+from history.errors import StaleEdit
 from organization import rules
 from registry import impact_paper, offers, presenting, services
 from registry.forms import (
@@ -22,14 +20,11 @@ from registry.forms import (
     EditActivityForm,
     ReasonForm,
     RegisterActivityForm,
-    StepForm,
 )
 from registry.impact_subjects import of_activity
 from registry.models import Activity, ActivityVersion
 from registry.scans import SCANS
-
-# The steps that are shown what they touch before they are confirmed.
-_TOUCHING = (services.revise_activity, services.abolish_activity)
+from web.editing import ServiceFormView
 
 
 def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
@@ -49,150 +44,126 @@ def activity_history(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "registry/activity_history.html", context)
 
 
-def create_activity(request: HttpRequest) -> HttpResponse:
-    """業務登録の起案."""
-    form = CreateActivityForm(_posted(request), actor=request.user)
-    if form.is_valid():
-        token, department = form.cleaned_data["token"], form.cleaned_data["department"]
-        version = services.create_activity(department=department, values=form.values(), token=token, actor=request.user)
-        messages.success(request, "業務登録の下書きをつくりました。")
-        return go_to(request, "view_activity", pk=version.activity_id)
-    return answer_form(request, "registry/create_activity.html", {"form": form}, invalid=form.is_bound)
+_VERSIONS = ActivityVersion.objects.with_first_registered_on().select_related(
+    "activity", "department__parent", "replaces"
+)
 
 
-def edit_activity(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務登録の編集; a stale edit shows both versions and keeps what was typed."""
-    version = rules.find(_versions(), request.user, "edit_activity", pk=pk)
-    title, stale = version.name, []
-    form = EditActivityForm(_posted(request), instance=version)
-    if form.is_valid():
-        try:
-            services.edit_activity(version, values=form.values(), lock=form.cleaned_data["lock"], actor=request.user)
-        except StaleEdit as refusal:
-            stale = conflicts.conflicts(form, refusal.current, form._meta.fields, presenting.shown)
-            conflicts.refuse(form, refusal)
-        except ValidationError as refusal:
-            _show(form, refusal)
-        else:
-            messages.success(request, "業務登録を保存しました。")
-            return go_to(request, "view_activity", pk=version.activity_id)
-    context = {"form": form, "version": version, "title": title, "stale": stale}
-    return answer_form(request, "registry/edit_activity.html", context, invalid=form.is_bound)
+class VersionFormView(ServiceFormView):
+    """A form about one version of a business."""
+
+    queryset = _VERSIONS
+    context_object_name = "version"
+
+    def get_back_url(self) -> str:
+        return reverse("view_activity", args=[self.object.activity_id])
 
 
-def submit_activity(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務登録の提出."""
-    version = rules.find(_versions(), request.user, "submit_activity", pk=pk)
-    words = {
-        "button": "提出する",
-        "explanation": "情報公開課へ提出します。登録または差戻しまで、内容は変えられません。",
-        "done": "情報公開課へ提出しました。",
-    }
-    return _take_step(request, version, services.submit_activity, StepForm(_posted(request)), words)
+class CreateActivityView(ServiceFormView):
+    form_class = CreateActivityForm
+    service = services.create_activity
+    template_name = "registry/create_activity.html"
+    success_message = "業務登録の下書きをつくりました。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"actor": self.user}
+
+    def perform(self, form: Any) -> Any:
+        given = form.cleaned_data
+        return self.call_service(department=given["department"], values=form.values(), token=given["token"])
+
+    def get_success_url(self, result: Any) -> Any:
+        return reverse("view_activity", args=[result.activity_id])
 
 
-def return_activity(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務登録の差戻し."""
-    version = rules.find(_versions(), request.user, "return_activity", pk=pk)
-    words = {
-        "button": "差し戻す",
-        "explanation": "理由を添えて、所管課に戻します。",
-        "done": "所管課へ差し戻しました。",
-        "look": "btn-d",
-    }
-    return _take_step(request, version, services.return_activity, ReasonForm(_posted(request)), words)
+class EditActivityView(VersionFormView):
+    form_class = EditActivityForm
+    service = services.edit_activity
+    template_name = "registry/edit_activity.html"
+    success_message = "業務登録を保存しました。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
+        conflicts.refuse(form, conflict)
+        return conflicts.conflicts(form, conflict.current, form._meta.fields, presenting.shown)
 
 
-def withdraw_activity(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務登録の取下げ."""
-    version = rules.find(_versions(), request.user, "withdraw_activity", pk=pk)
-    words = {
-        "button": "取り下げる",
-        "explanation": "この下書きは登録されません。いま有効な内容があるときは、変わりません。取り消せません。",
-        "done": "取り下げました。",
-        "look": "btn-d",
-    }
-    return _take_step(request, version, services.withdraw_activity, ReasonForm(_posted(request)), words)
+class ActivityStepView(VersionFormView):
+    """A step of the procedure, beside what is registered; `shows_impact`: and beside what it touches."""
+
+    template_name = "registry/step.html"
+    shows_impact = False
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        subject = of_activity(self.object.activity, self.object.name)
+        impact = impact_paper.notice_for(self.user, subject, self.today) if self.shows_impact else ""
+        return {"lines": presenting.lines(self.object), "impact": impact}
 
 
-def register_activity(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務の登録."""
-    version = rules.find(_versions(), request.user, "register_activity", pk=pk)
-    words = {
-        "button": "登録する",
-        "explanation": "業務登録簿に登録し、効力の始まる日から有効にします。",
-        "done": "登録しました。",
-    }
-    form = RegisterActivityForm(_posted(request), version=version)
-    return _take_step(request, version, services.register_activity, form, words)
+class SubmitActivityView(ActivityStepView):
+    service = services.submit_activity
+    submit_label = "提出する"
+    explanation = "情報公開課へ提出します。登録または差戻しまで、内容は変えられません。"
+    success_message = "情報公開課へ提出しました。"
 
 
-def revise_activity(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務登録の変更の起案: leads to the new draft."""
-    version = rules.find(_versions(), request.user, "revise_activity", pk=pk)
-    words = {
-        "button": "変更を起案する",
-        "explanation": "いまの内容を写した下書きをつくります。登録されるまで、いまの内容が有効です。",
-        "done": "変更の下書きをつくりました。",
-    }
-    return _take_step(request, version, services.revise_activity, ReasonForm(_posted(request)), words, "edit_activity")
+class ReturnActivityView(ActivityStepView):
+    form_class = ReasonForm
+    service = services.return_activity
+    submit_label = "差し戻す"
+    explanation = "理由を添えて、所管課に戻します。"
+    success_message = "所管課へ差し戻しました。"
+    is_destructive = True
 
 
-def abolish_activity(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務の廃止."""
-    version = rules.find(_versions(), request.user, "abolish_activity", pk=pk)
-    words = {
-        "button": "廃止する",
-        "explanation": "廃止年月日から効力がなくなります。業務登録番号は、ほかの業務に付けられません。取り消せません。",
-        "done": "業務を廃止しました。",
-        "look": "btn-d",
-    }
-    form = AbolishActivityForm(_posted(request), version=version)
-    return _take_step(request, version, services.abolish_activity, form, words)
+class WithdrawActivityView(ActivityStepView):
+    form_class = ReasonForm
+    service = services.withdraw_activity
+    submit_label = "取り下げる"
+    explanation = "この下書きは登録されません。いま有効な内容があるときは、変わりません。取り消せません。"
+    success_message = "取り下げました。"
+    is_destructive = True
 
 
-def _posted(request: HttpRequest) -> Any:
-    """What was sent, also when nothing was filled in; None for a fresh page."""
-    return request.POST if request.method == "POST" else None
+class RegisterActivityView(ActivityStepView):
+    form_class = RegisterActivityForm
+    service = services.register_activity
+    submit_label = "登録する"
+    explanation = "業務登録簿に登録し、効力の始まる日から有効にします。"
+    success_message = "登録しました。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"version": self.object}
 
 
-def _take_step(
-    request: HttpRequest,
-    version: ActivityVersion,
-    service: Callable[..., ActivityVersion],
-    form: StepForm,
-    words: dict[str, str],
-    onward: str = "view_activity",
-) -> HttpResponse:
-    """Ask, carry out, go on; a refusal is shown on the step's own page with what was typed."""
-    if form.is_valid():
-        try:
-            result = service(version, actor=request.user, **form.arguments())
-        except DomainError as refusal:
-            form.add_error(None, str(refusal))
-        except ValidationError as refusal:
-            _show(form, refusal)
-        else:
-            messages.success(request, words["done"])
-            return go_to(request, onward, pk=result.activity_id if onward == "view_activity" else result.pk)
-    subject = of_activity(version.activity, version.name)
-    context = {
-        "form": form,
-        "version": version,
-        "words": words,
-        "lines": presenting.lines(version),
-        "offers": offers.shown(request.user, version) if service is services.abolish_activity else [],
-        "impact": impact_paper.notice_for(request.user, subject, timezone.localdate()) if service in _TOUCHING else "",
-    }
-    return answer_form(request, "registry/step.html", context, invalid=form.is_bound)
+class ReviseActivityView(ActivityStepView):
+    form_class = ReasonForm
+    service = services.revise_activity
+    submit_label = "変更を起案する"
+    explanation = "いまの内容を写した下書きをつくります。登録されるまで、いまの内容が有効です。"
+    success_message = "変更の下書きをつくりました。"
+    shows_impact = True
+
+    def get_success_url(self, result: Any) -> Any:
+        return reverse("edit_activity", args=[result.pk])
 
 
-def _show(form: Form, refusal: ValidationError) -> None:
-    """A refusal of the service beside the field that it names, above the form where the page does not ask for it."""
-    for name, texts in getattr(refusal, "message_dict", {NON_FIELD_ERRORS: refusal.messages}).items():
-        form.add_error(name if name in form.fields else None, texts)
+class AbolishActivityView(ActivityStepView):
+    form_class = AbolishActivityForm
+    service = services.abolish_activity
+    submit_label = "廃止する"
+    explanation = "廃止年月日から効力がなくなります。業務登録番号は、ほかの業務に付けられません。取り消せません。"
+    success_message = "業務を廃止しました。"
+    is_destructive = True
+    shows_impact = True
 
+    def form_options(self) -> dict[str, Any]:
+        return {"version": self.object}
 
-def _versions() -> QuerySet:
-    rows = ActivityVersion.objects.with_first_registered_on()
-    return rows.select_related("activity", "department__parent", "replaces")
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return super().page_context(form) | {"offers": offers.shown(self.user, self.object)}

@@ -5,7 +5,6 @@ from typing import Any
 
 from django import forms
 from django.forms.boundfield import BoundField
-from django.urls import reverse_lazy
 from django.utils import timezone
 
 from common.forms import WardModelForm
@@ -17,8 +16,8 @@ from file_register.services.steps import required_on
 from organization import rules
 from organization.models import Department, User
 from registry.models import Activity
+from web.forms import ECHO, area
 
-ECHO = {"data-date-echo": reverse_lazy("date_echo"), "class": "w-date"}
 _YES_NO = [("True", "含む"), ("False", "含まない")]
 _HAS = [("True", "有"), ("False", "無")]
 # The boxes of the sheet that bear another name than their field (paper.js).
@@ -40,11 +39,6 @@ SECTIONS: list[tuple[str, list[str]]] = [
         ["exclusions", "is_withheld", "withheld_parts", "published_items", "withholding_reason"],
     ),
 ]
-
-
-def area(rows: int) -> forms.Textarea:
-    """A box for a long text."""
-    return forms.Textarea(attrs={"rows": rows, "class": "in-t"})
 
 
 def _choice(label: str, choices: list[tuple[str, str]], help_text: str = "") -> forms.TypedChoiceField:

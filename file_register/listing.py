@@ -110,13 +110,6 @@ def listed(rows: QuerySet, user: User, asked: Asked) -> QuerySet:
     return rows.select_related("file", "department__parent").order_by("department__name", "name", "pk")
 
 
-def address(request: HttpRequest) -> str:
-    """The filters as they stand in the address, without the page."""
-    query = request.GET.copy()
-    query.pop("page", None)
-    return query.urlencode()
-
-
 @dataclass(frozen=True)
 class Row:
     """One line of the list."""
@@ -127,6 +120,11 @@ class Row:
     duty: duties.Duty | None
     register: str
     old: Passage | None = None
+
+    @property
+    def pk(self) -> int:
+        """By which the row is chosen for printing."""
+        return self.version.pk
 
 
 def row(version: PersonalFileVersion, day: date, old: Passage | None = None) -> Row:

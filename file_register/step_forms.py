@@ -9,25 +9,16 @@ from django.utils import timezone
 
 from common import persons
 from common.formfields import WholeDateField
-from common.forms import WardForm
-from file_register.forms import ECHO, area
 from file_register.kinds import PublicRegister
 from file_register.models import PersonalFileVersion, PublicEntry
 from file_register.services.renaming import names_of, successors
 from history.versions import too_early
 from organization.models import Department
+from web.forms import ECHO, StepForm, area
 
 
 def _day(label: str, help_text: str = "例：R4.4.1") -> WholeDateField:
     return WholeDateField(label=label, widget=forms.TextInput(attrs=ECHO), help_text=help_text)
-
-
-class StepForm(WardForm):
-    """A step that asks nothing."""
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        return dict(self.cleaned_data)
 
 
 class ReasonForm(StepForm):

@@ -1,78 +1,111 @@
 """個人情報ファイルのページ: the list, a file, its draft, its history and its sheet."""
 
+from collections.abc import Iterable, Mapping
+from copy import copy
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
 
-from common import exporting
 from common.limits import holds_overlong_text
-from common.paging import page_of
-from common.views import answer_form, as_of, go_to
-from common.wareki import format_date
-from exchange.batch_pages import bar, print_as_job
-from file_register import exports, listing, presenting, reading, services, sheets
+from common.paging import ListPage, page_of
+from common.templatetags.ui import chip
+from common.templatetags.wording import wareki_plain
+from common.views import as_of
+from file_register import listing, presenting, reading, services, sheets
 from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from file_register.scans import SCANS
 from file_register.search import VERSIONS
 from history import changes, conflicts
+from history.conflicts import Difference
 from history.errors import DomainError, StaleEdit
 from organization import rules
 from printing import output
 from printing import sheets as printing
 from printing.answering import answer_pdf
+from web.batches import BatchListView, print_as_job
+from web.columns import ASCENDING, NUMBER, Column
+from web.editing import ServiceFormView
+from web.filters import SearchFilter
+from web.routes import link_to
+from web.versions import found_by_old, state_chips, state_text
 
 
-def personal_file_list(request: HttpRequest) -> HttpResponse:
-    """個人情報ファイルの一覧: the files in force on a day, or those under way that the person may see."""
-    typed = as_of(request)
-    asked = listing.understand(request, typed.day)
-    rows = listing.found(request.user, asked)
-    listed = listing.listed(rows, request.user, asked)
-    if exporting.asked(request):
-        shown = (listing.row(version, asked.day) for version in listed.iterator())
-        return exporting.answer(request, exports.personal_file_list(shown, asked.day), listed)
-    counted = listing.figures(rows, asked)
-    page = page_of(request, listed.defer(*VERSIONS.long), total=counted["shown"], keyset=True)
-    old = VERSIONS.other_texts(page.rows, asked.text, asked.day)
-    day = format_date(asked.day)
-    kept = {name: request.GET[name] for name in ("state", "register", "duty", "activity") if name in request.GET}
-    frame = {
-        "title": "個人情報ファイル",
-        "count": f"{listing.STATES[asked.state]} {page.total:,}件",
-        "search": {
-            "name": "q",
-            "label": "名称・利用目的・所管課・記録項目などで探す",
-            "value": request.GET.get("q", ""),
-        },
-        "as_of": typed,
-        "keep": list(kept.items()),
-        "filters": listing.chips(request, asked, counted),
-        "clear_url": "?" if kept or asked.text else "",
-        "caption": f"個人情報ファイル（{listing.STATES[asked.state]}）、所管課の順、基準日 {day}",
-        "has_rows": bool(page.rows),
-        "empty": {
-            "title": "この条件にあう個人情報ファイルはありません",
-            "why": f"基準日は{day}です。",
-            "url": "?",
-            "action": "条件を消す",
-        },
-        "pager": page,
-        **exporting.offer(request, exports.FILES),
-        "batch": bar(sheets.BATCH, reverse("print_file_entries"), listing.address(request), page.total),
-    }
-    context = {
-        "list": frame,
-        "rows": [listing.row(version, asked.day, old.get(version.pk)) for version in page.rows],
-        "may_create": rules.may(request.user, "create_personal_file"),
-    }
-    return render(request, "file_register/personal_file_list.html", context)
+def _count_cell(row: listing.Row) -> SafeString:
+    if not row.version.count_text:
+        return SafeString('<span class="muted">未記入</span>')
+    return format_html('<span title="{}">{}</span>', wareki_plain(row.version.counted_on), row.version.count_text)
+
+
+def _register_text(row: listing.Row) -> str:
+    return f"{row.duty.chip} {row.register}".strip() if row.duty else row.register or "―"
+
+
+def _register_cell(row: listing.Row) -> SafeString:
+    if row.duty:
+        return format_html("{} {}", chip(row.duty.chip, "warn", "alert"), row.register)
+    return format_html("{}", _register_text(row))
+
+
+class PersonalFileListView(BatchListView):
+    """The files in force on a day, or those under way that the user may see (file_register.listing)."""
+
+    title = "個人情報ファイル"
+    caption = "個人情報ファイル（{view.state}）、所管課の順、基準日 {day}"
+    columns = [
+        Column(
+            "個人情報ファイルの名称", "version.name", link=link_to("view_personalfile", "version.file_id"),
+            below=lambda row: found_by_old(row.old),
+        ),
+        Column("所管課", "version.department.name", tooltip="version.department.full_name", heading=ASCENDING),
+        Column("本人の数", lambda row: row.version.count_text or "未記入", NUMBER, html=_count_cell),
+        Column("掲載の要否", "decision.outcome.label"),
+        Column("公表", _register_text, html=_register_cell, tooltip=lambda row: row.duty and row.duty.words),
+        Column(
+            "状態", lambda row: state_text(row.version, row.state), html=lambda row: state_chips(row.version, row.state)
+        ),
+    ]  # fmt: skip
+    filters = [SearchFilter(label="名称・利用目的・所管課・記録項目などで探す")]
+    has_as_of = True
+    create = ("create_personal_file", "ファイルを登録する")
+    batch, list_route, print_route = sheets.BATCH, "personal_file_list", "print_file_entries"
+    old_texts: Mapping[int, Any] = {}
+
+    def get_rows(self) -> QuerySet:
+        self.asked = listing.understand(self.request, self.day)
+        self.state, self.found = listing.STATES[self.asked.state], listing.found(self.user, self.asked)
+        return listing.listed(self.found, self.user, self.asked)
+
+    def paginate(self, rows: QuerySet) -> ListPage:
+        self.figures = listing.figures(self.found, self.asked)
+        page = page_of(self.request, rows.defer(*VERSIONS.long), total=self.figures["shown"], keyset=True)
+        self.old_texts = VERSIONS.other_texts(page.rows, self.asked.text, self.day)
+        return page
+
+    def present(self, rows: Iterable[Any]) -> Iterable[listing.Row]:
+        return (listing.row(version, self.day, self.old_texts.get(version.pk)) for version in rows)
+
+    def get_count(self, page: ListPage) -> str:
+        return f"{self.state} {page.total:,}件"
+
+    def get_chips(self) -> list[dict[str, Any]]:
+        return listing.chips(self.request, self.asked, self.figures)
+
+    def get_hidden_filters(self) -> list[tuple[str, str]]:
+        given = self.request.GET
+        return [(name, given[name]) for name in ("state", "register", "duty", "activity") if name in given]
+
+    def is_filtered(self) -> bool:
+        return bool(self.values or self.get_hidden_filters())
+
+    def get_empty(self) -> dict[str, str]:
+        return self.nothing_on_the_day("この条件にあう個人情報ファイルはありません")
 
 
 def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
@@ -93,47 +126,49 @@ def personal_file_history(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "file_register/personal_file_history.html", context)
 
 
-def create_personal_file(request: HttpRequest) -> HttpResponse:
-    """個人情報ファイルの起案: leads to the draft's own page, where the rest of the 単票 is filled in."""
-    form = CreatePersonalFileForm(posted(request), actor=request.user)
-    if form.is_valid():
-        version = services.create_personal_file(
-            department=form.cleaned_data["department"],
-            values=form.values(),
-            activities=form.chosen_activities(),
-            token=form.cleaned_data["token"],
-            actor=request.user,
-        )
-        messages.success(request, "個人情報ファイルの下書きをつくりました。")
-        return go_to(request, "edit_personal_file", pk=version.pk)
-    return answer_form(request, "file_register/create_personal_file.html", {"form": form}, invalid=form.is_bound)
+class CreatePersonalFileView(ServiceFormView):
+    form_class = CreatePersonalFileForm
+    service = services.create_personal_file
+    template_name = "file_register/create_personal_file.html"
+    success_message = "個人情報ファイルの下書きをつくりました。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"actor": self.user}
+
+    def perform(self, form: Any) -> Any:
+        given = {name: form.cleaned_data[name] for name in ("department", "token")}
+        return self.call_service(values=form.values(), activities=form.chosen_activities(), **given)
+
+    def get_success_url(self, result: Any) -> Any:
+        return reverse("edit_personal_file", args=[result.pk])
 
 
-def edit_personal_file(request: HttpRequest, pk: int) -> HttpResponse:
-    """個人情報ファイルの編集: the 18 items beside the sheet as it was last saved."""
-    version = rules.find(version_rows(), request.user, "edit_personal_file", pk=pk)
-    title, stale = version.name, []
-    fragment = presenting.fragment(version, timezone.localdate())
-    form = EditPersonalFileForm(posted(request), instance=version)
-    if form.is_valid():
-        try:
-            services.edit_personal_file(
-                version,
-                values=form.values(),
-                activities=form.chosen_activities(),
-                lock=form.cleaned_data["lock"],
-                actor=request.user,
-            )
-        except StaleEdit as refusal:
-            stale = reading.conflicts(form, refusal.current)
-            conflicts.refuse(form, refusal)
-        except ValidationError as refusal:
-            form.add_error(None, refusal.messages)
-        else:
-            messages.success(request, "個人情報ファイルを保存しました。")
-            return go_to(request, "view_personalfile", pk=version.file_id)
-    context = {"form": form, "version": version, "title": title, "stale": stale, "fragment": fragment}
-    return answer_form(request, "file_register/edit_personal_file.html", context, invalid=form.is_bound)
+class EditPersonalFileView(ServiceFormView):
+    form_class = EditPersonalFileForm
+    service = services.edit_personal_file
+    template_name = "file_register/edit_personal_file.html"
+    context_object_name = "version"
+    success_message = "個人情報ファイルを保存しました。"
+
+    def get_object(self) -> Any:
+        return self.find(version_rows())
+
+    def get_back_url(self) -> str:
+        return reverse("view_personalfile", args=[self.object.file_id])
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def perform(self, form: Any) -> Any:
+        lock = form.cleaned_data["lock"]
+        return self.call_service(values=form.values(), activities=form.chosen_activities(), lock=lock)
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
+        conflicts.refuse(form, conflict)
+        return reading.conflicts(form, conflict.current)
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"fragment": presenting.fragment(self.object, self.today)}
 
 
 def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
@@ -156,11 +191,6 @@ class NoSheetYet(DomainError):
 
     def __init__(self) -> None:
         super().__init__("この登録は令和5年3月31日までに終わっているため、単票はありません。")
-
-
-def posted(request: HttpRequest) -> Any:
-    """What was sent, also when nothing was filled in; None for a fresh page."""
-    return request.POST if request.method == "POST" else None
 
 
 def version_rows() -> QuerySet:

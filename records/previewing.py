@@ -7,13 +7,13 @@ from typing import Any
 
 from common.boxes import text_in
 from common.fields import PartialDateField
+from common.validators import MAX_TEXT
 from common.wareki import PartialDate, Precision
 from printing import sheets
 from records.forms.records import RecordForm
 from records.kinds import kind_of
 from records.models import RecordVersion
 from records.services.completeness import missing_fields
-from records.texts import MAX_TEXT
 
 
 @dataclass(frozen=True)

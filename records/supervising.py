@@ -8,8 +8,7 @@ from typing import Any
 from django.db.models import CharField, Max, OuterRef, Q, QuerySet, Subquery, Value
 from django.urls import reverse
 
-from common import exporting, fiscal_year
-from common.exporting import Column, Export
+from common import fiscal_year
 from common.templatetags.wording import wareki_dense
 from organization import rules
 from organization.models import User
@@ -116,30 +115,3 @@ def waiting_row(found: Mapping[str, Any]) -> WaitingRow:
         since=wareki_dense(found["valid_from"]),
         last_review=wareki_dense(found["last_review"]) or "なし",
     )
-
-
-WAITING = [
-    Column("業務の名称", lambda row: row.title),
-    Column("種類", lambda row: row.kind),
-    Column("所管課名", lambda row: row.department),
-    Column("相手方", lambda row: row.partner),
-    Column("効力の始まった日", lambda row: row.since),
-    Column("前回の検証", lambda row: row.last_review),
-]
-ENTRIES = [
-    Column("日", lambda entry: wareki_dense(entry.on)),
-    Column("種類", lambda entry: entry.get_kind_display()),
-    Column("人数・件数", lambda entry: entry.amount),
-    Column("実施した人", lambda entry: entry.by_whom),
-    Column("内容・結果", lambda entry: entry.text),
-]
-
-
-def waiting_list(rows: Iterable[Mapping[str, Any]], day: date) -> Export:
-    """検証がまだの委託・結合 as a file."""
-    return exporting.of("検証がまだの委託・結合", WAITING, map(waiting_row, rows), day)
-
-
-def entry_list(entries: Iterable[SupervisionEntry], day: date) -> Export:
-    """監督の記録 as a file."""
-    return exporting.of("監督の記録", ENTRIES, entries, day)

@@ -16,7 +16,7 @@ from common.working_days import is_closed
 from home.due.feed import calendar_file
 from home.due.items import SORTS, Due
 from home.due.sources import dues
-from records.views.framing import select_box
+from web.filters import select_box
 
 IN_A_BOX = 4  # what a day of the month names; all of it stands on the day's own page
 

@@ -2,11 +2,11 @@
 
 from django.db import models
 
+from common.validators import reason_text
 from history.errors import StaleEdit
 from history.models import TrackedModel
 from organization.models import User
 from records.models.proposals import Proposal
-from records.texts import reason_text
 
 
 class CheckAnswer(TrackedModel):

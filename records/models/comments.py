@@ -5,11 +5,11 @@ from typing import Self
 from django.db import models
 from django.db.models import Q
 
+from common.validators import reason_text
 from history.models import TrackedModel, TrackedQuerySet
 from organization.models import User
 from records.models.about import AboutPart, at_most_one
 from records.models.proposals import Proposal
-from records.texts import reason_text
 
 
 class CommentState(models.TextChoices):

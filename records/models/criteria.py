@@ -6,8 +6,8 @@ from typing import Self
 from django.db import models
 from django.db.models import F, Q
 
+from common.validators import long_text
 from history.models import TrackedModel, TrackedQuerySet
-from records.texts import long_text
 
 
 class CriterionScope(models.TextChoices):

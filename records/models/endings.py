@@ -7,9 +7,9 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 
+from common.validators import reason_text
 from history.models import TrackedModel, TrackedQuerySet
 from records.models.about import COLUMNS, AboutRecord, exactly_one
-from records.texts import reason_text
 
 MOST_DAYS = 366
 

@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
 
+from common.validators import reason_text
 from history.models import TrackedModel
 from organization.models import Department, User
 from records.models.about import AboutPart, at_most_one
@@ -13,7 +14,6 @@ from records.models.out_of_purpose import OutOfPurposeUseVersion
 from records.models.papers import OfProposal
 from records.models.proposals import Proposal
 from records.states import LEFT_THE_DEPARTMENT
-from records.texts import reason_text
 
 
 class Party(models.TextChoices):

@@ -4,13 +4,13 @@ from django.db import models
 from django.db.models import F, Q
 
 from common.fields import PartialDateField
+from common.validators import long_text
 from history.models import TrackedModel
 from history.versions import VersionQuerySet
 from records.models.outsourcings import Outsourcing
 from records.models.parts import BACKWARDS_WORDS, WithPartner
 from records.models.record_versions import RecordVersion, decided_has_day, version_constraints
 from records.states import Status
-from records.texts import long_text
 
 
 class Linkage(TrackedModel):

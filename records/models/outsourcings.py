@@ -5,12 +5,12 @@ from django.db.models import Q
 
 from common.fields import PartialDateField
 from common.rows import RowsField
+from common.validators import long_text
 from history.models import TrackedModel
 from history.versions import VersionQuerySet
 from records.models.parts import SUBCONTRACTS, WithPartner, WithPeriod, period_constraints
 from records.models.record_versions import RecordVersion, decided_has_day, version_constraints
 from records.states import Status
-from records.texts import long_text
 
 
 class Outsourcing(TrackedModel):

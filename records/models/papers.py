@@ -7,13 +7,13 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from common.validators import long_text
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from organization.scoping import DepartmentScoped
 from records.models.partners import Partner
 from records.models.proposals import Proposal
-from records.texts import long_text
 
 MAX_NAME = 200  # characters of an attachment's name
 MAX_ATTACHMENT = 100_000  # characters of an attachment that is kept as text

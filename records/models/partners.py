@@ -4,9 +4,9 @@ from django.db import models
 from django.urls import reverse
 
 from common.rows import Column, RowsField
+from common.validators import long_text
 from history.locking import CountedSaves
 from history.models import TrackedModel
-from records.texts import long_text
 
 FORMER_NAMES = (Column("name", "旧名称", needed=True), Column("until", "いつまで", is_date=True))
 CERTIFICATIONS = (

@@ -7,12 +7,12 @@ from django.db.models import F, Q
 
 from common.fields import PartialDateField
 from common.rows import Column, RowsField
+from common.validators import long_text
 from common.volumes import validate_volume
 from records.models.criteria import Criterion
 from records.models.grounds import ActGround, Ground, UseForm
 from records.models.partners import Partner
 from records.states import FINAL
-from records.texts import long_text
 from registry.kinds import ItemKind
 
 # 再委託: who does which part for the partner, and since when the ward allows it.

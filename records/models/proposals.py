@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import JSONObject
 
+from common.validators import long_text, reason_text
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from organization.models import Department, User
@@ -15,7 +16,6 @@ from organization.scoping import DepartmentScoped
 from records.models.record_versions import RecordVersion, taken_out
 from records.models.retention import RetentionPeriod
 from records.states import FINAL, WAITING, Route, Status
-from records.texts import long_text, reason_text
 
 
 class _Kind(NamedTuple):

@@ -3,12 +3,12 @@
 from django.db import models
 from django.db.models import Q
 
+from common.validators import long_text
 from history.models import TrackedModel
 from history.versions import VersionQuerySet
 from records.models.parts import GROUND_CODES, WithGrounds, WithPartner, WithPeriod, period_constraints
 from records.models.record_versions import RecordVersion, decided_has_day, version_constraints
 from records.states import Status
-from records.texts import long_text
 
 
 class Provision(TrackedModel):

@@ -11,10 +11,10 @@ from django.urls import reverse
 
 from common.fields import PartialDateField
 from common.rows import Column, RowsField
+from common.validators import long_text, reason_text
 from history.versions import VersionModel
 from organization.scoping import DepartmentScoped
 from records.states import SETTLED, UNDECIDED, WAITING, Route, Status
-from records.texts import long_text, reason_text
 from registry.models import Activity
 
 # 根拠文書: what obliges or allows, as the ward received it (死産届: 東京都の事務連絡; domain §5.3-4).

@@ -9,12 +9,12 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
+from common.validators import long_text
 from history.errors import StaleEdit
 from history.models import TrackedModel, TrackedQuerySet
 from organization.scoping import DepartmentScoped
 from records.models.linkages import Linkage, LinkageVersion
 from records.models.outsourcings import Outsourcing, OutsourcingVersion
-from records.texts import long_text
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ from typing import Any
 from django.utils.safestring import SafeString
 
 from common.text import row_number
+from common.validators import MAX_TEXT
 from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.cleaning import clean
@@ -15,7 +16,6 @@ from records.models import Paper
 from records.papers.figures import figures_on_screen
 from records.papers.layouts import unfinished
 from records.papers.sheets import PAPER, paper_values
-from records.texts import MAX_TEXT
 
 
 @dataclass(frozen=True)

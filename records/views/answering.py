@@ -12,7 +12,7 @@ from common.views import answer_form, go_to
 from common.wareki import format_date
 from history import conflicts
 from history.errors import DomainError, StaleEdit
-from records.forms.cases import CaseForm
+from web.forms import CaseForm
 
 
 def answer_step(request: HttpRequest, row: Any, service: Callable[..., Any], done: str) -> HttpResponse:

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from common.views import answer_form, go_to
 from history.errors import DomainError
-from records.forms.campaigns import StepForm
+from web.forms import StepForm
 
 
 @dataclass(frozen=True)

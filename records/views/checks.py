@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -13,8 +12,6 @@ from django.views.decorators.http import require_POST
 from common.boxes import typed_in
 from common.text import row_number
 from common.views import answer_form
-from history import conflicts
-from history.errors import DomainError, StaleEdit
 from organization import rules
 from organization.models import User
 from records.checks import RULES
@@ -25,6 +22,7 @@ from records.forms import AnswerCheckForm
 from records.models import Proposal
 from records.services import checks as services
 from records.views.closing import answer_closed, was_open
+from web.refusals import refusals_as_message, refusals_in
 
 
 @dataclass(frozen=True)
@@ -56,15 +54,8 @@ def answer_check(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
         row = _proposals().get(pk=pk)
         return answer_closed(request, row, "点検への答え", row, refusal, typed_in(form))
     if form.is_valid():
-        try:
+        with refusals_in(form):
             services.answer_check(proposal, rule=rule, actor=request.user, **form.cleaned_data)
-        except StaleEdit as refusal:
-            conflicts.refuse(form, refusal)
-        except ValidationError as refusal:
-            form.add_error("reason", refusal.messages)
-        except DomainError as refusal:
-            form.add_error(None, str(refusal))
-        else:
             messages.success(request, f"「{RULES[rule].name}」に該当なしと答えました。")
             return _back(proposal, rule)
     context = _context(request.user, proposal, {rule: form})
@@ -76,11 +67,8 @@ def take_back_answer(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
     """答えの取消し."""
     proposal = rules.find(_proposals(), request.user, "take_back_answer", pk=pk)
     lock = row_number(request.POST.get("lock", ""))
-    try:
+    with refusals_as_message(request):
         services.take_back_answer(proposal, rule=_known(rule), lock=-1 if lock is None else lock, actor=request.user)
-    except StaleEdit as refusal:
-        messages.error(request, str(refusal))
-    else:
         messages.success(request, f"「{RULES[rule].name}」への答えを取り消しました。")
     return _back(proposal, rule)
 

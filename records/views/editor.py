@@ -28,6 +28,7 @@ from records.services.comments import answering_comments
 from records.services.completeness import missing_fields
 from records.services.remarks import remarks, successor_grounds
 from records.stale import refuse
+from records.views.base import records_of
 from records.views.closing import answer_closed
 
 CLOSED = "この記録票は、いまは編集できません。入力した内容は保存していませんが、この画面に残っています。"
@@ -36,7 +37,7 @@ CLOSED = "この記録票は、いまは編集できません。入力した内�
 def edit_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """記録票の編集: 保存 writes the record and forgets what was buffered; a stale edit shows both versions."""
     try:
-        record = rules.find(_records(kind), request.user, "edit_record", pk=pk)
+        record = rules.find(records_of(kind), request.user, "edit_record", pk=pk)
         if record.is_end:
             return go_to(request, "edit_end", kind=kind, pk=pk)
         return _save_record(request, kind, record) if request.method == "POST" else _show_editor(request, kind, record)
@@ -82,7 +83,7 @@ def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
             if request.POST.get("then") == "proposal":
                 return go_to(request, "view_proposal", pk=record.proposal_id)
             return go_to(request, "edit_record", kind=kind, pk=record.pk)
-    context = _context(kind, _records(kind).get(pk=record.pk), form, siblings, None, stale)
+    context = _context(kind, records_of(kind).get(pk=record.pk), form, siblings, None, stale)
     return answer_form(request, "records/edit_record.html", context, invalid=True)
 
 
@@ -94,8 +95,8 @@ def _beside(record: RecordVersion, records: list[RecordVersion]) -> dict[int, Re
 
 def _closed(request: HttpRequest, kind: RecordKind, pk: int, refusal: rules.NotPermitted) -> HttpResponse:
     """編集できない状態: somebody handed the file on meanwhile; what was typed is given back to be copied (409)."""
-    record = _records(kind).get(pk=pk)
-    form = FORMS[kind.code](request.POST, instance=_records(kind).get(pk=pk))
+    record = records_of(kind).get(pk=pk)
+    form = FORMS[kind.code](request.POST, instance=records_of(kind).get(pk=pk))
     return answer_closed(request, record, kind.label, record.proposal, refusal, typed_texts(form))
 
 
@@ -119,7 +120,7 @@ def _context(
             for one in siblings
         ],
         "buffer": buffer,
-        "stale": stale,
+        "differences": stale,
         **_sheet_context(form, record, sheet),
     }
 
@@ -140,7 +141,7 @@ def _sheet_context(form: RecordForm, record: RecordVersion, sheet: Preview) -> d
 def autosave_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """下書きの自動保存: keep what is being typed, and answer with the sheet as it would print."""
     try:
-        record = rules.find(_records(kind), request.user, "autosave_record", pk=pk)
+        record = rules.find(records_of(kind), request.user, "autosave_record", pk=pk)
     except rules.NotPermitted as refusal:
         if not rules.may(request.user, "autosave_record"):
             raise
@@ -155,7 +156,7 @@ def autosave_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResp
 @require_POST
 def discard_buffer(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """書きかけを捨てる: back to what was last saved."""
-    record = rules.find(_records(kind), request.user, "discard_buffer", pk=pk)
+    record = rules.find(records_of(kind), request.user, "discard_buffer", pk=pk)
     buffering.forget(request.user, record)
     messages.success(request, "書きかけを捨て、保存した内容に戻しました。")
     return go_to(request, "edit_record", kind=kind, pk=pk)
@@ -164,11 +165,7 @@ def discard_buffer(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespo
 @require_POST
 def remove_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """記録票の取りやめ."""
-    record = rules.find(_records(kind), request.user, "remove_record", pk=pk)
+    record = rules.find(records_of(kind), request.user, "remove_record", pk=pk)
     drafting.remove_record(record, actor=request.user)
     messages.success(request, "記録票を1枚取りやめました。")
     return go_to(request, "view_proposal", pk=record.proposal_id)
-
-
-def _records(kind: RecordKind) -> Any:
-    return kind.model.objects.select_related("proposal__department__parent", *kind.related)

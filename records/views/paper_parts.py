@@ -6,15 +6,13 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.views.decorators.http import require_POST
 
-from common.boxes import typed_in
-from common.views import answer_form, go_to
+from common.views import go_to
 from files.errors import FileRefused
-from history import conflicts
-from history.conflicts import Difference
-from history.errors import StaleEdit
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
@@ -25,12 +23,20 @@ from records.papers.sheets import CHECKLIST, PAPER, checklist_values
 from records.services import paper_parts as services
 from records.services.policies import attach_policies as attach
 from records.services.policies import offered_policies
-from records.views.closing import answer_closed, was_open
+from records.views.base import DraftFormView
+from web.editing import ServiceFormView
+
+_ATTACHMENTS = Attachment.objects.select_related("proposal__department__parent", "file")
+_CHECKLISTS = (
+    Checklist.objects.filter(paper__is_removed=False)
+    .select_related("paper__proposal__department__parent")
+    .prefetch_related("answers")
+)
 
 
 def view_attachment(request: HttpRequest, pk: int) -> HttpResponse:
     """添付資料: its content, and the papers that it serves."""
-    attachment = rules.find(_attachments(), request.user, "view_attachment", pk=pk)
+    attachment = rules.find(_ATTACHMENTS, request.user, "view_attachment", pk=pk)
     context = {
         "attachment": attachment,
         "proposal": attachment.proposal,
@@ -41,37 +47,21 @@ def view_attachment(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "records/attachment.html", context)
 
 
-def edit_attachment(request: HttpRequest, pk: int) -> HttpResponse:
-    """添付資料の編集; of a file that was handed on meanwhile, what was typed is given back."""
-    posted = (request.POST, request.FILES) if request.method == "POST" else ()
-    try:
-        attachment = rules.find(_attachments(), request.user, "edit_attachment", pk=pk)
-    except rules.NotPermitted as refusal:
-        if not was_open(request, "edit_attachment"):
-            raise
-        row = _attachments().get(pk=pk)
-        typed = typed_in(AttachmentForm(*posted, attachment=row))
-        return answer_closed(request, row, "添付資料", row.proposal, refusal, typed)
-    form = AttachmentForm(*posted, attachment=attachment)
-    stale: list[Difference] = []
-    if form.is_valid():
-        try:
-            services.edit_attachment(attachment, actor=request.user, **form.cleaned_data)
-        except StaleEdit as refusal:
-            stale = conflicts.refuse_form(form, refusal, AttachmentForm(attachment=_attachments().get(pk=pk)))
-        except FileRefused as refusal:
-            form.add_error("upload", str(refusal))
-        else:
-            messages.success(request, "添付資料を保存しました。")
-            return go_to(request, "view_attachment", pk=pk)
-    context = {
-        "form": form,
-        "attachment": attachment,
-        "proposal": attachment.proposal,
-        "stale": stale,
-        "served": attachment.papers.in_use().filter(is_omitted=False).select_related("paper"),
-    }
-    return answer_form(request, "records/edit_attachment.html", context, invalid=form.is_bound)
+class EditAttachmentView(DraftFormView):
+    form_class = AttachmentForm
+    service = services.edit_attachment
+    template_name = "records/edit_attachment.html"
+    success_message = "添付資料を保存しました。"
+    queryset = _ATTACHMENTS
+    context_object_name = "attachment"
+    part_label = "添付資料"
+    error_fields = {FileRefused: "upload"}
+
+    def form_options(self) -> dict[str, Any]:
+        return {"attachment": self.object}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"served": self.object.papers.in_use().filter(is_omitted=False).select_related("paper")}
 
 
 @require_POST
@@ -84,28 +74,36 @@ def own_attachment(request: HttpRequest, pk: int) -> HttpResponse:
     return go_to(request, "edit_attachment", pk=own.pk)
 
 
-def attach_policies(request: HttpRequest, pk: int) -> HttpResponse:
-    """相手方の文書の添付: chosen among the policies of the partners of the file."""
-    papers = Paper.objects.in_use().select_related("proposal__department__parent")
-    paper = rules.find(papers, request.user, "attach_policies", pk=pk)
-    policies = offered_policies(paper.proposal, request.user)
-    form = PoliciesForm(request.POST or None, paper=paper, policies=policies)
-    if form.is_valid():
-        layout = sheets.layout_for(sheets.get(PAPER), paper, today=timezone.localdate())
-        try:
-            attach(paper, layout=layout, actor=request.user, **form.cleaned_data)
-        except StaleEdit as refusal:
-            conflicts.refuse(form, refusal)
-        else:
-            messages.success(request, "添付資料に加えました。")
-            return go_to(request, "edit_paper", pk=pk)
-    context = {"form": form, "paper": paper, "policies": policies, "proposal": paper.proposal}
-    return answer_form(request, "records/attach_policies.html", context, invalid=form.is_bound)
+class AttachPoliciesView(ServiceFormView):
+    form_class = PoliciesForm
+    service = attach
+    submit_label = "添付する"
+    template_name = "records/attach_policies.html"
+    success_message = "添付資料に加えました。"
+    queryset = Paper.objects.in_use().select_related("proposal__department__parent")
+    context_object_name = "paper"
+
+    @cached_property
+    def policies(self) -> Any:
+        return offered_policies(self.object.proposal, self.user)
+
+    def get_back_url(self) -> str:
+        return reverse("edit_paper", args=[self.object.pk])
+
+    def form_options(self) -> dict[str, Any]:
+        return {"paper": self.object, "policies": self.policies}
+
+    def perform(self, form: Any) -> Any:
+        layout = sheets.layout_for(sheets.get(PAPER), self.object, today=self.today)
+        return self.call_service(layout=layout, **form.cleaned_data)
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"policies": self.policies, "proposal": self.object.proposal}
 
 
 def view_checklist(request: HttpRequest, pk: int) -> HttpResponse:
     """別紙チェックリスト."""
-    checklist = rules.find(_checklists(), request.user, "view_checklist", pk=pk)
+    checklist = rules.find(_CHECKLISTS, request.user, "view_checklist", pk=pk)
     layout = _layout(checklist)
     context = {
         "checklist": checklist,
@@ -117,42 +115,35 @@ def view_checklist(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "records/checklist.html", context)
 
 
-def edit_checklist(request: HttpRequest, pk: int) -> HttpResponse:
-    """別紙チェックリストの記入; of a file that was handed on meanwhile, what was typed is given back."""
-    try:
-        checklist = rules.find(_checklists(), request.user, "edit_checklist", pk=pk)
-    except rules.NotPermitted as refusal:
-        if not was_open(request, "edit_checklist"):
-            raise
-        row = _checklists().get(pk=pk)
-        typed = typed_in(ChecklistForm(request.POST, checklist=row, layout=_layout(row)))
-        return answer_closed(request, row, "チェックリスト", row.paper.proposal, refusal, typed)
-    layout = _layout(checklist)
-    form = ChecklistForm(request.POST or None, checklist=checklist, layout=layout)
-    stale: list[Difference] = []
-    if form.is_valid():
-        given = {"layout": layout, "answers": form.answers(), "lock": form.cleaned_data["lock"]}
-        try:
-            services.edit_checklist(checklist, actor=request.user, **given)
-        except StaleEdit as refusal:
-            fresh = ChecklistForm(checklist=_checklists().get(pk=pk), layout=layout)
-            stale = conflicts.refuse_form(form, refusal, fresh)
-        else:
-            messages.success(request, "チェックリストを保存しました。")
-            return go_to(request, "view_checklist", pk=pk)
-    context = {
-        "form": form,
-        "checklist": checklist,
-        "layout": layout,
-        "proposal": checklist.paper.proposal,
-        "stale": stale,
-    }
-    return answer_form(request, "records/edit_checklist.html", context, invalid=form.is_bound)
+class EditChecklistView(DraftFormView):
+    form_class = ChecklistForm
+    service = services.edit_checklist
+    template_name = "records/edit_checklist.html"
+    success_message = "チェックリストを保存しました。"
+    queryset = _CHECKLISTS
+    context_object_name = "checklist"
+    part_label = "チェックリスト"
+
+    @cached_property
+    def layout(self) -> Any:
+        return _layout(self.object)
+
+    def get_proposal(self) -> Any:
+        return self.object.paper.proposal
+
+    def form_options(self) -> dict[str, Any]:
+        return {"checklist": self.object, "layout": self.layout}
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(layout=self.layout, answers=form.answers(), lock=form.cleaned_data["lock"])
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"layout": self.layout}
 
 
 def print_checklist(request: HttpRequest, pk: int) -> HttpResponse:
     """別紙チェックリストの印刷."""
-    checklist = rules.find(_checklists(), request.user, "print_checklist", pk=pk)
+    checklist = rules.find(_CHECKLISTS, request.user, "print_checklist", pk=pk)
     return answer_pdf(
         request,
         partial(output.print_one, sheets.get(CHECKLIST), checklist, timezone.localdate()),
@@ -160,15 +151,6 @@ def print_checklist(request: HttpRequest, pk: int) -> HttpResponse:
         record=checklist,
         back=checklist.get_absolute_url(),
     )
-
-
-def _attachments() -> Any:
-    return Attachment.objects.select_related("proposal__department__parent", "file")
-
-
-def _checklists() -> Any:
-    rows = Checklist.objects.filter(paper__is_removed=False)
-    return rows.select_related("paper__proposal__department__parent").prefetch_related("answers")
 
 
 def _layout(checklist: Checklist) -> SheetLayout:

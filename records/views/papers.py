@@ -4,10 +4,10 @@ from functools import partial
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db.models import Exists, Model, OuterRef
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_POST
@@ -15,7 +15,7 @@ from django.views.decorators.http import require_POST
 from common.views import answer_form, go_to
 from history import changes, conflicts
 from history.conflicts import Difference
-from history.errors import DomainError, StaleEdit
+from history.errors import StaleEdit
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
@@ -26,7 +26,7 @@ from records.errata import Erratum, paper_errata
 from records.forms import CorrectPaperForm, CreatePaperForm, PaperForm
 from records.forms.comments import answers_to, take_answers
 from records.forms.papers import paper_form
-from records.models import Paper, PaperAttachment, Proposal
+from records.models import Paper, PaperAttachment
 from records.papers.composing import compose, heading_of
 from records.papers.layouts import offered, with_headings
 from records.papers.packet import print_packet
@@ -37,7 +37,9 @@ from records.services.comments import answering_comments
 from records.services.paper_errata import correct_paper as correct
 from records.services.policies import takes_policies
 from records.states import SETTLED
+from records.views.base import ProposalFormView
 from records.views.closing import answer_closed
+from web.editing import ActionView, ServiceFormView
 
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 CLOSED = "この資料は、いまは編集できません。入力した内容は保存していませんが、この画面に残っています。"
@@ -71,37 +73,46 @@ def _errata(paper: Paper, layout: SheetLayout) -> list[Erratum]:
     return paper_errata(changes.entries(subjects, subjects))
 
 
-def correct_paper(request: HttpRequest, pk: int) -> HttpResponse:
-    """資料の正誤: an obvious slip, with the reason."""
-    paper = rules.find(_papers(), request.user, "correct_paper", pk=pk)
-    layout = _layout(paper)
-    form = CorrectPaperForm(request.POST or None, paper=paper, layout=layout)
-    if form.is_valid():
-        try:
-            corrected = correct(paper, layout=layout, actor=request.user, **form.arguments())
-        except StaleEdit as refusal:
-            conflicts.refuse(form, refusal)
-        except (DomainError, ValidationError) as refusal:
-            form.add_error(None, getattr(refusal, "messages", str(refusal)))
-        else:
-            messages.success(request, "正誤を記入しました。")
-            for copy in corrected.left:
-                where = f"変更中の資料「{copy}」（{copy.proposal}）"
-                messages.warning(request, f"{where}には、写せないところがありました。所管課に伝えてください。")
-            return go_to(request, paper)
-    context = {"form": form, "paper": paper, "proposal": paper.proposal}
-    return answer_form(request, "records/correct_paper.html", context, invalid=form.is_bound)
+class CorrectPaperView(ServiceFormView):
+    form_class = CorrectPaperForm
+    service = correct
+    submit_label = "正誤を記入する"
+    template_name = "records/correct_paper.html"
+    success_message = "正誤を記入しました。"
+    context_object_name = "paper"
+
+    def get_object(self) -> Any:
+        return self.find(_papers())
+
+    def form_options(self) -> dict[str, Any]:
+        return {"paper": self.object, "layout": _layout(self.object)}
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(layout=_layout(self.object), **form.arguments())
+
+    def succeed(self, result: Any) -> HttpResponse:
+        response = super().succeed(result)
+        for left in result.left:
+            where = f"変更中の資料「{left}」（{left.proposal}）"
+            messages.warning(self.request, f"{where}には、写せないところがありました。所管課に伝えてください。")
+        return response
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"proposal": self.object.proposal}
 
 
-def create_paper(request: HttpRequest, pk: int) -> HttpResponse:
-    """資料の追加."""
-    proposal = rules.find(Proposal.objects.select_related("department__parent"), request.user, "create_paper", pk=pk)
-    form = CreatePaperForm(request.POST or None, layouts=offered(timezone.localdate()), actor=request.user)
-    if form.is_valid():
-        paper = services.create_paper(proposal, actor=request.user, **form.cleaned_data)
-        return go_to(request, "edit_paper", pk=paper.pk)
-    context = {"form": form, "proposal": proposal}
-    return answer_form(request, "records/create_paper.html", context, invalid=form.is_bound)
+class CreatePaperView(ProposalFormView):
+    form_class = CreatePaperForm
+    service = services.create_paper
+    submit_label = "つくる"
+    template_name = "records/create_paper.html"
+    success_message = ""
+
+    def form_options(self) -> dict[str, Any]:
+        return {"layouts": offered(self.today), "actor": self.user}
+
+    def get_success_url(self, result: Any) -> Any:
+        return reverse("edit_paper", args=[result.pk])
 
 
 def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:
@@ -120,7 +131,7 @@ def _show_editor(request: HttpRequest, paper: Paper) -> HttpResponse:
     layout = _layout(paper)
     form = paper_form(paper, layout, buffering.as_form_data(buffer) if buffer else None)
     offer_comments(form, paper)
-    context = _context(paper, layout, form) | {"buffer": buffer, "stale": []}
+    context = _context(paper, layout, form) | {"buffer": buffer, "differences": []}
     return render(request, "records/edit_paper.html", context)
 
 
@@ -142,7 +153,7 @@ def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
             buffering.forget(request.user, paper)
             messages.success(request, "資料を保存しました。")
             return go_to(request, "edit_paper", pk=paper.pk)
-    context = _context(paper, layout, form) | {"buffer": None, "stale": stale}
+    context = _context(paper, layout, form) | {"buffer": None, "differences": stale}
     return answer_form(request, "records/edit_paper.html", context, invalid=True)
 
 
@@ -195,13 +206,14 @@ def discard_paper_buffer(request: HttpRequest, pk: int) -> HttpResponse:
     return go_to(request, "edit_paper", pk=pk)
 
 
-@require_POST
-def remove_paper(request: HttpRequest, pk: int) -> HttpResponse:
-    """資料の取りやめ."""
-    paper = rules.find(_papers(), request.user, "remove_paper", pk=pk)
-    services.remove_paper(paper, actor=request.user)
-    messages.success(request, "資料を1つ取りやめました。")
-    return go_to(request, "view_proposal", pk=paper.proposal_id)
+class RemovePaperView(ActionView):
+    queryset = Paper.objects.in_use()
+    service = services.remove_paper
+    success_message = "資料を1つ取りやめました。"
+
+    @property
+    def subject(self) -> Any:
+        return self.object.proposal
 
 
 def print_paper(request: HttpRequest, pk: int) -> HttpResponse:

@@ -1,19 +1,17 @@
 """記録票のページ: one record with its sheet, its history, and its PDF."""
 
+from copy import copy
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
-from common.views import answer_form, go_to
 from history import changes
 from history.conflicts import Difference
-from history.errors import DomainError, StaleEdit
+from history.errors import StaleEdit
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
@@ -26,11 +24,12 @@ from records.services import amending
 from records.services.remarks import remarks
 from records.services.supervision import is_supervised
 from records.stale import refuse
+from records.views.base import RecordFormView, records_of
 
 
 def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """記録票; `?changes=1` marks what a 変更 changes."""
-    record = rules.find(_records(kind), request.user, kind.view_page, pk=pk)
+    record = rules.find(records_of(kind), request.user, kind.view_page, pk=pk)
     marks = request.GET.get("changes") == "1"
     entries = changes.entries([record])
     allowed = rules.allowed(request.user, ["revise_record", "end_record", "correct_record", "supervision"], record)
@@ -64,7 +63,7 @@ def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespons
 
     `?changes=1` marks what a 変更 changes.
     """
-    record = rules.find(_records(kind), request.user, "print_record", pk=pk)
+    record = rules.find(records_of(kind), request.user, "print_record", pk=pk)
     official = partial(output.print_one, sheets.get(kind.sheet_code), record, timezone.localdate())
     return answer_pdf(
         request,
@@ -75,48 +74,35 @@ def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespons
     )
 
 
-def revise_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
-    """記録の変更の起案: a new file with a copy of the version in force."""
-    record = rules.find(_records(kind), request.user, "revise_record", pk=pk)
-    form = ReviseForm(request.POST or None, initial={"title": f"{record.proposal.title}（変更）"})
-    if form.is_valid():
-        try:
-            proposal = amending.revise_record(record, actor=request.user, **form.cleaned_data)
-        except DomainError as refusal:
-            form.add_error(None, str(refusal))
-        else:
-            messages.success(request, "変更の案件をつくりました。")
-            return go_to(request, "view_proposal", pk=proposal.pk)
-    context = {"form": form, "record": record, "kind": kind}
-    return answer_form(request, "records/revise_record.html", context, invalid=form.is_bound)
+class ReviseRecordView(RecordFormView):
+    form_class = ReviseForm
+    service = amending.revise_record
+    submit_label = "変更の案件をつくる"
+    template_name = "records/revise_record.html"
+    success_message = "変更の案件をつくりました。"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"title": f"{self.object.proposal.title}（変更）"}
+
+    def get_success_url(self, result: Any) -> Any:
+        return result
 
 
-def correct_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
-    """正誤（決定後の訂正）: the office mends what was written wrongly, with the reason."""
-    record = rules.find(_records(kind), request.user, "correct_record", pk=pk)
-    form = FORMS[kind.code](request.POST or None, instance=_records(kind).get(pk=pk), asks_reason=True)
-    stale: list[Difference] = []
-    if form.is_valid():
-        given = form.cleaned_data
-        try:
-            amending.correct_record(
-                record,
-                values=form.values(),
-                reason=given["reason"],
-                evidence=given["evidence"],
-                lock=given["lock"],
-                actor=request.user,
-            )
-        except StaleEdit as refusal:
-            stale = refuse(form, refusal)
-        except (DomainError, ValidationError) as refusal:
-            form.add_error(None, getattr(refusal, "messages", str(refusal)))
-        else:
-            messages.success(request, "正誤を記入しました。")
-            return go_to(request, record.get_absolute_url())
-    context = {"form": form, "record": record, "kind": kind, "stale": stale}
-    return answer_form(request, "records/correct_record.html", context, invalid=form.is_bound)
+class CorrectRecordView(RecordFormView):
+    service = amending.correct_record
+    submit_label = "正誤を記入する"
+    template_name = "records/correct_record.html"
+    success_message = "正誤を記入しました。"
 
+    def get_form_class(self) -> Any:
+        return FORMS[self.kwargs["kind"].code]
 
-def _records(kind: RecordKind) -> Any:
-    return kind.model.objects.select_related("proposal__department__parent", *kind.related)
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object), "asks_reason": True}
+
+    def perform(self, form: Any) -> Any:
+        given = {name: form.cleaned_data[name] for name in ("reason", "evidence", "lock")}
+        return self.call_service(values=form.values(), **given)
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
+        return refuse(form, conflict)

@@ -6,7 +6,6 @@ from operator import attrgetter
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 from django.forms import Textarea
@@ -15,7 +14,6 @@ from django.shortcuts import render
 from django.urls import URLPattern, path
 
 from common.views import answer_form, go_to
-from history.errors import DomainError
 from organization import rules
 from organization.models import User
 from records import buffering
@@ -36,7 +34,8 @@ from records.kinds import kind_of
 from records.models import CommentState, OutOfPurposeUseVersion, Proposal, RecordVersion, ReviewComment
 from records.presenting import sheet_fragment
 from records.services import inquiries, settling, steps, undoing
-from records.services.locks import StaleStep, file_version, require_version
+from records.services.locks import file_version, require_version
+from web.refusals import refusals_in
 
 
 @dataclass(frozen=True)
@@ -149,19 +148,12 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
     initial = {"version": version, "reason": as_reason(comments) if page.refuses else ""}
     form = page.form(data, initial=initial, **extra)
     if form.is_valid():
-        try:
+        with refusals_in(form):
             _carry_out(page, form, row, proposal, request.user)
-        except StaleStep as refusal:
-            form.add_error(None, str(refusal))
-            form.data = form.data.copy()
-            form.data["version"] = version
-        except DomainError as refusal:
-            form.add_error(None, str(refusal))
-        except ValidationError as refusal:
-            form.add_error(None, refusal.messages)
-        else:
             messages.success(request, page.done)
             return go_to(request, "view_proposal", pk=proposal.pk)
+        form.data = form.data.copy()
+        form.data["version"] = version  # the page now shows the file as it stands
     since_return = mended(proposal, records) if page.action in COMMENTED else {}
     sheets = _sheets(records if row == proposal else [row], since_return, comments)
     warning = inquiries.warning(proposal) if page.action in SETTLING else ""

@@ -1,122 +1,130 @@
 """監督の記録のページ: the entries of one outsourcing or linkage, and the list of what has no review yet."""
 
+from collections.abc import Iterable
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
-from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.http import Http404
+from django.template.defaultfilters import linebreaksbr
+from django.urls import reverse
+from django.utils.functional import cached_property
 
-from common import exporting, fiscal_year
-from common.paging import page_of
-from common.views import answer_form, as_of, go_to
-from common.wareki import format_date
-from history import changes, conflicts
-from history.conflicts import refuse
-from history.errors import DomainError, StaleEdit
+from common import fiscal_year
+from common.paging import ListPage
+from history import changes
+from history.errors import DomainError
 from history.once import AlreadySent
 from organization import rules
 from records.forms import CorrectSupervisionForm, SupervisionForm
 from records.kinds import RecordKind, kind_of
 from records.models import SupervisionEntry
 from records.services import supervision as services
-from records.supervising import ENTRIES, WAITING, entry_list, waiting_list, waiting_row, without_review
-from records.views.framing import list_frame
+from records.supervising import waiting_row, without_review
+from records.views.base import RecordFormView, records_of
+from web.columns import DATE, NUMBER, Column
+from web.editing import ServiceFormView
+from web.lists import ListView
 
 
-def supervision(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
+class SupervisionView(ListView):
     """監督の記録 of one outsourcing or linkage, by the day asked for."""
-    record = rules.find(_records(kind), request.user, "supervision", pk=pk)
-    asked = as_of(request)
-    rows = services.entries_of(record).as_of(asked.day)
-    if exporting.asked(request):
-        return exporting.answer(request, entry_list(rows.iterator(), asked.day), rows)
-    page = page_of(request, rows)
-    frame = list_frame("監督の記録", page, caption=f"{format_date(asked.day, 'long')}までの監督の記録。新しい順。") | {
-        "as_of": asked,
-        **exporting.offer(request, ENTRIES),
-    }
-    allowed = rules.allowed(request.user, ["add_supervision"], record)
-    context = {
-        "list": frame,
-        "page": page,
-        "record": record,
-        "kind": kind,
-        "since": services.last_decision(record),
-        "may_add": "add_supervision" in allowed,
-    }
-    return render(request, "records/supervision.html", context)
+
+    template_name = "records/supervision.html"
+    title = "監督の記録"
+    caption = "{day}までの監督の記録。新しい順。"
+    columns = [
+        Column("日", "on", DATE),
+        Column("種類", "get_kind_display", "nowrap"),
+        Column("人数・件数", "amount", NUMBER),
+        Column("実施した人", "by_whom"),
+        Column("内容・結果", "text", "sub-row", html=lambda entry: linebreaksbr(entry.text)),
+    ]
+    has_as_of = True
+
+    def get_queryset(self) -> Any:
+        self.record = self.find(_records(self.kwargs["kind"]))
+        return services.entries_of(self.record).as_of(self.day)
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return {
+            "record": self.record,
+            "kind": self.kwargs["kind"],
+            "since": services.last_decision(self.record),
+            "may_add": rules.may_on(self.user, "add_supervision", self.record),
+        }
 
 
-def add_supervision(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
-    """監督の記録の追加."""
-    record = rules.find(_records(kind), request.user, "add_supervision", pk=pk)
-    form = SupervisionForm(request.POST or None)
-    if form.is_valid():
-        try:
-            services.add_supervision(record, values=form.values(), token=form.cleaned_data["token"], actor=request.user)
-        except AlreadySent as refusal:
-            conflicts.tell(form, refusal)
-        except ValidationError as refusal:
-            _tell(form, refusal)
-        except DomainError as refusal:
-            form.add_error("on", str(refusal))
-        else:
-            messages.success(request, "監督の記録を追加しました。")
-            return go_to(request, "supervision", kind=kind, pk=pk)
-    context = {"form": form, "record": record, "kind": kind}
-    return answer_form(request, "records/supervision_form.html", context, invalid=form.is_bound)
+class AddSupervisionView(RecordFormView):
+    form_class = SupervisionForm
+    service = services.add_supervision
+    submit_label = "保存する"
+    template_name = "records/supervision_form.html"
+    success_message = "監督の記録を追加しました。"
+    error_fields = {AlreadySent: "", DomainError: "on"}
+
+    def get_object(self) -> Any:
+        return self.find(_records(self.kwargs["kind"]))
+
+    def get_back_url(self) -> str:
+        return reverse("supervision", kwargs=self.kwargs)
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(values=form.values(), token=form.cleaned_data["token"])
 
 
-def correct_supervision(request: HttpRequest, pk: int) -> HttpResponse:
-    """監督の記録の訂正: what stood before stays in the trail, shown below."""
-    entries = SupervisionEntry.objects.select_related("linkage", "outsourcing")
-    entry = rules.find(entries, request.user, "correct_supervision", pk=pk)
-    record = services.newest_version(entry)
-    form = CorrectSupervisionForm(request.POST or None, entry=entry)
-    if form.is_valid():
-        given = form.cleaned_data
-        extra = {name: given[name] for name in ("reason", "lock", "is_struck")}
-        try:
-            services.correct_supervision(entry, values=form.values(), actor=request.user, **extra)
-        except StaleEdit as refusal:
-            refuse(form, refusal)
-        except ValidationError as refusal:
-            _tell(form, refusal)
-        except DomainError as refusal:
-            form.add_error(None, str(refusal))
-        else:
-            messages.success(request, "監督の記録を訂正しました。")
-            return go_to(request, "supervision", kind=kind_of(record), pk=record.pk)
-    context = {"form": form, "record": record, "kind": kind_of(record), "entries": changes.entries([entry])}
-    return answer_form(request, "records/supervision_form.html", context, invalid=form.is_bound)
+class CorrectSupervisionView(ServiceFormView):
+    form_class = CorrectSupervisionForm
+    service = services.correct_supervision
+    submit_label = "保存する"
+    template_name = "records/supervision_form.html"
+    success_message = "監督の記録を訂正しました。"
+    queryset = SupervisionEntry.objects.select_related("linkage", "outsourcing")
+
+    @cached_property
+    def subject(self) -> Any:
+        return services.newest_version(self.object)
+
+    def get_back_url(self) -> str:
+        return reverse("supervision", args=[kind_of(self.subject), self.subject.pk])
+
+    def form_options(self) -> dict[str, Any]:
+        return {"entry": self.object}
+
+    def perform(self, form: Any) -> Any:
+        given = {name: form.cleaned_data[name] for name in ("reason", "lock", "is_struck")}
+        return self.call_service(values=form.values(), **given)
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"record": self.subject, "kind": kind_of(self.subject), "entries": changes.entries([self.object])}
 
 
-def supervision_list(request: HttpRequest) -> HttpResponse:
-    """検証がまだの委託・結合: in force on the day, without a review in its 年度."""
-    asked = as_of(request)
-    rows = without_review(asked.day)
-    if exporting.asked(request):
-        return exporting.answer(request, waiting_list(rows, asked.day), rows)
-    page = page_of(request, rows)
-    year = fiscal_year.label(fiscal_year.of(asked.day))
-    frame = list_frame(
-        "検証がまだの委託・結合", page, caption=f"{year}の検証がまだの委託・結合。所管課名、業務の順。"
-    ) | {
-        "as_of": asked,
-        **exporting.offer(request, WAITING),
-    }
-    context = {"list": frame, "rows": map(waiting_row, page.rows), "year": year}
-    return render(request, "records/supervision_list.html", context)
+class SupervisionListView(ListView):
+    """In force on the day, without a review in its 年度."""
+
+    template_name = "records/supervision_list.html"
+    title = "検証がまだの委託・結合"
+    caption = "{view.year}の検証がまだの委託・結合。所管課名、業務の順。"
+    columns = [
+        Column("業務の名称", "title", link="url"),
+        Column("種類", "kind"),
+        Column("所管課名", "department"),
+        Column("相手方", "partner"),
+        Column("効力の始まった日", "since", "num"),
+        Column("前回の検証", "last_review", "num"),
+    ]
+    has_as_of = True
+
+    @property
+    def year(self) -> str:
+        return fiscal_year.label(fiscal_year.of(self.day))
+
+    def get_rows(self) -> Any:
+        return without_review(self.day)
+
+    def present(self, rows: Iterable[Any]) -> Iterable[Any]:
+        return map(waiting_row, rows)
 
 
 def _records(kind: RecordKind) -> Any:
     if kind not in services.SUPERVISED:
         raise Http404
-    return kind.model.objects.select_related("proposal__department__parent", *kind.related)
-
-
-def _tell(form: SupervisionForm, refusal: ValidationError) -> None:
-    """Each message at its field, others above."""
-    for name, faults in refusal.message_dict.items():
-        form.add_error(name if name in form.fields else None, faults)
+    return records_of(kind)

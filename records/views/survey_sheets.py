@@ -3,54 +3,42 @@
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
+from django.utils.functional import cached_property
 
-from common import exporting
 from common.paging import ListPage, page_of
-from common.views import answer_form, go_to
 from history import changes, conflicts
 from history.conflicts import Difference
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
-from records import survey_exports, surveys
-from records.forms.campaigns import StepForm
+from records import surveys
 from records.forms.surveys import LABELS, AnswerSurveyForm, ReturnSurveyForm
 from records.models import SurveyRow, SurveySheet
 from records.services import answering
-from records.services.answering import ANSWERED, AnswersRefused, RowNotHere, StaleAnswers
+from records.services.answering import ANSWERED, StaleAnswers
 from records.sheets.survey import CODE
-from records.views.campaigns import CampaignStep, take_step
-from records.views.framing import list_frame
-
-SUBMIT = CampaignStep(
-    "submit_survey", answering.submit_survey, "提出する",
-    "調査票を情報公開課へ提出します。提出したあとは、返却されるまで直せません。",
-    "状況調査票を提出しました。",
-)  # fmt: skip
-RETURN = CampaignStep(
-    "return_survey", answering.return_survey, "返却する",
-    "理由を添えて、調査票を所管課に返します。直したあと、もう一度提出してもらいます。",
-    "調査票を返却しました。", refuses=True,
-)  # fmt: skip
+from web.columns import Column, state_column
+from web.editing import ServiceFormView
+from web.lists import ListView
+from web.refusals import refusals_in
 
 
-def survey_sheet_list(request: HttpRequest) -> HttpResponse:
-    """自課の状況調査票の一覧, newest year first."""
-    rows = rules.permitted(SurveySheet.objects.all(), request.user, "view_surveysheet")
-    rows = surveys.with_counts(rows.select_related("survey", "department__parent"))
-    rows = rows.order_by("-survey__fiscal_year", "department__parent__name", "department__name", "pk")
-    if exporting.asked(request):
-        return exporting.answer(request, survey_exports.own_sheet_list(rows, timezone.localdate()), rows)
-    page = page_of(request, rows)
-    listed = list_frame("状況調査票", page, caption="自課の状況調査票の一覧。新しい年度の順。")
-    context = {"list": listed | exporting.offer(request, survey_exports.OWN_SHEETS), "page": page}
-    return render(request, "records/survey_sheet_list.html", context)
+class SurveySheetListView(ListView):
+    title = "状況調査票"
+    caption = "自課の状況調査票の一覧。新しい年度の順。"
+    queryset = surveys.with_counts(SurveySheet.objects.select_related("survey", "department__parent"))
+    ordering = ["-survey__fiscal_year", "department__parent__name", "department__name", "pk"]
+    columns = [
+        Column("年度", "survey.year_label", link=True),
+        Column("所管課", "department.full_name"),
+        state_column(),
+        Column("回答期限", "survey.due_on", "num"),
+        Column("記入", lambda sheet: f"{sheet.answered}／{sheet.asked}行", "num"),
+    ]
 
 
 def view_surveysheet(request: HttpRequest, pk: int) -> HttpResponse:
@@ -70,42 +58,47 @@ def view_surveysheet(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "records/survey_sheet.html", context)
 
 
-def answer_survey(request: HttpRequest, pk: int) -> HttpResponse:
-    """状況調査の回答: the rows of one page; what is filled in is kept, whole or not."""
-    sheet = rules.find(_sheets(), request.user, "answer_survey", pk=pk)
-    page = page_of(request, sheet.rows.filter(in_scope=True).order_by("by_consent", "position", "pk"))
-    form = AnswerSurveyForm(request.POST if request.method == "POST" else None, sheet=sheet, rows=page.rows)
-    stale: list[Difference] = []
-    if form.is_valid():
-        try:
-            number = answering.answer_survey(sheet, answers=form.answers(), actor=request.user)
-        except StaleAnswers as refusal:
-            stale = _differences(form, refusal.rows)
-            form.refuse(refusal)
-        except (AnswersRefused, RowNotHere) as refusal:
-            form.add_error(None, str(refusal))
-        except ValidationError as refusal:
-            form.add_error(None, refusal.messages)
-        else:
-            messages.success(request, f"{number}行を保存しました。" if number else "変わったところはありません。")
-            return _after_saving(request, sheet, page)
-    context = {
-        "sheet": sheet,
-        "form": form,
-        "page": page,
-        "stale": stale,
-        "lines": form.lines(by_consent=False),
-        "consent_lines": form.lines(by_consent=True),
-        "consent_is_open": surveys.CONSENT_IS_OPEN,
-    }
-    return answer_form(request, "records/answer_survey.html", context, invalid=form.is_bound)
+class AnswerSurveyView(ServiceFormView):
+    form_class = AnswerSurveyForm
+    service = answering.answer_survey
+    template_name = "records/answer_survey.html"
+    context_object_name = "sheet"
 
+    def get_object(self) -> Any:
+        return self.find(_sheets())
 
-def _after_saving(request: HttpRequest, sheet: SurveySheet, page: ListPage) -> HttpResponse:
-    """「保存してつぎの行へ」 leads to the next rows while there are any, else back to the sheet."""
-    if page.next and "next" in request.POST:
-        return go_to(request, f"{request.path}{page.next}")
-    return go_to(request, sheet.get_absolute_url())
+    @cached_property
+    def page(self) -> ListPage:
+        """The rows that the form asks about; what is filled in is kept, whole or not."""
+        return page_of(self.request, self.object.rows.filter(in_scope=True).order_by("by_consent", "position", "pk"))
+
+    def form_options(self) -> dict[str, Any]:
+        return {"sheet": self.object, "rows": self.page.rows}
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        with refusals_in(form):
+            try:
+                return self.succeed(self.call_service(answers=form.answers()))
+            except StaleAnswers as refusal:
+                self.differences = _differences(form, refusal.rows)
+                form.refuse(refusal)
+        return self.form_invalid(form)
+
+    def get_success_message(self, result: int) -> str:
+        return f"{result}行を保存しました。" if result else "変わったところはありません。"
+
+    def get_success_url(self, result: int) -> Any:
+        """「保存してつぎの行へ」 leads to the next rows while there are any."""
+        goes_on = self.page.next and "next" in self.request.POST
+        return f"{self.request.path}{self.page.next}" if goes_on else self.object
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {
+            "page": self.page,
+            "lines": form.lines(by_consent=False),
+            "consent_lines": form.lines(by_consent=True),
+            "consent_is_open": surveys.CONSENT_IS_OPEN,
+        }
 
 
 def _differences(form: AnswerSurveyForm, rows: list[SurveyRow]) -> list[Difference]:
@@ -122,22 +115,30 @@ def _differences(form: AnswerSurveyForm, rows: list[SurveyRow]) -> list[Differen
     ]
 
 
-def submit_survey(request: HttpRequest, pk: int) -> HttpResponse:
-    """状況調査票の提出."""
-    return _take(request, pk, SUBMIT, StepForm)
+class SheetStepView(ServiceFormView):
+    template_name = "records/survey_sheet_step.html"
+
+    def get_object(self) -> Any:
+        return self.find(_sheets())
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"fragment": _fragment(self.object)}
 
 
-def return_survey(request: HttpRequest, pk: int) -> HttpResponse:
-    """状況調査票の返却."""
-    return _take(request, pk, RETURN, ReturnSurveyForm)
+class SubmitSurveyView(SheetStepView):
+    service = answering.submit_survey
+    submit_label = "提出する"
+    explanation = "調査票を情報公開課へ提出します。提出したあとは、返却されるまで直せません。"
+    success_message = "状況調査票を提出しました。"
 
 
-def _take(request: HttpRequest, pk: int, step: CampaignStep, form_class: type[StepForm]) -> HttpResponse:
-    sheet = rules.find(_sheets(), request.user, step.action, pk=pk)
-    form = form_class(request.POST if request.method == "POST" else None)
-    service = partial(step.service, sheet, actor=request.user, on=timezone.localdate())
-    context: dict[str, Any] = {"step": step, "subject": sheet, "back": sheet.get_absolute_url()}
-    return take_step(request, form, service, context | {"fragment": _fragment(sheet)}, step.done)
+class ReturnSurveyView(SheetStepView):
+    service = answering.return_survey
+    submit_label = "返却する"
+    explanation = "理由を添えて、調査票を所管課に返します。直したあと、もう一度提出してもらいます。"
+    success_message = "調査票を返却しました。"
+    form_class = ReturnSurveyForm
+    is_destructive = True
 
 
 def print_survey_sheet(request: HttpRequest, pk: int) -> HttpResponse:

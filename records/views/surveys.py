@@ -1,115 +1,158 @@
 """状況調査のページ, the office's side: the campaigns, who has answered, all rows, and the steps."""
 
+from dataclasses import replace
 from typing import Any
 
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db.models import Count, Q
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
-from django.utils import timezone
+from django.utils.functional import cached_property
 
-from common import exporting, fiscal_year
-from common.paging import page_of
-from common.views import answer_form, go_to
-from history.errors import DomainError
+from common import fiscal_year
+from common.paging import ListPage
 from organization import rules
-from records import survey_exports, surveys
-from records.forms.campaigns import MoveDueForm
+from records import surveys
 from records.forms.surveys import OpenSurveyForm
 from records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow
 from records.services import surveying
-from records.views.campaigns import CampaignStep, step_view
-from records.views.framing import list_frame
+from web.columns import NUMBER, Column, state_column
+from web.editing import ServiceFormView
+from web.filters import ChipFilter
+from web.forms import MoveDueForm
+from web.lists import ListView
 
-STATES = [("", "すべて"), *SheetStatus.choices]
-KINDS = [("", "すべて"), ("use", "目的外利用"), ("provision", "外部提供")]
-KIND_FILTERS = {"use": Q(use__isnull=False), "provision": Q(provision__isnull=False)}
-
-
-def survey_list(request: HttpRequest) -> HttpResponse:
-    """状況調査の一覧, newest first."""
-    submitted = Count("sheets", filter=Q(sheets__status=SheetStatus.SUBMITTED))
-    rows = rules.permitted(Survey.objects.all(), request.user, "view_survey")
-    rows = rows.annotate(sheet_count=Count("sheets"), submitted_count=submitted).order_by("-fiscal_year")
-    if exporting.asked(request):
-        return exporting.answer(request, survey_exports.survey_list(rows, timezone.localdate()), rows)
-    page = page_of(request, rows)
-    listed = list_frame("状況調査", page, caption="状況調査の一覧。新しい年度の順。") | {
-        **exporting.offer(request, survey_exports.SURVEYS)
-    }
-    context = {"list": listed, "page": page, "may_open": rules.may(request.user, "open_survey")}
-    return render(request, "records/survey_list.html", context)
+_CONSENT_WORDS = {True: "同意による（合計にふくめない。公表した合計にふくまれるかは不明）", False: "対象"}
 
 
-def view_survey(request: HttpRequest, pk: int) -> HttpResponse:
-    """状況調査: the figures of the year, the sheets with who has not answered, and what may be done next."""
-    survey = _find(request, "view_survey", pk)
-    asked = request.GET.get("status", "")
-    rows = surveys.with_counts(survey.sheets.select_related("department__parent"))
-    rows = rows.filter(status=asked) if asked in SheetStatus.values else rows
-    rows = rows.order_by("department__parent__name", "department__name", "pk")
-    if exporting.asked(request):
-        return exporting.answer(request, survey_exports.sheet_list(survey, rows, timezone.localdate()), rows)
-    page = page_of(request, rows)
-    for sheet in page.rows:
-        sheet.survey = survey
-    listed = list_frame(str(survey), page, caption=f"{survey}の調査票。組織の順。", unit="課") | {
-        **exporting.offer(request, survey_exports.SHEETS),
-        "filters": _choices("status", asked, STATES),
-    }
-    context = {
-        "list": listed,
-        "page": page,
-        "survey": survey,
-        "totals": surveys.totals(survey.fiscal_year),
-        "unasked": surveys.unasked_count(survey) if survey.closed_on is None else 0,
-        "open_now": rules.allowed(request.user, [step.action for step in STEPS], survey),
-        "consent_is_open": surveys.CONSENT_IS_OPEN,
-    }
-    return render(request, "records/survey.html", context)
+_STEPS = ["refresh_survey", "remind_survey", "close_survey", "move_survey_due", "reopen_survey"]
 
 
-def survey_row_list(request: HttpRequest, pk: int) -> HttpResponse:
-    """状況調査の行の一覧: every row of every department, with what was answered."""
-    survey = _find(request, "survey_row_list", pk)
-    asked = request.GET.get("kind", "")
-    rows = SurveyRow.objects.filter(survey=survey).select_related("sheet__department__parent")
-    rows = rows.filter(KIND_FILTERS[asked]) if asked in KIND_FILTERS else rows
-    rows = rows.order_by("by_consent", "activity_number", "pk")
-    if exporting.asked(request):
-        return exporting.answer(request, survey_exports.row_list(survey, rows, timezone.localdate()), rows)
-    page = page_of(request, rows)
-    listed = list_frame(
-        f"{survey}の全行", page, caption=f"{survey}のすべての行。同意によるものは後。業務登録番号の順。"
-    ) | {
-        **exporting.offer(request, survey_exports.ROWS),
-        "filters": _choices("kind", asked, KINDS),
-    }
-    context = {
-        "list": listed,
-        "rows": [(row, survey_exports.scope_words(row)) for row in page.rows],
-        "survey": survey,
-        "consent_is_open": surveys.CONSENT_IS_OPEN,
-    }
-    return render(request, "records/survey_row_list.html", context)
+_WIDE = {"class": "w-dept"}
 
 
-def open_survey(request: HttpRequest) -> HttpResponse:
-    """状況調査の開始."""
-    form = OpenSurveyForm(request.POST or None)
-    if form.is_valid():
+class SurveyListView(ListView):
+    title = "状況調査"
+    caption = "状況調査の一覧。新しい年度の順。"
+    queryset = Survey.objects.annotate(
+        sheet_count=Count("sheets"), submitted_count=Count("sheets", filter=Q(sheets__status=SheetStatus.SUBMITTED))
+    )
+    ordering = ["-fiscal_year"]
+    columns = [
+        Column("年度", "year_label", link=True),
+        Column("開始日", "opened_on", "num"),
+        Column("回答期限", "due_on", "num"),
+        replace(state_column(), value="get_status_display"),
+        Column("提出", lambda survey: f"{survey.submitted_count}／{survey.sheet_count}課", "num"),
+    ]
+    create = ("open_survey", "調査を始める")
+
+
+class OfSurveyView(ListView):
+    """A list of what belongs to the survey of the URL."""
+
+    clearable = False
+
+    @cached_property
+    def survey(self) -> Survey:
+        return self.find(Survey.objects.all())
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return {"survey": self.survey, "consent_is_open": surveys.CONSENT_IS_OPEN}
+
+
+class ViewSurveyView(OfSurveyView):
+    """The figures of the year, the sheets with who has not answered, and what may be done next."""
+
+    template_name = "records/survey.html"
+    caption = "{view.survey}の調査票。組織の順。"
+    unit = "課"
+    ordering = ["department__parent__name", "department__name", "pk"]
+    columns = [
+        Column("所管課", "department.full_name", link=True),
+        state_column(),
+        Column("提出日", "submitted_on", "num"),
+        Column("記入", lambda sheet: f"{sheet.answered}／{sheet.asked}行", "num"),
+        Column("目的外利用の延べ人数", "use_persons", NUMBER),
+        Column("外部提供の延べ人数", "provision_persons", NUMBER),
+        Column("督促した日", "reminded_on", "num"),
+    ]
+    filters = [ChipFilter("status", choices=[("", "すべて"), *SheetStatus.choices])]
+
+    @property
+    def title(self) -> str:
+        return str(self.survey)
+
+    def get_queryset(self) -> Any:
+        return surveys.with_counts(self.survey.sheets.select_related("department__parent"))
+
+    def get_export_title(self) -> str:
+        return f"{self.survey.year_label}状況調査_回答の状況"
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return super().page_context(page) | {
+            "totals": surveys.totals(self.survey.fiscal_year),
+            "unasked": surveys.unasked_count(self.survey) if self.survey.closed_on is None else 0,
+            "may": rules.allowed(self.user, _STEPS, self.survey),
+        }
+
+
+def _scope(row: SurveyRow) -> str:
+    """対象, or why the row is in no sum; each line of a file says it, since a file has no room for a note."""
+    return _CONSENT_WORDS[row.by_consent] if row.in_scope else "対象外（年度に効力なし）"
+
+
+class SurveyRowListView(OfSurveyView):
+    """Every row of every department, with what was answered."""
+
+    template_name = "records/survey_row_list.html"
+    caption = "{view.survey}のすべての行。同意によるものは後。業務登録番号の順。"
+    ordering = ["by_consent", "activity_number", "pk"]
+    columns = [
+        Column("業務の名称", str, link="sheet.get_absolute_url"),
+        Column("業務登録番号", "activity_number", "num"),
+        Column("所管課", "sheet.department.full_name"),
+        Column("区分", "kind_label", "nowrap"),
+        Column("提供する業務・提供先", "counterpart"),
+        Column("延べ人数", "persons", NUMBER),
+        Column("回数", "times", NUMBER),
+        Column("終了した日", "ended_on", "num"),
+        Column("備考", "note", heading=_WIDE),
+        Column("増減の理由", "jump_reason", heading=_WIDE),
+        Column("調査の対象", _scope, heading=_WIDE),
+    ]
+    filters = [ChipFilter("kind", choices=[("", "すべて"), ("use", "目的外利用"), ("provision", "外部提供")])]
+
+    @property
+    def title(self) -> str:
+        return f"{self.survey}の全行"
+
+    def get_queryset(self) -> Any:
+        return SurveyRow.objects.filter(survey=self.survey).select_related("sheet__department__parent")
+
+    def filter_kind(self, rows: Any, kind: str) -> Any:
+        return rows.filter(**{f"{kind}__isnull": False})
+
+    def get_export_title(self) -> str:
+        return f"{self.survey.year_label}状況調査_全行"
+
+
+class OpenSurveyView(ServiceFormView):
+    form_class = OpenSurveyForm
+    service = surveying.open_survey
+    submit_label = "始めて知らせる"
+    template_name = "records/open_survey.html"
+    list_page = ("状況調査", "survey_list")
+
+    def perform(self, form: Any) -> Any:
         try:
-            survey = surveying.open_survey(actor=request.user, on=timezone.localdate(), **form.cleaned_data)
-        except DomainError as refusal:
-            form.add_error(None, str(refusal))
+            return super().perform(form)
         except ValidationError as refusal:
-            form.add_error(None, _in_words(refusal, form.cleaned_data["year"]))
-        else:
-            messages.success(request, f"{survey}を始め、{survey.sheets.count()}課に知らせました。")
-            return go_to(request, survey.get_absolute_url())
-    context = {"form": form, "policy": SurveyPolicy.objects.as_of(timezone.localdate()).first()}
-    return answer_form(request, "records/open_survey.html", context, invalid=form.is_bound)
+            raise ValidationError(_in_words(refusal, form.cleaned_data["year"])) from refusal
+
+    def get_success_message(self, result: Survey) -> str:
+        return f"{result}を始め、{result.sheets.count()}課に知らせました。"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"policy": SurveyPolicy.objects.as_of(self.today).first()}
 
 
 def _in_words(refusal: ValidationError, year: int) -> list[str]:
@@ -119,44 +162,48 @@ def _in_words(refusal: ValidationError, year: int) -> list[str]:
     return refusal.messages
 
 
-STEPS = [
-    CampaignStep(
-        "refresh_survey", surveying.refresh_survey, "対象を読み直す",
-        "調査を始めたあとに効力が生じた記録を、調査票に加えます。提出済の調査票に行が加わるときは、その課に返します。",
-        "対象を読み直し、{result}件を加えました。",
-    ),
-    CampaignStep(
-        "remind_survey", surveying.remind_survey, "督促する",
-        "まだ提出していない課の担当と課長に、お知らせを送ります。同じ日に二度は送りません。",
-        "{result}",
-    ),
-    CampaignStep(
-        "close_survey", surveying.close_survey, "締め切る",
-        "締め切ったあとは、回答も返却もできません。提出していない課は「未提出のまま締切」になり、合計にふくまれません。",
-        "締め切りました。", refuses=True,
-    ),
-    CampaignStep(
-        "move_survey_due", surveying.move_survey_due, "回答期限を変える",
-        "まだ提出していない課に、新しい期限と理由を知らせます。",
-        "回答期限を変えました。", form=MoveDueForm,
-    ),
-    CampaignStep(
-        "reopen_survey", surveying.reopen_survey, "締切りを取り消す",
-        "未提出のまま締め切られた課が、新しい期限まで回答できるようになり、そのことを知らせます。",
-        "締切りを取り消しました。", form=MoveDueForm,
-    ),
-]  # fmt: skip
+class SurveyStepView(ServiceFormView):
+    template_name = "web/step.html"
+    queryset = Survey.objects.all()
 
 
-def _find(request: HttpRequest, action: str, pk: int) -> Survey:
-    return rules.find(Survey.objects.all(), request.user, action, pk=pk)
+class RefreshSurveyView(SurveyStepView):
+    service = surveying.refresh_survey
+    submit_label = "対象を読み直す"
+    explanation = (
+        "調査を始めたあとに効力が生じた記録を、調査票に加えます。提出済の調査票に行が加わるときは、その課に返します。"
+    )
+    success_message = "対象を読み直し、{result}件を加えました。"
 
 
-refresh_survey, remind_survey, close_survey, move_survey_due, reopen_survey = (step_view(step, _find) for step in STEPS)
+class RemindSurveyView(SurveyStepView):
+    service = surveying.remind_survey
+    submit_label = "督促する"
+    explanation = "まだ提出していない課の担当と課長に、お知らせを送ります。同じ日に二度は送りません。"
+    success_message = "{result}"
 
 
-def _choices(name: str, asked: str, choices: list[tuple[str, str]]) -> list[dict[str, Any]]:
-    return [
-        {"label": label, "url": f"?{name}={value}" if value else "?", "pressed": value == asked}
-        for value, label in choices
-    ]
+class CloseSurveyView(SurveyStepView):
+    service = surveying.close_survey
+    submit_label = "締め切る"
+    explanation = (
+        "締め切ったあとは、回答も返却もできません。提出していない課は「未提出のまま締切」になり、合計にふくまれません。"
+    )
+    success_message = "締め切りました。"
+    is_destructive = True
+
+
+class MoveSurveyDueView(SurveyStepView):
+    service = surveying.move_survey_due
+    submit_label = "回答期限を変える"
+    explanation = "まだ提出していない課に、新しい期限と理由を知らせます。"
+    success_message = "回答期限を変えました。"
+    form_class = MoveDueForm
+
+
+class ReopenSurveyView(SurveyStepView):
+    service = surveying.reopen_survey
+    submit_label = "締切りを取り消す"
+    explanation = "未提出のまま締め切られた課が、新しい期限まで回答できるようになり、そのことを知らせます。"
+    success_message = "締切りを取り消しました。"
+    form_class = MoveDueForm

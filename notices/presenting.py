@@ -1,11 +1,7 @@
 """見せかた: what the pages of jobs and notices show."""
 
 from dataclasses import dataclass
-from typing import Any
 
-from django.urls import reverse
-
-from common.paging import ListPage
 from notices import jobs
 from notices.models import Job, JobState
 from organization import rules
@@ -62,49 +58,3 @@ def job_page(user: User, job: Job, *, said: str) -> JobPage:
     may_restart = jobs.can_restart(job) and job.finished_at is not None and rules.may_on(user, "restart_job", job)
     may_cancel = jobs.can_cancel(job) and rules.may_on(user, "cancel_job", job)
     return JobPage(row, saying, announce, may_restart, may_cancel)
-
-
-def job_frame(page: ListPage) -> dict[str, Any]:
-    """What ui/list.html asks for."""
-    return {
-        "title": "処理の状況",
-        "count": f"{page.total:,}件",
-        "caption": "依頼した処理、新しい順",
-        "has_rows": bool(page.rows),
-        "empty": {
-            "title": "依頼した処理はありません",
-            "why": "取込みやまとめた印刷など、時間のかかる処理をここで確かめられます。",
-            "url": reverse("home"),
-            "action": "はじめの画面へ",
-        },
-        "pager": page,
-    }
-
-
-def queue_frame(page: ListPage) -> dict[str, Any]:
-    """What ui/list.html asks for."""
-    return {
-        "title": "背景処理の一覧",
-        "count": f"{page.total:,}件",
-        "caption": "待っている処理、処理中のもの、できなかったもの",
-        "has_rows": bool(page.rows),
-        "empty": {
-            "title": "待っている処理も、できなかった処理もありません",
-            "why": "",
-            "url": reverse("system_state"),
-            "action": "稼働状況へ",
-        },
-        "pager": page,
-    }
-
-
-def notice_frame(page: ListPage) -> dict[str, Any]:
-    """What ui/list.html asks for."""
-    return {
-        "title": "お知らせ",
-        "count": f"{page.total:,}件",
-        "caption": "お知らせ、新しい順",
-        "has_rows": bool(page.rows),
-        "empty": {"title": "お知らせはありません", "why": "", "url": reverse("home"), "action": "はじめの画面へ"},
-        "pager": page,
-    }

@@ -9,7 +9,7 @@ from allauth.socialaccount.providers.openid_connect import views as directory
 from django.contrib.auth import views as auth
 from django.urls import path, reverse_lazy
 
-from signin import access_views, views
+from signin import views
 from signin.directory import with_failure_page
 
 REMOVE_PASSKEY = passkeys.RemoveWebAuthnView.as_view(success_url=reverse_lazy("mfa_index"))
@@ -35,7 +35,4 @@ urlpatterns = [
     path("sign-in/passkeys/new/", passkeys.add_webauthn, name="mfa_add_webauthn"),
     path("sign-in/passkeys/<int:pk>/remove/", REMOVE_PASSKEY, name="mfa_remove_webauthn"),
     path("people/<int:pk>/sign-in/", views.restore_sign_in, name="restore_sign_in"),
-    path("access-changes/", access_views.access_change_list, name="access_change_list"),
-    path("access-changes/<int:pk>/approve/", access_views.approve_access_change, name="approve_access_change"),
-    path("access-changes/<int:pk>/reject/", access_views.reject_access_change, name="reject_access_change"),
 ]

@@ -10,10 +10,10 @@ from django.views.decorators.http import require_POST
 
 from common.forms import WardForm
 from common.views import go_to
-from history.errors import DomainError
 from organization import rules, saved_lists
 from organization.models import SavedList
 from organization.permissions import RULES
+from web.refusals import refusals_as_message
 
 
 class SaveListForm(WardForm):
@@ -43,11 +43,8 @@ def save_list(request: HttpRequest) -> HttpResponse:
     path, query = form.cleaned_data["address"]
     if form.is_valid():
         name = form.cleaned_data["name"]
-        try:
+        with refusals_as_message(request):
             saved_lists.save_list(request.user, path=path, query=query, name=name)
-        except DomainError as refusal:
-            messages.error(request, str(refusal))
-        else:
             messages.success(request, f"条件「{name}」を残しました。")
     else:
         messages.error(request, " ".join(message for errors in form.errors.values() for message in errors))

@@ -1,0 +1,69 @@
+"""The list of access changes (権限の変更), where requests are approved or rejected."""
+
+from typing import Any
+
+from django.core.exceptions import ValidationError
+
+from common.paging import ListPage
+from common.templatetags.ui import chip
+from organization import rules
+from organization.models import AccessChange, AccessChangeStatus
+from signin import approvals
+from web.columns import Column
+from web.editing import ActionView
+from web.lists import ListView
+
+_CHANGES = AccessChange.objects.select_related("user", "actor")
+
+
+class AccessChangeListView(ListView):
+    """The requests that wait stand above."""
+
+    template_name = "signin/access_change_list.html"
+    title = "権限の変更"
+    caption = "権限の変更、新しい順"
+    queryset = _CHANGES
+    columns = [
+        Column("対象者", "user.name"),
+        Column("内容", "summary"),
+        Column("理由", "reason"),
+        Column("操作者", "actor_label"),
+        Column("日時", "created_at", "num"),
+        Column("状態", "get_status_display", html=lambda change: chip(change.get_status_display())),
+    ]
+    exportable = False
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        """What waits, for those who may approve it."""
+        may = rules.may(self.user, "approve_access_change")
+        return {"pending": self.get_queryset().filter(status=AccessChangeStatus.PENDING) if may else []}
+
+
+class ApproveAccessChangeView(ActionView):
+    """権限の変更の承認."""
+
+    queryset = _CHANGES
+    service = approvals.approve_access_change
+    success_message = "承認しました。"
+    subject = None
+    list_page = ("権限の変更", "access_change_list")
+    success_url = "access_change_list"
+
+    def perform(self) -> Any:
+        """What was asked for may no longer be valid."""
+        try:
+            return super().perform()
+        except ValidationError as refusal:
+            cause = "".join(refusal.messages)
+            raise ValidationError(f"承認できません。{cause}却下して、申請し直してもらってください。") from refusal
+
+
+class RejectAccessChangeView(ActionView):
+    """権限の変更の却下."""
+
+    queryset = _CHANGES
+    service = approvals.reject_access_change
+    success_message = "申請を却下しました。"
+    subject = None
+    list_page = ("権限の変更", "access_change_list")
+    success_url = "access_change_list"

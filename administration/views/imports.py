@@ -1,0 +1,195 @@
+"""取込みのページ: upload, look at every row, confirm."""
+
+from collections.abc import Iterable
+from io import BytesIO
+from typing import Any
+
+from django.contrib import messages
+from django.db.models import QuerySet
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
+from django.utils.functional import cached_property
+from django.views.decorators.http import require_GET, require_POST
+
+from common.paging import ListPage
+from common.tables.writing import xlsx_bytes
+from common.templatetags.ui import chip
+from common.views import go_to
+from exchange import presenting, registers, services
+from exchange.drafts import Outcome
+from exchange.forms import UploadForm
+from exchange.models import ImportRun, RunState
+from exchange.registers import Register
+from files.kinds import MEDIA_TYPES, FileType
+from history.errors import DomainError
+from organization import rules
+from web.columns import NUMBER, Column
+from web.editing import ServiceFormView
+from web.filters import ChipFilter
+from web.lists import ListView
+from web.routes import link_to
+
+
+class ImportListView(ListView):
+    """Of the registers that the user may bring files into."""
+
+    template_name = "exchange/import_list.html"
+    title = "取込み"
+    caption = "台帳に取り込んだファイル、新しい順"
+    ordering = ["-pk"]
+    columns = [
+        Column("ファイル", "file_name", link=link_to("view_import")),
+        Column("台帳", "register_label"),
+        Column("受付", "uploaded_at", "num"),
+        Column("取り込む人", "owner_name"),
+        Column("新規", "new", NUMBER),
+        Column("変更", "changed", NUMBER),
+        Column("誤り", "wrong", NUMBER),
+        Column("状態", "get_status_display", html=lambda run: chip(*presenting.look_of(run))),
+    ]
+    exportable = False
+
+    def get_queryset(self) -> Any:
+        return _runs(self.request)
+
+    def get_empty(self) -> dict[str, str]:
+        return {"title": "取り込んだファイルはありません"}
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return {"registers": presenting.open_registers(self.user)}
+
+
+class ImportRegisterView(ServiceFormView):
+    form_class = UploadForm
+    service = services.begin_import
+    template_name = "exchange/import_register.html"
+    context_object_name = "register"
+    success_message = ""
+    error_fields = {DomainError: "file"}
+
+    def get_object(self) -> Register:
+        register = _register(self.kwargs["code"])
+        services.require(self.user, register)
+        return register
+
+    def perform(self, form: Any) -> ImportRun:
+        upload = form.cleaned_data["file"]
+        return services.look(self.call_service(name=upload.name, content=upload.read()), actor=self.user)
+
+    def succeed(self, result: ImportRun) -> HttpResponse:
+        return _go_on(self.request, result)
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"columns": self.object.resource().columns}
+
+
+@require_GET
+def blank_table(request: HttpRequest, code: str) -> FileResponse:
+    """ひな型: an Excel book with the headings of a register, to be filled in."""
+    register = _register(code)
+    services.require(request.user, register)
+    headings = [column.label for column in register.resource().columns if not column.readonly]
+    book = BytesIO(xlsx_bytes(headings, [], register.label))
+    name = f"{register.label}.xlsx"
+    return FileResponse(book, as_attachment=True, filename=name, content_type=MEDIA_TYPES[FileType.XLSX])
+
+
+class ViewImportView(ListView):
+    """取込みの内容: what each row would do, or has done."""
+
+    template_name = "exchange/import_run.html"
+    caption = "ファイルの行、行番号の順"
+    ordering = ["line"]
+    filters = [ChipFilter("outcome")]
+    exportable = False
+
+    @cached_property
+    def run(self) -> ImportRun:
+        return _run(self.request, self.kwargs["pk"], "view_importrun")
+
+    @property
+    def title(self) -> str:
+        return f"{self.run.register_label}の取込み"
+
+    def get_queryset(self) -> Any:
+        return self.run.found.all()
+
+    def outcome_choices(self) -> list[tuple[str, str]]:
+        return [(each.value, f"{each.label} {getattr(self.run, each.value):,}件") for each in Outcome if self.run.rows]
+
+    def present(self, rows: Iterable[Any]) -> Iterable[Any]:
+        return ((row, (row.get_outcome_display(), *presenting.ROW_LOOKS[Outcome(row.outcome)])) for row in rows)
+
+    def get_count(self, page: ListPage) -> str:
+        return self.run.file_name
+
+    def get_empty(self) -> dict[str, str]:
+        if outcome := self.values.get("outcome"):
+            title = f"{Outcome(outcome).label}の行はありません"
+            return {"title": title, "why": self.run.message, "url": "?", "action": "すべての行を見る"}
+        return {"title": "確認した行はありません", "why": self.run.message}
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return presenting.run_page(self.request, self.run)
+
+
+@require_POST
+def check_import(request: HttpRequest, pk: int) -> HttpResponse:
+    """もう一度の確認: against the register of now; nothing is uploaded again."""
+    return _go_on(request, services.look(_run(request, pk, "check_import"), actor=request.user))
+
+
+@require_POST
+def confirm_import(request: HttpRequest, pk: int) -> HttpResponse:
+    """取込みの確定."""
+    try:
+        run = services.confirm_import(_run(request, pk, "confirm_import"), actor=request.user)
+    except DomainError as refusal:
+        if ImportRun.objects.filter(pk=pk, status=RunState.APPLIED).exists():  # the button was pressed twice
+            messages.info(request, "すでに取り込まれています。")
+        else:
+            messages.error(request, str(refusal))
+        return go_to(request, "view_import", pk=pk)
+    if run.job is None:
+        messages.success(request, f"{run.file_name}を取り込みました（新規{run.new:,}件、変更{run.changed:,}件）。")
+    return _go_on(request, run)
+
+
+@require_POST
+def cancel_import(request: HttpRequest, pk: int) -> HttpResponse:
+    """取込みの取りやめ."""
+    run = services.cancel_import(_run(request, pk, "cancel_import"), actor=request.user)
+    messages.success(request, f"{run.file_name}の取込みを取りやめました。")
+    return go_to(request, "import_list")
+
+
+@require_GET
+def import_errors(request: HttpRequest, pk: int) -> HttpResponse:
+    """取込みの誤りの一覧, as CSV."""
+    run = _run(request, pk, "view_importrun")
+    answer = HttpResponse(presenting.errors_csv(run), content_type="text/csv; charset=utf-8")
+    answer.headers["Content-Disposition"] = f'attachment; filename="import-errors-{run.pk}.csv"'
+    return answer
+
+
+def _register(code: str) -> Register:
+    try:
+        return registers.get(code)
+    except KeyError:
+        raise Http404(code) from None
+
+
+def _runs(request: HttpRequest) -> QuerySet[ImportRun]:
+    """The imports into registers that the person may bring files into; every other one does not exist for them."""
+    codes = [entry.code for entry in presenting.open_registers(request.user)]
+    return ImportRun.objects.filter(register__in=codes).select_related("owner", "job", "file")
+
+
+def _run(request: HttpRequest, pk: int, action: str) -> ImportRun:
+    return rules.find(_runs(request), request.user, action, pk=pk)
+
+
+def _go_on(request: HttpRequest, run: ImportRun) -> HttpResponse:
+    """To the progress of what is long, else to the rows."""
+    if run.job is not None and run.job.is_unfinished:
+        return go_to(request, "view_job", pk=run.job.pk)
+    return go_to(request, "view_import", pk=run.pk)

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from django import template
-from django.db.models import Model
 from django.template import Context
 from django.template.defaulttags import CsrfTokenNode
 from django.urls import reverse
@@ -54,7 +53,7 @@ def link_button(action: str, *rest: Any, icon: str = "", css: str = "btn-n", abo
 
 
 def _permitted_url(context: Context, action: str, arguments: Sequence[Any]) -> str:
-    row = next((one for one in arguments if isinstance(one, Model)), None)
+    row = next((one for one in arguments if hasattr(one, "pk")), None)
     if row is None:
         allowed = rules.may(context["user"], action)
     else:
@@ -63,7 +62,7 @@ def _permitted_url(context: Context, action: str, arguments: Sequence[Any]) -> s
 
 
 def _url(action: str, arguments: Sequence[Any]) -> str:
-    return reverse(action, args=[one.pk if isinstance(one, Model) else one for one in arguments])
+    return reverse(action, args=[getattr(one, "pk", one) for one in arguments])
 
 
 def _label(label: Any, icon: str, about: Any) -> SafeString:

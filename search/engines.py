@@ -75,6 +75,16 @@ def matching(column: str, phrases: Sequence[str], *, in_order: bool = False) -> 
     return Sql(f"FROM {TABLE} WHERE {unguessed(test) if in_order else test}", (_tsquery(phrases), *long))
 
 
+def is_among(key: str, keys: str) -> str:
+    """Whether the SELECT `keys` gives `key`, looked up for each document.
+
+    For an IN, PostgreSQL would first collect all keys, and where they exceed its memory read them again for each.
+    """
+    if connection.vendor == "sqlite":
+        return f"{key} IN ({keys})"
+    return f"EXISTS (SELECT FROM ({keys}) AS seen(wanted) WHERE wanted = ({key}) OFFSET 0)"
+
+
 def unguessed(condition: str) -> str:
     """`condition` as PostgreSQL takes for half of the rows and for no index, whatever it says.
 

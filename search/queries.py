@@ -165,7 +165,8 @@ def _drafts(kinds: Iterable[DocumentKind], actor: Actor) -> Sql | None:
             inner, values = _sql_of(kind.drafts_of(actor))
         except EmptyResultSet:  # the table grants this person none, and Django knows without asking
             continue
-        parts.append(f"({_kind_of('{id}')} = {kind.place} AND {{id}} & {places.KEY_MASK} IN ({inner}))")
+        in_sight = engines.is_among(f"{{id}} & {places.KEY_MASK}", inner)
+        parts.append(f"({_kind_of('{id}')} = {kind.place} AND {in_sight})")
         parameters += values
     return Sql(f"({' OR '.join(parts)})", tuple(parameters)) if parts else None
 
@@ -190,13 +191,15 @@ def _ranks(query: Query, scopes: list[_Scope], *, limit: int) -> dict[tuple[int,
 def _first_of_common(
     query: Query, scopes: list[_Scope], ranks: dict[tuple[int, Audience], list[int]], limit: int
 ) -> dict[tuple[int, Audience], list[int]]:
-    """Of what was cut off without an order, the first `limit` in order."""
-    parts = [
-        ((rank, scope.audience), _part(query, COLUMNS[rank - 1], scope, limit, in_order=True))
-        for scope in scopes
-        for rank in range(1, len(COLUMNS) + 1)
-        if len(ranks[rank, scope.audience]) > MOST
-    ]
+    """Of what was cut off without an order, the first `limit` in order; not of the ranks behind those."""
+    parts, before = [], {number for scope in scopes for number in ranks.get((EXACT, scope.audience), [])}
+    for rank, column in enumerate(COLUMNS, 1):
+        if len(before) >= limit:
+            break
+        for scope in scopes:
+            before.update(found := ranks[rank, scope.audience])
+            if len(found) > MOST:
+                parts.append(((rank, scope.audience), _part(query, column, scope, limit, in_order=True)))
     return _run(parts)
 
 
@@ -206,7 +209,9 @@ def _part(query: Query, column: str, scope: _Scope, limit: int, *, in_order: boo
     condition = scope.condition.text.format(id=key)
     condition = engines.unguessed(condition) if in_order else condition
     order = f"ORDER BY {key}" if in_order or engines.order_is_free() else ""
-    text = f"SELECT {key} AS id {asked.text} AND {key} BETWEEN {low} AND {high} AND {condition} {order} LIMIT {limit}"
+    # Told that few are wanted, PostgreSQL would hope to find them at once by reading the table, and pass the index by.
+    most = limit if order else f"(SELECT {limit})"
+    text = f"SELECT {key} AS id {asked.text} AND {key} BETWEEN {low} AND {high} AND {condition} {order} LIMIT {most}"
     return Sql(text, (*asked.parameters, *scope.condition.parameters))
 
 

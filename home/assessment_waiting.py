@@ -8,24 +8,34 @@ from assessments.listing import by_urgency, narrowed
 from assessments.models import AssessedWork
 from assessments.standing import Standing, standings
 from common.wareki import format_date
+from history.memo import Memo
 from home.waiting import SHOWN, Group, Row
 from organization import rules
 from organization.models import Role, User
 
 _ROLES = {Role.CLERK, Role.HEAD, Role.OFFICE}
+# What presses follows from six queries over the whole ward, is the same for everybody, and seldom changes.
+_PRESSING: Memo[list[Standing]] = Memo()
 
 
-def groups(user: User, today: date) -> list[Group]:
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """特定個人情報保護評価 of the office, and of a department its own; none while nothing presses."""
-    if not user.roles_today & _ROLES:
+    if "view_assessedwork" not in pending or not user.roles_today & _ROLES:
         return []
-    works = rules.permitted(AssessedWork.objects.as_of(today), user, "view_assessedwork")
-    found = by_urgency(narrowed(standings(works, today), {"state": "pressing"}, today), today)
+    found = _PRESSING.get(today, lambda: _pressing(today))
+    if found and not rules.may_on_all(user, "view_assessedwork"):
+        own = set(rules.permitted(AssessedWork.objects.all(), user, "view_assessedwork").values_list("pk", flat=True))
+        found = [standing for standing in found if standing.work.pk in own]
     if not found:
         return []
     rows = [_row(standing, today) for standing in found[:SHOWN]]
     url = f"{reverse('assessed_work_list')}?state=pressing"
     return [Group("assessments", "特定個人情報保護評価", "期限", "開く", rows, len(found), url)]
+
+
+def _pressing(today: date) -> list[Standing]:
+    every = standings(AssessedWork.objects.as_of(today), today)
+    return by_urgency(narrowed(every, {"state": "pressing"}, today), today)
 
 
 def _row(standing: Standing, today: date) -> Row:

@@ -14,14 +14,16 @@ from organization import rules
 from organization.models import Role, User
 
 
-def groups(user: User, today: date) -> list[Group]:
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """監査の指摘事項 that the person has to put right or to follow up, and 監査の予定; one statement each.
 
     A department sees its own; the office and 監査 those of all departments.
     """
     if not user.roles_today & {Role.CLERK, Role.HEAD, Role.OFFICE, Role.AUDITOR}:
         return []
-    return [group for group in (_findings(user, today), _planned(user, today)) if group.total]
+    found = [_findings(user, today)] if pending & {"report_improvement", "confirm_improvement"} else []
+    found += [_planned(user, today)] if "view_audit" in pending else []
+    return [group for group in found if group.total]
 
 
 def _findings(user: User, today: date) -> Group:

@@ -11,6 +11,7 @@ from django.urls import reverse
 from file_register import duties
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
+from history.memo import Memo
 from home.waiting import SHOWN, Group, Row
 from organization import rules
 from organization.models import Role, User
@@ -22,15 +23,17 @@ TITLES = {
     TO_REGISTER: ("登録を待っている個人情報ファイル", "審査する", "state=submitted"),
     DRAFTS: ("下書きと差し戻された個人情報ファイル", "続ける", "state=draft"),
 }
+# The duties of files follow from a long query, and seldom change.
+_FIRST: Memo[list[Any]] = Memo()
 
 
-def groups(user: User, today: date) -> list[Group]:
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """What waits for `user` among the files; one statement for all groups, however many files there are."""
     asked = [action for action in ("register_personal_file", "submit_personal_file") if rules.may(user, action)]
-    if not asked:
+    if not asked or not pending & {"revise_personal_file", *asked}:
         return []
     rows: dict[str, list[Any]] = {}
-    for row in _rows(user, today):
+    for row in _FIRST.get((today, rules.reach(user)), lambda: list(_rows(user, today))):
         rows.setdefault(BY_STATUS[row.status], []).append(row)
     return [_group(code, rows[code], user, today) for code in TITLES if code in rows]
 

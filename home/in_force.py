@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import CharField, F, QuerySet, Value
+from django.db.models import CharField, Exists, F, QuerySet, Value
 from django.urls import reverse
 
 from common.wareki import format_date
@@ -27,11 +27,19 @@ def ending(user: User, today: date) -> Group | None:
     if not user.roles_today & {Role.CLERK, Role.OFFICE} or not rules.may(user, action):
         return None
     within = max(reminder_days(today))
-    parts = [_ending_of(kind, user, action, today, within) for kind in KINDS.values()]
-    found = list(parts[0].union(*parts[1:], all=True).order_by("valid_to", "pk"))
+    parts = [_ending_of(kind, user, action, today, within) for kind in _kinds_that_end(today, within)]
+    found = list(parts[0].union(*parts[1:], all=True).order_by("valid_to", "pk")) if parts else []
     asks = rules.may(user, "answer_ending")
     rows = [_ending_row(each, today, asks=asks) for each in found[:SHOWN]]
     return Group("ending", f"期間が終わる記録（{within}日以内）", "期限まで", "開く", rows, len(found))
+
+
+def _kinds_that_end(today: date, within: int) -> list[RecordKind]:
+    """Those with any record that ends so soon. For most of the year there is none, and no long query is built."""
+    days = today + timedelta(days=1), today + timedelta(days=within + 1)
+    asked = {kind.identity: Exists(kind.model.objects.filter(valid_to__range=days)) for kind in KINDS.values()}
+    found = User.objects.values(**asked).first() or {}
+    return [kind for kind in KINDS.values() if found.get(kind.identity)]
 
 
 def _ending_of(kind: RecordKind, user: User, action: str, today: date, within: int) -> QuerySet:

@@ -15,11 +15,13 @@ from organization import rules
 from organization.models import Role, User
 
 
-def groups(user: User, today: date) -> list[Group]:
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """期限のある事故 and 受付を待っている事故 of the office; 自課の事故 that are not closed. None of them empty.
 
     One statement, and for the office four more for the clocks of all cases, where there is one.
     """
+    if "view_incident" not in pending:
+        return []
     if Role.OFFICE in user.roles_today:
         cases = list(_open_cases(user))
         found = [_clocks(cases, today), _to_accept(cases)] if cases else []

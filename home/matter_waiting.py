@@ -7,14 +7,13 @@ from django.urls import reverse
 
 from common.wareki import format_date
 from home.waiting import SHOWN, Group, Row
-from organization import rules
 from organization.models import User
 from reports.models import CommissionMatter
 
 
-def groups(user: User, today: date) -> list[Group]:
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """回答を待っている委員会とのやりとり; one statement."""
-    if not rules.may(user, "answer_matter"):
+    if "answer_matter" not in pending:
         return []
     counted = CommissionMatter.objects.waiting().by_urgency().annotate(total_rows=Window(Count("pk")))
     first = list(counted[:SHOWN])

@@ -12,9 +12,9 @@ from organization import rules
 from organization.models import Role, User
 
 
-def groups(user: User, today: date) -> list[Group]:
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """回答待ちの開示等請求の照会 of one's departments, the nearest due day first; one statement."""
-    if not user.roles_today & {Role.CLERK, Role.HEAD}:
+    if "answer_referral" not in pending or not user.roles_today & {Role.CLERK, Role.HEAD}:
         return []
     waiting = rules.permitted(Referral.objects.standing().filter(answered_on=None), user, "answer_referral")
     waiting = waiting.select_related("case", "department").annotate(total=Window(Count("pk")))

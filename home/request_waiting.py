@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import Case, Q, QuerySet, When
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from common.expressions import CountOf
@@ -22,23 +22,20 @@ _GROUPS = {
 }
 
 
-def groups(user: User, today: date) -> list[Group]:
-    """決定を待っている開示等請求 and those whose retention period is over; by number alone, one statement for both."""
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
+    """決定を待っている開示等請求 and those whose retention period is over; by number alone, one statement each."""
     if not rules.may(user, "receive_request"):
         return []
-    rows: dict[str, list[DisclosureRequest]] = {}
-    for case in _first_rows(today):
-        rows.setdefault(case.status, []).append(case)
-    return [_group(status, rows[status], today) for status in _GROUPS if status in rows]
-
-
-def _first_rows(today: date) -> QuerySet:
-    """The first rows of each group with the number of all."""
     running, erasable = DisclosureRequest.objects.running(), DisclosureRequest.objects.kept_long_enough(today)
-    first = Q(pk__in=by_urgency(running).values("pk")[:SHOWN])
-    first |= Q(pk__in=erasable.order_by("-fiscal_year", "-serial").values("pk")[:SHOWN])
-    total = Case(When(status=RequestStatus.OPEN, then=CountOf(running)), default=CountOf(erasable))
-    return by_urgency(with_waits(DisclosureRequest.objects.filter(first))).annotate(total_rows=total)
+    found = {
+        RequestStatus.OPEN: _first(by_urgency(with_waits(running)), running) if "receive_request" in pending else [],
+        RequestStatus.CLOSED: _first(erasable.order_by("-fiscal_year", "-serial"), erasable),
+    }
+    return [_group(status, rows, today) for status, rows in found.items() if rows]
+
+
+def _first(ordered: QuerySet, counted: QuerySet) -> list[DisclosureRequest]:
+    return list(ordered.annotate(total_rows=CountOf(counted))[:SHOWN])
 
 
 def _group(status: str, rows: Sequence[Any], today: date) -> Group:
@@ -49,7 +46,7 @@ def _group(status: str, rows: Sequence[Any], today: date) -> Group:
 
 def _row(case: DisclosureRequest, today: date) -> Row:
     runs = case.status == RequestStatus.OPEN and case.due_on is not None
-    waits = WAITS.get(case.waits_for, "")
+    waits = WAITS.get(case.waits_for, "") if case.status == RequestStatus.OPEN else ""
     return Row(
         title=str(case),
         url=case.get_absolute_url(),

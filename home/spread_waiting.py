@@ -12,10 +12,11 @@ from organization import rules
 from organization.models import Role, User
 
 
-def groups(user: User, today: date) -> list[Group]:
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """回答待ちの横展開の照会 of one's departments, 回答を待っている横展開 of the office; one statement each."""
-    found = [_to_answer(user, today)] if user.roles_today & {Role.CLERK, Role.HEAD} else []
-    found += [_under_way(user, today)] if Role.OFFICE in user.roles_today else []
+    answers = "answer_spread" in pending and user.roles_today & {Role.CLERK, Role.HEAD}
+    found = [_to_answer(user, today)] if answers else []
+    found += [_under_way(user, today)] if "close_spread" in pending and Role.OFFICE in user.roles_today else []
     return [group for group in found if group.total]
 
 

@@ -12,10 +12,10 @@ from organization.models import User
 from records.models import SheetStatus, Survey, SurveySheet, SurveyStatus
 
 
-def groups(user: User, today: date) -> list[Group]:
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """回答待ちの状況調査 of one's departments and 実施中の状況調査 of the office; one statement each."""
     makers = [("answer_survey", _to_answer), ("close_survey", _under_way)]
-    found = [make(user, today) for action, make in makers if rules.may(user, action)]
+    found = [make(user, today) for action, make in makers if action in pending]
     return [group for group in found if group.total]
 
 

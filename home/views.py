@@ -18,6 +18,7 @@ from home import (
     in_force,
     incident_waiting,
     matter_waiting,
+    pending,
     referral_waiting,
     request_waiting,
     spread_waiting,
@@ -32,18 +33,19 @@ def home(request: HttpRequest) -> HttpResponse:
     """はじめの画面: what waits for this person, by role (ux §1)."""
     user = request.user
     has_tasks, today = waiting.has_tasks(user), timezone.localdate()
+    found = pending.actions(user)
     groups = [
-        *incident_waiting.groups(user, today),
-        *request_waiting.groups(user, today),
-        *matter_waiting.groups(user, today),
-        *referral_waiting.groups(user, today),
+        *incident_waiting.groups(user, today, found),
+        *request_waiting.groups(user, today, found),
+        *matter_waiting.groups(user, today, found),
+        *referral_waiting.groups(user, today, found),
         *council_waiting.groups(user, today),
-        *waiting.groups(user, today),
-        *assessment_waiting.groups(user, today),
-        *file_waiting.groups(user, today),
-        *survey_waiting.groups(user, today),
-        *spread_waiting.groups(user, today),
-        *audit_waiting.groups(user, today),
+        *waiting.groups(user, today, found),
+        *assessment_waiting.groups(user, today, found),
+        *file_waiting.groups(user, today, found),
+        *survey_waiting.groups(user, today, found),
+        *spread_waiting.groups(user, today, found),
+        *audit_waiting.groups(user, today, found),
     ]
     lacks_meeting = Role.SECRETARIAT in user.roles_today and all(group.code != "meetings" for group in groups)
     request.waiting = waiting.by_list(groups)  # for the menu

@@ -65,19 +65,24 @@ class Group:
 _LAST = {"to_decide", "drafts", "own_drafts", "activity_drafts"}
 
 
-def groups(user: User, today: date) -> list[Group]:
-    """What waits for `user`, the most pressing first; only groups with something in them."""
+def groups(user: User, today: date, pending: set[str]) -> list[Group]:
+    """What waits for `user`, the most pressing first; only groups with something in them.
+
+    `pending` is what `home.pending.actions` found.
+    """
+    decides = "decide_proposal" in pending and rules.may(user, "accept_proposal")
+    at_office = "decide_proposal" if decides else "accept_proposal"
     makers = [
         ("confirm_provision", _confirmations),
         ("answer_inquiry", _inquiries),
         ("approve_proposal", _to_approve),
-        ("accept_proposal", partial(_at_the_office, today=today)),
+        (at_office, partial(_at_the_office, today=today)),
         ("register_activity", _to_register),
         ("request_approval", _drafts),
         ("submit_proposal", _own_drafts),
         ("submit_activity", _activity_drafts),
     ]
-    made = [make(user) for action, make in makers if rules.may(user, action)]
+    made = [make(user) for action, make in makers if action in pending]
     found = [group for each in made for group in (each if isinstance(each, list) else [each])]
     return sorted((group for group in found if group.total), key=lambda group: group.code in _LAST)
 

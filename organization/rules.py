@@ -4,7 +4,7 @@ A row that a person may not see does not exist for them (404); a row they see bu
 The tables themselves stand in `organization.permissions`; here is how they are read.
 """
 
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from dataclasses import replace
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
@@ -28,7 +28,9 @@ __all__ = [
     "is_refused_by_state",
     "may",
     "may_on",
+    "may_on_all",
     "permitted",
+    "reach",
     "require",
     "require_action",
 ]
@@ -65,6 +67,17 @@ def permitted(rows: QuerySet, actor: Actor, action: str) -> QuerySet:
         grant = RULES[action].grants.get(Role.SYSTEM)
         return rows.filter(_condition(grant, actor, set(), rows.model)) if grant else rows.none()
     return rows.filter(_union(actor, action, charges(actor, action), rows.model))
+
+
+def reach(user: User) -> Hashable:
+    """All that `permitted` asks of a user but who they are: for the key of a result that several users share."""
+    return frozenset((charge.role, frozenset(user.departments_of([charge]))) for charge in user.assignments_today)
+
+
+def may_on_all(user: User, action: str) -> bool:
+    """Whether `permitted` would leave every row."""
+    grants = [RULES[action].grants[Role(charge.role)] for charge in charges(user, action)]
+    return any(grant.scope is Scope.WARD and grant.states is ANY for grant in grants)
 
 
 def may_on(actor: Actor, action: str, row: Model) -> bool:

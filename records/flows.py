@@ -17,7 +17,6 @@ from common.wareki import format_date
 from history.memo import Memo
 from organization.models import Department, DepartmentKind
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
-from records.models import Partner, Proposal
 from records.search import VERSIONS
 from registry.models import ActivityVersion
 
@@ -65,9 +64,7 @@ class Flow:
         return f"{reverse(self.kind.list_page)}?{urlencode({'as_of': format_date(day, 'short'), **sides})}"
 
 
-_MEMO: Memo[list[Flow]] = Memo(
-    [*(kind.model for kind in KINDS.values()), ActivityVersion, Department, Partner, Proposal]
-)
+_MEMO: Memo[list[Flow]] = Memo()
 
 
 def with_sides(rows: QuerySet, day: date) -> QuerySet:

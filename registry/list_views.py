@@ -1,7 +1,7 @@
 """業務登録の一覧と登録状況: the register as a whole, on a day and over a year."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from typing import Any
@@ -15,6 +15,8 @@ from django.utils import timezone
 
 from common import fiscal_year
 from common.paging import ListPage, page_of
+from history.memo import Memo
+from organization import rules
 from registry import listing, presenting, statistics
 from registry.models import ActivityVersion
 from registry.search import VERSIONS
@@ -24,6 +26,9 @@ from web.columns import ASCENDING, Column
 from web.filters import SearchFilter, SelectFilter
 from web.routes import link_to
 from web.versions import found_by_old, state_chips, state_text
+
+# The figures of the filters read the whole register, which seldom changes.
+_COUNTED: Memo[Any] = Memo()
 
 
 class ActivityListView(BatchListView):
@@ -37,8 +42,8 @@ class ActivityListView(BatchListView):
     has_as_of = True
     only = [
         "name", "number_as_printed", "item_kinds", "status", "return_reason", "valid_from", "valid_to", "abolished_on",
-        "is_migrated", "registered_on", "activity__number", "department__name", "department__parent__name",
-        "department__parent__kind",
+        "is_migrated", "registered_on", "activity__number", "department__name", "department__kind",
+        "department__parent__name", "department__parent__kind",
     ]  # fmt: skip
     create = ("create_activity", "業務を登録する")
     batch, list_route, print_route = BATCH, "activity_list", "print_activities"
@@ -51,10 +56,14 @@ class ActivityListView(BatchListView):
         return listing.listed(self.found.filter(self.wanted.condition), self.user)
 
     def paginate(self, rows: QuerySet) -> ListPage:
-        self.figures = listing.figures(self.found, self.wanted)
+        key = rules.reach(self.user), replace(self.wanted, query=None)
+        self.figures, self.departments = self._count() if self.wanted.text else _COUNTED.get(key, self._count)
         page = page_of(self.request, rows.only(*self.only), total=self.figures["shown"], keyset=True)
         self.old_texts = VERSIONS.other_texts(page.rows, self.wanted.text, self.day)
         return page
+
+    def _count(self) -> tuple[dict[str, int], list[tuple[int, str]]]:
+        return listing.figures(self.found, self.wanted), listing.departments(self.get_queryset())
 
     def get_columns(self) -> list[Column]:
         state = partial(presenting.state_of, day=self.day)
@@ -71,7 +80,7 @@ class ActivityListView(BatchListView):
         ]  # fmt: skip
 
     def department_choices(self) -> list[tuple[Any, str]]:
-        return [("", "すべての課"), *listing.departments(self.get_queryset())]
+        return [("", "すべての課"), *self.departments]
 
     def get_count(self, page: ListPage) -> str:
         return f"{self.wanted.words} {page.total:,}件"

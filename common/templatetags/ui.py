@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
 
 from django import forms, template
@@ -67,12 +67,14 @@ def chip(words: str, kind: str = "", symbol: str = "") -> SafeString:
 
 
 @register.simple_tag
+@cache
 def migrated_chip() -> SafeString:
     """`{% migrated_chip %}`: 移行, on what came in from the old paper register."""
     return format_html('<span class="chip" title="{}">移行</span>', "紙の台帳から移した登録です")
 
 
 @register.simple_tag
+@lru_cache(maxsize=256)
 def state_chip(state: str, words: str) -> SafeString:
     """`{% state_chip proposal.status proposal.get_status_display %}`: the state of a document, always the same look.
 

@@ -4,14 +4,16 @@ import pytest
 from django.db import transaction
 
 from history.memo import Memo
-from organization.models import Department, Role
+from notices.models import Notice
+from notices.services import tell
+from organization.models import Department, Role, User
 from tests.organization.factories import DepartmentFactory, person
 
 
 @pytest.mark.both_engines
 @pytest.mark.django_db(transaction=True)
 def test_it_is_computed_again_after_a_change_of_its_own_tables_alone(django_assert_num_queries):
-    department, memo = DepartmentFactory(), Memo([Department])
+    department, memo = DepartmentFactory(), Memo()
 
     def count():
         return memo.get("all", Department.objects.count)
@@ -27,3 +29,6 @@ def test_it_is_computed_again_after_a_change_of_its_own_tables_alone(django_asse
         assert count() == before + 2
         transaction.set_rollback(True)
     assert count() == before + 1
+    assert memo.get("notices", Notice.objects.count) == 0
+    tell(User.objects.get(), "お知らせ", "")  # no link says so
+    assert memo.get("notices", Notice.objects.count) == 1

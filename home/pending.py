@@ -1,0 +1,56 @@
+"""For which actions anything waits at all: one query, so that the dashboard asks only for groups that have rows.
+
+Most groups are empty most of the time, and building a group's query costs ten times as much as running it.
+"""
+
+from typing import Any
+
+from django.db.models import Exists
+
+from assessments.models import AssessedWork
+from audits.models import Audit, AuditFinding, AuditStatus
+from disclosures.models import DisclosureRequest, Referral
+from file_register.models import PersonalFileVersion
+from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
+from organization import rules
+from organization.models import User
+from records.models import Confirmation, Inquiry, OutOfPurposeUseVersion, Proposal, Survey, SurveySheet, SurveyStatus
+from registry.models import ActivityVersion
+from reports.models import CommissionMatter
+
+# Every row that the action's group can show is among these; the permission table narrows them further.
+_ROWS: dict[str, Any] = {
+    "view_incident": Incident.objects.unfinished(),
+    "receive_request": DisclosureRequest.objects.running(),
+    "answer_matter": CommissionMatter.objects.waiting(),
+    "answer_referral": Referral.objects.filter(answered_on=None),
+    "confirm_provision": OutOfPurposeUseVersion.objects.filter(confirmation=Confirmation.PENDING),
+    "answer_inquiry": Inquiry.objects.all(),
+    "approve_proposal": Proposal.objects.all(),
+    "accept_proposal": Proposal.objects.all(),
+    "decide_proposal": Proposal.objects.all(),
+    "request_approval": Proposal.objects.all(),
+    "submit_proposal": Proposal.objects.all(),
+    "register_activity": ActivityVersion.objects.all(),
+    "submit_activity": ActivityVersion.objects.all(),
+    "view_assessedwork": AssessedWork.objects.all(),
+    "revise_personal_file": PersonalFileVersion.objects.all(),
+    "register_personal_file": PersonalFileVersion.objects.all(),
+    "submit_personal_file": PersonalFileVersion.objects.all(),
+    "answer_survey": SurveySheet.objects.all(),
+    "close_survey": Survey.objects.filter(status=SurveyStatus.OPEN),
+    "answer_spread": SpreadAnswer.objects.waiting(),
+    "close_spread": Spread.objects.filter(status=SpreadStatus.OPEN),
+    "report_improvement": AuditFinding.objects.followed_up(),
+    "confirm_improvement": AuditFinding.objects.followed_up(),
+    "view_audit": Audit.objects.filter(status=AuditStatus.PLANNED),
+}
+
+
+def actions(user: User) -> set[str]:
+    """Those of the dashboard's actions for which `user` has a row."""
+    asked = {
+        action: Exists(rules.permitted(rows, user, action)) for action, rows in _ROWS.items() if rules.may(user, action)
+    }
+    found = User.objects.values(**asked).get(pk=user.pk) if asked else {}
+    return {action for action, exists in found.items() if exists}

@@ -3,40 +3,58 @@
 from django.urls import path
 
 from administration.views import access_changes, imports, notices, organization, saved_lists
+from web.menu import in_menu
 
 urlpatterns = [
-    path("departments/", organization.DepartmentListView.as_view(), name="department_list"),
-    path("departments/reorganize/", organization.reorganize, name="reorganize"),
-    path("departments/<int:pk>/", organization.view_department, name="view_department"),
+    *in_menu(
+        "department_list",
+        path("departments/", organization.DepartmentListView.as_view(), name="department_list"),
+        path("departments/reorganize/", organization.reorganize, name="reorganize"),
+        path("departments/<int:pk>/", organization.view_department, name="view_department"),
+    ),
     path("saved-lists/save/", saved_lists.save_list, name="save_list"),
     path("saved-lists/<int:pk>/remove/", saved_lists.remove_saved_list, name="remove_saved_list"),
-    path("people/", organization.PeopleListView.as_view(), name="people_list"),
-    path("people/hand-over/", organization.hand_over, name="hand_over"),
-    path("people/stand-in/", organization.StandInView.as_view(), name="stand_in"),
-    path("access-changes/", access_changes.AccessChangeListView.as_view(), name="access_change_list"),
-    path(
-        "access-changes/<int:pk>/approve/",
-        access_changes.ApproveAccessChangeView.as_view(),
-        name="approve_access_change",
-    ),
-    path(
-        "access-changes/<int:pk>/reject/", access_changes.RejectAccessChangeView.as_view(), name="reject_access_change"
-    ),
-    path("jobs/", notices.JobListView.as_view(), name="job_list"),
-    path("jobs/<int:pk>/", notices.view_job, name="view_job"),
-    path("jobs/all/", notices.WorkQueueView.as_view(), name="work_queue"),
-    path("jobs/<int:pk>/cancel/", notices.cancel_job, name="cancel_job"),
-    path("jobs/<int:pk>/restart/", notices.restart_job, name="restart_job"),
     path("notices/", notices.NoticeListView.as_view(), name="notice_list"),
     path("notices/read-all/", notices.ReadAllNoticesView.as_view(), name="read_all_notices"),
     path("notices/mail/", notices.ChooseMailView.as_view(), name="choose_mail"),
     path("notices/<int:pk>/read/", notices.read_notice, name="read_notice"),
-    path("imports/", imports.ImportListView.as_view(), name="import_list"),
-    path("imports/into/<slug:code>/", imports.ImportRegisterView.as_view(), name="import_register"),
-    path("imports/into/<slug:code>/blank/", imports.blank_table, name="blank_table"),
-    path("imports/<int:pk>/", imports.ViewImportView.as_view(), name="view_import"),
-    path("imports/<int:pk>/check/", imports.check_import, name="check_import"),
-    path("imports/<int:pk>/confirm/", imports.confirm_import, name="confirm_import"),
-    path("imports/<int:pk>/cancel/", imports.cancel_import, name="cancel_import"),
-    path("imports/<int:pk>/errors/", imports.import_errors, name="import_errors"),
+    *in_menu(
+        "people_list",
+        path("people/", organization.PeopleListView.as_view(), name="people_list"),
+        path("people/hand-over/", organization.hand_over, name="hand_over"),
+        path("people/stand-in/", organization.StandInView.as_view(), name="stand_in"),
+        path("access-changes/", access_changes.AccessChangeListView.as_view(), name="access_change_list"),
+        path(
+            "access-changes/<int:pk>/approve/",
+            access_changes.ApproveAccessChangeView.as_view(),
+            name="approve_access_change",
+        ),
+        path(
+            "access-changes/<int:pk>/reject/",
+            access_changes.RejectAccessChangeView.as_view(),
+            name="reject_access_change",
+        ),
+    ),
+    *in_menu(
+        "job_list",
+        path("jobs/", notices.JobListView.as_view(), name="job_list"),
+        path("jobs/<int:pk>/", notices.view_job, name="view_job"),
+        path("jobs/<int:pk>/cancel/", notices.cancel_job, name="cancel_job"),
+        path("jobs/<int:pk>/restart/", notices.restart_job, name="restart_job"),
+    ),
+    *in_menu(
+        "system_state",
+        path("jobs/all/", notices.WorkQueueView.as_view(), name="work_queue"),
+    ),
+    *in_menu(
+        "import_list",
+        path("imports/", imports.ImportListView.as_view(), name="import_list"),
+        path("imports/into/<slug:code>/", imports.ImportRegisterView.as_view(), name="import_register"),
+        path("imports/into/<slug:code>/blank/", imports.blank_table, name="blank_table"),
+        path("imports/<int:pk>/", imports.ViewImportView.as_view(), name="view_import"),
+        path("imports/<int:pk>/check/", imports.check_import, name="check_import"),
+        path("imports/<int:pk>/confirm/", imports.confirm_import, name="confirm_import"),
+        path("imports/<int:pk>/cancel/", imports.cancel_import, name="cancel_import"),
+        path("imports/<int:pk>/errors/", imports.import_errors, name="import_errors"),
+    ),
 ]

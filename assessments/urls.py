@@ -3,8 +3,10 @@
 from django.urls import path
 
 from assessments.views import keeping, log, rounds, sheets, works
+from web.menu import in_menu
 
-urlpatterns = [
+urlpatterns = in_menu(
+    "assessed_work_list",
     path("", log.AssessedWorkListView.as_view(), name="assessed_work_list"),
     path("register/", works.RegisterAssessedWorkView.as_view(), name="register_assessed_work"),
     path("<int:pk>/", works.view_assessedwork, name="view_assessedwork"),
@@ -24,9 +26,13 @@ urlpatterns = [
     path("<int:pk>/rounds/<int:row>/drop/", rounds.DropAssessmentView.as_view(), name="drop_assessment"),
     path("<int:pk>/rounds/<int:row>/correct/", rounds.CorrectAssessmentView.as_view(), name="correct_assessment"),
     path(
-        "<int:pk>/rounds/<int:row>/sheets/", sheets.AttachAssessmentSheetView.as_view(), name="attach_assessment_sheet"
+        "<int:pk>/rounds/<int:row>/sheets/",
+        sheets.AttachAssessmentSheetView.as_view(),
+        name="attach_assessment_sheet",
     ),
     path(
-        "<int:pk>/sheets/<int:row>/remove/", sheets.RemoveAssessmentSheetView.as_view(), name="remove_assessment_sheet"
+        "<int:pk>/sheets/<int:row>/remove/",
+        sheets.RemoveAssessmentSheetView.as_view(),
+        name="remove_assessment_sheet",
     ),
-]
+)

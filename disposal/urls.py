@@ -3,8 +3,10 @@
 from django.urls import path
 
 from disposal import views
+from web.menu import in_menu
 
-urlpatterns = [
+urlpatterns = in_menu(
+    "disposal_list",
     path("", views.DisposalListView.as_view(), name="disposal_list"),
     path("draw-up/", views.DrawUpDisposalView.as_view(), name="draw_up_disposal"),
     path("<int:pk>/", views.ViewDisposalView.as_view(), name="view_disposal"),
@@ -14,4 +16,4 @@ urlpatterns = [
     path("<int:pk>/record.pdf", views.print_disposal, name="print_disposal"),
     path("items/<int:pk>/extend/", views.ExtendRetentionView.as_view(), name="extend_retention"),
     path("items/<int:pk>/take-back/", views.TakeBackRetentionView.as_view(), name="take_back_retention"),
-]
+)

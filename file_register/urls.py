@@ -3,8 +3,10 @@
 from django.urls import path
 
 from file_register import scan_views, step_views, views
+from web.menu import in_menu
 
-urlpatterns = [
+urlpatterns = in_menu(
+    "personal_file_list",
     path("", views.PersonalFileListView.as_view(), name="personal_file_list"),
     path("print/", views.PersonalFileListView.as_view(), name="print_file_entries"),
     path("new/", views.CreatePersonalFileView.as_view(), name="create_personal_file"),
@@ -31,4 +33,4 @@ urlpatterns = [
     path("versions/<int:pk>/revise/", step_views.RevisePersonalFileView.as_view(), name="revise_personal_file"),
     path("versions/<int:pk>/rename/", step_views.RenameFileSectionView.as_view(), name="rename_file_section"),
     path("versions/<int:pk>/abolish/", step_views.AbolishPersonalFileView.as_view(), name="abolish_personal_file"),
-]
+)

@@ -12,6 +12,7 @@ from common.formfields import WholeDateField
 from common.views import as_of
 from printing.answering import answer_pdf
 from registry import impact, impact_paper
+from web.menu import in_menu
 
 
 def view_impact(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
@@ -42,7 +43,8 @@ def _day(text: str) -> date:
         raise Http404 from None
 
 
-urlpatterns = [
+urlpatterns = in_menu(
+    "activity_list",
     path("<slug:kind>/<int:pk>/", view_impact, name="view_impact"),
     path("<slug:kind>/<int:pk>/<slug:day>.pdf", print_impact, name="print_impact"),
-]
+)

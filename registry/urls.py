@@ -3,8 +3,10 @@
 from django.urls import path
 
 from registry import list_views, paper_views, scan_views, views
+from web.menu import in_menu
 
-urlpatterns = [
+urlpatterns = in_menu(
+    "activity_list",
     path("", list_views.ActivityListView.as_view(), name="activity_list"),
     path("print/", list_views.ActivityListView.as_view(), name="print_activities"),
     path("status/", list_views.registration_status, name="registration_status"),
@@ -22,4 +24,4 @@ urlpatterns = [
     path("versions/<int:pk>/scans/new/", scan_views.AttachActivityScanView.as_view(), name="attach_activity_scan"),
     path("scans/<int:pk>/remove/", scan_views.RemoveActivityScanView.as_view(), name="remove_activity_scan"),
     path("versions/<int:pk>/print/", paper_views.print_activity, name="print_activity"),
-]
+)

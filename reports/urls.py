@@ -3,19 +3,26 @@
 from django.urls import path
 
 from reports.views import annual, matters, pictures
+from web.menu import in_menu
 
 urlpatterns = [
-    path("", annual.annual_report, name="annual_report"),
-    path("trends/", annual.annual_report_trends, name="annual_report_trends"),
-    path("pictures/", pictures.annual_report_pictures, name="annual_report_pictures"),
-    path("<int:year>.pdf", annual.print_annual_report, name="print_annual_report"),
-    path("<int:year>.docx", annual.export_annual_report, name="export_annual_report"),
-    path("<int:year>/edit/", annual.EditAnnualReportView.as_view(), name="edit_annual_report"),
-    path("<int:year>/issue/", annual.IssueAnnualReportView.as_view(), name="issue_annual_report"),
-    path("answers/", matters.commission_answers, name="commission_answers"),
-    path("matters/", matters.MatterListView.as_view(), name="matter_list"),
-    path("matters/new/", matters.RecordMatterView.as_view(), name="record_matter"),
-    path("matters/<int:pk>/", matters.view_commissionmatter, name="view_commissionmatter"),
-    path("matters/<int:pk>/edit/", matters.EditMatterView.as_view(), name="edit_matter"),
-    path("matters/<int:pk>/answer/", matters.AnswerMatterView.as_view(), name="answer_matter"),
+    *in_menu(
+        "annual_report",
+        path("", annual.annual_report, name="annual_report"),
+        path("trends/", annual.annual_report_trends, name="annual_report_trends"),
+        path("pictures/", pictures.annual_report_pictures, name="annual_report_pictures"),
+        path("<int:year>.pdf", annual.print_annual_report, name="print_annual_report"),
+        path("<int:year>.docx", annual.export_annual_report, name="export_annual_report"),
+        path("<int:year>/edit/", annual.EditAnnualReportView.as_view(), name="edit_annual_report"),
+        path("<int:year>/issue/", annual.IssueAnnualReportView.as_view(), name="issue_annual_report"),
+    ),
+    *in_menu(
+        "matter_list",
+        path("answers/", matters.commission_answers, name="commission_answers"),
+        path("matters/", matters.MatterListView.as_view(), name="matter_list"),
+        path("matters/new/", matters.RecordMatterView.as_view(), name="record_matter"),
+        path("matters/<int:pk>/", matters.view_commissionmatter, name="view_commissionmatter"),
+        path("matters/<int:pk>/edit/", matters.EditMatterView.as_view(), name="edit_matter"),
+        path("matters/<int:pk>/answer/", matters.AnswerMatterView.as_view(), name="answer_matter"),
+    ),
 ]

@@ -101,7 +101,7 @@ TEMPLATES = [
                 "django.template.context_processors.request",
                 "django.contrib.auth.context_processors.auth",
                 "django.contrib.messages.context_processors.messages",
-                "organization.context_processors.shell",
+                "web.context_processors.shell",
             ],
             "builtins": ["common.templatetags.wording"],
         },

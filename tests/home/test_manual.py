@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from home.manual import task_of, tasks
 from organization.models import Role
-from organization.navigation import SECTIONS
 from organization.permissions import RULES
 from tests.organization.factories import person
+from web.menu import SECTIONS
 
 ENTRIES = [entry.action for _, entries in SECTIONS for entry in entries]
 

@@ -2,16 +2,17 @@
 
 from dataclasses import dataclass, field
 from datetime import date
+from functools import cache
 
 from django.db import connection
 from django.http import HttpRequest
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
 
 from organization import rules, saved_lists
-from organization.navigation import SECTIONS
-from organization.permissions import PUBLISHED
+from organization.permissions import PUBLISHED, RULES
+from web.menu import SECTIONS, Entry, entries_of
+from web.routes import url_of
 
 
 @dataclass(frozen=True)
@@ -78,14 +79,18 @@ def _shell(request: HttpRequest) -> Shell:
 
 
 def _sections(request: HttpRequest) -> list[Section]:
-    name = request.resolver_match.url_name if request.resolver_match else ""
-    sections, waiting = [], getattr(request, "waiting", {})
-    for title, entries in SECTIONS:
-        items = [
-            Item(entry.label, entry.short, url := reverse(entry.url), entry.icon, name in entry.pages, waiting.get(url))
-            for entry in entries
-            if rules.may(request.user, entry.action)
-        ]
-        if items:
-            sections.append(Section(title, items))
-    return sections
+    current = entries_of(request.resolver_match.url_name or "") if request.resolver_match else set()
+    waiting = getattr(request, "waiting", {})
+
+    def item(entry: Entry) -> Item:
+        url = url_of(entry.route or entry.action)
+        return Item(entry.label, entry.short, url, entry.icon, entry.action in current, waiting.get(url))
+
+    return [Section(title, [*map(item, entries)]) for title, entries in _menu_of(frozenset(request.user.roles_today))]
+
+
+@cache
+def _menu_of(roles: frozenset[str]) -> list[tuple[str, list[Entry]]]:
+    """The permission table is code, so the entries of these roles never change."""
+    shown = [(title, [one for one in every if roles & RULES[one.action].grants.keys()]) for title, every in SECTIONS]
+    return [(title, entries) for title, entries in shown if entries]

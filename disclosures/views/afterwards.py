@@ -1,119 +1,121 @@
 """決定の前後のページ: third parties, the execution with its fee, complaints, and who is told of a correction."""
 
-from functools import partial
-
-from django.http import HttpRequest, HttpResponse
-from django.utils import timezone
+from typing import Any
 
 from disclosures.forms import afterwards as forms
 from disclosures.services import appeals, executing, recipients, third_parties
-from disclosures.views.answering import answer_service, find_request
-from disclosures.views.guarding import confidential
-from disclosures.views.rows import answer_day, answer_row, find_row, removal
+from disclosures.views.answering import RequestFormView
+from disclosures.views.rows import DayFormView, RemovalView, RowFormView
 
 
-@confidential
-def ask_third_party(request: HttpRequest, pk: int) -> HttpResponse:
-    """第三者への意見照会."""
-    case, today = find_request(request, "ask_third_party", pk), timezone.localdate()
-    form = forms.AskThirdPartyForm(request.POST or None, case=case, on=today)
-    service = partial(third_parties.ask_third_party, case, on=today)
-    return answer_service(request, form, "第三者への意見照会", "保存", service, case, to=case.get_absolute_url())
+class AskThirdPartyView(RequestFormView):
+    form_class = forms.AskThirdPartyForm
+    service = third_parties.ask_third_party
+    heading = "第三者への意見照会"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"case": self.object, "on": self.today}
 
 
-@confidential
-def answer_third_party(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """第三者の意見の記入."""
-    asked = find_row(request, "answer_third_party", pk, "third_parties", row)
-    form = forms.AnswerThirdPartyForm(request.POST or None)
-    return answer_row(request, asked, form, "第三者の意見", third_parties.answer_third_party)
+class AnswerThirdPartyView(RowFormView):
+    form_class = forms.AnswerThirdPartyForm
+    service = third_parties.answer_third_party
+    heading = "第三者の意見"
+    rows = "third_parties"
 
 
-@confidential
-def tell_third_party(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """第三者への開示決定の通知."""
-    asked = find_row(request, "tell_third_party", pk, "third_parties", row)
+class TellThirdPartyView(DayFormView):
+    service = third_parties.tell_third_party
     heading = "第三者への開示決定の通知"
-    return answer_day(request, asked, "told_on", "知らせた日", heading, third_parties.tell_third_party)
+    rows = "third_parties"
+    day_field = ("told_on", "知らせた日")
 
 
-remove_third_party = removal("remove_third_party", "third_parties", "第三者への意見照会の取消し")
+class RemoveThirdPartyView(RemovalView):
+    heading = "第三者への意見照会の取消し"
+    rows = "third_parties"
 
 
-@confidential
-def execute_disclosure(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """開示の実施; what a copy still hides is shown with its places, and nothing is saved."""
-    outcome = find_row(request, "execute_disclosure", pk, "outcomes", row)
-    form = forms.ExecuteDisclosureForm(
-        request.POST or None, request.FILES or None, outcome=outcome, on=timezone.localdate()
-    )
-    return answer_row(
-        request, outcome, form, "開示の実施", executing.execute_disclosure,
-        template="disclosures/execute_disclosure.html", context={"earliest": executing.earliest(outcome)},
-    )  # fmt: skip
+class ExecuteDisclosureView(RowFormView):
+    """What a copy still hides is shown with its places, and nothing is saved."""
+
+    form_class = forms.ExecuteDisclosureForm
+    service = executing.execute_disclosure
+    heading = "開示の実施"
+    rows = "outcomes"
+    template_name = "disclosures/execute_disclosure.html"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"outcome": self.object, "on": self.today}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"earliest": executing.earliest(self.object)}
 
 
-@confidential
-def pay_fee(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """費用の受取り."""
-    execution = find_row(request, "pay_fee", pk, "executions", row)
-    return answer_day(request, execution, "paid_on", "費用を受け取った日", "費用の受取り", executing.pay_fee)
+class PayFeeView(DayFormView):
+    service = executing.pay_fee
+    heading = "費用の受取り"
+    rows = "executions"
+    day_field = ("paid_on", "費用を受け取った日")
 
 
-remove_execution = removal("remove_execution", "executions", "開示の実施の取消し")
+class RemoveExecutionView(RemovalView):
+    heading = "開示の実施の取消し"
+    rows = "executions"
 
 
-@confidential
-def file_appeal(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """審査請求の受付."""
-    outcome = find_row(request, "file_appeal", pk, "outcomes", row)
-    return answer_row(
-        request, outcome, forms.FileAppealForm(request.POST or None), "審査請求の受付", appeals.file_appeal
-    )
+class FileAppealView(RowFormView):
+    form_class = forms.FileAppealForm
+    service = appeals.file_appeal
+    heading = "審査請求の受付"
+    rows = "outcomes"
 
 
-@confidential
-def consult_appeal(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """審査会への諮問."""
-    appeal = find_row(request, "consult_appeal", pk, "appeals", row)
-    form = forms.ConsultAppealForm(request.POST or None)
-    return answer_row(request, appeal, form, "審査会への諮問", appeals.consult_appeal)
+class ConsultAppealView(RowFormView):
+    form_class = forms.ConsultAppealForm
+    service = appeals.consult_appeal
+    heading = "審査会への諮問"
+    rows = "appeals"
 
 
-@confidential
-def report_appeal(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """審査会の答申."""
-    appeal = find_row(request, "report_appeal", pk, "appeals", row)
-    return answer_day(request, appeal, "reported_on", "答申のあった日", "審査会の答申", appeals.report_appeal)
+class ReportAppealView(DayFormView):
+    service = appeals.report_appeal
+    heading = "審査会の答申"
+    rows = "appeals"
+    day_field = ("reported_on", "答申のあった日")
 
 
-@confidential
-def rule_appeal(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """審査請求の裁決."""
-    appeal = find_row(request, "rule_appeal", pk, "appeals", row)
-    return answer_row(request, appeal, forms.RuleAppealForm(request.POST or None), "裁決", appeals.rule_appeal)
+class RuleAppealView(RowFormView):
+    form_class = forms.RuleAppealForm
+    service = appeals.rule_appeal
+    heading = "裁決"
+    rows = "appeals"
 
 
-remove_appeal = removal("remove_appeal", "appeals", "審査請求の取消し")
+class RemoveAppealView(RemovalView):
+    heading = "審査請求の取消し"
+    rows = "appeals"
 
 
-@confidential
-def list_recipients(request: HttpRequest, pk: int) -> HttpResponse:
-    """訂正した情報の提供先の記入: those in force on the day of the decision are proposed."""
-    case = find_request(request, "list_recipients", pk)
-    decision = recipients.correction_of(case)
-    day = decision.decided_on if decision else timezone.localdate()
-    form = forms.ListRecipientsForm(request.POST or None, case=case, day=day)
-    service = partial(recipients.list_recipients, case)
-    return answer_service(request, form, "訂正した情報の提供先", "加える", service, case)
+class ListRecipientsView(RequestFormView):
+    form_class = forms.ListRecipientsForm
+    service = recipients.list_recipients
+    heading = "訂正した情報の提供先"
+    submit_label = "加える"
+
+    def form_options(self) -> dict[str, Any]:
+        """Those in force on the day of the decision are proposed."""
+        decision = recipients.correction_of(self.object)
+        return {"case": self.object, "day": decision.decided_on if decision else self.today}
 
 
-@confidential
-def tell_recipient(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """提供先への通知."""
-    notice = find_row(request, "tell_recipient", pk, "recipient_notices", row)
-    form = forms.TellRecipientForm(request.POST or None)
-    return answer_row(request, notice, form, f"提供先への通知（{notice.name}）", recipients.tell_recipient)
+class TellRecipientView(RowFormView):
+    form_class = forms.TellRecipientForm
+    service = recipients.tell_recipient
+    heading = "提供先への通知（{object.name}）"
+    rows = "recipient_notices"
 
 
-remove_recipient = removal("remove_recipient", "recipient_notices", "提供先の取消し")
+class RemoveRecipientView(RemovalView):
+    heading = "提供先の取消し"
+    rows = "recipient_notices"

@@ -1,17 +1,19 @@
-"""開示等請求のページの部品: the request of a page, a step on it, and one form for one service."""
+"""開示等請求のページの部品: the request of a page, and the base of its forms."""
 
-from collections.abc import Callable, Mapping
 from typing import Any
 
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest
+from django.urls import reverse
 from django.utils import timezone
 
 from disclosures.models import DisclosureRequest
 from disclosures.services.people import note_reading
+from disclosures.views.guarding import ConfidentialMixin
+from history import conflicts
+from history.errors import StaleEdit
 from organization import rules
-from records.views import answering
-from web.forms import CaseForm
+from web.editing import ServiceFormView
 
 
 def find_request(request: HttpRequest, action: str, pk: int) -> DisclosureRequest:
@@ -34,24 +36,18 @@ def find_open(request: HttpRequest, rows: QuerySet, action: str, pk: int) -> Any
     return row
 
 
-def take_step(request: HttpRequest, action: str, pk: int, service: Callable[..., Any], done: str) -> HttpResponse:
-    """One step on a request by POST; its refusal is told on the request's page."""
-    return answering.answer_step(request, find_request(request, action, pk), service, done)
+class RequestFormView(ConfidentialMixin, ServiceFormView):
+    """A form about a request; its `subject` is the request, also where the service acts on a part of it."""
 
+    list_page = ("開示等請求", "request_list")
 
-def answer_service(
-    request: HttpRequest,
-    form: CaseForm,
-    heading: str,
-    button: str,
-    service: Callable[..., Any],
-    case: DisclosureRequest | None = None,
-    to: str = "",
-    template: str = "disclosures/request_form.html",
-    context: Mapping[str, Any] | None = None,
-) -> HttpResponse:
-    """One form about a request, or a new one, for one service (records.views.answering)."""
-    shown = {**(context or {}), "case": case}
-    return answering.answer_service(
-        request, form, service, heading=heading, button=button, template=template, to=to, context=shown
-    )
+    def get_object(self) -> Any:
+        return find_request(self.request, self.url_name, self.kwargs["pk"])
+
+    def get_breadcrumbs(self) -> list[str]:
+        steps = [self.list_page[0], reverse(self.list_page[1])]
+        return steps if self.subject is None else [*steps, self.subject.number, self.subject.get_absolute_url()]
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[conflicts.Difference]:
+        """Without opening the page anew, which would write a look at a letter down twice."""
+        return conflicts.refuse_form(form, conflict, conflicts.reopened(form, form.of(conflict.current)))

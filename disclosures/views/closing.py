@@ -1,6 +1,7 @@
 """請求の終了と消去のページ."""
 
 from functools import partial
+from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.utils import timezone
@@ -11,38 +12,43 @@ from disclosures.models import DisclosureRequest, Erasure
 from disclosures.open_points import refusals
 from disclosures.services import closing, erasing
 from disclosures.sheets.erasure import CODE
-from disclosures.views.answering import answer_service, find_request
+from disclosures.views.answering import RequestFormView, find_request
 from printing import output, sheets
 from printing.answering import answer_pdf
 from web.forms import ReasonForm
 
 
-def close_request(request: HttpRequest, pk: int) -> HttpResponse:
-    """請求の終了, with what is left to do; the years as the ward kept the request closed last."""
-    case = find_request(request, "close_request", pk)
-    last = DisclosureRequest.objects.filter(closed_on__isnull=False).order_by("-closed_on", "-pk").first()
-    years = case.retention_years or (last.retention_years if last else None)
-    form = CloseForm(request.POST or None, initial={"retention_years": years})
-    service = partial(closing.close_request, case, on=timezone.localdate())
-    left = [*refusals(case), *closing.unfinished(case, timezone.localdate())]
-    template, context = "disclosures/close_request.html", {"refusals": left}
-    return answer_service(
-        request, form, "開示等請求の終了", "終了にする", service, case, template=template, context=context
-    )
+class CloseRequestView(RequestFormView):
+    form_class = CloseForm
+    service = closing.close_request
+    heading = "開示等請求の終了"
+    submit_label = "終了にする"
+    template_name = "disclosures/close_request.html"
+    is_confidential = False
+
+    def get_initial(self) -> dict[str, Any]:
+        """The years as the ward kept the request closed last."""
+        last = DisclosureRequest.objects.filter(closed_on__isnull=False).order_by("-closed_on", "-pk").first()
+        return {"retention_years": self.object.retention_years or (last.retention_years if last else None)}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"refusals": [*refusals(self.object), *closing.unfinished(self.object, self.today)]}
 
 
-def reopen_request(request: HttpRequest, pk: int) -> HttpResponse:
-    """終了の取消し."""
-    case = find_request(request, "reopen_request", pk)
-    service = partial(closing.reopen_request, case)
-    return answer_service(request, ReasonForm(request.POST or None), "終了の取消し", "終了を取り消す", service, case)
+class ReopenRequestView(RequestFormView):
+    form_class = ReasonForm
+    service = closing.reopen_request
+    heading = "終了の取消し"
+    submit_label = "終了を取り消す"
+    is_confidential = False
 
 
-def erase_request(request: HttpRequest, pk: int) -> HttpResponse:
-    """請求の消去."""
-    case = find_request(request, "erase_request", pk)
-    service = partial(erasing.erase_request, case, on=timezone.localdate())
-    return answer_service(request, EraseForm(request.POST or None), "開示等請求の消去", "消去する", service, case)
+class EraseRequestView(RequestFormView):
+    form_class = EraseForm
+    service = erasing.erase_request
+    heading = "開示等請求の消去"
+    submit_label = "消去する"
+    is_confidential = False
 
 
 @require_GET

@@ -1,77 +1,75 @@
 """対象文書と決定のページ."""
 
-from functools import partial
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
-from django.utils import timezone
 
 from common.wareki import format_date
 from disclosures.forms.deciding import DecideRequestForm, WithdrawRequestForm
 from disclosures.forms.documents import EditDocumentsForm
 from disclosures.forms.parts import RemovalForm
-from disclosures.models import Outcome
 from disclosures.services import deciding as services
 from disclosures.services import documents
-from disclosures.views.answering import answer_service, find_request
-from disclosures.views.guarding import confidential
+from disclosures.views.answering import RequestFormView
 from disclosures.views.reading import documents_shown
-from disclosures.views.rows import answer_day, find_row
+from disclosures.views.rows import DayFormView, RowFormView
 
 
-@confidential
-def edit_documents(request: HttpRequest, pk: int) -> HttpResponse:
-    """対象文書の編集."""
-    case = find_request(request, "edit_documents", pk)
-    form = EditDocumentsForm(request.POST or None, case=case, initial=EditDocumentsForm.of(case))
-    service = partial(documents.edit_documents, case)
-    template = "disclosures/edit_documents.html"
-    return answer_service(request, form, "対象文書", "保存", service, case, template=template)
+class EditDocumentsView(RequestFormView):
+    form_class = EditDocumentsForm
+    service = documents.edit_documents
+    heading = "対象文書"
+    template_name = "disclosures/edit_documents.html"
+    context_object_name = "case"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"case": self.object}
 
 
-@confidential
-def decide_request(request: HttpRequest, pk: int) -> HttpResponse:
-    """開示等請求の決定, beside what it is about and what is still waited for."""
-    case, today = find_request(request, "decide_request", pk), timezone.localdate()
+class DecideRequestView(RequestFormView):
+    form_class = DecideRequestForm
+    service = services.decide_request
+    heading = "決定"
+    submit_label = "決定する"
+    template_name = "disclosures/decide_request.html"
+    context_object_name = "case"
 
-    def service(**given: Any) -> Outcome:
-        outcome = services.decide_request(case, on=today, **given)
-        if case.due_on is not None and outcome.decided_on > case.due_on:
-            messages.warning(request, f"決定の期限（{format_date(case.due_on)}）を過ぎた決定です。")
+    def form_options(self) -> dict[str, Any]:
+        return {"case": self.object, "on": self.today}
+
+    def perform(self, form: Any) -> Any:
+        outcome, due_on = super().perform(form), self.object.due_on
+        if due_on is not None and outcome.decided_on > due_on:
+            messages.warning(self.request, f"決定の期限（{format_date(due_on)}）を過ぎた決定です。")
         return outcome
 
-    form = DecideRequestForm(request.POST or None, case=case, on=today)
-    context = {
-        "waits": services.waits(case, today),
-        "documents": documents_shown(case, documents.undecided(case), reads=True),
-    }
-    return answer_service(
-        request, form, "決定", "決定する", service, case,
-        to=case.get_absolute_url(), template="disclosures/decide_request.html", context=context,
-    )  # fmt: skip
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {
+            "waits": services.waits(self.object, self.today),
+            "documents": documents_shown(self.object, documents.undecided(self.object), reads=True),
+        }
 
 
-@confidential
-def withdraw_request(request: HttpRequest, pk: int) -> HttpResponse:
-    """開示等請求の取下げ."""
-    case, today = find_request(request, "withdraw_request", pk), timezone.localdate()
-    form = WithdrawRequestForm(request.POST or None, case=case, on=today)
-    service = partial(services.withdraw_request, case, on=today)
-    return answer_service(request, form, "取下げ", "取下げにする", service, case, to=case.get_absolute_url())
+class WithdrawRequestView(RequestFormView):
+    form_class = WithdrawRequestForm
+    service = services.withdraw_request
+    heading = "取下げ"
+    submit_label = "取下げにする"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"case": self.object, "on": self.today}
 
 
-@confidential
-def notify_outcome(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """決定の通知."""
-    outcome = find_row(request, "notify_outcome", pk, "outcomes", row)
-    return answer_day(request, outcome, "notified_on", "通知した日", "決定の通知", services.notify_outcome)
+class NotifyOutcomeView(DayFormView):
+    service = services.notify_outcome
+    heading = "決定の通知"
+    rows = "outcomes"
+    day_field = ("notified_on", "通知した日")
 
 
-@confidential
-def remove_outcome(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """決定の取消し."""
-    outcome = find_row(request, "remove_outcome", pk, "outcomes", row)
-    form, service = RemovalForm(request.POST or None), partial(services.remove_outcome, outcome)
-    to = outcome.case.get_absolute_url()
-    return answer_service(request, form, "決定の取消し", "取り消す", service, outcome.case, to=to)
+class RemoveOutcomeView(RowFormView):
+    form_class = RemovalForm
+    service = services.remove_outcome
+    heading = "決定の取消し"
+    submit_label = "取り消す"
+    rows = "outcomes"

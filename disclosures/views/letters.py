@@ -3,25 +3,25 @@
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
-from django.views.decorators.http import require_GET, require_POST
+from django.utils.functional import cached_property
+from django.views.decorators.http import require_GET
 
-from common.views import go_to
 from disclosures.forms.letters import DraftLetterForm, IssueLetterForm, LetterForm
 from disclosures.kinds import kinds_on
+from disclosures.letters.naming import Telling
 from disclosures.letters.subjects import ABOUT, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterStatus
 from disclosures.services import letters as services
 from disclosures.sheets.letters import ADDRESS, LETTER
-from disclosures.views.answering import answer_service, find_request
-from disclosures.views.guarding import confidential
-from history.errors import DomainError
+from disclosures.views.answering import RequestFormView, find_request
+from disclosures.views.guarding import ConfidentialMixin, confidential
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
+from web.editing import ActionView
 
 _ACTIONS = ["edit_letter", "issue_letter", "drop_letter"]
 
@@ -36,13 +36,17 @@ def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, An
     }
 
 
-@confidential
-def draft_letter(request: HttpRequest, pk: int) -> HttpResponse:
-    """通知書等の作成."""
-    case = find_request(request, "draft_letter", pk)
-    form = DraftLetterForm(request.POST or None, subjects=subjects_of(case))
-    service = partial(services.draft_letter, case)
-    return answer_service(request, form, "通知書等の作成", "下書きを作る", service, case)
+class DraftLetterView(RequestFormView):
+    form_class = DraftLetterForm
+    service = services.draft_letter
+    heading = "通知書等の作成"
+    submit_label = "下書きを作る"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"subjects": subjects_of(self.object)}
+
+    def get_success_url(self, result: Any) -> Any:
+        return result
 
 
 @confidential
@@ -79,41 +83,59 @@ def print_address(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     return _print(request, _find(request, "print_address", pk, number), ADDRESS, "宛名の印刷")
 
 
-@confidential
-def edit_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """通知書等の編集."""
-    letter = _find(request, "edit_letter", pk, number)
-    words = services.open_letter(letter, purpose="編集", actor=request.user)
-    form = LetterForm(request.POST or None, words=words, initial=LetterForm.of(letter))
-    service = partial(services.edit_letter, letter)
-    return answer_service(request, form, "通知書等の編集", "保存", service, letter.case)
+class LetterFormView(RequestFormView):
+    context_object_name = "letter"
+
+    def get_object(self) -> Any:
+        return _find(self.request, self.url_name, **self.kwargs)
+
+    @property
+    def subject(self) -> Any:
+        return self.object.case
+
+    def get_success_url(self, result: Any) -> Any:
+        return result
 
 
-@confidential
-def issue_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """通知書等の発出."""
-    letter = _find(request, "issue_letter", pk, number)
-    telling = services.check_letter(letter, purpose="発出", actor=request.user)[1] if letter.third_party else []
-    form = IssueLetterForm(request.POST or None, initial=IssueLetterForm.of(letter), asks=bool(telling))
-    service = partial(services.issue_letter, letter, on=timezone.localdate())
-    return answer_service(
-        request, form, "通知書等の発出", "発出する", service, letter.case,
-        template="disclosures/issue_letter.html", context={"letter": letter, "telling": telling},
-    )  # fmt: skip
+class EditLetterView(LetterFormView):
+    form_class = LetterForm
+    service = services.edit_letter
+    heading = "通知書等の編集"
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        """The look is written down before the boxes are filled."""
+        words = services.open_letter(self.object, purpose="編集", actor=self.user)
+        return super().get_form_kwargs() | {"words": words}
 
 
-@confidential
-@require_POST
-def drop_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """通知書等の取りやめ."""
-    letter = _find(request, "drop_letter", pk, number)
-    try:
-        services.drop_letter(letter, actor=request.user)
-    except DomainError as refusal:
-        messages.error(request, str(refusal))
-    else:
-        messages.success(request, "通知書を取りやめました。")
-    return go_to(request, letter.get_absolute_url())
+class IssueLetterView(LetterFormView):
+    form_class = IssueLetterForm
+    service = services.issue_letter
+    heading = "通知書等の発出"
+    submit_label = "発出する"
+    template_name = "disclosures/issue_letter.html"
+
+    @cached_property
+    def telling(self) -> list[Telling]:
+        """The words that may tell a third party who asks; finding them is one look."""
+        return services.check_letter(self.object, purpose="発出", actor=self.user)[1] if self.object.third_party else []
+
+    def form_options(self) -> dict[str, Any]:
+        return {"asks": bool(self.telling)}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"telling": self.telling}
+
+    def get_back_url(self) -> str:
+        return self.object.get_absolute_url()
+
+
+class DropLetterView(ConfidentialMixin, ActionView):
+    service = services.drop_letter
+    success_message = "通知書を取りやめました。"
+
+    def get_object(self) -> Any:
+        return _find(self.request, self.url_name, **self.kwargs)
 
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:

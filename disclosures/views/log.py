@@ -1,125 +1,122 @@
 """開示等請求の一覧: numbers and days alone; who asks and for what, no list says."""
 
-from collections.abc import Mapping
-from datetime import date
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import Min, QuerySet, Value
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
-from django.utils import timezone
-from django.utils.http import urlencode
-from django.views.decorators.http import require_GET
+from django.http import HttpResponse
+from django.utils.functional import cached_property
 
-from common import exporting
-from common.exporting import Column
 from common.paging import ListPage, page_of
-from common.templatetags.wording import wareki_dense
-from common.views import AsOf, as_of
 from disclosures import narrowing
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Referral, RequestStatus
+from disclosures.numbers import read
 from disclosures.open_points import WAITS, with_waits
+from disclosures.statistics.behind import Figure, requests_behind
 from organization import rules
 from organization.models import Department
-from records.views.framing import list_frame, select_box
+from web.columns import Column, days_left_column, state_column
+from web.filters import LinkFilter, SearchFilter, SelectFilter
+from web.lists import ListView
+from web.routes import link_to
 
-TITLE = "開示等請求"
-_PAGES = ("receive_request",)
+
+@dataclass(frozen=True)
+class NumberFilter(SelectFilter):
+    """A drop-down that takes every number like `pattern`: one that it does not offer finds nothing, not everything."""
+
+    pattern: str = ""
+
+    def clean(self, text: str, view: Any) -> str | None:
+        return text if re.fullmatch(self.pattern, text) else None
 
 
-def _columns(day: date) -> list[Column]:
-    """The columns of the list; days left count from `day`."""
-    return [
-        Column("番号", lambda row: row.number),
-        Column("種類", lambda row: row.get_kind_display()),
-        Column("請求のあった日", lambda row: wareki_dense(row.received_on)),
-        Column("状態", lambda row: row.shown_state.label),
-        Column("待っていること", lambda row: WAITS.get(row.waits_for, "")),
-        Column("決定の期限", lambda row: wareki_dense(row.due_on) if row.due_on else ""),
-        Column("残り", lambda row: _left_words(days_left(row, day))),
+class FigureFilter(LinkFilter):
+    """The requests that a figure of the 運用状況 counts."""
+
+    def clean(self, text: str, view: Any) -> Figure | None:
+        return Figure.read(text)
+
+    def apply(self, rows: Any, value: Figure) -> Any:
+        return rows.filter(pk__in=requests_behind(value))
+
+
+class RequestListView(ListView):
+    """Those received by the 基準日, in the state of that day."""
+
+    template_name = "disclosures/request_list.html"
+    title = "開示等請求"
+    caption = "開示等請求の一覧。決定の期限の近い順。"
+    queryset = DisclosureRequest.objects.all()
+    has_as_of = True
+    only = ["fiscal_year", "serial", "kind", "received_on", "status", "erased_on", "due_on"]
+    create = ("receive_request", "請求を受け付ける")
+    filters = [
+        SearchFilter(label="番号から探す（例：R6-12）"),
+        SelectFilter("status", "状態", narrowing.STATES),
+        SelectFilter("kind", "種類", RequestKind.choices),
+        NumberFilter("year", "年度", field="fiscal_year", pattern="[0-9]{4}"),
+        NumberFilter("department", "所管課", pattern="[0-9]{1,9}"),
+        FigureFilter("figure", describe=lambda figure: figure.words),
     ]
 
+    def get_columns(self) -> list[Column]:
+        return [
+            Column("番号", "number", "nowrap", link=link_to("view_disclosurerequest")),
+            Column("種類", "get_kind_display", "nowrap"),
+            Column("請求のあった日", "received_on", "nowrap"),
+            state_column(css="nowrap"),
+            Column("待っていること", lambda row: WAITS.get(row.waits_for, ""), "nowrap"),
+            Column("決定の期限", "due_on", "nowrap"),
+            days_left_column("残り", self.days_left),
+        ]
 
-def days_left(row: Any, day: date) -> int | None:
-    """Days from `day` to the deadline; None once it is decided, and while a 補正 is open."""
-    return (row.due_on - day).days if row.state == RequestStatus.OPEN and row.due_on else None
+    def days_left(self, row: Any) -> int | None:
+        """None once it is decided, and while a 補正 is open."""
+        return (row.due_on - self.day).days if row.state == RequestStatus.OPEN and row.due_on else None
 
+    def get_rows(self) -> Any:
+        rows = self.get_queryset().as_of(self.day).with_state_on(self.day)
+        return narrowing.by_urgency(self.filter_queryset(rows), "state")
 
-def _left_words(days: int | None) -> str:
-    if days is None:
-        return ""
-    return f"あと{days}日" if days >= 0 else f"{-days}日超過"
+    def paginate(self, rows: Any) -> ListPage:
+        shown = self._with_waits(self.queryset.with_state_on(self.day).only(*self.only))
+        return page_of(self.request, rows, shown=narrowing.by_urgency(shown, "state"), keyset=True)
 
+    def export(self, rows: Any) -> HttpResponse:
+        return super().export(self._with_waits(rows))
 
-@require_GET
-def request_list(request: HttpRequest) -> HttpResponse:
-    """開示等請求の一覧, the nearest deadline on top: those received by a day, by number and boxes."""
-    day, wanted = as_of(request), narrowing.asked(request.GET)
-    in_sight = rules.permitted(DisclosureRequest.objects.all(), request.user, "view_disclosurerequest")
-    found = narrowing.narrowed(in_sight.as_of(day.day).with_state_on(day.day), wanted, day.day)
-    asked = _departments(request)
-    if (request.GET.get("q") and "q" not in wanted) or wanted.get("department", "") not in {"", *dict(asked)}:
-        found = found.none()  # what is no number finds no request; whom else the office asked is not told
-    columns = _columns(day.day)
-    if exporting.asked(request):
-        rows = _listed(found, day.day)
-        return exporting.answer(request, exporting.of(TITLE, columns, rows.iterator(100), day.day), rows)
-    shown = _listed(DisclosureRequest.objects.with_state_on(day.day), day.day)
-    page = page_of(request, narrowing.by_urgency(found, "state"), shown=shown, keyset=True)
-    context = {
-        "list": _frame(request, page, wanted, asked, in_sight, day) | exporting.offer(request, columns),
-        "columns": [column.label for column in columns],
-        "rows": [(row, [column.value(row) for column in columns[1:-1]], days_left(row, day.day)) for row in page.rows],
-        "may": {name for name in _PAGES if rules.may(request.user, name)},
-    }
-    return render(request, "disclosures/request_list.html", context)
+    def _with_waits(self, rows: QuerySet) -> QuerySet:
+        """What a request waits for is known of today alone."""
+        return with_waits(rows) if self.day == self.today else rows.annotate(waits_for=Value(""))
 
+    def is_filtered(self) -> bool:
+        return bool(self.values or self.request.GET.get("as_of"))
 
-def _departments(request: HttpRequest) -> list[tuple[str, str]]:
-    """所管課 that were asked, as far as this person sees the 照会."""
-    referrals = rules.permitted(Referral.objects.standing(), request.user, "view_referral")
-    departments = Department.objects.filter(pk__in=referrals.values("department")).order_by("name", "pk")
-    return [(str(one.pk), one.name) for one in departments]
+    def filter_q(self, rows: Any, typed: str) -> Any:
+        """What is no number finds no request."""
+        number = read(typed)
+        return rows.none() if number is None else narrowing.of_number(rows, number)
 
+    def filter_status(self, rows: Any, state: str) -> Any:
+        return rows.kept_long_enough(self.day) if state == narrowing.KEPT_ENOUGH else rows.filter(state=state)
 
-def _listed(rows: QuerySet, day: date) -> QuerySet:
-    """The rows in their order; what a request waits for is known of today alone."""
-    is_today = day == timezone.localdate()
-    waiting = with_waits(rows) if is_today else rows.annotate(waits_for=Value(""))
-    return narrowing.by_urgency(waiting, "state")
+    def filter_department(self, rows: Any, key: str) -> Any:
+        """Whom else the office asked is not told."""
+        return rows.filter(DisclosureRequest.owned_by([int(key)])) if key in self.departments else rows.none()
 
+    def year_choices(self) -> list[tuple[str, str]]:
+        return narrowing.years(self.get_queryset().aggregate(first=Min("fiscal_year"))["first"], self.today)
 
-def _frame(
-    request: HttpRequest,
-    page: ListPage,
-    wanted: Mapping[str, str],
-    departments: list[tuple[str, str]],
-    in_sight: QuerySet,
-    day: AsOf,
-) -> dict[str, Any]:
-    """What ui/list.html asks for."""
-    first = in_sight.aggregate(first=Min("fiscal_year"))["first"]
-    kept = [(name, wanted[name]) for name in narrowing.CHIPS if name in wanted]
-    return list_frame(TITLE, page, caption="開示等請求の一覧。決定の期限の近い順。") | {
-        "search": {"name": "q", "label": "番号から探す（例：R6-12）", "value": request.GET.get("q", "")},
-        "as_of": day,
-        "selects": [
-            select_box("status", "状態", narrowing.STATES, wanted.get("status", "")),
-            select_box("kind", "種類", RequestKind.choices, wanted.get("kind", "")),
-            select_box("year", "年度", narrowing.years(first, timezone.localdate()), wanted.get("year", "")),
-            select_box("department", "所管課", departments, wanted.get("department", "")),
-        ],
-        "filters": [
-            {"label": narrowing.CHIPS[name](text), "url": _without(request, name), "pressed": True}
-            for name, text in kept
-        ],
-        "keep": kept,
-        "clear_url": "?" if wanted or request.GET.get("as_of") or request.GET.get("q") else "",
-    }
+    def department_choices(self) -> Iterable[tuple[str, str]]:
+        return self.departments.items()
 
-
-def _without(request: HttpRequest, part: str) -> str:
-    """The address of the list without one of its parts."""
-    others = {name: text for name, text in request.GET.items() if name not in (part, "page")}
-    return f"?{urlencode(others)}"
+    @cached_property
+    def departments(self) -> dict[str, str]:
+        """所管課 that were asked, as far as this person sees the 照会."""
+        referrals = rules.permitted(Referral.objects.standing(), self.user, "view_referral")
+        departments = Department.objects.filter(pk__in=referrals.values("department")).order_by("name", "pk")
+        return {str(one.pk): one.name for one in departments}

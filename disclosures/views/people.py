@@ -1,24 +1,16 @@
 """請求者のページ: name and address in answer to a purpose, for this once; each look stays written down."""
 
-from collections.abc import Callable
-from functools import partial
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.views.decorators.http import require_POST
 
-from common.views import answer_form
 from disclosures.forms.people import EditRequesterForm, LookForm
 from disclosures.models import DisclosureRequest, RequesterIdentity
 from disclosures.services import people as services
-from disclosures.views.answering import answer_service, find_request
-from disclosures.views.guarding import confidential
-from history import conflicts
-from history.errors import DomainError
+from disclosures.views.answering import RequestFormView
 from organization import rules
-from web.forms import CaseForm, ReasonForm
+from web.forms import ReasonForm
 
 SHOWN_LOOKS = 10
 
@@ -28,42 +20,36 @@ def requester_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, 
     return {"looks": _looks(case), "look_form": LookForm(auto_id="id_look_%s")}
 
 
-@confidential
-def look_at_requester(request: HttpRequest, pk: int) -> HttpResponse:
-    """請求者の閲覧, for who works on the request."""
-    form = LookForm(request.POST or None)
-    return _look(request, pk, "look_at_requester", form, services.look_at_requester)
+class LookAtRequesterView(RequestFormView):
+    form_class = LookForm
+    service = services.look_at_requester
+    heading = "請求者を見る"
+    submit_label = "見る"
+
+    def succeed(self, result: Any) -> HttpResponse:
+        """Name and address are the answer itself: no address shows them again."""
+        return _shown(self.request, self.object, result)
 
 
-@confidential
-def unlock_requester(request: HttpRequest, pk: int) -> HttpResponse:
-    """請求者の閲覧（監査）, with a reason."""
-    return _look(request, pk, "unlock_requester", ReasonForm(request.POST or None), services.unlock_requester)
+class UnlockRequesterView(LookAtRequesterView):
+    """For 監査, with a reason."""
+
+    form_class = ReasonForm
+    service = services.unlock_requester
 
 
-@confidential
-@require_POST
-def edit_requester(request: HttpRequest, pk: int) -> HttpResponse:
-    """請求者の氏名・住所の編集: the form stands on the page of a look."""
-    case = find_request(request, "edit_requester", pk)
-    form = EditRequesterForm(request.POST, actor=request.user)
-    service = partial(services.edit_requester, case)
-    return answer_service(request, form, "請求者の氏名・住所の編集", "保存", service, case)
+class EditRequesterView(RequestFormView):
+    form_class = EditRequesterForm
+    service = services.edit_requester
+    heading = "請求者の氏名・住所の編集"
+    http_method_names = ["post"]  # the form stands on the page of a look
 
+    def get_initial(self) -> dict[str, Any]:
+        """Nothing: the form's `of` is a look, taken only to show an edit conflict."""
+        return {}
 
-def _look(
-    request: HttpRequest, pk: int, action: str, form: CaseForm, service: Callable[..., dict[str, str]]
-) -> HttpResponse:
-    case = find_request(request, action, pk)
-    if form.is_bound and form.is_valid():
-        try:
-            person = service(case, actor=request.user, **form.arguments())
-        except (DomainError, ValidationError) as refusal:
-            conflicts.tell(form, refusal)
-        else:
-            return _shown(request, case, person)
-    context = {"form": form, "heading": "請求者を見る", "button": "見る", "case": case}
-    return answer_form(request, "disclosures/request_form.html", context, invalid=form.is_bound)
+    def form_options(self) -> dict[str, Any]:
+        return {"actor": self.user}
 
 
 def _shown(request: HttpRequest, case: DisclosureRequest, person: dict[str, str]) -> HttpResponse:

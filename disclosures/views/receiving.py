@@ -1,79 +1,65 @@
 """請求の受付のページ: the paper beside the screen; what is refused stays in the boxes and nowhere else."""
 
-from collections.abc import Callable
-from functools import partial
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
-from django.utils import timezone
-from django.views.decorators.http import require_POST
+from django.shortcuts import render
 
-from common.views import answer_form
 from disclosures.forms.receiving import EditRequestForm, ReceiveRequestForm
-from disclosures.models import DisclosureRequest
 from disclosures.services import receiving as services
 from disclosures.services.people import NotProven, look_at_requester
 from disclosures.services.same_person import PerhapsSame, receive_asking
 from disclosures.terms import TooLongAfterDisclosure
-from disclosures.views.answering import answer_service, find_request
-from disclosures.views.guarding import confidential
-from organization import rules
+from disclosures.views.answering import RequestFormView, find_request
 
-HEADING, BUTTON = "開示等請求の受付", "受け付ける"
-
-
-@confidential
-def receive_request(request: HttpRequest) -> HttpResponse:
-    """請求の受付."""
-    rules.require_action(request.user, "receive_request")
-    return _received(request, ReceiveRequestForm(request.POST or None))
+# A late request, or one of a person who may be known, gets the box that lets it in with the refusal.
+_ERROR_FIELDS = {TooLongAfterDisclosure: "is_late_checked", PerhapsSame: "is_same", NotProven: "proofs"}
 
 
-@confidential
-@require_POST
-def repeat_request(request: HttpRequest, pk: int) -> HttpResponse:
+class ReceiveRequestView(RequestFormView):
+    form_class = ReceiveRequestForm
+    heading = "開示等請求の受付"
+    submit_label = "受け付ける"
+    error_fields = _ERROR_FIELDS
+    subject = None
+
+    def get_object(self) -> Any:
+        return None
+
+    def perform(self, form: Any) -> Any:
+        return receive_asking(on=self.today, actor=self.user, **form.arguments())
+
+
+class RepeatRequestView(ReceiveRequestView):
     """同じ人の別の請求の受付: first the form with name and address, which is a look; then what was typed in it."""
-    earlier = find_request(request, "repeat_request", pk)
-    if "token" in request.POST:
-        return _received(request, ReceiveRequestForm(request.POST, same_as=earlier), earlier)
-    shown = look_at_requester(earlier, purpose="同じ人の別の請求の受付", actor=request.user) | {
-        "requester_kind": earlier.requester_kind,
-        "is_resident": "yes" if earlier.is_resident else "no",
-    }
-    context = {
-        "form": ReceiveRequestForm(initial=shown, same_as=earlier), "heading": HEADING, "button": BUTTON,
-        "same_as": earlier,
-    }  # fmt: skip
-    return answer_form(request, "disclosures/receive_request.html", context, invalid=False)
+
+    template_name = "disclosures/repeat_request.html"
+    context_object_name = "same_as"
+    http_method_names = ["post"]
+
+    def get_object(self) -> Any:
+        return find_request(self.request, self.url_name, self.kwargs["pk"])
+
+    def form_options(self) -> dict[str, Any]:
+        return {"same_as": self.object}
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "token" in request.POST:
+            return super().post(request, *args, **kwargs)
+        shown = look_at_requester(self.object, purpose="同じ人の別の請求の受付", actor=self.user) | {
+            "requester_kind": self.object.requester_kind,
+            "is_resident": "yes" if self.object.is_resident else "no",
+        }
+        form = ReceiveRequestForm(initial=shown, same_as=self.object)
+        return render(request, self.template_name, self.get_context_data(form=form))
 
 
-@confidential
-def edit_request(request: HttpRequest, pk: int) -> HttpResponse:
-    """受付票の編集; who asks is put right where it was looked at."""
-    case = find_request(request, "edit_request", pk)
-    form = EditRequestForm(request.POST or None, initial=EditRequestForm.of(case))
-    service = partial(services.edit_request, case, person=None, on=timezone.localdate())
-    return answer_service(request, form, "受付票の編集", "保存", _at_its_box(service), case)
+class EditRequestView(RequestFormView):
+    form_class = EditRequestForm
+    service = services.edit_request
+    heading = "受付票の編集"
+    error_fields = _ERROR_FIELDS
 
-
-def _received(request: HttpRequest, form: ReceiveRequestForm, same_as: DisclosureRequest | None = None) -> HttpResponse:
-    service = _at_its_box(partial(receive_asking, on=timezone.localdate()))
-    template, context = "disclosures/receive_request.html", {"same_as": same_as}
-    return answer_service(request, form, HEADING, BUTTON, service, template=template, context=context)
-
-
-def _at_its_box(service: Callable[..., Any]) -> Callable[..., Any]:
-    """`service`, whose refusals about one box are told there; a late request thereby gets the box that lets it in."""
-
-    def call(**given: Any) -> Any:
-        try:
-            return service(**given)
-        except TooLongAfterDisclosure as refusal:
-            raise ValidationError({"is_late_checked": str(refusal)}) from None
-        except PerhapsSame as refusal:
-            raise ValidationError({"is_same": str(refusal)}) from None
-        except NotProven as refusal:
-            raise ValidationError({"proofs": str(refusal)}) from None
-
-    return call
+    def perform(self, form: Any) -> Any:
+        """Who asks is put right where it was looked at."""
+        return self.call_service(person=None, **form.arguments())

@@ -13,23 +13,28 @@ from disclosures.forms.redaction import ConfirmPagesForm, FlattenForm, Redaction
 from disclosures.services import redacting
 from files.errors import FileRefused
 from files.private import LIFETIME_WORDS, PrivateFolder
+from web.editing import ServiceFormView
 
 MOST_PAGES = 100  # what a clerk can confirm page by page; the command takes more
 
 
-def check_redaction(request: Any) -> HttpResponse:
+class CheckRedactionView(ServiceFormView):
     """墨塗りの検査: what a PDF still holds, with the places."""
-    form = RedactionForm(request.POST, request.FILES) if request.method == "POST" else RedactionForm()
-    check = None
-    if form.is_valid():
+
+    form_class = RedactionForm
+    error_fields = {FileRefused: "file"}
+
+    def perform(self, form: Any) -> Any:
         upload = form.cleaned_data["file"]
-        try:
-            check = redacting.check_redaction(upload.name, upload.read(), most_pages=MOST_PAGES, actor=request.user)
-        except FileRefused as refusal:
-            form.add_error("file", str(refusal))
-    if check and check.job:
-        return go_to(request, "view_job", pk=check.job.pk)
-    return _page(request, check, form)
+        return redacting.check_redaction(upload.name, upload.read(), most_pages=MOST_PAGES, actor=self.user)
+
+    def succeed(self, result: Any) -> HttpResponse:
+        if result.job:
+            return go_to(self.request, "view_job", pk=result.job.pk)
+        return _page(self.request, result, RedactionForm())
+
+    def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
+        return _page(self.request, None, context["form"])
 
 
 @never_cache

@@ -1,19 +1,17 @@
 """期限を動かすことのページ: 補正, extension and the notice of 84条; and the panels that lead there."""
 
 from datetime import date
-from functools import partial
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
+from django.http import HttpRequest
 from django.utils import timezone
 
 from disclosures.forms.terms import AskCorrectionForm, ExtendForm, MassForm, SettleCorrectionForm
-from disclosures.models import DisclosureRequest, RequestCorrection, RequestStatus
+from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.services import corrections, extending
 from disclosures.services.deadlines import deadline_of
-from disclosures.views.answering import answer_service, find_request
-from disclosures.views.guarding import confidential
+from disclosures.views.answering import RequestFormView
+from disclosures.views.rows import RowFormView
 from organization import rules
 from web.forms import ReasonForm
 
@@ -39,61 +37,59 @@ def corrections_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str
     return {"corrections": [(row, row.opened("text") if reads else "") for row in rows]}
 
 
-@confidential
-def ask_request_correction(request: HttpRequest, pk: int) -> HttpResponse:
-    """補正の求め."""
-    case = find_request(request, "ask_request_correction", pk)
-    today = timezone.localdate()
-    form = AskCorrectionForm(request.POST or None, initial={"asked_on": today})
-    service = partial(corrections.ask_request_correction, case, on=today)
-    return answer_service(request, form, "補正を求める", "保存", service, case, to=case.get_absolute_url())
+class AskRequestCorrectionView(RequestFormView):
+    form_class = AskCorrectionForm
+    service = corrections.ask_request_correction
+    heading = "補正を求める"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"asked_on": self.today}
 
 
-def settle_request_correction(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """補正の完了."""
-    case, correction = _find(request, "settle_request_correction", pk, row)
-    today = timezone.localdate()
-    form = SettleCorrectionForm(request.POST or None, initial={"corrected_on": correction.corrected_on or today})
-    service = partial(corrections.settle_request_correction, correction, on=today)
-    return answer_service(request, form, "補正の完了", "保存", service, case, to=case.get_absolute_url())
+class SettleRequestCorrectionView(RowFormView):
+    form_class = SettleCorrectionForm
+    service = corrections.settle_request_correction
+    heading = "補正の完了"
+    rows = "corrections"
+    is_confidential = False
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"corrected_on": self.object.corrected_on or self.today}
 
 
-def take_back_request_correction(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """補正の取消し."""
-    case, correction = _find(request, "take_back_request_correction", pk, row)
-    service = partial(corrections.take_back_request_correction, correction)
-    form = ReasonForm(request.POST or None)
-    return answer_service(request, form, "補正の取消し", "取り消す", service, case, to=case.get_absolute_url())
+class TakeBackRequestCorrectionView(RowFormView):
+    form_class = ReasonForm
+    service = corrections.take_back_request_correction
+    heading = "補正の取消し"
+    submit_label = "取り消す"
+    rows = "corrections"
+    is_confidential = False
 
 
-def extend_request(request: HttpRequest, pk: int) -> HttpResponse:
-    """決定の期限の延長."""
-    case = find_request(request, "extend_request", pk)
-    today = timezone.localdate()
-    shown = ExtendForm.of(case) | {"extended_on": case.extended_on or today}
-    service = partial(extending.extend_request, case, on=today)
-    form = ExtendForm(request.POST or None, initial=shown)
-    return answer_service(request, form, "決定の期限の延長", "延長する", service, case)
+class ExtendRequestView(RequestFormView):
+    form_class = ExtendForm
+    service = extending.extend_request
+    heading = "決定の期限の延長"
+    submit_label = "延長する"
+    is_confidential = False
+
+    def get_initial(self) -> dict[str, Any]:
+        return super().get_initial() | {"extended_on": self.object.extended_on or self.today}
 
 
-def notify_mass(request: HttpRequest, pk: int) -> HttpResponse:
-    """期限の特例の通知."""
-    case = find_request(request, "notify_mass", pk)
-    today = timezone.localdate()
-    shown = MassForm.of(case) | {"mass_notified_on": case.mass_notified_on or today}
-    service = partial(extending.notify_mass, case, on=today)
-    form = MassForm(request.POST or None, initial=shown)
-    return answer_service(request, form, "期限の特例の通知", "保存", service, case)
+class NotifyMassView(RequestFormView):
+    form_class = MassForm
+    service = extending.notify_mass
+    heading = "期限の特例の通知"
+    is_confidential = False
+
+    def get_initial(self) -> dict[str, Any]:
+        return super().get_initial() | {"mass_notified_on": self.object.mass_notified_on or self.today}
 
 
-def take_back_extension(request: HttpRequest, pk: int) -> HttpResponse:
-    """延長・期限の特例の取消し."""
-    case = find_request(request, "take_back_extension", pk)
-    service = partial(extending.take_back_extension, case)
-    form = ReasonForm(request.POST or None)
-    return answer_service(request, form, "延長・期限の特例の取消し", "取り消す", service, case)
-
-
-def _find(request: HttpRequest, action: str, pk: int, row: int) -> tuple[DisclosureRequest, RequestCorrection]:
-    case = find_request(request, action, pk)
-    return case, get_object_or_404(case.corrections.standing(), pk=row)
+class TakeBackExtensionView(RequestFormView):
+    form_class = ReasonForm
+    service = extending.take_back_extension
+    heading = "延長・期限の特例の取消し"
+    submit_label = "取り消す"
+    is_confidential = False

@@ -31,7 +31,7 @@ def of(client, query=""):
 
 
 def cases(client, query=""):
-    return [row for row, *_ in of(client, query).context["rows"]]
+    return of(client, query).context["rows"]
 
 
 def referred(case, department):
@@ -42,7 +42,7 @@ def test_what_is_late_stands_on_top_and_what_is_closed_at_the_end():
     fresh, late, old = received(days_ago(3)), received(days_ago(40)), closed(decided(received(date(2024, 6, 3))))
     done = decided(received(days_ago(50)))
     page = of(signed_in(Role.OFFICE))
-    assert [row for row, *_ in page.context["rows"]] == [late, fresh, done, old]
+    assert page.context["rows"] == [late, fresh, done, old]
     text = page.content.decode()
     assert "<b>10</b>日超過" in text
     assert not [words for words in (*PERSON.values(), SUBJECT) if words in text]
@@ -72,7 +72,7 @@ def test_what_it_waits_for_is_told():
     referred(case, DepartmentFactory())
     done = decided()
     page = of(signed_in(Role.OFFICE))
-    assert {row.pk: row.waits_for for row, *_ in page.context["rows"]} == {case.pk: "referral", done.pk: "done"}
+    assert {row.pk: row.waits_for for row in page.context["rows"]} == {case.pk: "referral", done.pk: "done"}
     assert "所管課の回答" in page.content.decode()
 
 
@@ -125,7 +125,7 @@ def test_a_day_of_the_past_shows_the_states_of_that_day():
     office = signed_in(Role.OFFICE)
 
     def states(day):
-        return [row.state for row, *_ in office.get(reverse("request_list"), {"as_of": day}).context["rows"]]
+        return [row.state for row in office.get(reverse("request_list"), {"as_of": day}).context["rows"]]
 
     assert [states(day) for day in ("R6.6.2", "R6.6.12", "R6.6.13", "R6.7.1")] == [
         [],
@@ -134,7 +134,7 @@ def test_a_day_of_the_past_shows_the_states_of_that_day():
         ["closed"],
     ]
     running = office.get(reverse("request_list"), {"as_of": "R6.6.12", "status": "open"}).context["rows"]
-    assert [row.pk for row, *_ in running] == [case.pk]
+    assert [row.pk for row in running] == [case.pk]
 
 
 def test_a_department_does_not_learn_whom_else_the_office_asked():

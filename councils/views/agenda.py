@@ -4,9 +4,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -34,13 +32,17 @@ from councils.readiness import UNDER_WAY, remarks
 from councils.sections import meeting_frame
 from councils.services import agenda as services
 from councils.sheets.agenda import CODE
-from councils.views.steps import answer_step, find_meeting
-from history.errors import DomainError
+from councils.views.steps import (
+    MeetingFormView,
+    MeetingPartMixin,
+    find_meeting,
+)
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
 from records.models import Proposal
 from records.states import Status
+from web.refusals import refusals_as_message
 
 _ACTIONS = [
     "arrange_agenda",
@@ -72,12 +74,12 @@ class Row:
 
 def view_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     """次第: blocks with their items, and what is still missing."""
-    return _board(request, _find(request, "view_agenda", pk))
+    return _board(request, find_meeting(request, "view_agenda", pk))
 
 
 def arrange_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     """次第の編成; when somebody else was faster, both orders are shown and the chosen one can still be taken."""
-    meeting = _find(request, "arrange_agenda", pk)
+    meeting = find_meeting(request, "arrange_agenda", pk)
     form = ArrangeForm(request.POST)
     try:
         chosen = form.chosen() if form.is_valid() else None
@@ -86,54 +88,73 @@ def arrange_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     if chosen is None:
         messages.error(request, "並べかえを読み取れません。もう一度選んでください。")
         return go_to(request, "view_agenda", pk=pk)
-    try:
-        services.arrange_agenda(meeting, order=chosen, agenda_lock=form.cleaned_data["agenda_lock"], actor=request.user)
-    except services.StaleAgenda as refusal:
-        return _board(request, refusal.current, stale=refusal, chosen=chosen)
-    except services.Misplaced as refusal:
-        messages.error(request, str(refusal))
-    else:
+    with refusals_as_message(request):
+        try:
+            services.arrange_agenda(
+                meeting, order=chosen, agenda_lock=form.cleaned_data["agenda_lock"], actor=request.user
+            )
+        except services.StaleAgenda as refusal:
+            return _board(request, refusal.current, stale=refusal, chosen=chosen)
         messages.success(request, "次第を並べかえました。諮問番号と資料番号は変わりません。")
     # The keyboard goes on where it was: the next press moves the same item again.
     moved = request.POST.get("item-up") or request.POST.get("item-down") or ""
     return go_to(request, f"{reverse('view_agenda', args=[pk])}{f'#item-{moved}' if moved else ''}")
 
 
-def add_agenda_block(request: HttpRequest, pk: int) -> HttpResponse:
-    """区分の追加."""
-    meeting = _find(request, "add_agenda_block", pk)
-    form = BlockForm(request.POST or None)
-    return _step(request, meeting, form, "区分の追加", "追加する", partial(services.add_block, meeting))
+class AgendaFormView(MeetingFormView):
+    section = "view_agenda"
 
 
-def edit_agenda_block(request: HttpRequest, pk: int) -> HttpResponse:
+class AddAgendaBlockView(AgendaFormView):
+    form_class = BlockForm
+    service = services.add_block
+    heading = "区分の追加"
+    submit_label = "追加する"
+
+
+class EditAgendaBlockView(MeetingPartMixin, AgendaFormView):
     """区分の見出し, and its removal while it is empty."""
-    block = get_object_or_404(AgendaBlock.objects.filter(is_removed=False), pk=pk)
-    meeting = _find(request, "edit_agenda_block", block.meeting_id)
-    if request.method == "POST" and "remove" in request.POST:
-        try:
-            services.remove_block(block, actor=request.user)
-        except DomainError as refusal:
-            messages.error(request, str(refusal))
-        return go_to(request, "view_agenda", pk=meeting.pk)
-    form = HeadingForm(request.POST or None, initial={"heading": block.heading})
-    is_empty = not block.items.filter(is_removed=False).exists()
-    service = partial(services.edit_block, block)
-    return _step(
-        request, meeting, form, "区分の見出し", "保存", service, may_remove="この区分をやめる" if is_empty else ""
-    )
+
+    queryset = AgendaBlock.objects.filter(is_removed=False)
+    form_class = HeadingForm
+    service = services.edit_block
+    heading = "区分の見出し"
+
+    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        if "remove" not in request.POST:
+            return super().post(request, **kwargs)
+        with refusals_as_message(request):
+            services.remove_block(self.object, actor=self.user)
+        return go_to(request, self.get_back_url())
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"heading": self.object.heading}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        is_empty = not self.object.items.filter(is_removed=False).exists()
+        return super().page_context(form) | {"may_remove": "この区分をやめる" if is_empty else ""}
 
 
-def add_agenda_item(request: HttpRequest, pk: int) -> HttpResponse:
-    """議題の追加: what is no file."""
-    meeting = _find(request, "add_agenda_item", pk)
-    form = AddItemForm(request.POST or None, meeting=meeting, parts=agenda.read(meeting))
-    return _step(request, meeting, form, "議題の追加", "追加する", services.add_item)
+class AddAgendaItemView(AgendaFormView):
+    """What is no file."""
+
+    form_class = AddItemForm
+    heading = "議題の追加"
+    submit_label = "追加する"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {}
+
+    def form_options(self) -> dict[str, Any]:
+        return {"meeting": self.object, "parts": agenda.read(self.object)}
+
+    def perform(self, form: Any) -> Any:
+        return services.add_item(actor=self.user, **form.arguments())
 
 
 def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     """案件の付議: the accepted files that wait for a 諮問 (`?kind=consultation`) or a report (`?kind=report`)."""
-    meeting = _find(request, "put_on_agenda", pk)
+    meeting = find_meeting(request, "put_on_agenda", pk)
     kind = request.POST.get("kind") or request.GET.get("kind") or BlockKind.CONSULTATION
     if kind not in ROUTES:
         raise Http404
@@ -143,11 +164,8 @@ def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
         )
         blocks = meeting.blocks.filter(is_removed=False, kind=kind)
         block = get_object_or_404(blocks, pk=_number(request, "block")) if request.POST.get("block") else None
-        try:
+        with refusals_as_message(request):
             services.put_on_agenda(meeting, proposal, kind=kind, block=block, actor=request.user)
-        except (DomainError, ValidationError) as refusal:
-            messages.error(request, " ".join(getattr(refusal, "messages", [str(refusal)])))
-        else:
             messages.success(request, f"「{proposal}」を次第に加えました。")
         return go_to(request, f"{request.path}?kind={kind}")
     asked = consults_on_files(meeting.body, meeting.held_on)
@@ -165,39 +183,49 @@ def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "councils/put_on_agenda.html", context)
 
 
-def edit_agenda_item(request: HttpRequest, pk: int) -> HttpResponse:
-    """議題の編集."""
-    item, meeting = _item(request, "edit_agenda_item", pk)
-    form = EditItemForm(request.POST or None, initial=EditItemForm.of(item))
-    return _step(request, meeting, form, "議題の編集", "保存", partial(services.edit_agenda_item, item), item=item)
+class ItemFormView(MeetingPartMixin, AgendaFormView):
+    queryset = AgendaItem.objects.filter(is_removed=False).select_related("meeting__body", "block", "consultation")
+
+    def get_explanation(self) -> str:
+        return f"{self.object.consultation or ''} {self.object.title}".strip()
 
 
-def remove_agenda_item(request: HttpRequest, pk: int) -> HttpResponse:
-    """議題の取りやめ."""
-    item, meeting = _item(request, "remove_agenda_item", pk)
-    form = RemoveForm(request.POST or None, needs_reason=meeting.status != MeetingStatus.PREPARING)
-    service = partial(services.remove_agenda_item, item)
-    return _step(request, meeting, form, "議題の取りやめ", "次第からはずす", service, item=item)
+class EditAgendaItemView(ItemFormView):
+    form_class = EditItemForm
+    service = services.edit_agenda_item
+    heading = "議題の編集"
 
 
-def number_consultation(request: HttpRequest, pk: int) -> HttpResponse:
-    """諮問番号の付番."""
-    item, meeting = _item(request, "number_consultation", pk)
-    form = NumberForm(request.POST or None, item=item)
-    return _step(request, meeting, form, "諮問番号", "番号を付ける", partial(services.give_number, item), item=item)
+class RemoveAgendaItemView(ItemFormView):
+    form_class = RemoveForm
+    service = services.remove_agenda_item
+    heading = "議題の取りやめ"
+    submit_label = "次第からはずす"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"needs_reason": self.meeting.status != MeetingStatus.PREPARING}
 
 
-def correct_consultation_number(request: HttpRequest, pk: int) -> HttpResponse:
-    """諮問番号の訂正."""
-    item, meeting = _item(request, "correct_consultation_number", pk)
-    form = CorrectNumberForm(request.POST or None)
-    service = partial(services.correct_consultation_number, item)
-    return _step(request, meeting, form, "諮問番号の訂正", "訂正する", service, item=item)
+class NumberConsultationView(ItemFormView):
+    form_class = NumberForm
+    service = services.give_number
+    heading = "諮問番号"
+    submit_label = "番号を付ける"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"item": self.object}
+
+
+class CorrectConsultationNumberView(ItemFormView):
+    form_class = CorrectNumberForm
+    service = services.correct_consultation_number
+    heading = "諮問番号の訂正"
+    submit_label = "訂正する"
 
 
 def print_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     """次第の印刷."""
-    meeting = _find(request, "print_agenda", pk)
+    meeting = find_meeting(request, "print_agenda", pk)
     return answer_pdf(
         request,
         partial(output.print_one, sheets.get(CODE), meeting, timezone.localdate()),
@@ -253,34 +281,6 @@ def _named(order: Order, parts: list[agenda.Part]) -> list[tuple[str, list[str]]
     headings = {part.block.pk: part.block.heading for part in parts}
     titles = {line.item.pk: line.item.title for part in parts for line in part.lines}
     return [(headings[block], [titles[item] for item in items]) for block, items in order]
-
-
-def _step(
-    request: HttpRequest, meeting: Meeting, form: forms.Form, heading: str, button: str, service: Any, **context: Any
-) -> HttpResponse:
-    """One form, one service, and back to the board."""
-    about = {"about": f"{item.consultation or ''} {item.title}".strip()} if (item := context.pop("item", None)) else {}
-    return answer_step(
-        request,
-        meeting,
-        form,
-        heading=heading,
-        button=button,
-        service=service,
-        section="view_agenda",
-        **about,
-        **context,
-    )
-
-
-def _find(request: HttpRequest, action: str, pk: int) -> Meeting:
-    return find_meeting(request, action, pk)
-
-
-def _item(request: HttpRequest, action: str, pk: int) -> tuple[AgendaItem, Meeting]:
-    rows = AgendaItem.objects.filter(is_removed=False).select_related("meeting__body", "block", "consultation")
-    item = get_object_or_404(rows, pk=pk)
-    return item, _find(request, action, item.meeting_id)
 
 
 def _number(request: HttpRequest, name: str) -> int:

@@ -1,15 +1,11 @@
 """出欠のページ: the roster, who answered what, who was there when, who led, and who came for the ward."""
 
-from functools import partial
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
-from django.views.decorators.http import require_POST
+from django.shortcuts import render
 
-from common.views import answer_form, go_to
 from councils import agenda
 from councils.drafting import heads_of
 from councils.forms.meetings import AttendanceForm, ChairForm, WardSideForm
@@ -17,10 +13,14 @@ from councils.models import Attendance, Chairing, Meeting
 from councils.quorum import moments, quorum_shown
 from councils.sections import meeting_frame
 from councils.services import attendance as services
-from councils.views.steps import answer_step, find_meeting
-from history.conflicts import tell
-from history.errors import DomainError
+from councils.views.steps import (
+    MeetingActionView,
+    MeetingFormView,
+    MeetingPartMixin,
+    find_meeting,
+)
 from organization import rules
+from web.editing import ActionView
 
 SECTION = "meeting_attendance"
 _ACTIONS = ["call_members", "record_presence", "take_chair", "name_ward_side"]
@@ -31,65 +31,77 @@ _ALWAYS = ["総務部長", "情報公開課長", "情報政策課長"]
 def meeting_attendance(request: HttpRequest, pk: int) -> HttpResponse:
     """出欠."""
     meeting = find_meeting(request, SECTION, pk)
-    return _page(request, meeting, AttendanceForm(attendances=_attendances(meeting)))
+    form = AttendanceForm(attendances=_attendances(meeting))
+    return render(request, "councils/attendance.html", _board(request, meeting, form))
 
 
-@require_POST
-def call_members(request: HttpRequest, pk: int) -> HttpResponse:
-    """名簿の読込み."""
-    meeting = find_meeting(request, "call_members", pk)
-    called = services.call_members(meeting, actor=request.user)
-    if called:
-        messages.success(request, f"名簿から{len(called)}人を読み込みました。")
-    elif meeting.attendances.exists():
-        messages.success(request, "この日の名簿の委員は、すべて入っています。")
-    else:
-        messages.warning(request, "この日に委嘱されている委員がいません。「委員」で、期と委嘱を登録してください。")
-    return go_to(request, SECTION, pk=pk)
+class CallMembersView(MeetingActionView):
+    section = SECTION
+    service = services.call_members
+
+    def succeed(self, result: Any) -> HttpResponse:
+        if result:
+            messages.success(self.request, f"名簿から{len(result)}人を読み込みました。")
+        elif self.object.attendances.exists():
+            messages.success(self.request, "この日の名簿の委員は、すべて入っています。")
+        else:
+            messages.warning(
+                self.request, "この日に委嘱されている委員がいません。「委員」で、期と委嘱を登録してください。"
+            )
+        return super().succeed(result)
 
 
-def record_presence(request: HttpRequest, pk: int) -> HttpResponse:
+class RecordPresenceView(MeetingFormView):
     """出欠の記入, for the whole roster at once."""
-    meeting = find_meeting(request, "record_presence", pk)
-    form = AttendanceForm(request.POST or None, attendances=_attendances(meeting))
-    if form.is_bound and form.is_valid():
+
+    section = SECTION
+    template_name = "councils/attendance.html"
+    form_class = AttendanceForm
+    service = services.record_presences
+    success_message = "出欠を保存しました（変わった委員 {result}人）。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"attendances": _attendances(self.object)}
+
+    def perform(self, form: Any) -> Any:
         try:
-            changed = services.record_presences(meeting, **form.arguments(), actor=request.user)
+            return super().perform(form)
         except services.StaleAttendance as stale:
             form.compare_with(stale.rows)
-            tell(form, stale)
-        except (DomainError, ValidationError) as refusal:
-            tell(form, refusal)
-        else:
-            messages.success(request, f"出欠を保存しました（変わった委員 {changed}人）。")
-            return go_to(request, SECTION, pk=pk)
-    return _page(request, meeting, form)
+            raise
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return _board(self.request, self.object, form)
 
 
-def take_chair(request: HttpRequest, pk: int) -> HttpResponse:
-    """議長の記入."""
-    meeting = find_meeting(request, "take_chair", pk)
-    form = ChairForm(request.POST or None, meeting=meeting)
-    about = "出席していることと、議長をつとめることは別に記入します。"
-    return _step(request, meeting, form, "議長の記入", "記入する", partial(services.take_chair, meeting), about=about)
+class TakeChairView(MeetingFormView):
+    form_class = ChairForm
+    service = services.take_chair
+    heading = "議長の記入"
+    submit_label = "記入する"
+    explanation = "出席していることと、議長をつとめることは別に記入します。"
+    section = SECTION
+
+    def form_options(self) -> dict[str, Any]:
+        return {"meeting": self.object}
 
 
-@require_POST
-def remove_chairing(request: HttpRequest, pk: int) -> HttpResponse:
-    """議長の記入の取消し."""
-    chairing = get_object_or_404(Chairing.objects.filter(is_removed=False), pk=pk)
-    find_meeting(request, "remove_chairing", chairing.meeting_id)
-    services.remove_chairing(chairing, actor=request.user)
-    return go_to(request, SECTION, pk=chairing.meeting_id)
+class RemoveChairingView(MeetingPartMixin, ActionView):
+    section = SECTION
+    queryset = Chairing.objects.filter(is_removed=False)
+    service = services.remove_chairing
 
 
-def name_ward_side(request: HttpRequest, pk: int) -> HttpResponse:
-    """区側の出席者; before anybody is named, those of the agenda are offered."""
-    meeting = find_meeting(request, "name_ward_side", pk)
-    named = list(meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True))
-    form = WardSideForm(request.POST or None, initial={"titles": "\n".join(named or _offered(meeting))})
-    service = partial(services.name_ward_side, meeting)
-    return _step(request, meeting, form, "区側の出席者", "保存", service)
+class NameWardSideView(MeetingFormView):
+    form_class = WardSideForm
+    service = services.name_ward_side
+    heading = "区側の出席者"
+    section = SECTION
+
+    def get_initial(self) -> dict[str, Any]:
+        """Before anybody is named, those of the agenda are offered."""
+        named = list(self.object.ward_attendees.filter(is_removed=False).values_list("title", flat=True))
+        return {"titles": "\n".join(named or _offered(self.object))}
 
 
 def _offered(meeting: Meeting) -> list[str]:
@@ -103,10 +115,10 @@ def _attendances(meeting: Meeting) -> list[Attendance]:
     return list(rows)
 
 
-def _page(request: HttpRequest, meeting: Meeting, form: AttendanceForm) -> HttpResponse:
+def _board(request: HttpRequest, meeting: Meeting, form: AttendanceForm) -> dict[str, Any]:
     needed, quorum_words = quorum_shown(meeting)
     seated = set(meeting.attendances.seated().values_list("pk", flat=True))
-    context: dict[str, Any] = {
+    return {
         **meeting_frame(meeting, request.user, SECTION),
         "form": form,
         "may": rules.allowed(request.user, _ACTIONS, meeting),
@@ -118,12 +130,3 @@ def _page(request: HttpRequest, meeting: Meeting, form: AttendanceForm) -> HttpR
         ),
         "ward_side": meeting.ward_attendees.filter(is_removed=False),
     }
-    return answer_form(request, "councils/attendance.html", context, invalid=form.is_bound)
-
-
-def _step(
-    request: HttpRequest, meeting: Meeting, form: Any, heading: str, button: str, service: Any, **context: Any
-) -> HttpResponse:
-    return answer_step(
-        request, meeting, form, heading=heading, button=button, service=service, section=SECTION, **context
-    )

@@ -1,157 +1,134 @@
 """要望・宿題のページ: who owes the council an answer until when."""
 
-from functools import partial
 from typing import Any
 
 from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.urls import reverse
-from django.utils import timezone
+from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common import exporting
-from common.exporting import Column
-from common.paging import page_of
-from common.templatetags.wording import wareki_dense
 from common.text import row_number
 from councils.forms.follow_ups import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
 from councils.models import FollowUp, FollowUpStatus, Utterance
 from councils.services import follow_ups as services
-from councils.views.steps import answer_step, find_meeting
+from councils.views.steps import (
+    MeetingFormView,
+)
 from organization import rules
-from records.views.framing import list_frame
+from web.columns import Column, state_column
+from web.filters import ChipFilter, SearchFilter, SelectFilter
+from web.lists import ListView
+from web.routes import link_to
 
-SECTION = "view_meeting"
 LATE = "late"
-COLUMNS = [
-    Column("内容", lambda row: row.task),
-    Column("種類", lambda row: row.get_kind_display()),
-    Column("出た会議", lambda row: str(row.meeting)),
-    Column("所管課", lambda row: row.department.full_name if row.department else "（未定）"),
-    Column("期限", lambda row: wareki_dense(row.due_on)),
-    Column("状態", lambda row: row.get_status_display()),
-]
+_FOLLOW_UPS = FollowUp.objects.select_related(
+    "meeting__body", "meeting__term", "department__parent__parent", "utterance", "item", "reported_at__body"
+)
 _ACTIONS = ["edit_followup", "answer_followup", "report_followup", "drop_followup"]
 
 
-@require_GET
-def followup_list(request: HttpRequest) -> HttpResponse:
-    """要望・宿題の一覧, those of the newest meeting first; by state, late ones, or a word."""
-    rows = rules.permitted(FollowUp.objects.all(), request.user, "view_followup")
-    status, word = request.GET.get("status", ""), request.GET.get("q", "")
-    today = timezone.localdate()
-    if status == LATE:
-        rows = rows.filter(status=FollowUpStatus.OPEN, due_on__lt=today)
-    elif status in FollowUpStatus.values:
-        rows = rows.filter(status=status)
-    if (department := row_number(request.GET.get("department", ""))) is not None:
-        rows = rows.filter(department=department)
-    if word:
-        rows = rows.filter(Q(task__contains=word) | Q(passage__contains=word) | Q(department__name__contains=word))
-    rows = rows.select_related("meeting__body", "department__parent__parent").order_by("-meeting__held_on", "-pk")
-    if exporting.asked(request):
-        return exporting.answer(request, exporting.of("要望・宿題", COLUMNS, rows.iterator(), today), rows)
-    page = page_of(request, rows)
-    choices = [*FollowUpStatus.choices, (LATE, "期限を過ぎたもの")]
-    frame = list_frame("要望・宿題", page, caption="要望・宿題の一覧。新しい会議の順。") | {
-        "search": {"name": "q", "label": "内容、発言、所管課から探す", "value": word},
-        "selects": [
-            {
-                "name": "status",
-                "label": "状態",
-                "all": "すべての状態",
-                "options": [(value, label, value == status) for value, label in choices],
-            }
-        ],
-        "keep": [("department", department)] if department else [],
-        "clear_url": "?" if status or word or department else "",
-        **exporting.offer(request, COLUMNS),
-    }
-    context = {
-        "list": frame,
-        "columns": [column.label for column in COLUMNS],
-        "rows": [(row, [column.value(row) for column in COLUMNS[1:]]) for row in page.rows],
-    }
-    return render(request, "councils/followup_list.html", context)
+class DepartmentKeyFilter(ChipFilter):
+    """The department that a link names: kept while searching, but not shown."""
+
+    def clean(self, text: str, view: Any) -> int | None:
+        return row_number(text)
+
+
+class FollowupListView(ListView):
+    title = "要望・宿題"
+    caption = "要望・宿題の一覧。新しい会議の順。"
+    queryset = FollowUp.objects.select_related("meeting__body", "department__parent")
+    ordering = ["-meeting__held_on", "-pk"]
+    only = [
+        "task", "kind", "due_on", "status", "meeting__series", "meeting__number", "meeting__body__short_name",
+        "department__name", "department__kind", "department__parent__name", "department__parent__kind",
+    ]  # fmt: skip
+    columns = [
+        Column("内容", "task", link=link_to("view_followup")),
+        Column("種類", "get_kind_display"),
+        Column("出た会議", "meeting"),
+        Column("所管課", lambda row: row.department.full_name if row.department else "（未定）"),
+        Column("期限", "due_on"),
+        state_column(),
+    ]
+    filters = [
+        SearchFilter(label="内容、発言、所管課から探す"),
+        SelectFilter("status", "状態", [*FollowUpStatus.choices, (LATE, "期限を過ぎたもの")]),
+        DepartmentKeyFilter("department"),
+    ]
+
+    def filter_q(self, rows: Any, word: str) -> Any:
+        return rows.filter(Q(task__contains=word) | Q(passage__contains=word) | Q(department__name__contains=word))
+
+    def filter_status(self, rows: Any, status: str) -> Any:
+        if status == LATE:
+            return rows.filter(status=FollowUpStatus.OPEN, due_on__lt=self.today)
+        return rows.filter(status=status)
 
 
 @require_GET
 def view_followup(request: HttpRequest, pk: int) -> HttpResponse:
     """要望・宿題."""
-    row = _find(request, "view_followup", pk)
+    row = rules.find(_FOLLOW_UPS, request.user, "view_followup", pk=pk)
     context = {"row": row, "may": rules.allowed(request.user, _ACTIONS, row)}
     return render(request, "councils/followup.html", context)
 
 
-def create_followup(request: HttpRequest, pk: int) -> HttpResponse:
-    """要望・宿題の登録; `?utterance=` takes the words from what was said."""
-    meeting = find_meeting(request, "create_followup", pk)
-    number = row_number(request.GET.get("utterance", ""))
-    said = Utterance.objects.filter(minutes__meeting=meeting, is_removed=False)
-    utterance = said.filter(pk=number).first()
-    initial: dict[str, Any] = {"passage": utterance.text} if utterance else {}
-    form = CreateFollowUpForm(request.POST or None, initial=initial)
-    service = partial(services.create_followup, meeting, utterance=utterance)
-    return answer_step(
-        request,
-        meeting,
-        form,
-        heading="要望・宿題の登録",
-        button="登録する",
-        service=service,
-        section=SECTION,
-        done=_page_of,
-    )
+class CreateFollowupView(MeetingFormView):
+    form_class = CreateFollowUpForm
+    service = services.create_followup
+    heading = "要望・宿題の登録"
+    submit_label = "登録する"
+
+    @cached_property
+    def utterance(self) -> Utterance | None:
+        """`?utterance=` takes the words from what was said."""
+        said = Utterance.objects.filter(minutes__meeting=self.object, is_removed=False)
+        return said.filter(pk=row_number(self.request.GET.get("utterance", ""))).first()
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"passage": self.utterance.text} if self.utterance else {}
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(utterance=self.utterance, **form.cleaned_data)
+
+    def get_success_url(self, result: Any) -> Any:
+        return result
 
 
-def edit_followup(request: HttpRequest, pk: int) -> HttpResponse:
-    """要望・宿題の編集."""
-    row = _find(request, "edit_followup", pk)
-    form = EditFollowUpForm(request.POST or None, initial=EditFollowUpForm.of(row))
-    return _step(request, row, form, "要望・宿題の編集", "保存", services.edit_followup)
+class FollowupFormView(MeetingFormView):
+    queryset = _FOLLOW_UPS
+    explanation = "{object.task}"
+
+    def get_success_url(self, result: Any) -> Any:
+        return result
 
 
-def answer_followup(request: HttpRequest, pk: int) -> HttpResponse:
-    """回答."""
-    row = _find(request, "answer_followup", pk)
-    form = AnswerForm(request.POST or None, initial=AnswerForm.of(row))
-    return _step(request, row, form, "要望・宿題への回答", "回答する", services.answer_followup)
+class EditFollowupView(FollowupFormView):
+    form_class = EditFollowUpForm
+    service = services.edit_followup
+    heading = "要望・宿題の編集"
 
 
-def report_followup(request: HttpRequest, pk: int) -> HttpResponse:
-    """審議会への報告."""
-    row = _find(request, "report_followup", pk)
-    form = ReportForm(request.POST or None, row=row)
-    return _step(request, row, form, "審議会への報告", "報告済にする", services.report_followup)
+class AnswerFollowupView(FollowupFormView):
+    form_class = AnswerForm
+    service = services.answer_followup
+    heading = "要望・宿題への回答"
+    submit_label = "回答する"
 
 
-def drop_followup(request: HttpRequest, pk: int) -> HttpResponse:
-    """対応しない."""
-    row = _find(request, "drop_followup", pk)
-    return _step(request, row, DropForm(request.POST or None), "対応しない", "対応しない", services.drop_followup)
+class ReportFollowupView(FollowupFormView):
+    form_class = ReportForm
+    service = services.report_followup
+    heading = "審議会への報告"
+    submit_label = "報告済にする"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"row": self.object}
 
 
-def _page_of(row: FollowUp) -> str:
-    return reverse("view_followup", args=[row.pk])
-
-
-def _find(request: HttpRequest, action: str, pk: int) -> FollowUp:
-    rows = FollowUp.objects.select_related(
-        "meeting__body", "meeting__term", "department__parent__parent", "utterance", "item", "reported_at__body"
-    )
-    return rules.find(rows, request.user, action, pk=pk)
-
-
-def _step(request: HttpRequest, row: FollowUp, form: Any, heading: str, button: str, service: Any) -> HttpResponse:
-    return answer_step(
-        request,
-        row.meeting,
-        form,
-        heading=heading,
-        button=button,
-        service=partial(service, row),
-        section=SECTION,
-        done=_page_of,
-        about=row.task,
-    )
+class DropFollowupView(FollowupFormView):
+    form_class = DropForm
+    service = services.drop_followup
+    submit_label = "対応しない"

@@ -3,20 +3,15 @@
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db.models import Exists, Max, Min, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils import timezone
-from django.views.decorators.http import require_GET, require_POST
+from django.utils.functional import cached_property
+from django.views.decorators.http import require_GET
 
-from common import exporting, fiscal_year
-from common.exporting import Column
-from common.paging import page_of
-from common.templatetags.wording import wareki_dense
-from common.text import row_number
-from common.views import answer_form, go_to
+from common import fiscal_year
 from councils import agenda
 from councils.forms.meetings import (
     CancelMeetingForm,
@@ -39,105 +34,80 @@ from councils.quorum import members_present, quorum_shown
 from councils.readiness import UNDER_WAY, remarks
 from councils.sections import meeting_frame
 from councils.services import meetings as services
-from councils.services.convening import convene_meeting as convene
+from councils.services.convening import convene_meeting
 from councils.sheets.convocation import CODE
-from councils.views.steps import answer_step, find_meeting
-from history.conflicts import tell
-from history.errors import DomainError
+from councils.views.steps import (
+    MeetingActionView,
+    MeetingFormView,
+    find_meeting,
+)
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
-from records.views.framing import list_frame, select_box
+from web.columns import DATE, Column, state_column
+from web.editing import ServiceFormView
+from web.filters import SearchFilter, SelectFilter
+from web.lists import ListView
+from web.routes import link_to
 
-COLUMNS = [
-    Column("会議", str),
-    Column("審議体", lambda meeting: meeting.body.name),
-    Column("開催日", lambda meeting: wareki_dense(meeting.held_on)),
-    Column("場所", lambda meeting: meeting.place),
-    Column("状態", lambda meeting: meeting.get_status_display()),
-    Column("要録", lambda meeting: minutes_words(meeting)),
-]
 _ACTIONS = ["edit_meeting", "convene_meeting", "open_meeting", "close_meeting", "cancel_meeting"]
 
 
-def minutes_words(meeting: Meeting) -> str:
-    """会議要録の状態, or that there is none."""
-    return meeting.minutes.get_status_display() if hasattr(meeting, "minutes") else "なし"
+class MeetingListView(ListView):
+    template_name = "councils/meeting_list.html"
+    title = "審議会の会議"
+    caption = "会議の一覧。新しい順。"
+    queryset = Meeting.objects.select_related("body", "minutes")
+    ordering = ["-held_on", "-pk"]
+    only = ["series", "number", "held_on", "place", "status", "body__name", "body__short_name", "minutes__status"]
+    columns = [
+        Column("会議", str, link=link_to("view_meeting")),
+        Column("審議体", "body.name"),
+        Column("開催日", "held_on", DATE),
+        Column("場所", "place"),
+        state_column(),
+        Column("要録", lambda row: row.minutes.get_status_display() if hasattr(row, "minutes") else "なし"),
+    ]
+    filters = [
+        SearchFilter(label="場所と議題から探す"),
+        SelectFilter("body", "審議体", field="body__key"),
+        SelectFilter("year", "年度"),
+        SelectFilter("status", "状態", MeetingStatus.choices),
+        SelectFilter("term", "期"),
+    ]
+    create = ("create_meeting", "会議を登録する")
 
+    @cached_property
+    def terms(self) -> list[Any]:
+        """One statement for three boxes: each body with its 期, latest first, and the days of its meetings."""
+        rows = Body.objects.order_by("pk", "-terms__number").values_list("key", "short_name", "terms", "terms__number")
+        return list(rows.annotate(first=Min("meetings__held_on"), last=Max("meetings__held_on")))
 
-@require_GET
-def meeting_list(request: HttpRequest) -> HttpResponse:
-    """会議の一覧, newest first: of one body, in one state, by a word of its place or agenda."""
-    rows = rules.permitted(Meeting.objects.all(), request.user, "view_meeting")
-    body, term, year, status, word = (request.GET.get(name, "") for name in ("body", "term", "year", "status", "q"))
-    if body:
-        rows = rows.filter(body__key=body)
-    if (term_key := row_number(term)) is not None:
-        rows = rows.filter(term=term_key)
-    offered = _offered()
-    if year in dict(offered["year"]):
-        rows = rows.filter(held_on__range=(fiscal_year.first_day(int(year)), fiscal_year.last_day(int(year))))
-    if status in MeetingStatus.values:
-        rows = rows.filter(status=status)
-    if word:
+    def body_choices(self) -> Any:
+        return {key: name for key, name, *_ in self.terms}.items()
+
+    def term_choices(self) -> Any:
+        return [(term, f"{name}　第{number}期") for _, name, term, number, *_ in self.terms if term is not None]
+
+    def year_choices(self) -> Any:
+        spans = [range(fiscal_year.of(first), fiscal_year.of(last) + 1) for *_, first, last in self.terms if first]
+        return [(year, fiscal_year.label(year)) for year in sorted(set().union(*spans), reverse=True)]
+
+    def filter_year(self, rows: Any, year: str) -> Any:
+        return rows.filter(held_on__range=(fiscal_year.first_day(int(year)), fiscal_year.last_day(int(year))))
+
+    def filter_q(self, rows: Any, word: str) -> Any:
         item = AgendaItem.objects.filter(meeting=OuterRef("pk"), is_removed=False, title__contains=word)
-        rows = rows.filter(Q(place__contains=word) | Exists(item.order_by()))
-    rows = rows.select_related("body", "term", "minutes").order_by("-held_on", "-pk")
-    if exporting.asked(request):
-        export = exporting.of("審議会の会議", COLUMNS, rows.iterator(), timezone.localdate())
-        return exporting.answer(request, export, rows)
-    page = page_of(request, rows)
-    frame = list_frame("審議会の会議", page, caption="会議の一覧。新しい順。") | {
-        "search": {"name": "q", "label": "場所と議題から探す", "value": word},
-        "selects": [
-            select_box("body", "審議体", offered["body"], body),
-            select_box("year", "年度", offered["year"], year),
-            select_box("status", "状態", MeetingStatus.choices, status),
-            select_box("term", "期", offered["term"], term),
-        ],
-        "clear_url": "?" if body or term or year or status or word else "",
-        **exporting.offer(request, COLUMNS),
-    }
-    context = {
-        "list": frame,
-        "rows": [(meeting, minutes_words(meeting)) for meeting in page.rows],
-        "may_create": rules.may(request.user, "create_meeting"),
-        "may_import": rules.may(request.user, "import_minutes"),
-    }
-    return render(request, "councils/meeting_list.html", context)
+        return rows.filter(Q(place__contains=word) | Exists(item.order_by()))
 
 
-def _offered() -> dict[str, list[tuple[str, str]]]:
-    """What the boxes offer: the bodies, their 期 (latest first), and the 年度 with meetings."""
-    rows = list(
-        Body.objects.order_by("pk", "-terms__number")
-        .values_list("key", "short_name", "terms", "terms__number")
-        .annotate(first=Min("meetings__held_on"), last=Max("meetings__held_on"))
-    )
-    years = {
-        year
-        for *_, first, last in rows
-        if first is not None
-        for year in range(fiscal_year.of(first), fiscal_year.of(last) + 1)
-    }
-    return {
-        "body": list({key: (key, name) for key, name, *_ in rows}.values()),
-        "term": [(str(term), f"{name}　第{number}期") for _, name, term, number, *_ in rows if term is not None],
-        "year": [(str(year), fiscal_year.label(year)) for year in sorted(years, reverse=True)],
-    }
-
-
-def create_meeting(request: HttpRequest) -> HttpResponse:
-    """会議の登録."""
-    form = CreateMeetingForm(request.POST or None)
-    if form.is_bound and form.is_valid():
-        try:
-            meeting = services.create_meeting(**form.arguments(), actor=request.user)
-        except (DomainError, ValidationError) as refusal:
-            tell(form, refusal)
-        else:
-            return go_to(request, "view_meeting", pk=meeting.pk)
-    return answer_form(request, "councils/create_meeting.html", {"form": form}, invalid=form.is_bound)
+class CreateMeetingView(ServiceFormView):
+    form_class = CreateMeetingForm
+    service = services.create_meeting
+    heading = "会議の登録"
+    submit_label = "登録する"
+    list_page = ("審議会の会議", "meeting_list")
+    success_message = ""
 
 
 @require_GET
@@ -171,21 +141,22 @@ def _waiting(meeting: Meeting) -> QuerySet:
     return rows.select_related("meeting__body", "department__parent__parent")
 
 
-def edit_meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    """会議の編集."""
-    meeting = find_meeting(request, "edit_meeting", pk)
-    form = EditMeetingForm(request.POST or None, initial=EditMeetingForm.of(meeting))
-    return _step(request, meeting, form, "会議の編集", "保存", partial(services.edit_meeting, meeting))
+class EditMeetingView(MeetingFormView):
+    form_class = EditMeetingForm
+    service = services.edit_meeting
+    heading = "会議の編集"
 
 
-def convene_meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    """招集: the 開催通知 goes out."""
-    meeting = find_meeting(request, "convene_meeting", pk)
-    notice = Convocation.objects.filter(meeting=meeting).first()
-    shown = {"text": notice.text, "reply_by": notice.reply_by} if notice else {}
-    form = ConveneForm(request.POST or None, initial=shown)
-    about = "開催通知のPDFをつくり、そのまま保管します。送りなおすと、新しい通知に置きかわります。"
-    return _step(request, meeting, form, "会議の招集", "開催通知をつくる", partial(convene, meeting), about=about)
+class ConveneMeetingView(MeetingFormView):
+    form_class = ConveneForm
+    service = convene_meeting
+    heading = "会議の招集"
+    submit_label = "開催通知をつくる"
+    explanation = "開催通知のPDFをつくり、そのまま保管します。送りなおすと、新しい通知に置きかわります。"
+
+    def get_initial(self) -> dict[str, Any]:
+        notice = Convocation.objects.filter(meeting=self.object).first()
+        return {"text": notice.text, "reply_by": notice.reply_by} if notice else {}
 
 
 @require_GET
@@ -201,41 +172,28 @@ def print_convocation(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
-@require_POST
-def open_meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    """開会."""
-    meeting = find_meeting(request, "open_meeting", pk)
-    try:
-        services.open_meeting(meeting, actor=request.user)
-    except DomainError as refusal:
-        messages.error(request, str(refusal))
-        return go_to(request, "view_meeting", pk=pk)
-    messages.success(request, "開会しました。")
-    return go_to(request, "run_meeting", pk=pk)
+class OpenMeetingView(MeetingActionView):
+    service = services.open_meeting
+    success_message = "開会しました。"
+
+    def get_success_url(self, result: Any) -> Any:
+        return reverse("run_meeting", args=[self.object.pk])
 
 
-def close_meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    """閉会."""
-    meeting = find_meeting(request, "close_meeting", pk)
-    now = timezone.localtime().time().replace(second=0, microsecond=0)
-    shown = {"starts_at": meeting.starts_at, "ends_at": now, "observers": meeting.observers}
-    form = CloseMeetingForm(request.POST or None, initial=shown)
-    return _step(request, meeting, form, "閉会", "閉会する", partial(services.close_meeting, meeting))
+class CloseMeetingView(MeetingFormView):
+    form_class = CloseMeetingForm
+    service = services.close_meeting
+    heading = "閉会"
+    submit_label = "閉会する"
+
+    def get_initial(self) -> dict[str, Any]:
+        now = timezone.localtime().time().replace(second=0, microsecond=0)
+        return {"starts_at": self.object.starts_at, "ends_at": now, "observers": self.object.observers}
 
 
-def cancel_meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    """中止."""
-    meeting = find_meeting(request, "cancel_meeting", pk)
-    form = CancelMeetingForm(request.POST or None)
-    about = "付議した案件は、ほかの会議を待つ案件にもどります。この回の番号は、つぎの会議で使えます。"
-    return _step(
-        request, meeting, form, "会議の中止", "中止する", partial(services.cancel_meeting, meeting), about=about
-    )
-
-
-def _step(
-    request: HttpRequest, meeting: Meeting, form: Any, heading: str, button: str, service: Any, **context: Any
-) -> HttpResponse:
-    return answer_step(
-        request, meeting, form, heading=heading, button=button, service=service, section="view_meeting", **context
-    )
+class CancelMeetingView(MeetingFormView):
+    form_class = CancelMeetingForm
+    service = services.cancel_meeting
+    heading = "会議の中止"
+    submit_label = "中止する"
+    explanation = "付議した案件は、ほかの会議を待つ案件にもどります。この回の番号は、つぎの会議で使えます。"

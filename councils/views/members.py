@@ -1,22 +1,16 @@
 """委員のページ: who sits in the bodies on a day, in which office, and one member over all terms."""
 
-from collections.abc import Callable
 from datetime import date
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db.models import Prefetch
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
-from django.views.decorators.http import require_GET, require_POST
+from django.urls import reverse
+from django.views.decorators.http import require_GET
 
-from common import exporting
-from common.exporting import Column
 from common.paging import page_of
 from common.templatetags.wording import wareki_dense
-from common.views import answer_form, as_of, go_to
-from common.wareki import format_date
 from councils.forms.members import (
     AppointAllForm,
     AppointForm,
@@ -27,24 +21,20 @@ from councils.forms.members import (
 )
 from councils.models import Appointment, Attendance, Body, Member, OfficeHolding
 from councils.services import members as services
-from history import conflicts
-from history.conflicts import tell
-from history.errors import DomainError, StaleEdit
+from councils.views.steps import (
+    StepView,
+)
 from organization import rules
-from records.views.framing import list_frame
+from web.columns import Column
+from web.editing import ActionView, ServiceView
+from web.filters import SelectFilter
+from web.lists import ListView
+from web.routes import link_to
 
 UNKNOWN = "不明"
 SECTION = "view_member"
+_OFFICES = OfficeHolding.objects.filter(is_removed=False).select_related("appointment__member", "appointment__term")
 _ACTIONS = ["edit_appointment", "hold_office", "edit_office", "remove_office"]
-COLUMNS = [
-    Column("委員", lambda row: row.member.surname + row.member.bracketed),
-    Column("名", lambda row: row.member.given_name or UNKNOWN),
-    Column("審議体", lambda row: row.term.body.short_name),
-    Column("期", lambda row: str(row.term)),
-    Column("区分", lambda row: row.get_category_display() or UNKNOWN),
-    Column("役職", lambda row: offices(row)),
-    Column("委嘱の期間", lambda row: period(row.first_day, row.last_day)),
-]
 
 
 def offices(row: Appointment) -> str:
@@ -57,41 +47,34 @@ def period(first: date | None, last: date | None) -> str:
     return f"{wareki_dense(first) if first else UNKNOWN}〜{wareki_dense(last) if last else UNKNOWN}"
 
 
-@require_GET
-def member_list(request: HttpRequest) -> HttpResponse:
-    """名簿 on a day: of all bodies or one."""
-    asked = as_of(request)
-    body = request.GET.get("body", "")
-    rows = Appointment.objects.as_of(asked.day)
-    if body:
-        rows = rows.filter(term__body__key=body)
-    held = Prefetch("offices", OfficeHolding.objects.as_of(asked.day), to_attr="held")
-    rows = rows.select_related("member", "term__body").prefetch_related(held)
-    rows = rows.order_by("term__body", "term__number", "position", "pk")
-    if exporting.asked(request):
-        return exporting.answer(request, exporting.of("委員", COLUMNS, rows.iterator(100), asked.day), rows)
-    page = page_of(request, rows)
-    caption = f"{format_date(asked.day, 'long')}の委員の名簿。審議体、期、名簿の順。"
-    frame = list_frame("委員", page, caption=caption, unit="人") | {
-        "as_of": asked,
-        "selects": [
-            {
-                "name": "body",
-                "label": "審議体",
-                "all": "すべての審議体",
-                "options": [(one.key, one.short_name, one.key == body) for one in Body.objects.all()],
-            }
-        ],
-        **exporting.offer(request, COLUMNS),
-    }
-    context = {
-        "list": frame,
-        "rows": [(row, [column.value(row) for column in COLUMNS[1:]]) for row in page.rows],
-        "columns": [column.label for column in COLUMNS],
-        "may_appoint": rules.may(request.user, "appoint_member"),
-        "may_begin": rules.may(request.user, "begin_term"),
-    }
-    return render(request, "councils/member_list.html", context)
+class MemberListView(ListView):
+    template_name = "councils/member_list.html"
+    title = "委員"
+    caption = "{day}の委員の名簿。審議体、期、名簿の順。"
+    unit = "人"
+    ordering = ["term__body", "term__number", "position", "pk"]
+    columns = [
+        Column(
+            "委員", lambda row: row.member.surname + row.member.bracketed, "nowrap", link=link_to(SECTION, "member_id")
+        ),
+        Column("名", lambda row: row.member.given_name or UNKNOWN),
+        Column("審議体", "term.body.short_name"),
+        Column("期", "term"),
+        Column("区分", lambda row: row.get_category_display() or UNKNOWN),
+        Column("役職", offices),
+        Column("委嘱の期間", lambda row: period(row.first_day, row.last_day)),
+    ]
+    filters = [SelectFilter("body", "審議体", field="term__body__key")]
+    has_as_of = True
+    clearable = False
+    create = ("appoint_member", "委員を加える")
+
+    def get_queryset(self) -> Any:
+        held = Prefetch("offices", OfficeHolding.objects.as_of(self.day), to_attr="held")
+        return Appointment.objects.as_of(self.day).select_related("member", "term__body").prefetch_related(held)
+
+    def body_choices(self) -> Any:
+        return Body.objects.values_list("key", "short_name")
 
 
 @require_GET
@@ -114,103 +97,78 @@ def view_member(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "councils/member.html", context)
 
 
-def begin_term(request: HttpRequest) -> HttpResponse:
-    """期の登録."""
-    return _step(request, TermForm(request.POST or None), "期の登録", "登録する", services.begin_term)
+class RosterFormView(StepView):
+    list_page = ("委員", "member_list")
+    success_url = "member_list"
 
 
-def appoint_member(request: HttpRequest) -> HttpResponse:
-    """委嘱."""
-    return _step(request, AppointForm(request.POST or None), "委員の委嘱", "名簿に加える", services.appoint)
+class BeginTermView(RosterFormView):
+    form_class = TermForm
+    service = services.begin_term
+    heading = "期の登録"
+    submit_label = "登録する"
 
 
-def appoint_members(request: HttpRequest) -> HttpResponse:
-    """名簿の委嘱: all members of a term at once."""
-    form = AppointAllForm(request.POST or None)
-    return _step(request, form, "名簿による委嘱", "名簿に加える", services.appoint_members)
+class AppointMemberView(RosterFormView):
+    form_class = AppointForm
+    service = services.appoint
+    heading = "委員の委嘱"
+    submit_label = "名簿に加える"
 
 
-def edit_appointment(request: HttpRequest, pk: int) -> HttpResponse:
-    """委嘱の編集."""
-    row = _find(request, "edit_appointment", pk)
-    form = EditAppointmentForm(request.POST or None, initial=EditAppointmentForm.of(row))
-
-    def service(**given: Any) -> object:
-        return services.edit_appointment(row, **given)
-
-    return _step(request, form, f"{row}の委嘱", "保存", service, row)
+class AppointMembersView(RosterFormView):
+    form_class = AppointAllForm
+    service = services.appoint_members
+    heading = "名簿による委嘱"
+    submit_label = "名簿に加える"
 
 
-def hold_office(request: HttpRequest, pk: int) -> HttpResponse:
-    """役職の就任."""
-    row = _find(request, "hold_office", pk)
+class SeatMixin(ServiceView):
+    """About a seat or an office in it, for whoever has the action at all; back to the member's page."""
 
-    def service(**given: Any) -> object:
-        return services.hold_office(row, **given)
+    queryset = Appointment.objects.select_related("member", "term__body")
 
-    return _step(request, OfficeForm(request.POST or None), f"{row}の役職", "記入する", service, row)
+    def get_object(self) -> Any:
+        return get_object_or_404(self.queryset, pk=self.kwargs["pk"])
 
+    @property
+    def subject(self) -> Member:
+        return (self.object.appointment if isinstance(self.object, OfficeHolding) else self.object).member
 
-def edit_office(request: HttpRequest, pk: int) -> HttpResponse:
-    """役職の編集."""
-    row = _office(request, "edit_office", pk)
-    form = EditOfficeForm(request.POST or None, initial=EditOfficeForm.of(row))
-
-    def service(**given: Any) -> object:
-        return services.edit_office(row, **given)
-
-    return _step(request, form, f"{row.appointment}の役職", "保存", service, row.appointment)
+    def get_back_url(self) -> str:
+        return reverse(SECTION, args=[self.subject.pk])
 
 
-@require_POST
-def remove_office(request: HttpRequest, pk: int) -> HttpResponse:
-    """役職の取消し."""
-    row = _office(request, "remove_office", pk)
-    services.remove_office(row, actor=request.user)
-    messages.success(request, f"{row}を取り消しました。")
-    return go_to(request, SECTION, pk=row.appointment.member_id)
+class SeatFormView(SeatMixin, StepView):
+    def get_breadcrumbs(self) -> list[str]:
+        return ["委員", reverse("member_list"), str(self.subject), self.get_back_url()]
+
+
+class EditAppointmentView(SeatFormView):
+    form_class = EditAppointmentForm
+    service = services.edit_appointment
+    heading = "{object}の委嘱"
+
+
+class HoldOfficeView(SeatFormView):
+    form_class = OfficeForm
+    service = services.hold_office
+    heading = "{object}の役職"
+    submit_label = "記入する"
+
+
+class EditOfficeView(SeatFormView):
+    form_class = EditOfficeForm
+    service = services.edit_office
+    heading = "{object.appointment}の役職"
+    queryset = _OFFICES
+
+
+class RemoveOfficeView(SeatMixin, ActionView):
+    queryset = _OFFICES
+    service = services.remove_office
+    success_message = "{object}を取り消しました。"
 
 
 def _office_period(holding: OfficeHolding, seat: Appointment) -> str:
     return period(holding.starts_on or seat.first_day, holding.ends_on or seat.last_day)
-
-
-def _find(request: HttpRequest, action: str, pk: int) -> Appointment:
-    rules.require_action(request.user, action)
-    return get_object_or_404(Appointment.objects.select_related("member", "term__body"), pk=pk)
-
-
-def _office(request: HttpRequest, action: str, pk: int) -> OfficeHolding:
-    rules.require_action(request.user, action)
-    rows = OfficeHolding.objects.filter(is_removed=False).select_related("appointment__member", "appointment__term")
-    return get_object_or_404(rows, pk=pk)
-
-
-def _step(
-    request: HttpRequest,
-    form: Any,
-    heading: str,
-    button: str,
-    service: Callable[..., object],
-    seat: Appointment | None = None,
-) -> HttpResponse:
-    """One form about members; back to the page of the member of `seat`, else to the list."""
-    differences: list[conflicts.Difference] = []
-    if form.is_bound and form.is_valid():
-        try:
-            service(actor=request.user, **form.cleaned_data)
-        except StaleEdit as stale:
-            differences = conflicts.refuse_form(form, stale, conflicts.reopened(form, form.of(stale.current)))
-        except (DomainError, ValidationError) as refusal:
-            tell(form, refusal)
-        else:
-            messages.success(request, f"保存しました（{heading}）。")
-            return go_to(request, SECTION, pk=seat.member_id) if seat else go_to(request, "member_list")
-    context = {
-        "form": form,
-        "heading": heading,
-        "button": button,
-        "member": seat and seat.member,
-        "differences": differences,
-    }
-    return answer_form(request, "councils/member_form.html", context, invalid=form.is_bound)

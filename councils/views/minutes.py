@@ -3,12 +3,12 @@
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.utils import timezone
-from django.views.decorators.http import require_GET, require_POST
+from django.utils.functional import cached_property
+from django.views.decorators.http import require_GET
 
 from common.text import row_number
 from common.views import go_to
@@ -18,13 +18,18 @@ from councils.sections import meeting_frame
 from councils.services import minutes as services
 from councils.services import utterances
 from councils.sheets.minutes import CODE
-from councils.views.steps import answer_step, find_meeting
-from history.errors import DomainError
+from councils.views.steps import (
+    MeetingActionView,
+    MeetingFormView,
+    find_meeting,
+)
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
+from web.editing import ActionView, ServiceView
 
 SECTION = "meeting_minutes"
+_MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from")
 _ACTIONS = [
     "edit_minutes",
     "add_utterance",
@@ -52,17 +57,18 @@ def meeting_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "councils/no_minutes.html", context)
 
 
-@require_POST
-def begin_minutes(request: HttpRequest, pk: int) -> HttpResponse:
-    """会議要録の作成."""
-    minutes = services.begin_minutes(find_meeting(request, "begin_minutes", pk), actor=request.user)
-    return go_to(request, "view_minutes", pk=minutes.pk)
+class BeginMinutesView(MeetingActionView):
+    section = SECTION
+    service = services.begin_minutes
+
+    def get_success_url(self, result: Any) -> Any:
+        return result
 
 
 @require_GET
 def view_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録: as the sheet for who reads, utterance by utterance for who writes."""
-    minutes = _find(request, "view_minutes", pk)
+    minutes = rules.find(_MINUTES, request.user, "view_minutes", pk=pk)
     may = rules.allowed(request.user, _ACTIONS, minutes)
     may_note = rules.may_on(request.user, "create_followup", minutes.meeting)
     context: dict[str, Any] = {
@@ -84,7 +90,7 @@ def view_minutes(request: HttpRequest, pk: int) -> HttpResponse:
 @require_GET
 def print_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録の印刷."""
-    minutes = _find(request, "print_minutes", pk)
+    minutes = rules.find(_MINUTES, request.user, "print_minutes", pk=pk)
     return answer_pdf(
         request,
         partial(output.print_one, sheets.get(CODE), minutes, timezone.localdate()),
@@ -94,139 +100,132 @@ def print_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
-def edit_minutes(request: HttpRequest, pk: int) -> HttpResponse:
-    """見出しの編集."""
-    minutes = _find(request, "edit_minutes", pk)
-    form = HeadingsForm(request.POST or None, instance=minutes)
-    service = partial(services.edit_minutes, Minutes.objects.get(pk=pk))
-    return _step(request, minutes, form, "要録の見出し", "保存", service)
+class MinutesFormView(MeetingFormView):
+    section = SECTION
+    queryset = _MINUTES
+
+    def get_success_url(self, result: Any) -> Any:
+        return self.object
 
 
-def add_utterance(request: HttpRequest, pk: int) -> HttpResponse:
-    """発言の追加, behind the one that `?after=` names."""
-    minutes = _find(request, "add_utterance", pk)
-    number = row_number(request.GET.get("after", ""))
-    after = minutes.utterances.filter(is_removed=False, pk=number).first()
-    before = after or minutes.utterances.filter(is_removed=False).last()
-    initial = {"item": before.item} if before else {}
-    form = AddUtteranceForm(request.POST or None, minutes=minutes, initial=initial)
-    service = partial(utterances.add_utterance, minutes, after=after)
-    about = f"（{after.speaker}）{after.text[:60]}… のつぎに加えます。" if after else "いちばん後に加えます。"
-    return _step(request, minutes, form, "発言の追加", "加える", service, about=about, at_row=True)
+class EditMinutesView(MinutesFormView):
+    form_class = HeadingsForm
+    service = services.edit_minutes
+    heading = "要録の見出し"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": self.object}
+
+    def get_service_row(self) -> Any:
+        """As saved: the form has written what was typed into its instance."""
+        return Minutes.objects.get(pk=self.object.pk)
 
 
-def edit_utterance(request: HttpRequest, pk: int) -> HttpResponse:
-    """発言の編集."""
-    utterance, minutes = _utterance(request, "edit_utterance", pk)
-    form = UtteranceForm(request.POST or None, minutes=minutes, initial=UtteranceForm.of(utterance))
-    return _step(
-        request, minutes, form, "発言の編集", "保存", partial(utterances.edit_utterance, utterance), at_row=True
-    )
+class AddUtteranceView(MinutesFormView):
+    form_class = AddUtteranceForm
+    service = utterances.add_utterance
+    heading = "発言の追加"
+    submit_label = "加える"
+
+    @cached_property
+    def after(self) -> Utterance | None:
+        """The one that `?after=` names."""
+        return self.object.utterances.filter(is_removed=False, pk=row_number(self.request.GET.get("after", ""))).first()
+
+    def get_explanation(self) -> str:
+        after = self.after
+        return f"（{after.speaker}）{after.text[:60]}… のつぎに加えます。" if after else "いちばん後に加えます。"
+
+    def get_initial(self) -> dict[str, Any]:
+        before = self.after or self.object.utterances.filter(is_removed=False).last()
+        return {"item": before.item} if before else {}
+
+    def form_options(self) -> dict[str, Any]:
+        return {"minutes": self.object}
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(after=self.after, **form.cleaned_data)
+
+    def get_success_url(self, result: Any) -> Any:
+        return _place_of(result)
 
 
-@require_POST
-def move_utterance(request: HttpRequest, pk: int) -> HttpResponse:
-    """発言の並べかえ, by one."""
-    utterance, minutes = _utterance(request, "move_utterance", pk)
-    utterances.move_utterance(utterance, up=request.POST.get("to") == "up", actor=request.user)
-    return go_to(request, f"{reverse('view_minutes', args=[minutes.pk])}#said-{pk}")
+class UtteranceMixin(ServiceView):
+    """About an utterance of a 要録 in sight."""
+
+    def get_object(self) -> Any:
+        utterance = get_object_or_404(Utterance.objects.filter(is_removed=False), pk=self.kwargs["pk"])
+        self.minutes = rules.find(_MINUTES, self.user, "view_minutes", pk=utterance.minutes_id)
+        self.meeting = self.minutes.meeting
+        self.find(Utterance.objects.all())
+        return utterance
+
+    @property
+    def subject(self) -> Minutes:
+        return self.minutes
 
 
-@require_POST
-def remove_utterance(request: HttpRequest, pk: int) -> HttpResponse:
-    """発言の削除."""
-    utterance, minutes = _utterance(request, "remove_utterance", pk)
-    utterances.remove_utterance(utterance, actor=request.user)
-    messages.success(request, f"（{utterance.speaker}）の発言を削除しました。経過は履歴に残ります。")
-    return go_to(request, "view_minutes", pk=minutes.pk)
+class EditUtteranceView(UtteranceMixin, MinutesFormView):
+    form_class = UtteranceForm
+    service = utterances.edit_utterance
+    heading = "発言の編集"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"minutes": self.minutes}
+
+    def get_success_url(self, result: Any) -> Any:
+        return _place_of(result)
 
 
-@require_POST
-def send_minutes(request: HttpRequest, pk: int) -> HttpResponse:
-    """案 → 確認中."""
-    minutes = _find(request, "send_minutes", pk)
-    try:
-        services.send_minutes(minutes, actor=request.user)
-    except DomainError as refusal:
-        messages.error(request, str(refusal))
-    else:
-        messages.success(request, "確認に回しました。")
-    return go_to(request, "view_minutes", pk=pk)
+class MoveUtteranceView(UtteranceMixin, ActionView):
+    service = utterances.move_utterance
+
+    def perform(self) -> Any:
+        return self.call_service(up=self.request.POST.get("to") == "up")
+
+    def get_success_url(self, result: Any) -> Any:
+        return _place_of(self.object)
 
 
-def settle_minutes(request: HttpRequest, pk: int) -> HttpResponse:
-    """確認中 → 確定; open marks need a reason to stay."""
-    minutes = _find(request, "settle_minutes", pk)
-    marks = services.marks_left(minutes)
-    about = f"確かめていない印が残っています：{'、'.join(marks)}" if marks else "確かめていない印は残っていません。"
-    if count := services.beside_closed(minutes):
-        about += (
-            f"　非公開の議題のあとに、議題を選んでいない発言が{count}件あります。確定して公開すると、だれでも読めます。"
-        )
-    form = SettleMinutesForm(request.POST or None)
-    service = partial(services.settle_minutes, minutes)
-    return _step(request, minutes, form, "要録の確定", "確定する", service, about=about)
+class RemoveUtteranceView(UtteranceMixin, ActionView):
+    service = utterances.remove_utterance
+    success_message = "（{object.speaker}）の発言を削除しました。経過は履歴に残ります。"
 
 
-@require_POST
-def publish_minutes(request: HttpRequest, pk: int) -> HttpResponse:
-    """確定 → 公開."""
-    minutes = _find(request, "publish_minutes", pk)
-    try:
-        services.publish_minutes(minutes, actor=request.user)
-    except DomainError as refusal:
-        messages.error(request, str(refusal))
-    else:
-        messages.success(request, "会議要録を公開しました。")
-    return go_to(request, "view_minutes", pk=pk)
+class SendMinutesView(ActionView):
+    queryset = _MINUTES
+    service = services.send_minutes
+    success_message = "確認に回しました。"
 
 
-def return_minutes(request: HttpRequest, pk: int) -> HttpResponse:
-    """案にもどす, with the reason."""
-    minutes = _find(request, "return_minutes", pk)
-    form = ReturnMinutesForm(request.POST or None)
-    service = partial(services.return_minutes, minutes)
-    return _step(request, minutes, form, "要録を案にもどす", "案にもどす", service)
+class SettleMinutesView(MinutesFormView):
+    form_class = SettleMinutesForm
+    service = services.settle_minutes
+    heading = "要録の確定"
+    submit_label = "確定する"
+
+    def get_explanation(self) -> str:
+        """Open marks need a reason to stay."""
+        marks = services.marks_left(self.object)
+        about = f"確かめていない印が残っています：{'、'.join(marks)}" if marks else "確かめていない印は残っていません。"
+        if count := services.beside_closed(self.object):
+            about += f"　非公開の議題のあとに、議題を選んでいない発言が{count}件あります。"
+            about += "確定して公開すると、だれでも読めます。"
+        return about
 
 
-def _step(
-    request: HttpRequest,
-    minutes: Minutes,
-    form: Any,
-    heading: str,
-    button: str,
-    service: Any,
-    *,
-    at_row: bool = False,
-    **context: Any,
-) -> HttpResponse:
-    """One form, one service, and back to the 要録 (to the utterance that was written, `at_row`)."""
-
-    def done(made: Any) -> str:
-        page = reverse("view_minutes", args=[minutes.pk])
-        return f"{page}#said-{made.pk}" if at_row else page
-
-    return answer_step(
-        request,
-        minutes.meeting,
-        form,
-        heading=heading,
-        button=button,
-        service=service,
-        section=SECTION,
-        done=done,
-        speakers=getattr(form, "speakers", None),
-        **context,
-    )
+class PublishMinutesView(ActionView):
+    queryset = _MINUTES
+    service = services.publish_minutes
+    success_message = "会議要録を公開しました。"
 
 
-def _find(request: HttpRequest, action: str, pk: int) -> Minutes:
-    rows = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from")
-    return rules.find(rows, request.user, action, pk=pk)
+class ReturnMinutesView(MinutesFormView):
+    form_class = ReturnMinutesForm
+    service = services.return_minutes
+    heading = "要録を案にもどす"
+    submit_label = "案にもどす"
 
 
-def _utterance(request: HttpRequest, action: str, pk: int) -> tuple[Utterance, Minutes]:
-    utterance = get_object_or_404(Utterance.objects.filter(is_removed=False), pk=pk)
-    minutes = _find(request, "view_minutes", utterance.minutes_id)
-    rules.find(Utterance.objects.all(), request.user, action, pk=pk)
-    return utterance, minutes
+def _place_of(utterance: Utterance) -> str:
+    return f"{reverse('view_minutes', args=[utterance.minutes_id])}#said-{utterance.pk}"

@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
@@ -15,10 +14,9 @@ from councils.models import Meeting, MeetingStatus, Minutes, Outcome
 from councils.quorum import members_present, quorum_shown
 from councils.sections import meeting_frame
 from councils.services import outcomes
-from councils.views.steps import find_meeting
-from history.conflicts import tell
-from history.errors import DomainError
+from councils.views.steps import MeetingFormView, find_meeting
 from organization import rules
+from web.refusals import refusals_in
 
 
 @dataclass(frozen=True)
@@ -36,15 +34,12 @@ class Row:
 
 def run_meeting(request: HttpRequest, pk: int) -> HttpResponse:
     """会議の進行: the items chosen get their vote and outcome together."""
-    meeting = _find(request, "run_meeting", pk)
+    meeting = find_meeting(request, "run_meeting", pk)
     form = _settle_form(request, meeting)
     if form.is_bound and form.is_valid():
         rules.require(request.user, "record_outcome", meeting)
-        try:
+        with refusals_in(form):
             outcomes.settle_items(meeting, form.chosen(), actor=request.user, **form.arguments())
-        except (DomainError, ValidationError) as refusal:
-            tell(form, refusal)
-        else:
             messages.success(request, "結果を記録しました。")
             return go_to(request, "run_meeting", pk=meeting.pk)
     return _page(request, meeting, form, BeginForm(parts=_open_parts(meeting), initial={"at": _moment(meeting)}))
@@ -52,40 +47,43 @@ def run_meeting(request: HttpRequest, pk: int) -> HttpResponse:
 
 def begin_items(request: HttpRequest, pk: int) -> HttpResponse:
     """審議に入る."""
-    meeting = _find(request, "begin_items", pk)
+    meeting = find_meeting(request, "begin_items", pk)
     form = BeginForm(request.POST or None, parts=_open_parts(meeting), initial={"at": _moment(meeting)})
     if form.is_bound and form.is_valid():
-        try:
+        with refusals_in(form):
             outcomes.begin_items(meeting, form.chosen(), at=form.cleaned_data["at"], actor=request.user)
-        except (DomainError, ValidationError) as refusal:
-            tell(form, refusal)
-        else:
             return go_to(request, "run_meeting", pk=meeting.pk)
     return _page(request, meeting, _settle_form(request, meeting, bound=False), form)
 
 
-def undo_outcome(request: HttpRequest, pk: int) -> HttpResponse:
-    """結果の訂正."""
-    rows = Outcome.objects.select_related("item__meeting__body", "item__consultation")
-    outcome = rules.find(rows, request.user, "undo_outcome", pk=pk)
-    meeting = outcome.item.meeting
-    form = UndoForm(request.POST or None)
-    if form.is_bound and form.is_valid():
-        try:
-            outcomes.undo_outcome(outcome, reason=form.cleaned_data["reason"], actor=request.user)
-        except (DomainError, ValidationError) as refusal:
-            tell(form, refusal)
-        else:
-            messages.success(request, "結果を取り消しました。正しい結果を記入してください。")
-            if Minutes.objects.filter(meeting=meeting).exists():
-                messages.warning(request, "この会議には会議要録があります。要録の採決と結果の行も直してください。")
-            return go_to(request, "run_meeting", pk=meeting.pk)
-    context = {"form": form, "outcome": outcome, **meeting_frame(meeting, request.user, "run_meeting")}
-    return answer_form(request, "councils/undo_outcome.html", context, invalid=form.is_bound)
+class UndoOutcomeView(MeetingFormView):
+    section = "run_meeting"
+    template_name = "councils/undo_outcome.html"
+    queryset = Outcome.objects.select_related("item__meeting__body", "item__consultation")
+    form_class = UndoForm
+    service = outcomes.undo_outcome
+    heading = "結果の訂正"
+    submit_label = "取り消す"
+    explanation = (
+        "「{object.item}」の結果「{object.phrase}」を取り消します。"
+        "案件の決定と、記録票に書き入れた審議会の日付・諮問番号も取り消します。"
+        "取り消したことと理由は、履歴に残ります。正しい結果は、そのあとで記入してください。"
+    )
+    is_destructive = True
+    success_message = "結果を取り消しました。正しい結果を記入してください。"
 
+    @property
+    def meeting(self) -> Meeting:
+        return self.object.item.meeting
 
-def _find(request: HttpRequest, action: str, pk: int) -> Meeting:
-    return find_meeting(request, action, pk)
+    def get_breadcrumbs(self) -> list[str]:
+        return [str(self.meeting), self.get_back_url()]
+
+    def succeed(self, result: Any) -> HttpResponse:
+        response = super().succeed(result)
+        if Minutes.objects.filter(meeting=self.meeting).exists():
+            messages.warning(self.request, "この会議には会議要録があります。要録の採決と結果の行も直してください。")
+        return response
 
 
 def _page(request: HttpRequest, meeting: Meeting, settle: SettleForm, begin: BeginForm) -> HttpResponse:

@@ -1,63 +1,66 @@
-"""一つの入力のページ: one form, one service, and back to the part of the meeting that one came from."""
+"""What the council's forms and buttons share: the meeting, and the part of it that one came from."""
 
-from collections.abc import Callable
 from typing import Any
 
-from django import forms
-from django.contrib import messages
-from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
+from django.utils.functional import cached_property
 
-from common.views import answer_form, go_to
 from councils.models import Meeting
 from councils.sections import SECTIONS, meeting_frame
-from history import conflicts
-from history.errors import DomainError, StaleEdit
 from organization import rules
+from web.editing import ActionView, ServiceFormView, ServiceView
+
+_MEETINGS = Meeting.objects.select_related("body", "term")
 
 
 def find_meeting(request: HttpRequest, action: str, pk: int) -> Meeting:
     """The meeting that the person may do `action` on, else 404 or 403."""
-    return rules.find(Meeting.objects.select_related("body", "term"), request.user, action, pk=pk)
+    return rules.find(_MEETINGS, request.user, action, pk=pk)
 
 
-def answer_step(
-    request: HttpRequest,
-    meeting: Meeting,
-    form: forms.BaseForm,
-    *,
-    heading: str,
-    button: str,
-    service: Callable[..., Any],
-    section: str,
-    done: Callable[[Any], str] | None = None,
-    **context: Any,
-) -> HttpResponse:
-    """The page of one form about `meeting`; `service` gets what was typed and the actor.
+class MeetingMixin(ServiceView):
+    """About a meeting, or a row that has one; `section` is the page of the meeting that one goes back to."""
 
-    `section`: the page of the meeting that one comes from and goes back to; `done`: the service's answer → another
-    address to go to. What is refused stays in the form, beside its field where it has one.
-    """
-    differences: list[conflicts.Difference] = []
-    if form.is_bound and form.is_valid():
-        given = form.arguments() if hasattr(form, "arguments") else form.cleaned_data
-        try:
-            made = service(actor=request.user, **given)
-        except StaleEdit as stale:
-            differences = conflicts.refuse_form(form, stale, conflicts.reopened(form, form.of(stale.current)))
-        except (DomainError, ValidationError) as refusal:
-            conflicts.tell(form, refusal)
-        else:
-            messages.success(request, f"保存しました（{heading}）。")
-            return go_to(request, done(made) if done else reverse(section, args=[meeting.pk]))
-    page = {
-        **meeting_frame(meeting, request.user, section),
-        "form": form,
-        "heading": heading,
-        "button": button,
-        "back_url": reverse(section, args=[meeting.pk]),
-        "back_label": {action: label for label, action in SECTIONS}[section],
-        "differences": differences,
-    }
-    return answer_form(request, "councils/step_form.html", page | context, invalid=form.is_bound)
+    queryset = _MEETINGS
+    section = "view_meeting"
+
+    @cached_property
+    def meeting(self) -> Meeting:
+        return self.object if isinstance(self.object, Meeting) else self.object.meeting
+
+    def get_back_url(self) -> str:
+        return reverse(self.section, args=[self.meeting.pk])
+
+
+class MeetingPartMixin(MeetingMixin):
+    """About a row without permissions of its own: the table is asked about its meeting."""
+
+    def get_object(self) -> Any:
+        row = get_object_or_404(self.queryset, pk=self.kwargs["pk"])
+        self.meeting = find_meeting(self.request, self.url_name, row.meeting_id)
+        return row
+
+
+class StepView(ServiceFormView):
+    """A form of the council's pages, whose message names no day."""
+
+    success_message = "保存しました（{view.title}）。"
+
+
+class MeetingFormView(MeetingMixin, StepView):
+    """A form under the tabs of its meeting."""
+
+    template_name = "councils/step_form.html"
+
+    def get_breadcrumbs(self) -> list[str]:
+        label = next(label for label, action in SECTIONS if action == self.section)
+        return [str(self.meeting), self.meeting.get_absolute_url(), label, self.get_back_url()]
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return meeting_frame(self.meeting, self.user, self.section)
+
+
+class MeetingActionView(MeetingMixin, ActionView):
+    """A button on a page of a meeting."""

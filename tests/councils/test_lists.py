@@ -75,7 +75,7 @@ def test_meetings_are_filtered_by_term_and_year(secretary):
     first, second = TermFactory(number=6), TermFactory(number=7)
     old, new = meeting_of(first, held_on=date(2011, 3, 31)), meeting_of(second, held_on=date(2011, 4, 1))
     pages = {
-        query: [meeting for meeting, _ in secretary.get(f"{reverse('meeting_list')}?{query}").context["rows"]]
+        query: secretary.get(f"{reverse('meeting_list')}?{query}").context["rows"]
         for query in (f"term={first.pk}", "year=2011", "year=2010", "year=1999", "term=x")
     }
     assert list(pages.values()) == [[old], [new], [old], [new, old], [new, old]]

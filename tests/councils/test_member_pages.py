@@ -135,7 +135,8 @@ def test_the_roster_names_the_offices_of_its_day(secretary, term):
     office(seat, starts_on=date(2025, 4, 1), ends_on=date(2025, 9, 30))
     roster = reverse("member_list")
     days = ("R7.3.31", "R7.9.30", "R7.10.1")
-    assert [secretary.get(f"{roster}?as_of={day}").context["rows"][0][1][4] for day in days] == ["", "会長", ""]
+    pages = [secretary.get(f"{roster}?as_of={day}").context for day in days]
+    assert [page["columns"][5].text(page["rows"][0]) for page in pages] == ["", "会長", ""]
 
 
 def test_an_office_is_ended_and_taken_back_on_the_page_of_the_member(secretary, term):

@@ -35,7 +35,7 @@ def found(client, query):
 
 
 def titles(answer):
-    return [item.title for item, _, _ in answer.context["rows"]]
+    return [item.title for item in answer.context["rows"]]
 
 
 def test_a_word_that_was_said_or_stands_on_a_paper_finds_the_consultation():

@@ -6,7 +6,7 @@ A list view gives `offer(request, COLUMNS)` to its frame (ui/list.html draws the
         return exporting.answer(request, exporting.of("業務登録", COLUMNS, rows.iterator(), day), rows)
 
 so that the file has the rows of the address, in their order, and the columns that the page shows
-(tests/home/test_exports.py holds each list's page against its file). Where the rows belong to a register that can be
+(tests/web/test_exports.py holds each list's page against its file). Where the rows belong to a register that can be
 imported, `exchange` offers all its items too (`offer_all_items`).
 """
 

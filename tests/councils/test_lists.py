@@ -16,7 +16,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.councils.sittings import sitting, told
-from tests.home.test_exports import exported, shown
+from tests.web.test_exports import exported, shown
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db

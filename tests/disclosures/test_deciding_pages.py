@@ -35,7 +35,7 @@ from tests.disclosures.steps import (
     notified,
 )
 from tests.files.test_redaction import BLACK, changed, written
-from tests.home.test_exports import exported, shown
+from tests.web.test_exports import exported, shown
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 

@@ -13,7 +13,7 @@ from disclosures.statistics.comparing import Cell
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.factories import received, reference
-from tests.home.test_exports import exported
+from tests.web.test_exports import exported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
 

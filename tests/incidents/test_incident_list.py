@@ -13,7 +13,7 @@ from incidents.models import CauseCode, Incident, IncidentDepartment
 from incidents.services.reporting import accept_incident, cancel_incident
 from organization.models import Role
 from tests.ending import end_transaction
-from tests.home.test_exports import exported, shown
+from tests.web.test_exports import exported, shown
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person

@@ -19,7 +19,7 @@ from incidents.views.answering import with_parts
 from organization.models import Role
 from records.models import Partner
 from tests.ending import end_transaction
-from tests.home.test_exports import exported, shown
+from tests.web.test_exports import exported, shown
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person

@@ -13,7 +13,7 @@ from incidents.models import Incident, Spread, SpreadAnswer
 from incidents.services.spread_answers import answer_spread
 from incidents.services.spreading import close_spread
 from organization.models import Role
-from tests.home.test_exports import exported, shown
+from tests.web.test_exports import exported, shown
 from tests.incidents.factories import IncidentKindFactory, known, spread
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person

@@ -13,7 +13,7 @@ from bench.visitors import Visitor
 from organization.models import Role
 from records.models import Survey, SurveyRow, SurveySheet
 from records.services import answering, surveying
-from tests.home.test_exports import exported, shown
+from tests.web.test_exports import exported, shown
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.factories import section, token

@@ -6,16 +6,20 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import CharField, Count, IntegerField, Min, QuerySet, Value
-from django.db.models.functions import Cast
+from django.db.models import CharField, Func, IntegerField, QuerySet, Value
 
 from common import fiscal_year
 from incidents.models import ActorKind, CauseCode, IncidentKind, IncidentStatus
 from incidents.narrowing import UNKNOWN
-from records.views.framing import select_box
+from web.filters import select_box
 
 LABELS = {"kind": "種別", "status": "状態", "year": "年度", "cause": "原因", "actor": "起こした者"}
-_COLUMNS = ("what", "number", "words", "place")
+# The parts of the statement have the columns what, number, words and place.
+_KINDS = IncidentKind.objects.order_by().values_list(Value("kind"), "pk", "name", "position")
+_CAUSES = CauseCode.objects.order_by().values_list(Value("cause"), "pk", "name", "position")
+# Not Min and Count: for those Django would group by case.
+_FIRST_DAY = Func("occurred_on__start", function="MIN", output_field=CharField())
+_COUNT = Func(template="COUNT(*)", output_field=IntegerField())
 
 
 @dataclass(frozen=True)
@@ -36,13 +40,10 @@ class Offered:
 
 def offered(in_sight: QuerySet, rows: QuerySet, today: date) -> Offered:
     """The choices for who sees the cases `in_sight`, with the number of `rows`."""
-    none = {"number": _number(0), "place": _number(0)}
-    first = _one(in_sight, "first").annotate(**none | {"words": Cast(Min("occurred_on__start"), CharField())})
-    count = _one(rows, "rows").annotate(**none | {"number": Count("*"), "words": _words("")})
-    parts = [_named(IncidentKind, "kind"), _named(CauseCode, "cause")]
-    parts += [one.values_list(*_COLUMNS) for one in (first, count)]
+    first = in_sight.order_by().values_list(Value("first"), Value(0), _FIRST_DAY, Value(0))
+    count = rows.order_by().values_list(Value("rows"), _COUNT, Value(""), Value(0))
     found: dict[str, list[tuple[int, int, str]]] = defaultdict(list)
-    for what, number, words, place in parts[0].union(*parts[1:], all=True):
+    for what, number, words, place in _KINDS.all().union(_CAUSES.all(), first, count, all=True):
         found[what].append((place, number, words))
     return Offered(
         choices={
@@ -54,23 +55,6 @@ def offered(in_sight: QuerySet, rows: QuerySet, today: date) -> Offered:
         },
         total=sum(number for _, number, _ in found["rows"]),
     )
-
-
-def _words(text: str) -> Value:
-    return Value(text, CharField())
-
-
-def _number(number: int) -> Value:
-    return Value(number, IntegerField())
-
-
-def _one(rows: QuerySet, what: str) -> QuerySet:
-    """All `rows` as one group, to be counted."""
-    return rows.order_by().annotate(what=_words(what)).values("what")
-
-
-def _named(model: Any, what: str) -> QuerySet:
-    return model.objects.order_by().values_list(_words(what), "pk", "name", "position")
 
 
 def _in_order(rows: list[tuple[int, int, str]]) -> list[tuple[str, str]]:

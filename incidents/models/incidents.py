@@ -208,7 +208,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
     @property
     def actor_words(self) -> str:
         """「委託事業者（区内病院）」."""
-        return f"{self.get_actor_display()}（{self.actor_note}）" if self.actor_note else self.get_actor_display()
+        label = ActorKind(self.actor).label  # a list asks for each of its rows
+        return f"{label}（{self.actor_note}）" if self.actor_note else label
 
     @property
     def first_known_on(self) -> PartialDate:

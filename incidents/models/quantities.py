@@ -77,16 +77,20 @@ class Quantity(TrackedModel):
         ]
 
     def __str__(self) -> str:
-        """「約2名分」, 「発信履歴28件」, 「100名分以上」."""
-        about = "約" if self.certainty == Certainty.ABOUT else ""
-        least = "以上" if self.certainty == Certainty.AT_LEAST else ""
-        gross = "延べ" if self.is_gross else ""
-        return f"{self.of_what}{gross}{about}{self.value:,}{self.unit}{least}"
+        return in_words(self)
 
     @property
     def unit_words(self) -> str:
         """What is counted, as totals tell them apart: 「名分」, 「発信履歴件」, 「延べ名分」."""
         return f"{self.of_what}{'延べ' if self.is_gross else ''}{self.unit}"
+
+
+def in_words(figure: Any) -> str:
+    """「約2名分」, 「発信履歴28件」, 「100名分以上」, of a Quantity or of its values."""
+    about = "約" if figure.certainty == Certainty.ABOUT else ""
+    least = "以上" if figure.certainty == Certainty.AT_LEAST else ""
+    gross = "延べ" if figure.is_gross else ""
+    return f"{figure.of_what}{gross}{about}{figure.value:,}{figure.unit}{least}"
 
 
 def total(quantities: Iterable[Quantity]) -> int:

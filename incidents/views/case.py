@@ -1,20 +1,18 @@
 """事故: the page of one case, a department's report, and what the office does with it."""
 
 from collections.abc import Callable, Sequence
-from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils import timezone
-from django.views.decorators.http import require_GET, require_POST
+from django.views.decorators.http import require_GET
 
 from common import fiscal_year
 from incidents.forms.case import EditIncidentForm, ReportIncidentForm
 from incidents.links import linked
 from incidents.models import Incident
 from incidents.services import reporting as services
-from incidents.views.answering import answer_service, find_incident, take_step
+from incidents.views.answering import INCIDENTS, IncidentFormView, find_incident
 from incidents.views.characters import characters_panel
 from incidents.views.duties import duties_panel
 from incidents.views.measures import measures_panel
@@ -26,6 +24,7 @@ from incidents.views.tellings import tellings_panel
 from incidents.views.timeline import timeline_panel
 from organization import rules
 from organization.models import Role
+from web.editing import ActionView
 from web.forms import ReasonForm
 
 _ACTIONS = [
@@ -56,48 +55,47 @@ def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "incidents/incident.html", context)
 
 
-def report_incident(request: HttpRequest) -> HttpResponse:
-    """事故の報告 by a department."""
-    rules.require_action(request.user, "report_incident")
-    form = ReportIncidentForm(request.POST or None, actor=request.user)
-    service = partial(services.report_incident, on=timezone.localdate())
-    return answer_service(request, form, "事故の報告", "報告する", service)
+class ReportIncidentView(IncidentFormView):
+    form_class = ReportIncidentForm
+    service = services.report_incident
+    heading = "事故の報告"
+    submit_label = "報告する"
+    queryset = None
+
+    def form_options(self) -> dict[str, Any]:
+        return {"actor": self.user}
 
 
-def edit_incident(request: HttpRequest, pk: int) -> HttpResponse:
-    """事故の編集."""
-    incident = find_incident(request, "edit_incident", pk)
-    for_office = Role.OFFICE in request.user.roles_today
-    shown = EditIncidentForm.of(incident)
-    form = EditIncidentForm(request.POST or None, for_office=for_office, incident=incident, initial=shown)
-    service = partial(services.edit_incident, incident, on=timezone.localdate())
-    return answer_service(request, form, "事故の編集", "保存", service, incident)
+class EditIncidentView(IncidentFormView):
+    form_class = EditIncidentForm
+    service = services.edit_incident
+    heading = "事故の編集"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
 
 
-@require_POST
-def accept_incident(request: HttpRequest, pk: int) -> HttpResponse:
-    """事故の受付."""
-    return take_step(request, "accept_incident", pk, services.accept_incident, "受け付けました。")
+class AcceptIncidentView(ActionView):
+    queryset = INCIDENTS
+    service = services.accept_incident
+    success_message = "受け付けました。"
 
 
-@require_POST
-def close_incident(request: HttpRequest, pk: int) -> HttpResponse:
-    """事故の終了."""
-    service = partial(services.close_incident, on=timezone.localdate())
-    return take_step(request, "close_incident", pk, service, "終了にしました。")
+class CloseIncidentView(ActionView):
+    queryset = INCIDENTS
+    service = services.close_incident
+    success_message = "終了にしました。"
 
 
-def reopen_incident(request: HttpRequest, pk: int) -> HttpResponse:
-    """終了の取消し."""
-    incident = find_incident(request, "reopen_incident", pk)
-    service = partial(services.reopen_incident, incident)
-    return answer_service(
-        request, ReasonForm(request.POST or None), "終了の取消し", "対応中にもどす", service, incident
-    )
+class ReopenIncidentView(IncidentFormView):
+    form_class = ReasonForm
+    service = services.reopen_incident
+    heading = "終了の取消し"
+    submit_label = "対応中にもどす"
 
 
-def cancel_incident(request: HttpRequest, pk: int) -> HttpResponse:
-    """事故の取消."""
-    incident = find_incident(request, "cancel_incident", pk)
-    service = partial(services.cancel_incident, incident)
-    return answer_service(request, ReasonForm(request.POST or None), "事故の取消", "取り消す", service, incident)
+class CancelIncidentView(IncidentFormView):
+    form_class = ReasonForm
+    service = services.cancel_incident
+    heading = "事故の取消"
+    submit_label = "取り消す"

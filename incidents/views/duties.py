@@ -1,9 +1,8 @@
 """報告の義務と期限: the panel on a case's page, the guided questions, and whom the ward does not tell."""
 
-from functools import partial
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest
 from django.utils import timezone
 
 from common.views import as_of
@@ -12,7 +11,7 @@ from incidents.duties.standing import duties_of
 from incidents.forms.duties import AnswerDutiesForm, ExemptNoticeForm
 from incidents.models import Incident, IncidentStatus
 from incidents.services import duties as services
-from incidents.views.answering import answer_service, find_incident
+from incidents.views.answering import IncidentFormView
 
 
 def duties_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
@@ -23,20 +22,17 @@ def duties_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     return {"duties": duties, "duties_as_of": asked, "duties_day": day}
 
 
-def answer_duties(request: HttpRequest, pk: int) -> HttpResponse:
-    """報告の義務の判断."""
-    incident = find_incident(request, "answer_duties", pk)
-    today = timezone.localdate()
-    duties = duties_of(incident, today)
-    form = AnswerDutiesForm(request.POST or None, duties=duties, initial=AnswerDutiesForm.of(incident))
-    service = partial(services.answer_duties, incident, on=today)
-    template = "incidents/answer_duties.html"
-    return answer_service(request, form, "報告の義務の判断", "保存", service, incident, template=template)
+class AnswerDutiesView(IncidentFormView):
+    form_class = AnswerDutiesForm
+    service = services.answer_duties
+    heading = "報告の義務の判断"
+    template_name = "incidents/answer_duties.html"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"duties": duties_of(self.object, self.today)}
 
 
-def exempt_notice(request: HttpRequest, pk: int) -> HttpResponse:
-    """本人に通知しない場合."""
-    incident = find_incident(request, "exempt_notice", pk)
-    form = ExemptNoticeForm(request.POST or None, initial=ExemptNoticeForm.of(incident))
-    service = partial(services.exempt_notice, incident, on=timezone.localdate())
-    return answer_service(request, form, "本人に通知しない場合", "保存", service, incident)
+class ExemptNoticeView(IncidentFormView):
+    form_class = ExemptNoticeForm
+    service = services.exempt_notice
+    heading = "本人に通知しない場合"

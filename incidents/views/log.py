@@ -1,78 +1,106 @@
 """事故の一覧: the log, by words, boxes, figures and day; and as a file."""
 
-from collections.abc import Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from functools import cache
+from itertools import islice
 from typing import Any
 
-from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
-from django.utils import timezone
-from django.views.decorators.http import require_GET
+from django.db.models import F, QuerySet
+from django.http import HttpResponse
+from django.utils.functional import cached_property
 
-from common import exporting
-from common.exporting import Column
 from common.paging import ListPage, page_of
-from common.views import as_of
+from common.templatetags.ui import state_chip
 from incidents import boxes, narrowing
+from incidents.figures import Figure
 from incidents.models import Incident
-from incidents.views.answering import with_parts
-from organization import rules
-from records.views.framing import list_frame
-
-COLUMNS = [
-    Column("件名", str),
-    Column("種別", lambda row: row.kind.name),
-    Column("発生", lambda row: row.occurred_on.text),
-    Column("所管", lambda row: "、".join(share.name for share in row.shares)),
-    Column("件数・人数", lambda row: "、".join(str(one) for one in row.counts)),
-    Column("起こした者", lambda row: row.actor_words),
-    Column("状態", lambda row: row.get_status_display()),
-]
-# What the list leads to, for whoever may.
-_PAGES = ("report_incident", "incident_figures", "incident_year", "publish_batch")
-
-
-# What a row of the list does not show.
-_LONG = (
-    *("summary", "cause", "data_items", "secondary_damage_note", "substitute_measure", "publication_ground"),
-    *("public_summary", "cancel_reason"),
+from incidents.views.answering import (
+    COUNTS,
+    COUNTS_COLUMN,
+    OCCURRED_COLUMN,
+    SHARES,
+    SHARES_COLUMN,
+    TITLE_COLUMN,
 )
+from organization import rules
+from web.columns import Column
+from web.filters import SearchFilter
+from web.lists import ListView
+
+# What the list leads to, for whoever may.
+_PAGES = ("incident_figures", "incident_year", "publish_batch")
+_SHARES = SHARES.values_list("incident_id", "name", named=True)
+_COUNTS = COUNTS.values_list("incident_id", *Figure._fields, named=True)
+_chip = cache(state_chip)  # four states, fifty rows
+_AT_ONCE = 500  # cases whose parts one statement reads
 
 
-@require_GET
-def incident_list(request: HttpRequest) -> HttpResponse:
-    """事故の一覧, newest first: those that had occurred by a day, by words and by what the boxes offer."""
-    asked, wanted = as_of(request), narrowing.asked(request.GET)
-    in_sight = rules.permitted(Incident.objects.all(), request.user, "view_incident")
-    found = narrowing.narrowed(in_sight, wanted, asked.day if request.GET.get("as_of") else None)
-    if exporting.asked(request):
-        rows = _in_order(with_parts(found))
-        return exporting.answer(request, exporting.of("事故", COLUMNS, rows.iterator(100), asked.day), rows)
-    offered = boxes.offered(in_sight, found, timezone.localdate())
-    # The words are looked for once: the rows of the page are read by their keys.
-    shown = with_parts(Incident.objects.all()).select_related(None).select_related("kind").defer(*_LONG)
-    page = page_of(request, _in_order(found), total=offered.total, shown=_in_order(shown), keyset=True)
-    context = {
-        "list": _frame(request, wanted, offered, page) | {"as_of": asked},
-        "columns": [column.label for column in COLUMNS],
-        "rows": [(row, [column.value(row) for column in COLUMNS[1:]]) for row in page.rows],
-        "may": {name for name in _PAGES if rules.may(request.user, name)},
-    }
-    return render(request, "incidents/incident_list.html", context)
+class IncidentListView(ListView):
+    """Its conditions are those of incidents.narrowing, which the figures link to; a box shows only some of them."""
+
+    template_name = "incidents/incident_list.html"
+    title = "事故"
+    caption = "事故の一覧。新しい発生の順。"
+    queryset = Incident.objects.order_by("-occurred_on__start", "-pk")
+    shown = queryset.only("title", "occurred_on", "actor", "actor_note", "status").annotate(kind_name=F("kind__name"))
+    columns = [
+        TITLE_COLUMN,
+        Column("種別", "kind_name", "nowrap"),
+        replace(OCCURRED_COLUMN, css="nowrap"),
+        SHARES_COLUMN,
+        COUNTS_COLUMN,
+        Column("起こした者", "actor_words"),
+        Column("状態", "shown_state.label", "nowrap", html=lambda row: _chip(*row.shown_state)),
+    ]
+    filters = [SearchFilter(label="件名、内容、原因、所管、経緯などから探す")]
+    has_as_of = True
+    create = ("report_incident", "事故を報告する")
+
+    @cached_property
+    def wanted(self) -> dict[str, str]:
+        return narrowing.asked(self.request.GET)
+
+    def filter_queryset(self, rows: QuerySet) -> QuerySet:
+        self.in_sight = rows
+        return narrowing.narrowed(rows, self.wanted, self.day if self.request.GET.get("as_of") else None)
+
+    def paginate(self, rows: QuerySet) -> ListPage:
+        """The statement for the boxes counts too. The words are looked for once: the rows are read by their keys."""
+        self.offered = boxes.offered(self.in_sight, rows, self.today)
+        return page_of(self.request, rows, total=self.offered.total, shown=self.shown, keyset=True)
+
+    def export(self, rows: QuerySet) -> HttpResponse:
+        return super().export(rows.annotate(kind_name=F("kind__name")))
+
+    def present(self, rows: Iterable[Incident]) -> Iterator[Incident]:
+        """With `shares` and `counts`, as `with_parts` gives them, but as the plain values that are shown."""
+        rows = iter(rows)
+        while cases := {row.pk: row for row in islice(rows, _AT_ONCE)}:
+            shares, counts = _by_case(_SHARES, cases), _by_case(_COUNTS, cases)
+            for pk, case in cases.items():
+                case.shares, case.counts = shares[pk], counts[pk]
+                yield case
+
+    def is_filtered(self) -> bool:
+        return bool(self.wanted or self.request.GET.get("as_of"))
+
+    def get_selects(self) -> list[dict[str, Any]]:
+        return self.offered.selects(self.wanted)
+
+    def get_chips(self) -> list[dict[str, Any]]:
+        return narrowing.chips(self.request.GET, self.wanted, {"q", *self.offered.shown(self.wanted)})
+
+    def get_hidden_filters(self) -> list[tuple[str, str]]:
+        return [(name, text) for name, text in self.wanted.items() if name not in {"q", *boxes.LABELS}]
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return {"may": {name for name in _PAGES if rules.may(self.user, name)}}
 
 
-def _in_order(rows: QuerySet) -> QuerySet:
-    return rows.order_by("-occurred_on__start", "-pk")
-
-
-def _frame(request: HttpRequest, wanted: Mapping[str, str], offered: boxes.Offered, page: ListPage) -> dict[str, Any]:
-    """What ui/list.html asks for, but for the day."""
-    in_boxes = {"q", *boxes.LABELS}
-    return list_frame("事故", page, caption="事故の一覧。新しい発生の順。") | {
-        "search": {"name": "q", "label": "件名、内容、原因、所管、経緯などから探す", "value": request.GET.get("q", "")},
-        "selects": offered.selects(wanted),
-        "filters": narrowing.chips(request.GET, wanted, {"q", *offered.shown(wanted)}),
-        "keep": [(name, text) for name, text in wanted.items() if name not in in_boxes],
-        "clear_url": "?" if wanted or request.GET.get("as_of") else "",
-        **exporting.offer(request, COLUMNS),
-    }
+def _by_case(parts: QuerySet, keys: Iterable[int]) -> dict[int, list[Any]]:
+    found = defaultdict(list)
+    for part in parts.filter(incident__in=list(keys)):
+        found[part.incident_id].append(part)
+    return found

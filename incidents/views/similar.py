@@ -2,23 +2,27 @@
 
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
-from django.utils import timezone
-from django.views.decorators.http import require_GET
+from django.db.models import QuerySet
+from django.http import HttpRequest
+from django.utils.functional import cached_property
 
-from common import exporting
-from common.exporting import Column
-from common.paging import page_of
+from common.paging import ListPage
 from incidents.models import Incident
 from incidents.repeats import MONTHS, MOST_MONTHS, repeats
-from incidents.similar import similar_to
-from incidents.views.answering import find_incident, with_parts
-from incidents.views.log import COLUMNS
-from records.views.framing import list_frame
+from incidents.similar import Likeness, similar_to
+from incidents.views.answering import (
+    COUNTS_COLUMN,
+    INCIDENTS,
+    KIND_COLUMN,
+    OCCURRED_COLUMN,
+    SHARES_COLUMN,
+    TITLE_COLUMN,
+    with_parts,
+)
+from web.columns import Column
+from web.lists import ListView
 
 FEW = 5
-TITLE = "似た事故"
 
 
 def similar_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
@@ -31,29 +35,34 @@ def similar_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     }
 
 
-@require_GET
-def similar_incident_list(request: HttpRequest, pk: int) -> HttpResponse:
-    """似た事故の一覧 of a case, the likest first; the repeats in the months of `?months=`."""
-    incident = find_incident(request, "similar_incident_list", pk)
-    found = similar_to(incident, incident.shares, request.user)
-    columns = [COLUMNS[0], Column("似ている点", found.reasons), *COLUMNS[1:5]]  # up to 件数・人数
-    rows = with_parts(found.rows)
-    if exporting.asked(request):
-        export = exporting.of(TITLE, columns, rows.iterator(100), timezone.localdate())
-        return exporting.answer(request, export, rows)
-    page = page_of(request, rows)
-    months = _months(request)
-    context = {
-        "list": list_frame(TITLE, page, caption="似た事故の一覧。似ている点の多い順、つぎに新しい発生の順。")
-        | exporting.offer(request, columns),
-        "incident": incident,
-        "columns": [column.label for column in columns],
-        "rows": [(row, [column.value(row) for column in columns[1:]]) for row in page.rows],
-        "months": months,
-        "most_months": MOST_MONTHS,
-        "repeats": repeats(incident, incident.shares, request.user, months),
-    }
-    return render(request, "incidents/similar_incident_list.html", context)
+class SimilarIncidentListView(ListView):
+    """Of a case, the likest first; the repeats in the months of `?months=`."""
+
+    template_name = "incidents/similar_incident_list.html"
+    title = "似た事故"
+    caption = "似た事故の一覧。似ている点の多い順、つぎに新しい発生の順。"
+    only = ["title", "occurred_on", "kind__name", "cause_code", "partner"]
+
+    @cached_property
+    def likeness(self) -> Likeness:
+        incident = self.find(INCIDENTS)
+        return similar_to(incident, incident.shares, self.user)
+
+    def get_queryset(self) -> QuerySet:
+        return with_parts(self.likeness.rows).select_related(None).select_related("kind")
+
+    def get_columns(self) -> list[Column]:
+        reasons = Column("似ている点", self.likeness.reasons)
+        return [TITLE_COLUMN, reasons, KIND_COLUMN, OCCURRED_COLUMN, SHARES_COLUMN, COUNTS_COLUMN]
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        incident, months = self.likeness.incident, _months(self.request)
+        return {
+            "incident": incident,
+            "months": months,
+            "most_months": MOST_MONTHS,
+            "repeats": repeats(incident, incident.shares, self.user, months),
+        }
 
 
 def _months(request: HttpRequest) -> int:

@@ -3,14 +3,12 @@
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
-from django.views.decorators.http import require_GET, require_POST
+from django.views.decorators.http import require_GET
 
 from common.views import go_to
-from history.errors import DomainError
 from incidents import issuing
 from incidents.comparing import compare, told_figures
 from incidents.forms.statements import DraftStatementForm, IssueForm, StatementForm
@@ -18,10 +16,11 @@ from incidents.models import Incident, Statement, StatementStatus
 from incidents.services import statements as services
 from incidents.services.statement_checks import behind_the_facts
 from incidents.sheets.statements import code_of, values
-from incidents.views.answering import answer_service, find_incident
+from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
+from web.editing import ActionView, ServiceFormView, ServiceView
 from web.forms import ReasonForm
 
 _ACTIONS = ["edit_statement", "redraft_section", "issue_statement", "drop_statement"]
@@ -40,13 +39,17 @@ def statements_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]
     }
 
 
-def draft_statement(request: HttpRequest, pk: int) -> HttpResponse:
-    """書類の作成."""
-    incident = find_incident(request, "draft_statement", pk)
-    asked = {name: request.GET.get(name, "") for name in ("kind", "law")}
-    form = DraftStatementForm(request.POST or None, incident=incident, initial=asked)
-    service = partial(services.draft_statement, incident)
-    return answer_service(request, form, "書類の作成", "事実から作る", service, incident)
+class DraftStatementView(IncidentFormView):
+    form_class = DraftStatementForm
+    service = services.draft_statement
+    heading = "書類の作成"
+    submit_label = "事実から作る"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {name: self.request.GET.get(name, "") for name in ("kind", "law")}
+
+    def form_options(self) -> dict[str, Any]:
+        return {"incident": self.object}
 
 
 @require_GET
@@ -83,42 +86,47 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     )
 
 
-def edit_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """書類の編集."""
-    statement = _find(request, "edit_statement", pk, number)
-    form = StatementForm(
-        request.POST or None, sections=statement.sections.filter(is_removed=False), initial=StatementForm.of(statement)
-    )
-    return _answer(request, form, "書類の編集", "保存", statement, services.edit_statement)
+class StatementView(ServiceView):
+    """About the statement of the URL; the permission is asked about its case."""
+
+    list_page = LIST_PAGE
+
+    def get_object(self) -> Statement:
+        return _find(self.request, self.url_name, **self.kwargs)
 
 
-@require_POST
-def redraft_section(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """節を事実から作りなおす."""
-    statement = _find(request, "redraft_section", pk, number)
-    try:
-        services.redraft_section(statement, key=request.POST.get("key", ""), actor=request.user)
-    except DomainError as refusal:
-        messages.error(request, str(refusal))
-    else:
-        messages.success(request, "節を事実から作りなおしました。前の文は履歴に残ります。")
-    return go_to(request, statement.get_absolute_url())
+class EditStatementView(StatementView, ServiceFormView):
+    form_class = StatementForm
+    service = services.edit_statement
+    heading = "書類の編集"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"sections": self.object.sections.filter(is_removed=False)}
 
 
-def issue_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """書類の発出."""
-    statement = _find(request, "issue_statement", pk, number)
-    behind = behind_the_facts(statement)
-    form = IssueForm(request.POST or None, behind=behind, initial=IssueForm.of(statement))
-    service = partial(services.issue_statement, on=timezone.localdate())
-    return _answer(request, form, "書類の発出", "発出する", statement, service)
+class RedraftSectionView(StatementView, ActionView):
+    service = services.redraft_section
+    success_message = "節を事実から作りなおしました。前の文は履歴に残ります。"
+
+    def perform(self) -> Any:
+        return self.call_service(key=self.request.POST.get("key", ""))
 
 
-def drop_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """書類の取りやめ."""
-    statement = _find(request, "drop_statement", pk, number)
-    form = ReasonForm(request.POST or None)
-    return _answer(request, form, "書類の取りやめ", "取りやめる", statement, services.drop_statement)
+class IssueStatementView(StatementView, ServiceFormView):
+    form_class = IssueForm
+    service = services.issue_statement
+    heading = "書類の発出"
+    submit_label = "発出する"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"behind": behind_the_facts(self.object)}
+
+
+class DropStatementView(StatementView, ServiceFormView):
+    form_class = ReasonForm
+    service = services.drop_statement
+    heading = "書類の取りやめ"
+    submit_label = "取りやめる"
 
 
 @require_GET
@@ -138,13 +146,6 @@ def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
         "sections": compare(one, other) if one and other else [],
     }
     return render(request, "incidents/compare_statements.html", context)
-
-
-def _answer(
-    request: HttpRequest, form: Any, heading: str, button: str, statement: Statement, service: Any
-) -> HttpResponse:
-    """One form, one service, and back to the statement."""
-    return answer_service(request, form, heading, button, partial(service, statement), statement)
 
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Statement:

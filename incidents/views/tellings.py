@@ -1,18 +1,14 @@
 """だれに知らせたかのページ."""
 
-from functools import partial
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
-from django.urls import reverse
-from django.utils import timezone
+from django.http import HttpRequest
 
 from common.views import as_of
 from incidents.forms.tellings import EditTellingForm, TellingForm
-from incidents.models import Incident, Telling
+from incidents.models import Incident
 from incidents.services import tellings as services
-from incidents.views.answering import answer_service, find_incident
+from incidents.views.answering import IncidentFormView, PartFormView
 from web.forms import ReasonForm
 
 
@@ -23,38 +19,39 @@ def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     return {"tellings": rows.select_related("letter")}
 
 
-def edit_tellings(request: HttpRequest, pk: int) -> HttpResponse:
-    """知らせの記入: one more, and those that stand."""
-    incident = find_incident(request, "edit_tellings", pk)
-    form = TellingForm(request.POST or None, request.FILES or None, on=timezone.localdate())
-    service = partial(services.edit_tellings, incident)
-    context = tellings_panel(request, incident)
-    return answer_service(
-        request, form, "だれに知らせたか", "加える", service, incident,
-        to=_page(incident), template="incidents/edit_tellings.html", context=context,
-    )  # fmt: skip
+class EditTellingsView(IncidentFormView):
+    form_class = TellingForm
+    service = services.edit_tellings
+    heading = "だれに知らせたか"
+    submit_label = "加える"
+    template_name = "incidents/edit_tellings.html"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {}  # the form's `of` is for a 知らせ, not for the case
+
+    def form_options(self) -> dict[str, Any]:
+        return {"on": self.today}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return tellings_panel(self.request, self.object)
+
+    def get_success_url(self, result: Any) -> Any:
+        return self.request.path
 
 
-def edit_telling(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """知らせの編集."""
-    incident, telling = _find(request, "edit_telling", pk, row)
-    form = EditTellingForm(request.POST or None, on=timezone.localdate(), initial=EditTellingForm.of(telling))
-    service = partial(services.edit_telling, telling)
-    return answer_service(request, form, "知らせの編集", "保存", service, incident, to=_page(incident))
+class EditTellingView(PartFormView):
+    form_class = EditTellingForm
+    service = services.edit_telling
+    heading = "知らせの編集"
+    parts = "tellings"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"on": self.today}
 
 
-def remove_telling(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """知らせの取消し, with its reason."""
-    incident, telling = _find(request, "remove_telling", pk, row)
-    service = partial(services.remove_telling, telling)
-    form = ReasonForm(request.POST or None)
-    return answer_service(request, form, "知らせの取消し", "取り消す", service, incident, to=_page(incident))
-
-
-def _find(request: HttpRequest, action: str, pk: int, row: int) -> tuple[Incident, Telling]:
-    incident = find_incident(request, action, pk)
-    return incident, get_object_or_404(incident.tellings.in_use(), pk=row)
-
-
-def _page(incident: Incident) -> str:
-    return reverse("edit_tellings", args=[incident.pk])
+class RemoveTellingView(PartFormView):
+    form_class = ReasonForm
+    service = services.remove_telling
+    heading = "知らせの取消し"
+    submit_label = "取り消す"
+    parts = "tellings"

@@ -5,8 +5,6 @@ from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -15,11 +13,7 @@ from django.views.decorators.http import require_GET
 
 from common import fiscal_year
 from common.text import row_number
-from common.views import answer_form, go_to
-from common.wareki import format_date
 from common.wareki.eras import FIRST_DAY
-from history import conflicts
-from history.errors import DomainError, StaleEdit
 from incidents import yearly
 from incidents.forms.years import YearlyTableForm
 from incidents.models import YearlyTable
@@ -27,6 +21,7 @@ from incidents.services import yearly_tables as services
 from incidents.sheets import yearly_table as sheet
 from organization import rules
 from printing.answering import answer_pdf
+from web.editing import ServiceFormView
 
 
 @require_GET
@@ -74,25 +69,20 @@ def print_incident_year(request: HttpRequest, year: int) -> HttpResponse:
     return answer_pdf(request, printed, name=f"incidents-{year}", record=str(table), back=_page(year))
 
 
-def edit_yearly_table(request: HttpRequest, year: int) -> HttpResponse:
-    """年度の表の編集."""
-    rules.require_action(request.user, "edit_yearly_table")
-    table = YearlyTable.objects.of_year(_real(year))
-    form = YearlyTableForm(request.POST or None, initial=YearlyTableForm.of(table))
-    differences: list[conflicts.Difference] = []
-    if form.is_bound and form.is_valid():
-        try:
-            services.edit_yearly_table(year, on=timezone.localdate(), actor=request.user, **form.arguments())
-        except StaleEdit as stale:
-            fresh = conflicts.reopened(form, YearlyTableForm.of(stale.current))
-            differences = conflicts.refuse_form(form, stale, fresh)
-        except (DomainError, ValidationError) as refusal:
-            conflicts.tell(form, refusal)
-        else:
-            messages.success(request, f"保存しました（年度の表の編集、{format_date(timezone.localdate())}）。")
-            return go_to(request, _page(year))
-    context = {"form": form, "table": table, "differences": differences, "back": _page(year)}
-    return answer_form(request, "incidents/edit_yearly_table.html", context, invalid=form.is_bound)
+class EditYearlyTableView(ServiceFormView):
+    form_class = YearlyTableForm
+    service = services.edit_yearly_table
+    heading = "年度の表の編集"
+    template_name = "incidents/edit_yearly_table.html"
+
+    def get_object(self) -> YearlyTable:
+        return YearlyTable.objects.of_year(_real(self.kwargs["year"]))
+
+    def get_service_row(self) -> int:
+        return self.object.fiscal_year
+
+    def get_back_url(self) -> str:
+        return _page(self.object.fiscal_year)
 
 
 def year_choices(asked: str, on: date) -> list[tuple[int, str, bool]]:

@@ -17,10 +17,10 @@ from organization.reorganizing import NewDepartment, reorganize
 from tests.assessments.factories import assessed, counted, policy, started, with_sheet, work
 from tests.file_register.factories import registered_file
 from tests.files.conftest import pdf
-from tests.web.test_exports import exported, shown
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 

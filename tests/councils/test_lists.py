@@ -16,8 +16,8 @@ from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.councils.sittings import sitting, told
-from tests.web.test_exports import exported, shown
 from tests.organization.factories import person
+from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 LISTS = ["meeting_list", "member_list", "followup_list", "amendment_list"]

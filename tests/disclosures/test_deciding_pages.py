@@ -35,9 +35,9 @@ from tests.disclosures.steps import (
     notified,
 )
 from tests.files.test_redaction import BLACK, changed, written
-from tests.web.test_exports import exported, shown
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 

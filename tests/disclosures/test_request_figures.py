@@ -13,9 +13,9 @@ from disclosures.statistics.comparing import Cell
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.factories import received, reference
-from tests.web.test_exports import exported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
+from tests.web.test_exports import exported
 
 pytestmark = pytest.mark.django_db
 MOST = 11  # who looks and what they may, and the figures of two years

@@ -14,9 +14,9 @@ from organization.models import Role
 from tests.disclosures.factories import PERSON, SUBJECT, received, terms
 from tests.disclosures.standing import closed, decided, row_of
 from tests.disclosures.steps import asked
-from tests.web.test_exports import exported, shown
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 LIST = "request_list"

@@ -68,7 +68,7 @@ def test_each_count_of_the_first_page_leads_to_just_the_cases_that_it_counts():
         for group in groups(user, timezone.localdate()):
             page = client.get(group.url).context
             assert (group.code, len(page["rows"])) == (group.code, group.total)
-            assert {row.title for row in group.rows} <= {str(row) for row, _ in page["rows"]}
+            assert {row.title for row in group.rows} <= {str(row) for row in page["rows"]}
 
 
 def test_a_department_sees_its_own_open_cases_and_others_see_none():

@@ -13,10 +13,10 @@ from incidents.models import CauseCode, Incident, IncidentDepartment
 from incidents.services.reporting import accept_incident, cancel_incident
 from organization.models import Role
 from tests.ending import end_transaction
-from tests.web.test_exports import exported, shown
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 LIST = "incident_list"
@@ -28,7 +28,7 @@ def of(client, query=""):
 
 
 def cases(client, query=""):
-    return [row for row, _ in of(client, query).context["rows"]]
+    return of(client, query).context["rows"]
 
 
 def choices(client, name, query=""):

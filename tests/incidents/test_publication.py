@@ -21,10 +21,10 @@ from incidents.services.reporting import PublishedWords, accept_incident, cancel
 from incidents.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
-from tests.web.test_exports import exported, shown
 from tests.incidents.factories import IncidentKindFactory, answered, edited, reported, sent
 from tests.incidents.test_incident_pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 

@@ -19,10 +19,10 @@ from incidents.views.answering import with_parts
 from organization.models import Role
 from records.models import Partner
 from tests.ending import end_transaction
-from tests.web.test_exports import exported, shown
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 

@@ -13,10 +13,10 @@ from incidents.models import Incident, Spread, SpreadAnswer
 from incidents.services.spread_answers import answer_spread
 from incidents.services.spreading import close_spread
 from organization.models import Role
-from tests.web.test_exports import exported, shown
 from tests.incidents.factories import IncidentKindFactory, known, spread
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
+from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 
@@ -156,7 +156,7 @@ def test_the_answers_stand_open_first_with_their_counts_and_are_narrowed_and_exp
     answer_spread(none, reply="none", note="", lock=0, actor=SYSTEM, on=timezone.localdate())
     for role in (Role.OFFICE, Role.AUDITOR):
         page = signed_in(role).get(made.get_absolute_url())
-        assert [row.name for row in page.context["page"].rows] == ["第一小学校", "区民部 納税課", "区民部 税務課"]
+        assert [row.name for row in page.context["rows"]] == ["第一小学校", "区民部 納税課", "区民部 税務課"]
         inquiry = page.context["spread"]
         assert (inquiry.none_count, inquiry.found_count, inquiry.open_count) == (1, 1, 1)
     office = Visitor(person(Role.OFFICE))
@@ -186,7 +186,7 @@ def test_a_list_asks_the_same_for_many_as_for_few_and_is_paged(department):
     assert [statements(lambda who=who, address=address: who.get(address)) for who, address in seen] == few
     assert max(few[:6]) <= 8
     with rows_a_page(10):
-        page = office.get(f"{made.get_absolute_url()}?page=2").context["page"]
+        page = office.get(f"{made.get_absolute_url()}?page=2").context["list"]["pager"]
     assert len(page.rows) == 10
     table = shown(clerk, url("spread_answer_list"))
     assert exported(clerk, url("spread_answer_list"), "csv-utf8") == table
@@ -199,7 +199,7 @@ def test_the_list_of_a_department_holds_what_waits_first(department):
     incident = known()
     first, second = (spread(incident, title=title).answers.get(department=department) for title in ("一つめ", "二つめ"))
     found(second)
-    rows = signed_in(Role.HEAD, department).get(url("spread_answer_list")).context["page"].rows
+    rows = signed_in(Role.HEAD, department).get(url("spread_answer_list")).context["rows"]
     assert rows == [first, second]
     close_spread(first.spread, actor=SYSTEM, on=timezone.localdate())
     assert "未回答のまま締切" in text(signed_in(Role.HEAD, department), url("spread_answer_list"))

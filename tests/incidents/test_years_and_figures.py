@@ -22,12 +22,12 @@ from incidents.services.yearly_tables import NotReady, edit_yearly_table
 from incidents.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
-from tests.web.test_exports import exported
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.test_incident_pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.printing.papers import fold, text_of
 from tests.seeds import seed_layouts
+from tests.web.test_exports import exported
 
 pytestmark = pytest.mark.django_db
 

@@ -13,7 +13,6 @@ from bench.visitors import Visitor
 from organization.models import Role
 from records.models import Survey, SurveyRow, SurveySheet
 from records.services import answering, surveying
-from tests.web.test_exports import exported, shown
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.factories import section, token
@@ -28,6 +27,7 @@ from tests.records.survey_factories import (
     survey_of_one,
     two_kinds,
 )
+from tests.web.test_exports import exported, shown
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
 UNKNOWN = "本人の同意による利用・提供がふくまれるかどうかは、資料からは分かりません"

@@ -119,7 +119,7 @@ def test_what_the_commission_was_told_leads_to_those_cases_alone():
     assert told("enforcement").text == "0件"
     told_the_commission(first, date(2024, 5, 7))
     assert (told("enforcement").text, told("my_number").text) == ("1件", "0件")
-    assert [row.pk for row, _ in office.get(told("enforcement").url).context["rows"]] == [first.pk]
+    assert [row.pk for row in office.get(told("enforcement").url).context["rows"]] == [first.pk]
     assert office.get(told("my_number").url).context["rows"] == []
 
 

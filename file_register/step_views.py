@@ -106,7 +106,7 @@ class RevisePersonalFileView(VersionStepView):
     success_message = "変更の下書きをつくりました。"
     shows_impact = True
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("edit_personal_file", args=[result.pk])
 
 

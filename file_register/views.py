@@ -139,7 +139,7 @@ class CreatePersonalFileView(ServiceFormView):
         given = {name: form.cleaned_data[name] for name in ("department", "token")}
         return self.call_service(values=form.values(), activities=form.chosen_activities(), **given)
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("edit_personal_file", args=[result.pk])
 
 

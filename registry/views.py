@@ -72,7 +72,7 @@ class CreateActivityView(ServiceFormView):
         given = form.cleaned_data
         return self.call_service(department=given["department"], values=form.values(), token=given["token"])
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("view_activity", args=[result.activity_id])
 
 
@@ -149,7 +149,7 @@ class ReviseActivityView(ActivityStepView):
     success_message = "変更の下書きをつくりました。"
     shows_impact = True
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("edit_activity", args=[result.pk])
 
 

@@ -59,7 +59,7 @@ class ServiceView(PageMixin, generic.View):
             return str(self.subject.get_absolute_url())
         return resolve_url(self.list_page[1] if self.list_page else "home")
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         """A URL, a route's name or a row."""
         return self.success_url or (result if self.subject is None else self.get_back_url())
 
@@ -84,7 +84,7 @@ class ServiceView(PageMixin, generic.View):
         """Message and redirect."""
         if message := self.get_success_message(result):
             messages.success(self.request, message)
-        return go_to(self.request, self.get_success_url(result))
+        return go_to(self.request, self.get_next_url(result))
 
 
 class ActionView(ServiceView):

@@ -93,7 +93,7 @@ class CreateFollowupView(MeetingFormView):
     def perform(self, form: Any) -> Any:
         return self.call_service(utterance=self.utterance, **form.cleaned_data)
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 
@@ -101,7 +101,7 @@ class FollowupFormView(MeetingFormView):
     queryset = _FOLLOW_UPS
     explanation = "{object.task}"
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 

@@ -29,7 +29,7 @@ class ImportMinutesView(ServiceFormView):
         upload = form.cleaned_data["file"]
         return services.keep_file(upload.name, upload.read(), actor=self.user)
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("confirm_minutes_import", args=[result.pk])
 
 
@@ -46,7 +46,7 @@ class ConfirmMinutesImportView(ServiceFormView):
         rules.require_action(self.user, "import_minutes")
         return get_object_or_404(StoredFile.objects.filter(purpose=MINUTES), pk=self.kwargs["pk"])
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
     def page_context(self, form: Any) -> dict[str, Any]:

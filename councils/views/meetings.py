@@ -176,7 +176,7 @@ class OpenMeetingView(MeetingActionView):
     service = services.open_meeting
     success_message = "開会しました。"
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("run_meeting", args=[self.object.pk])
 
 

@@ -61,7 +61,7 @@ class BeginMinutesView(MeetingActionView):
     section = SECTION
     service = services.begin_minutes
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 
@@ -104,7 +104,7 @@ class MinutesFormView(MeetingFormView):
     section = SECTION
     queryset = _MINUTES
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return self.object
 
 
@@ -146,7 +146,7 @@ class AddUtteranceView(MinutesFormView):
     def perform(self, form: Any) -> Any:
         return self.call_service(after=self.after, **form.cleaned_data)
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return _place_of(result)
 
 
@@ -173,7 +173,7 @@ class EditUtteranceView(UtteranceMixin, MinutesFormView):
     def form_options(self) -> dict[str, Any]:
         return {"minutes": self.minutes}
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return _place_of(result)
 
 
@@ -183,7 +183,7 @@ class MoveUtteranceView(UtteranceMixin, ActionView):
     def perform(self) -> Any:
         return self.call_service(up=self.request.POST.get("to") == "up")
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return _place_of(self.object)
 
 

@@ -76,7 +76,7 @@ class AddMeetingPaperView(MeetingFormView):
     def perform(self, form: Any) -> Any:
         return services.add_paper(actor=self.user, **form.arguments())
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return self.get_back_url() if result.file_id else reverse("edit_meeting_paper", args=[result.pk])
 
 
@@ -156,7 +156,7 @@ class DistributePapersView(MeetingFormView):
     def perform(self, form: Any) -> Any:
         return distributing.start(self.object, **form.cleaned_data, owner=self.user)
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("view_job", args=[result.pk])
 
     def page_context(self, form: Any) -> dict[str, Any]:

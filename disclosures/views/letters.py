@@ -45,7 +45,7 @@ class DraftLetterView(RequestFormView):
     def form_options(self) -> dict[str, Any]:
         return {"subjects": subjects_of(self.object)}
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 
@@ -93,7 +93,7 @@ class LetterFormView(RequestFormView):
     def subject(self) -> Any:
         return self.object.case
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 

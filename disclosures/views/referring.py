@@ -89,7 +89,7 @@ class ReturnReferralView(ReferralFormView):
     heading = "回答の差戻し（{object.department.name}）"
     submit_label = "差し戻す"
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 

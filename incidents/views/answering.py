@@ -54,7 +54,7 @@ class IncidentFormView(ServiceFormView):
     context_object_name = "incident"
     list_page = LIST_PAGE
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 
@@ -71,7 +71,7 @@ class PartView(ServiceView):
     def get_object(self) -> Any:
         return get_object_or_404(getattr(self.subject, self.parts).in_use(), pk=self.kwargs["row"])
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse(_EDITORS[self.parts], args=[self.subject.pk])
 
 
@@ -83,4 +83,4 @@ class PartActionView(PartView, ActionView):
     """A button beside a row of a case; a refusal is shown on the same page as a success."""
 
     def get_back_url(self) -> str:
-        return self.get_success_url(None)
+        return self.get_next_url(None)

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from functools import cache
 from itertools import islice
 from typing import Any
 
@@ -12,7 +11,6 @@ from django.http import HttpResponse
 from django.utils.functional import cached_property
 
 from common.paging import ListPage, page_of
-from common.templatetags.ui import state_chip
 from incidents import boxes, narrowing
 from incidents.figures import Figure
 from incidents.models import Incident
@@ -25,7 +23,7 @@ from incidents.views.answering import (
     TITLE_COLUMN,
 )
 from organization import rules
-from web.columns import Column
+from web.columns import Column, state_column
 from web.filters import SearchFilter
 from web.lists import ListView
 
@@ -33,7 +31,6 @@ from web.lists import ListView
 _PAGES = ("incident_figures", "incident_year", "publish_batch")
 _SHARES = SHARES.values_list("incident_id", "name", named=True)
 _COUNTS = COUNTS.values_list("incident_id", *Figure._fields, named=True)
-_chip = cache(state_chip)  # four states, fifty rows
 _AT_ONCE = 500  # cases whose parts one statement reads
 
 
@@ -52,7 +49,7 @@ class IncidentListView(ListView):
         SHARES_COLUMN,
         COUNTS_COLUMN,
         Column("起こした者", "actor_words"),
-        Column("状態", "shown_state.label", "nowrap", html=lambda row: _chip(*row.shown_state)),
+        state_column(css="nowrap"),
     ]
     filters = [SearchFilter(label="件名、内容、原因、所管、経緯などから探す")]
     has_as_of = True

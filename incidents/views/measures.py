@@ -41,7 +41,7 @@ class EditMeasuresView(IncidentFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         return measures_panel(self.request, self.object)
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return self.request.path
 
 

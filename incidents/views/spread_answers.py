@@ -80,7 +80,7 @@ class EnterSpreadAnswerView(AnswerFormView):
     service = services.enter_spread_answer
     heading = "回答の記入"
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return self.object.spread
 
 
@@ -96,5 +96,5 @@ class ReportFoundView(AnswerFormView):
     def perform(self, form: Any) -> Any:
         return self.call_service(on=self.today, **form.arguments())
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result

@@ -35,7 +35,7 @@ class EditTellingsView(IncidentFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         return tellings_panel(self.request, self.object)
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return self.request.path
 
 

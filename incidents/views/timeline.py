@@ -54,8 +54,8 @@ class MoveEventView(PartActionView):
     def perform(self) -> Any:
         return self.call_service(up=self.request.POST.get("to") == "up")
 
-    def get_success_url(self, result: Any) -> Any:
-        return f"{super().get_success_url(result)}#event-{self.object.pk}"
+    def get_next_url(self, result: Any) -> Any:
+        return f"{super().get_next_url(result)}#event-{self.object.pk}"
 
 
 class RemoveEventView(PartActionView):

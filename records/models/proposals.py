@@ -7,6 +7,7 @@ from typing import NamedTuple, Self
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import JSONObject
+from django.urls import reverse
 
 from common.validators import long_text, reason_text
 from history.locking import CountedSaves
@@ -104,6 +105,10 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return self.title
+
+    def get_absolute_url(self) -> str:
+        """Its page."""
+        return reverse("view_proposal", args=[self.pk])
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:

@@ -27,7 +27,7 @@ class AskInquiryView(ProposalFormView):
     def form_options(self) -> dict[str, Any]:
         return {"proposal": self.object, "actor": self.user}
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 

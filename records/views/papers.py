@@ -111,7 +111,7 @@ class CreatePaperView(ProposalFormView):
     def form_options(self) -> dict[str, Any]:
         return {"layouts": offered(self.today), "actor": self.user}
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("edit_paper", args=[result.pk])
 
 

@@ -75,7 +75,7 @@ class CreateProposalView(ServiceFormView):
     def form_options(self) -> dict[str, Any]:
         return {"actor": self.user}
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("add_record", args=[result.pk])
 
     def page_context(self, form: Any) -> dict[str, Any]:
@@ -95,7 +95,7 @@ class CopyProposalView(ProposalFormView):
     def form_options(self) -> dict[str, Any]:
         return {"actor": self.user}
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
     def page_context(self, form: Any) -> dict[str, Any]:
@@ -136,5 +136,5 @@ class AddRecordView(ProposalFormView):
             form.data["token"] = uuid.uuid4()  # so that the button, pressed again, adds the sheets anew
             raise
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return reverse("edit_record", args=[kind_of(result[0]), result[0].pk])

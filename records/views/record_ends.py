@@ -26,7 +26,7 @@ class EndRecordView(RecordFormView):
     def get_initial(self) -> dict[str, Any]:
         return {"title": f"{self.object}の終了（{self.kwargs['kind'].short}）"[:200]}
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 
@@ -51,7 +51,7 @@ class EndActivityRecordsView(ServiceFormView):
     def get_back_url(self) -> str:
         return reverse("view_activity", args=[self.object.activity_id])
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
     def get_success_message(self, result: Any) -> str:

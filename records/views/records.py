@@ -84,7 +84,7 @@ class ReviseRecordView(RecordFormView):
     def get_initial(self) -> dict[str, Any]:
         return {"title": f"{self.object.proposal.title}（変更）"}
 
-    def get_success_url(self, result: Any) -> Any:
+    def get_next_url(self, result: Any) -> Any:
         return result
 
 

@@ -87,7 +87,7 @@ class AnswerSurveyView(ServiceFormView):
     def get_success_message(self, result: int) -> str:
         return f"{result}行を保存しました。" if result else "変わったところはありません。"
 
-    def get_success_url(self, result: int) -> Any:
+    def get_next_url(self, result: int) -> Any:
         """「保存してつぎの行へ」 leads to the next rows while there are any."""
         goes_on = self.page.next and "next" in self.request.POST
         return f"{self.request.path}{self.page.next}" if goes_on else self.object

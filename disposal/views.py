@@ -1,14 +1,12 @@
 """廃棄のページ: the lists of the years, what stands on one, its extension, the decision and its record."""
 
 from collections.abc import Collection
-from functools import partial
 from typing import Any
 
 from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.template.loader import render_to_string
-from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.safestring import SafeString
 from django.views.decorators.http import require_GET
@@ -20,16 +18,15 @@ from disposal import kinds
 from disposal.forms import DecideForm, ExtendForm
 from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
 from disposal.services import deciding, drawing_up, extending
-from disposal.sheets import CODE, values
+from disposal.sheets import CODE
 from organization import rules
 from organization.models import Department
-from printing import output, sheets
-from printing.answering import answer_pdf
 from web.columns import DATE, Column
 from web.editing import ActionView, ServiceFormView
 from web.filters import SelectFilter
 from web.forms import ReasonForm
 from web.lists import ListView
+from web.sheets import sheet_html, sheet_pdf
 
 _DISPOSALS = Disposal.objects.select_related("department")
 
@@ -223,9 +220,7 @@ class DecideDisposalView(ServiceFormView):
 def disposal_record(request: HttpRequest, pk: int) -> HttpResponse:
     """廃棄の記録: the sheet as it prints."""
     disposal = rules.find(_DISPOSALS, request.user, "disposal_record", pk=pk)
-    sheet = sheets.get(CODE)
-    layout = sheets.layout_for(sheet, disposal, today=timezone.localdate())
-    fragment = sheets.render_fragment(sheet, values(disposal), layout)
+    fragment = sheet_html(CODE, disposal)
     return render(request, "disposal/disposal_record.html", {"disposal": disposal, "fragment": fragment})
 
 
@@ -233,10 +228,4 @@ def disposal_record(request: HttpRequest, pk: int) -> HttpResponse:
 def print_disposal(request: HttpRequest, pk: int) -> HttpResponse:
     """廃棄の記録の印刷."""
     disposal = rules.find(_DISPOSALS, request.user, "print_disposal", pk=pk)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(CODE), disposal, timezone.localdate()),
-        name=f"disposal-{disposal.fiscal_year}",
-        record=disposal,
-        back=disposal.get_absolute_url(),
-    )
+    return sheet_pdf(request, CODE, disposal, f"disposal-{disposal.fiscal_year}")

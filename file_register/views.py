@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from copy import copy
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -17,8 +17,9 @@ from common.paging import ListPage, page_of
 from common.templatetags.ui import chip
 from common.templatetags.wording import wareki_plain
 from common.views import as_of
-from file_register import listing, presenting, reading, services, sheets
+from file_register import duties, listing, presenting, reading, services, sheets
 from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm
+from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from file_register.scans import SCANS
 from file_register.search import VERSIONS
@@ -29,10 +30,11 @@ from organization import rules
 from printing import output
 from printing import sheets as printing
 from printing.answering import answer_pdf
+from registry.models import Activity
 from web.batches import BatchListView, print_as_job
 from web.columns import ASCENDING, NUMBER, Column
 from web.editing import ServiceFormView
-from web.filters import SearchFilter
+from web.filters import ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
 from web.versions import found_by_old, state_chips, state_text
 
@@ -71,21 +73,51 @@ class PersonalFileListView(BatchListView):
             "状態", lambda row: state_text(row.version, row.state), html=lambda row: state_chips(row.version, row.state)
         ),
     ]  # fmt: skip
-    filters = [SearchFilter(label="名称・利用目的・所管課・記録項目などで探す")]
+    filters = [
+        SearchFilter(label="名称・利用目的・所管課・記録項目などで探す"),
+        ChipFilter("state", choices=[one for one in listing.STATES.items() if one[0] != listing.USUAL_STATE]),
+        ChipFilter("register", choices=listing.REGISTERS.items()),
+        ChipFilter("duty", choices=[("1", "要対応")]),
+        LinkFilter("activity", queryset=Activity.objects.all(), describe="業務 {}".format),
+    ]
+    queryset = PersonalFileVersion.objects.select_related("file", "department__parent")
+    ordering = ["department__name", "name", "pk"]
     has_as_of = True
     create = ("create_personal_file", "ファイルを登録する")
     batch, list_route, print_route = sheets.BATCH, "personal_file_list", "print_file_entries"
     old_texts: Mapping[int, Any] = {}
 
-    def get_rows(self) -> QuerySet:
-        self.asked = listing.understand(self.request, self.day)
-        self.state, self.found = listing.STATES[self.asked.state], listing.found(self.user, self.asked)
-        return listing.listed(self.found, self.user, self.asked)
+    @property
+    def state(self) -> str:
+        return listing.STATES[self.values.get("state", listing.USUAL_STATE)]
+
+    def filter_queryset(self, rows: QuerySet) -> QuerySet:
+        """State and duty last: their chips count the rows that the other filters leave."""
+        newer = PersonalFileVersion.objects.filter(replaces=OuterRef("pk")).exclude(status=FileStatus.WITHDRAWN)
+        rows = duties.with_facts(rows.annotate(has_newer=Exists(newer)), self.day)
+        self.found = self.apply_filters(rows, without=("state", "duty"))
+        self.conditions = {("state", code): listing.state_condition(code, self.day) for code in listing.STATES}
+        self.conditions["duty", "1"] = duties.waiting(self.day)  # also of a file that is held no longer
+        self.shown = (
+            ("duty", "1") if "duty" in self.values else ("state", self.values.get("state", listing.USUAL_STATE))
+        )
+        changes = PersonalFileVersion.objects.filter(file=OuterRef("file"), status__in=UNDECIDED)
+        in_sight = rules.permitted(changes, self.user, "view_personalfileversion")
+        return self.found.filter(self.conditions[self.shown]).annotate(is_changing=Exists(in_sight))
+
+    def filter_q(self, rows: QuerySet, text: str) -> QuerySet:
+        return rows.filter(VERSIONS.matches(text))
+
+    def filter_register(self, rows: QuerySet, register: str) -> QuerySet:
+        return rows.filter(entry_register=None if register == "none" else register)
+
+    def filter_activity(self, rows: QuerySet, activity: Activity) -> QuerySet:
+        return rows.filter(pk__in=PersonalFileVersion.objects.serving(activity.pk).values("pk"))
 
     def paginate(self, rows: QuerySet) -> ListPage:
-        self.figures = listing.figures(self.found, self.asked)
-        page = page_of(self.request, rows.defer(*VERSIONS.long), total=self.figures["shown"], keyset=True)
-        self.old_texts = VERSIONS.other_texts(page.rows, self.asked.text, self.day)
+        self.counts = count_each(self.found, self.conditions)
+        page = page_of(self.request, rows.defer(*VERSIONS.long), total=self.counts[self.shown], keyset=True)
+        self.old_texts = VERSIONS.other_texts(page.rows, self.values.get("q", ""), self.day)
         return page
 
     def present(self, rows: Iterable[Any]) -> Iterable[listing.Row]:
@@ -93,16 +125,6 @@ class PersonalFileListView(BatchListView):
 
     def get_count(self, page: ListPage) -> str:
         return f"{self.state} {page.total:,}件"
-
-    def get_chips(self) -> list[dict[str, Any]]:
-        return listing.chips(self.request, self.asked, self.figures)
-
-    def get_hidden_filters(self) -> list[tuple[str, str]]:
-        given = self.request.GET
-        return [(name, given[name]) for name in ("state", "register", "duty", "activity") if name in given]
-
-    def is_filtered(self) -> bool:
-        return bool(self.values or self.get_hidden_filters())
 
     def get_empty(self) -> dict[str, str]:
         return self.nothing_on_the_day("この条件にあう個人情報ファイルはありません")

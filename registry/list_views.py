@@ -1,44 +1,77 @@
 """業務登録の一覧と登録状況: the register as a whole, on a day and over a year."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from common import fiscal_year
 from common.paging import ListPage, page_of
 from history.memo import Memo
+from history.versions import in_force_on
 from organization import rules
-from registry import listing, presenting, statistics
-from registry.models import ActivityVersion
+from organization.models import Department
+from registry import presenting, statistics
+from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
 from registry.search import VERSIONS
 from registry.sheets import BATCH
 from web.batches import BatchListView
 from web.columns import ASCENDING, Column
-from web.filters import SearchFilter, SelectFilter
+from web.filters import KEY, ChipFilter, LinkFilter, SearchFilter, SelectFilter, count_each
 from web.routes import link_to
 from web.versions import found_by_old, state_chips, state_text
 
+_USUAL_STATE = "in_force"
+_STATES = {
+    _USUAL_STATE: "有効",
+    "coming": "効力の始まる前",
+    "submitted": "提出済",
+    "draft": "下書き",
+    "abolished": "廃止",
+    "withdrawn": "取下げ",
+}
+_MARKS = {"sensitive": Q(has_sensitive=True), "deceased": Q(has_deceased=True)}
 # The figures of the filters read the whole register, which seldom changes.
 _COUNTED: Memo[Any] = Memo()
 
 
+def _in_state(state: str, day: date) -> Q:
+    """The versions that stand under one filter of the list."""
+    registered = Q(status=ActivityStatus.REGISTERED)
+    if state == _USUAL_STATE:
+        return registered & in_force_on(day)
+    if state == "coming":
+        return registered & Q(valid_from__gt=day)
+    return registered & Q(abolished_on__lte=day) if state == "abolished" else Q(status=state)
+
+
 class ActivityListView(BatchListView):
-    """The businesses in force on a day, or those under way that the user may see (registry.listing)."""
+    """The businesses in force on a day, or those under way that the user may see."""
 
     template_name = "registry/activity_list.html"
     title = "業務登録"
-    caption = "業務登録（{view.wanted.words}）、業務登録番号の順、基準日 {day}"
+    caption = "業務登録（{view.shown}）、業務登録番号の順、基準日 {day}"
     queryset = ActivityVersion.objects.all()
-    filters = [SearchFilter(label="番号・名称・目的・所管課・記録項目などで探す"), SelectFilter("department", "所管課")]
+    ordering = [F("activity__number").asc(nulls_last=True), "pk"]
+    filters = [
+        SearchFilter(label="番号・名称・目的・所管課・記録項目などで探す"),
+        SelectFilter("department", "所管課", pattern=KEY),
+        ChipFilter("movement", pattern="|".join(statistics.MOVEMENTS)),  # with the year: a figure of 登録状況
+        ChipFilter("year", pattern="[0-9]{4}"),
+        ChipFilter("state"),
+        ChipFilter("sensitive", choices=[("1", "要注意情報")]),
+        ChipFilter("deceased", choices=[("1", "死者に関する情報")]),
+        LinkFilter("organ", queryset=Department.objects.all(), describe=lambda organ: f"実施機関：{organ.name}"),
+    ]
     has_as_of = True
     only = [
         "name", "number_as_printed", "item_kinds", "status", "return_reason", "valid_from", "valid_to", "abolished_on",
@@ -49,21 +82,52 @@ class ActivityListView(BatchListView):
     batch, list_route, print_route = BATCH, "activity_list", "print_activities"
     old_texts: Mapping[int, Any] = {}
 
-    def get_rows(self) -> QuerySet:
-        self.wanted = listing.asked(self.request, self.day)
-        self.organs = statistics.organs_by_department() if self.wanted.organ is not None else {}
-        self.found = listing.found(self.get_queryset(), self.wanted, self.organs)
-        return listing.listed(self.found.filter(self.wanted.condition), self.user)
+    @cached_property
+    def movement(self) -> tuple[str, int] | None:
+        """One kind of event of a fiscal year, which is shown in place of a state."""
+        kind, year = self.values.get("movement"), int(self.values.get("year", 0))
+        return (kind, year) if kind and statistics.is_year(year) else None
+
+    @property
+    def shown(self) -> str:
+        if self.movement:
+            return f"{fiscal_year.label(self.movement[1])}の{statistics.MOVEMENTS[self.movement[0]]}"
+        return _STATES[self.values.get("state", _USUAL_STATE)]
+
+    def filter_queryset(self, rows: QuerySet) -> QuerySet:
+        """State and marks last: their chips count the rows that the other filters leave."""
+        self.found = self.apply_filters(rows, without=("movement", "year", "state", *_MARKS))
+        states = {code: _in_state(code, self.day) for code in _STATES}
+        state = statistics.movement(*self.movement) if self.movement else states[self.values.get("state", _USUAL_STATE)]
+        shown = Q(state, *(_MARKS[name] for name in _MARKS if name in self.values))
+        self.conditions = {("state", code): one for code, one in states.items()} | {"shown": shown}
+        self.conditions |= {(name, "1"): state & mark for name, mark in _MARKS.items()}
+        self.conditions["deceased"] = shown & _MARKS["deceased"]
+        changes = ActivityVersion.objects.filter(activity=OuterRef("activity"), status__in=UNDECIDED)
+        in_sight = rules.permitted(changes, self.user, "view_activityversion")
+        rows = self.found.filter(shown).with_first_registered_on().annotate(is_changing=Exists(in_sight))
+        return rows.select_related("activity", "department__parent")
+
+    def filter_q(self, rows: QuerySet, text: str) -> QuerySet:
+        return rows.filter(VERSIONS.matches(text))
+
+    def filter_organ(self, rows: QuerySet, organ: Department) -> QuerySet:
+        return rows.filter(department__in=[pk for pk, one in statistics.organs_by_department().items() if one == organ])
 
     def paginate(self, rows: QuerySet) -> ListPage:
-        key = rules.reach(self.user), replace(self.wanted, query=None)
-        self.figures, self.departments = self._count() if self.wanted.text else _COUNTED.get(key, self._count)
-        page = page_of(self.request, rows.only(*self.only), total=self.figures["shown"], keyset=True)
-        self.old_texts = VERSIONS.other_texts(page.rows, self.wanted.text, self.day)
+        key = rules.reach(self.user), self.day, *self.values.items()
+        self.counts, self.departments = self._count() if "q" in self.values else _COUNTED.get(key, self._count)
+        page = page_of(self.request, rows.only(*self.only), total=self.counts["shown"], keyset=True)
+        self.old_texts = VERSIONS.other_texts(page.rows, self.values.get("q", ""), self.day)
         return page
 
-    def _count(self) -> tuple[dict[str, int], list[tuple[int, str]]]:
-        return listing.figures(self.found, self.wanted), listing.departments(self.get_queryset())
+    def _count(self) -> tuple[dict[Any, int], list[tuple[int, str]]]:
+        named = Department.objects.filter(pk__in=self.get_queryset().order_by().values("department"))
+        departments = [(one.pk, one.full_name) for one in named.select_related("parent")]
+        return count_each(self.found, self.conditions), sorted(departments, key=lambda one: one[1])
+
+    def state_choices(self) -> list[tuple[str, str]]:
+        return [one for one in _STATES.items() if one[0] != _USUAL_STATE and "movement" not in self.request.GET]
 
     def get_columns(self) -> list[Column]:
         state = partial(presenting.state_of, day=self.day)
@@ -83,22 +147,17 @@ class ActivityListView(BatchListView):
         return [("", "すべての課"), *self.departments]
 
     def get_count(self, page: ListPage) -> str:
-        return f"{self.wanted.words} {page.total:,}件"
+        return f"{self.shown} {page.total:,}件"
 
     def get_chips(self) -> list[dict[str, Any]]:
-        return listing.chips(self.wanted, self.figures, self.organs)
-
-    def get_hidden_filters(self) -> list[tuple[str, str]]:
-        return self.wanted.keep()
-
-    def is_filtered(self) -> bool:
-        return not self.wanted.is_usual
+        movement = [{"label": self.shown, "url": self.url_with(movement="", year=""), "pressed": True}]
+        return (movement if self.movement else []) + super().get_chips()
 
     def get_empty(self) -> dict[str, str]:
         return self.nothing_on_the_day("この条件にあう業務はありません")
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        return {"deceased": statistics.deceased_note("この件数", self.figures["deceased_shown"], self.day)}
+        return {"deceased": statistics.deceased_note("この件数", self.counts["deceased"], self.day)}
 
 
 @dataclass(frozen=True)

@@ -1,25 +1,23 @@
 """業務登録票の印刷と帳票: the official sheet, and the forms on which a business collects."""
 
-from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.functional import cached_property
 
 from common.limits import holds_overlong_text
 from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
+from printing import sheets
 from registry import collecting
 from registry.forms import CollectingForms, LockForm
 from registry.models import ActivityVersion
 from registry.sheets import BATCH, CODE
 from registry.views import VersionFormView
 from web.batches import print_as_job
+from web.sheets import sheet_pdf
 
 
 def print_activity(request: HttpRequest, pk: int) -> HttpResponse:
@@ -30,13 +28,7 @@ def print_activity(request: HttpRequest, pk: int) -> HttpResponse:
     back = reverse("view_activity", args=[version.activity_id])
     if holds_overlong_text(version):
         return print_as_job(request, BATCH, [pk], back=back)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheet, version, timezone.localdate()),
-        name=f"{CODE}-{version.pk}",
-        record=version,
-        back=back,
-    )
+    return sheet_pdf(request, CODE, version, f"{CODE}-{version.pk}", back=back)
 
 
 class EditCollectingFormsView(VersionFormView):

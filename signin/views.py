@@ -15,7 +15,6 @@ from django.views.decorators.cache import cache_control, never_cache
 
 from common.templatetags.ui import moment_text
 from common.views import answer_form, go_to
-from organization import rules
 from organization.forms import LoginForm, PasswordForm
 from organization.models import User
 from signin import buffering, keeping, presenting, services
@@ -113,7 +112,6 @@ def end_sessions(request: HttpRequest) -> HttpResponse:
 
 def restore_sign_in(request: HttpRequest, pk: int) -> HttpResponse:
     """ログインの回復."""
-    rules.require_action(request.user, "restore_sign_in")
     user = get_object_or_404(User, pk=pk)
     form = RestoreForm(request.POST if request.method == "POST" else None)
     if form.is_valid():

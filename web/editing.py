@@ -27,6 +27,7 @@ class ServiceView(PageMixin, generic.View):
     permission       on that row; the route's name unless told
     success_message  formatted with `object`, `result`, `view` and `today`; empty for none
     success_url      a route without arguments; else the user returns to the subject, or goes to the new row
+    opens_result     whether the user goes to the service's result, also where there is a subject
     list_page        the label and the route of the list above the subject
     """
 
@@ -36,6 +37,7 @@ class ServiceView(PageMixin, generic.View):
     permission = ""
     success_message = ""
     success_url: Any = ""
+    opens_result = False
     list_page: tuple[str, str] | None = None
 
     def get_object(self) -> Any:
@@ -61,7 +63,7 @@ class ServiceView(PageMixin, generic.View):
 
     def get_next_url(self, result: Any) -> Any:
         """A URL, a route's name or a row."""
-        return self.success_url or (result if self.subject is None else self.get_back_url())
+        return self.success_url or (result if self.opens_result or self.subject is None else self.get_back_url())
 
     def get_success_message(self, result: Any) -> str:
         """What the next page says."""

@@ -4,17 +4,19 @@ A filter narrows by its `field` (its name unless told), or by the view's `filter
 one. Its choices are those declared, or the view's `<name>_choices()`.
 """
 
-from collections.abc import Callable, Iterable
+import re
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import KW_ONLY, dataclass
 from functools import reduce
 from operator import or_
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Count, Q, QuerySet
 
 from common import fiscal_year
 from common.text import row_number
 
+KEY = "[0-9]{1,18}"
 Choices = list[tuple[str, str]]
 
 
@@ -27,6 +29,7 @@ class Filter:
     choices: Iterable[tuple[Any, Any]] = ()
     _: KW_ONLY
     field: str = ""
+    pattern: str = ""  # values that it takes without offering them, so that they find nothing instead of everything
 
     def get_choices(self, view: Any) -> Choices:
         """Values and labels."""
@@ -35,7 +38,8 @@ class Filter:
 
     def clean(self, text: str, view: Any) -> Any:
         """The value that `text` asks for; None for none."""
-        return text if text in dict(view.choices_of(self)) else None
+        is_known = re.fullmatch(self.pattern, text, re.DOTALL) if self.pattern else text in dict(view.choices_of(self))
+        return text if is_known else None
 
     def apply(self, rows: Any, value: Any) -> Any:
         """The rows that have `value`."""
@@ -103,6 +107,12 @@ class LinkFilter(Filter):
         """The row."""
         key = row_number(text)
         return None if key is None or self.queryset is None else self.queryset.filter(pk=key).first()
+
+
+def count_each(rows: QuerySet, conditions: Mapping[Any, Q]) -> dict[Any, int]:
+    """How many of `rows` meet each condition, in one query."""
+    counted = rows.aggregate(**{f"n{at}": Count("pk", filter=one) for at, one in enumerate(conditions.values())})
+    return {key: counted[f"n{at}"] for at, key in enumerate(conditions)}
 
 
 def select_box(

@@ -1,6 +1,6 @@
 """The list page: permission, search, filters, 基準日, ordering, paging, columns, export and batch printing."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 from urllib.parse import urlencode
@@ -33,6 +33,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     only         the fields that the page reads, where the rows are wide
     exportable   whether it offers files and a choice of columns
     clearable    whether it offers 「条件をすべて消す」
+    counts       the rows behind a chip, by its filter's name and its value; set while paginating
     create       the route and the label of the button that adds a row
     """
 
@@ -50,6 +51,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     only: Sequence[str] = ()
     exportable = True
     clearable = True
+    counts: Mapping[tuple[str, str], int] = {}
     create: tuple[str, str] | None = None
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
@@ -71,8 +73,12 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
 
     def filter_queryset(self, rows: Any) -> Any:
         """Those that the query string asks for."""
+        return self.apply_filters(rows)
+
+    def apply_filters(self, rows: Any, without: Sequence[str] = ()) -> Any:
+        """Each filter that holds, but those named."""
         for one in self.filters:
-            if one.name in self.values:
+            if one.name in self.values and one.name not in without:
                 rows = getattr(self, f"filter_{one.name}", one.apply)(rows, self.values[one.name])
         return rows
 
@@ -121,10 +127,10 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
             self._choices[one.name] = one.get_choices(self)
         return self._choices[one.name]
 
-    def url_with(self, name: str, value: str) -> str:
-        """This list with one filter changed, or without it for ""."""
+    def url_with(self, **changed: str) -> str:
+        """This list with filters changed, or without them for ""."""
         kept = [*self.values, *(["as_of"] if self.has_as_of else [])]
-        query = {one: self.request.GET.get(one, "") for one in kept} | {name: value}
+        query = {one: self.request.GET.get(one, "") for one in kept} | changed
         return f"?{urlencode({one: text for one, text in query.items() if text})}"
 
     # The page
@@ -177,11 +183,17 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         for one in self.filters:
             chosen = self.values.get(one.name, "")
             if isinstance(one, LinkFilter) and chosen:
-                chips.append({"label": one.describe(chosen), "url": self.url_with(one.name, ""), "pressed": True})
+                chips.append({"label": one.describe(chosen), "url": self.url_with(**{one.name: ""}), "pressed": True})
             for value, label in self.choices_of(one) if isinstance(one, ChipFilter) else ():
-                url = self.url_with(one.name, "" if value == chosen else value)
-                chips.append({"label": label, "url": url, "pressed": value == chosen})
+                url = self.url_with(**{one.name: "" if value == chosen else value})
+                chips.append(
+                    {"label": self.get_chip_label(one.name, value, label), "url": url, "pressed": value == chosen}
+                )
         return chips
+
+    def get_chip_label(self, name: str, value: str, label: str) -> str:
+        """With the number of its rows, where `counts` has it."""
+        return label if (name, value) not in self.counts else f"{label} {self.counts[name, value]:,}件"
 
     def get_hidden_filters(self) -> list[tuple[str, str]]:
         """The filters that the search form sends along, because it has no field for them."""

@@ -1,25 +1,22 @@
 """監査の資料のページ: drafted, read as it prints, edited, issued."""
 
-from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from audits.forms.papers import DraftPaperForm, EditPaperForm
 from audits.models import AuditPaper, PaperStatus
 from audits.services import papers as services
-from audits.sheets import CODE, values
+from audits.sheets import CODE
 from audits.views.base import LIST_PAGE
 from common.views import go_to
 from incidents.forms.statements import IssueForm
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
 from web.editing import ServiceFormView
 from web.forms import ReasonForm
+from web.sheets import sheet_html, sheet_pdf
 
 _ACTIONS = ["edit_audit_paper", "issue_audit_paper", "drop_audit_paper"]
 
@@ -39,11 +36,9 @@ class DraftAuditPaperView(ServiceFormView):
 def view_auditpaper(request: HttpRequest, pk: int) -> HttpResponse:
     """監査の資料: the sheet as it prints, and what is left to be filled in."""
     paper = _find(request, "view_auditpaper", pk)
-    sheet = sheets.get(CODE)
-    layout = sheets.layout_for(sheet, paper, today=timezone.localdate())
     context = {
         "paper": paper,
-        "fragment": sheets.render_fragment(sheet, values(paper), layout),
+        "fragment": sheet_html(CODE, paper),
         "may": rules.allowed(request.user, _ACTIONS, paper),
         "unfilled": services.unfilled(paper) if paper.status == PaperStatus.DRAFT else [],
     }
@@ -56,13 +51,7 @@ def print_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
     paper = _find(request, "print_audit_paper", pk)
     if paper.file_id:
         return go_to(request, "download_file", pk=paper.file_id)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(CODE), paper, timezone.localdate()),
-        name=f"audit-paper-{pk}",
-        record=paper,
-        back=paper.get_absolute_url(),
-    )
+    return sheet_pdf(request, CODE, paper, f"audit-paper-{pk}")
 
 
 class PaperFormView(ServiceFormView):

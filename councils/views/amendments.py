@@ -1,12 +1,10 @@
 """条例改正のページ: with its 新旧対照表, until it is enacted and filed."""
 
-from functools import partial
 from typing import Any
 
 from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from councils.forms.amendments import AmendmentForm, CorrectEnactmentForm, CreateAmendmentForm, EnactForm, FileForm
@@ -17,12 +15,11 @@ from councils.views.steps import (
     StepView,
 )
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
 from web.columns import Column
 from web.filters import SearchFilter
 from web.lists import ListView
 from web.routes import link_to
+from web.sheets import sheet_html, sheet_pdf
 
 _AMENDMENTS = Amendment.objects.select_related("body")
 _ACTIONS = ["edit_amendment", "enact_amendment", "correct_enactment", "file_amendment"]
@@ -52,13 +49,11 @@ class AmendmentListView(ListView):
 def view_amendment(request: HttpRequest, pk: int) -> HttpResponse:
     """条例改正: as its paper, and when the council was or will be told."""
     row = rules.find(_AMENDMENTS, request.user, "view_amendment", pk=pk)
-    sheet = sheets.get(CODE)
-    layout = sheets.layout_for(sheet, row, today=timezone.localdate())
     items = row.items.filter(is_removed=False).select_related("meeting__body", "block")
     context = {
         "row": row,
         "may": rules.allowed(request.user, _ACTIONS, row),
-        "fragment": sheets.render_fragment(sheet, sheet.values(row), layout),
+        "fragment": sheet_html(CODE, row),
         "told": [(item, _is_after(row, item.meeting.held_on)) for item in items],
     }
     return render(request, "councils/amendment.html", context)
@@ -68,13 +63,7 @@ def view_amendment(request: HttpRequest, pk: int) -> HttpResponse:
 def print_amendment(request: HttpRequest, pk: int) -> HttpResponse:
     """条例改正の印刷."""
     row = rules.find(_AMENDMENTS, request.user, "print_amendment", pk=pk)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(CODE), row, timezone.localdate()),
-        name=f"amendment-{pk}",
-        record=row,
-        back=row.get_absolute_url(),
-    )
+    return sheet_pdf(request, CODE, row, f"amendment-{pk}")
 
 
 class AmendmentFormView(StepView):

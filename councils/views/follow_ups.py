@@ -17,7 +17,7 @@ from councils.views.steps import (
 )
 from organization import rules
 from web.columns import Column, state_column
-from web.filters import ChipFilter, SearchFilter, SelectFilter
+from web.filters import KEY, ChipFilter, SearchFilter, SelectFilter
 from web.lists import ListView
 from web.routes import link_to
 
@@ -26,13 +26,6 @@ _FOLLOW_UPS = FollowUp.objects.select_related(
     "meeting__body", "meeting__term", "department__parent__parent", "utterance", "item", "reported_at__body"
 )
 _ACTIONS = ["edit_followup", "answer_followup", "report_followup", "drop_followup"]
-
-
-class DepartmentKeyFilter(ChipFilter):
-    """The department that a link names: kept while searching, but not shown."""
-
-    def clean(self, text: str, view: Any) -> int | None:
-        return row_number(text)
 
 
 class FollowupListView(ListView):
@@ -55,7 +48,7 @@ class FollowupListView(ListView):
     filters = [
         SearchFilter(label="内容、発言、所管課から探す"),
         SelectFilter("status", "状態", [*FollowUpStatus.choices, (LATE, "期限を過ぎたもの")]),
-        DepartmentKeyFilter("department"),
+        ChipFilter("department", pattern=KEY),  # only a link sets it
     ]
 
     def filter_q(self, rows: Any, word: str) -> Any:
@@ -80,6 +73,7 @@ class CreateFollowupView(MeetingFormView):
     service = services.create_followup
     heading = "要望・宿題の登録"
     submit_label = "登録する"
+    opens_result = True
 
     @cached_property
     def utterance(self) -> Utterance | None:
@@ -93,16 +87,11 @@ class CreateFollowupView(MeetingFormView):
     def perform(self, form: Any) -> Any:
         return self.call_service(utterance=self.utterance, **form.cleaned_data)
 
-    def get_next_url(self, result: Any) -> Any:
-        return result
-
 
 class FollowupFormView(MeetingFormView):
     queryset = _FOLLOW_UPS
     explanation = "{object.task}"
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
+    opens_result = True
 
 
 class EditFollowupView(FollowupFormView):

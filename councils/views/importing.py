@@ -41,13 +41,11 @@ class ConfirmMinutesImportView(ServiceFormView):
     service = services.import_minutes
     success_message = "会議要録を取り込みました。要録は「案」です。"
     context_object_name = "stored"
+    opens_result = True
 
     def get_object(self) -> Any:
         rules.require_action(self.user, "import_minutes")
         return get_object_or_404(StoredFile.objects.filter(purpose=MINUTES), pk=self.kwargs["pk"])
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"plan": plan_of(content_of(self.object))}

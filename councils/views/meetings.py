@@ -1,6 +1,5 @@
 """会議のページ: the list of meetings, one meeting at a glance, and its way from the plan to the close."""
 
-from functools import partial
 from typing import Any
 
 from django.db.models import Exists, Max, Min, OuterRef, Q, QuerySet
@@ -42,13 +41,12 @@ from councils.views.steps import (
     find_meeting,
 )
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
 from web.columns import DATE, Column, state_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter, SelectFilter
 from web.lists import ListView
 from web.routes import link_to
+from web.sheets import sheet_pdf
 
 _ACTIONS = ["edit_meeting", "convene_meeting", "open_meeting", "close_meeting", "cancel_meeting"]
 
@@ -163,13 +161,7 @@ class ConveneMeetingView(MeetingFormView):
 def print_convocation(request: HttpRequest, pk: int) -> HttpResponse:
     """開催通知の印刷, as it would go out now."""
     meeting = find_meeting(request, "print_convocation", pk)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(CODE), meeting, timezone.localdate()),
-        name=f"convocation-{pk}",
-        record=meeting,
-        back=meeting.get_absolute_url(),
-    )
+    return sheet_pdf(request, CODE, meeting, f"convocation-{pk}")
 
 
 class OpenMeetingView(MeetingActionView):

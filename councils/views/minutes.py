@@ -1,12 +1,10 @@
 """会議要録のページ: the 要録 of a meeting, from its first words to its publication."""
 
-from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
@@ -24,9 +22,8 @@ from councils.views.steps import (
     find_meeting,
 )
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
 from web.editing import ActionView, ServiceView
+from web.sheets import sheet_html, sheet_pdf
 
 SECTION = "meeting_minutes"
 _MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from")
@@ -60,9 +57,7 @@ def meeting_minutes(request: HttpRequest, pk: int) -> HttpResponse:
 class BeginMinutesView(MeetingActionView):
     section = SECTION
     service = services.begin_minutes
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
+    opens_result = True
 
 
 @require_GET
@@ -81,9 +76,7 @@ def view_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     if "edit_utterance" in may:
         context["utterances"] = minutes.utterances.filter(is_removed=False).select_related("item")
     else:
-        sheet = sheets.get(CODE)
-        layout = sheets.layout_for(sheet, minutes, today=timezone.localdate())
-        context["fragment"] = sheets.render_fragment(sheet, sheet.values(minutes), layout)
+        context["fragment"] = sheet_html(CODE, minutes)
     return render(request, "councils/minutes.html", context)
 
 
@@ -91,13 +84,7 @@ def view_minutes(request: HttpRequest, pk: int) -> HttpResponse:
 def print_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録の印刷."""
     minutes = rules.find(_MINUTES, request.user, "print_minutes", pk=pk)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(CODE), minutes, timezone.localdate()),
-        name=f"minutes-{pk}",
-        record=minutes,
-        back=minutes.get_absolute_url(),
-    )
+    return sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
 
 
 class MinutesFormView(MeetingFormView):

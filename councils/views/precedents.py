@@ -55,13 +55,6 @@ class AnyYearFilter(FiscalYearFilter):
         return text[:5] if text.isdecimal() and _FIRST_YEAR <= int(text[:5]) < _NO_YEAR else None
 
 
-class AnyNameFilter(SelectFilter):
-    """A name that is not offered finds nothing: the council was never asked about it."""
-
-    def clean(self, text: str, view: Any) -> str:
-        return text
-
-
 class PrecedentListView(ListView):
     title = "審議会の先例"
     caption = "審議会の議題。新しい会議の順。"
@@ -81,7 +74,7 @@ class PrecedentListView(ListView):
         SearchFilter(label="件名、結果、資料、要録から探す"),
         SelectFilter("kind", "種類"),
         SelectFilter("ground", "根拠", GROUNDS),
-        AnyNameFilter("partner", "相手方"),
+        SelectFilter("partner", "相手方", pattern=".+"),
         SelectFilter("result", "結果", Result.choices),
         AnyYearFilter("year", "年度", field="meeting__held_on"),
     ]
@@ -148,5 +141,4 @@ class PrecedentListView(ListView):
 def similar_consultations(request: HttpRequest, pk: int) -> HttpResponse:
     """似た諮問 of a file."""
     proposal = rules.find(Proposal.objects.select_related("department"), request.user, "view_proposal", pk=pk)
-    rules.require_action(request.user, "similar_consultations")
     return render(request, "councils/similar.html", {"proposal": proposal, "found": similar_to(proposal)})

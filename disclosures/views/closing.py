@@ -1,10 +1,8 @@
 """請求の終了と消去のページ."""
 
-from functools import partial
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from disclosures.forms.closing import CloseForm, EraseForm
@@ -13,9 +11,8 @@ from disclosures.open_points import refusals
 from disclosures.services import closing, erasing
 from disclosures.sheets.erasure import CODE
 from disclosures.views.answering import RequestFormView, find_request
-from printing import output, sheets
-from printing.answering import answer_pdf
 from web.forms import ReasonForm
+from web.sheets import sheet_pdf
 
 
 class CloseRequestView(RequestFormView):
@@ -58,10 +55,4 @@ def print_erasure(request: HttpRequest, pk: int) -> HttpResponse:
     row = Erasure.objects.select_related("case").filter(case=case).first()
     if row is None:
         raise Http404
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(CODE), row, timezone.localdate()),
-        name=f"erasure-{case.fiscal_year}-{case.serial}",
-        record=row,
-        back=case.get_absolute_url(),
-    )
+    return sheet_pdf(request, CODE, row, f"erasure-{case.fiscal_year}-{case.serial}", back=case.get_absolute_url())

@@ -15,7 +15,6 @@ from disclosures.statistics.checks import checks
 from disclosures.statistics.comparing import Cell, Table, tables
 from disclosures.statistics.printed import lead, rate_words, remark
 from disclosures.statistics.reading import figures_of, requests_by_year
-from organization import rules
 
 YEARS_SHOWN = 10
 
@@ -43,7 +42,6 @@ COLUMNS = [
 @require_GET
 def request_figures(request: HttpRequest) -> HttpResponse:
     """開示等請求の状況 of a fiscal year, beside the year before; without any request the page says so."""
-    rules.require_action(request.user, "request_figures")
     by_year = requests_by_year()
     year = _year(request.GET.get("year", ""), by_year)
     found = figures_of(year, year - 1)

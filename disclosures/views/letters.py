@@ -1,6 +1,5 @@
 """通知書等のページ: drafted, read, edited, issued, printed; and their panel on the page of the request."""
 
-from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
@@ -19,9 +18,8 @@ from disclosures.sheets.letters import ADDRESS, LETTER
 from disclosures.views.answering import RequestFormView, find_request
 from disclosures.views.guarding import ConfidentialMixin, confidential
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
 from web.editing import ActionView
+from web.sheets import sheet_html, sheet_pdf
 
 _ACTIONS = ["edit_letter", "issue_letter", "drop_letter"]
 
@@ -41,12 +39,10 @@ class DraftLetterView(RequestFormView):
     service = services.draft_letter
     heading = "通知書等の作成"
     submit_label = "下書きを作る"
+    opens_result = True
 
     def form_options(self) -> dict[str, Any]:
         return {"subjects": subjects_of(self.object)}
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
 
 
 @confidential
@@ -55,13 +51,11 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等: the sheet as it prints, and what keeps a draft from going out."""
     letter = _find(request, "view_letter", pk, number)
     letter.opened_words, telling = services.check_letter(letter, purpose="表示", actor=request.user)
-    sheet = sheets.get(LETTER)
-    layout = sheets.layout_for(sheet, letter, today=timezone.localdate())
     is_draft = letter.status == LetterStatus.DRAFT
     context = {
         "case": letter.case,
         "letter": letter,
-        "fragment": sheets.render_fragment(sheet, sheet.values(letter), layout),
+        "fragment": sheet_html(LETTER, letter),
         "may": rules.allowed(request.user, _ACTIONS, letter.case) if is_draft else set(),
         "gaps": services.gaps(letter.opened_words) if is_draft else [],
         "telling": telling if is_draft else [],
@@ -85,6 +79,7 @@ def print_address(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 
 class LetterFormView(RequestFormView):
     context_object_name = "letter"
+    opens_result = True
 
     def get_object(self) -> Any:
         return _find(self.request, self.url_name, **self.kwargs)
@@ -92,9 +87,6 @@ class LetterFormView(RequestFormView):
     @property
     def subject(self) -> Any:
         return self.object.case
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
 
 
 class EditLetterView(LetterFormView):
@@ -149,10 +141,4 @@ def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
 def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:
     """A PDF whose name says the request's number alone."""
     letter.opened_words = services.open_letter(letter, purpose=purpose, actor=request.user)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(code), letter, timezone.localdate()),
-        name=f"{letter.case.fiscal_year}-{letter.case.serial}",
-        record=letter,
-        back=letter.get_absolute_url(),
-    )
+    return sheet_pdf(request, code, letter, f"{letter.case.fiscal_year}-{letter.case.serial}")

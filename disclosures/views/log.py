@@ -1,8 +1,6 @@
 """開示等請求の一覧: numbers and days alone; who asks and for what, no list says."""
 
-import re
 from collections.abc import Iterable
-from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import Min, QuerySet, Value
@@ -22,16 +20,6 @@ from web.columns import Column, days_left_column, state_column
 from web.filters import LinkFilter, SearchFilter, SelectFilter
 from web.lists import ListView
 from web.routes import link_to
-
-
-@dataclass(frozen=True)
-class NumberFilter(SelectFilter):
-    """A drop-down that takes every number like `pattern`: one that it does not offer finds nothing, not everything."""
-
-    pattern: str = ""
-
-    def clean(self, text: str, view: Any) -> str | None:
-        return text if re.fullmatch(self.pattern, text) else None
 
 
 class FigureFilter(LinkFilter):
@@ -58,8 +46,8 @@ class RequestListView(ListView):
         SearchFilter(label="番号から探す（例：R6-12）"),
         SelectFilter("status", "状態", narrowing.STATES),
         SelectFilter("kind", "種類", RequestKind.choices),
-        NumberFilter("year", "年度", field="fiscal_year", pattern="[0-9]{4}"),
-        NumberFilter("department", "所管課", pattern="[0-9]{1,9}"),
+        SelectFilter("year", "年度", field="fiscal_year", pattern="[0-9]{4}"),
+        SelectFilter("department", "所管課", pattern="[0-9]{1,9}"),
         FigureFilter("figure", describe=lambda figure: figure.words),
     ]
 

@@ -88,9 +88,7 @@ class ReturnReferralView(ReferralFormView):
     service = services.return_referral
     heading = "回答の差戻し（{object.department.name}）"
     submit_label = "差し戻す"
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
+    opens_result = True
 
 
 class RemoveReferralView(ReferralFormView):

@@ -1,7 +1,5 @@
 """請求書のページ: the blank form of each kind, and the one filled from a request."""
 
-from functools import partial
-
 from django.http import Http404, HttpRequest, HttpResponse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
@@ -10,9 +8,8 @@ from disclosures.kinds import RequestKind, kinds_on
 from disclosures.sheets.request_form import REQUEST_FORM, blank_form, open_person
 from disclosures.views.answering import find_request
 from disclosures.views.guarding import confidential
-from organization import rules
-from printing import output, pdf, sheets
-from printing.answering import answer_pdf
+from printing import pdf
+from web.sheets import sheet_pdf
 
 
 @confidential
@@ -21,19 +18,12 @@ def print_request_form(request: HttpRequest, pk: int) -> HttpResponse:
     """請求書の印刷, filled from what was received; the file's name says the request's number alone."""
     case = find_request(request, "print_request_form", pk)
     open_person(case, request.user)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(REQUEST_FORM), case, timezone.localdate()),
-        name=f"{case.fiscal_year}-{case.serial}",
-        record=case,
-        back=case.get_absolute_url(),
-    )
+    return sheet_pdf(request, REQUEST_FORM, case, f"{case.fiscal_year}-{case.serial}")
 
 
 @require_GET
 def blank_request_form(request: HttpRequest, kind: str) -> HttpResponse:
     """請求書の用紙 of a kind that one may ask today."""
-    rules.require_action(request.user, "blank_request_form")
     today = timezone.localdate()
     if kind not in kinds_on(today):
         raise Http404

@@ -53,9 +53,7 @@ class IncidentFormView(ServiceFormView):
     queryset = INCIDENTS
     context_object_name = "incident"
     list_page = LIST_PAGE
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
+    opens_result = True
 
 
 class PartView(ServiceView):

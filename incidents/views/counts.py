@@ -26,7 +26,6 @@ COLUMNS = [
 @require_GET
 def incident_figures(request: HttpRequest) -> HttpResponse:
     """事故の件数 of a fiscal year and over the years, of the cases that had occurred by a day."""
-    rules.require_action(request.user, "incident_figures")
     asked = as_of(request)
     years = year_choices(request.GET.get("year", str(fiscal_year.of(asked.day))), asked.day)
     year = next(year for year, _, chosen in years if chosen)

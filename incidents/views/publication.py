@@ -94,7 +94,6 @@ class PublishIncidentView(IncidentFormView):
 
 def publish_batch(request: HttpRequest) -> HttpResponse:
     """まとめた公表: the cases that wait at the end of a period, with the words that everybody will read."""
-    rules.require_action(request.user, "publish_batch")
     today = timezone.localdate()
     policy = publishing.policy_on(today)
     periods = publishing.periods(today, policy.batch_months) if policy else []

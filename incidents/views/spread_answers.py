@@ -89,12 +89,10 @@ class ReportFoundView(AnswerFormView):
     service = services.report_found
     heading = "見つかった事故の報告"
     submit_label = "報告する"
+    opens_result = True
 
     def form_options(self) -> dict[str, Any]:
         return {"actor": self.user}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(on=self.today, **form.arguments())
-
-    def get_next_url(self, result: Any) -> Any:
-        return result

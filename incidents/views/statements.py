@@ -1,11 +1,9 @@
 """事故の書類のページ: drafted, read, edited, issued, compared; and their panel on the page of the case."""
 
-from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
-from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
@@ -15,13 +13,12 @@ from incidents.forms.statements import DraftStatementForm, IssueForm, StatementF
 from incidents.models import Incident, Statement, StatementStatus
 from incidents.services import statements as services
 from incidents.services.statement_checks import behind_the_facts
-from incidents.sheets.statements import code_of, values
+from incidents.sheets.statements import code_of
 from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
 from web.editing import ActionView, ServiceFormView, ServiceView
 from web.forms import ReasonForm
+from web.sheets import sheet_html, sheet_pdf
 
 _ACTIONS = ["edit_statement", "redraft_section", "issue_statement", "drop_statement"]
 
@@ -56,13 +53,11 @@ class DraftStatementView(IncidentFormView):
 def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類: the sheet as it prints, what it lacks, and which sections no longer agree with the facts."""
     statement = _find(request, "view_statement", pk, number)
-    sheet = sheets.get(code_of(statement))
-    layout = sheets.layout_for(sheet, statement, today=timezone.localdate())
     is_draft = statement.status == StatementStatus.DRAFT
     context = {
         "incident": statement.incident,
         "statement": statement,
-        "fragment": sheets.render_fragment(sheet, values(statement), layout),
+        "fragment": sheet_html(code_of(statement), statement),
         "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
         "gaps": issuing.gaps(statement.kind, statement.sections.all()) if is_draft else [],
         "unfilled": issuing.unfilled(statement.sections.all()) if is_draft else [],
@@ -77,13 +72,7 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     statement = _find(request, "print_statement", pk, number)
     if statement.file_id:
         return go_to(request, "download_file", pk=statement.file_id)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(code_of(statement)), statement, timezone.localdate()),
-        name=f"statement-{number}",
-        record=statement,
-        back=statement.get_absolute_url(),
-    )
+    return sheet_pdf(request, code_of(statement), statement, f"statement-{number}")
 
 
 class StatementView(ServiceView):

@@ -27,7 +27,6 @@ from web.editing import ServiceFormView
 @require_GET
 def incident_year(request: HttpRequest) -> HttpResponse:
     """年度の表: as it was issued, else as the facts are now; every count leads to the cases that it counts."""
-    rules.require_action(request.user, "incident_year")
     today = timezone.localdate()
     years = year_choices(request.GET.get("year", ""), today)
     year = next(year for year, _, chosen in years if chosen)
@@ -63,7 +62,6 @@ def incident_year(request: HttpRequest) -> HttpResponse:
 @require_GET
 def print_incident_year(request: HttpRequest, year: int) -> HttpResponse:
     """年度の表の印刷."""
-    rules.require_action(request.user, "print_incident_year")
     table = YearlyTable.objects.of_year(_real(year))
     printed = partial(sheet.printed, table, timezone.localdate())
     return answer_pdf(request, printed, name=f"incidents-{year}", record=str(table), back=_page(year))

@@ -33,7 +33,6 @@ def filing_text(request: HttpRequest, pk: int) -> HttpResponse:
     context = {
         "proposal": proposal,
         "filing": _filing(proposal),
-        "may_number": rules.may_on(request.user, "number_proposal", proposal),
     }
     return render(request, "records/filing_text.html", context)
 

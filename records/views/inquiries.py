@@ -19,6 +19,7 @@ class AskInquiryView(ProposalFormView):
     submit_label = "照会する"
     template_name = "records/ask_inquiry.html"
     success_message = "照会しました。照会先に知らせました。"
+    opens_result = True
 
     def get_object(self) -> Any:
         """What was typed stays when the file has moved on meanwhile: the service refuses it into the form."""
@@ -26,9 +27,6 @@ class AskInquiryView(ProposalFormView):
 
     def form_options(self) -> dict[str, Any]:
         return {"proposal": self.object, "actor": self.user}
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
 
 
 def view_inquiry(request: HttpRequest, pk: int) -> HttpResponse:

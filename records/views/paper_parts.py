@@ -1,6 +1,5 @@
 """添付資料とチェックリストのページ."""
 
-from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -14,8 +13,7 @@ from django.views.decorators.http import require_POST
 from common.views import go_to
 from files.errors import FileRefused
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
+from printing import sheets
 from printing.models import SheetLayout
 from records.forms import AttachmentForm, ChecklistForm, PoliciesForm
 from records.models import Attachment, Checklist, Paper, PaperAttachment
@@ -25,6 +23,7 @@ from records.services.policies import attach_policies as attach
 from records.services.policies import offered_policies
 from records.views.base import DraftFormView
 from web.editing import ServiceFormView
+from web.sheets import sheet_pdf
 
 _ATTACHMENTS = Attachment.objects.select_related("proposal__department__parent", "file")
 _CHECKLISTS = (
@@ -42,7 +41,6 @@ def view_attachment(request: HttpRequest, pk: int) -> HttpResponse:
         "proposal": attachment.proposal,
         "papers": (papers := list(attachment.papers.in_use().select_related("paper__proposal__department"))),
         "may_own": {row.pk for row in papers if services.may_own(request.user, row, papers)},
-        "may_edit": rules.may_on(request.user, "edit_attachment", attachment),
     }
     return render(request, "records/attachment.html", context)
 
@@ -144,13 +142,7 @@ class EditChecklistView(DraftFormView):
 def print_checklist(request: HttpRequest, pk: int) -> HttpResponse:
     """別紙チェックリストの印刷."""
     checklist = rules.find(_CHECKLISTS, request.user, "print_checklist", pk=pk)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(CHECKLIST), checklist, timezone.localdate()),
-        name=f"checklist-{checklist.pk}",
-        record=checklist,
-        back=checklist.get_absolute_url(),
-    )
+    return sheet_pdf(request, CHECKLIST, checklist, f"checklist-{checklist.pk}")
 
 
 def _layout(checklist: Checklist) -> SheetLayout:

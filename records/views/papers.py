@@ -57,8 +57,6 @@ def view_paper(request: HttpRequest, pk: int) -> HttpResponse:
         "fragment": sheets.render_fragment(sheets.get(PAPER), paper_values(paper), layout),
         "attachments": paper.attachments.in_use().select_related("attachment__file"),
         "checklists": with_headings(layout.wording, paper.checklists.all()),
-        "may_edit": rules.may_on(request.user, "edit_paper", paper),
-        "may_correct": rules.may_on(request.user, "correct_paper", paper),
         "errata": _errata(paper, layout) if paper.proposal.status in SETTLED else [],
     }
     return render(request, "records/paper.html", context)

@@ -41,7 +41,6 @@ def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
         "row_tables": row_tables(partner),
         "records": records_of_partner(partner, request.user, timezone.localdate()),
         "entries": changes.entries([partner]),
-        "may_edit": rules.may_on(request.user, "edit_partner", partner),
     }
     return render(request, "records/partner.html", context)
 

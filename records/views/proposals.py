@@ -88,15 +88,13 @@ class CopyProposalView(ProposalFormView):
     submit_label = "写して下書きをつくる"
     template_name = "records/copy_proposal.html"
     success_message = "前回の案件を写して、下書きをつくりました。"
+    opens_result = True
 
     def get_initial(self) -> dict[str, Any]:
         return {"title": self.object.title, "department": self.object.department}
 
     def form_options(self) -> dict[str, Any]:
         return {"actor": self.user}
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
 
     def page_context(self, form: Any) -> dict[str, Any]:
         records = [record for record in self.object.records() if not record.is_end]

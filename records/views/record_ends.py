@@ -22,12 +22,10 @@ class EndRecordView(RecordFormView):
     submit_label = "案件をつくる"
     template_name = "records/end_record.html"
     success_message = FILED
+    opens_result = True
 
     def get_initial(self) -> dict[str, Any]:
         return {"title": f"{self.object}の終了（{self.kwargs['kind'].short}）"[:200]}
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
 
 
 class EndActivityRecordsView(ServiceFormView):
@@ -37,6 +35,7 @@ class EndActivityRecordsView(ServiceFormView):
     template_name = "records/end_activity_records.html"
     queryset = ActivityVersion.objects.select_related("activity", "department__parent")
     context_object_name = "activity"
+    opens_result = True
 
     @cached_property
     def records(self) -> Any:
@@ -50,9 +49,6 @@ class EndActivityRecordsView(ServiceFormView):
 
     def get_back_url(self) -> str:
         return reverse("view_activity", args=[self.object.activity_id])
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
 
     def get_success_message(self, result: Any) -> str:
         return FILED if rules.may_on(self.user, "edit_proposal", result) else FILED_FOR_ANOTHER

@@ -80,12 +80,10 @@ class ReviseRecordView(RecordFormView):
     submit_label = "変更の案件をつくる"
     template_name = "records/revise_record.html"
     success_message = "変更の案件をつくりました。"
+    opens_result = True
 
     def get_initial(self) -> dict[str, Any]:
         return {"title": f"{self.object.proposal.title}（変更）"}
-
-    def get_next_url(self, result: Any) -> Any:
-        return result
 
 
 class CorrectRecordView(RecordFormView):

@@ -1,20 +1,16 @@
 """状況調査票のページ, the department's side: its sheets, the answers, the paper; and the office's return."""
 
-from functools import partial
 from typing import Any
 
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils import timezone
 from django.utils.functional import cached_property
 
 from common.paging import ListPage, page_of
 from history import changes, conflicts
 from history.conflicts import Difference
 from organization import rules
-from printing import output, sheets
-from printing.answering import answer_pdf
 from records import surveys
 from records.forms.surveys import LABELS, AnswerSurveyForm, ReturnSurveyForm
 from records.models import SurveyRow, SurveySheet
@@ -25,6 +21,7 @@ from web.columns import Column, state_column
 from web.editing import ServiceFormView
 from web.lists import ListView
 from web.refusals import refusals_in
+from web.sheets import sheet_html, sheet_pdf
 
 
 class SurveySheetListView(ListView):
@@ -47,7 +44,7 @@ def view_surveysheet(request: HttpRequest, pk: int) -> HttpResponse:
     steps = ["answer_survey", "submit_survey", *([] if sheet.survey.closed_on else ["return_survey"])]
     context = {
         "sheet": sheet,
-        "fragment": _fragment(sheet),
+        "fragment": sheet_html(CODE, sheet),
         "counts": surveys.with_counts(SurveySheet.objects.filter(pk=sheet.pk)).get(),
         "open_now": rules.allowed(request.user, steps, sheet),
         "may_see_survey": rules.may(request.user, "view_survey"),
@@ -122,7 +119,7 @@ class SheetStepView(ServiceFormView):
         return self.find(_sheets())
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"fragment": _fragment(self.object)}
+        return {"fragment": sheet_html(CODE, self.object)}
 
 
 class SubmitSurveyView(SheetStepView):
@@ -144,18 +141,7 @@ class ReturnSurveyView(SheetStepView):
 def print_survey_sheet(request: HttpRequest, pk: int) -> HttpResponse:
     """状況調査票の印刷: characters without a shape are asked about first."""
     sheet = rules.find(_sheets(), request.user, "print_survey_sheet", pk=pk)
-    return answer_pdf(
-        request,
-        partial(output.print_one, sheets.get(CODE), sheet, timezone.localdate()),
-        name=f"{CODE}-{sheet.pk}",
-        record=str(sheet),
-        back=sheet.get_absolute_url(),
-    )
-
-
-def _fragment(row: SurveySheet) -> Any:
-    sheet = sheets.get(CODE)
-    return sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=timezone.localdate()))
+    return sheet_pdf(request, CODE, sheet, f"{CODE}-{sheet.pk}")
 
 
 def _sheets() -> QuerySet:

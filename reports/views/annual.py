@@ -39,7 +39,6 @@ _TABLE_6 = "incidents"  # `?table=`
 @require_GET
 def annual_report(request: HttpRequest) -> HttpResponse:
     """運用状況: as it was issued, else as the registers are now; every figure leads to the list that it counts."""
-    rules.require_action(request.user, "annual_report")
     today = timezone.localdate()
     years = year_choices(request.GET.get("year", ""), today)
     year = next(year for year, _, chosen in years if chosen)
@@ -102,7 +101,6 @@ def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, yea
 @require_GET
 def print_annual_report(request: HttpRequest, year: int) -> HttpResponse:
     """運用状況の印刷."""
-    rules.require_action(request.user, "print_annual_report")
     report = _find(year)
     printed = partial(sheets.printed, report, timezone.localdate())
     name = f"annual-report-{year}"
@@ -114,7 +112,6 @@ def export_annual_report(request: HttpRequest, year: int) -> HttpResponse:
     """運用状況の文の書出し: the same report as .docx."""
     from reports.word import as_docx
 
-    rules.require_action(request.user, "export_annual_report")
     report = _find(year)
     response = HttpResponse(as_docx(sheets.composed(report, timezone.localdate())), content_type=WORD)
     response.headers["Content-Disposition"] = content_disposition_header(True, f"{report}.docx")
@@ -170,7 +167,6 @@ class IssueAnnualReportView(ReportFormView):
 @require_GET
 def annual_report_trends(request: HttpRequest) -> HttpResponse:
     """年度の推移: the main figures of ten years, with their pictures and the change against the year before."""
-    rules.require_action(request.user, "annual_report_trends")
     choices = year_choices(request.GET.get("year", ""), timezone.localdate())
     last = next(year for year, _, chosen in choices if chosen)
     years = trends.years_up_to(last)

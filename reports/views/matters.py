@@ -91,7 +91,6 @@ class AnswerMatterView(MatterFormView):
 @require_GET
 def commission_answers(request: HttpRequest) -> HttpResponse:
     """国への回答の下書き: what the registers say to the yearly questions."""
-    rules.require_action(request.user, "commission_answers")
     choices = year_choices(request.GET.get("year", ""), timezone.localdate())
     year = next(year for year, _, chosen in choices if chosen)
     asked = request.GET.get("of") if request.GET.get("of") in QUESTIONS else "enforcement"

@@ -7,7 +7,6 @@ from django.views.decorators.http import require_GET
 
 from common import exporting, fiscal_year
 from common.pictures import COLUMNS, rows
-from organization import rules
 from reports.models import AnnualReport
 from reports.pictures import pictures
 from reports.years import year_choices
@@ -16,7 +15,6 @@ from reports.years import year_choices
 @require_GET
 def annual_report_pictures(request: HttpRequest) -> HttpResponse:
     """図で見る運用状況: a fiscal year in pictures, each beside the table of its figures."""
-    rules.require_action(request.user, "annual_report_pictures")
     today = timezone.localdate()
     years = year_choices(request.GET.get("year", ""), today)
     year = next(year for year, _, chosen in years if chosen)

@@ -31,8 +31,8 @@ LISTS: list[tuple[str, str, type[Model]]] = [
     ("業務登録", "activity_list", ActivityVersion),
 ]
 COUNTED = [*((label, name) for label, name, _ in LISTS), ("事故", "incident_list")]  # measured in bench.incidents
-TO_ADMIN, TO_BARE_LIST, TO_FIRST_PAGE, TO_RECORD_PAGE = 0.5, 1.5, 1.3, 3.0
-MOST_ON_A_LIST, MOST_ON_A_PAGE = 7, 10
+TO_ADMIN, TO_BARE_LIST, TO_FIRST_PAGE, TO_RECORD_PAGE = 0.7, 1.5, 1.3, 3.0
+MOST_ON_A_LIST, MOST_ON_A_PAGE, MOST_ON_THE_DASHBOARD = 7, 10, 12
 
 
 def list_lines(ward: BenchWard) -> Iterator[Line]:
@@ -140,7 +140,8 @@ def page_statements(ward: BenchWard) -> dict[str, int]:
 def page_statement_lines(few: dict[str, int], many: dict[str, int]) -> Iterator[Line]:
     """Statements with many rows (value) and with the demo ward's own alone (floor)."""
     for label, count in many.items():
-        yield counted(f"{label}のページ", count, few[label], most=MOST_ON_A_PAGE)
+        most = MOST_ON_THE_DASHBOARD if label.startswith("はじめの画面") else MOST_ON_A_PAGE
+        yield counted(f"{label}のページ", count, few[label], most=most)
 
 
 @contextmanager

@@ -15,7 +15,7 @@ from records.models import Proposal
 from records.states import Status
 
 ROUNDS = 15
-TO_ADMIN = 3.0  # chosen: no design names it
+TO_ADMIN, DASHBOARD_TO_ADMIN = 3.0, 1.5
 
 
 def role_lines(ward: BenchWard) -> Iterator[Line]:
@@ -24,7 +24,8 @@ def role_lines(ward: BenchWard) -> Iterator[Line]:
     rounds = min(ROUNDS, ward.most_rounds)
     for words, (user, url) in _pages(ward).items():
         page = partial(Visitor(user).get, url)
-        yield timed(f"{words}／素の管理画面の一覧", page, admin, target=TO_ADMIN, rounds=rounds)
+        target = DASHBOARD_TO_ADMIN if url == reverse("home") else TO_ADMIN
+        yield timed(f"{words}／素の管理画面の一覧", page, admin, target=target, rounds=rounds)
 
 
 def _pages(ward: BenchWard) -> dict[str, tuple[User, str]]:

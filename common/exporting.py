@@ -1,13 +1,7 @@
-"""一覧の書き出し: exactly what a list shows, all its pages, as a file; one mechanism for every list.
+"""一覧の書き出し: exactly what a list shows, all its pages, as a file.
 
-A list view gives `offer(request, COLUMNS)` to its frame (ui/list.html draws the buttons) and, before it counts pages,
-
-    if exporting.asked(request):
-        return exporting.answer(request, exporting.of("業務登録", COLUMNS, rows.iterator(), day), rows)
-
-so that the file has the rows of the address, in their order, and the columns that the page shows
-(tests/web/test_exports.py holds each list's page against its file). Where the rows belong to a register that can be
-imported, `exchange` offers all its items too (`offer_all_items`).
+`web.lists.ListView` does it for every list; another page calls `answer` where `asked`, and shows `menu`. Where the rows
+belong to a register that can be imported, `exchange` offers all its items too (`offer_all_items`).
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -18,12 +12,11 @@ from typing import Any
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils.http import content_disposition_header
 
 from common import choosing
 from common.tables.shapes import Replacement, TableError, Written
 from common.tables.writing import csv_bytes, xlsx_bytes
-from common.views import as_of
+from common.views import as_of, download
 
 # `?export=` and the words of the menu.
 FORMATS = {
@@ -158,18 +151,11 @@ def _excel(request: HttpRequest, export: Export) -> HttpResponse:
         content = xlsx_bytes(export.columns, export.rows, export.title)
     except TableError as refusal:
         return _page(request, export, {"refusal": str(refusal)}, status=422)
-    return _download(content, export.file_name("xlsx"), _XLSX)
+    return download(content, export.file_name("xlsx"), _XLSX)
 
 
 def _csv(content: bytes, name: str, charset: str) -> HttpResponse:
-    return _download(content, name, _CSV.format(charset))
-
-
-def _download(content: bytes, name: str, content_type: str) -> HttpResponse:
-    response = HttpResponse(content, content_type=content_type)
-    response.headers["Content-Disposition"] = content_disposition_header(True, name)
-    response.headers["Cache-Control"] = "private, no-store"
-    return response
+    return download(content, name, _CSV.format(charset))
 
 
 def _report(replaced: Iterable[Replacement]) -> bytes:

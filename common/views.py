@@ -9,6 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render, resolve_url
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.http import content_disposition_header
 from django_htmx.http import HttpResponseClientRedirect
 
 from common.formfields import WholeDateField
@@ -41,6 +42,12 @@ def as_of(request: HttpRequest) -> AsOf:
 def answer_form(request: HttpRequest, template: str, context: dict[str, Any], *, invalid: bool) -> HttpResponse:
     """A page with a form: 200 when it is fresh, 422 when what was typed is refused (architecture §4, Serving)."""
     return render(request, template, context, status=422 if invalid else 200)
+
+
+def download(content: bytes, name: str, content_type: str) -> HttpResponse:
+    """A file to be saved, which no cache keeps."""
+    headers = {"Content-Disposition": content_disposition_header(True, name), "Cache-Control": "private, no-store"}
+    return HttpResponse(content, content_type=content_type, headers=headers)
 
 
 def go_to(request: HttpRequest, to: Any, **kwargs: Any) -> HttpResponse:

@@ -64,8 +64,6 @@ def home(request: HttpRequest) -> HttpResponse:
         "may_see_meeting": rules.may(user, "next_meeting") and not lacks_meeting,
         "may_search_changes": rules.may(user, "change_list"),
         "may_edit_organization": rules.may(user, "edit_organization"),
-        "may_create_proposal": rules.may(user, "create_proposal"),
-        "may_create_activity": rules.may(user, "create_activity"),
     }
     return render(request, "home/home.html", context)
 

@@ -1,6 +1,6 @@
 """What every page's frame shows: navigation, today's date, who is signed in."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
 from functools import cache
 
@@ -32,7 +32,7 @@ class Section:
     """A titled group of lines."""
 
     title: str
-    items: list[Item]
+    items: tuple[Item, ...]
 
 
 @dataclass(frozen=True)
@@ -50,7 +50,7 @@ class Shell:
 
     today: date
     who: Who
-    nav: list[Section] = field(default_factory=list)
+    nav: tuple[Section, ...] = ()
     may_search: bool = False
     is_read_only: bool = False
 
@@ -78,7 +78,7 @@ def _shell(request: HttpRequest) -> Shell:
     return Shell(timezone.localdate(), who, _sections(request), may_search, connection.is_read_only)
 
 
-def _sections(request: HttpRequest) -> list[Section]:
+def _sections(request: HttpRequest) -> tuple[Section, ...]:
     current = entries_of(request.resolver_match.url_name or "") if request.resolver_match else set()
     waiting = getattr(request, "waiting", {})
 
@@ -86,7 +86,8 @@ def _sections(request: HttpRequest) -> list[Section]:
         url = url_of(entry.route or entry.action)
         return Item(entry.label, entry.short, url, entry.icon, entry.action in current, waiting.get(url))
 
-    return [Section(title, [*map(item, entries)]) for title, entries in _menu_of(frozenset(request.user.roles_today))]
+    menu = _menu_of(frozenset(request.user.roles_today))
+    return tuple(Section(title, tuple(map(item, entries))) for title, entries in menu)
 
 
 @cache

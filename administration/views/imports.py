@@ -13,7 +13,7 @@ from django.views.decorators.http import require_GET, require_POST
 from common.paging import ListPage
 from common.tables.writing import xlsx_bytes
 from common.templatetags.ui import chip
-from common.views import go_to
+from common.views import download, go_to
 from exchange import presenting, registers, services
 from exchange.drafts import Outcome
 from exchange.forms import UploadForm
@@ -166,9 +166,7 @@ def cancel_import(request: HttpRequest, pk: int) -> HttpResponse:
 def import_errors(request: HttpRequest, pk: int) -> HttpResponse:
     """取込みの誤りの一覧, as CSV."""
     run = _run(request, pk, "view_importrun")
-    answer = HttpResponse(presenting.errors_csv(run), content_type="text/csv; charset=utf-8")
-    answer.headers["Content-Disposition"] = f'attachment; filename="import-errors-{run.pk}.csv"'
-    return answer
+    return download(presenting.errors_csv(run), f"import-errors-{run.pk}.csv", "text/csv; charset=utf-8")
 
 
 def _register(code: str) -> Register:

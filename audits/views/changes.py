@@ -19,7 +19,7 @@ from audits.trail.recorded import Recorded
 from common import exporting
 from common.formfields import WholeDateField
 from common.paging import ListPage
-from common.views import answer_form, as_of
+from common.views import answer_form, as_of, download
 from history import changes
 from history.links import Link
 from history.verifying import Fault, check
@@ -160,11 +160,7 @@ def _answer_evidence(
     now, actor = timezone.now(), request.user.acting_as("change_evidence")
     changes_told = indexing.told(shown)
     made = Evidence(title, conditions, changes_told, links, faults, now, f"{actor.department}　{actor.name}".strip())
-    response = HttpResponse(evidence.packed(made), content_type="application/zip")
-    name = f"evidence-{timezone.localtime(now):%Y%m%d-%H%M}.zip"
-    response.headers["Content-Disposition"] = f'attachment; filename="{name}"'
-    response.headers["Cache-Control"] = "private, no-store"
-    return response
+    return download(evidence.packed(made), f"evidence-{timezone.localtime(now):%Y%m%d-%H%M}.zip", "application/zip")
 
 
 @require_GET

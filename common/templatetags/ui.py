@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from functools import cache, lru_cache
+from html import escape
 from typing import Any
 
 from django import forms, template
@@ -88,11 +89,10 @@ def state_chip(state: str, words: str) -> SafeString:
 def pick(pk: int, words: str) -> SafeString:
     """`{% pick version.pk version.name %}`: the cell with the box that chooses a row for the buttons above its list."""
     # Without a template of its own, as the chips.
-    return format_html(
-        '<td class="c pick"><input type="hidden" form="batch" name="shown" value="{0}">'
-        '<input type="checkbox" form="batch" name="row" value="{0}" aria-label="選ぶ：{1}" data-pick></td>',
-        pk,
-        words,
+    return SafeString(
+        f'<td class="c pick"><input type="hidden" form="batch" name="shown" value="{pk:d}">'
+        f'<input type="checkbox" form="batch" name="row" value="{pk:d}" aria-label="選ぶ：{escape(str(words))}"'
+        " data-pick></td>"
     )
 
 

@@ -4,11 +4,10 @@ from typing import Any
 from uuid import UUID
 
 from django.http import Http404, HttpResponse
-from django.utils.http import content_disposition_header
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
-from common.views import answer_form, go_to
+from common.views import answer_form, download, go_to
 from disclosures.forms.redaction import ConfirmPagesForm, FlattenForm, RedactionForm
 from disclosures.services import redacting
 from files.errors import FileRefused
@@ -46,9 +45,7 @@ def view_redaction(request: Any, key: UUID) -> HttpResponse:
         return _page(request, check, RedactionForm())
     form = ConfirmPagesForm(request.POST if request.method == "POST" else None, count=check.copy_pages)
     if form.is_valid():
-        response = HttpResponse(redacting.download_copy(folder, actor=request.user), content_type="application/pdf")
-        response["Content-Disposition"] = content_disposition_header(True, "交付用の写し.pdf") or ""
-        return response
+        return download(redacting.download_copy(folder, actor=request.user), "交付用の写し.pdf", "application/pdf")
     context = {"check": check, "form": form, "lifetime": LIFETIME_WORDS}
     return answer_form(request, "disclosures/confirm_copy.html", context, invalid=form.is_bound)
 

@@ -7,10 +7,11 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render
 from django.utils import timezone
-from django.utils.http import content_disposition_header, urlencode
+from django.utils.http import urlencode
 from django.views.decorators.http import require_GET
 
 from common import months
+from common.views import download
 from common.wareki import format_date
 from common.working_days import is_closed
 from home.due.feed import calendar_file
@@ -55,9 +56,9 @@ def due_calendar_file(request: HttpRequest) -> HttpResponse:
     """期限の暦のファイル: what is overdue or due from today on, as iCalendar; the filters of the page hold."""
     today = timezone.localdate()
     found = [due for due in _narrowed(dues(request.user, today), request.GET) if due.day >= today or due.is_late(today)]
-    answer = HttpResponse(calendar_file(found, request.build_absolute_uri), content_type="text/calendar; charset=utf-8")
-    answer.headers["Content-Disposition"] = content_disposition_header(True, f"期限_{today:%Y%m%d}.ics")
-    return answer
+    return download(
+        calendar_file(found, request.build_absolute_uri), f"期限_{today:%Y%m%d}.ics", "text/calendar; charset=utf-8"
+    )
 
 
 def _narrowed(found: list[Due], asked: QueryDict) -> list[Due]:

@@ -12,7 +12,7 @@ from records.forms.comments import take_answers
 from records.kinds import RecordKind
 from records.models import Proposal
 from records.services.comments import answering_comments
-from records.views.closing import answer_closed, was_open
+from records.views.closing import answer_closed
 from web.editing import ServiceFormView
 
 PROPOSALS = Proposal.objects.select_related("department__parent", "written_by", "retention")
@@ -59,7 +59,7 @@ class DraftFormView(ServiceFormView):
         try:
             return super().dispatch(request, *args, **kwargs)
         except rules.NotPermitted as refusal:
-            if not was_open(request, self.url_name):
+            if request.method != "POST":
                 raise
             self.object = self.queryset.get(pk=kwargs["pk"])
             typed = typed_in(self.get_form_class()(**self.get_form_kwargs()))

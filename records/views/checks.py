@@ -21,7 +21,7 @@ from records.checks.running import Checked, check_file
 from records.forms import AnswerCheckForm
 from records.models import Proposal
 from records.services import checks as services
-from records.views.closing import answer_closed, was_open
+from records.views.closing import answer_closed
 from web.refusals import refusals_as_message, refusals_in
 
 
@@ -49,8 +49,6 @@ def answer_check(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
     try:
         proposal = rules.find(_proposals(), request.user, "answer_check", pk=pk)
     except rules.NotPermitted as refusal:
-        if not was_open(request, "answer_check"):
-            raise
         row = _proposals().get(pk=pk)
         return answer_closed(request, row, "点検への答え", row, refusal, typed_in(form))
     if form.is_valid():

@@ -21,8 +21,3 @@ def answer_closed(
     """The page with what was typed of `record`, which is a `label`, and why it cannot be saved."""
     context = {"record": record, "proposal": proposal, "label": label, "refusal": refusal, "typed": typed}
     return render(request, "records/closed_record.html", context, status=409)
-
-
-def was_open(request: HttpRequest, action: str) -> bool:
-    """Whether a refusal answers somebody who typed: a form was sent by who may do `action` while a file is open."""
-    return request.method == "POST" and rules.may(request.user, action)

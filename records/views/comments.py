@@ -15,7 +15,7 @@ from records.models import CommentState, Proposal
 from records.services import comments as services
 from records.services.comments import Part
 from records.states import Status
-from records.views.closing import answer_closed, was_open
+from records.views.closing import answer_closed
 
 # Where a button leads after saving, by the state of the file: to the step whose reason the comments become, or back.
 THEN = {
@@ -29,7 +29,7 @@ def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     try:
         proposal = rules.find(_proposals(), request.user, "comment_on_proposal", pk=pk)
     except rules.NotPermitted as refusal:
-        if not was_open(request, "comment_on_proposal"):
+        if request.method != "POST":
             raise
         return _closed(request, _proposals().get(pk=pk), refusal)
     parts = parts_of(proposal)

@@ -42,7 +42,7 @@ def edit_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
             return go_to(request, "edit_end", kind=kind, pk=pk)
         return _save_record(request, kind, record) if request.method == "POST" else _show_editor(request, kind, record)
     except rules.NotPermitted as refusal:
-        if request.method != "POST" or not rules.may(request.user, "edit_record"):
+        if request.method != "POST":
             raise
         return _closed(request, kind, pk, refusal)
 
@@ -143,8 +143,6 @@ def autosave_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResp
     try:
         record = rules.find(records_of(kind), request.user, "autosave_record", pk=pk)
     except rules.NotPermitted as refusal:
-        if not rules.may(request.user, "autosave_record"):
-            raise
         return HttpResponse(f"{CLOSED}{refusal}", status=409, content_type="text/plain; charset=utf-8")
     form = FORMS[kind.code](request.POST, instance=copy(record))
     offer_comments(form, record)

@@ -5,8 +5,8 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
-from django.utils.http import content_disposition_header
 
+from common.views import download
 from organization import rules
 from records.filing import Filing, filing
 from records.forms import NumberForm
@@ -41,20 +41,13 @@ def export_filing_text(request: HttpRequest, pk: int) -> HttpResponse:
     """起案文の書出し: UTF-8, with the line ends of the ward's machines."""
     proposal = rules.find(PROPOSALS, request.user, "export_filing_text", pk=pk)
     content = _filing(proposal).text.replace("\n", "\r\n").encode()
-    return _download(content, "text/plain; charset=utf-8", proposal, "txt")
+    return download(content, f"起案文_{proposal.title[:60]}.txt", "text/plain; charset=utf-8")
 
 
 def export_filing_word(request: HttpRequest, pk: int) -> HttpResponse:
     """起案文の書出し（Word）."""
     proposal = rules.find(PROPOSALS, request.user, "export_filing_word", pk=pk)
-    return _download(_filing(proposal).as_word(), WORD, proposal, "docx")
-
-
-def _download(content: bytes, content_type: str, proposal: Proposal, suffix: str) -> HttpResponse:
-    response = HttpResponse(content, content_type=content_type)
-    response.headers["Content-Disposition"] = content_disposition_header(True, f"起案文_{proposal.title[:60]}.{suffix}")
-    response.headers["Cache-Control"] = "private, no-store"
-    return response
+    return download(_filing(proposal).as_word(), f"起案文_{proposal.title[:60]}.docx", WORD)
 
 
 def _filing(proposal: Proposal) -> Filing:

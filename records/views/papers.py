@@ -9,10 +9,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_POST
 
-from common.views import answer_form, go_to
+from common.views import answer_form, download, go_to
 from history import changes, conflicts
 from history.conflicts import Difference
 from history.errors import StaleEdit
@@ -118,7 +117,7 @@ def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:
     try:
         paper = rules.find(_papers(), request.user, "edit_paper", pk=pk)
     except rules.NotPermitted as refusal:
-        if request.method != "POST" or not rules.may(request.user, "edit_paper"):
+        if request.method != "POST":
             raise
         return _closed(request, pk, refusal)
     return _save_paper(request, paper) if request.method == "POST" else _show_editor(request, paper)
@@ -185,8 +184,6 @@ def autosave_paper(request: HttpRequest, pk: int) -> HttpResponse:
     try:
         paper = rules.find(_papers(), request.user, "autosave_paper", pk=pk)
     except rules.NotPermitted as refusal:
-        if not rules.may(request.user, "autosave_paper"):
-            raise
         return HttpResponse(f"{CLOSED}{refusal}", status=409, content_type="text/plain; charset=utf-8")
     layout = _layout(paper)
     form = paper_form(paper, layout, request.POST)
@@ -234,9 +231,7 @@ def export_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
     paper = rules.find(_papers(), request.user, "export_paper", pk=pk)
     content = as_docx(compose(printed_values(paper), _layout(paper).as_mapping()), paper_pictures(paper))
-    response = HttpResponse(content, content_type=WORD)
-    response.headers["Content-Disposition"] = content_disposition_header(True, f"{str(paper)[:60]}.docx")
-    return response
+    return download(content, f"{str(paper)[:60]}.docx", WORD)
 
 
 def _papers() -> Any:

@@ -9,11 +9,11 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 from django.utils.functional import cached_property
-from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
+from common.views import download
 from incidents.models import IncidentKind
 from organization import rules
 from printing.answering import answer_pdf
@@ -113,9 +113,7 @@ def export_annual_report(request: HttpRequest, year: int) -> HttpResponse:
     from reports.word import as_docx
 
     report = _find(year)
-    response = HttpResponse(as_docx(sheets.composed(report, timezone.localdate())), content_type=WORD)
-    response.headers["Content-Disposition"] = content_disposition_header(True, f"{report}.docx")
-    return response
+    return download(as_docx(sheets.composed(report, timezone.localdate())), f"{report}.docx", WORD)
 
 
 class ReportFormView(ServiceFormView):

@@ -16,6 +16,7 @@ from django_htmx.http import HttpResponseClientRedirect
 
 from common.forms import WardForm
 from operations.health.views import health_live
+from web.context_processors import Item, Section
 
 CHOICES = [("family_register", "戸籍等事項"), ("economy", "経済状況"), ("living", "生活状況")]
 
@@ -69,7 +70,7 @@ SEEN = Seen()
 
 def _line(label: str, short: str, icon: str, url: str, here: str, count: int | None = None) -> SimpleNamespace:
     """One line of the navigation; a count of at most 9 stands for work to do."""
-    return SimpleNamespace(label=label, short=short, icon=icon, url=url, count=count, current=url == here)
+    return Item(label=label, short=short, icon=icon, url=url, count=count, current=url == here)
 
 
 def shell(request: HttpRequest) -> dict:
@@ -86,7 +87,7 @@ def shell(request: HttpRequest) -> dict:
         _line("電算結合", "結合", "link", "/list/?kind=linkage", here, count=75),
     ]
     who = SimpleNamespace(name="収納 太郎", department="区民部 収納課", role="所管課 担当")
-    nav = [SimpleNamespace(title="仕事", items=work), SimpleNamespace(title="台帳", items=registers)]
+    nav = (Section("仕事", tuple(work)), Section("台帳", tuple(registers)))
     return {"shell": SimpleNamespace(today=date(2022, 1, 12), who=who, nav=nav)}
 
 

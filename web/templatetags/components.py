@@ -1,11 +1,14 @@
 """The components of staff pages. Load with `{% load components %}`; each tag's docstring shows its use."""
 
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
+from html import escape
 from typing import Any
 
 from django import template
 from django.template import Context
 from django.template.defaulttags import CsrfTokenNode
+from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
@@ -118,6 +121,21 @@ def tabs(context: Context, label: str, key: int, *pages: str) -> SafeString:
     ]
     anchors = format_html_join("", '<a href="{}"{}>{}</a>', links)
     return format_html('<nav class="seg sec" aria-label="{}">{}</nav>', label, anchors)
+
+
+@register.simple_tag
+@lru_cache(maxsize=512)
+def menu(sections: tuple[Any, ...]) -> SafeString:
+    """`{% menu shell.nav %}`: drawn once for the same entries, current page and counts."""
+    return render_to_string("ui/_nav.html", {"sections": sections})
+
+
+@register.simple_tag
+def options(choices: Iterable[tuple[Any, Any, bool]]) -> SafeString:
+    """`{% options select.options %}`: without a template loop, because a ward has hundreds of departments."""
+    option = '<option value="{}"{}>{}</option>'.format
+    drawn = (option(escape(str(value)), " selected" * chosen, escape(str(label))) for value, label, chosen in choices)
+    return SafeString("".join(drawn))
 
 
 @register.simple_tag

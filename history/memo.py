@@ -44,7 +44,8 @@ class Memo(Generic[T]):
         """The kept result after one query, or else that of `compute`."""
         if connection.unlinked:  # type: ignore[attr-defined]  # this transaction's writes have no links yet
             return compute()
-        kept = _advanced(self._kept.pop(key, None)) or _computed(compute)
+        kept, last = _advanced(self._kept.pop(key, None))
+        kept = kept or _computed(compute, last)
         if len(self._kept) >= _MOST_KEYS:
             self._kept.clear()
         if kept.position is not None:
@@ -52,28 +53,27 @@ class Memo(Generic[T]):
         return kept.result
 
 
-def _advanced(kept: _Kept | None) -> _Kept | None:
-    """`kept` at the end of the trail; None where one of its tables has changed since."""
+def _advanced(kept: _Kept | None) -> tuple[_Kept | None, _Position | None]:
+    """`kept` unless one of its tables has changed since, and the end of the trail."""
+    links = Link.objects.order_by("-sequence").values_list(*_Position._fields)
     if kept is None or kept.position is None:
-        return None
-    links = Link.objects.filter(sequence__gte=kept.position.sequence).order_by("sequence")
-    since = [_Position(*row) for row in links.values_list(*_Position._fields)[:_MOST_LINKS]]
-    if since[:1] != [kept.position] or len(since) == _MOST_LINKS:  # the first: a backup was restored
-        return None
-    return None if any(link.table in kept.tables for link in since[1:]) else kept._replace(position=since[-1])
+        return None, next((_Position(*row) for row in links[:1]), None)
+    since = [_Position(*row) for row in links.filter(sequence__gte=kept.position.sequence)[:_MOST_LINKS]]
+    # The oldest is another one after too many changes, or where a backup was restored.
+    is_valid = since[-1:] == [kept.position] and not any(link.table in kept.tables for link in since[:-1])
+    return (kept._replace(position=since[0]) if is_valid else None), next(iter(since), None)
 
 
-def _computed(compute: Callable[[], Any]) -> _Kept:
+def _computed(compute: Callable[[], Any], last: _Position | None) -> _Kept:
+    """`last` was read before: a write in between costs one more computation, never a stale result."""
     read: set[str] = set()
 
     def note_tables(execute: Callable[..., Any], sql: str, *rest: Any) -> Any:
         read.update(_TABLE.findall(sql))
         return execute(sql, *rest)
 
-    # The position first: a write in between then costs one more computation, never a stale result.
-    last = Link.objects.order_by("-sequence").values_list(*_Position._fields).first()
     with connection.execute_wrapper(note_tables):
         result = compute()
     trails = {model.instance_type._meta.db_table: table for table, model in chain.tables().items()}
-    position = _Position(*last) if last and read <= trails.keys() else None
+    position = last if read <= trails.keys() else None
     return _Kept(position, {trails.get(table, "") for table in read}, result)

@@ -133,7 +133,7 @@ def test_the_list_is_narrowed_and_given_away_as_shown():
     office, url = signed_in(Role.OFFICE), reverse("assessed_work_list")
 
     def names(query):
-        return [row.work.name for row, *_ in office.get(f"{url}{query}").context["rows"]]
+        return [row.work.name for row in office.get(f"{url}{query}").context["rows"]]
 
     assert names("") == [large.name, small.name]
     assert names("?q=小さな") == names("?level=0") == [small.name]

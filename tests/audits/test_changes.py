@@ -42,7 +42,7 @@ def rename(department, name, actor=SYSTEM, *, reason="", when=None):
 
 def found(client, **asked):
     """What the list shows of each change."""
-    return [(row.subject, row.changes) for row in client.get(LIST, asked).context["page"].rows]
+    return [(row.subject, row.changes) for row in client.get(LIST, asked).context["rows"]]
 
 
 def test_a_change_is_found_by_each_thing_that_is_known_of_it(auditor):
@@ -69,10 +69,10 @@ def test_pages_follow_the_trail_back_and_forth_in_the_same_statements(auditor):
         rename(department, f"第{number}課")
     auditor.get(LIST)
     assert statements(lambda: auditor.get(LIST)) == few
-    first = auditor.get(LIST).context["page"]
-    second = auditor.get(f"{LIST}{first.next}").context["page"]
+    first = auditor.get(LIST).context["list"]["pager"]
+    second = auditor.get(f"{LIST}{first.next}").context["list"]["pager"]
     assert [row.sequence for row in second.rows[:1]] == [first.rows[-1].sequence - 1]
-    assert auditor.get(f"{LIST}{second.previous}").context["page"].rows == first.rows
+    assert auditor.get(f"{LIST}{second.previous}").context["rows"] == first.rows
 
 
 def test_the_file_of_a_search_starts_no_formula(auditor):
@@ -97,7 +97,7 @@ def test_of_a_requester_nothing_is_told_but_that_something_was_written(auditor):
     case = received()
     end_transaction()
     page = auditor.get(LIST, {"register": "disclosures.requesteridentity"})
-    (row,) = page.context["page"].rows
+    (row,) = page.context["rows"]
     record = auditor.get(reverse("recorded_changes", args=[row.register, row.record]))
     assert ["氏名", "", "（暗号化した内容）"] in row.changes
     for shown in (page, record):

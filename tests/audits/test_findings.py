@@ -122,12 +122,12 @@ def test_the_list_shows_what_is_open_what_is_late_and_all():
     clerk = signed_in(Role.CLERK, done.audit.department)
 
     def listed(show):
-        return [row.text for row in clerk.get(f"{reverse('finding_list')}?show={show}").context["page"].rows]
+        return [row.text for row in clerk.get(f"{reverse('finding_list')}?show={show}").context["rows"]]
 
     assert listed("") == [late.text, "これからのもの"]
     assert listed("late") == [late.text]
     assert set(listed("all")) == {done.text, late.text, "これからのもの"}
-    assert signed_in(Role.CLERK).get(reverse("finding_list")).context["page"].rows == []
+    assert signed_in(Role.CLERK).get(reverse("finding_list")).context["rows"] == []
 
 
 def test_as_of_a_day_it_is_open_until_it_was_put_right():

@@ -164,4 +164,4 @@ def test_the_list_of_a_year_asks_the_same_statements_with_any_number_of_audits(o
         )
         audit.save_as(SYSTEM, action="plan_audit")
     with django_assert_max_num_queries(14):
-        assert len(office.get(reverse("audit_list")).context["page"].rows) == 12
+        assert len(office.get(reverse("audit_list")).context["rows"]) == 12

@@ -105,7 +105,7 @@ def test_it_is_put_right_and_taken_back_with_a_reason():
     assert Training.objects.get().attended == 5
     page = reverse("cancel_training", args=[training.pk])
     assert [clerk.post(page, {"reason": reason}).status_code for reason in ("", "二重の記録")] == [422, 303]
-    assert clerk.get(reverse("training_list")).context["page"].rows == []
+    assert clerk.get(reverse("training_list")).context["rows"] == []
     assert clerk.post(page, {"reason": "もう一度"}).status_code == 422
 
 
@@ -117,7 +117,7 @@ def test_the_list_is_narrowed_by_year_kind_and_department():
     reader = signed_in(Role.IT)
 
     def listed(query):
-        return list(reader.get(f"{reverse('training_list')}?{query}").context["page"].rows)
+        return list(reader.get(f"{reverse('training_list')}?{query}").context["rows"])
 
     assert len(listed("")) == 3
     assert listed(f"year=2024&department={here.pk}") == [one]

@@ -210,7 +210,7 @@ def test_a_department_extends_on_the_page_and_only_the_offices_head_decides(clie
     client.force_login(user)
     page, extend = disposal.get_absolute_url(), reverse("extend_retention", args=[item.pk])
     decision = reverse("decide_disposal", args=[disposal.pk])
-    assert [row.document for row in client.get(page).context["page"].rows] == [mine.pk]
+    assert [row.document for row in client.get(page).context["rows"]] == [mine.pk]
     assert client.get(reverse("extend_retention", args=[disposal.items.get(document=other.pk).pk])).status_code == 404
     assert client.get(decision).status_code == 403
     for years, words in (("0", "1年から"), ("31", "30年まで"), ("令和15年", "数字で")):

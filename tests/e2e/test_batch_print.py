@@ -6,10 +6,10 @@ import pytest
 from django.core.management import call_command
 from playwright.sync_api import expect
 
-from exchange import batch_pages
 from notices.models import Job
 from tests.e2e.access import axe_findings
 from tests.e2e.test_every_page import too_wide
+from web import batches
 
 PRINT = "選んだ票を印刷"
 
@@ -44,7 +44,7 @@ def test_without_scripts_all_of_the_filter_become_a_pdf(ward):
 
 @pytest.mark.sweep
 def test_a_large_print_is_watched_until_its_result_can_be_opened(ward, monkeypatch):
-    monkeypatch.setattr(batch_pages, "AT_ONCE", 1)
+    monkeypatch.setattr(batches, "AT_ONCE", 1)
     page = ward.window("kokai-tanto")
     page.goto("/activities/?q=保健")
     page.get_by_label(re.compile("この条件の全")).check()

@@ -123,7 +123,7 @@ def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(opened, depa
     call(version, person(Role.HEAD, department), purpose="課長の目的")
     answer = client.post(url(version), mine)
     assert answer.status_code == 422
-    assert [(line.label, line.before, line.after) for line in answer.context["stale"]] == [
+    assert [(line.label, line.before, line.after) for line in answer.context["differences"]] == [
         ("個人情報ファイルの利用目的", "課長の目的", "わたしの目的"),
         ("要配慮個人情報", "含まない", "含む"),
         ("ファイルを利用する業務", "", "1309-14"),

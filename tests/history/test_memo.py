@@ -22,10 +22,10 @@ def test_it_is_computed_again_after_a_change_of_its_own_tables_alone(django_asse
     person(Role.CLERK, department)
     with django_assert_num_queries(1):
         assert count() == before
-    DepartmentFactory(parent=department.parent)
+    DepartmentFactory(parent=department.parent, name="税務課")
     assert count() == before + 1
     with transaction.atomic():
-        DepartmentFactory(parent=department.parent)
+        DepartmentFactory(parent=department.parent, name="戸籍課")
         assert count() == before + 2
         transaction.set_rollback(True)
     assert count() == before + 1

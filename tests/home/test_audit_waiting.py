@@ -6,12 +6,16 @@ import pytest
 
 from audits.services.findings import confirm_improvement
 from history.writing import SYSTEM
-from home.audit_waiting import groups
+from home import audit_waiting, pending
 from organization.models import Role
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, found, planned, reported
 from tests.organization.factories import DepartmentFactory, person
 
 pytestmark = pytest.mark.django_db
+
+
+def groups(user, day):
+    return audit_waiting.groups(user, day, pending.actions(user))
 
 
 def waiting(user, on=TODAY):

@@ -11,13 +11,17 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from common.wareki import format_date
 from history.writing import SYSTEM
-from home.incident_waiting import groups
+from home import incident_waiting, pending
 from incidents.services.reporting import cancel_incident
 from organization.models import Role
 from tests.incidents.factories import answered, known, reported
 from tests.organization.factories import DepartmentFactory, person
 
 pytestmark = pytest.mark.django_db
+
+
+def groups(user, day):
+    return incident_waiting.groups(user, day, pending.actions(user))
 
 
 def days_ago(days):

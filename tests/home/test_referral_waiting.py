@@ -6,13 +6,17 @@ import pytest
 
 from disclosures.services.deciding import withdraw_request
 from history.writing import SYSTEM
-from home.referral_waiting import groups
+from home import pending, referral_waiting
 from organization.models import Role
 from tests.disclosures.factories import SUBJECT, received
 from tests.disclosures.steps import ON, answered, asked
 from tests.organization.factories import DepartmentFactory, person
 
 pytestmark = pytest.mark.django_db
+
+
+def groups(user, day):
+    return referral_waiting.groups(user, day, pending.actions(user))
 
 
 def test_a_department_sees_what_it_has_not_answered_and_nobody_else_does():

@@ -8,13 +8,17 @@ from django.utils import timezone
 
 from bench.timing import statements
 from bench.visitors import Visitor
-from home.request_waiting import groups
+from home import pending, request_waiting
 from organization.models import Role
 from tests.disclosures.factories import PERSON, received
 from tests.disclosures.standing import closed
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db
+
+
+def groups(user, day):
+    return request_waiting.groups(user, day, pending.actions(user))
 
 
 def waiting(user):

@@ -77,7 +77,7 @@ def test_the_list_of_a_past_day_does_not_call_the_name_of_that_day_old(clerk, de
     first = registered_activity(department, name="児童手当の業務")
     register_activity(submitted_change_of(first, name="子ども手当の業務"), on=date(2022, 4, 1), actor=SYSTEM)
     listed = clerk.get(reverse("activity_list"), {"q": "児童手当", "as_of": "R4.3.31"})
-    assert [row[0].name for row in listed.context["rows"]] == ["児童手当の業務"]
+    assert [row.name for row in listed.context["rows"]] == ["児童手当の業務"]
     assert "以前の内容で見つかりました" not in words(listed)
 
 

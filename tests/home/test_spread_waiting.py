@@ -6,7 +6,7 @@ import pytest
 from django.utils import timezone
 
 from history.writing import SYSTEM
-from home.spread_waiting import groups
+from home import pending, spread_waiting
 from incidents.services.spread_answers import answer_spread
 from incidents.services.spreading import close_spread
 from organization.models import Role
@@ -16,6 +16,10 @@ from tests.organization.factories import DepartmentFactory, person
 pytestmark = pytest.mark.django_db
 
 LATE = "期限を過ぎています"
+
+
+def groups(user, day):
+    return spread_waiting.groups(user, day, pending.actions(user))
 
 
 def waiting(user, on=None):

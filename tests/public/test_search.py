@@ -9,6 +9,7 @@ from django.utils import timezone
 from file_register.services import correct_file_entry, remove_file_entry
 from history.writing import SYSTEM
 from tests.file_register.factories import changed_file, entry_of_old, published, registered_file
+from tests.markup import unindented
 from tests.public.factories import public_policy
 from tests.registry.factories import abolished_activity, registered_activity
 
@@ -80,7 +81,7 @@ def test_what_was_looked_for_is_marked_in_the_name_and_in_the_public_texts_alone
     registered_activity(department, name="柴﨑の業務", purpose="柴崎地区の相談", items="柴崎の秘密", responsible="長")
     page = client.get(reverse("public_search"), {"q": "柴崎"}).content.decode()
     assert "<mark>柴﨑</mark>の業務</a>" in page
-    assert "業務の目的：</span><mark>柴崎</mark>地区の相談</p>" in page
+    assert "業務の目的：</span><mark>柴崎</mark>地区の相談</p>" in unindented(page)
     assert "秘密" not in page
 
 

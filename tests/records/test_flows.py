@@ -53,7 +53,7 @@ def test_every_number_opens_the_list_of_as_many_records(clerk):
         assert found
         for flow in found:
             answer = clerk.get(flow.url(day))
-            assert len(answer.context["page"].rows) == flow.count == 1
+            assert len(answer.context["rows"]) == flow.count == 1
             frame = answer.context["list"]
             (department,) = (chosen for *_, chosen in frame["selects"][0]["options"] if chosen)
             assert [department, *(chip["pressed"] for chip in frame["filters"])] == [True, True]
@@ -65,7 +65,7 @@ def test_the_page_is_narrowed_by_kind_department_partner_and_words_and_given_awa
     record = the_record(decided(OUTSOURCING, partner_name="みどり印刷"))
     address, shown = reverse("flow_map"), {"as_of": "R4.6.30"}
     both = clerk.get(address, shown)
-    assert [flow.target_name for flow, _ in both.context["rows"]] == ["あおぞら銀行", "みどり印刷"]
+    assert [flow.target_name for flow in both.context["rows"]] == ["あおぞら銀行", "みどり印刷"]
     for asked in (
         {"kind": "outsourcing"},
         {"department": record.proposal.department_id},
@@ -74,7 +74,7 @@ def test_the_page_is_narrowed_by_kind_department_partner_and_words_and_given_awa
         {"q": "みどり印刷"},
     ):
         answer = clerk.get(address, shown | asked)
-        assert [flow.target_name for flow, _ in answer.context["rows"]] == ["みどり印刷"], asked
+        assert [flow.target_name for flow in answer.context["rows"]] == ["みどり印刷"], asked
         file = clerk.get(address, shown | asked | {"export": "csv-utf8"}).content.decode("utf-8-sig")
         assert [line.split('","')[2] for line in file.splitlines()[1:]] == ["みどり印刷"]
     for asked in ({"partner": "みどり印刷"}, {"department": record.proposal.department_id}):

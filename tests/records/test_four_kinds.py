@@ -227,9 +227,9 @@ def test_list_page_pdf_and_links_show_it_on_its_days(kind, client, layouts):
     values = {"activity_number": "1309-14", **(FOR_COUNCIL if kind is PROVISION else {})}
     record = the_record(decided(kind, **values))
     client.force_login(person(Role.CLERK))
-    rows = client.get(reverse(kind.list_page), {"as_of": "R4.4.1", "activity": activity.pk}).context["page"].rows
+    rows = client.get(reverse(kind.list_page), {"as_of": "R4.4.1", "activity": activity.pk}).context["rows"]
     assert list(rows) == [record]
-    assert not client.get(reverse(kind.list_page), {"as_of": "R4.3.31"}).context["page"].rows
+    assert not client.get(reverse(kind.list_page), {"as_of": "R4.3.31"}).context["rows"]
     assert client.get(record.get_absolute_url()).status_code == 200
     answer = client.get(reverse("print_record", args=[kind, record.pk]))
     assert answer["content-type"] == "application/pdf"

@@ -48,17 +48,17 @@ def test_the_figure_opens_the_list_with_just_these_and_the_filter_can_be_taken_o
     counted = links.counts([businesses[side].pk], IN_FORCE)[businesses[side].pk]
     (link,) = [count for count in counted if count.label == label]
     answer = client.get(link.url)
-    assert len(answer.context["page"].rows) == link.number == 1
+    assert len(answer.context["rows"]) == link.number == 1
     (chip,) = answer.context["list"]["filters"]
     assert chip["label"].startswith(f"業務 {businesses[side].number}（")
-    assert len(client.get(reverse("out_of_purpose_list") + chip["url"]).context["page"].rows) == 2
+    assert len(client.get(reverse("out_of_purpose_list") + chip["url"]).context["rows"]) == 2
 
 
 @pytest.mark.parametrize("number", ["x", "999999", "-1", "9" * 30])
 def test_a_list_leaves_out_what_is_no_business(number, businesses, client):
     client.force_login(person(Role.CLERK))
     answer = client.get(reverse("linkage_list"), {"activity": number, "as_of": "R4.6.30"})
-    assert len(answer.context["page"].rows) == 1
+    assert len(answer.context["rows"]) == 1
 
 
 @pytest.mark.parametrize("page", ["linkage_list", "activity_list", "annual_report", "incident_year", "training_list"])

@@ -123,7 +123,7 @@ def test_a_stale_edit_shows_both_texts_and_can_then_be_saved(client, clerk, pape
     client.post(address("edit_paper", paper), TYPED | {"text_start": "隣の人の文"})
     answer = client.post(address("edit_paper", paper), TYPED | {"text_start": "わたしの文"})
     assert answer.status_code == 422
-    assert {(one.after, one.before) for one in answer.context["stale"]} == {("わたしの文", "隣の人の文")}
+    assert {(one.after, one.before) for one in answer.context["differences"]} == {("わたしの文", "隣の人の文")}
     assert client.post(address("edit_paper", paper), TYPED | {"text_start": "わたしの文", "lock": 2}).status_code == 303
 
 

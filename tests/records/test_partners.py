@@ -79,11 +79,9 @@ def test_pages_list_show_and_edit(client):
     partner = made(certifications=[{"name": "プライバシーマーク", "number": "", "until": ""}])
     record = the_record(decided(OUTSOURCING, partner_name=partner.name))
     client.force_login(person(Role.CLERK))
-    assert [row.name for row in client.get(reverse("partner_list"), {"q": "見本"}).context["page"].rows] == [
-        partner.name
-    ]
-    assert client.get(reverse("partner_list"), {"q": "東京"}).context["page"].rows
-    assert not client.get(reverse("partner_list"), {"q": "なし"}).context["page"].rows
+    assert [row.name for row in client.get(reverse("partner_list"), {"q": "見本"}).context["rows"]] == [partner.name]
+    assert client.get(reverse("partner_list"), {"q": "東京"}).context["rows"]
+    assert not client.get(reverse("partner_list"), {"q": "なし"}).context["rows"]
     page = client.get(partner.get_absolute_url())
     assert record.get_absolute_url() in page.text
     assert "プライバシーマーク" in page.text
@@ -95,7 +93,7 @@ def test_pages_list_show_and_edit(client):
     partner.refresh_from_db()
     assert (partner.name, partner.policies[0]["title"]) == ("改名株式会社", "個人情報保護方針")
     assert [row["name"] for row in partner.former_names] == ["見本データ株式会社"]
-    assert client.get(reverse("partner_list"), {"q": "見本データ"}).context["page"].rows
+    assert client.get(reverse("partner_list"), {"q": "見本データ"}).context["rows"]
     stale = client.post(reverse("edit_partner", args=[partner.pk]), typed | {"name": "別名"})
     assert stale.status_code == 422
     assert 'value="別名"' in stale.text

@@ -11,6 +11,7 @@ from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import LinkageVersion, Proposal
 from records.services import drafting, steps
 from records.services.locks import file_version
+from tests.markup import unindented
 from tests.organization.factories import person
 from tests.records.factories import accepted, add_sheet, decided, draft, provider_of, section, submitted
 from tests.registry.factories import registered_activity
@@ -221,5 +222,7 @@ def test_a_file_of_many_sheets_tells_of_each_what_its_card_would(client):
     assert "記録票、案件の中の順" in text
     assert "提供課の確認：異議あり：対象者が広すぎます。" in text
     assert text.count("業務登録番号がありません") == 1
-    assert text.count('<span class="chip">届出') == 10  # under the Act no linkage is consulted on for its kind
+    assert (
+        unindented(text).count('<span class="chip">届出') == 10
+    )  # under the Act no linkage is consulted on for its kind
     assert '<span class="chip">報告' in text

@@ -79,7 +79,7 @@ def shown(client, kind, **query):
     query |= {"as_of": "R5.4.1"}
     page = client.get(reverse(kind.list_page), query)
     file = client.get(reverse(kind.list_page), query | {"export": "csv-utf8"}).content.decode("utf-8-sig")
-    names = [record.activity_name for record in page.context["page"].rows]
+    names = [record.activity_name for record in page.context["rows"]]
     assert [line.split('"')[1] for line in file.splitlines()[1:]] == names
     return set(names)
 

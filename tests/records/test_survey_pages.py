@@ -13,6 +13,7 @@ from bench.visitors import Visitor
 from organization.models import Role
 from records.models import Survey, SurveyRow, SurveySheet
 from records.services import answering, surveying
+from tests.markup import unindented
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.factories import section, token
@@ -124,7 +125,7 @@ def test_a_stale_answer_shows_both_and_is_saved_by_the_second_try():
     shown = refused.content.decode()
     assert refused.status_code == 422
     assert "ほかの人が同じ行を保存しました" in shown
-    assert re.search(r"の延べ人数</th><td>7</td><td><span class=\"chg\">5</span>", shown)
+    assert re.search(r"の延べ人数</th><td>7</td><td><span class=\"chg\">5</span>", unindented(shown))
     lock = re.search(rf'name="lock_{row.pk}" value="(\d+)"', shown)[1]
     assert send(client, sheet, before | {f"lock_{row.pk}": lock}).status_code == 303
     assert sheet.rows.get().persons == 5

@@ -27,7 +27,7 @@ URL = "/activities/"
 
 
 def names(answer):
-    return [version.name for version, *_ in answer.context["rows"]]
+    return [version.name for version in answer.context["rows"]]
 
 
 @pytest.fixture

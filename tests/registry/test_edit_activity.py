@@ -72,7 +72,7 @@ def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(department, 
     call(version, person(Role.HEAD, department), purpose="課長の目的")
     answer = client.post(url(version), mine)
     assert answer.status_code == 422
-    assert [(line.label, line.before, line.after) for line in answer.context["stale"]] == [
+    assert [(line.label, line.before, line.after) for line in answer.context["differences"]] == [
         ("業務の目的", "課長の目的", "わたしの目的"),
         ("記録項目の種別", "戸籍等事項、生活状況", "心身健康"),
         ("要注意情報", "なし", "あり"),
@@ -89,7 +89,7 @@ def test_page_refuses_wrong_input_with_the_saved_name_still_above_it(department,
     version, client = activity_draft(department), sign_in(person(Role.CLERK, department))
     answer = client.post(url(version), form_data(name="", lock=version.lock))
     assert answer.status_code == 422
-    assert answer.context["title"] == version.name
+    assert answer.context["version"].name == version.name
 
 
 def test_page_never_changes_the_number_that_a_business_was_given(department, sign_in):

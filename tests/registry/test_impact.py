@@ -16,6 +16,7 @@ from registry.impact import Entry, Group, Source
 from registry.models import ActivityVersion
 from registry.services import abolish_activity
 from tests.file_register.factories import registered_file
+from tests.markup import unindented
 from tests.organization.factories import DivisionFactory, person
 from tests.printing.papers import text_of
 from tests.records.factories import FOR_COUNCIL, decided, draft, reported, section, the_record
@@ -301,7 +302,7 @@ def test_counts_only_what_others_use_and_shows_what_it_uses_itself_apart(ward, s
     ]
     page = sign_in(reader).get(reverse("view_impact", args=["activity", ward["using"].pk]), {"as_of": "R4.3.31"})
     text = page.content.decode()
-    assert 'の情報を利用しているもの</h2><span class="chip">0件</span>' in text
+    assert 'の情報を利用しているもの</h2><span class="chip">0件</span>' in unindented(text)
     assert "この業務が利用しているほかの業務の情報</h2>" in text
     assert "確かめてから進めてください" not in str(impact_paper.notice(report))
     assert "利用しているものは、登録されていません" in str(impact_paper.notice(report))

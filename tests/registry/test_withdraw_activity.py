@@ -108,8 +108,9 @@ def test_of_a_first_draft_leaves_a_business_that_is_nowhere_counted(department, 
     client = sign_in(person(Role.CLERK, department))
     assert registration_status(2026).total.end == 0
     assert client.get(reverse("activity_list")).context["rows"] == []
-    (row,) = client.get(reverse("activity_list"), {"state": "withdrawn"}).context["rows"]
-    assert (row[0].name, row[2]) == ("やめた業務", "取下げ")
+    listed = client.get(reverse("activity_list"), {"state": "withdrawn"})
+    assert [row.name for row in listed.context["rows"]] == ["やめた業務"]
+    assert "取下げ</span>" in listed.text
 
 
 def test_of_a_first_draft_can_be_read_by_its_department_and_the_office_and_by_nobody_else(department, sign_in):

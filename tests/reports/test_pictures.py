@@ -12,6 +12,7 @@ from common.tables.reading import read_table
 from organization.models import Role, User
 from reports.annual import annual_report
 from reports.pictures import pictures
+from tests.markup import unindented
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
@@ -51,7 +52,7 @@ def test_the_figures_are_those_of_the_yearly_report(ward):
 def test_a_linked_figure_leads_to_a_list_of_as_many_rows(ward):
     office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
     page = office.get(f"{reverse('annual_report_pictures')}?year=2021").content.decode()
-    links = LINK.findall(page.replace("&amp;", "&"))
+    links = LINK.findall(unindented(page).replace("&amp;", "&"))
     asked = {re.sub("=[^&]*", "", url): (url, number) for url, number in links}  # one of each way to ask a list
     assert len(asked) > 12
     for url, number in asked.values():

@@ -11,6 +11,7 @@ from django.template.loader import render_to_string
 
 from common.forms import WardForm
 from common.templatetags.ui import STATE_LOOKS
+from tests.markup import unindented
 from tests.ui.site import ENTRIES, RecordForm
 
 pytestmark = pytest.mark.usefixtures("ui_templates")
@@ -96,7 +97,7 @@ def test_the_history_says_who_when_why_and_what_changed():
         '<caption class="vh">変わった欄 2</caption>',
     ]:
         assert part in html
-    assert '<del>平成12年4月　日以降継続</del></td><td><span class="muted">空欄</span>' in html
+    assert '<del>平成12年4月　日以降継続</del></td><td><span class="muted">空欄</span>' in unindented(html)
 
 
 def test_the_history_does_not_repeat_the_action_as_its_reason():

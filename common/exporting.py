@@ -16,7 +16,7 @@ from django.shortcuts import render
 from common import choosing
 from common.tables.shapes import Replacement, TableError, Written
 from common.tables.writing import csv_bytes, xlsx_bytes
-from common.views import as_of, download
+from common.views import as_of, download, url_with
 
 # `?export=` and the words of the menu.
 FORMATS = {
@@ -106,7 +106,7 @@ def menu(request: HttpRequest) -> list[dict[str, Any]]:
     return [
         {
             "label": label,
-            "links": [(words, _address(request, export=code, **which)) for code, words in FORMATS.items()],
+            "links": [(words, url_with(request.GET, export=code, **which)) for code, words in FORMATS.items()],
         }
         for label, which in groups
     ]
@@ -170,28 +170,16 @@ def _ask(request: HttpRequest, export: Export, written: Written) -> HttpResponse
         "total": len(written.replaced),
         "more": max(0, len(written.replaced) - _SHOWN),
         "twins": len(written.twins),
-        "file_url": _address(request, export=ALL_THE_SAME),
-        "report_url": _address(request, export=REPORT),
+        "file_url": url_with(request.GET, export=ALL_THE_SAME),
+        "report_url": url_with(request.GET, export=REPORT),
     }
     return _page(request, export, context, status=200)
 
 
 def _page(request: HttpRequest, export: Export, context: dict[str, Any], *, status: int) -> HttpResponse:
-    query = request.GET.copy()
-    for name in ("export", "items"):
-        query.pop(name, None)
     context |= {
         "title": export.title,
-        "list_url": f"?{query.urlencode()}",
-        "utf8_url": _address(request, export="csv-utf8"),
+        "list_url": url_with(request.GET, export="", items=""),
+        "utf8_url": url_with(request.GET, export="csv-utf8"),
     }
     return render(request, "ui/export.html", context, status=status)
-
-
-def _address(request: HttpRequest, **changed: str) -> str:
-    """This list's address for a file: every filter, no page."""
-    query = request.GET.copy()
-    query.pop("page", None)
-    for name, value in changed.items():
-        query[name] = value
-    return f"?{query.urlencode()}"

@@ -9,6 +9,7 @@ from django.db.models import Model, QuerySet
 from django.http import HttpRequest
 
 from common.keyset import behind
+from common.views import url_with
 
 PER_PAGE = 50
 COUNTED_PAGES = 100  # up to here a page is always found by counting rows
@@ -93,6 +94,5 @@ def _of_keys(rows: QuerySet, keys: QuerySet, start: int, end: int) -> QuerySet:
 
 
 def _address(request: HttpRequest, number: int, side: str, row: Model | None) -> str:
-    query = request.GET.copy()
-    query["page"] = f"{number}-{side}-{row.pk}" if row is not None and number > COUNTED_PAGES else str(number)
-    return f"?{query.urlencode()}"
+    page = f"{number}-{side}-{row.pk}" if row is not None and number > COUNTED_PAGES else number
+    return url_with(request.GET, page=page)

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render, resolve_url
 from django.urls import reverse
 from django.utils import timezone
@@ -42,6 +42,14 @@ def as_of(request: HttpRequest) -> AsOf:
 def answer_form(request: HttpRequest, template: str, context: dict[str, Any], *, invalid: bool) -> HttpResponse:
     """A page with a form: 200 when it is fresh, 422 when what was typed is refused (architecture §4, Serving)."""
     return render(request, template, context, status=422 if invalid else 200)
+
+
+def url_with(query: QueryDict, **changed: object) -> str:
+    """The query string with some parameters changed, or without them for "". The page is dropped unless it is named."""
+    query = query.copy()
+    for name, value in ({"page": ""} | changed).items():
+        query.setlist(name, [] if value == "" else [str(value)])
+    return f"?{query.urlencode()}"
 
 
 def download(content: bytes, name: str, content_type: str) -> HttpResponse:

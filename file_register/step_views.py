@@ -89,13 +89,11 @@ class WithdrawPersonalFileView(VersionStepView):
 
 class RegisterPersonalFileView(VersionStepView):
     form_class = RegisterPersonalFileForm
+    form_takes = {"version": "object"}
     service = services.register_personal_file
     submit_label = "登録する"
     explanation = "登録し、効力の始まる日から有効にします。"
     success_message = "登録しました。"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"version": self.object}
 
 
 class RevisePersonalFileView(VersionStepView):
@@ -112,6 +110,7 @@ class RevisePersonalFileView(VersionStepView):
 
 class RenameFileSectionView(VersionStepView):
     form_class = RenameSectionForm
+    form_takes = {"version": "object", "today": "today"}
     service = services.rename_file_section
     submit_label = "名称を改める"
     explanation = (
@@ -121,21 +120,16 @@ class RenameFileSectionView(VersionStepView):
     )
     success_message = "名称を改めました。公表している記載も直したら、修正を記入してください。"
 
-    def form_options(self) -> dict[str, Any]:
-        return {"version": self.object, "today": self.today}
-
 
 class AbolishPersonalFileView(VersionStepView):
     form_class = AbolishPersonalFileForm
+    form_takes = {"version": "object"}
     service = services.abolish_personal_file
     submit_label = "廃止する"
     explanation = "区がこのファイルを保有しなくなったときに行います。公表しているときは、記載の消除も必要です。"
     success_message = "廃止しました。"
     is_destructive = True
     shows_impact = True
-
-    def form_options(self) -> dict[str, Any]:
-        return {"version": self.object}
 
 
 class CountPersonalFileView(FileStepView):
@@ -198,15 +192,13 @@ class RemoveFileEntryView(FileStepView):
 
 class CorrectEntryDaysView(FileStepView):
     form_class = CorrectEntryDaysForm
+    form_takes = {"entry": "object"}
     service = services.correct_entry_days
     submit_label = "公表の日を訂正する"
     success_message = "公表の日を訂正しました。"
 
     def get_object(self) -> Any:
         return get_object_or_404(PublicEntry.objects.select_related("file"), pk=self.kwargs["entry"], file=self.file)
-
-    def form_options(self) -> dict[str, Any]:
-        return {"entry": self.object}
 
     def get_explanation(self) -> str:
         return (

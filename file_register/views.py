@@ -150,12 +150,10 @@ def personal_file_history(request: HttpRequest, pk: int) -> HttpResponse:
 
 class CreatePersonalFileView(ServiceFormView):
     form_class = CreatePersonalFileForm
+    form_takes = {"actor": "user"}
     service = services.create_personal_file
     template_name = "file_register/create_personal_file.html"
     success_message = "個人情報ファイルの下書きをつくりました。"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
 
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("department", "token")}

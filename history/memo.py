@@ -56,12 +56,12 @@ class Memo(Generic[T]):
 def _advanced(kept: _Kept | None) -> tuple[_Kept | None, _Position | None]:
     """`kept` unless one of its tables has changed since, and the end of the trail."""
     links = Link.objects.order_by("-sequence").values_list(*_Position._fields)
-    if kept is None or kept.position is None:
-        return None, next((_Position(*row) for row in links[:1]), None)
-    since = [_Position(*row) for row in links.filter(sequence__gte=kept.position.sequence)[:_MOST_LINKS]]
+    newer = links.filter(sequence__gte=kept.position.sequence)[:_MOST_LINKS] if kept and kept.position else []
+    since = [_Position(*row) for row in newer or links[:1]]
     # The oldest is another one after too many changes, or where a backup was restored.
-    is_valid = since[-1:] == [kept.position] and not any(link.table in kept.tables for link in since[:-1])
-    return (kept._replace(position=since[0]) if is_valid else None), next(iter(since), None)
+    if kept and since[-1:] == [kept.position] and not any(link.table in kept.tables for link in since[:-1]):
+        return kept._replace(position=since[0]), since[0]
+    return None, next(iter(since), None)
 
 
 def _computed(compute: Callable[[], Any], last: _Position | None) -> _Kept:

@@ -10,6 +10,7 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.utils.cache import patch_vary_headers
 
+from common.views import url_with
 from organization import rules
 from organization.models import User
 from search import documents, marking, queries
@@ -110,8 +111,8 @@ def _pager(request: HttpRequest, found: Found, page: int) -> dict[str, str]:
     first, last = (page - 1) * PER_PAGE + 1, (page - 1) * PER_PAGE + len(found.hits)
     return {
         "words": f"{first:,}〜{last:,}件目（{found.count_words}）" if found.hits else "",
-        "previous": _address(request, page=page - 1) if page > 1 else "",
-        "next": _address(request, page=page + 1) if last < found.total else "",
+        "previous": url_with(request.GET, page=page - 1) if page > 1 else "",
+        "next": url_with(request.GET, page=page + 1) if last < found.total else "",
     }
 
 
@@ -127,14 +128,4 @@ def _chips_of_kinds(request: HttpRequest, seen: list[DocumentKind], found: Found
 
 
 def _chip(request: HttpRequest, code: str, label: str, chosen: str) -> dict[str, Any]:
-    return {"label": label, "url": _address(request, kind=code), "pressed": code == chosen}
-
-
-def _address(request: HttpRequest, **changed: Any) -> str:
-    query = request.GET.copy()
-    query.pop("page", None)
-    for name, value in changed.items():
-        query[name] = str(value)
-        if value == "":
-            del query[name]
-    return f"?{query.urlencode()}"
+    return {"label": label, "url": url_with(request.GET, kind=code), "pressed": code == chosen}

@@ -8,6 +8,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import QueryDict
 
 from common.text import row_number
+from common.views import url_with
 from organization.models import Department, DepartmentKind
 from records.flows import with_sides
 from records.kinds import RecordKind
@@ -54,7 +55,8 @@ def narrowed(rows: QuerySet, asked: QueryDict, day: date) -> tuple[QuerySet, dic
     for _, _, condition in conditions:
         rows = rows.filter(condition)
     others = [(names, words) for names, words, _ in conditions if names != _HOLDER]
-    chips = [{"label": words, "url": _without(asked, names), "pressed": True} for names, words in others]
+    urls = [url_with(asked, **dict.fromkeys(names, "")) for names, _ in others]
+    chips = [{"label": words, "url": url, "pressed": True} for (_, words), url in zip(others, urls, strict=True)]
     kept = [name for names, _ in others for name in names if name in asked]
     return rows, {"filters": chips, "keep": [(name, asked[name]) for name in kept]}
 
@@ -82,10 +84,3 @@ def _conditions(model: type, asked: QueryDict) -> Iterator[tuple[tuple[str, ...]
 def _row(model: Any, key: str) -> Any:
     number = row_number(key)
     return None if number is None else model.objects.filter(pk=number).first()
-
-
-def _without(asked: QueryDict, names: tuple[str, ...]) -> str:
-    query = asked.copy()
-    for name in (*names, "page"):
-        query.pop(name, None)
-    return f"?{query.urlencode()}"

@@ -61,12 +61,10 @@ class VersionFormView(ServiceFormView):
 
 class CreateActivityView(ServiceFormView):
     form_class = CreateActivityForm
+    form_takes = {"actor": "user"}
     service = services.create_activity
     template_name = "registry/create_activity.html"
     success_message = "業務登録の下書きをつくりました。"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
 
     def perform(self, form: Any) -> Any:
         given = form.cleaned_data
@@ -132,13 +130,11 @@ class WithdrawActivityView(ActivityStepView):
 
 class RegisterActivityView(ActivityStepView):
     form_class = RegisterActivityForm
+    form_takes = {"version": "object"}
     service = services.register_activity
     submit_label = "登録する"
     explanation = "業務登録簿に登録し、効力の始まる日から有効にします。"
     success_message = "登録しました。"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"version": self.object}
 
 
 class ReviseActivityView(ActivityStepView):
@@ -155,15 +151,13 @@ class ReviseActivityView(ActivityStepView):
 
 class AbolishActivityView(ActivityStepView):
     form_class = AbolishActivityForm
+    form_takes = {"version": "object"}
     service = services.abolish_activity
     submit_label = "廃止する"
     explanation = "廃止年月日から効力がなくなります。業務登録番号は、ほかの業務に付けられません。取り消せません。"
     success_message = "業務を廃止しました。"
     is_destructive = True
     shows_impact = True
-
-    def form_options(self) -> dict[str, Any]:
-        return {"version": self.object}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return super().page_context(form) | {"offers": offers.shown(self.user, self.object)}

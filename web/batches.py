@@ -12,7 +12,7 @@ from django.utils import timezone
 from common.limits import holds_overlong_text
 from common.paging import ListPage
 from common.progress import OutOfTime
-from common.views import go_to
+from common.views import go_to, url_with
 from exchange import batches
 from exchange.batches import AT_ONCE, GETA, LEAVE, Batch
 from exchange.slow_requests import time_limit
@@ -37,9 +37,7 @@ class BatchListView(ListView):
 
     def get_frame(self, page: ListPage) -> dict[str, Any]:
         """With the bar that prints the chosen rows."""
-        query = self.request.GET.copy()
-        query.pop("page", None)
-        url = f"{self.get_print_url()}?{query.urlencode()}".removesuffix("?")
+        url = f"{self.get_print_url()}{url_with(self.request.GET)}".removesuffix("?")
         return super().get_frame(page) | {"batch": {"url": url, "total": page.total}}
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:

@@ -2,6 +2,7 @@
 
 import inspect
 from collections.abc import Callable, Mapping
+from operator import attrgetter
 from typing import Any
 
 from django.contrib import messages
@@ -111,6 +112,7 @@ class ServiceFormView(ServiceView, generic.FormView):
     The form opens with `form_class.of(row)`, and the service gets `form.arguments()`, where the form has these; else
     it opens empty and the service gets its cleaned data.
 
+    form_takes           the form's own arguments, each with the view's attribute that gives it: {"actor": "user"}
     context_object_name  another name for `object` in the template
     error_fields         the field beside which a kind of DomainError stands; the first that fits holds, "" for none
     """
@@ -123,6 +125,7 @@ class ServiceFormView(ServiceView, generic.FormView):
     is_destructive = False
     success_message = "保存しました（{view.title}、{today}）。"
     context_object_name = "object"
+    form_takes: Mapping[str, str] = {}
     error_fields: Mapping[type[DomainError], str] = {}
     http_method_names = ["get", "head", "post"]
 
@@ -144,7 +147,7 @@ class ServiceFormView(ServiceView, generic.FormView):
 
     def form_options(self) -> dict[str, Any]:
         """The form's own keyword arguments."""
-        return {}
+        return {name: attrgetter(path)(self) for name, path in self.form_takes.items()}
 
     def get_form_kwargs(self) -> dict[str, Any]:
         """Django's, and `form_options`."""

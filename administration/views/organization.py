@@ -149,6 +149,7 @@ def hand_over(request: HttpRequest) -> HttpResponse:
 
 class StandInView(ServiceFormView):
     form_class = StandInForm
+    form_takes = {"today": "today"}
     service = staffing.stand_in
     template_name = "organization/stand_in.html"
     success_message = "{result.user.name}さんを{result.title}としました。"
@@ -156,9 +157,6 @@ class StandInView(ServiceFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {"charge": self.request.GET.get("charge")}
-
-    def form_options(self) -> dict[str, Any]:
-        return {"today": self.today}
 
 
 def _posted(request: HttpRequest) -> Any:

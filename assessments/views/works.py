@@ -84,12 +84,10 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
 
 class RegisterAssessedWorkView(WorkFormView):
     form_class = RegisterWorkForm
+    form_takes = {"actor": "user"}
     service = services.register_assessed_work
     heading = "評価の対象の事務の登録"
     submit_label = "登録する"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
 
 
 class EditAssessedWorkView(WorkFormView):

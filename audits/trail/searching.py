@@ -14,6 +14,7 @@ from common.exporting import Column
 from common.paging import PER_PAGE, ListPage
 from common.templatetags.ui import moment_text
 from common.text import row_number, search_key
+from common.views import url_with
 from history.chain import tables
 
 # More than these are counted as 「1,000件以上」: a list says how much there is, not to the last one.
@@ -66,8 +67,8 @@ def page_of(request: HttpRequest, rows: QuerySet[IndexedChange]) -> ListPage:
         rows=some,
         total=total,
         words="新しい順",
-        previous=_address(request, newer=some[0].sequence) if some and more_new else "",
-        next=_address(request, older=some[-1].sequence) if some and more_old else "",
+        previous=url_with(request.GET, older="", newer=some[0].sequence) if some and more_new else "",
+        next=url_with(request.GET, newer="", older=some[-1].sequence) if some and more_old else "",
     )
 
 
@@ -102,11 +103,3 @@ COLUMNS = [
 
 def _number(request: HttpRequest, name: str) -> int | None:
     return row_number(request.GET.get(name, ""))
-
-
-def _address(request: HttpRequest, **moved: int) -> str:
-    query = request.GET.copy()
-    for name in ("older", "newer"):
-        query.pop(name, None)
-    query.update({name: str(value) for name, value in moved.items()})
-    return f"?{query.urlencode()}"

@@ -95,12 +95,10 @@ class EditFindingView(FindingFormView):
 
 class ReportImprovementView(FindingFormView):
     form_class = ImprovementForm
+    form_takes = {"finding": "object"}
     service = services.report_improvement
     heading = "改善の報告"
     submit_label = "報告する"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"finding": self.object}
 
 
 class ConfirmImprovementView(ActionView):

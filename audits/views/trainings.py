@@ -65,22 +65,18 @@ class TrainingFormView(ServiceFormView):
 
 class RecordTrainingView(TrainingFormView):
     form_class = RecordTrainingForm
+    form_takes = {"actor": "user"}
     service = services.record_training
     heading = "研修の記録"
     submit_label = "記録する"
     queryset = None
 
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
-
 
 class EditTrainingView(TrainingFormView):
     form_class = EditTrainingForm
+    form_takes = {"actor": "user", "training": "object"}
     service = services.edit_training
     heading = "研修の記録の編集"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user, "training": self.object}
 
 
 class CancelTrainingView(TrainingFormView):

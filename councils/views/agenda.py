@@ -208,12 +208,10 @@ class RemoveAgendaItemView(ItemFormView):
 
 class NumberConsultationView(ItemFormView):
     form_class = NumberForm
+    form_takes = {"item": "object"}
     service = services.give_number
     heading = "諮問番号"
     submit_label = "番号を付ける"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"item": self.object}
 
 
 class CorrectConsultationNumberView(ItemFormView):

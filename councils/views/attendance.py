@@ -76,14 +76,12 @@ class RecordPresenceView(MeetingFormView):
 
 class TakeChairView(MeetingFormView):
     form_class = ChairForm
+    form_takes = {"meeting": "object"}
     service = services.take_chair
     heading = "議長の記入"
     submit_label = "記入する"
     explanation = "出席していることと、議長をつとめることは別に記入します。"
     section = SECTION
-
-    def form_options(self) -> dict[str, Any]:
-        return {"meeting": self.object}
 
 
 class RemoveChairingView(MeetingPartMixin, ActionView):

@@ -109,12 +109,10 @@ class AnswerFollowupView(FollowupFormView):
 
 class ReportFollowupView(FollowupFormView):
     form_class = ReportForm
+    form_takes = {"row": "object"}
     service = services.report_followup
     heading = "審議会への報告"
     submit_label = "報告済にする"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"row": self.object}
 
 
 class DropFollowupView(FollowupFormView):

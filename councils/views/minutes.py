@@ -97,11 +97,9 @@ class MinutesFormView(MeetingFormView):
 
 class EditMinutesView(MinutesFormView):
     form_class = HeadingsForm
+    form_takes = {"instance": "object"}
     service = services.edit_minutes
     heading = "要録の見出し"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"instance": self.object}
 
     def get_service_row(self) -> Any:
         """As saved: the form has written what was typed into its instance."""
@@ -110,6 +108,7 @@ class EditMinutesView(MinutesFormView):
 
 class AddUtteranceView(MinutesFormView):
     form_class = AddUtteranceForm
+    form_takes = {"minutes": "object"}
     service = utterances.add_utterance
     heading = "発言の追加"
     submit_label = "加える"
@@ -126,9 +125,6 @@ class AddUtteranceView(MinutesFormView):
     def get_initial(self) -> dict[str, Any]:
         before = self.after or self.object.utterances.filter(is_removed=False).last()
         return {"item": before.item} if before else {}
-
-    def form_options(self) -> dict[str, Any]:
-        return {"minutes": self.object}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(after=self.after, **form.cleaned_data)
@@ -154,11 +150,9 @@ class UtteranceMixin(ServiceView):
 
 class EditUtteranceView(UtteranceMixin, MinutesFormView):
     form_class = UtteranceForm
+    form_takes = {"minutes": "minutes"}
     service = utterances.edit_utterance
     heading = "発言の編集"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"minutes": self.minutes}
 
     def get_next_url(self, result: Any) -> Any:
         return _place_of(result)

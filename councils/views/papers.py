@@ -63,15 +63,13 @@ class NumberFilePapersView(MeetingActionView):
 
 class AddMeetingPaperView(MeetingFormView):
     form_class = AddPaperForm
+    form_takes = {"meeting": "object"}
     heading = "資料の追加"
     submit_label = "加える"
     section = SECTION
 
     def get_initial(self) -> dict[str, Any]:
         return {"item": self.request.GET.get("item", "")}
-
-    def form_options(self) -> dict[str, Any]:
-        return {"meeting": self.object}
 
     def perform(self, form: Any) -> Any:
         return services.add_paper(actor=self.user, **form.arguments())
@@ -84,9 +82,7 @@ class PaperFormView(MeetingPartMixin, MeetingFormView):
     section = SECTION
     queryset = _PAPERS
     explanation = "{object}"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"paper": self.object}
+    form_takes = {"paper": "object"}
 
 
 class EditMeetingPaperView(PaperFormView):
@@ -148,10 +144,8 @@ class DistributePapersView(MeetingFormView):
     http_method_names = ["post"]
     template_name = "councils/papers.html"
     form_class = DistributeForm
+    form_takes = {"meeting": "object"}
     success_message = ""
-
-    def form_options(self) -> dict[str, Any]:
-        return {"meeting": self.object}
 
     def perform(self, form: Any) -> Any:
         return distributing.start(self.object, **form.cleaned_data, owner=self.user)

@@ -10,11 +10,9 @@ from disclosures.views.rows import DayFormView, RemovalView, RowFormView
 
 class AskThirdPartyView(RequestFormView):
     form_class = forms.AskThirdPartyForm
+    form_takes = {"case": "object", "on": "today"}
     service = third_parties.ask_third_party
     heading = "第三者への意見照会"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"case": self.object, "on": self.today}
 
 
 class AnswerThirdPartyView(RowFormView):
@@ -40,13 +38,11 @@ class ExecuteDisclosureView(RowFormView):
     """What a copy still hides is shown with its places, and nothing is saved."""
 
     form_class = forms.ExecuteDisclosureForm
+    form_takes = {"outcome": "object", "on": "today"}
     service = executing.execute_disclosure
     heading = "開示の実施"
     rows = "outcomes"
     template_name = "disclosures/execute_disclosure.html"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"outcome": self.object, "on": self.today}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"earliest": executing.earliest(self.object)}

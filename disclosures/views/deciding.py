@@ -17,25 +17,21 @@ from disclosures.views.rows import DayFormView, RowFormView
 
 class EditDocumentsView(RequestFormView):
     form_class = EditDocumentsForm
+    form_takes = {"case": "object"}
     service = documents.edit_documents
     heading = "対象文書"
     template_name = "disclosures/edit_documents.html"
     context_object_name = "case"
 
-    def form_options(self) -> dict[str, Any]:
-        return {"case": self.object}
-
 
 class DecideRequestView(RequestFormView):
     form_class = DecideRequestForm
+    form_takes = {"case": "object", "on": "today"}
     service = services.decide_request
     heading = "決定"
     submit_label = "決定する"
     template_name = "disclosures/decide_request.html"
     context_object_name = "case"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"case": self.object, "on": self.today}
 
     def perform(self, form: Any) -> Any:
         outcome, due_on = super().perform(form), self.object.due_on
@@ -52,12 +48,10 @@ class DecideRequestView(RequestFormView):
 
 class WithdrawRequestView(RequestFormView):
     form_class = WithdrawRequestForm
+    form_takes = {"case": "object", "on": "today"}
     service = services.withdraw_request
     heading = "取下げ"
     submit_label = "取下げにする"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"case": self.object, "on": self.today}
 
 
 class NotifyOutcomeView(DayFormView):

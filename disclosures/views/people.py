@@ -40,6 +40,7 @@ class UnlockRequesterView(LookAtRequesterView):
 
 class EditRequesterView(RequestFormView):
     form_class = EditRequesterForm
+    form_takes = {"actor": "user"}
     service = services.edit_requester
     heading = "請求者の氏名・住所の編集"
     http_method_names = ["post"]  # the form stands on the page of a look
@@ -47,9 +48,6 @@ class EditRequesterView(RequestFormView):
     def get_initial(self) -> dict[str, Any]:
         """Nothing: the form's `of` is a look, taken only to show an edit conflict."""
         return {}
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
 
 
 def _shown(request: HttpRequest, case: DisclosureRequest, person: dict[str, str]) -> HttpResponse:

@@ -36,12 +36,10 @@ class RepeatRequestView(ReceiveRequestView):
     template_name = "disclosures/repeat_request.html"
     context_object_name = "same_as"
     http_method_names = ["post"]
+    form_takes = {"same_as": "object"}
 
     def get_object(self) -> Any:
         return find_request(self.request, self.url_name, self.kwargs["pk"])
-
-    def form_options(self) -> dict[str, Any]:
-        return {"same_as": self.object}
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "token" in request.POST:

@@ -49,12 +49,10 @@ def view_referral(request: HttpRequest, pk: int) -> HttpResponse:
 
 class ReferRequestView(RequestFormView):
     form_class = ReferRequestForm
+    form_takes = {"on": "today"}
     service = services.refer_request
     heading = "所管課への照会"
     submit_label = "照会する"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"on": self.today}
 
 
 class ReferralFormView(RequestFormView):
@@ -68,13 +66,11 @@ class ReferralFormView(RequestFormView):
 
 class AnswerReferralView(ReferralFormView):
     form_class = AnswerReferralForm
+    form_takes = {"case": "object.case"}
     service = services.answer_referral
     heading = "照会への回答"
     submit_label = "回答する"
     template_name = "disclosures/answer_referral.html"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"case": self.object.case}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return _context(self.request, self.object)

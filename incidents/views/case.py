@@ -57,13 +57,11 @@ def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
 
 class ReportIncidentView(IncidentFormView):
     form_class = ReportIncidentForm
+    form_takes = {"actor": "user"}
     service = services.report_incident
     heading = "事故の報告"
     submit_label = "報告する"
     queryset = None
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
 
 
 class EditIncidentView(IncidentFormView):

@@ -30,13 +30,11 @@ def measures_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
 
 class EditMeasuresView(IncidentFormView):
     form_class = MeasureForm
+    form_takes = {"on": "today"}
     service = services.edit_measures
     heading = "再発防止策"
     submit_label = "加える"
     template_name = "incidents/edit_measures.html"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"on": self.today}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return measures_panel(self.request, self.object)
@@ -47,12 +45,10 @@ class EditMeasuresView(IncidentFormView):
 
 class EditMeasureView(PartFormView):
     form_class = EditMeasureForm
+    form_takes = {"on": "today"}
     service = services.edit_measure
     heading = "再発防止策の編集"
     parts = "measures"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"on": self.today}
 
 
 class RemoveMeasureView(PartActionView):

@@ -67,12 +67,10 @@ def _overtaken_words(incident: Incident, policy: PublicationPolicy | None) -> st
 
 class DecidePublicationView(IncidentFormView):
     form_class = DecidePublicationForm
+    form_takes = {"incident": "object"}
     service = services.decide_publication
     heading = "公表の方法の決定"
     submit_label = "決定する"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"incident": self.object}
 
     def get_form(self, form_class: Any = None) -> Any:
         """With what the criteria say, which is chosen until something is decided."""

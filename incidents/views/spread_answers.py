@@ -86,13 +86,11 @@ class EnterSpreadAnswerView(AnswerFormView):
 
 class ReportFoundView(AnswerFormView):
     form_class = ReportIncidentForm
+    form_takes = {"actor": "user"}
     service = services.report_found
     heading = "見つかった事故の報告"
     submit_label = "報告する"
     opens_result = True
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(on=self.today, **form.arguments())

@@ -56,12 +56,10 @@ class SpreadListView(ListView):
 
 class OpenSpreadView(IncidentFormView):
     form_class = OpenSpreadForm
+    form_takes = {"incident": "object"}
     service = services.open_spread
     heading = "横展開の照会"
     submit_label = "照会する"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"incident": self.object}
 
 
 class ViewSpreadView(ListView):

@@ -38,15 +38,13 @@ def statements_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]
 
 class DraftStatementView(IncidentFormView):
     form_class = DraftStatementForm
+    form_takes = {"incident": "object"}
     service = services.draft_statement
     heading = "書類の作成"
     submit_label = "事実から作る"
 
     def get_initial(self) -> dict[str, Any]:
         return {name: self.request.GET.get(name, "") for name in ("kind", "law")}
-
-    def form_options(self) -> dict[str, Any]:
-        return {"incident": self.object}
 
 
 @require_GET

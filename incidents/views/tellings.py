@@ -21,6 +21,7 @@ def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
 
 class EditTellingsView(IncidentFormView):
     form_class = TellingForm
+    form_takes = {"on": "today"}
     service = services.edit_tellings
     heading = "だれに知らせたか"
     submit_label = "加える"
@@ -28,9 +29,6 @@ class EditTellingsView(IncidentFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {}  # the form's `of` is for a 知らせ, not for the case
-
-    def form_options(self) -> dict[str, Any]:
-        return {"on": self.today}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return tellings_panel(self.request, self.object)
@@ -41,12 +39,10 @@ class EditTellingsView(IncidentFormView):
 
 class EditTellingView(PartFormView):
     form_class = EditTellingForm
+    form_takes = {"on": "today"}
     service = services.edit_telling
     heading = "知らせの編集"
     parts = "tellings"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"on": self.today}
 
 
 class RemoveTellingView(PartFormView):

@@ -1,7 +1,5 @@
 """起案のページ: 文書番号・保存年限, and the text of the 起案 to be taken along."""
 
-from typing import Any
-
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
@@ -19,12 +17,10 @@ WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
 class NumberProposalView(ProposalFormView):
     form_class = NumberForm
+    form_takes = {"proposal": "object", "day": "today"}
     service = number
     template_name = "records/number_proposal.html"
     success_message = "文書番号と保存年限を保存しました。"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"proposal": self.object, "day": self.today}
 
 
 def filing_text(request: HttpRequest, pk: int) -> HttpResponse:

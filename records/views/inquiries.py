@@ -15,6 +15,7 @@ from web.editing import ActionView, ServiceFormView
 
 class AskInquiryView(ProposalFormView):
     form_class = AskInquiryForm
+    form_takes = {"proposal": "object", "actor": "user"}
     service = inquiries.ask_inquiry
     submit_label = "照会する"
     template_name = "records/ask_inquiry.html"
@@ -24,9 +25,6 @@ class AskInquiryView(ProposalFormView):
     def get_object(self) -> Any:
         """What was typed stays when the file has moved on meanwhile: the service refuses it into the form."""
         return self.find(PROPOSALS, "view_proposal" if self.request.method == "POST" else "")
-
-    def form_options(self) -> dict[str, Any]:
-        return {"proposal": self.object, "actor": self.user}
 
 
 def view_inquiry(request: HttpRequest, pk: int) -> HttpResponse:

@@ -47,6 +47,7 @@ def view_attachment(request: HttpRequest, pk: int) -> HttpResponse:
 
 class EditAttachmentView(DraftFormView):
     form_class = AttachmentForm
+    form_takes = {"attachment": "object"}
     service = services.edit_attachment
     template_name = "records/edit_attachment.html"
     success_message = "添付資料を保存しました。"
@@ -54,9 +55,6 @@ class EditAttachmentView(DraftFormView):
     context_object_name = "attachment"
     part_label = "添付資料"
     error_fields = {FileRefused: "upload"}
-
-    def form_options(self) -> dict[str, Any]:
-        return {"attachment": self.object}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"served": self.object.papers.in_use().filter(is_omitted=False).select_related("paper")}
@@ -74,6 +72,7 @@ def own_attachment(request: HttpRequest, pk: int) -> HttpResponse:
 
 class AttachPoliciesView(ServiceFormView):
     form_class = PoliciesForm
+    form_takes = {"paper": "object", "policies": "policies"}
     service = attach
     submit_label = "添付する"
     template_name = "records/attach_policies.html"
@@ -87,9 +86,6 @@ class AttachPoliciesView(ServiceFormView):
 
     def get_back_url(self) -> str:
         return reverse("edit_paper", args=[self.object.pk])
-
-    def form_options(self) -> dict[str, Any]:
-        return {"paper": self.object, "policies": self.policies}
 
     def perform(self, form: Any) -> Any:
         layout = sheets.layout_for(sheets.get(PAPER), self.object, today=self.today)
@@ -115,6 +111,7 @@ def view_checklist(request: HttpRequest, pk: int) -> HttpResponse:
 
 class EditChecklistView(DraftFormView):
     form_class = ChecklistForm
+    form_takes = {"checklist": "object", "layout": "layout"}
     service = services.edit_checklist
     template_name = "records/edit_checklist.html"
     success_message = "チェックリストを保存しました。"
@@ -128,9 +125,6 @@ class EditChecklistView(DraftFormView):
 
     def get_proposal(self) -> Any:
         return self.object.paper.proposal
-
-    def form_options(self) -> dict[str, Any]:
-        return {"checklist": self.object, "layout": self.layout}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(layout=self.layout, answers=form.answers(), lock=form.cleaned_data["lock"])

@@ -66,14 +66,12 @@ def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
 
 class CreateProposalView(ServiceFormView):
     form_class = CreateProposalForm
+    form_takes = {"actor": "user"}
     service = drafting.create_proposal
     submit_label = "つくって記録票へ"
     template_name = "records/create_proposal.html"
     success_message = ""
     list_page = ("案件", "proposal_list")
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
 
     def get_next_url(self, result: Any) -> Any:
         return reverse("add_record", args=[result.pk])
@@ -84,6 +82,7 @@ class CreateProposalView(ServiceFormView):
 
 class CopyProposalView(ProposalFormView):
     form_class = CopyProposalForm
+    form_takes = {"actor": "user"}
     service = copying.copy_proposal
     submit_label = "写して下書きをつくる"
     template_name = "records/copy_proposal.html"
@@ -92,9 +91,6 @@ class CopyProposalView(ProposalFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {"title": self.object.title, "department": self.object.department}
-
-    def form_options(self) -> dict[str, Any]:
-        return {"actor": self.user}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         records = [record for record in self.object.records() if not record.is_end]
@@ -118,13 +114,11 @@ class EditProposalView(CommentedFormView, DraftFormView):
 
 class AddRecordView(ProposalFormView):
     form_class = AddRecordsForm
+    form_takes = {"department": "object.department"}
     service = drafting.add_records
     submit_label = "追加する"
     template_name = "records/add_record.html"
     success_message = ""
-
-    def form_options(self) -> dict[str, Any]:
-        return {"department": self.object.department}
 
     def perform(self, form: Any) -> Any:
         try:

@@ -30,6 +30,7 @@ class EndRecordView(RecordFormView):
 
 class EndActivityRecordsView(ServiceFormView):
     form_class = EndActivityRecordsForm
+    form_takes = {"records": "records"}
     service = record_ends.end_activity_records
     submit_label = "案件をつくる"
     template_name = "records/end_activity_records.html"
@@ -43,9 +44,6 @@ class EndActivityRecordsView(ServiceFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return _first_words(self.object)
-
-    def form_options(self) -> dict[str, Any]:
-        return {"records": self.records}
 
     def get_back_url(self) -> str:
         return reverse("view_activity", args=[self.object.activity_id])

@@ -73,6 +73,7 @@ class AddSupervisionView(RecordFormView):
 
 class CorrectSupervisionView(ServiceFormView):
     form_class = CorrectSupervisionForm
+    form_takes = {"entry": "object"}
     service = services.correct_supervision
     submit_label = "保存する"
     template_name = "records/supervision_form.html"
@@ -85,9 +86,6 @@ class CorrectSupervisionView(ServiceFormView):
 
     def get_back_url(self) -> str:
         return reverse("supervision", args=[kind_of(self.subject), self.subject.pk])
-
-    def form_options(self) -> dict[str, Any]:
-        return {"entry": self.object}
 
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("reason", "lock", "is_struck")}

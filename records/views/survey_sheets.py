@@ -57,6 +57,7 @@ def view_surveysheet(request: HttpRequest, pk: int) -> HttpResponse:
 
 class AnswerSurveyView(ServiceFormView):
     form_class = AnswerSurveyForm
+    form_takes = {"sheet": "object", "rows": "page.rows"}
     service = answering.answer_survey
     template_name = "records/answer_survey.html"
     context_object_name = "sheet"
@@ -68,9 +69,6 @@ class AnswerSurveyView(ServiceFormView):
     def page(self) -> ListPage:
         """The rows that the form asks about; what is filled in is kept, whole or not."""
         return page_of(self.request, self.object.rows.filter(in_scope=True).order_by("by_consent", "position", "pk"))
-
-    def form_options(self) -> dict[str, Any]:
-        return {"sheet": self.object, "rows": self.page.rows}
 
     def form_valid(self, form: Any) -> HttpResponse:
         with refusals_in(form):

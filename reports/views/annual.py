@@ -130,6 +130,7 @@ class ReportFormView(ServiceFormView):
 
 class EditAnnualReportView(ReportFormView):
     form_class = EditReportForm
+    form_takes = {"usual": "usual"}
     service = services.edit_annual_report
     heading = "文の編集"
     template_name = "reports/edit_annual_report.html"
@@ -140,9 +141,6 @@ class EditAnnualReportView(ReportFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {**self.usual, **self.object.texts, "lock": self.object.lock}
-
-    def form_options(self) -> dict[str, Any]:
-        return {"usual": self.usual}
 
 
 class IssueAnnualReportView(ReportFormView):

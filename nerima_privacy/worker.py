@@ -76,6 +76,7 @@ def _keep(server: int) -> None:
 
 def _work() -> None:
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
+    os.nice(10)  # pages come first, as with deploy/nerima-privacy-worker.service
     call_command("db_worker", reload=False)
 
 

@@ -21,6 +21,14 @@ SEPARATOR = "｜"  # between the parts of a line; 「\」 before one that belong
 _SEPARATORS = re.compile(r"[、,，;；\n]")
 
 
+class UnknownValueError(ValueError):
+    """A cell names what the register does not know; the user may match it with one of `choices` for all its rows."""
+
+    def __init__(self, message: str, choices: Iterable[str] = ()) -> None:
+        super().__init__(message)
+        self.choices = list(choices)
+
+
 def plain(value: Any) -> str:
     """The text of a cell: one kind of line break, no blanks around it."""
     text = "" if value is None else str(value)

@@ -1,6 +1,6 @@
 """列: one column of a register's table, the same for export and import."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -18,6 +18,8 @@ class Column(Field):
     required  the file must have the column, and a new row something in its cell
     ignored   exported for readers; an import does not look at it
     note      what a person must know to fill it in
+    also      other headings that offices give it
+    exported  false for a column that only other offices' files have
     """
 
     widget: Text
@@ -31,11 +33,13 @@ class Column(Field):
         required: bool = False,
         ignored: bool = False,
         note: str = "",
+        also: Sequence[str] = (),
+        exported: bool = True,
     ) -> None:
         super().__init__(attribute=attribute, column_name=label, widget=widget or Text(), readonly=ignored)
         if isinstance(self.widget, PartialDay):
             self.widget.attribute = attribute
-        self.required, self.note = required, note
+        self.required, self.note, self.also, self.exported = required, note, also, exported
 
     @property
     def label(self) -> str:

@@ -134,6 +134,10 @@ class RegisterResource(Resource):
         """All columns, in their order."""
         return self.columns
 
+    def get_export_fields(self, selected_fields: Any = None) -> list[Column]:
+        """Without the columns that are only read."""
+        return [column for column in super().get_export_fields(selected_fields) if column.exported]
+
     def before_import_row(self, row: Any, **kwargs: Any) -> None:
         """A draft for the row, whatever becomes of it."""
         number = kwargs["row_number"]
@@ -197,6 +201,14 @@ class RegisterResource(Resource):
     def export_resource(self, instance: Any, selected_fields: Any = None, **kwargs: Any) -> list[str]:
         """The cells of one row's state, in the order of the columns."""
         return [column.export(instance) for column in self.get_export_fields(selected_fields)]
+
+    def values_of(self, draft: Draft) -> dict[str, str]:
+        """heading → what the register would hold of a row, as an export would give it."""
+        return {
+            column.label: column.show(draft.target(column.attribute))
+            for column in self.columns
+            if column.exported and (column.attribute in draft.values or column.attribute in draft.state)
+        }
 
     # What each register fills in.
 

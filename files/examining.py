@@ -8,7 +8,7 @@ from io import BytesIO
 from typing import Any, NamedTuple
 
 from files.errors import BrokenFile, EmptyFile, LockedFile, NamedOtherwise, TooLarge, TooManyPages, WrongType
-from files.kinds import SCANS, SUFFIXES, TABLES, TEXTS, FileType
+from files.kinds import SUFFIXES, TABLES, TEXTS, FileType
 from files.purposes import Purpose
 
 MAX_PAGES = 2000
@@ -49,12 +49,14 @@ def _is_belied(name: str, found: FileType) -> bool:
     A table may be called as any other; 「台帳R4.4.1」 has no ending.
     """
     ending = re.search(r"\.[a-z]{2,}$", name.lower())
-    alike = {found} if found in SCANS else TABLES | TEXTS
+    alike = TABLES | TEXTS if found in TABLES | TEXTS else {found}
     return ending is not None and not any(ending[0] in SUFFIXES[kind] for kind in alike)
 
 
 def detect(content: bytes, among: Collection[FileType]) -> FileType | None:
     """Which of `among` the content begins as; text and CSV, which begin as anything, only when nothing else fits."""
+    if FileType.DOCX in among and _is_word(content):
+        return FileType.DOCX
     for kind, begins in _SIGNATURES.items():
         if content.startswith(begins):
             return kind if kind in among else None
@@ -78,11 +80,22 @@ _FEW = 20
 # Office keeps what it encrypts in a container of the old kind, in a stream of this name.
 _OLD_CONTAINER = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
+_WORD_PART = re.compile(r"word/document\d*\.xml")
 
 
 def _is_locked_office(content: bytes) -> bool:
     """Whether it is a Word, Excel or PowerPoint file with a password: named as such, whatever the purpose takes."""
     return content.startswith(_OLD_CONTAINER) and _ENCRYPTED in content
+
+
+def _is_word(content: bytes) -> bool:
+    """A Word document begins as a workbook does; the names of its parts tell them apart."""
+    try:
+        with zipfile.ZipFile(BytesIO(content)) as parts:
+            names = set(parts.namelist())
+    except (zipfile.BadZipFile, ValueError):
+        return False
+    return content.startswith(b"PK") and "[Content_Types].xml" in names and any(map(_WORD_PART.fullmatch, names))
 
 
 def _is_text(content: bytes) -> bool:
@@ -185,4 +198,5 @@ _EXAMINERS: dict[FileType, Callable[[str, bytes], bool]] = {
     FileType.XLSX: _examine_workbook,
     FileType.CSV: _examine_text,
     FileType.TEXT: _examine_text,
+    FileType.DOCX: _examine_text,  # `detect` has opened it
 }

@@ -12,6 +12,7 @@ class FileType(models.TextChoices):
     XLSX = "xlsx", "Excelブック（.xlsx）"
     CSV = "csv", "CSV"
     TEXT = "text", "テキスト（.txt）"
+    DOCX = "docx", "Word文書（.docx）"
 
 
 MEDIA_TYPES = {
@@ -21,6 +22,7 @@ MEDIA_TYPES = {
     FileType.XLSX: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
     FileType.CSV: "text/csv",
     FileType.TEXT: "text/plain",
+    FileType.DOCX: "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
 }
 SUFFIXES = {
     FileType.PDF: [".pdf"],
@@ -29,6 +31,7 @@ SUFFIXES = {
     FileType.XLSX: [".xlsx"],
     FileType.CSV: [".csv", ".tsv"],
     FileType.TEXT: [".txt"],
+    FileType.DOCX: [".docx"],
 }
 # What a browser shows by itself; the rest is only kept.
 SHOWN = frozenset({FileType.PDF, FileType.PNG, FileType.JPEG})

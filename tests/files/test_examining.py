@@ -140,7 +140,7 @@ def test_a_picture_of_too_many_points_is_refused(purpose, monkeypatch):
 
 def test_an_archive_that_is_no_workbook_is_refused(purpose):
     with pytest.raises(WrongType):
-        examine("表.xlsx", archive("[Content_Types].xml", "word/document.xml"), purpose())
+        examine("表.xlsx", archive("[Content_Types].xml", "word/document.xml"), purpose(*TABLES))
     with pytest.raises(BrokenFile):
         examine("表.xlsx", SAMPLES[FileType.XLSX][:50], purpose())
 

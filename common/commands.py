@@ -1,7 +1,11 @@
 """The base class of the project's management commands."""
 
+from typing import Any
+
 from django.core.checks import Tags
 from django.core.management.base import BaseCommand
+
+from common import municipality
 
 
 class ProjectCommand(BaseCommand):
@@ -12,3 +16,8 @@ class ProjectCommand(BaseCommand):
     """
 
     requires_system_checks = [Tags.security]
+
+    def execute(self, *args: Any, **options: Any) -> Any:
+        """In the municipality's words."""
+        with municipality.holding(reads_on_demand=True):
+            return super().execute(*args, **options)

@@ -18,6 +18,7 @@ from django.db import InterfaceError, OperationalError, close_old_connections, t
 from django.urls import reverse
 from django.utils import timezone
 
+from common import municipality
 from history.errors import DomainError
 from history.writing import request_id
 from notices.errors import Cancelled, NotCancellable, NotRepeatable
@@ -158,7 +159,7 @@ def brought_up_to_date(job: Job) -> Job:
 
 def run(job_pk: int) -> None:
     """Do the work of a waiting job, to whatever end; called by the worker. What is not waiting is left alone."""
-    with alive(job_pk) as progress, request_id(uuid.uuid4().hex):
+    with alive(job_pk) as progress, request_id(uuid.uuid4().hex), municipality.holding(reads_on_demand=True):
         job = _begin(job_pk)
         if job is None:
             return

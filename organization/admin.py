@@ -14,7 +14,16 @@ from django_tasks_db.models import DBTaskResult
 from history import actions
 from organization import access_changes
 from organization.admin_base import ReferenceAdmin
-from organization.models import AccessChange, AccessChangeStatus, Assignment, Department, Succession, User, Ward
+from organization.models import (
+    AccessChange,
+    AccessChangeStatus,
+    Assignment,
+    Department,
+    OrganHead,
+    Succession,
+    User,
+    Ward,
+)
 
 # Roles stand in the permission table; Django's groups have no part in it. The queue's own table asks nobody's
 # permission in it either; people see their jobs under 処理の状況.
@@ -29,13 +38,21 @@ class OrganizationAdmin(ReferenceAdmin):
 
 @admin.register(Ward)
 class WardAdmin(OrganizationAdmin):
-    """区."""
+    """自治体."""
 
     list_display = ["name"]
 
     def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
         """One database is one ward."""
         return not Ward.objects.exists() and super().has_add_permission(request, obj)
+
+
+@admin.register(OrganHead)
+class OrganHeadAdmin(OrganizationAdmin):
+    """実施機関の長."""
+
+    list_display = ["title", "name", "organ", "valid_from", "valid_to"]
+    list_select_related = ["organ"]
 
 
 @admin.register(Department)

@@ -23,3 +23,10 @@ class OrganizationConfig(AppConfig):
         from organization.models import Assignment
 
         rows_written.connect(watch_assignments, sender=Assignment)
+
+        from common import municipality
+        from organization.models import Ward
+        from organization.municipality import note_written, read
+
+        municipality.register(read)
+        rows_written.connect(note_written, sender=Ward)

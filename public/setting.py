@@ -5,6 +5,7 @@ from datetime import date
 
 from django.db.models import Exists
 
+from common import municipality
 from file_register.models import FilePolicy
 from incidents.models import PublicationPolicy
 from organization.models import Ward
@@ -42,6 +43,7 @@ def read(today: date) -> Setting:
     # Without criteria nothing has been decided, so no case is shown.
     criteria = Exists(PublicationPolicy.objects.as_of(today))
     ward = Ward.objects.annotate(publishes_incidents=criteria).first()
+    municipality.remember(ward.facts if ward else municipality.Municipality())
     return Setting(
         today=today,
         ward=ward.name if ward else "",

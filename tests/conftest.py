@@ -13,6 +13,7 @@ from django.db import connection
 from django.test import TransactionTestCase
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, sync_playwright
 
+from common import municipality
 from tests import migrated
 
 hypothesis.settings.register_profile(
@@ -139,6 +140,12 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> None:
     own = tmp_path_factory.getbasetemp()
     settings.CHECKED_STATES = (own.parent if "PYTEST_XDIST_WORKER" in os.environ else own) / "checked-states"
     settings.CHECKED_STATES.mkdir(exist_ok=True)  # one for all processes (tests/e2e/access.py)
+
+
+@pytest.fixture(autouse=True)
+def _no_municipality() -> None:
+    """The process remembers the words of a municipality that an earlier test has rolled back."""
+    municipality.remember(municipality.Municipality())
 
 
 THIS_MACHINE = {"127.0.0.1", "::1", "localhost", "", None}

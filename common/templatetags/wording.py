@@ -5,6 +5,7 @@ from datetime import date, datetime
 from django import template
 from django.utils import timezone
 
+from common import municipality
 from common.wareki import PartialDate, format_date
 
 register = template.Library()
@@ -41,3 +42,15 @@ def wareki_plain(value: date | None) -> str:
 def grouped(value: int | None) -> str:
     """`{{ count|grouped }}`: 1,710,634; an unknown figure is empty, never 0."""
     return "" if value is None else f"{value:,}"
+
+
+@register.filter
+def ours(text: str) -> str:
+    """`{{ "区側の出席者"|ours }}`: a text of the template in the municipality's words."""
+    return municipality.localize(str(text))
+
+
+@register.simple_tag(name="municipality")
+def the_municipality() -> municipality.Municipality:
+    """`{% municipality as town %}{{ town.name }}`; also in a sheet, which has no request."""
+    return municipality.last_read()

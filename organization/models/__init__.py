@@ -1,8 +1,9 @@
 """組織: the ward, its departments through time, its users and what they are charged with."""
 
 from organization.models.access_changes import AccessChange, AccessChangeKind, AccessChangeStatus
-from organization.models.departments import Department, DepartmentKind, Succession, Ward
+from organization.models.departments import Department, DepartmentKind, Succession
 from organization.models.handovers import HandOver
+from organization.models.municipality import OrganHead, Ward
 from organization.models.saved_lists import SavedList
 from organization.models.users import Assignment, MailTiming, Role, User
 
@@ -15,6 +16,7 @@ __all__ = [
     "DepartmentKind",
     "HandOver",
     "MailTiming",
+    "OrganHead",
     "Role",
     "SavedList",
     "Succession",

@@ -1,4 +1,4 @@
-"""所管課: the tree 実施機関 → 部 → 課, with validity and successors."""
+"""所管課: the tree 実施機関 → 局 → 部 → 課, with validity and successors."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -13,24 +13,9 @@ from common.regime import Body
 from common.text import name_key
 from history.models import TrackedModel, TrackedQuerySet
 from history.writing import Actor
+from organization.models.municipality import Ward as Ward  # its first home
 from organization.models.walking import reached
 from organization.scoping import DepartmentScoped
-
-
-class Ward(TrackedModel):
-    """区: the one municipality that this database belongs to."""
-
-    only = models.BooleanField(default=True, unique=True, editable=False)
-    name = models.CharField("区の名称", max_length=40)
-
-    class Meta:
-        verbose_name = "区"
-        verbose_name_plural = "区"
-        constraints = [models.CheckConstraint(name="ward_is_the_only_one", condition=Q(only=True))]
-
-    def __str__(self) -> str:
-        return self.name
-
 
 NAMESAKE = "「{parent}」には、同じ期間に「{name}」があります。ちがう名称にしてください。"
 
@@ -39,6 +24,7 @@ class DepartmentKind(models.TextChoices):
     """組織の段階."""
 
     ORGAN = "organ", "実施機関"
+    BUREAU = "bureau", "局"
     DIVISION = "division", "部"
     SECTION = "section", "課"
 

@@ -11,10 +11,12 @@ from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
+from common import municipality
 from history.models import TrackedModel, TrackedQuerySet, TrackedWrites, trail
 from history.writing import ActorText
 from organization.models.departments import Department, Succession, each_with_predecessors
 from organization.models.handovers import HandOver, with_forerunners
+from organization.models.municipality import facts_from, facts_subquery
 from organization.permissions import RULES
 from organization.roles import Role
 
@@ -89,16 +91,22 @@ class User(AbstractBaseUser, TrackedWrites):
 
     @cached_property
     def assignments_today(self) -> list["Assignment"]:
-        """The charges of today, asked once for each request; none for who was made inactive."""
+        """The charges of today, asked once for each request; none for who was made inactive.
+
+        The municipality's facts come along, so that no page needs a query for its words.
+        """
         if self.pk is None or not self.is_active:
             return []
         today = timezone.localdate()
         took_over = Succession.objects.filter(after=OuterRef("department"), on__lte=today)
         handed_over = HandOver.objects.filter(after=OuterRef("user"), on__lte=today)
         charges = self.assignments.as_of(today).annotate(
-            department_took_over=Exists(took_over), user_took_over=Exists(handed_over)
+            department_took_over=Exists(took_over), user_took_over=Exists(handed_over), facts=facts_subquery()
         )
-        return list(charges.select_related("department__parent", "stands_in_for").order_by("pk"))
+        found = list(charges.select_related("department__parent", "stands_in_for").order_by("pk"))
+        if found:
+            municipality.remember(facts_from(found[0].facts))
+        return found
 
     @cached_property
     def _reach_today(self) -> dict[int, set[int]]:
@@ -218,5 +226,5 @@ class Assignment(TrackedModel):
     @property
     def title(self) -> str:
         """役割, with 「…の代理」 when the person stands in for somebody."""
-        label = Role(self.role).label
+        label = municipality.localize(Role(self.role).label)
         return f"{label}（{self.stands_in_for.name}の代理）" if self.stands_in_for else label

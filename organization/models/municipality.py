@@ -1,0 +1,137 @@
+"""自治体: the one that this database belongs to, and who heads its 実施機関."""
+
+from datetime import date
+from typing import Any, Self
+
+from django.core.exceptions import ValidationError
+from django.db import models
+from django.db.models import F, Q, Subquery
+from django.db.models.functions import JSONObject
+
+from common import municipality
+from common.municipality import Municipality
+from history.models import TrackedModel, TrackedQuerySet
+
+_FACTS = ("name", "kind", "address", "telephone", "office", "it_office", "review_board", "number_format")
+
+
+class Ward(TrackedModel):
+    """自治体: the one municipality that this database belongs to, of whatever type."""
+
+    only = models.BooleanField(default=True, unique=True, editable=False)
+    name = models.CharField("自治体の名称", max_length=40, help_text="例：○○市、○○町")
+    kind = models.CharField(
+        "種類",
+        max_length=1,
+        blank=True,
+        choices=[("", "名称の末尾のとおり"), *((kind, kind) for kind in municipality.KINDS)],
+        help_text="首長、住民、議会の呼び方が、これで決まります。",
+    )
+    address = models.CharField("所在地", max_length=120, blank=True, help_text="庁舎の所在地。通知書などに載ります。")
+    telephone = models.CharField("電話番号", max_length=40, blank=True, help_text="個人情報保護の担当課の番号")
+    office = models.CharField(
+        "個人情報保護の担当課",
+        max_length=40,
+        blank=True,
+        default=municipality.OFFICE,
+        help_text="画面と役割の名称になります。",
+    )
+    it_office = models.CharField(
+        "情報システムの担当課",
+        max_length=40,
+        blank=True,
+        default=municipality.IT_OFFICE,
+        help_text="画面と役割の名称になります。",
+    )
+    review_board = models.CharField(
+        "審査請求の諮問先",
+        max_length=80,
+        blank=True,
+        default=municipality.REVIEW_BOARD,
+        help_text="諮問書のあて先。自治体の名称は省きます。",
+    )
+    number_format = models.CharField(
+        "業務登録番号の形式",
+        max_length=20,
+        blank=True,
+        default=municipality.NUMBER_FORMAT,
+        help_text="数字1けたを 9、英字1字を A で書きます（例：9999-99、A-999）。空欄なら、どの形の番号も使えます。",
+    )
+
+    class Meta:
+        verbose_name = "自治体"
+        verbose_name_plural = "自治体"
+        constraints = [models.CheckConstraint(name="ward_is_the_only_one", condition=Q(only=True))]
+
+    def __str__(self) -> str:
+        return self.name
+
+    @property
+    def facts(self) -> Municipality:
+        """The row as the rest of the application reads it."""
+        return facts_from({name: getattr(self, name) for name in _FACTS})
+
+
+def facts_subquery() -> Subquery:
+    """The facts as a column of another query, so that a page needs none of its own; for `facts_from`."""
+    return Subquery(Ward.objects.values(facts=JSONObject(**{name: name for name in _FACTS})))
+
+
+def facts_from(values: dict[str, Any] | None) -> Municipality:
+    """Without a type the name tells it, as for every row that was written before there were types."""
+    if values is None:
+        return Municipality()
+    ending = values["name"][-1:]
+    given = {name: value for name, value in values.items() if value or name == "number_format"}
+    return Municipality(**{"kind": ending if ending in municipality.KINDS else "区"} | given)
+
+
+class OrganHeadQuerySet(TrackedQuerySet):
+    """Reads of the heads."""
+
+    def as_of(self, day: date) -> Self:
+        """基準日: those in office on `day`."""
+        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
+
+
+class OrganHead(TrackedModel):
+    """実施機関の長: under which title and name an 実施機関 signs during a period."""
+
+    organ = models.ForeignKey(
+        "organization.Department",
+        models.PROTECT,
+        related_name="heads",
+        limit_choices_to={"kind": "organ"},
+        verbose_name="実施機関",
+    )
+    title = models.CharField(
+        "職名", max_length=80, help_text="自治体の名称に続く部分。例：市長、教育委員会教育長、市長職務代理者 副市長"
+    )
+    name = models.CharField("氏名", max_length=80, blank=True, help_text="空欄なら、文書には職名だけが載ります。")
+    valid_from = models.DateField("就任日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_to = models.DateField("退任日の翌日", null=True, blank=True)
+
+    objects = OrganHeadQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "実施機関の長"
+        verbose_name_plural = "実施機関の長"
+        ordering = ["organ_id", F("valid_from").asc(nulls_first=True)]
+        constraints = [
+            models.CheckConstraint(
+                name="organ_head_period_is_not_empty",
+                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
+                violation_error_message="退任日の翌日は、就任日より後の日にしてください。",
+            )
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.title} {self.name}".strip()
+
+    def clean(self) -> None:
+        """An 実施機関 has one head at a time."""
+        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
+        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
+        if other := OrganHead.objects.filter(later, earlier, organ=self.organ_id).exclude(pk=self.pk).first():
+            message = f"「{other}」と期間が重なっています。さきに前任者の「退任日の翌日」を入力してください。"
+            raise ValidationError({"valid_from": message})

@@ -8,8 +8,10 @@ class RegistryConfig(AppConfig):
     verbose_name = "業務登録"
 
     def ready(self) -> None:
+        from organization.models.municipality import ward_validating
         from registry.impact_subjects import register_subjects
         from registry.moving import register_shares
+        from registry.numbering import require_numbers_fit
         from registry.resources import register_resource
         from registry.scans import SCANS
         from registry.search import register_documents
@@ -21,3 +23,4 @@ class RegistryConfig(AppConfig):
         register_subjects()
         register_documents()
         SCANS.register()
+        ward_validating.connect(require_numbers_fit)

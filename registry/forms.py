@@ -8,7 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from common.business_number import validate_business_number
+from common.business_number import validate_business_number, with_example_lazy
 from common.formfields import WholeDateField
 from common.forms import WardForm, WardModelForm
 from organization import rules
@@ -21,7 +21,7 @@ from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
 from web.forms import ECHO, StepForm, area
 
 NUMBER = {"class": "num-in"}
-NUMBER_HELP = "例：1309-14。まだないときは空欄で構いません。記録票の効力が生じるまでに必要です。"
+NUMBER_HELP = with_example_lazy("例：1309-14。まだないときは空欄で構いません。記録票の効力が生じるまでに必要です。")
 YES_NO = [("", "未記入"), ("True", "あり"), ("False", "なし")]
 
 

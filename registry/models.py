@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
-from common.business_number import BusinessNumberError, parse, validate_business_number
+from common.business_number import LONGEST, BusinessNumberError, parse, validate_business_number
 from common.fields import PartialDateField
 from common.persons import validate_persons
 from files.models import Scan
@@ -38,7 +38,7 @@ class Activity(DepartmentScoped, TrackedModel):
     # Four businesses of the sources have none: the number comes with the registration, or later (domain §1.3).
     number = models.CharField(
         "業務登録番号",
-        max_length=7,
+        max_length=LONGEST,
         null=True,
         blank=True,
         unique=True,

@@ -7,7 +7,8 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from common.business_number import BusinessNumberError, parse
+from common import municipality
+from common.business_number import BusinessNumberError, parse, parse_as
 from exchange import registers
 from exchange.cells import Answer, Choices, Day, Days, Lines, PartialDay, Text, plain
 from exchange.columns import Column, model_column
@@ -229,13 +230,13 @@ class ActivityResource(VersionedResource):
 
 def _canonical(row: Any) -> str:
     """NNNN-NN of the row's cell; empty for none, and for what is no number."""
-    return _number(plain(row.get(NUMBER)))
+    return _number(plain(row.get(NUMBER)), municipality.last_read().number_format)
 
 
 @lru_cache(maxsize=1024)  # each row asks some times in a row
-def _number(text: str) -> str:
+def _number(text: str, number_format: str) -> str:
     try:
-        return parse(text).number if text else ""
+        return parse_as(text, number_format).number if text else ""
     except BusinessNumberError:
         return ""
 

@@ -2,6 +2,7 @@
 
 from django.db import models
 
+from common.business_number import LONGEST
 from search.engines import WordsField
 from search.places import Audience, Place
 
@@ -17,7 +18,7 @@ class SearchDocument(models.Model):
     kind = models.CharField("種類", max_length=30)
     identity = models.BigIntegerField("台帳の番号")
     version = models.BigIntegerField("版の番号", null=True)
-    number = models.CharField("業務登録番号", max_length=7, blank=True)
+    number = models.CharField("業務登録番号", max_length=LONGEST, blank=True)
     title = models.TextField("見出し")
     passages = models.JSONField("本文", default=list)  # [[label, text, first day, first day no longer]]
     name_key = models.TextField("名称のキー")

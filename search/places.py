@@ -59,8 +59,9 @@ class Place:
 
 
 def position(number: str) -> int:
-    """Where a business number (1309-14) stands; what has none comes last."""
-    return int(number.replace("-", "")) if number else NO_NUMBER
+    """Where a business number (1309-14) stands; what has none, or one that is not up to six digits, comes last."""
+    digits = number.replace("-", "")
+    return int(digits) if digits.isascii() and digits.isdigit() and len(digits) <= 6 else NO_NUMBER
 
 
 def of_audience(audience: Audience) -> tuple[int, int]:

@@ -9,7 +9,7 @@ from collections import Counter
 from dataclasses import dataclass
 from operator import add
 
-from common.business_number import BusinessNumberError, parse
+from common.business_number import BusinessNumberError, parse_standard
 from common.text import search_key
 from common.wareki import DateTextError
 from common.wareki import parse as parse_day
@@ -93,7 +93,8 @@ def written_out(short: re.Match[str]) -> str:
 
 
 def _number(text: str) -> str:
+    """Numbers of other formats are found as words: 12 may as well be part of a day."""
     try:
-        return parse(text).number if len(text) <= LONGEST_QUERY else ""
+        return parse_standard(text).number if len(text) <= LONGEST_QUERY else ""
     except BusinessNumberError:
         return ""

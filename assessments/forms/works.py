@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from assessments.models import AssessedWork, Exemption
 from assessments.services.works import END_FIELDS, WORK_FIELDS
+from common.business_number import with_example_lazy
 from common.validators import reason_text
 from disclosures.forms.parts import day_box
 from file_register.models import PersonalFile
@@ -44,7 +45,9 @@ class AssessedWorkForm(CaseForm):
     """事務."""
 
     name = forms.CharField(label="事務の名称", max_length=200, help_text="評価書に書く名称。例：予防接種に関する事務")
-    activity = OneActivityField(label="業務登録", help_text="業務登録番号または業務の名称。例：1309-14")
+    activity = OneActivityField(
+        label="業務登録", help_text=with_example_lazy("業務登録番号または業務の名称。例：1309-14")
+    )
     files = FilesField(
         label="特定個人情報ファイル", help_text="台帳にある個人情報ファイルの名称。1行に1つ。一部でもかまいません。"
     )

@@ -1,5 +1,7 @@
 """自治体: the one that this database belongs to, and who heads its 実施機関."""
 
+import re
+import unicodedata
 from datetime import date
 from typing import Any, Self
 
@@ -7,12 +9,16 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q, Subquery
 from django.db.models.functions import JSONObject
+from django.dispatch import Signal
 
 from common import municipality
 from common.municipality import Municipality
 from history.models import TrackedModel, TrackedQuerySet
 
 _FACTS = ("name", "kind", "address", "telephone", "office", "it_office", "review_board", "number_format")
+
+# Sent with `ward` while it is validated; the apps above raise ValidationError where their rows would no longer fit.
+ward_validating = Signal()
 
 
 class Ward(TrackedModel):
@@ -65,6 +71,15 @@ class Ward(TrackedModel):
 
     def __str__(self) -> str:
         return self.name
+
+    def clean(self) -> None:
+        """A format of numbers has a digit, and fits the numbers that were given out."""
+        self.number_format = unicodedata.normalize("NFKC", self.number_format).strip()
+        if self.number_format and ("9" not in self.number_format or re.search("[0-8]", self.number_format)):
+            raise ValidationError(
+                {"number_format": "番号の例ではなく、数字のけたをすべて 9 で書いてください（例：999-99）。"}
+            )
+        ward_validating.send(Ward, ward=self)
 
     @property
     def facts(self) -> Municipality:

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from administration.views import access_changes, imports, notices, organization, saved_lists
+from administration.views import access_changes, first_passwords, imports, notices, organization, saved_lists
 from web.menu import in_menu
 
 urlpatterns = [
@@ -23,6 +23,9 @@ urlpatterns = [
         path("people/", organization.PeopleListView.as_view(), name="people_list"),
         path("people/hand-over/", organization.hand_over, name="hand_over"),
         path("people/stand-in/", organization.StandInView.as_view(), name="stand_in"),
+        path(
+            "people/first-passwords/", first_passwords.IssueFirstPasswordsView.as_view(), name="issue_first_passwords"
+        ),
         path("access-changes/", access_changes.AccessChangeListView.as_view(), name="access_change_list"),
         path(
             "access-changes/<int:pk>/approve/",

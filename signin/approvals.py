@@ -3,7 +3,7 @@
 from django.db import transaction
 
 from history.errors import DomainError
-from organization import access_changes, rules
+from organization import access_changes, first_passwords, rules
 from organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, Assignment, User
 from signin.services import remove_factors
 
@@ -22,6 +22,8 @@ def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     if change.actor == actor:
         raise OwnRequest
     reason = f"{change.reason}（{change.actor_label}の申請を承認）"
+    if change.batch:
+        return first_passwords.decide_batch(change, approves=True, actor=actor, reason=reason)
     if change.kind == AccessChangeKind.ROLE:
         _assign(change, actor, reason)
     elif change.kind == AccessChangeKind.PASSWORD:
@@ -35,6 +37,8 @@ def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
 def reject_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     """権限の変更の却下; who asked may withdraw the request this way. Raises NotPermitted."""
     change = _locked(change, actor, "reject_access_change")
+    if change.batch:
+        return first_passwords.decide_batch(change, approves=False, actor=actor)
     return _close(change, AccessChangeStatus.REJECTED, actor, "reject_access_change")
 
 

@@ -36,7 +36,10 @@ class AccessChangeListView(ListView):
     def page_context(self, page: ListPage) -> dict[str, Any]:
         """What waits, for those who may approve it."""
         may = rules.may(self.user, "approve_access_change")
-        return {"pending": self.get_queryset().filter(status=AccessChangeStatus.PENDING) if may else []}
+        together: dict[object, list[AccessChange]] = {}
+        for change in self.get_queryset().filter(status=AccessChangeStatus.PENDING) if may else []:
+            together.setdefault(change.batch or change.pk, []).append(change)
+        return {"pending": [(first, rest) for first, *rest in together.values()]}
 
 
 class ApproveAccessChangeView(ActionView):

@@ -38,6 +38,8 @@ class AccessChange(TrackedWrites):
     assignment = models.JSONField("申請した担当", default=dict, blank=True, encoder=DjangoJSONEncoder)
     # Of a request for a password: its hash until the decision. Neither the trail nor an export holds it.
     password = models.CharField("申請したパスワード", max_length=128, blank=True, editable=False)
+    # Requests that were made in one step are decided in one.
+    batch = models.UUIDField("一括の申請", null=True, blank=True, editable=False)
 
     history = trail(excluded_fields=["password"])
 

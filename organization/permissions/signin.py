@@ -22,6 +22,7 @@ ACCESS_CHANGES = {
     "change_credentials": Rule(
         "他人のパスワード・二段階認証の変更", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True
     ),
+    "issue_first_passwords": page("初期パスワードの一括発行", Role.ADMIN),
     "request_access_change": Rule("権限の変更の申請", {Role.ADMIN: ward()}, needs_reason=True),
     "approve_access_change": Rule("権限の変更の承認", {Role.ADMIN: ward("pending")}),
     "reject_access_change": Rule("権限の変更の却下・取下げ", {Role.ADMIN: ward("pending")}),

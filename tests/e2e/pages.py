@@ -252,6 +252,7 @@ def organization():
         *[Page(name, username) for name in ("department_list", "people_list") for username in ("kokai-tanto", "kanri")],
         Page("view_department", "kokai-tanto", [collection.pk]),
         Page("reorganize", "kanri", query=f"?before={collection.pk}"),
+        Page("issue_first_passwords", "kanri"),
         Page("hand_over", "kanri", query=f"?user={head.user_id}"),
         Page("stand_in", "kanri", query=f"?charge={head.pk}"),
     ]

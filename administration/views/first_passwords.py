@@ -1,0 +1,73 @@
+"""初期パスワードの一括発行: the form, and the list for whoever issued them."""
+
+from typing import Any
+
+from django import forms
+from django.conf import settings
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+
+from administration import first_passwords
+from common.validators import reason_text
+from common.views import download
+from files.private import LIFETIME_WORDS, Expired
+from organization.first_passwords import needs_approval, waiting
+from web.editing import ServiceFormView
+from web.forms import StepForm, area
+
+_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+_EXPIRED = (
+    f"この一覧は、保存期間（{LIFETIME_WORDS}）が経過したため削除しました。"
+    "「初期パスワードの発行」で、発行済みの人にも発行し直してください。"
+)
+_NAMED = 30
+
+
+class FirstPasswordsForm(StepForm):
+    """Why, and for whom."""
+
+    reason = forms.CharField(
+        label="理由", widget=area(2), validators=[reason_text], help_text="履歴に残り、監査にも通知されます。"
+    )
+    again = forms.BooleanField(
+        label="発行済みの人にも発行し直す",
+        required=False,
+        help_text="一覧をなくしたときに選びます。一度でもログインした人のパスワードは変わりません。",
+    )
+
+
+class IssueFirstPasswordsView(ServiceFormView):
+    """With `?list=` the result of the job."""
+
+    template_name = "organization/first_passwords.html"
+    form_class = FirstPasswordsForm
+    service = first_passwords.start
+    heading = first_passwords.TITLE
+    submit_label = "発行する"
+    success_message = ""
+    list_page = ("担当と異動", "people_list")
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        """The form, or the list."""
+        if "list" not in request.GET:
+            return super().get(request, *args, **kwargs)
+        try:
+            return download(first_passwords.issued_list(self.user, request.GET["list"]), "初期パスワード.xlsx", _XLSX)
+        except Expired:
+            return render(request, "409.html", {"message": _EXPIRED}, status=410)
+
+    def get_next_url(self, result: Any) -> str:
+        """The job's page."""
+        return reverse("view_job", args=[result.pk])
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        """Who would get one."""
+        names = list(waiting().exclude(pk=self.user.pk).values_list("name", flat=True))
+        return {
+            "count": len(names),
+            "names": names[:_NAMED],
+            "needs_approval": needs_approval(self.user),
+            "has_directory": bool(settings.OIDC_SERVER),
+            "lifetime": LIFETIME_WORDS,
+        }

@@ -10,8 +10,11 @@ class HomeConfig(AppConfig):
     def ready(self) -> None:
         from files import private
         from files.services import discard_old_files
+        from history.signals import rows_written
         from history.writing import SYSTEM
+        from home.layout_words import follow_ward
         from notices import housekeeping
+        from organization.models import Ward
         from printing import caching
         from signin import services
 
@@ -19,3 +22,4 @@ class HomeConfig(AppConfig):
         housekeeping.register(private.sweep)
         housekeeping.register(services.tidy)
         housekeeping.register(caching.tidy)
+        rows_written.connect(follow_ward, sender=Ward)

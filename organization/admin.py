@@ -11,8 +11,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django_tasks_db.models import DBTaskResult
 
+from common.municipality import KINDS, localize_lazy
 from history import actions
-from organization import access_changes
+from organization import access_changes, services
 from organization.admin_base import ReferenceAdmin
 from organization.models import (
     AccessChange,
@@ -36,11 +37,27 @@ class OrganizationAdmin(ReferenceAdmin):
     action = "edit_organization"
 
 
+class WardForm(forms.ModelForm):
+    """自治体, whose type is asked for where the name does not tell it."""
+
+    def clean(self) -> dict[str, Any]:
+        """Never guess the type."""
+        values = super().clean()
+        if values.get("name") and not values.get("kind") and not values["name"].endswith(KINDS):
+            self.add_error("kind", "名称の末尾からは分かりません。種類を選んでください。")
+        return values
+
+
 @admin.register(Ward)
 class WardAdmin(OrganizationAdmin):
     """自治体."""
 
+    form = WardForm
     list_display = ["name"]
+
+    def save_model(self, request: HttpRequest, obj: Ward, form: Any, change: bool) -> None:
+        """With what follows from its type."""
+        services.save_ward(obj, actor=request.user, reason=form.cleaned_data.get("change_reason", ""))
 
     def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
         """One database is one ward."""
@@ -141,7 +158,9 @@ class AssignmentForm(forms.ModelForm):
         label="理由",
         required=False,
         widget=AdminTextInputWidget,
-        help_text="開示等請求や事故を読む役割と、管理者の役割には必要です。監査と情報公開課に通知されます。",
+        help_text=localize_lazy(
+            "開示等請求や事故を読む役割と、管理者の役割には必要です。監査と情報公開課に通知されます。"
+        ),
     )
 
     def clean(self) -> dict[str, Any]:

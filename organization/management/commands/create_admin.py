@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.core.management.base import CommandError
 from django.db import transaction
 
+from common import municipality
 from common.commands import ProjectCommand
 from history.writing import SYSTEM
 from organization import services
@@ -24,7 +25,8 @@ class Command(ProjectCommand):
         """Who, and where; the department may be new only in a database that has none."""
         parser.add_argument("username", metavar="USERNAME", help="利用者名（例: kanri）")
         parser.add_argument("name", metavar="NAME", help="氏名・表示名（例: 情報公開課 管理者）")
-        parser.add_argument("--department", default="区長", help="所属（初期値: 区長）。組織がまだなければ作ります")
+        parser.add_argument("--department", help="所属（初期値: 区長、市長などの首長）。組織がまだなければ作ります")
+        parser.add_argument("--municipality", help="自治体の名称（例: 札幌市）。あとから画面でも入力できます")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Ask, check, write user and charge together."""
@@ -33,7 +35,9 @@ class Command(ProjectCommand):
             user.full_clean(exclude=["password"])
             password = self._ask_password(user)
             with transaction.atomic():
-                department = _department(options["department"])
+                if options["municipality"]:
+                    services.name_ward(options["municipality"], actor=SYSTEM)
+                department = _department(options["department"] or municipality.current().head)
                 added = services.add_user(username=user.username, name=user.name, password=password, actor=SYSTEM)
                 services.assign(added, department, Role.ADMIN, actor=SYSTEM)
         except ValidationError as error:

@@ -2,17 +2,23 @@
 
 from typing import Any
 
+from common import municipality
 from common.commands import ProjectCommand
 from history.writing import SYSTEM
-from printing.layouts import seed_layouts
+from printing.layouts import reword_layouts, seed_layouts
+from printing.rewording import MODEL_WARD, PLACEHOLDER
 
 
 class Command(ProjectCommand):
     """様式の版を登録する。 Exit code 0: every sheet that the application knows has its layouts."""
 
-    help = "新しい様式の版を登録します。すでにある版は変えません。何度行っても結果は同じです。"
+    help = "新しい様式の版を登録します。自治体が直した文言は変えません。何度行っても結果は同じです。"
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Write what is missing, and name it."""
-        for layout in seed_layouts(SYSTEM):
+        ours = municipality.current()
+        for layout in seed_layouts(SYSTEM, ours if ours.name else PLACEHOLDER):
             self.stdout.write(f"{layout.title}（{layout.code}）の版を登録しました。")
+        if ours.name not in {"", MODEL_WARD}:  # earlier releases seeded 練馬区's words for everybody
+            for layout in reword_layouts(SYSTEM, ours):
+                self.stdout.write(f"{layout.title}（{layout.code}）の文言を{ours.name}に合わせました。")

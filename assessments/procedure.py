@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from assessments.models import Assessment, AssessmentPolicy, Occasion
+from common.municipality import localize_lazy
 from common.protection import Level
 
 
@@ -19,7 +20,7 @@ class Step:
 
 HEARING = Step("heard_until", "公示と住民等の意見聴取", "hear_assessment", "規則第7条第1項")
 REVIEW = Step("reviewed_on", "第三者点検", "review_assessment", "規則第7条第4項")
-REVIEW_BY_POLICY = Step("reviewed_on", "第三者点検", "review_assessment", "区の方針")
+REVIEW_BY_POLICY = Step("reviewed_on", "第三者点検", "review_assessment", localize_lazy("区の方針"))
 # 提出 and 公表 of each level, and of a correction.
 _ARTICLES = {
     Level.BASIC: ("規則第5条", "規則第5条"),

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from assessments.models import AssessmentPolicy, Counted, Exemption, WorkFile
+from common.municipality import localize
 from common.protection import Duty, Level, duty
 from common.wareki import format_date
 
@@ -65,7 +66,7 @@ def judge(
         return Threshold(persons, handlers, has_accident, None, None)
     found = duty(persons.number, handlers.number, has_accident)
     if found.level == Level.PRIORITY and policy is not None and policy.raises_priority:
-        more = f"区の方針により、全項目評価を行います（{policy.basis}）。"
+        more = localize("区の方針により、全項目評価を行います") + f"（{policy.basis}）。"
         return Threshold(persons, handlers, has_accident, found, Level.ALL, more)
     return Threshold(persons, handlers, has_accident, found, found.level)
 

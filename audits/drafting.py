@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from audits.models import Audit, AuditItem, AuditStatus
+from common import municipality
 from common.wareki import format_date
-from organization.models import Ward
 from printing.prose.cleaning import BAR
 from printing.prose.filling import TO_FILL
 
@@ -14,8 +14,7 @@ Wording = Mapping[str, Any]
 
 def overview(wording: Wording, items: Iterable[AuditItem]) -> str:
     """実施概要: purpose and standards as the ward words them, and the items."""
-    ward = Ward.objects.first()
-    given = {"{ward}": ward.name if ward else "", "{items}": "\n".join(map(str, items))}
+    given = {"{ward}": municipality.current().name, "{items}": "\n".join(map(str, items))}
     text = str(wording["texts"]["overview"])
     for mark, words in given.items():
         text = text.replace(mark, words)

@@ -18,8 +18,9 @@ REVIEW_BOARD = "情報公開および個人情報保護審査会"
 NUMBER_FORMAT = "9999-99"
 
 _HALLS = {"区": "区役所", "市": "市役所", "町": "町役場", "村": "村役場"}
-# 区 in 区分, 地区, 市区町村 or the placeholder {区} does not mean the municipality.
-_WORDS = re.compile(rf"練馬区(?:役所|長)?|{OFFICE}|{IT_OFFICE}|(?<![{{市地学街別])区(?:役所|長|(?! ?[分別切画域間]))")
+# 区 in 区分, 地区, 市区町村, 見本の区 or the placeholder {区} does not mean the municipality.
+_KIND = r"(?<![{市地学街別])(?<!見本の)区(?:役所|長|(?! ?[分別切画域間]))"
+_WORDS = re.compile(f"練馬区(?:役所|長)?|{OFFICE}|{IT_OFFICE}|{_KIND}")
 
 
 @dataclass(frozen=True)

@@ -6,6 +6,7 @@ be written into the trail.
 
 from dataclasses import dataclass
 
+from common.municipality import localize
 from history.errors import ReasonRequired
 
 
@@ -28,7 +29,7 @@ def register(code: str, label: str, *, needs_reason: bool = False) -> None:
 
 def label(code: str) -> str:
     """The Japanese name of an action; KeyError for one that was never registered."""
-    return _ACTIONS[code].label
+    return localize(_ACTIONS[code].label)
 
 
 def reason_or_label(code: str, reason: str) -> str:
@@ -39,5 +40,5 @@ def reason_or_label(code: str, reason: str) -> str:
     action = _ACTIONS[code]
     text = reason.strip()
     if action.needs_reason and not text:
-        raise ReasonRequired(action.label)
-    return text or action.label
+        raise ReasonRequired(label(code))
+    return text or label(code)

@@ -1,6 +1,6 @@
 """はじめての設定: what a new ward needs before the application is of use, in the order in which it is done."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from django.db.models import Exists, QuerySet
@@ -10,13 +10,13 @@ from django.urls import reverse
 from django.views.decorators.http import require_GET
 
 from common.regime import Regime
-from councils.models import Body, BodyRule
+from councils.models import Appointment, Body, BodyRule
 from disclosures.kinds import KINDS
 from disclosures.models import RequesterKind, TermPolicy
-from file_register.models import PersonalFileVersion
-from incidents.models import IncidentKind
-from organization import rules
-from organization.models import Assignment, Department, DepartmentKind, Role, User, Ward
+from file_register.models import FilePolicy, PersonalFileVersion
+from incidents.models import IncidentKind, LeakPolicy, PublicationPolicy
+from organization import first_passwords, rules
+from organization.models import Assignment, Department, DepartmentKind, OrganHead, Role, User, Ward
 from public.models import PublicPolicy
 from registry.models import ActivityVersion
 
@@ -33,6 +33,7 @@ class Step:
     page: str
     arguments: tuple[str, ...]
     action: str
+    whose: str = "管理者"
 
     @property
     def url(self) -> str:
@@ -45,19 +46,26 @@ def _terms_of_every_kind() -> QuerySet:
     return terms.filter(*(Exists(terms.filter(kind=kind)) for kind in KINDS[Regime.ACT]))
 
 
+def _everybody_has_a_password() -> QuerySet:
+    return Assignment.objects.filter(~Exists(first_passwords.waiting()), role=Role.OFFICE)
+
+
 _ORGANIZATION, _REFERENCE = "edit_organization", "edit_reference"
 STEPS = [
     Step(
-        "ward", "区の名称", "様式と公表のページに出ます。", "区の名称を入力する",
+        "ward", "自治体",
+        "名称、所在地、担当課の名称、業務登録番号の形式です。画面と様式の言葉が、これに合わせて変わります。",
+        "自治体を登録する",
         Ward.objects.all, "admin:organization_ward_add", (), _ORGANIZATION,
     ),
     Step(
-        "departments", "組織", "部と課の表（CSV、Excel）を取り込みます。", "組織を取り込む",
+        "departments", "組織", "局、部、課の表（CSV、Excel）を取り込みます。", "組織を取り込む",
         lambda: Department.objects.filter(kind=DepartmentKind.SECTION), "import_register", ("departments",),
         _ORGANIZATION,
     ),
     Step(
-        "users", "利用者と担当", "だれが、どの課で、何をするかの表です。パスワードは「担当と異動」で決めます。",
+        "users", "利用者と担当",
+        "だれが、どの課で、何をするかの表です。取り込んだら、下の「初期パスワード」を発行します。",
         "利用者を取り込む",
         lambda: Assignment.objects.filter(role=Role.OFFICE), "import_register", ("users",), _ORGANIZATION,
     ),
@@ -66,7 +74,7 @@ STEPS = [
         ActivityVersion.objects.all, "import_register", ("registry",), "import_register",
     ),
     Step(
-        "files", "個人情報ファイル", "ファイルの登録を移します。公表は、そのあと情報公開課が一件ずつ確かめて行います。",
+        "files", "個人情報ファイル", "ファイルの登録を移します。公表は、そのあと情報公開課が確かめて行います。",
         "個人情報ファイルを取り込む",
         PersonalFileVersion.objects.all, "import_register", ("files",), "import_register",
     ),
@@ -89,8 +97,39 @@ STEPS = [
         _terms_of_every_kind, "admin:disclosures_termpolicy_add", (), _REFERENCE,
     ),
     Step(
+        "publication", "事故の公表の基準", "すぐに公表する事故と、まとめて公表する間隔を決めます。",
+        "公表の基準を登録する",
+        PublicationPolicy.objects.all, "admin:incidents_publicationpolicy_add", (), _REFERENCE,
+    ),
+    Step(
         "public", "公表の方針", "だれでも見られるものを決めます。それまで業務登録は出ません。", "公表の方針を登録する",
         PublicPolicy.objects.all, "admin:public_publicpolicy_add", (), _REFERENCE,
+    ),
+]  # fmt: skip
+# Not every municipality needs these, so the dashboard does not ask for them.
+FURTHER_STEPS = [
+    Step(
+        "passwords", "初期パスワード", "取り込んだ利用者の全員に、まとめて発行します。", "初期パスワードを発行する",
+        _everybody_has_a_password, "issue_first_passwords", (), "issue_first_passwords",
+    ),
+    Step(
+        "members", "審議会の委員", "会議を開く前に、委員と委嘱の期間を登録します。", "委員を登録する",
+        Appointment.objects.all, "member_list", (), "appoint_member", "審議会事務局",
+    ),
+    Step(
+        "heads", "実施機関の長", "通知書に氏名を載せるとき、職務代理者を置くときに登録します。",
+        "実施機関の長を登録する",
+        OrganHead.objects.all, "admin:organization_organhead_add", (), _ORGANIZATION,
+    ),
+    Step(
+        "file_policy", "個人情報ファイルの方針", "単票に載せる請求の窓口と、小さいファイルを公表するかを決めます。",
+        "ファイルの方針を登録する",
+        FilePolicy.objects.all, "admin:file_register_filepolicy_add", (), _REFERENCE,
+    ),
+    Step(
+        "leak_policy", "漏えい等報告の方針", "条例要配慮個人情報を条例で定めているかどうかです。",
+        "報告の方針を登録する",
+        LeakPolicy.objects.all, "admin:incidents_leakpolicy_add", (), _REFERENCE,
     ),
 ]  # fmt: skip
 
@@ -104,10 +143,10 @@ class State:
     is_mine: bool
 
 
-def states(user: User) -> list[State]:
+def states(user: User, steps: Sequence[Step] = STEPS) -> list[State]:
     """Every step as it stands; one statement."""
-    done = User.objects.filter(pk=user.pk).values(**{step.code: Exists(step.rows()) for step in STEPS}).get()
-    return [State(step, done[step.code], rules.may(user, step.action)) for step in STEPS]
+    done = User.objects.filter(pk=user.pk).values(**{step.code: Exists(step.rows()) for step in steps}).get()
+    return [State(step, done[step.code], rules.may(user, step.action)) for step in steps]
 
 
 def left_for(user: User) -> int:
@@ -121,6 +160,7 @@ def left_for(user: User) -> int:
 @require_GET
 def first_steps(request: HttpRequest) -> HttpResponse:
     """はじめての設定."""
-    found = states(request.user)
-    context = {"states": found, "done": sum(state.is_done for state in found)}
+    every = states(request.user, STEPS + FURTHER_STEPS)
+    found = every[: len(STEPS)]
+    context = {"states": found, "further": every[len(STEPS) :], "done": sum(state.is_done for state in found)}
     return render(request, "home/first_steps.html", context)

@@ -10,7 +10,8 @@ from django.urls import reverse
 from common.wareki import format_date
 from home.waiting import SHOWN, Group, Row
 from organization import rules
-from organization.models import DepartmentKind, Role, User
+from organization.models import Role, User
+from organization.models.departments import NAMED_WITH_SECTION
 from records.kinds import KINDS, RecordKind
 from records.services.endings import ending as coming_to_an_end
 from records.services.endings import reminder_days
@@ -74,7 +75,7 @@ def _in_force_of(kind: RecordKind, user: User) -> QuerySet:
 def _ending_row(found: Mapping[str, Any], today: date, *, asks: bool) -> Row:
     kind = KINDS[found["kind_code"]]
     last_day = found["valid_to"] - timedelta(days=1)
-    division = found["parent"] if found["parent_kind"] == DepartmentKind.DIVISION else ""
+    division = found["parent"] if found["parent_kind"] in NAMED_WITH_SECTION else ""
     department = " ".join(filter(None, (division, found["section"])))
     return Row(
         title=found["activity_name"],

@@ -17,6 +17,7 @@ from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.http import require_GET
 
+from common.municipality import localize
 from web.menu import SECTIONS, entries_of
 
 _TASK = re.compile(r"^## (?P<title>[^\n]+)\n<!-- (?P<pages>[a-z_ ]+) -->\n(?P<text>.*?)(?=^## |\Z)", re.M | re.S)
@@ -62,7 +63,7 @@ class Task:
         text = _LINE_END.sub("", _OTHER_FILE.sub(r"\1", self.text))
         text = _PICTURE.sub(f"]({static('manual/')}", text)
         text = _OTHER_TASK.sub(lambda found: f"]({_address_of(found[1])})", text)
-        html = markdown(text, extensions=["tables", "sane_lists"])
+        html = markdown(localize(text), extensions=["tables", "sane_lists"])
         return mark_safe(_IMAGE_SOURCE.sub(lambda found: f"{found[0]} {_dimensions(found[1])}", html))  # noqa: S308
 
 

@@ -11,6 +11,7 @@ from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from common.municipality import localize
 from common.views import go_to
 from disclosures.demo import read
 from disclosures.models import Ground, ProofKind, RequesterKind
@@ -29,7 +30,7 @@ def lacking() -> dict[Any, list[Mapping[str, Any]]]:
     rows = {
         RequesterKind: act["requester_kinds"],
         ProofKind: act["proof_kinds"],
-        Ground: act["grounds"],
+        Ground: [ground | {"words": localize(ground["words"])} for ground in act["grounds"]],
         IncidentKind: _in_order(incidents["kinds"]),
         CauseCode: _in_order(incidents["cause_codes"]),
         RetentionPeriod: [item | EXAMPLE for item in read("nerima")["retention"]],

@@ -13,6 +13,7 @@ from common.forms import WardForm, WardFormMixin
 from common.text import row_number
 from organization.models import Assignment, Department, DepartmentKind, Role, User
 from organization.reorganizing import NewDepartment
+from organization.roles import STAFF_ROLE_CHOICES
 
 
 class LoginForm(WardFormMixin, auth.AuthenticationForm):
@@ -141,7 +142,7 @@ class HandOverForm(_StaffForm):
     )
     new_role = forms.ChoiceField(
         label="異動先の役割",
-        choices=[("", "（書かない）"), *[choice for choice in Role.choices if choice[0] != Role.SYSTEM]],
+        choices=[("", "（書かない）"), *STAFF_ROLE_CHOICES],
         required=False,
     )
     reason = _reason("例：令和4年4月1日付けの人事異動")

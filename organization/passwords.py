@@ -5,6 +5,8 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
+from common.municipality import localize
+
 # The ward, its offices, this application: in the letters in which passwords are typed.
 WORDS = (
     "nerima", "tokyo", "kuyakusho", "yakusho", "kojin", "jouhou", "joho", "hogo", "koukai", "kokai", "shingikai",
@@ -21,10 +23,10 @@ class NotOfTheWard:
         left = re.sub("|".join(WORDS), "", password.lower())
         if left != password.lower() and len(left) < ENOUGH:
             raise ValidationError(
-                f"区、組織またはこのシステムにちなむ言葉のほかに、{ENOUGH}文字以上を入れてください。",
+                localize(f"区、組織またはこのシステムにちなむ言葉のほかに、{ENOUGH}文字以上を入れてください。"),
                 code="of_the_ward",
             )
 
     def get_help_text(self) -> str:
         """For the page on which a password is chosen."""
-        return "区、組織またはこのシステムにちなむ言葉だけのパスワードは使えません。"
+        return localize("区、組織またはこのシステムにちなむ言葉だけのパスワードは使えません。")

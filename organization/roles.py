@@ -2,6 +2,8 @@
 
 from django.db import models
 
+from common.municipality import localize_lazy
+
 
 class Role(models.TextChoices):
     """役割: the columns of the permission table."""
@@ -14,3 +16,7 @@ class Role(models.TextChoices):
     AUDITOR = "auditor", "監査"
     ADMIN = "admin", "管理者"
     SYSTEM = "system", "システム"
+
+
+# Those that a person can hold, under the municipality's own names for its offices.
+STAFF_ROLE_CHOICES = [(role.value, localize_lazy(role.label)) for role in Role if role != Role.SYSTEM]

@@ -10,6 +10,7 @@ from dataclasses import replace
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 from django.shortcuts import get_object_or_404
 
+from common.municipality import localize
 from history.errors import DomainError
 from history.writing import Actor, SystemActor
 from organization.models.users import Assignment, Role, User
@@ -42,7 +43,7 @@ class NotPermitted(DomainError):
     def __init__(self, action: str) -> None:
         self.action = action
         super().__init__(
-            f"「{RULES[action].label}」はできません。担当の役割・所管課か、いまの状態では行えない操作です。"
+            f"「{localize(RULES[action].label)}」はできません。担当の役割・所管課か、いまの状態では行えない操作です。"
         )
 
 

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.urls import reverse
 
+from common.municipality import localize
 from common.tables.writing import csv_bytes
 from public.entries import Entry, Event, Page
 from public.fields import ACTIVITY_FIELDS, FILE_FIELDS, INCIDENT_FIELDS, MAY_BE_WITHHELD, PublicField, labels
@@ -130,7 +131,7 @@ def schema(register: Register, absolute: Absolute) -> dict[str, Any]:
         "required": ["ward", "register", "label", "as_of", "licence", "labels", "entries"],
         "properties": {
             "$schema": text,
-            "ward": text | {"title": "区"},
+            "ward": text | {"title": localize("区")},
             "register": {"const": register.code},
             "label": text | {"title": "帳簿"},
             "as_of": {"type": "string", "format": "date", "title": "基準日"},

@@ -9,6 +9,7 @@ from uuid import UUID
 
 from django.db.models import Count, QuerySet
 
+from common.municipality import localize_lazy
 from file_register.kinds import PublicRegister
 from public import activities, files, incidents
 from public.entries import Entry, Event, Page
@@ -136,13 +137,15 @@ REGISTERS = {
         ),
         _file_register(
             PublicRegister.ORDINANCE,
-            "本人の数が1,000人に満たない個人情報ファイルについて、区の定めにより公表する帳簿です。",
+            localize_lazy("本人の数が1,000人に満たない個人情報ファイルについて、区の定めにより公表する帳簿です。"),
             "個人情報の保護に関する法律第75条第5項",
         ),
         Register(
             code=activities.KIND,
             label=activities.LABEL,
-            about="個人情報を取り扱う業務について、区が登録した内容のうち、公表することとした項目の帳簿です。",
+            about=localize_lazy(
+                "個人情報を取り扱う業務について、区が登録した内容のうち、公表することとした項目の帳簿です。"
+            ),
             citation="",
             kind=activities.KIND,
             found_as="activity",
@@ -162,7 +165,9 @@ REGISTERS = {
         Register(
             code=incidents.KIND,
             label=incidents.LABEL,
-            about="個人情報に係る事務処理ミスのうち、区が公表したものです。個人や学校の名称はのせていません。",
+            about=localize_lazy(
+                "個人情報に係る事務処理ミスのうち、区が公表したものです。個人や学校の名称はのせていません。"
+            ),
             citation="",
             kind=incidents.KIND,
             found_as=incidents.FOUND_AS,

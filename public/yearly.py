@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils import timezone
 
+from common.municipality import localize
 from common.tables.writing import csv_bytes
 from incidents.models import YearlyTable
 from incidents.sheets import yearly_table as sheet
@@ -52,7 +53,7 @@ def incident_year_pdf(request: HttpRequest, year: int) -> HttpResponse:
 def incident_year_csv(request: HttpRequest, year: int) -> HttpResponse:
     """年度の表のCSV (UTF-8 with BOM)."""
     rows = ([_cell(row[key]) for key in COLUMNS] for row in sheet.values(_find(year))["rows"])
-    content = csv_bytes(list(COLUMNS.values()), rows, "utf-8-sig").content
+    content = csv_bytes([localize(label) for label in COLUMNS.values()], rows, "utf-8-sig").content
     return answer_csv(content, f"incidents-{year}")
 
 

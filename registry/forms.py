@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.business_number import validate_business_number, with_example_lazy
 from common.formfields import WholeDateField
 from common.forms import WardForm, WardModelForm
+from common.municipality import localize_lazy
 from organization import rules
 from organization.models import Department, User
 from registry.collecting import FormEntry
@@ -82,7 +83,7 @@ class ActivityForm(WardModelForm):
             "name": "例：児童生徒指導上の課題対応に関する業務",
             "purpose": "何のために個人情報を扱うかを書きます。（条例第10条）",
             "persons": "例：1,234人、約1,200人、900〜1,100人、1,000人以上、不明",
-            "subjects": "だれの情報を扱うか。例：区立中学校に在籍する生徒およびその保護者",
+            "subjects": localize_lazy("だれの情報を扱うか。例：区立中学校に在籍する生徒およびその保護者"),
             "items": "種別ごとの具体的な項目。例：氏名、住所、生年月日",
             "media": "例：電子計算組織、文書",
             "started_on": "H12.4、平成12年4月1日、2000/4 のどれでも構いません。日が分からなければ月まで。",

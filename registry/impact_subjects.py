@@ -50,7 +50,9 @@ def _own_page(user: User, department: Department) -> str:
 def of_departments(departments: list[Department], day: date, url: str = "") -> Subject:
     """組織 as one subject: with the units below them, and all whose work they took over by `day`."""
     keys = [department.pk for department in departments]
-    below = Department.objects.filter(Q(pk__in=keys) | Q(parent__in=keys) | Q(parent__parent__in=keys))
+    below = Department.objects.filter(
+        Q(pk__in=keys) | Q(parent__in=keys) | Q(parent__parent__in=keys) | Q(parent__parent__parent__in=keys)
+    )
     reached = with_predecessors(below.values_list("pk", flat=True), day=day)
     others = len(reached - set(keys))
     return Subject(

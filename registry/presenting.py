@@ -8,6 +8,7 @@ from django.db.models import Exists, F, QuerySet
 from django.urls import reverse
 
 from common import regime
+from common.municipality import localize_lazy
 from common.wareki import format_date
 from files.scanning import Panel
 from history.conflicts import Difference
@@ -91,7 +92,7 @@ class Button:
 _BUTTONS = {
     "edit_activity": ("編集する", "btn-n", "pen"),
     "withdraw_activity": ("取り下げる", "btn-n", "dash"),
-    "submit_activity": ("情報公開課へ提出する", "btn-p", "chev"),
+    "submit_activity": (localize_lazy("情報公開課へ提出する"), "btn-p", "chev"),
     "return_activity": ("差し戻す", "btn-d", "back"),
     "register_activity": ("登録する", "btn-p", "check"),
     "revise_activity": ("変更を起案する", "btn-n", "pen"),

@@ -8,6 +8,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
+from common.municipality import localize_lazy
 from common.views import as_of
 from history import changes, conflicts
 from history.conflicts import Difference
@@ -106,8 +107,8 @@ class ActivityStepView(VersionFormView):
 class SubmitActivityView(ActivityStepView):
     service = services.submit_activity
     submit_label = "提出する"
-    explanation = "情報公開課へ提出します。登録または差戻しまで、内容は変えられません。"
-    success_message = "情報公開課へ提出しました。"
+    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変えられません。")
+    success_message = localize_lazy("情報公開課へ提出しました。")
 
 
 class ReturnActivityView(ActivityStepView):

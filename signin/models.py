@@ -9,7 +9,8 @@ from django.db.models import F, Q
 
 from history import casekeys
 from history.models import TrackedModel, TrackedQuerySet
-from organization.models import Role, User
+from organization.models import User
+from organization.roles import STAFF_ROLE_CHOICES
 
 
 class Session(AbstractBaseSession):
@@ -78,9 +79,7 @@ class SecondFactorRuleQuerySet(TrackedQuerySet):
 class SecondFactorRule(TrackedModel):
     """二段階認証の方針: from a day on, who holds this role signs in with a second factor too."""
 
-    role = models.CharField(
-        "役割", max_length=12, choices=[choice for choice in Role.choices if choice[0] != Role.SYSTEM]
-    )
+    role = models.CharField("役割", max_length=12, choices=STAFF_ROLE_CHOICES)
     valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     basis = models.CharField("根拠", max_length=200, help_text="例：情報セキュリティ対策基準 第○条")

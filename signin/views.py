@@ -1,5 +1,6 @@
 """ログインのページ: read the request, ask the services, answer. The pages of the second factor are django-allauth's."""
 
+from contextlib import suppress
 from typing import Any
 
 from allauth.account.utils import perform_login
@@ -8,11 +9,13 @@ from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import views as auth
 from django.core.exceptions import BadRequest
+from django.db import DatabaseError
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.views.decorators.cache import cache_control, never_cache
 
+from common import municipality
 from common.templatetags.ui import moment_text
 from common.views import answer_form, go_to
 from organization.forms import LoginForm, PasswordForm
@@ -35,6 +38,9 @@ class LoginView(auth.LoginView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         """Also whether a form waits for its writer, and the ward's directory if it has one."""
+        if not municipality.last_read().name:  # no page has read it since this process began
+            with suppress(DatabaseError):
+                municipality.current()
         directory = settings.OIDC_NAME if settings.OIDC_SERVER else ""
         is_kept = keeping.KEY in self.request.session
         return super().get_context_data(**kwargs) | {"is_kept": is_kept, "directory": directory}

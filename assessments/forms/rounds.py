@@ -10,6 +10,7 @@ from assessments.models import AssessedWork, Assessment, AssessmentPolicy, Occas
 from assessments.models.assessments import LEVEL_CHOICES
 from assessments.services.assessing import HEARING_FIELDS, REVIEW_FIELDS
 from assessments.services.past import PAST_FIELDS
+from common.municipality import localize_lazy
 from disclosures.forms.parts import day_box, text_box
 from files.forms import CheckedFileField
 from web.forms import CaseForm
@@ -69,7 +70,7 @@ class HearingForm(_StepForm):
         "期間を短くした理由",
         2,
         required=False,
-        help_text="30日（区の方針がそれより長いときは、その日数）に満たないとき",
+        help_text=localize_lazy("30日（区の方針がそれより長いときは、その日数）に満たないとき"),
     )
     heard_opinions = text_box(
         "住民等の意見と対応", required=False, help_text="意見の件数と、評価書をどう見直したか。氏名は書きません。"

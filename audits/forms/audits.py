@@ -12,6 +12,7 @@ from audits.keeping import EVIDENCE
 from audits.models import Audit, AuditItem, AuditKind, Reply
 from audits.services.results import Said
 from common import fiscal_year
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from files.forms import CheckedFileField
 from organization.models import Department, User
@@ -75,7 +76,7 @@ class NameAuditorForm(CaseForm):
         label="その人の所属",
         queryset=Department.objects.none(),
         required=False,
-        empty_label="区の外部（専門家など）",
+        empty_label=localize_lazy("区の外部（専門家など）"),
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -11,6 +11,7 @@ from audits.forms.boxes import day_box, sections_today
 from audits.keeping import MATERIAL
 from audits.models import Training, TrainingKind
 from audits.services.trainings import FIELDS
+from common.municipality import localize_lazy
 from common.validators import reason_text
 from files.forms import CheckedFileField
 from incidents.models import Incident, Measure
@@ -39,7 +40,7 @@ class TrainingForm(CaseForm):
         label="相手方",
         queryset=Partner.objects.none(),
         required=False,
-        empty_label="（区の職員）",
+        empty_label=localize_lazy("（区の職員）"),
         help_text="受託者の従事者などに行ったとき",
     )
     attended = _count_box("参加した人数")

@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from audits.models.items import AuditItem
 from common import fiscal_year
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from common.wareki import format_date
 from files.models import StoredFile
@@ -32,7 +33,7 @@ class AuditStatus(models.TextChoices):
 class AuditKind(models.TextChoices):
     """監査の方法: who goes."""
 
-    OFFICE = "office", "情報公開課による監査"
+    OFFICE = "office", localize_lazy("情報公開課による監査")
     MUTUAL = "mutual", "相互監査"
 
 

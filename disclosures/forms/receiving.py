@@ -10,6 +10,7 @@ from django.forms.boundfield import BoundField
 from django.utils import timezone
 
 from common.formfields import WholeDateField
+from common.municipality import localize_lazy
 from common.rows import Column, RowsFormField
 from common.validators import long_text
 from common.wareki import format_date
@@ -44,7 +45,8 @@ class RequestForm(CaseForm):
         label="請求者の区分", queryset=RequesterKind.objects.none(), empty_label=_CHOOSE
     )
     is_resident = forms.ChoiceField(
-        label="住所による区分", choices=[("", _CHOOSE), ("yes", "区民"), ("no", "区民以外")]
+        label="住所による区分",
+        choices=[("", _CHOOSE), ("yes", localize_lazy("区民")), ("no", localize_lazy("区民以外"))],
     )
     subject = forms.CharField(
         label="請求する個人情報の内容", widget=area(4), validators=[long_text], help_text="請求書のとおりに書きます。"
@@ -53,7 +55,7 @@ class RequestForm(CaseForm):
     disclosure = EarlierRequestField(
         label="もとの開示請求の番号",
         among={"kind": RequestKind.DISCLOSURE},
-        help_text="この区で受けた開示のとき。例：R6-12",
+        help_text=localize_lazy("この区で受けた開示のとき。例：R6-12"),
     )
     is_late_checked = forms.BooleanField(label="期限をすぎていることを確かめた", required=False)
 

@@ -38,12 +38,13 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     wording = layout.wording
     facts = facts_of(letter, person) | wording.get("by_kind", {}).get(letter.case.kind, {})
     facts |= {name: fill(text, facts) for name, text in _layout(SHARED, day).wording["texts"].items()}
+    facts["contact"] = _with_address(facts.get("contact", ""), facts)
     return {
         "form_label": layout.form_label,
         "title": fill(layout.title, facts),
         "seal": wording["seal"],
         **_addressee(letter, wording["to"], facts),
-        "issuer": facts["issuer"],
+        "issuer": facts["signature"],
         "lead": fill(wording["lead"], facts) or TO_FILL,
         "sections": [_section(spec, facts) for spec in wording["sections"]],
     }
@@ -53,6 +54,12 @@ def fill(phrase: str, facts: Mapping[str, str]) -> str:
     """`phrase` with its places filled, without the lines for which a fact is missing. KeyError: no such place."""
     lines = [line for line in phrase.split("\n") if all(facts[name] for name in _PLACE.findall(line))]
     return "\n".join(_PLACE.sub(lambda place: facts[place[1]], line) for line in lines)
+
+
+def _with_address(contact: str, facts: Facts) -> str:
+    """The municipality's address and telephone follow the office, unless the layout has placed them itself."""
+    lines = [("", facts["ward_address"]), ("電話　", facts["ward_telephone"])]
+    return "\n".join(filter(None, [contact, *(label + text for label, text in lines if text not in contact)]))
 
 
 def _section(spec: Mapping[str, Any], facts: Facts) -> dict[str, Any]:

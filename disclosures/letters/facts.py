@@ -7,13 +7,15 @@ from collections.abc import Iterable, Mapping
 from copy import copy
 from datetime import date
 
+from common import municipality
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Letter, Withholding
 from disclosures.services.deadlines import deadline_of, policy_of
 from disclosures.terms import application_deadline, execution_earliest
-from organization.models import Assignment, Department, Role, Ward
+from organization.models import Assignment, Department, Role
+from organization.municipality import organ_name, signature
 from printing.prose.cleaning import BAR
 
 Facts = dict[str, str]
@@ -53,16 +55,18 @@ def apply_by(case: DisclosureRequest, day: date) -> str:
 
 def _senders(case: DisclosureRequest, day: date) -> Facts:
     """The ward, who decides (the 実施機関 of the departments asked, else the mayor), and the office that answers."""
-    ward = Ward.objects.first()
-    name = ward.name if ward else ""
+    ours = municipality.current()
     referrals = case.referrals.standing().select_related("department__parent__parent")
-    organs = {referral.department.lineage[-1].name for referral in referrals}
-    organ = organs.pop() if len(organs) == 1 else "区長"
+    organs = {referral.department.lineage[-1] for referral in referrals}
+    organ = organs.pop() if len(organs) == 1 else None
     offices = Assignment.objects.as_of(day).filter(role=Role.OFFICE, stands_in_for=None)
     office = Department.objects.filter(assignments__in=offices).select_related("parent").order_by("pk").first()
     return {
-        "ward": name,
-        "issuer": f"{name.removesuffix('区') if organ.startswith('区') else name}{organ}",
+        "ward": ours.name,
+        "issuer": organ_name(organ),
+        "signature": signature(organ, day),
+        "ward_address": ours.address,
+        "ward_telephone": ours.telephone,
         "office": office.full_name if office else "",
     }
 

@@ -8,6 +8,7 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 
+from common.municipality import localize_lazy
 from common.regime import Regime
 from disclosures.kinds import KINDS, RequestKind
 from history.errors import DomainError
@@ -71,7 +72,7 @@ class TermPolicy(TrackedModel):
     reminder_days = models.PositiveSmallIntegerField(
         "期限の何日前に知らせるか",
         default=7,
-        help_text="情報公開課へのお知らせ。期限をすぎたときは、もういちど知らせます。",
+        help_text=localize_lazy("情報公開課へのお知らせ。期限をすぎたときは、もういちど知らせます。"),
     )
     valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force

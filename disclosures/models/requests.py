@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from common import fiscal_year, regime
 from common.expressions import FirstDayOfFiscalYear
+from common.municipality import localize_lazy
 from common.regime import Regime
 from common.validators import MAX_TEXT, reason_text
 from disclosures.kinds import RequestKind
@@ -98,7 +99,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     requester_kind = models.ForeignKey(
         RequesterKind, models.PROTECT, related_name="requests", verbose_name="請求者の区分"
     )
-    is_resident = models.BooleanField("区民")
+    is_resident = models.BooleanField(localize_lazy("区民"))
     received_on = models.DateField("請求のあった日")
     intake = models.CharField("受付の方法", max_length=8, choices=Intake)
     # What is asked for may say more of a person than the name does.

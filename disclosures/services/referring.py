@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 
+from common.municipality import localize
 from common.wareki import format_date
 from disclosures.models import DisclosureRequest, Referral
 from disclosures.services.documents import Found, write_documents
@@ -24,7 +25,9 @@ class AlreadyAnswered(DomainError):
     """回答ずみ: an answer changes only after the office has given it back."""
 
     def __init__(self) -> None:
-        super().__init__("この照会には、すでに回答しています。直すときは、情報公開課に差戻しを頼んでください。")
+        super().__init__(
+            localize("この照会には、すでに回答しています。直すときは、情報公開課に差戻しを頼んでください。")
+        )
 
 
 class NotAnswered(DomainError):

@@ -7,12 +7,12 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from common import municipality
 from common.wareki import format_date
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest
 from disclosures.services.people import look_at_requester
 from history.writing import SYSTEM, Actor
-from organization.models import Ward
 from printing import sheets
 from printing.cells import Filler
 from printing.errors import NoLayout
@@ -33,7 +33,7 @@ def values(case: DisclosureRequest) -> Mapping[str, Any]:
     post = f"〒{person['postcode']}" if person["postcode"] else ""
     proofs = case.proofs.standing().select_related("kind")
     return {
-        "ward": _ward(),
+        "ward": municipality.current().name,
         "name": _lines(person["kana"], person["name"]),
         "address": _lines(post, person["address"]),
         "phone": person["phone"],
@@ -72,12 +72,7 @@ def blank_form(kind: RequestKind, day: date) -> str:
     layout = SheetLayout.objects.as_of(day).filter(code=f"{FAMILY}{kind}").first()
     if layout is None:
         raise NoLayout(f"{kind.label}書", day)
-    return sheets.render_fragment(sheets.get(REQUEST_FORM), {"ward": _ward()}, layout)
-
-
-def _ward() -> str:
-    ward = Ward.objects.first()
-    return ward.name if ward else ""
+    return sheets.render_fragment(sheets.get(REQUEST_FORM), {"ward": municipality.current().name}, layout)
 
 
 def _lines(*texts: str) -> str:

@@ -29,6 +29,10 @@ class DepartmentKind(models.TextChoices):
     SECTION = "section", "課"
 
 
+# The levels whose name stands before that of a 課 right below them.
+NAMED_WITH_SECTION = (DepartmentKind.BUREAU, DepartmentKind.DIVISION)
+
+
 class DepartmentQuerySet(TrackedQuerySet):
     """Reads of the tree."""
 
@@ -133,7 +137,7 @@ class Department(DepartmentScoped, TrackedModel):
     @property
     def full_name(self) -> str:
         """部と課 as one writes them on a sheet: 「区民部 収納課」; an organ or a 部 by its own name."""
-        if self.kind == DepartmentKind.SECTION and self.parent and self.parent.kind == DepartmentKind.DIVISION:
+        if self.kind == DepartmentKind.SECTION and self.parent and self.parent.kind in NAMED_WITH_SECTION:
             return f"{self.parent.name} {self.name}"
         return self.name
 

@@ -18,7 +18,7 @@ from organization.models.departments import Department, Succession, each_with_pr
 from organization.models.handovers import HandOver, with_forerunners
 from organization.models.municipality import facts_from, facts_subquery
 from organization.permissions import RULES
-from organization.roles import Role
+from organization.roles import STAFF_ROLE_CHOICES, Role
 
 
 class MailTiming(models.TextChoices):
@@ -192,9 +192,7 @@ class Assignment(TrackedModel):
 
     user = models.ForeignKey(User, models.PROTECT, related_name="assignments", verbose_name="利用者")
     department = models.ForeignKey(Department, models.PROTECT, related_name="assignments", verbose_name="所属")
-    role = models.CharField(
-        "役割", max_length=12, choices=[choice for choice in Role.choices if choice[0] != Role.SYSTEM]
-    )
+    role = models.CharField("役割", max_length=12, choices=STAFF_ROLE_CHOICES)
     valid_from = models.DateField("開始日", null=True, blank=True)
     valid_to = models.DateField("終了日", null=True, blank=True, help_text="担当でなくなる最初の日")
     stands_in_for = models.ForeignKey(

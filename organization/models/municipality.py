@@ -1,5 +1,6 @@
 """自治体: the one that this database belongs to, and who heads its 実施機関."""
 
+import json
 import re
 import unicodedata
 from datetime import date
@@ -7,8 +8,7 @@ from typing import Any, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import F, Q, Subquery
-from django.db.models.functions import JSONObject
+from django.db.models import F, Func, Q, Subquery
 from django.dispatch import Signal
 
 from common import municipality
@@ -84,18 +84,31 @@ class Ward(TrackedModel):
     @property
     def facts(self) -> Municipality:
         """The row as the rest of the application reads it."""
-        return facts_from({name: getattr(self, name) for name in _FACTS})
+        return _facts({name: getattr(self, name) for name in _FACTS})
+
+
+class _JSONText(Func):
+    """Columns as the text of a JSON array. Django's JSONArray would first probe each SQLite connection."""
+
+    function = "json_array"
+    output_field = models.TextField()
+
+    def as_postgresql(self, compiler: Any, connection: Any) -> Any:
+        return self.as_sql(compiler, connection, template="json_build_array(%(expressions)s)::text")
 
 
 def facts_subquery() -> Subquery:
     """The facts as a column of another query, so that a page needs none of its own; for `facts_from`."""
-    return Subquery(Ward.objects.values(facts=JSONObject(**{name: name for name in _FACTS})))
+    return Subquery(Ward.objects.values(facts=_JSONText(*_FACTS)))
 
 
-def facts_from(values: dict[str, Any] | None) -> Municipality:
+def facts_from(column: str | None) -> Municipality:
+    """What `facts_subquery` gave."""
+    return _facts(dict(zip(_FACTS, json.loads(column), strict=True))) if column else Municipality()
+
+
+def _facts(values: dict[str, str]) -> Municipality:
     """Without a type the name tells it, as for every row that was written before there were types."""
-    if values is None:
-        return Municipality()
     ending = values["name"][-1:]
     given = {name: value for name, value in values.items() if value or name == "number_format"}
     return Municipality(**{"kind": ending if ending in municipality.KINDS else "区"} | given)

@@ -52,7 +52,7 @@ def test_free_numbers_are_imported_found_and_printed_and_keep_the_format_free(cl
     client.force_login(officer)
     assert "見本相談" in client.get(reverse("search"), {"q": "総務-2016-0013"}).text
     version = Activity.objects.get(number="総務-2016-0013").versions.get()
-    assert "総務-2016-0013" in client.get(version.get_absolute_url()).text
+    assert "総務-2016-0013" in client.get(reverse("view_activity", args=[version.pk])).text
     ward.number_format = "9999-99"
     with pytest.raises(ValidationError, match="合わない業務登録番号が2件"):
         ward.full_clean()

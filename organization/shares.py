@@ -6,7 +6,7 @@ from datetime import date
 from django.db.models import Q, QuerySet
 
 from organization import reassignment
-from organization.models import Assignment, Department, Succession
+from organization.models import Assignment, Department, OrganHead, Succession
 from organization.reassignment import Share, Way
 from organization.staffing import move_charge
 
@@ -28,6 +28,7 @@ def register_shares() -> None:
     reassignment.exempt(
         Department, "parent", "下位の組織は、承継先の下に新しくつくり、それぞれを承継させる（reorganizing._succeed）"
     )
+    reassignment.exempt(OrganHead, "organ", "その実施機関の長の記録であり、承継先の長は別に登録する")
     for side in ("before", "after"):
         reassignment.exempt(Succession, side, "承継そのものの記録であり、改正ののちも変わらない")
 

@@ -21,4 +21,13 @@ class Migration(migrations.Migration):
             name='number',
             field=models.CharField(blank=True, db_index=True, error_messages={'unique': 'この業務登録番号は、ほかの業務に付いています。'}, max_length=20, null=True, validators=[common.business_number.validate_business_number], verbose_name='業務登録番号'),
         ),
+        # SQLite moves an altered column to the end. Making the tables once more gives them a new database's order.
+        *(
+            operation
+            for model in ('activity', 'historicalactivity')
+            for operation in (
+                migrations.AddConstraint(model, models.CheckConstraint(condition=models.Q(id__isnull=False), name='passing')),
+                migrations.RemoveConstraint(model, 'passing'),
+            )
+        ),
     ]

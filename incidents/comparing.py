@@ -48,7 +48,8 @@ def compare(one: Statement, other: Statement) -> list[Compared]:
 def told_figures(quantities: Iterable[Quantity], issued: Iterable[Statement]) -> list[Told]:
     """Each figure against the texts of the issued statements (their sections at hand)."""
     texts = [(row, _numbers(row)) for row in issued]
-    return [Told(one, [row for row, numbers in texts if one.value not in numbers]) for one in quantities]
+    known = [one for one in quantities if one.value is not None]
+    return [Told(one, [row for row, numbers in texts if one.value not in numbers]) for one in known]
 
 
 def _sections(statement: Statement) -> dict[str, StatementSection]:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import Count, QuerySet
+from django.db.models import Case, Count, QuerySet, Value, When
 
 from common import fiscal_year
 from incidents.models import ActorKind, IncidentDepartment
@@ -56,11 +56,12 @@ def _month(month: str, cases: int, year: int) -> Tally:
 def by_years(rows: QuerySet, last: int) -> Division:
     """年度別: the years up to `last` from the first with a case, at most YEARS_SHOWN; one statement."""
     found: Counter[int] = Counter()
-    months = ("first_month", "last_month")
-    for begun, ended, number in with_months(rows).order_by().values_list(*months).annotate(number=Count("pk")):
+    # Of the last day only December 31 matters: it ends what is known as a calendar year.
+    year_end = Case(When(occurred_on__end__endswith="-12-31", then="last_month"), default=Value(""))
+    months = with_months(rows).annotate(year_end=year_end).order_by().values_list("first_month", "year_end")
+    for begun, ended, number in months.annotate(number=Count("pk")):
         if begun:
-            # What began and ended in different months is known as a year only.
-            end_of_year = date.fromisoformat(f"{ended}-31") if ended.endswith("-12") else None
+            end_of_year = date.fromisoformat(f"{ended}-31") if ended else None
             found[fiscal_year.of_span(date.fromisoformat(f"{begun}-01"), end_of_year)] += number
     first = max(min(found, default=last), last - YEARS_SHOWN + 1)
     tallies = [

@@ -4,7 +4,7 @@ In a 速報 what is unknown reads 「調査中」. What no fact of the case can 
 filled in.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -14,10 +14,12 @@ from incidents import printed_rows
 from incidents.models import Audience, CauseCertainty, Counted, Means, StatementKind, Strand, Telling
 from incidents.printed_rows import Entry
 from incidents.statement_facts import Facts
+from printing.prose.cleaning import BAR
 from printing.prose.filling import TO_FILL
 
 UNKNOWN_YET = "調査中"
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
+_ONCE = ("when", "contact")  # sections that several incidents of one release share
 Spec = Mapping[str, Any]
 Wording = Mapping[str, Any]
 
@@ -43,6 +45,34 @@ def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
     return found
 
 
+def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Wording) -> list[Drafted]:
+    """As `draft`, for one incident or several: in each section, every incident's words under its number and title."""
+    if len(all_facts) == 1:
+        return draft(all_facts[0], kind, law, wording)
+    found = []
+    for spec in wording["sections"]:
+        drafted = _DRAFTS.get(spec["key"])
+        said = [drafted(facts, spec, wording) if drafted else "" for facts in all_facts]
+        if spec["key"] in _ONCE:
+            parts = list(dict.fromkeys(said))
+        else:
+            numbered = enumerate(zip(all_facts, said, strict=True), 1)
+            parts = [f"{_label(number, facts)}\n{words}" for number, (facts, words) in numbered if words]
+        text = "\n".join(filter(None, [*parts, spec.get("text", "")]))
+        found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
+    return found
+
+
+def _label(number: int, facts: Facts) -> str:
+    """「事案１　通知の誤送付」; a bar in it would make a row of a timeline."""
+    return f"事案{str(number).translate(_FULL)}　{facts.incident.title.replace(BAR, '／')}"
+
+
+def joint_title(count: int, wording: Wording) -> str:
+    """The title of a release about `count` incidents."""
+    return str(wording["phrases"]["title"]).replace("{title}", f"個人情報に係る事故（{count}件）")[:200]
+
+
 def title_of(facts: Facts, law: str, wording: Wording) -> str:
     """The title that the layout makes of the case's, at most as long as the column."""
     title = facts.incident.title
@@ -51,9 +81,10 @@ def title_of(facts: Facts, law: str, wording: Wording) -> str:
     return (title if ending and title.endswith(ending) else phrase.replace("{title}", title))[:200]
 
 
-def issuer_of(facts: Facts) -> str:
+def issuer_of(*all_facts: Facts) -> str:
     """The 所管 in their order, as one writes them on a sheet."""
-    return "／".join(name.replace(" ", "") for name in facts.departments)[:200]
+    names = dict.fromkeys(name.replace(" ", "") for facts in all_facts for name in facts.departments)
+    return "／".join(names)[:200]
 
 
 def _named(words: str, law: str) -> str:

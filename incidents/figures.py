@@ -1,37 +1,67 @@
-"""件数・人数の読み取り: 「2名分」, 「約100件」, 「延べ101名分以上」, 「発信履歴28件」 as one types them, one a line."""
+"""件数・人数の読み取り: 「約100件」, 「8世帯11名分」, 「郵便物1通（3名分）」, 「件数不明」 as one types them."""
 
 import re
 import unicodedata
 from collections.abc import Iterable
+from decimal import Decimal
 from typing import NamedTuple
 
 from incidents.models import Certainty, Quantity
+from incidents.models.quantities import PERSONS
 
-# Units that the sources count in, the longest first; what stands before the figure is what was counted.
-UNITS = ("名分", "世帯分", "世帯", "人分", "名", "人", "件", "通", "枚", "部", "台", "冊")
+# The usual units, the longest first. Any other word behind a figure is a unit too.
+UNITS = (
+    "名分", "世帯分", "世帯", "人分", "名", "人", "件", "通", "枚", "部", "台", "冊", "箱", "本", "社", "個",
+    "点", "袋",
+)  # fmt: skip
 MOST = 999_999_999
-_LINE = re.compile(
-    # 予約12件, 契約3件, 誓約3件: the last letter of what is counted, no 「約」.
-    r"(?P<what>[^\d+.\-]*?)(?P<gross>延べ?)?(?P<about>(?<![予契要規誓公協条婚解特節制集])約|およそ)?(?P<value>[\d,]+)"
-    rf"(?P<unit>{'|'.join(UNITS)})?(?P<least>以上)?"
-)
+LONGEST_UNIT, LONGEST_WHAT = 8, 40
 # Persons are written one way, so that they can be added.
-_SAME = {"名": "名分", "人": "名分", "人分": "名分", "世帯分": "世帯"}
+_SAME = dict.fromkeys(("名", "人", "名様"), PERSONS)
+_DIGITS = r"(?:[0-9]{1,3}(?:,[0-9]{3})+(?![0-9])|[0-9]+)"
+_NUMBER = re.compile(rf"({_DIGITS}(?:\.[0-9]+)?万(?:[0-9]千|{_DIGITS})?|[0-9]+千|{_DIGITS})")
+_BETWEEN = "、,・/;()"
+_SEPARATOR = re.compile(rf"[{_BETWEEN}]|および|及び")
+_LEADING = re.compile(rf"\A(?:[{_BETWEEN}]|および|及び)+")
+# 予約12件, 契約3件, 誓約3件: the last letter of what is counted, no 「約」.
+_ABOUT = "(?<![予契要規誓公協条婚解特節制集])約|およそ"
+_BEFORE = re.compile(rf"(?:合?計(?=延べ?|約|およそ|\Z))?(?P<what>[^+.\-]*?)(?P<gross>延べ?)?(?P<about>{_ABOUT})?")
+_AFTER = re.compile(r"(?P<unit>[^\W\d_]*?)(?P<per>分)?(?:(?P<least>以上)|(?P<about>程度|ほど|前後))?")
+# A usual unit, then what the next figure counts: 児童3名保護者2名. One letter more is another unit: 2部署3名.
+_RUN_ON = re.compile(rf"(?P<own>(?>(?:{'|'.join(UNITS)})分?(?:以上|程度)?))(?P<next>.{{2,}})")
+_MARKS_OF_NEXT = re.compile(rf"(?:合?計)?(?:延べ?)?(?:{_ABOUT})?\Z")
+# Dates, places and amounts (3月分, 2階, 500円), and limits that no certainty stands for (10名以下).
+_NO_UNIT = re.compile(
+    r"(?:年|月|日|時|週|[かヶカ]月|号|階|丁目|番|歳|円|期|学[年期]|回目|分|万|千|百|億|名.|人.).*"
+    r"|.*(?:以下|未満|以内|弱|強|超|余り?|から|まで|中|不明)"
+)
+_UNKNOWN = re.compile(
+    rf"(?:\A|(?<=[{_BETWEEN}])|(?<=[分件通名人]))(?:(?:件数・)?(?P<what>[^0-9{_BETWEEN}]*?)"
+    rf"(?P<unit>{'|'.join(UNITS)}|者)?(?P<of>数量?)[は:]?)?(?:不明|不詳|特定できず|特定不能)(?=\Z|[{_BETWEEN}])"
+)
 
 
 class Figure(NamedTuple):
-    """件数・人数 as read."""
+    """件数・人数 as read; `value` is None where it is not known."""
 
-    value: int
+    value: int | None
     unit: str
     of_what: str = ""
     certainty: str = Certainty.EXACT
     is_gross: bool = False
 
 
-def parse(text: str) -> list[Figure]:
-    """The figures of a text, a line each. Raises ValueError in Japanese: no figure, no unit, too large."""
-    return [_figure(line.strip()) for line in text.splitlines() if line.strip()]
+def parse(text: str, unit: str = "") -> list[Figure]:
+    """The figures of a text, one or several a line; `unit` is that of a bare number, as a column's heading gives it.
+
+    Raises ValueError in Japanese: no figure, no unit, too large.
+    """
+    return [one for line in text.splitlines() if line.strip() for one in _figures(line.strip(), unit)]
+
+
+def unknown(unit: str = "件", of_what: str = "") -> Figure:
+    """件数不明, 人数不明."""
+    return Figure(None, unit, of_what, Certainty.UNKNOWN)
 
 
 def words(figure: Figure) -> str:
@@ -49,17 +79,81 @@ def written(quantities: Iterable[Quantity]) -> str:
     return "\n".join(str(row) for row in quantities)
 
 
-def _figure(line: str) -> Figure:
-    match = _LINE.fullmatch("".join(unicodedata.normalize("NFKC", line).split()))  # also cells copied in Excel
-    if match is None:
-        raise ValueError(f"「{line}」を件数・人数として読めません。例：2名分、約100件、発信履歴28件")
-    if match["unit"] is None:
+def _figures(line: str, unit: str) -> list[Figure]:
+    text = unicodedata.normalize("NFKC", line)
+    if re.search(r"[0-9]\s+[0-9]", text):
+        raise _unreadable(line)
+    text = "".join(text.split()).removesuffix("。")  # also cells copied in Excel
+    found: list[Figure] = []
+    done = 0
+    for match in _UNKNOWN.finditer(text):
+        if not match["of"] and match.start() and text[match.start() - 1] not in _BETWEEN:
+            continue  # 差出人不明
+        found += [*_known(text[done : match.start()], line, unit), _unknown(match, unit)]
+        done = match.end()
+    found += _known(text[done:], line, unit)
+    if not found:
+        raise _unreadable(line)
+    if any(len(one.of_what) > LONGEST_WHAT for one in found):
+        raise ValueError(f"数えたものの名称は、{LONGEST_WHAT}文字以内にしてください（「{line[:20]}…」）。")
+    return found
+
+
+def _unknown(match: re.Match[str], unit: str) -> Figure:
+    what, said = match["what"] or "", match["unit"]
+    if said == "者":  # 対象者数不明
+        return unknown(PERSONS)
+    return unknown(_SAME.get(said, said) or unit or "件", "" if what == "総" else what)
+
+
+def _known(text: str, line: str, unit: str) -> list[Figure]:
+    """The figures of a text without blanks: between two numbers stand the unit of one and what the next counts."""
+    before, *parts = _NUMBER.split(text)
+    found = []
+    for place in range(0, len(parts), 2):
+        after, following = _parted(parts[place + 1], is_last=place + 2 == len(parts))
+        found.append(_figure(before, parts[place], after, line, unit if len(parts) == 2 else ""))
+        before = following
+    if before.strip(_BETWEEN):
+        raise _unreadable(line)
+    return found
+
+
+def _parted(between: str, *, is_last: bool) -> tuple[str, str]:
+    if separator := _SEPARATOR.search(between):
+        return between[: separator.start()], between[separator.start() :]
+    if is_last:
+        return between, ""
+    own = _MARKS_OF_NEXT.sub("", between)
+    if run_on := _RUN_ON.fullmatch(own):
+        own = run_on["own"]
+    return own, between.removeprefix(own)
+
+
+def _figure(before: str, number: str, after: str, line: str, bare_unit: str) -> Figure:
+    head, tail = _BEFORE.fullmatch(_LEADING.sub("", before)), _AFTER.fullmatch(after)
+    if head is None or tail is None or head["what"].endswith("第"):
+        raise _unreadable(line)
+    unit = _SAME.get(tail["unit"], tail["unit"]) or bare_unit
+    if not unit:
         raise ValueError(f"「{line}」に単位がありません。例：2名分、1件")
-    value = int(match["value"].replace(",", "") or 0)
+    if unit != PERSONS and (len(unit) > LONGEST_UNIT or _NO_UNIT.fullmatch(unit)):
+        raise _unreadable(line)
+    value = _value(number)
     if not 0 < value <= MOST:
         raise ValueError(f"「{line}」の数は、1以上{MOST:,}以下にしてください。")
-    if match["about"] and match["least"]:
+    about = head["about"] or tail["about"]
+    if about and tail["least"]:
         raise ValueError(f"「{line}」は、「約」と「以上」のどちらかにしてください。")
-    certainty = Certainty.ABOUT if match["about"] else Certainty.AT_LEAST if match["least"] else Certainty.EXACT
-    unit = _SAME.get(match["unit"], match["unit"])
-    return Figure(value, unit, match["what"], certainty, match["gross"] is not None)
+    certainty = Certainty.ABOUT if about else Certainty.AT_LEAST if tail["least"] else Certainty.EXACT
+    return Figure(value, unit, head["what"], certainty, head["gross"] is not None)
+
+
+def _value(number: str) -> int:
+    """12000 of 「12,000」, 「1.2万」 or 「1万2千」."""
+    myriads, _, rest = number.replace(",", "").replace("千", "000").rpartition("万")
+    return int(Decimal(myriads or 0) * 10_000 + Decimal(rest or 0))
+
+
+def _unreadable(line: str) -> ValueError:
+    return ValueError(f"「{line}」を件数・人数として読めません。例：2名分、約100件、8世帯11名分、件数不明")

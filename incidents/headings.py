@@ -14,6 +14,7 @@ class Headed:
 
     name: str
     fault: str = ""
+    is_counted: bool = False  # under a heading that says how many rows it has
 
 
 def read(cells: Sequence[str]) -> list[Headed]:
@@ -21,7 +22,7 @@ def read(cells: Sequence[str]) -> list[Headed]:
     found: list[Headed] = []
     for first, end in _groups(cells):
         name, count = _heading(cells[first])
-        rows = [Headed(name) for _ in range(first, end)]
+        rows = [Headed(name, is_counted=count is not None) for _ in range(first, end)]
         if not name:
             rows[0] = Headed("", "種別がありません。最初の行に書いてください。例：誤送付 (6)")
         elif count is not None and count > len(rows):
@@ -34,11 +35,16 @@ def read(cells: Sequence[str]) -> list[Headed]:
 
 
 def _groups(cells: Sequence[str]) -> list[tuple[int, int]]:
-    """First row and the row after the last of each heading; its name repeated without a count goes on with it."""
+    """First row and the row after the last of each heading.
+
+    Its name repeated without a count goes on with it, and so does the whole heading as a merged cell repeats it.
+    """
     starts: list[int] = []
     name = ""
     for place, cell in enumerate(cells):
         own, count = _heading(cell)
+        if starts and count and cell == cells[starts[-1]] and place - starts[-1] < count:
+            continue
         if place == 0 or (own and (count is not None or own != name)):
             starts.append(place)
             name = own

@@ -1,59 +1,130 @@
-"""事故の表: the log as the yearly table prints it, in from a file and out again (§5.1, docs/import.md)."""
+"""事故の表: the log as the yearly table prints it, in from a file and out again (§5.1, docs/import-incidents.md)."""
 
-import uuid
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from copy import copy
 from typing import Any
+from uuid import UUID, uuid4
 
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db.models import QuerySet
 from tablib import Dataset
 
 from common import fiscal_year
+from common.text import name_key
+from common.wareki import BLANK
 from exchange import registers
 from exchange.columns import Column
-from exchange.departments import DepartmentBook
 from exchange.drafts import Draft, Remark
 from exchange.lives import Faults
 from exchange.resources import RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text
 from history.writing import Actor
+from incidents import occurrence
 from incidents.case_book import CHUNK, CaseBook, state_of, with_parts
+from incidents.directory import Directory
 from incidents.duties.asking import overtaken
 from incidents.figures import words as figure_words
 from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, Quantity
 from incidents.publishing import PUBLISHING, names_told, public_texts
+from incidents.row_facts import ACTOR, NOTICED, OCCURRED, TOLD, YEAR, is_list
 from incidents.services.publishing import is_published
 from incidents.staff_names import NameFound, NamesStaff, persons, staff_names
-from incidents.table_book import CAUSE, DEPARTMENTS, KIND, NUMBER, TOLD, read_table
-from incidents.table_cells import CauseCell, DepartmentsCell, KindCell, NumberCell, TableCell, ToldCell
+from incidents.table_book import CAUSE, DEPARTMENTS, KIND, NUMBER, read_table
+from incidents.table_cells import (
+    CauseCell,
+    CauseCodeCell,
+    DepartmentsCell,
+    KindCell,
+    NoticedCell,
+    NumberCell,
+    OccurredCell,
+    PartCell,
+    TableCell,
+    ToldCell,
+)
 from incidents.taking_over import TableCase, closed_case, correct, take_over, title_of
 from incidents.told import EXAMPLE, Told
-from incidents.tying import tied
 from organization.models import Department
 
 CAUSE_CODE = "原因の分類"
 NAMED = "公表した事故です。名前に見える言葉（{names}）があるため、表からは直せません。事故の画面で直してください。"
-MOVED = "番号が変わった、同じ内容の事故（管理番号{key}）と読みました。"
+NO_FIGURES = (
+    "最後に件数・人数を（ ）で書くか、「件数」または「人数」の列を指定してください。例：（2名分）、（件数不明）"
+)
+NOT_YET = "{day}は、まだ来ていません。令和でなければ、元号を書いてください。"
+NOT_IN_USE = "「{kind}」は、{day}には使われていない種別です。種別の適用期間を確認してください。"
 UNDER_WAY = "この事故は「{state}」です。表から直せるのは終了した事故だけです。事故の画面で直してください。"
 LEAVES_ANSWER = "報告の義務の判断と合わなくなります。{words}事故の画面で対応中にもどし、数を直してください。"
 # Which column tells what the table of cases refuses.
-_COLUMN_OF = {"summary": "told", "occurred_on": "told", "actor_note": "told", "cause": "cause", "title": "departments"}
+_COLUMN_OF = {
+    "summary": "told", "occurred_on": "told", "actor_note": "told", "cause": "cause", "title": "departments",
+    "noticed_on": "noticed_on",
+}  # fmt: skip
+
+
+def _part(attribute: str, heading: str, note: str, *also: str) -> Column:
+    """A column that other offices' lists have for a part of 内容."""
+    return Column(attribute, heading, PartCell(heading), note=note, also=also, exported=False)
 
 
 class IncidentResource(RegisterResource):
     """事故の表: one row is one case."""
 
     id = Column("id", ID, note="このシステムの番号。書き出した事故を直すときに使います。年度の表では要りません")
-    number = Column("number", NUMBER, NumberCell(), note="年度の表の番号。同じ年度の同じ番号は、同じ事故です")
-    kind = Column("kind", KIND, KindCell(), required=True, note="例：誤送付 (6)。つづく行は空欄で構いません")
-    told = Column("told", TOLD, ToldCell(), required=True, note=f"例：{EXAMPLE}。元号のない年は令和です")
-    cause = Column("cause", CAUSE, CauseCell(), required=True, note="「同上」は、上の行の原因に直します")
-    cause_code = Column("cause_code", CAUSE_CODE, note="区の分類の名称。年度の表にはないので、なくても構いません")
+    number = Column(
+        "number", NUMBER, NumberCell(), note="表の中の番号。なくても構いません",
+        also=("No", "No.", "項番", "連番", "通番", "通し番号", "整理番号", "事案番号", "事故番号"),
+    )  # fmt: skip
+    kind = Column(
+        "kind", KIND, KindCell(), required=True, note="例：誤送付 (6)。つづく行は空欄で構いません",
+        also=("種類", "類型", "区分", "分類", "態様", "事故種別", "事故の種別", "事故の種類", "事故区分", "事故類型",
+              "事故の類型", "事案の種類", "事案の類型", "事案区分"),
+    )  # fmt: skip
+    told = Column(
+        "told", TOLD, ToldCell(), required=True,
+        note=f"例：{EXAMPLE}。元号のない年は令和です。発生日、発生元、数は別の列でも構いません",
+        also=("概要", "事故の概要", "事故概要", "事故の内容", "事故内容", "事案の概要", "事案概要", "事案の内容",
+              "事案内容"),
+    )  # fmt: skip
+    cause = Column(
+        "cause", CAUSE, CauseCell(), required=True, note="「同上」は、上の行の原因に直します",
+        also=("発生原因", "事故の原因", "事故原因", "主な原因", "要因", "発生要因"),
+    )  # fmt: skip
+    cause_code = Column(
+        "cause_code", CAUSE_CODE, CauseCodeCell(), note="登録してある分類の名称。なくても構いません",
+        also=("原因分類", "原因区分"),
+    )  # fmt: skip
     departments = Column(
-        "departments", DEPARTMENTS, DepartmentsCell(), required=True, note="連名は改行、「、」または空白で区切ります"
-    )
+        "departments", DEPARTMENTS, DepartmentsCell(), required=True,
+        note="連名は改行、「、」、「・」または空白で区切ります",
+        also=("所管課", "所管部署", "所管部課", "所管所属", "担当課", "担当部署", "担当所属", "主管課", "所属",
+              "所属名", "課名", "部署", "部署名", "発生課", "発生部署", "発生所属"),
+    )  # fmt: skip
+    occurred = Column(
+        "occurred", OCCURRED, OccurredCell(OCCURRED), note="例：令和3年5月14日、令和3年5月～7月、不明", exported=False,
+        also=("発生年月日", "発生年月", "発生月", "発生月日", "発生日時", "発生時期", "発生", "発生した日",
+              "事故発生日", "事案発生日", "年月日", "日付"),
+    )  # fmt: skip
+    noticed_on = Column(
+        "noticed_on", NOTICED, NoticedCell(), note="発生日が不明の事故は、この日の年度に数えます", exported=False,
+        also=("発覚年月日", "発覚日時", "判明日", "判明年月日", "発見日", "覚知日", "認知日", "気付いた日"),
+    )  # fmt: skip
+    fiscal = _part("fiscal", YEAR, "発生日が不明の行と、日付に年のない行に使います", "発生年度")
+    source = _part(
+        "source", ACTOR, "例：直営、受託事業者、指定管理者、外部提供先",
+        "起こした者", "発生主体", "行為者", "直営・委託の別",
+    )  # fmt: skip
+    persons = _part(
+        "persons", "人数", "例：2、約100、不明",
+        "対象人数", "対象者数", "漏えい人数", "本人の数", "本人数", "影響人数", "人数（人）", "人数（名）",
+    )  # fmt: skip
+    items = _part("items", "件数", "例：37、2箱、不明", "対象件数", "漏えい件数", "漏えい等の件数", "件数（件）")
+    households = _part("households", "世帯数", "例：8", "対象世帯数")
+    quantities = _part(
+        "quantities", "件数・人数", "単位を付けます。例：8世帯11名分、件数不明",
+        "人数・件数", "件数（人数）", "人数（件数）", "件数等", "数量", "規模", "対象数",
+    )  # fmt: skip
 
     def get_queryset(self) -> QuerySet:
         """Every case."""
@@ -66,7 +137,9 @@ class IncidentResource(RegisterResource):
     def open_book(self, dataset: Dataset) -> None:
         """The rows read together, and the cases that they may mean."""
         rows = dataset.dict
-        self.rows = read_table(rows, self.lines)
+        self.is_list = is_list(rows[0])
+        self.directory = Directory(self.today, asks=self.is_list)
+        self.rows = read_table(rows, self.lines, self.directory.knows)
         for column in self.columns:
             if isinstance(column.widget, TableCell):
                 column.widget.rows = self.rows
@@ -74,27 +147,42 @@ class IncidentResource(RegisterResource):
         for kind in IncidentKind.objects.all():
             self.kinds[kind.name].append(kind)
         self.codes = {code.name: code for code in CauseCode.objects.all()}
-        self.names = DepartmentBook()
+        self.fields["kind"].widget.names = {name_key(name): name for name in self.kinds}
+        self.fields["cause_code"].widget.names = {name_key(name): name for name in self.codes}
+        self.fields["departments"].widget.directory = self.directory
         ids = {line: id_text(row) for line, row in zip(self.lines, rows, strict=True)}
-        self.cases = CaseBook(self.rows, ids, locking=self.locking)
+        self.cases = CaseBook(self.rows, ids, self.directory, locking=self.locking)
         self.taken: dict[Any, int] = {}
         self.staff: list[str] | None = None
-        # A printed table is of one year; its numbers say nothing in another one.
-        this_year = fiscal_year.of(self.today)
-        years = Counter(row.year for row in self.rows.values() if row.token and row.year <= this_year)
-        self.year = years.most_common(1)[0][0] if years else 0
+        self.year = self._printed_year()
+
+    def _printed_year(self) -> int:
+        """The 年度 of a printed table, which counts its kinds and has each number once; 0 for any other file."""
+        numbered = [row for row in self.rows.values() if row.tokens]
+        is_printed = not self.is_list and any(row.kind.is_counted for row in numbered)
+        if not is_printed or len({row.number for row in numbered}) < len(numbered):
+            return 0
+        years = Counter(row.year for row in numbered if row.year <= fiscal_year.of(self.today))
+        return years.most_common(1)[0][0] if years else 0
 
     def find(self, draft: Draft, row: Any) -> Faults:
         """The case of the row, each once."""
         read = self.rows[draft.line]
-        case, faults = self.cases.find(read)
+        draft.remarks += read.facts.remarks
+        if self.is_list and read.kind.name and not row[KIND]:
+            draft.remarks.append(Remark(KIND, f"空欄のため、上の行と同じ「{read.kind.name}」と読みました。"))
+        case, faults = self.cases.find(read, draft.remarks)
         if case is not None:
             draft.standing, draft.state = case, state_of(case)
-            if self.cases.is_moved(read):
-                draft.remarks.append(Remark(NUMBER, MOVED.format(key=case.pk), {"id": case.pk}))
-        key = case.pk if case else read.token
-        other = self.taken.setdefault(key, draft.line) if key else draft.line
-        return faults or ({"": [f"{other}行目と同じ事故です。"]} if other != draft.line else {})
+        if faults or (case is None and read.told is None):
+            return faults
+        key = case.pk if case else (read.number, str(read.told), *read.shared)
+        other = self.taken.setdefault(key, draft.line)
+        if other != draft.line and (case or read.number):
+            return {"": [f"{other}行目と同じ事故です。"]}
+        if other != draft.line:
+            draft.remarks.append(Remark(TOLD, f"{other}行目と同じ内容ですが、別の事故として取り込みます。"))
+        return {}
 
     def settle(self, draft: Draft) -> None:
         """Of a new case: which of its departments are kept by their names only."""
@@ -106,13 +194,18 @@ class IncidentResource(RegisterResource):
                 if one.name not in known
             ]
 
+    def values_of(self, draft: Draft) -> dict[str, str]:
+        """With 発覚日, which is stored though no export has it."""
+        noticed_on = draft.values.get("noticed_on")
+        return super().values_of(draft) | ({NOTICED: noticed_on.text} if noticed_on else {})
+
     def title_of(self, draft: Draft, row: Any) -> str:
         """「14　紛失　令和3年12月　石神井保健相談所、大泉保健健康相談所」."""
         told, state = draft.target("told"), draft.standing.status if draft.standing else IncidentStatus.CLOSED
         parts = [
             draft.target("number", ""),
             draft.target("kind", ""),
-            told.occurred_on.display() if told else "",
+            occurrence.display(told.occurred_on) if told else "",
             "、".join(one.name for one in draft.target("departments", ())),
             "" if state == IncidentStatus.CLOSED else f"（{IncidentStatus(state).label}）",
         ]
@@ -123,40 +216,36 @@ class IncidentResource(RegisterResource):
         if draft.standing is not None and draft.standing.status != IncidentStatus.CLOSED:
             return {"": [UNDER_WAY.format(state=draft.standing.get_status_display())]}
         asked = {
-            "told": (draft.target("told").figures, f"最後に件数・人数を（ ）で書いてください。例：{EXAMPLE}"),
+            "told": (draft.target("told").figures, NO_FIGURES),
             "cause": (draft.target("cause"), "原因を書いてください。"),
             "departments": (draft.target("departments"), "所管を書いてください。"),
         }
         missing = {name: [words] for name, (there, words) in asked.items() if not there}
-        faults = missing or self._day_faults(draft) or self._kind_faults(draft) or self._code_faults(draft)
+        faults = missing or self._day_faults(draft) or self._kind_faults(draft)
         return faults or self._model_faults(draft)
 
     def _day_faults(self, draft: Draft) -> Faults:
         told, row = draft.target("told"), self.rows[draft.line]
         day = told.occurred_on
-        if day.start > self.today:
-            return {"told": [f"{day.display()}は、まだ来ていません。令和でなければ、元号を書いてください。"]}
-        if row.token and row.year != self.year:
+        column = "occurred" if "occurred" in draft.values else "told"
+        for name, one in (("noticed_on", draft.values.get("noticed_on", BLANK)), (column, day)):
+            if occurrence.is_after(one, self.today):
+                return {name: [NOT_YET.format(day=occurrence.display(one))]}
+        if self.year and row.tokens and row.year != self.year:
             one, other = fiscal_year.label(row.year), fiscal_year.label(self.year)
-            return {"told": [f"{one}の事故です。番号のある表には、1つの年度（{other}）の事故だけを入れてください。"]}
+            words = f"{one}の事故です。番号のある表には、1つの年度（{other}）の事故だけを入れてください。"
+            return {"told": [f"{words}年が正しいときは、番号の列を取り込まないでください。"]}
         return {}
 
     def _kind_faults(self, draft: Draft) -> Faults:
         if self._kind(draft) is not None:
             return {}
-        words = "、".join(f"「{name}」" for name in self.kinds)
-        return {"kind": [f"「{draft.target('kind')[:40]}」という種別はありません。つぎから選んでください：{words}"]}
-
-    def _code_faults(self, draft: Draft) -> Faults:
-        name = draft.target("cause_code", "")
-        if not name or name in self.codes:
-            return {}
-        words = "、".join(f"「{known}」" for known in self.codes)
-        return {"cause_code": [f"「{name[:40]}」という原因の分類はありません。つぎから選んでください：{words}"]}
+        day = occurrence.display(draft.target("told").occurred_on)
+        return {"kind": [NOT_IN_USE.format(kind=draft.target("kind"), day=day)]}
 
     def _kind(self, draft: Draft) -> IncidentKind | None:
         """The kind of that name at the time of the case; one that is not distinguished then is none."""
-        name, day = draft.target("kind"), draft.target("told").occurred_on.start
+        name, day = draft.target("kind"), draft.target("told").occurred_on.start or self.today
         if draft.standing is not None and draft.standing.kind.name == name:
             return draft.standing.kind
         there = [
@@ -167,7 +256,7 @@ class IncidentResource(RegisterResource):
         return there[-1] if there else None
 
     def _model_faults(self, draft: Draft) -> Faults:
-        case = self._new_case(draft, "").incident if draft.is_new else self._corrected(draft)
+        case = self._new_case(draft, "", uuid4()).incident if draft.is_new else self._corrected(draft)
         try:
             case.clean_fields(exclude=["kind", "department", "token"])
             case.clean()
@@ -206,23 +295,24 @@ class IncidentResource(RegisterResource):
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
         """New cases all at once, corrections one by one."""
         new = [draft for draft in drafts if draft.is_new]
-        take_over([self._new_case(draft, reason) for draft in new], actor=actor, reason=reason)
+        cases = [self._new_case(draft, reason, self.cases.new_token(self.rows[draft.line])) for draft in new]
+        take_over(cases, actor=actor, reason=reason)
         for done, draft in enumerate((draft for draft in drafts if not draft.is_new), start=len(new) + 1):
             figures, shared = draft.target("told").figures, draft.target("departments")
             case = self._corrected(draft)
-            if is_published(case) and {change.column for change in draft.changes} - {CAUSE_CODE}:
+            if is_published(case) and {change.column for change in draft.changes} - {CAUSE_CODE, NOTICED}:
                 case.corrected_on = self.today
             correct(case, shared=shared, figures=figures, actor=actor, reason=reason)
             step(done, len(drafts))
 
-    def _new_case(self, draft: Draft, file_name: str) -> TableCase:
+    def _new_case(self, draft: Draft, file_name: str, token: UUID) -> TableCase:
         row = self.rows[draft.line]
         return closed_case(
             kind=self._kind(draft),
             shared=draft.values["departments"],
             figures=draft.values["told"].figures,
             known=self._departments(draft),
-            token=row.token or uuid.uuid4(),
+            token=token,
             source_note=f"{file_name[:200]}　{row.number or draft.line}番",
             cause_code=self.codes.get(draft.target("cause_code", "")),
             **_fields(draft),
@@ -238,14 +328,14 @@ class IncidentResource(RegisterResource):
         return case
 
     def _departments(self, draft: Draft) -> dict[str, Department]:
-        names = [one.name for one in draft.values["departments"]]
-        return tied(self.names, names, draft.values["told"].occurred_on, self.today)
+        return self.directory.tied(draft.values["departments"], draft.values["told"].occurred_on)
 
 
 def _fields(draft: Draft) -> dict[str, Any]:
     told: Told = draft.target("told")
     return {
         "occurred_on": told.occurred_on,
+        "noticed_on": draft.target("noticed_on", BLANK),
         "summary": told.summary,
         "actor": told.actor,
         "actor_note": told.actor_note,

@@ -1,5 +1,7 @@
 """発出した書類のファイル: for what they are kept, and who may read them."""
 
+from django.db.models import Q
+
 from files import purposes
 from files.kinds import MEGABYTE, FileType
 from files.models import StoredFile
@@ -18,6 +20,6 @@ def register_statement_files() -> None:
 
 
 def _may_read(user: User, stored: StoredFile) -> bool:
-    """Whoever may see the case to which the sheet belongs."""
-    cases = Incident.objects.filter(statements__file=stored)
+    """Whoever may see one of the cases that the sheet is about."""
+    cases = Incident.objects.filter(Q(statements__file=stored) | Q(joint_releases__statement__file=stored))
     return rules.permitted(cases, user, "view_statement").exists()

@@ -1,78 +1,104 @@
-"""年度の表の読み取り: what the rows of a file mean together, before any of them is looked for in the log."""
+"""事故の表の読み取り: what the rows of a file mean together, before any of them is looked for in the log."""
 
 import re
 import unicodedata
 import uuid
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cache, cached_property
 
 from common import fiscal_year
 from exchange.cells import plain
-from incidents import ditto, headings, told
+from exchange.drafts import Remark
+from incidents import ditto, headings, occurrence, row_facts
+from incidents.department_cells import departments_in
 from incidents.ditto import Expanded
 from incidents.headings import Headed
+from incidents.row_facts import OCCURRED, TOLD, RowFacts
 from incidents.sharing import Shared
-from incidents.sharing import parse as parse_departments
 from incidents.told import Told
 
-KIND, TOLD, CAUSE, DEPARTMENTS, NUMBER = "種別", "内容", "原因", "所管", "番号"
+KIND, CAUSE, DEPARTMENTS, NUMBER = "種別", "原因", "所管", "番号"
+LONGEST_NUMBER = 30
 _SPACE = uuid.UUID("6b1c9a0e-5d0f-5a52-9b7e-5f0d3e2c7a41")
-# A unit above a 課, or a post without a name of its own: with the word beside it one department (区民部 収納課).
-_ABOVE, _NAMELESS = ("部", "委員会", "区長"), "担当課"
 
 
 @dataclass
 class TableRow:
     """表の行 as read.
 
-    number    as in the column 番号; 0 for none
-    told      内容, or in `fault` why it cannot be read
+    number    as in the column 番号 (14, R3-14); empty for none
     cause     原因 with 「同上」 expanded; `above` is the row with the words
-    shared    所管 as in its cell
+    shared    所管
     """
 
     line: int
-    number: int
+    number: str
     kind: Headed
     cause: Expanded
-    shared: str = ""
-    told: Told | None = None
-    fault: str = ""
+    facts: RowFacts
+    shared: list[Shared] = field(default_factory=list)
     above: "TableRow | None" = None
 
     @property
-    def year(self) -> int:
-        """年度 in which it happened; 0 where 内容 cannot be read."""
-        day = self.told.occurred_on if self.told else None
-        return fiscal_year.of_span(day.start, day.end) if day and day.start else 0
+    def told(self) -> Told | None:
+        """When, by whom, what and how many; None where a cell cannot be read."""
+        return self.facts.told
 
     @property
-    def token(self) -> uuid.UUID | None:
-        """送信票: the same row of the same year's table is the same case, whichever file it comes from."""
-        return row_token(self.year, self.number) if self.year and self.number else None
+    def year(self) -> int:
+        """年度 in which it happened; 0 where that is not known."""
+        return (occurrence.year_of(self.told.occurred_on) or 0) if self.told else 0
+
+    @cached_property
+    def tokens(self) -> list[uuid.UUID]:
+        """送信票 under which its case may have come in: by 年度 and 番号, or, that being another's, with its month."""
+        if not self.year or not self.number:
+            return []
+        month = self.told.occurred_on.start.month
+        return [row_token(self.year, self.number), row_token(self.year, f"{self.number}@{month}")]
 
 
-def row_token(year: int, number: int) -> uuid.UUID:
+def row_token(year: int, number: int | str) -> uuid.UUID:
     """The token of the case in row `number` of the yearly table of a 年度."""
     return uuid.uuid5(_SPACE, f"{year}-{number}")
 
 
-def read_table(rows: Sequence[Mapping[str, object]], lines: Sequence[int]) -> dict[int, TableRow]:
+def read_table(
+    rows: Sequence[Mapping[str, object]], lines: Sequence[int], is_department: Callable[[str], bool]
+) -> dict[int, TableRow]:
     """line → the row; `rows` are heading → cell, and nothing in them is refused here: each fault stays at its row."""
-    cells = [{name: plain(row.get(name)) for name in (KIND, TOLD, CAUSE, DEPARTMENTS, NUMBER)} for row in rows]
-    kinds = headings.read([row[KIND] for row in cells])
-    causes = ditto.expand([row[CAUSE] for row in cells])
+    kinds = headings.read([plain(row[KIND]) for row in rows])
+    causes = ditto.expand([plain(row[CAUSE]) for row in rows])
+    departments = cache(lambda cell: departments_in(cell, is_department))
     found: list[TableRow] = []
-    for line, row, kind, cause in zip(lines, cells, kinds, causes, strict=True):
-        one = TableRow(line, number_of(row[NUMBER]), kind, cause, row[DEPARTMENTS])
+    for line, row, kind, cause in zip(lines, rows, kinds, causes, strict=True):
+        facts = row_facts.read({name: plain(row[name]) for name in row_facts.HEADINGS if name in row})
+        one = TableRow(line, label_of(plain(row.get(NUMBER))), kind, cause, facts)
         if cause.above is not None:
             one.above = found[cause.above]
         try:
-            one.told = told.read(row[TOLD])
+            one.shared = departments(plain(row[DEPARTMENTS]))
         except ValueError as refusal:
-            one.fault = str(refusal)
+            facts.faults[DEPARTMENTS] = refusal
         found.append(one)
+    _count_undated(found, OCCURRED if rows and row_facts.is_list(rows[0]) else TOLD)
     return {row.line: row for row in found}
+
+
+def _count_undated(rows: Sequence[TableRow], heading: str) -> None:
+    """A row without any date is of the file's 年度, where the file has just one."""
+    years = {row.year for row in rows} - {0}
+    for row in rows:
+        if row.told is None or row.year:
+            continue
+        if len(years) == 1:
+            (year,) = years
+            row.facts.told = replace(row.told, occurred_on=occurrence.unknown_in(year))
+            words = f"発生日が不明のため、他の行と同じ{fiscal_year.label(year)}の事故として数えます。"
+        else:
+            words = "発生日が不明のため、どの年度の表にも載りません。載せるときは、年度または発覚日を指定してください。"
+        row.facts.remarks.append(Remark(heading, words))
 
 
 def number_of(cell: str) -> int:
@@ -81,15 +107,7 @@ def number_of(cell: str) -> int:
     return int(text) if re.fullmatch("[0-9]{1,6}", text) else 0
 
 
-def departments_in(cell: str) -> list[Shared]:
-    """所管 of a cell: a name a line, parted by 「、」, or in one line by a space. ValueError as incidents.sharing."""
-    lines = [line.strip() for line in re.split(r"[\n、]", cell) if line.strip()]
-    if len(lines) == 1:
-        lines = lines[0].split()
-    names: list[str] = []
-    for word in lines:
-        if names and (names[-1].endswith(_ABOVE) or word == _NAMELESS or word.startswith(("（", "("))):
-            names[-1] += f" {word}"
-        else:
-            names.append(word)
-    return parse_departments("\n".join(names))
+def label_of(cell: str) -> str:
+    """番号 in one spelling, also one of the office's own making (R3-14); empty for what has no figure."""
+    text = "".join(unicodedata.normalize("NFKC", cell).split())
+    return str(number_of(cell) or text) if re.search("[0-9]", text) and len(text) <= LONGEST_NUMBER else ""

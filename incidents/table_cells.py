@@ -1,15 +1,21 @@
 """事故の表のセル: 番号, 種別, 内容, 原因 and 所管, each read with the rows around it (incidents.table_book)."""
 
+import unicodedata
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
 from common.tables.characters import same_text
+from common.text import name_key
 from common.wareki import PartialDate
-from exchange.cells import Text, plain
+from exchange.cells import PartialDay, Text, UnknownValueError, plain
 from exchange.drafts import Remark
+from incidents.directory import Directory, names_key
 from incidents.ditto import is_ditto
+from incidents.occurrence import holds
+from incidents.row_facts import NOTICED, TOLD
 from incidents.sharing import Shared, line_of
-from incidents.table_book import TableRow, departments_in, number_of
+from incidents.table_book import DEPARTMENTS, LONGEST_NUMBER, TableRow, label_of
 from incidents.told import Told, written
 
 
@@ -18,6 +24,13 @@ class TableCell(Text):
 
     rows: dict[int, TableRow]
 
+    def row_of(self, draft: Any, heading: str) -> TableRow:
+        """The row as read. Raises what was wrong with its cell under `heading`."""
+        found = self.rows[draft.line]
+        if heading in found.facts.faults:
+            raise found.facts.faults[heading]
+        return found
+
 
 class NumberCell(Text):
     """番号: says which row of the printed table it is; nothing about the case."""
@@ -25,8 +38,8 @@ class NumberCell(Text):
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
         """The text. ValueError for what is no number."""
         text = plain(value)
-        if text and not number_of(text):
-            raise ValueError("番号は数字で書いてください。")
+        if text and not label_of(text):
+            raise ValueError(f"番号は数字で書いてください（{LONGEST_NUMBER}文字以内。例：14、R3-14）。")
         return text
 
     def same(self, old: Any, new: Any) -> bool:
@@ -34,29 +47,91 @@ class NumberCell(Text):
         return True
 
 
-class KindCell(TableCell):
-    """種別: the row's own, or the heading above it."""
+class PartCell(TableCell):
+    """A column that has a part of 内容 (incidents.row_facts); its value and its changes are those of 内容."""
+
+    def __init__(self, heading: str) -> None:
+        super().__init__()
+        self.heading = heading
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
-        """The name. ValueError for a heading that is missing or does not fit its rows."""
+        """The text. ValueError where it cannot be read, or contradicts 内容."""
+        self.row_of(draft, self.heading)
+        return plain(value)
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Never a change of its own."""
+        return True
+
+
+class OccurredCell(PartCell, PartialDay):
+    """発生日; as a PartialDay it gets date serials and times resolved by the table reader."""
+
+
+class NoticedCell(TableCell, PartialDay):
+    """発覚日."""
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
+        """The date; the register's own stays where it is the same or more exact."""
+        day, known = self.row_of(draft, NOTICED).facts.noticed_on, draft.state.get("noticed_on")
+        return known if known and holds(day, known) else day
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether they are the same days."""
+        return (old.start, old.end) == (new.start, new.end)
+
+
+class KindCell(TableCell):
+    """種別: the row's own, or the heading above it; `names` (name_key → name) are set with the rows."""
+
+    names: dict[str, str]
+    reads_blanks = True
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
+        """The name. ValueError for a heading that is missing, unknown, or does not fit its rows."""
         kind = self.rows[draft.line].kind
         if kind.fault:
             raise ValueError(kind.fault)
-        return kind.name
+        if name := self.names.get(name_key(kind.name)):
+            return name
+        if not plain(value):
+            raise ValueError(f"上の行の「{kind.name[:40]}」という種別はありません。")
+        raise unknown_value("種別", kind.name, list(self.names.values()))
+
+
+class CauseCodeCell(Text):
+    """原因の分類; `names` (name_key → name) are set before the rows are read."""
+
+    names: dict[str, str]
+
+    def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
+        """The name, or none. UnknownValueError."""
+        text = plain(value)
+        if text and name_key(text) not in self.names:
+            raise unknown_value("原因の分類", text, list(self.names.values()))
+        return self.names.get(name_key(text), "")
 
 
 class ToldCell(TableCell):
     """内容."""
 
-    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Told:
-        """The facts; the register's own day stays where the row says its month. ValueError as incidents.told."""
-        found = self.rows[draft.line]
-        if found.told is None:
-            raise ValueError(found.fault)
-        known = draft.state.get("told")
-        if known and holds(found.told.occurred_on, known.occurred_on):
-            return replace(found.told, occurred_on=known.occurred_on)
-        return found.told
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Told | None:
+        """The facts; None where another of their columns is wrong. ValueError as incidents.told.
+
+        The register's own day stays where the row says its month, and its own spelling of the same words.
+        """
+        facts, known = self.row_of(draft, TOLD).facts, draft.state.get("told")
+        found = facts.told
+        if found is None or known is None:
+            return found
+        if not facts.names_actor:
+            found = replace(found, actor=known.actor, actor_note=known.actor_note)
+        return replace(
+            found,
+            occurred_on=known.occurred_on if holds(found.occurred_on, known.occurred_on) else found.occurred_on,
+            summary=_as_known(found.summary, known.summary),
+            actor_note=_as_known(found.actor_note, known.actor_note),
+        )
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """As the table prints it."""
@@ -70,6 +145,8 @@ class ToldCell(TableCell):
 class CauseCell(TableCell):
     """原因, 「同上」 expanded."""
 
+    reads_ditto = True
+
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
         """The words that are meant; from where they come is remarked. ValueError for 「同上」 under nothing."""
         found = self.rows[draft.line]
@@ -77,22 +154,22 @@ class CauseCell(TableCell):
             raise ValueError("「同上」の上に、原因の書かれた行がありません。原因を書いてください。")
         if found.above is not None:
             draft.remarks.append(_expansion(found, found.above))
-        return found.cause.text
+        return _as_known(found.cause.text, draft.state.get("cause", ""))
 
 
 class DepartmentsCell(TableCell):
-    """所管: one name or several, as printed."""
+    """所管: one name or several, as printed; `directory` is set with the rows."""
+
+    directory: Directory
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> list[Shared]:
         """The names in their order. ValueError for a name too long, and for 「同上」."""
-        cell = plain(value)
-        known = draft.state.get("departments", [])
-        if known and squeezed(self.render(known)) == squeezed(cell):
+        found, known = self.row_of(draft, DEPARTMENTS).shared, draft.state.get("departments", [])
+        if known and names_key(self.render(known)) == names_key(self.render(found)):
             return known
-        found = departments_in(cell)
         if any(is_ditto(one.name) for one in found):
             raise ValueError("「同上」と書けるのは原因だけです。所管の名称を書いてください。")
-        return found
+        return self.directory.spelt(found, known, self.rows[draft.line].told)
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """A name a line, with its part where that is not 発生."""
@@ -103,16 +180,20 @@ class DepartmentsCell(TableCell):
         return same_text(self.render(old), self.render(new), self.encoding)
 
 
-def holds(outer: PartialDate, inner: PartialDate) -> bool:
-    """Whether the day of a case (`inner`) lies within the month that a row says."""
-    if outer.start is None or outer.end is None or inner.start is None or inner.end is None:
-        return False
-    return outer.start <= inner.start and inner.end <= outer.end
-
-
 def squeezed(text: str) -> str:
-    """Names as they are compared: without blanks and line breaks."""
-    return "".join(text.split())
+    """Texts as they are compared: in one width, without blanks and line breaks."""
+    return "".join(unicodedata.normalize("NFKC", text).split())
+
+
+def unknown_value(what: str, name: str, choices: Sequence[str]) -> UnknownValueError:
+    """The question for a name that the register does not know."""
+    words = "、".join(f"「{one}」" for one in choices)
+    advice = f"つぎから選んでください：{words}" if choices else f"先に{what}を登録してください。"
+    return UnknownValueError(f"「{name[:40]}」という{what}はありません。{advice}", choices)
+
+
+def _as_known(text: str, known: str) -> str:
+    return known if squeezed(text) == squeezed(known) else text
 
 
 def _expansion(row: TableRow, above: TableRow) -> Remark:

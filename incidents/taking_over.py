@@ -40,7 +40,7 @@ def closed_case(
         title=title_of(str(values["kind"]), shared),
         department=known.get(shared[0].name),
         status=IncidentStatus.CLOSED,
-        cause_certainty=CauseCertainty.CONFIRMED,
+        cause_certainty=CauseCertainty.UNKNOWN if values.get("cause") == "不明" else CauseCertainty.CONFIRMED,
         token=token,
         **values,
     )

@@ -4,22 +4,22 @@ import re
 import unicodedata
 from dataclasses import dataclass, field
 
-from django.core.exceptions import ValidationError
-
-from common.fields import typed_date
-from common.wareki import PartialDate, readings_without_era
-from incidents import figures
+from common.wareki import BLANK, PartialDate
+from incidents import actors, figures, occurrence
 from incidents.figures import Figure
 from incidents.models import ActorKind
 
 EXAMPLE = "【3年5月】 （委託事業者）…を紛失（2名分）"
 _ERA = "令和"  # the one that a table leaves out
-_ACTORS = {str(label): code for code, label in ActorKind.choices}
+_ERALESS = re.compile(r"(?:元|\d{1,2})\s*(?:年|[./-]\d{1,2}[./-])")
 _DATED = re.compile(r"\s*【(?P<day>[^】]*)】\s*(?P<rest>.*)", re.DOTALL)
 _BY = re.compile(
-    rf"[（(]\s*(?P<actor>{'|'.join(_ACTORS)})\s*(?:[（(](?P<note>[^（()）]*)[）)]\s*)?[）)](?P<rest>.*)", re.DOTALL
+    r"[（(【](?P<actor>[^（()）】:：]+)(?:[（(](?P<note>[^（()）]*)[）)]\s*|[:：](?P<named>[^（()）】]*))?[）)】](?P<rest>.*)",
+    re.DOTALL,
 )
-_COUNTED = re.compile(r"[（(](?P<figures>[^（()）]*)[）)]。?\Z")
+_COUNTED = re.compile(r"[（(](?P<figures>(?:[^（()）]|[（(][^（()）]*[）)])*)[）)]。?\Z")
+# In running text an unusual unit must look like one: 2組, 5ファイル, but not 2回確認した.
+_LIKE_A_UNIT = re.compile(r"[一-龠々]{1,3}|[ァ-ヶー]+|[かヶカ]所|つ")
 
 
 @dataclass(frozen=True)
@@ -36,24 +36,19 @@ class Told:
         return written(self)
 
 
-def read(text: str) -> Told:
+def read(text: str, *, needs_date: bool = True, year: int | None = None, any_unit: bool = True) -> Told:
     """The facts of a cell. ValueError in Japanese: no 【年月】 or none that is a date, or nothing told after it.
 
-    A year without its era is of 令和; figures stand in the last brackets, several parted by 「、」, and brackets that
-    hold no figure belong to the summary.
+    A year without its era is of 令和; figures stand in the last brackets, and brackets that hold no figure belong to
+    the summary. Where other columns have the date or the count, the cell does not `needs_date`, and only the usual
+    units are taken from it. `year`: the 年度 of a date that names none.
     """
-    dated = _DATED.fullmatch(text)
-    if dated is None:
-        raise ValueError(f"はじめに発生した年月を【】で書いてください。例：{EXAMPLE}")
-    day, rest = _day(dated["day"]), dated["rest"].strip()
-    by = _BY.fullmatch(rest)
-    if by:
-        rest = by["rest"].strip()
-    rest, counted = _counted(rest)
+    day, rest = _dated(text, needs_date, year)
+    actor, note, rest = _by(rest)
+    rest, counted = _counted(rest, any_unit)
     if not rest:
         raise ValueError(f"何があったかが書かれていません。例：{EXAMPLE}")
-    actor = _ACTORS[by["actor"]] if by else ActorKind.WARD
-    return Told(day, rest, actor, ((by["note"] or "") if by else "").strip(), counted)
+    return Told(day, rest, actor, note, counted)
 
 
 def written(told: Told) -> str:
@@ -64,34 +59,58 @@ def written(told: Told) -> str:
     elif told.actor != ActorKind.WARD:
         by = f"（{ActorKind(told.actor).label}）"
     counted = "、".join(figures.words(one) for one in told.figures)
-    day = told.occurred_on.text.removeprefix(_ERA)
+    day = occurrence.display(told.occurred_on) if occurrence.is_unknown(told.occurred_on) else told.occurred_on.text
+    if lacks_era(day.removeprefix(_ERA)):
+        day = day.removeprefix(_ERA)
     return f"【{day}】 {by}{told.summary}" + (f"（{counted}）" if counted else "")
 
 
-def day_in(words: str) -> PartialDate:
-    """The day of 「3年5月」, as the table writes it: without its era it is of 令和. ValidationError, ValueError."""
-    inside = unicodedata.normalize("NFKC", words).strip()
-    return typed_date(_ERA + inside if readings_without_era(inside) else inside)
+def day_in(words: str, year: int | None = None) -> PartialDate:
+    """The date of 「3年5月」, as the table writes it: without its era it is of 令和. ValueError in Japanese."""
+    inside = unicodedata.normalize("NFKC", words).strip().replace("~", "～").replace("\n", "")
+    return occurrence.parse(_ERA + inside if lacks_era(inside) else inside, year)
 
 
-def _day(text: str) -> PartialDate:
-    inside = unicodedata.normalize("NFKC", text).strip()
+def lacks_era(words: str) -> bool:
+    """Whether a date begins with the year of an era that it does not name."""
+    return _ERALESS.match(unicodedata.normalize("NFKC", words)) is not None
+
+
+def _dated(text: str, needs_date: bool, year: int | None) -> tuple[PartialDate, str]:
+    """The date in the first brackets, and the text behind them."""
+    dated = _DATED.fullmatch(text)
     try:
-        found = day_in(text)
-    except (ValidationError, ValueError) as error:
-        raise ValueError(" ".join(getattr(error, "messages", [str(error)]))) from error
-    if found.is_blank or found.is_open:
-        raise ValueError(f"【{inside}】は、発生した年月として読めません。例：【3年5月】")
-    return found
+        if dated is None:
+            raise ValueError(f"はじめに発生した年月を【】で書くか、「発生日」の列を指定してください。例：{EXAMPLE}")
+        day = day_in(dated["day"], year)
+        if day.is_open or (day.is_blank and not occurrence.is_unknown(day)):
+            raise ValueError(f"【{dated['day'].strip()}】は、発生した年月として読めません。例：【3年5月】")
+    except ValueError:
+        if needs_date:
+            raise
+        return BLANK, text.strip()
+    return day, dated["rest"].strip()
 
 
-def _counted(text: str) -> tuple[str, list[Figure]]:
+def _by(text: str) -> tuple[str, str, str]:
+    """Who was at work, the note on them, and the text behind their brackets."""
+    by = _BY.fullmatch(text)
+    actor = actors.named(by["actor"]) if by else None
+    if by is None or actor is None:
+        return ActorKind.WARD, "", text
+    return actor, (by["note"] or by["named"] or "").strip(), by["rest"].strip()
+
+
+def _counted(text: str, any_unit: bool = True) -> tuple[str, list[Figure]]:
     """The text before the figures in its last brackets, and the figures; the whole text where there are none."""
     last = _COUNTED.search(text)
     if last is None:
         return text, []
     try:
-        counted = figures.parse(last["figures"].replace("、", "\n"))
+        counted = figures.parse(last["figures"])
     except ValueError:
         return text, []
-    return (text[: last.start()].rstrip(), counted) if counted else (text, [])
+    unusual = [one.unit for one in counted if one.unit not in figures.UNITS]
+    if not counted or (unusual and not (any_unit and all(map(_LIKE_A_UNIT.fullmatch, unusual)))):
+        return text, []
+    return text[: last.start()].rstrip(), counted

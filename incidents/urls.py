@@ -5,6 +5,7 @@ from django.urls import path
 from incidents.views import (
     case,
     counts,
+    dates,
     duties,
     log,
     measures,
@@ -76,6 +77,7 @@ urlpatterns = [
             "spread-answers/<int:pk>/enter/", spread_answers.EnterSpreadAnswerView.as_view(), name="enter_spread_answer"
         ),
     ),
+    path("date-echo/", dates.occurrence_echo, name="occurrence_echo"),
     path("spread-answers/", spread_answers.SpreadAnswerListView.as_view(), name="spread_answer_list"),
     *in_menu(
         "spread_list spread_answer_list",

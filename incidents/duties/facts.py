@@ -39,7 +39,7 @@ def persons_of(quantities: Iterable[Quantity]) -> Persons | None:
     """
     affected = [row for row in quantities if row.counted == Counted.AFFECTED]
     rows = [row for row in affected if row.unit == PERSONS and not row.is_gross]
-    if not rows:
+    if all(row.value is None for row in rows):
         return None
     by_name: dict[str, int] = {}
     for row in rows:
@@ -51,11 +51,13 @@ def persons_of(quantities: Iterable[Quantity]) -> Persons | None:
 
 
 def _least(row: Quantity) -> int:
+    if row.value is None:
+        return 0
     return row.value - row.value // _ABOUT if row.certainty == Certainty.ABOUT else row.value
 
 
 def _most(row: Quantity) -> int | None:
-    if row.certainty == Certainty.AT_LEAST:
+    if row.value is None or row.certainty == Certainty.AT_LEAST:
         return None
     return row.value + row.value // _ABOUT if row.certainty == Certainty.ABOUT else row.value
 

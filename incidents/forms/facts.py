@@ -4,11 +4,13 @@ from typing import Any
 
 from django import forms
 from django.db.models import Q
+from django.urls import reverse_lazy
 from django.utils import timezone
 
 from common.fields import PartialDateFormField
 from common.validators import long_text, reason_text
-from incidents import figures
+from common.wareki import PartialDate
+from incidents import figures, occurrence
 from incidents.forms.registered import registered_fields
 from incidents.models import (
     ActorKind,
@@ -33,6 +35,22 @@ OPEN_QUESTIONS = {
     "is_encrypted": ("高度な暗号化等", "されている", "されていない"),
     "loss_record_kept": ("持出し・使用の記録", "ある", "ない"),
 }
+
+
+class OccurrenceField(PartialDateFormField):
+    """発生日: a date, a range, or 不明."""
+
+    def to_python(self, value: Any) -> PartialDate:
+        """The date meant by the text typed."""
+        try:
+            return occurrence.parse(value) if isinstance(value, str) else super().to_python(value)
+        except ValueError as refusal:
+            raise forms.ValidationError(str(refusal), code="partial_date") from None
+
+    def validate(self, value: PartialDate) -> None:
+        """不明 is an answer."""
+        if not occurrence.is_unknown(value):
+            super().validate(value)
 
 
 def day_box(label: str, *, required: bool = False, help_text: str = "") -> PartialDateFormField:
@@ -76,7 +94,11 @@ class IncidentForm(CaseForm):
 
     title = forms.CharField(label="件名", max_length=200, help_text="例：就学援助の通知の誤送付")
     kind = forms.ModelChoiceField(label="種別", queryset=IncidentKind.objects.none(), empty_label="選んでください")
-    occurred_on = day_box("発生した日", required=True, help_text="分かるところまで。例：令和3年11月30日、令和3年11月")
+    occurred_on = OccurrenceField(
+        label="発生した日",
+        widget=forms.TextInput(attrs=ECHO | {"data-date-echo": reverse_lazy("occurrence_echo")}),
+        help_text="分かるところまで。例：令和3年11月30日、令和3年11月、令和3年5月～7月、不明",
+    )
     noticed_on = day_box(
         "気付いた日",
         help_text="区または委託先などのだれかが、はじめに気付いた日。報告の期限は、この日を1日めとして数えます。",
@@ -87,7 +109,9 @@ class IncidentForm(CaseForm):
     summary = forms.CharField(
         label="内容", widget=area(5), validators=[long_text], help_text="いつ・どこで・何を・だれに。氏名は書きません。"
     )
-    quantities = _figures("件数・人数", "影響のあった数。1行に1つ。例：2名分、約100件、発信履歴28件、延べ120名分")
+    quantities = _figures(
+        "件数・人数", "影響のあった数と単位。例：2名分、約100件、8世帯11名分、延べ120名分、2箱、件数不明"
+    )
     handled = _figures("扱っていた数", "影響のあった数と別のとき。例：提出されたリーフレット276件")
     channel = choice("経路", Channel)
     recipient = choice("わたった先", Recipient)

@@ -12,6 +12,7 @@ from common.leaks import Law
 from common.validators import long_text
 from common.wareki import format_date
 from incidents.duties import found_heads
+from incidents.joint_releases import candidates
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, StatementSection, Style
 from incidents.services.statements import Words
 from printing.prose.cleaning import clean
@@ -35,6 +36,13 @@ class DraftStatementForm(CaseForm):
         widget=forms.TextInput(attrs=ECHO),
         help_text="様式の版は、この日のものになります。この日までの事実から作ります。",
     )
+    others = forms.ModelMultipleChoiceField(
+        label="あわせて発表する事故",
+        queryset=Incident.objects.none(),
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+        help_text="複数の事故を1つのプレスリリースで発表するときに選びます。",
+    )
     token = forms.UUIDField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
@@ -43,6 +51,11 @@ class DraftStatementForm(CaseForm):
         self.fields["law"].choices = [("", "（なし）"), *((law.value, law.label) for law in Law if law in owed)]
         self.fields["paper_day"].initial = format_date(timezone.localdate())
         self.fields["token"].initial = uuid.uuid4
+        others = self.fields["others"]
+        others.queryset = candidates(incident, timezone.localdate())
+        others.label_from_instance = lambda other: f"{other}（{other.occurred_on.text}）"
+        if not self.is_bound and not others.queryset.exists():
+            del self.fields["others"]
 
     def clean(self) -> dict[str, Any]:
         """A law for a 漏えい等報告, and for nothing else."""

@@ -20,6 +20,7 @@ from incidents.models.quantities import Certainty, Counted, Quantity
 from incidents.models.spreading import Spread, SpreadAnswer, SpreadReply, SpreadStatus
 from incidents.models.statements import (
     LEAK_REPORTS,
+    JointIncident,
     Statement,
     StatementKind,
     StatementSection,
@@ -46,6 +47,7 @@ __all__ = [
     "IncidentDepartment",
     "IncidentKind",
     "IncidentStatus",
+    "JointIncident",
     "LeakPolicy",
     "Means",
     "Measure",

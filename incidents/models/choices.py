@@ -75,6 +75,7 @@ class ActorKind(models.TextChoices):
     CONTRACTOR = "contractor", "委託事業者"
     OPERATOR = "operator", "指定管理者"
     SUBCONTRACTOR = "subcontractor", "再委託先"
+    RECIPIENT = "recipient", "外部提供先"
 
 
 class CauseCertainty(models.TextChoices):

@@ -15,6 +15,7 @@ from common.validators import long_text, reason_text
 from common.wareki import PartialDate
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
+from incidents import occurrence
 from incidents.ditto import is_ditto
 from incidents.models.choices import (
     ActorKind,
@@ -55,7 +56,8 @@ class IncidentQuerySet(TrackedQuerySet):
         first, last = fiscal_year.first_day(year), fiscal_year.last_day(year)
         found = self.filter(occurred_on__start__range=(f"{year}-01-01", last.isoformat()))
         begun_or_year = Q(occurred_on__start__gte=first.isoformat()) | Q(occurred_on__end=f"{year}-12-31")
-        return found.filter(begun_or_year).exclude(occurred_on__end=f"{year + 1}-12-31")
+        next_year = Q(occurred_on__start__gte=f"{year + 1}-01-01", occurred_on__end=f"{year + 1}-12-31")
+        return found.filter(begun_or_year).exclude(next_year)
 
     def as_of(self, day: date) -> Self:
         """基準日: the cases that had occurred by `day`."""
@@ -89,7 +91,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
         Department, models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="報告した課"
     )
     status = models.CharField("状態", max_length=12, choices=IncidentStatus, default=IncidentStatus.REPORTED)
-    occurred_on = PartialDateField("発生した日")
+    # Also a range or 不明 (incidents.occurrence); without days only where not even its 年度 is known.
+    occurred_on = PartialDateField("発生した日", blank=True)
     noticed_on = PartialDateField("気付いた日", blank=True)
     department_knew_on = PartialDateField("所管課が知った日", blank=True)
     office_knew_on = PartialDateField("情報公開課が知った日", blank=True)
@@ -212,6 +215,11 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
         return f"{label}（{self.actor_note}）" if self.actor_note else label
 
     @property
+    def occurred_words(self) -> str:
+        """When it occurred, as understood: 令和3年5月ごろ, both ends of a range, or 不明."""
+        return occurrence.display(self.occurred_on) + self.occurred_on.qualifier
+
+    @property
     def first_known_on(self) -> PartialDate:
         """知った日: the first recorded day on which anybody of the ward, or who works for it, noticed or knew."""
         return self.noticed_on or self.department_knew_on or self.office_knew_on
@@ -241,7 +249,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
         }
         if is_ditto(self.cause):
             wrong["cause"] = "「同上」ではなく、この事故の原因を書いてください。"
-        if self.occurred_on.is_blank:
+        if self.occurred_on.is_blank and not occurrence.is_unknown(self.occurred_on):
             wrong["occurred_on"] = "発生した日を入力してください。年か月まででもかまいません。"
         if wrong:
             raise ValidationError(wrong)

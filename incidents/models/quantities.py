@@ -27,6 +27,7 @@ class Certainty(models.TextChoices):
     EXACT = "exact", "確定"
     ABOUT = "about", "約"
     AT_LEAST = "at_least", "以上"
+    UNKNOWN = "unknown", "不明"
 
 
 class MixedUnits(DomainError):
@@ -51,7 +52,8 @@ class Quantity(TrackedModel):
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="quantities", verbose_name="事故")
     counted = models.CharField("何の数か", max_length=8, choices=Counted, default=Counted.AFFECTED)
-    value = models.PositiveIntegerField("数", validators=[MinValueValidator(1)])
+    # Null: 件数不明.
+    value = models.PositiveIntegerField("数", null=True, blank=True, validators=[MinValueValidator(1)])
     # 名分, 件, 世帯, 通, 枚; 「発信履歴」 stands before its 件.
     unit = models.CharField("単位", max_length=20)
     of_what = models.CharField("数えたもの", max_length=40, blank=True)
@@ -72,6 +74,11 @@ class Quantity(TrackedModel):
                 name="quantity_is_positive", condition=Q(value__gt=0), violation_error_message="数は1以上です。"
             ),
             models.CheckConstraint(
+                name="quantity_unknown_has_no_value",
+                condition=Q(certainty="unknown", value=None) | ~Q(certainty="unknown") & Q(value__isnull=False),
+                violation_error_message="数が分からないときは「件数不明」と書いてください。",
+            ),
+            models.CheckConstraint(
                 name="quantity_has_unit", condition=~Q(unit=""), violation_error_message="数には単位が必要です。"
             ),
         ]
@@ -86,7 +93,9 @@ class Quantity(TrackedModel):
 
 
 def in_words(figure: Any) -> str:
-    """「約2名分」, 「発信履歴28件」, 「100名分以上」, of a Quantity or of its values."""
+    """「約2名分」, 「発信履歴28件」, 「100名分以上」, 「件数不明」, of a Quantity or of its values."""
+    if figure.value is None:
+        return f"{figure.of_what}{'人' if figure.unit == PERSONS else figure.unit}数不明"
     about = "約" if figure.certainty == Certainty.ABOUT else ""
     least = "以上" if figure.certainty == Certainty.AT_LEAST else ""
     gross = "延べ" if figure.is_gross else ""
@@ -111,7 +120,7 @@ def totals(quantities: Iterable[Quantity]) -> dict[str, int]:
         raise MixedUnits(Counted(one).label for one in counted)
     found: dict[str, int] = {}
     for row in rows:
-        found[row.unit_words] = found.get(row.unit_words, 0) + row.value
+        found[row.unit_words] = found.get(row.unit_words, 0) + (row.value or 0)
     return found
 
 
@@ -121,6 +130,7 @@ def totals_told(quantities: Iterable[Quantity]) -> dict[str, str]:
     found = {}
     for unit, value in totals(rows).items():
         marks = {row.certainty for row in rows if row.unit_words == unit}
-        about, least = "約" if Certainty.ABOUT in marks else "", "以上" if Certainty.AT_LEAST in marks else ""
-        found[unit] = f"{about}{value:,}{least}"
+        about = "約" if Certainty.ABOUT in marks else ""
+        least = "以上" if marks & {Certainty.AT_LEAST, Certainty.UNKNOWN} else ""
+        found[unit] = f"{about}{value:,}{least}" if value else str(Certainty.UNKNOWN.label)
     return found

@@ -113,6 +113,28 @@ class Statement(CountedSaves, FrozenOnceIssued):
         return reverse("view_statement", args=[self.incident_id, self.pk])
 
 
+class JointIncident(TrackedModel):
+    """あわせて発表する事故: a further incident of a press release, which belongs to the one it was drafted from."""
+
+    statement = models.ForeignKey(Statement, models.PROTECT, related_name="joint", verbose_name="書類")
+    incident = models.ForeignKey(Incident, models.PROTECT, related_name="joint_releases", verbose_name="事故")
+
+    class Meta:
+        verbose_name = "あわせて発表する事故"
+        verbose_name_plural = "あわせて発表する事故"
+        ordering = ["pk"]
+        constraints = [
+            models.UniqueConstraint(
+                name="jointincident_once",
+                fields=["statement", "incident"],
+                violation_error_message="この事故は、すでに入っています。",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return str(self.incident)
+
+
 class Style(models.TextChoices):
     """書類の節の形."""
 

@@ -8,10 +8,11 @@ from uuid import UUID
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
-from common.wareki import format_date
+from common.wareki import BLANK, PartialDate, format_date
 from history.errors import DomainError, ReasonRequired
 from history.once import AlreadySent, sent_before
 from history.writing import Actor
+from incidents import occurrence
 from incidents.duties.standing import duties_of
 from incidents.figures import Figure, of
 from incidents.models import Counted, Incident, IncidentStatus, Quantity, SpreadStatus
@@ -73,10 +74,12 @@ def report_incident(
     was at hand; `on`: today. Raises ValidationError (days in the wrong order or to come), AlreadySent.
     """
     rules.require(actor, "report_incident", department)
-    if (there := sent_before(Incident, token, {"department": department, **values})) is not None:
+    incident = Incident(department=department, token=token, filed_on=on, source_note=source_note, **values)
+    _count_unknown_date(incident)
+    given = {"department": department, **values, "occurred_on": incident.occurred_on}
+    if (there := sent_before(Incident, token, given)) is not None:
         _require_same_figures(there, figures, handled)
         return there
-    incident = Incident(department=department, token=token, filed_on=on, source_note=source_note, **values)
     _check(incident, on)
     try:
         with transaction.atomic():
@@ -117,6 +120,7 @@ def edit_incident(
     for name in EDITABLE:
         if name in values:
             setattr(incident, name, values[name])
+    _count_unknown_date(incident)
     _check(incident, on)
     if departments is not None:
         name_departments(incident, departments, actor, "edit_incident", reason, own=incident.department)
@@ -203,11 +207,17 @@ def _public_facts(incident: Incident) -> dict[str, object]:
     }
 
 
+def _count_unknown_date(incident: Incident) -> None:
+    """Put an incident whose date is 不明 into the fiscal year in which it was found, else reported."""
+    found_on = incident.first_known_on or (PartialDate.of(incident.filed_on) if incident.filed_on else BLANK)
+    incident.occurred_on = occurrence.counted_from(incident.occurred_on, found_on)
+
+
 def _check(incident: Incident, on: date) -> None:
     """Raise ValidationError for what the table refuses, and for days after `on`: nobody knows them yet."""
     incident.full_clean()
     days = [(name, getattr(incident, name)) for name in EDITABLE if name.endswith("_on")]
-    if coming := {name: day for name, day in days if day.start is not None and day.start > on}:
+    if coming := {name: day for name, day in days if occurrence.is_after(day, on)}:
         today = format_date(on)
         raise ValidationError({name: f"{day.text}は、きょう（{today}）より後です。" for name, day in coming.items()})
 

@@ -5,9 +5,18 @@ from datetime import date
 
 from common.wareki import PartialDate, format_date
 from history.errors import DomainError
-from incidents import drafting, issuing
+from incidents import drafting, issuing, joint_releases
 from incidents.duties import found_heads
-from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, StatementSection, StatementStatus
+from incidents.models import (
+    LEAK_REPORTS,
+    Incident,
+    IncidentStatus,
+    Publication,
+    Statement,
+    StatementKind,
+    StatementSection,
+    StatementStatus,
+)
 from incidents.sheets.statements import code_of
 from incidents.staff_names import require_no_staff_names
 from incidents.statement_facts import facts_of
@@ -76,6 +85,25 @@ class OtherLayout(DomainError):
         )
 
 
+class NotJoinable(DomainError):
+    """あわせて発表できない事故."""
+
+
+def require_joinable(kind: str, others: Sequence[Incident]) -> None:
+    """Raise NotJoinable unless one statement of `kind` may tell of these incidents beside its own."""
+    if others and kind != StatementKind.PRESS_RELEASE:
+        raise NotJoinable("複数の事故をまとめられる書類は、プレスリリースだけです。")
+    if len(others) >= joint_releases.MOST:
+        raise NotJoinable(f"1つのプレスリリースにまとめられる事故は、{joint_releases.MOST}件までです。")
+    for other in others:
+        is_withheld = other.publication == Publication.WITHHELD
+        if is_withheld or other.status not in (IncidentStatus.OPEN, IncidentStatus.CLOSED):
+            state = other.get_publication_display() if is_withheld else other.get_status_display()
+            raise NotJoinable(
+                f"「{other}」は「{state}」のため、あわせて発表できません。この事故を除いて、書類を作成してください。"
+            )
+
+
 def require_fit(statement: Statement) -> None:
     """Raise what keeps the sheet from going out: Incomplete, Unfilled, NamesStaff."""
     sections = [row for row in statement.sections.all() if not row.is_removed]
@@ -111,8 +139,8 @@ def require_same_sections(statement: Statement, day: date) -> None:
 
 def drafted_now(statement: Statement) -> list[drafting.Drafted]:
     """What the facts give now, in the layout of the paper's day."""
-    facts = facts_of(statement.incident, statement.paper_day)
-    return drafting.draft(facts, statement.kind, statement.law, wording_of(statement))
+    facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
+    return drafting.draft_jointly(facts, statement.kind, statement.law, wording_of(statement))
 
 
 def behind_the_facts(statement: Statement) -> list[StatementSection]:

@@ -1,6 +1,6 @@
 """事故の書類: drafted from the facts, edited, drafted anew, issued or dropped; what was issued never changes again."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID
@@ -11,10 +11,11 @@ from django.db import IntegrityError, transaction
 from common.wareki import PartialDate, format_date
 from files import services as files
 from history.errors import DomainError, ReasonRequired
-from history.once import sent_before
+from history.once import AlreadySent, sent_before
 from history.writing import Actor
 from incidents import drafting
-from incidents.models import LEAK_REPORTS, Incident, Statement, StatementSection, StatementStatus
+from incidents.joint_releases import incidents_of
+from incidents.models import LEAK_REPORTS, Incident, JointIncident, Statement, StatementSection, StatementStatus
 from incidents.services.statement_checks import (
     FactsChanged,
     WrongIssueDay,
@@ -23,6 +24,7 @@ from incidents.services.statement_checks import (
     drafted_now,
     known_day,
     require_fit,
+    require_joinable,
     require_known,
     require_owed,
     require_same_sections,
@@ -65,30 +67,45 @@ class SectionRefused(DomainError):
 
 @transaction.atomic
 def draft_statement(
-    incident: Incident, *, kind: str, law: str, paper_day: date, token: UUID, actor: Actor
+    incident: Incident,
+    *,
+    kind: str,
+    law: str,
+    paper_day: date,
+    token: UUID,
+    actor: Actor,
+    others: Iterable[Incident] = (),
 ) -> Statement:
     """書類の下書き from the facts, in the layout of `paper_day`; the same `token` again gives the first one back.
 
-    `law`: of a leak report, one for whose heads the case was found to be reported. Raises NotOwed, WrongPaperDay,
-    NoLayout, SectionRefused, AlreadySent.
+    `law`: of a leak report, one for whose heads the case was found to be reported. `others`: further incidents
+    that a press release announces. Raises NotOwed, NotJoinable, WrongPaperDay, NoLayout, SectionRefused, AlreadySent.
     """
     rules.require(actor, "draft_statement", incident)
     given = {"incident": incident, "kind": kind, "law": law, "paper_day": paper_day}
+    incidents = list(dict.fromkeys([incident, *others]))
     if (there := sent_before(Statement, token, given)) is not None:
+        if incidents_of(there) != incidents:
+            raise AlreadySent(there)
         return there
     require_owed(incident, kind, law)
-    require_known(incident, paper_day)
+    require_joinable(kind, incidents[1:])
+    for one in incidents:
+        rules.require(actor, "view_incident", one)
+        require_known(one, paper_day)
     row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, token=token, title="-")
-    wording, facts = wording_of(row), facts_of(incident, paper_day)
-    row.title = drafting.title_of(facts, law, wording)
-    row.issuer = drafting.issuer_of(facts)
+    wording, facts = wording_of(row), [facts_of(one, paper_day) for one in incidents]
+    row.title = drafting.joint_title(len(facts), wording) if facts[1:] else drafting.title_of(facts[0], law, wording)
+    row.issuer = drafting.issuer_of(*facts)
     row.full_clean()
     try:
         with transaction.atomic():
             row.save_as(actor, action="draft_statement")
     except IntegrityError:  # two clicks at the same moment
         return Statement.objects.get(token=token)
-    for place, one in enumerate(drafting.draft(facts, kind, law, wording)):
+    for other in incidents[1:]:
+        JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
+    for place, one in enumerate(drafting.draft_jointly(facts, kind, law, wording)):
         section = StatementSection(
             statement=row, key=one.key, heading=one.heading, style=one.style, text=one.text, drafted=one.text,
             position=place,
@@ -116,7 +133,8 @@ def edit_statement(
     row = _locked(statement, actor, "edit_statement")
     row.check_lock(lock)
     if paper_day != row.paper_day:
-        require_known(row.incident, paper_day)
+        for incident in incidents_of(row):
+            require_known(incident, paper_day)
         require_same_sections(row, paper_day)
     row.title, row.issuer, row.paper_day = title, issuer, paper_day
     row.full_clean()
@@ -163,7 +181,7 @@ def issue_statement(
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
     `facts_checked`: somebody has seen that facts changed since it was drafted. Raises NoLongerDraft, StaleEdit,
-    WrongIssueDay, WrongPaperDay, NotOwed, Incomplete, Unfilled, NamesStaff, FactsChanged, MissingGlyphs.
+    WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, NamesStaff, FactsChanged, MissingGlyphs.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
@@ -171,7 +189,10 @@ def issue_statement(
     if issued_on > on or (known.start and issued_on < known.start):
         raise WrongIssueDay(known, on)
     require_owed(row.incident, row.kind, row.law)
-    require_known(row.incident, row.paper_day)
+    incidents = incidents_of(row)
+    require_joinable(row.kind, incidents[1:])
+    for incident in incidents:
+        require_known(incident, row.paper_day)
     if row.paper_day > issued_on:
         raise WrongPaperDay(f"発出した日（{format_date(issued_on)}）まで")
     require_fit(row)

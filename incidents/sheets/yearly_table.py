@@ -8,6 +8,7 @@ new table there. The second is never the longer one, so no 「同上」 looks ba
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -15,7 +16,7 @@ from django.utils.safestring import SafeString
 
 from common import fiscal_year
 from common.wareki import PartialDate, era_of, format_date
-from incidents import yearly
+from incidents import occurrence, yearly
 from incidents.ditto import contract
 from incidents.models import ActorKind, Incident, Publication, YearlyTable
 from incidents.publishing import public_words
@@ -66,9 +67,19 @@ def row_of(line: yearly.Line) -> dict[str, Any]:
 
 
 def month_words(day: PartialDate) -> str:
-    """「3年5月」 (令和 is understood), 「平成31年4月」; the year or what else is known where no month is."""
+    """「3年5月」 (令和 is understood), 「平成31年4月」; the year or what else is known where no month is.
+
+    A range over several months has both: 「3年5月～3年6月」.
+    """
+    if occurrence.is_unknown(day):
+        return occurrence.UNKNOWN
     if day.start is None:
         return ""
+    if ends := occurrence.ends_of(day):
+        first, last = (month_words(replace(end, text="")) for end in ends)
+        # An end without its era would be read as of the era of the start.
+        era = _UNDERSTOOD if era_of(day.start).name != _UNDERSTOOD and last[0] in "元123456789" else ""
+        return first if first == last else f"{first}～{era}{last}"
     era = era_of(day.start)
     if day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month) or era_of(day.end) != era:
         return day.display().removeprefix(_UNDERSTOOD)

@@ -10,9 +10,10 @@ from common.views import go_to
 from incidents import issuing
 from incidents.comparing import compare, told_figures
 from incidents.forms.statements import DraftStatementForm, IssueForm, StatementForm
+from incidents.joint_releases import incidents_of, readable
 from incidents.models import Incident, Statement, StatementStatus
 from incidents.services import statements as services
-from incidents.services.statement_checks import behind_the_facts
+from incidents.services.statement_checks import NotJoinable, behind_the_facts
 from incidents.sheets.statements import code_of
 from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from organization import rules
@@ -25,7 +26,7 @@ _ACTIONS = ["edit_statement", "redraft_section", "issue_statement", "drop_statem
 
 def statements_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """書類: each with its state and what it lacks, and whether the figures stand in all that went out."""
-    rows = list(incident.statements.select_related("file").prefetch_related("sections").order_by("paper_day", "pk"))
+    rows = list(readable(incident, request.user).select_related("file").prefetch_related("sections"))
     issued = [row for row in rows if row.status == StatementStatus.ISSUED]
     drafts = {row.pk for row in rows if row.status == StatementStatus.DRAFT}
     return {
@@ -42,6 +43,7 @@ class DraftStatementView(IncidentFormView):
     service = services.draft_statement
     heading = "書類の作成"
     submit_label = "事実から作る"
+    error_fields = {NotJoinable: "others"}
 
     def get_initial(self) -> dict[str, Any]:
         return {name: self.request.GET.get(name, "") for name in ("kind", "law")}
@@ -52,14 +54,19 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類: the sheet as it prints, what it lacks, and which sections no longer agree with the facts."""
     statement = _find(request, "view_statement", pk, number)
     is_draft = statement.status == StatementStatus.DRAFT
+    incidents = incidents_of(statement)
+    # An issued joint release is public; the other incidents, and what has changed in them since, are not.
+    visible = [one for one in incidents if len(incidents) == 1 or rules.may_on(request.user, "view_incident", one)]
     context = {
-        "incident": statement.incident,
+        "incident": statement.incident if statement.incident in visible else visible[0],
+        "incident_count": len(incidents),
+        "visible_incidents": visible,
         "statement": statement,
         "fragment": sheet_html(code_of(statement), statement),
         "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
         "gaps": issuing.gaps(statement.kind, statement.sections.all()) if is_draft else [],
         "unfilled": issuing.unfilled(statement.sections.all()) if is_draft else [],
-        "behind": behind_the_facts(statement),
+        "behind": behind_the_facts(statement) if visible == incidents else [],
     }
     return render(request, "incidents/statement.html", context)
 
@@ -120,7 +127,7 @@ class DropStatementView(StatementView, ServiceFormView):
 def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
     """書類の比較: two that went out, `?one=` and `?other=`; else the first and the last."""
     incident = find_incident(request, "compare_statements", pk)
-    rows = incident.statements.filter(status=StatementStatus.ISSUED).prefetch_related("sections")
+    rows = readable(incident, request.user).filter(status=StatementStatus.ISSUED).prefetch_related("sections")
     issued = list(rows.order_by("issued_on", "pk"))
     asked = {str(row.pk): row for row in issued}
     one = asked.get(request.GET.get("one", ""), issued[0] if issued else None)
@@ -137,7 +144,8 @@ def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Statement:
     incident = find_incident(request, action, pk)
-    rows = Statement.objects.filter(incident=incident).select_related("file").prefetch_related("sections")
+    rows = readable(incident, request.user).select_related("file").prefetch_related("sections")
     statement = get_object_or_404(rows, pk=number)
-    statement.incident = incident
+    if statement.incident_id == incident.pk:
+        statement.incident = incident
     return statement

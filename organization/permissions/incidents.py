@@ -28,6 +28,7 @@ INCIDENTS: dict[str, Rule] = {
         "事故の報告",
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()},
     ),
+    "occurrence_echo": page("発生日の読み取り", *DEPARTMENT, Role.OFFICE),
     "edit_incident": Rule(
         "事故の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}
     ),

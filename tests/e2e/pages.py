@@ -82,6 +82,7 @@ EXCUSED = {
     "flatten_copy": "answers a POST and leads to the job",
     "copy_page": "a picture",
     "end_sessions": "answers a POST and leads to the settings of signing in",
+    "occurrence_echo": "a fragment beside the date of an incident",
     "date_echo": "a fragment beside a field; the pages with dates are opened with theirs",
     "trail_state": "a fragment of the auditor's first page, which is opened with it",
     "form_buffer": "data for a script; what it makes of them: test_buffers",

@@ -5,9 +5,10 @@ from django.db.models import Count, Sum
 from hypothesis import given
 from hypothesis import strategies as st
 
-from incidents.figures import UNITS, Figure, parse
+from incidents.duties.facts import persons_of
+from incidents.figures import UNITS, Figure, parse, unknown
 from incidents.models import Certainty, Counted, Quantity
-from incidents.models.quantities import MixedUnits, total, totals
+from incidents.models.quantities import MixedUnits, total, totals, totals_told
 from tests.incidents.factories import reported
 
 
@@ -29,6 +30,23 @@ from tests.incidents.factories import reported
         ("予約約12件", [Figure(12, "件", "予約", Certainty.ABOUT)]),
         ("1名分\n\n1件", [Figure(1, "名分"), Figure(1, "件")]),
         ("", []),
+        ("8世帯11名分", [Figure(8, "世帯"), Figure(11, "名分")]),
+        ("37件・911名分", [Figure(37, "件"), Figure(911, "名分")]),
+        ("37件,1,911名", [Figure(37, "件"), Figure(1911, "名分")]),
+        ("郵便物1通（3名分）", [Figure(1, "通", "郵便物"), Figure(3, "名分")]),
+        ("児童3名 保護者2名", [Figure(3, "名分", "児童"), Figure(2, "名分", "保護者")]),
+        ("2部署計約30人", [Figure(2, "部署"), Figure(30, "名分", "", Certainty.ABOUT)]),
+        ("8世帯計11名", [Figure(8, "世帯"), Figure(11, "名分")]),
+        ("USBメモリ1本および3社分", [Figure(1, "本", "USBメモリ"), Figure(3, "社")]),
+        ("申請書・名簿5ファイル", [Figure(5, "ファイル", "申請書・名簿")]),
+        ("1.2万件程度", [Figure(12_000, "件", "", Certainty.ABOUT)]),
+        ("1万2千名", [Figure(12_000, "名分")]),
+        ("件数不明", [unknown()]),
+        ("不明", [unknown()]),
+        ("対象者数は不明", [unknown("名分")]),
+        ("2箱（人数不明）", [Figure(2, "箱"), unknown("名分")]),
+        ("件数・人数不明", [unknown("名分")]),
+        ("差出人不明の郵便3通", [Figure(3, "通", "差出人不明の郵便")]),
     ],
 )
 def test_figures_are_read_as_people_write_them(typed, figures):
@@ -44,6 +62,13 @@ def test_figures_are_read_as_people_write_them(typed, figures):
         ("1000000000名分", "以下"),
         ("約5名分以上", "どちらか"),
         ("-3名分", "読めません"),
+        ("3 5名", "読めません"),
+        ("2～3名", "読めません"),
+        ("10名以下", "読めません"),
+        ("3月分", "読めません"),
+        ("第2庁舎", "読めません"),
+        ("宛先不明", "読めません"),
+        ("3名分（氏名）", "読めません"),
     ],
 )
 def test_what_is_no_figure_with_a_unit_is_refused_in_words(typed, words):
@@ -54,13 +79,20 @@ def test_what_is_no_figure_with_a_unit_is_refused_in_words(typed, words):
 @given(
     st.integers(1, 999_999_999),
     st.sampled_from([unit for unit in UNITS if unit not in ("名", "人", "人分", "世帯分")]),
-    st.sampled_from(Certainty.values),
+    st.sampled_from([Certainty.EXACT, Certainty.ABOUT, Certainty.AT_LEAST]),
     st.sampled_from(["", "発信履歴", "写真", "予約", "契約"]),
     st.booleans(),
 )
 def test_a_figure_reads_back_as_it_is_written(value, unit, certainty, of_what, is_gross):
     row = Quantity(value=value, unit=unit, certainty=certainty, of_what=of_what, is_gross=is_gross)
     assert parse(str(row)) == [Figure(value, unit, of_what, certainty, is_gross)]
+
+
+def test_an_unknown_number_leaves_a_total_and_the_number_of_persons_open():
+    rows = [Quantity(**one._asdict()) for one in parse("3名分、人数不明、名簿件数不明")]
+    assert [str(row) for row in rows] == ["3名分", "人数不明", "名簿件数不明"]
+    assert totals_told(rows) == {"名分": "3以上", "名簿件": "不明"}
+    assert (persons_of(rows).least, persons_of(rows).most, persons_of(rows[1:])) == (3, None, None)
 
 
 def test_figures_of_different_units_are_never_added():

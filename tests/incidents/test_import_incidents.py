@@ -169,8 +169,8 @@ def test_a_wrong_cell_is_told_at_its_place_and_nothing_comes_in(changed, column,
     assert not Incident.objects.exists()
 
 
-def test_two_rows_of_one_number_are_refused(kinds, run):
-    answer, _ = run([FIRST, ("1", *SECOND[1:2], "【3年6月】送付（1件）", *SECOND[3:])])
+def test_the_same_row_twice_is_refused(kinds, run):
+    answer, _ = run([FIRST, ("1", "", *FIRST[2:])])
     assert [(error["row"], error["message"]) for error in answer["errors"]] == [(3, "2行目と同じ事故です。")]
 
 

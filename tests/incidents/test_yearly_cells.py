@@ -5,12 +5,13 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from common.fields import typed_date
-from incidents import headings, told
+from incidents import headings, occurrence, told
+from incidents.department_cells import departments_in
 from incidents.ditto import DITTO, contract, expand, is_ditto
-from incidents.figures import UNITS, Figure, parse
+from incidents.figures import UNITS, Figure, parse, unknown
 from incidents.headings import Headed
 from incidents.models import ActorKind, Certainty
-from incidents.table_book import departments_in, number_of
+from incidents.table_book import number_of
 from incidents.told import Told
 
 CAUSES = st.lists(st.sampled_from(["", "確認不足", "管理不足", "周知不足"]) | st.text(max_size=8), max_size=12)
@@ -18,16 +19,25 @@ WORDS = st.text(st.sampled_from("同報者のメールを一齐送信（）()【
     str.strip
 )
 DAYS = st.sampled_from(
-    ["令和3年5月", "令和元年5月", "平成31年4月", "昭和63年度", "令和4年", "令和3年11月30日", "2021年5月"]
+    [
+        "令和3年5月",
+        "令和元年5月",
+        "平成31年4月",
+        "昭和63年度",
+        "令和4年",
+        "令和3年11月30日",
+        "2021年5月",
+        "令和3年5月～7月",
+    ]
 )
 
 
 def _figures():
     units = [unit for unit in UNITS if parse(f"1{unit}")[0].unit == unit]
     what = st.sampled_from(["", "発信履歴", "予約", "名簿"])
-    return st.builds(
-        Figure, st.integers(1, 999_999), st.sampled_from(units), what, st.sampled_from(Certainty.values), st.booleans()
-    )
+    certainty = st.sampled_from([Certainty.EXACT, Certainty.ABOUT, Certainty.AT_LEAST])
+    known = st.builds(Figure, st.integers(1, 999_999), st.sampled_from(units), what, certainty, st.booleans())
+    return known | st.builds(unknown, st.sampled_from(units), what)
 
 
 @given(CAUSES, st.sets(st.integers(0, 12)))
@@ -54,7 +64,7 @@ def test_each_同上_points_at_words_above_it_or_is_left_open(cells):
 @given(
     st.builds(
         Told,
-        DAYS.map(typed_date),
+        DAYS.map(occurrence.parse),
         WORDS.filter(bool),
         st.sampled_from(ActorKind.values),
         st.sampled_from(["", "区内病院", "再委託"]),
@@ -62,7 +72,7 @@ def test_each_同上_points_at_words_above_it_or_is_left_open(cells):
     )
 )
 def test_what_is_written_is_read_as_the_same_case(case):
-    assume(told._BY.fullmatch(case.summary) is None)  # it would be its actor
+    assume(told._by(case.summary)[2] == case.summary)  # it would be its actor
     assume(case.figures or told._counted(case.summary)[1] == [])  # they would be its figures
     assert told.read(told.written(case)) == case
 
@@ -90,6 +100,12 @@ def test_what_is_written_is_read_as_the_same_case(case):
                 [Figure(1200, "名分", "", Certainty.ABOUT), Figure(28, "件", "発信履歴")],
             ),
         ),
+        (
+            "【3年5月】（受託者：見本社）紛失（郵便物1通（3名分））",
+            Told(typed_date("令和3年5月"), "紛失", "contractor", "見本社", parse("郵便物1通\n3名分")),
+        ),
+        ("【3年5月】(提供先)紛失(2組)", Told(typed_date("令和3年5月"), "紛失", "recipient", "", [Figure(2, "組")])),
+        ("【3年5月】誤送付（令和3年度分）", Told(typed_date("令和3年5月"), "誤送付（令和3年度分）")),
         ("【平成30年4月】他の参加者に漏えい(誤送信)", Told(typed_date("平成30年4月"), "他の参加者に漏えい(誤送信)")),
     ],
 )
@@ -107,6 +123,7 @@ def test_a_printed_cell_is_read_with_its_actor_and_its_figures(cell, case):
         (["紛失 (3)", ""], ["紛失"] * 2, {0: "行は2件です"}),
         (["", "紛失 (1)"], ["", "紛失"], {0: "種別がありません"}),
         ([], [], {}),
+        (["紛失 (2)", "紛失 (2)", "誤送付 (1)"], ["紛失", "紛失", "誤送付"], {}),
     ],
 )
 def test_a_kind_stands_for_the_rows_below_it_and_its_count_is_checked(cells, names, faults):
@@ -128,10 +145,15 @@ def test_a_kind_stands_for_the_rows_below_it_and_its_count_is_checked(cells, nam
         ("区民部 収納課\n福祉部 障害者施策推進課", ["区民部 収納課", "福祉部 障害者施策推進課"]),
         ("学務課 （指導監督） 保育課", ["学務課", "保育課"]),
         ("", []),
+        ("収納課・税務課", ["収納課", "税務課"]),
+        ("収納課および税務課／文化・生涯学習課", ["収納課", "税務課", "文化・生涯学習課"]),
+        ("大泉総合\n福祉事務所\n収納課", ["大泉総合福祉事務所", "収納課"]),
+        ("図書館\n整備課・収納課", ["図書館整備課", "収納課"]),
+        ("総務局 総務課 文書係\n収納課", ["総務局 総務課 文書係", "収納課"]),
     ],
 )
 def test_the_departments_of_a_cell_are_told_apart(cell, names):
-    assert [one.name for one in departments_in(cell)] == names
+    assert [one.name for one in departments_in(cell, {"図書館整備課"}.__contains__)] == names
 
 
 def test_a_number_is_read_in_any_figures():

@@ -1,0 +1,42 @@
+"""複数の事故のプレスリリース: which incidents one release may announce, and who may read it."""
+
+from datetime import date, timedelta
+
+from django.db.models import Q, QuerySet
+
+from history.writing import Actor
+from incidents.models import Incident, IncidentStatus, JointIncident, Publication, Statement, StatementStatus
+from organization import rules
+
+MOST = 20  # incidents of one release
+_RECENT = timedelta(days=366)
+
+
+def candidates(incident: Incident, today: date) -> QuerySet[Incident]:
+    """Those under way, and those reported within a year that are closed but not published; none that is withheld."""
+    closed = Q(status=IncidentStatus.CLOSED, published_on__start="", filed_on__gte=today - _RECENT)
+    rows = Incident.objects.filter(Q(status=IncidentStatus.OPEN) | closed).exclude(publication=Publication.WITHHELD)
+    return rows.exclude(pk=incident.pk).order_by("occurred_on__start", "pk")
+
+
+def incidents_of(statement: Statement) -> list[Incident]:
+    """All that a statement is about, its own first."""
+    return [statement.incident, *(row.incident for row in statement.joint.select_related("incident"))]
+
+
+def statements_about(incident: Incident) -> QuerySet[Statement]:
+    """Its own statements, and the releases of other incidents that announce it too."""
+    joint = JointIncident.objects.filter(incident=incident).values("statement")
+    return Statement.objects.filter(Q(incident=incident) | Q(pk__in=joint))
+
+
+def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
+    """The rows of joint releases with an incident that `actor` may not see."""
+    visible = rules.permitted(Incident.objects.all(), actor, "view_statement").values("pk")
+    return JointIncident.objects.exclude(incident__in=visible, statement__incident__in=visible)
+
+
+def readable(incident: Incident, actor: Actor) -> QuerySet[Statement]:
+    """`statements_about`, but a joint release that has not gone out only for those who see all its incidents."""
+    hidden = hidden_from(actor).exclude(statement__status=StatementStatus.ISSUED)
+    return statements_about(incident).exclude(pk__in=hidden.values("statement"))

@@ -1,0 +1,73 @@
+"""One press release for several incidents."""
+
+import uuid
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from history.writing import SYSTEM
+from incidents.models import Publication, Statement, StatementKind
+from incidents.services import statements as services
+from incidents.services.publishing import PressReleaseIsOut, decide_publication
+from incidents.services.reporting import cancel_incident
+from incidents.services.statement_checks import NotJoinable, behind_the_facts
+from organization.models import Role
+from tests.incidents.factories import edited, known
+from tests.incidents.pages import signed_in
+from tests.printing.papers import fold, text_of
+from tests.seeds import seed_layouts
+
+pytestmark = pytest.mark.django_db
+TODAY = timezone.localdate()
+
+
+@pytest.fixture
+def cases():
+    seed_layouts(SYSTEM)
+    return known(title="通知の誤送付", summary="通知を別人に送付した。"), known(
+        title="名簿の紛失", summary="名簿を紛失した。"
+    )
+
+
+def issued(statement):
+    words = {"contact": services.Words("問合せ", "電話 00-0000-0000")}
+    given = {name: getattr(statement, name) for name in ("title", "issuer", "paper_day", "lock")}
+    statement = services.edit_statement(statement, words=words, actor=SYSTEM, **given)
+    return services.issue_statement(statement, issued_on=TODAY, lock=statement.lock, on=TODAY, actor=SYSTEM)
+
+
+def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_it_is_out(cases):
+    first, second = cases
+    office, clerk = signed_in(Role.OFFICE), signed_in(Role.CLERK, second.department)
+    typed = {"kind": StatementKind.NOTICE, "paper_day": "R6.5.20", "others": [second.pk], "token": uuid.uuid4()}
+    url = reverse("draft_statement", args=[first.pk])
+    assert "プレスリリースだけ" in office.post(url, typed).content.decode()
+    assert office.post(url, typed | {"kind": StatementKind.PRESS_RELEASE}).status_code == 303
+    release = Statement.objects.get()
+    assert release.title == "個人情報に係る事故（2件）について"
+    page = reverse("view_statement", args=[second.pk, release.pk])
+    assert clerk.get(page).status_code == 404
+    assert signed_in(Role.CLERK, first.department).get(release.get_absolute_url()).status_code == 404
+
+    release = issued(release)
+    assert page in clerk.get(second.get_absolute_url()).content.decode()
+    pdf = b"".join(clerk.get(reverse("download_file", args=[release.file_id])))
+    assert fold("事案１　通知の誤送付 通知を別人に送付した。事案２　名簿の紛失 名簿を紛失した。") in fold(text_of(pdf))
+    edited(first, summary="後で分かったこと")
+    assert "後で分かったこと" in office.get(page).content.decode()
+    assert "後で分かったこと" not in clerk.get(page).content.decode()
+    given = {"publication_ground": "理由", "public_summary": "", "names_checked": True, "reason": ""}
+    with pytest.raises(PressReleaseIsOut):
+        decide_publication(second, publication=Publication.WITHHELD, lock=second.lock, on=TODAY, actor=SYSTEM, **given)
+
+
+def test_a_draft_follows_the_facts_of_every_incident(cases):
+    first, second = cases
+    given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": TODAY, "token": uuid.uuid4()}
+    release = services.draft_statement(first, others=[second], actor=SYSTEM, **given)
+    edited(second, summary="名簿は見つかった。")
+    assert [section.key for section in behind_the_facts(release)] == ["overview"]
+    cancel_incident(second, reason="事故ではなかった", actor=SYSTEM)
+    with pytest.raises(NotJoinable, match="「名簿の紛失」は「取消」"):
+        issued(release)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -10,12 +11,16 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from common.tables.shapes import Table
-from exchange import importing, registers
+from common.tables.sheets import Book
+from exchange import importing, registers, remembering
 from exchange.drafts import Draft, Outcome
-from exchange.errors import NotConfirmed, NotImported, RegisterChanged
-from exchange.models import ImportRow, ImportRun, RunState
-from exchange.resources import Step, no_step
+from exchange.errors import ColumnsMissing, NotConfirmed, NotImported, RegisterChanged
+from exchange.models import ImportReading, ImportRow, ImportRun, RunState
+from exchange.reading import report
+from exchange.reading.options import Options
+from exchange.reading.understanding import Understood
+from exchange.resources import RegisterResource, Step, no_step
+from exchange.versioned import ID
 from files.services import content_of
 from history.errors import DomainError
 from history.writing import Actor
@@ -34,17 +39,26 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
 
     Raises NotConfirmed for a run that is in already, being written or called off.
     """
-    register = registers.get(run.register)
+    register, options = registers.get(run.register), Options(**run.options)
+    reading: dict[str, Any] = {}
     try:
-        table = importing.read(run.file_name, content_of(run.file))
-        _, checked = importing.check(register, table, today=today, step=step)
+        books = _books(run)
+        reading["signature"], options = remembering.recall(register, books, options)
+        found = importing.interpret(register, books, options)
+        reading |= report.as_json(found)
+        resource, checked = importing.check(register, found, options=options, today=today, step=step)
     except DomainError as refusal:
-        return _refuse(run, str(refusal), actor)
+        missing = refusal.labels if isinstance(refusal, ColumnsMissing) else []
+        return _refuse(run, str(refusal), actor, options, reading | {"missing": missing})
+    reading |= {"unknown": list(report.unknown_values(checked.drafts)), "choices": report.choices_of(checked.drafts)}
+    reading["doubts_ids"] = any(fault.column == ID for draft in checked.drafts for fault in draft.faults)
     with transaction.atomic():
         run = _open(run)
-        _keep_rows(run, checked.drafts)
-        run.encoding, run.notes, run.checked_on = table.encoding, table.warnings, today
-        run.unknown_columns, run.absent_columns = checked.unknown, checked.absent
+        _keep_rows(run, resource, checked.drafts)
+        _keep_reading(run, options, reading)
+        run.encoding, run.checked_on = found.encoding, today
+        run.notes = [note.message for note in report.notes(found, options)]
+        run.unknown_columns, run.absent_columns = found.left_aside, checked.absent
         for outcome in Outcome:
             setattr(run, outcome.value, checked.count(outcome))
         run.digest, run.message = importing.digest(checked), ""
@@ -58,23 +72,32 @@ def apply_run(run: ImportRun, *, actor: Actor, step: Step = no_step) -> ImportRu
     Raises NotConfirmed when the run was called off, RegisterChanged when the register is another by now.
     """
     with _released_on_failure(run, actor):
-        table = importing.read(run.file_name, content_of(run.file))  # before the transaction: on SQLite all others wait
+        # Before the transaction: on SQLite all others wait.
+        table = importing.interpret(registers.get(run.register), _books(run), Options(**run.options))
         with transaction.atomic():
             run = locked(run)
             if run.status != RunState.APPLYING or run.checked_on is None:
                 raise NotConfirmed
             _write(run, table, run.checked_on, actor, step)
+            for reading in ImportReading.objects.filter(run=run):
+                key = reading.report["signature"]
+                remembering.remember(run.register, key, Options(**run.options), actor=actor, reason=run.file_name)
             run.status, run.applied_at = RunState.APPLIED, timezone.now()
             return run.save_as(actor, action=ACTION, reason=run.file_name)
 
 
-def _write(run: ImportRun, table: Table, today: date, actor: Actor, step: Step) -> None:
+def _books(run: ImportRun) -> list[Book]:
+    return importing.read_all([(stored.name, content_of(stored)) for stored in run.files])
+
+
+def _write(run: ImportRun, table: Understood, today: date, actor: Actor, step: Step) -> None:
     """A row that was looked at again is half done, and done when it is written: the figures never pass the rows."""
-    rows = len(table.rows)
+    rows = run.rows
     resource, checked = importing.check(
         registers.get(run.register),
         table,
         today=today,
+        options=Options(**run.options),
         locking=True,
         step=lambda done, total: step(done // 2, total),
     )
@@ -95,10 +118,22 @@ def locked(run: ImportRun) -> ImportRun:
     return ImportRun.objects.select_for_update(of=("self",)).select_related("owner", "job", "file").get(pk=run.pk)
 
 
+def next_page(run: ImportRun) -> str:
+    """The route of the first step that has a question after a check."""
+    reading = report_of(run)
+    asks = reading.get("missing") or any(column["suggestion"] for column in reading.get("columns", ()))
+    return "import_columns" if asks and run.can_be_checked else "view_import"
+
+
+def report_of(run: ImportRun) -> dict[str, Any]:
+    """What the reader made of its files; empty before a check, and where they could not be opened."""
+    return ImportReading.objects.filter(run=run).values_list("report", flat=True).first() or {}
+
+
 def work_check(job: Job, progress: Progress, *, run: int) -> None:
     """背景での確認."""
     found = check_run(ImportRun.objects.get(pk=run), actor=job.owner, today=timezone.localdate(), step=progress.step)
-    job.message, job.result_url = found.summary, reverse("view_import", args=[run])
+    job.message, job.result_url = found.summary, reverse(next_page(found), args=[run])
 
 
 def work_apply(job: Job, progress: Progress, *, run: int) -> None:
@@ -141,9 +176,11 @@ def _is_taken(error: Exception) -> bool:
     return isinstance(error, IntegrityError) and bool(codes & UNIQUE)
 
 
-def _refuse(run: ImportRun, message: str, actor: Actor) -> ImportRun:
+def _refuse(run: ImportRun, message: str, actor: Actor, options: Options, reading: dict[str, Any]) -> ImportRun:
     with transaction.atomic():
         run = _open(run)
+        _keep_reading(run, options, reading)
+        run.notes = []
         run.found.all().delete()
         run.status, run.message, run.digest = RunState.REFUSED, message, ""
         run.new = run.changed = run.same = run.wrong = 0
@@ -157,15 +194,26 @@ def _open(run: ImportRun) -> ImportRun:
     return run
 
 
-def _keep_rows(run: ImportRun, drafts: Sequence[Draft]) -> None:
+def _keep_reading(run: ImportRun, options: Options, reading: dict[str, Any]) -> None:
+    """The options are complete from now on: the import must read as the preview did, whatever is remembered later."""
+    run.options = replace(options, is_complete=True).as_json()
+    kept, _ = ImportReading.objects.get_or_create(run=run)
+    kept.report = reading | {"choices": kept.report.get("choices", {}) | reading.get("choices", {})}
+    kept.save()
+
+
+def _keep_rows(run: ImportRun, resource: RegisterResource, drafts: Sequence[Draft]) -> None:
     run.found.all().delete()
-    ImportRow.objects.bulk_create([_row(run, draft) for draft in drafts], batch_size=ROWS_A_STATEMENT)
+    for start in range(0, len(drafts), ROWS_A_STATEMENT):
+        ImportRow.objects.bulk_create([_row(run, resource, one) for one in drafts[start : start + ROWS_A_STATEMENT]])
 
 
-def _row(run: ImportRun, draft: Draft) -> Any:
+def _row(run: ImportRun, resource: RegisterResource, draft: Draft) -> Any:
     return ImportRow(
         run=run,
-        line=draft.line,
+        line=int(draft.line),
+        place="" if str(draft.line) == str(int(draft.line)) else str(draft.line),
+        values=[[label, text] for label, text in resource.values_of(draft).items() if text],
         outcome=draft.outcome,
         title=draft.title,
         kind=draft.words,

@@ -13,7 +13,7 @@ class ExchangeConfig(AppConfig):
         from exchange.department_table import DepartmentResource
         from exchange.user_table import UserResource
         from files import purposes
-        from files.kinds import TABLES
+        from files.kinds import IMPORTS
         from notices import jobs
 
         # Both are the administrator's own: whoever edits them page by page may bring them in as a table.
@@ -25,4 +25,4 @@ class ExchangeConfig(AppConfig):
         jobs.register(services.APPLY, applying.work_apply, name="取込み")
         slow_requests.register_job()
         # Kept for good: the history of every row that came in names the file.
-        purposes.register(purposes.Purpose(services.PURPOSE, "台帳の取込み", TABLES, MAX_BYTES, services.may_read))
+        purposes.register(purposes.Purpose(services.PURPOSE, "台帳の取込み", IMPORTS, MAX_BYTES, services.may_read))

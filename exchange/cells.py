@@ -5,6 +5,7 @@ ValueError (or ValidationError) whose text is Japanese and fit to stand beside t
 """
 
 import re
+import unicodedata
 from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
@@ -14,19 +15,23 @@ from import_export.widgets import Widget
 
 from common.fields import MAX_TYPED, typed_date
 from common.tables.characters import same_text
-from common.text import search_key
+from common.text import name_key, search_key
 from common.wareki import DateTextError, PartialDate, Precision, readings_without_era
 
 SEPARATOR = "｜"  # between the parts of a line; 「\」 before one that belongs to the text
 _SEPARATORS = re.compile(r"[、,，;；\n]")
+_BETWEEN_CHOICES = re.compile(r"[、,，;；\n](?![^（()）]{0,80}[)）])")  # not within a label's brackets
 
 
 class UnknownValueError(ValueError):
-    """A cell names what the register does not know; the user may match it with one of `choices` for all its rows."""
+    """A cell names what the register does not know; the user may match it with one of `choices` for all its rows.
 
-    def __init__(self, message: str, choices: Iterable[str] = ()) -> None:
+    `value` is the unknown one, where the cell lists several.
+    """
+
+    def __init__(self, message: str, choices: Iterable[str] = (), value: str = "") -> None:
         super().__init__(message)
-        self.choices = list(choices)
+        self.choices, self.value = choices if isinstance(choices, list) else list(choices), value
 
 
 def plain(value: Any) -> str:
@@ -39,6 +44,10 @@ class Text(Widget):
     """文字列. `encoding` is that of the file that is read: what it cannot hold is no change (〓 for 𠮷)."""
 
     encoding = ""
+    label = ""  # of its column
+    today = date.max
+    reads_ditto = False  # the register resolves 同上 itself
+    reads_blanks = False  # it takes an empty cell for the one above, so merged cells and 同上 reach it empty
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The text without blanks around it."""
@@ -51,6 +60,23 @@ class Text(Widget):
     def same(self, old: Any, new: Any) -> bool:
         """Whether the register already says what the cell says; line breaks and blanks around it make no change."""
         return same_text(plain(old), new, self.encoding)
+
+
+class Name(Text):
+    """名称: one line; another width, other spaces or line breaks make no other name."""
+
+    def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
+        """Without the line breaks that fit it into a narrow column."""
+        return "".join(line.strip() for line in plain(value).split("\n"))
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether it is the same name."""
+        return spelling_key(old) == spelling_key(new) or super().same(old, new)
+
+
+def spelling_key(name: Any) -> str:
+    """A name without regard to width, spaces and line breaks; 髙 and 高 stay apart."""
+    return "".join(unicodedata.normalize("NFKC", plain(name)).split())
 
 
 class Day(Text):
@@ -108,8 +134,44 @@ class PartialDay(Text):
 class Answer(Text):
     """二つの答え: true, false or (where it may be) nothing, in the register's own words."""
 
-    YES = ("あり", "有", "はい", "含む", "ふくむ", "該当", "○", "〇", "1", "true")
-    NO = ("なし", "無", "いいえ", "含まない", "ふくまない", "非該当", "×", "0", "false")
+    YES = (
+        "あり",
+        "有",
+        "はい",
+        "含む",
+        "ふくむ",
+        "該当",
+        "○",
+        "〇",
+        "1",
+        "true",
+        "有り",
+        "含まれる",
+        "該当する",
+        "該当あり",
+        "◯",
+        "●",
+        "レ",
+        "yes",
+    )
+    NO = (
+        "なし",
+        "無",
+        "いいえ",
+        "含まない",
+        "ふくまない",
+        "非該当",
+        "×",
+        "0",
+        "false",
+        "無し",
+        "含まれない",
+        "該当しない",
+        "該当なし",
+        "該当無し",
+        "✕",
+        "no",
+    )
 
     def __init__(self, yes: str, no: str, *, empty: bool | None = None) -> None:
         super().__init__()
@@ -126,7 +188,7 @@ class Answer(Text):
         found = self.known.get(search_key(text))
         if found is None:
             words = "、".join(f"「{word}」" for word in self.words.values() if word)
-            raise ValueError(f"{words}または空欄にしてください。")
+            raise UnknownValueError(f"{words}または空欄にしてください。", filter(None, self.words.values()))
         return found
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
@@ -144,8 +206,8 @@ class Choice(Text):
     def __init__(self, labels: Mapping[Any, str], also: Mapping[str, Any] | None = None) -> None:
         super().__init__()
         self.labels = {code: str(label) for code, label in labels.items()}
-        self.codes = {search_key(label): code for code, label in self.labels.items()}
-        self.codes |= {search_key(word): code for word, code in (also or {}).items()}
+        self.codes = {name_key(label): code for code, label in self.labels.items()}
+        self.codes |= {name_key(word): code for word, code in (also or {}).items()}
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The code; empty for an empty cell."""
@@ -155,10 +217,11 @@ class Choice(Text):
     def code_of(self, text: str) -> Any:
         """The code of a word. ValueError names the words that there are."""
         try:
-            return self.codes[search_key(text)]
+            return self.codes[name_key(text)]
         except KeyError:
             words = "、".join(f"「{label}」" for label in self.labels.values())
-            raise ValueError(f"「{text[:40]}」はありません。つぎから選んでください：{words}") from None
+            message = f"「{text[:40]}」はありません。つぎから選んでください：{words}"
+            raise UnknownValueError(message, self.labels.values(), text) from None
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """The word of a code; a code that no list knows any more stands as it is."""
@@ -175,7 +238,7 @@ class Choices(Choice):
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> list[Any]:
         """The codes in the order of the form, each once."""
         text = plain(value)
-        parts = text.split("\n") if self.joint == "\n" else _SEPARATORS.split(text)
+        parts = text.split("\n") if self.joint == "\n" else _BETWEEN_CHOICES.split(text)
         found = {self.code_of(part.strip()) for part in parts if part.strip()}
         return self._in_order(found)
 

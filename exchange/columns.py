@@ -8,8 +8,8 @@ from import_export.fields import Field
 
 from common.limits import MAX_TEXT
 from common.text import control_fault
-from exchange.cells import PartialDay, Text
-from exchange.drafts import Draft
+from exchange.cells import PartialDay, Text, UnknownValueError, plain
+from exchange.drafts import Draft, Unknown
 
 
 class Column(Field):
@@ -39,6 +39,7 @@ class Column(Field):
         super().__init__(attribute=attribute, column_name=label, widget=widget or Text(), readonly=ignored)
         if isinstance(self.widget, PartialDay):
             self.widget.attribute = attribute
+        self.widget.label = label
         self.required, self.note, self.also, self.exported = required, note, also, exported
 
     @property
@@ -48,17 +49,33 @@ class Column(Field):
 
     def save(self, instance: Draft, row: Mapping[str, Any], is_m2m: bool = False, **kwargs: Any) -> None:
         """Read the cell of `row` into the draft's values. ValueError says what is wrong with it."""
-        if self.readonly:
+        if self.readonly or row[self.label] is None or self._keeps_standing(instance):
             return
+        if instance.record and (fault := instance.record.faults.get(self.label)):
+            raise ValueError(fault)
         if fault := control_fault(str(row[self.label] or "")):
             raise ValueError(fault)
         try:
             instance.values[self.attribute] = self.widget.clean(row[self.label], row, draft=instance)
+        except UnknownValueError as error:
+            unknown = Unknown(self.label, error.value or plain(row[self.label]), error.choices)
+            instance.unknown = [*instance.unknown, unknown]
+            raise
         except ValidationError as error:
             raise ValueError(" ".join(error.messages)) from error
         text = instance.values[self.attribute]
         if isinstance(text, str) and len(text) > MAX_TEXT and not self.same(instance.state.get(self.attribute), text):
             raise ValueError(f"{MAX_TEXT:,}文字以内にしてください（いま{len(text):,}文字です）。")
+
+    def _keeps_standing(self, draft: Draft) -> bool:
+        """Against a value given for all rows; and a stored 「同上」 or 「－」 that comes back is no change."""
+        standing = draft.state.get(self.attribute)
+        if draft.record is None or standing in (None, "", (), []):
+            return False
+        if isinstance(standing, str) and plain(standing) == plain(draft.record.typed.get(self.label)):
+            draft.remarks = [remark for remark in draft.remarks if remark.column != self.label]
+            return True
+        return self.label in draft.record.given
 
     def get_value(self, instance: Mapping[str, Any]) -> Any:
         """The value in a row's state."""

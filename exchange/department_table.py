@@ -1,6 +1,6 @@
 """組織の表: the departments as a table. New ones come in; what carries work is renamed by 組織改正 only."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
@@ -10,13 +10,15 @@ from django.utils.functional import cached_property
 from tablib import Dataset
 
 from common.tables.characters import same_text
-from exchange.cells import Answer, Choice, Day, Text, plain
+from exchange import department_chart as chart
+from exchange.cells import Answer, Choice, Day, Name, Text, plain
 from exchange.columns import Column, model_column
 from exchange.department_tree import Coming, DepartmentTree, Unit
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Draft
 from exchange.lives import ACTION, Faults
-from exchange.resources import RegisterResource, Step, no_step
+from exchange.reading.shapes import Record
+from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
@@ -56,6 +58,11 @@ class ParentName(Text):
         return old == new
 
 
+def _level(attribute: str, label: str, *also: str) -> Column:
+    note = "組織図の形の表で、段階・上位の組織・名称の代わりに使います。"
+    return Column(attribute, label, note=note, also=also, exported=False)
+
+
 class DepartmentResource(RegisterResource):
     """組織の表: one row is one department."""
 
@@ -64,15 +71,23 @@ class DepartmentResource(RegisterResource):
         Department, "kind", Choice(dict(DepartmentKind.choices)), required=True, note="実施機関、部、または課"
     )
     parent = model_column(
-        Department, "parent", ParentName(), note="実施機関のほかは必要です。同じファイルの組織でも構いません。"
+        Department,
+        "parent",
+        ParentName(),
+        also=("上位組織", "親組織"),
+        note="実施機関のほかは必要です。同じファイルの組織でも構いません。",
     )
-    name = model_column(Department, "name", required=True)
+    name = model_column(Department, "name", Name(), required=True, also=("組織名", "組織の名称"))
     head_title = model_column(Department, "head_title")
     valid_from = model_column(Department, "valid_from", Day())
     valid_to = model_column(Department, "valid_to", Day())
     is_assembly = model_column(Department, "is_assembly", Answer("該当", "", empty=False), note="該当、または空欄")
     is_medical = model_column(Department, "is_medical", Answer("該当", "", empty=False), note="該当、または空欄")
     source_note = model_column(Department, "source_note")
+    organ = _level("organ", chart.ORGAN, "実施機関名", "執行機関")
+    bureau = _level("bureau", chart.BUREAU, "局名", "局・本部")
+    division = _level("division", chart.DIVISION, "部名", "部局", "部局名", "部・室", "部等")
+    section = _level("section", chart.SECTION, "課名", "課・室", "課等", "課・所", "所属", "所属名")
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
@@ -102,6 +117,19 @@ class DepartmentResource(RegisterResource):
 
     def _state(self, row: Department) -> dict[str, Any]:
         return {"id": row.pk, **{name: getattr(row, name) for name in FIELDS}}
+
+    def missing(self, headers: Iterable[str]) -> list[str]:
+        """A chart needs none of the table's own columns."""
+        labels = set(headers)
+        return [] if _is_chart(labels) else super().missing(labels)
+
+    def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
+        """A chart becomes a row for each unit."""
+        if not _is_chart(set(labels)):
+            return records, labels
+        own = (chart.KIND, chart.PARENT, chart.NAME)
+        others = [label for label in labels if label not in (*chart.LEVELS, *own)]
+        return list(chart.Chart(self.book, self.today).rows(records)), [*own, *others]
 
     def open_book(self, dataset: Dataset) -> None:
         """Where every row's department stands: others may stand under it."""
@@ -168,7 +196,9 @@ class DepartmentResource(RegisterResource):
         """What the row stands for; a wrong 管理番号, and two rows for one department."""
         found = self._standing_of(row)
         if found is None and id_text(row):
-            return {"id": ["この管理番号の組織はありません。新しい組織は、管理番号を空欄にしてください。"]}
+            return {
+                "id": [f"この管理番号の組織はありません。新しい組織は、管理番号を空欄にしてください。{OWN_NUMBERS}"]
+            }
         if found is not None:
             draft.standing, draft.state = found, self._state(found)
         key = found.pk if found else (key_of(plain(row.get("名称"))), key_of(plain(row.get("上位の組織"))))
@@ -261,6 +291,10 @@ class DepartmentResource(RegisterResource):
         if (line := self._parent_line(draft)) is not None:
             unit.parent = made[line]
         return unit
+
+
+def _is_chart(labels: set[str]) -> bool:
+    return chart.NAME not in labels and not labels.isdisjoint(chart.LEVELS)
 
 
 def _overlap(one: Department, other: Department) -> bool:

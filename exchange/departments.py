@@ -1,6 +1,7 @@
 """組織の名称: the departments by the names that files give them, old names and near misses included."""
 
 import difflib
+import re
 from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date, timedelta
@@ -12,10 +13,29 @@ from django.utils.functional import cached_property
 from common.tables.characters import same_text
 from common.text import name_key as key_of
 from common.wareki import format_date
-from exchange.cells import Text, day_of, plain
+from exchange.cells import Text, UnknownValueError, day_of, plain
+from exchange.drafts import Remark
 from organization.models import Department, DepartmentKind, Succession
 
 __all__ = ["DepartmentBook", "DepartmentName", "key_of"]
+
+HEADINGS = (
+    "担当課",
+    "主管課",
+    "所管",
+    "所管部署",
+    "担当部署",
+    "所属",
+    "所属名",
+    "課",
+    "課名",
+    "所管課名",
+    "担当課名",
+    "部課名",
+)
+_JOINTS = "・/>-"
+_BELOW = re.compile(r"[・/(]?[^課、,]*(?:係|担当|グループ|班|チーム|室)\)?")
+_MUNICIPALITY = re.compile("(?:[^部局課]{1,8}[都道府県市区町村])?(?:役所|役場|庁)?(?:部局|事務局)?")
 
 
 class DepartmentBook:
@@ -32,6 +52,8 @@ class DepartmentBook:
                 self.by_key[key].append(row)
         self.labels = self._labels()
         self._near: dict[str, list[str]] = {}
+        self._names: dict[tuple[date, tuple[str, ...]], list[str]] = {}
+        self._within: dict[tuple[str, date], Department | None] = {}
 
     @cached_property
     def successors(self) -> dict[int, list[tuple[date, int]]]:
@@ -57,8 +79,34 @@ class DepartmentBook:
             return there[0]
         if there:
             words = "、".join(f"「{self.path(row)}」" for row in there)
-            raise ValueError(f"「{text}」という組織は{len(there)}つあります。つぎのように書いてください：{words}")
-        raise ValueError(self._gone(named, day) if named else self._unknown(text, day, kinds))
+            message = f"「{text}」という組織は{len(there)}つあります。つぎのように書いてください：{words}"
+            raise UnknownValueError(message, self.names_on(day, kinds), text)
+        message = self._gone(named, day) if named else self._unknown(text, day, kinds)
+        raise UnknownValueError(message, self.names_on(day, kinds), text)
+
+    def names_on(self, day: date, kinds: Iterable[str] = (DepartmentKind.SECTION,)) -> list[str]:
+        """The labels of the departments that exist on `day`."""
+        key = (day, tuple(kinds))
+        if key not in self._names:
+            self._names[key] = [
+                self.label(row) for row in self.rows.values() if row.kind in key[1] and row.exists_on(day)
+            ]
+        return self._names[key]
+
+    def within(self, text: str, day: date) -> Department | None:
+        """The one 課 that `text` names together with a 係 behind it or the units above before it; None otherwise.
+
+        What stands before it must not be another 部: 「教育部 総務課」 is not the 総務課 of 総務部.
+        """
+        key = key_of(text)
+        if key in self.by_key:
+            return None
+        if (key, day) not in self._within:
+            sections = [row for row in self.rows.values() if row.kind == DepartmentKind.SECTION and row.exists_on(day)]
+            found = [row for row in sections if _is_named_within(row, key)]
+            longest = [row for row in found if len(row.name) == max(len(one.name) for one in found)]
+            self._within[key, day] = longest[0] if len(longest) == 1 else None
+        return self._within[key, day]
 
     def bearers(self, text: str, day: date, kinds: Iterable[str] = (DepartmentKind.SECTION,)) -> list[Department]:
         """Every department that bears the name on `day`."""
@@ -117,6 +165,18 @@ class DepartmentBook:
         return {row.pk: row.full_name if bearers[row.full_name] == 1 else self.path(row) for row in self.rows.values()}
 
 
+def _is_named_within(section: Department, key: str) -> bool:
+    before, name, behind = key.rpartition(key_of(section.name))
+    if not name or (behind and not _BELOW.fullmatch(behind)):
+        return False
+    above = [key_of(unit.name) for unit in section.lineage[1:]]
+    if len(above) > 1 and before.strip(_JOINTS).endswith(above[0]):
+        return True
+    for unit in above:
+        before = before.replace(unit, "")
+    return bool(_MUNICIPALITY.fullmatch(before.strip(_JOINTS)))
+
+
 class DepartmentName(Text):
     """所管課の名称: the cell of a department; `book` and `today` are set before the rows are read."""
 
@@ -141,7 +201,12 @@ class DepartmentName(Text):
         standing = draft.state.get("department") if draft else None
         if standing is not None and self.is_named(standing, text):
             return standing
-        return self.book.find(text, self._last_day(row or {})) if text else None
+        day = self._last_day(row or {})
+        if not text or (found := self.book.within(text, day)) is None:
+            return self.book.find(text, day) if text else None
+        if draft is not None:
+            draft.remarks.append(Remark(self.label, f"「{text[:60]}」は「{self.book.label(found)}」と読みました。"))
+        return found
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """Its shortest name that means no other."""

@@ -1,6 +1,6 @@
 """行の下書き: what a row of a file means for the register, before anything is written."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -43,6 +43,15 @@ class Remark:
     facts: Mapping[str, Any] = field(default_factory=dict)
 
 
+@dataclass(frozen=True)
+class Unknown:
+    """A value that the register does not know, and what it may mean."""
+
+    column: str
+    value: str
+    choices: Sequence[str]
+
+
 @dataclass
 class Draft:
     """行の下書き.
@@ -61,6 +70,8 @@ class Draft:
     changes: list[Change] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)
     remarks: list[Remark] = field(default_factory=list)
+    unknown: Sequence[Unknown] = ()
+    record: Any = None  # the row as the reader made it (exchange.reading.shapes.Record)
     title: str = ""
     kind: str = ""
     life: Any = None  # of a versioned register: what is to be written (exchange.lives)

@@ -1,6 +1,6 @@
 """What an import refuses, each with its Japanese message."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from django.utils import timezone
@@ -10,19 +10,24 @@ from history.errors import DomainError
 
 
 class ColumnsMissing(DomainError):
-    """列の不足: the register cannot be told without them; `of_book` where an Excel book has none of them."""
+    """列の不足: the register cannot be told without `labels`; `found` are the file's headings."""
 
-    def __init__(self, labels: Iterable[str], *, of_book: bool = False) -> None:
-        words = "、".join(f"「{label}」" for label in labels)
-        advice = "Excelブックは最初のシートだけを読み、その1行目を見出しとします。" if of_book else ""
-        super().__init__(f"必要な列がありません：{words}。{advice}1行目の見出しを確かめてください。")
+    def __init__(self, labels: Iterable[str], *, found: Sequence[str] = ()) -> None:
+        self.labels = list(labels)
+        words = "、".join(f"「{label}」" for label in self.labels)
+        seen = "、".join(f"「{heading[:30]}」" for heading in found[:12]) + ("ほか" if len(found) > 12 else "")
+        super().__init__(
+            f"必要な列がありません：{words}。ファイルの見出しは{seen or '見つかりません'}{'です' if seen else ''}。"
+            "どの列のことかを指定するか、全行に設定する値を入力してください。"
+        )
 
 
 class NothingToImport(DomainError):
-    """行なし: a header alone."""
+    """行なし: a header alone, or only rows that are left out."""
 
-    def __init__(self) -> None:
-        super().__init__("見出しの下に行がありません。")
+    def __init__(self, *, left_out: int = 0) -> None:
+        more = f"表題、取消線、非表示、記入例などの{left_out:,}件は、取り込まない行としました。" if left_out else ""
+        super().__init__(f"見出しの下に行がありません。{more}")
 
 
 class Unreadable(DomainError):
@@ -53,6 +58,13 @@ class NotConfirmed(DomainError):
 
     def __init__(self) -> None:
         super().__init__("この取込みは、取りやめたか、すでに終わっています。")
+
+
+class BeingChecked(DomainError):
+    """The matching cannot change under a check that is running."""
+
+    def __init__(self) -> None:
+        super().__init__("ファイルを確認しています。終わってから、もう一度保存してください。")
 
 
 class NotImported(DomainError):

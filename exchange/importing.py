@@ -1,43 +1,71 @@
-"""取込みの確認: from a file to what it would do to a register. Nothing is written here, and nothing is kept."""
+"""取込みの確認: from files to what they would do to a register. Nothing is written here, and nothing is kept."""
 
 import hashlib
 import json
+from collections.abc import Sequence
 from datetime import date
 
-from tablib import Dataset
-
-from common.tables.reading import read_table
-from common.tables.shapes import Table, TableError
-from common.text import without_marks
+from common.tables import limits
+from common.tables.reading import read_book
+from common.tables.shapes import TableError
+from common.tables.sheets import Book
 from exchange.drafts import Draft
 from exchange.errors import ColumnsMissing, NothingToImport, Unreadable
+from exchange.reading.options import Options
+from exchange.reading.understanding import Understood, understand
 from exchange.registers import Register
 from exchange.resources import Checked, RegisterResource, Step, no_step
 
 
-def read(name: str, content: bytes) -> Table:
-    """The table of a file. Raises Unreadable with the words of common.tables."""
+def read(name: str, content: bytes) -> Book:
+    """`read_all` for one file."""
+    return read_all([(name, content)])[0]
+
+
+def read_all(files: Sequence[tuple[str, bytes]]) -> list[Book]:
+    """The sheets of each (name, content). Raises Unreadable with the words of common.tables."""
+    books, named = [], ""
     try:
-        return read_table(name, content)
+        limits.check_files([len(content) for _, content in files])
+        for name, content in files:
+            named = f"{name}：" if len(files) > 1 else ""
+            books.append(read_book(name, content))
+    except TableError as refusal:
+        raise Unreadable(f"{named}{refusal}") from refusal
+    return books
+
+
+def interpret(register: Register, books: Sequence[Book], options: Options) -> Understood:
+    """The entries of the files under the register's headings. Raises Unreadable."""
+    if not any(sheet.rows for book in books for sheet in book.sheets):
+        raise Unreadable("表に何も書かれていません。")
+    try:
+        return understand(books, register.resource().columns, options)
     except TableError as refusal:
         raise Unreadable(str(refusal)) from refusal
 
 
 def check(
-    register: Register, table: Table, *, today: date, locking: bool = False, step: Step = no_step
+    register: Register,
+    table: Book | Understood,
+    *,
+    today: date,
+    options: Options | None = None,
+    locking: bool = False,
+    step: Step = no_step,
 ) -> tuple[RegisterResource, Checked]:
     """確認: the drafts of every row, and the resource that can write them. Raises ColumnsMissing, NothingToImport."""
+    options = options or Options()
+    found = table if isinstance(table, Understood) else interpret(register, [table], options)
     resource = register.resource()
-    if missing := resource.missing(table.columns):
-        needed = [column for column in resource.columns if column.required]
-        raise ColumnsMissing(missing, of_book=table.encoding == "xlsx" and len(missing) == len(needed))
-    if not table.rows:
-        raise NothingToImport
-    dataset = Dataset(headers=table.columns)
-    for row in table.rows:
-        dataset.append([without_marks(cell) for cell in row.cells])
-    lines = [row.number for row in table.rows]
-    checked = resource.check(dataset, lines, today=today, encoding=table.encoding, locking=locking, step=step)
+    labels = [*found.labels, *(label for label in options.constants if label not in found.labels)]
+    if missing := resource.missing(labels):
+        raise ColumnsMissing(missing, found=[*found.sources])
+    if not found.records:
+        raise NothingToImport(left_out=len(found.omitted))
+    checked = resource.check_records(
+        found.records, labels, options, today=today, encoding=found.encoding, locking=locking, step=step
+    )
     return resource, checked
 
 

@@ -1,6 +1,6 @@
 """取込み: one file on its way into a register, from the upload to the last row, and what its rows would do."""
 
-from typing import Self
+from typing import Any, Self
 
 from django.db import models
 from django.db.models import Q
@@ -44,6 +44,7 @@ class ImportRun(TrackedModel):
     )
     file = models.ForeignKey("files.StoredFile", models.PROTECT, related_name="+", verbose_name="ファイル")
     uploaded_at = models.DateTimeField("受付日時", auto_now_add=True)
+    options = models.JSONField("読み方の指定", default=dict, blank=True)  # exchange.reading.options.Options
     # The preview: on which day, of what, and one word for all that a person saw.
     checked_on = models.DateField("確認した日", null=True, blank=True)
     encoding = models.CharField("文字コード", max_length=10, blank=True)
@@ -89,6 +90,11 @@ class ImportRun(TrackedModel):
         return self.file.name
 
     @property
+    def files(self) -> list[Any]:
+        """All stored files, in the order of the upload."""
+        return [self.file, *(more.file for more in self.more_files.select_related("file").order_by("pk"))]
+
+    @property
     def rows(self) -> int:
         """How many rows the preview found."""
         return self.new + self.changed + self.same + self.wrong
@@ -117,6 +123,51 @@ class ImportRun(TrackedModel):
         return self.owner.name if self.owner else "システム"
 
 
+class ImportFile(TrackedModel):
+    """A further file of an import, as each 単票 may be one."""
+
+    run = models.ForeignKey(ImportRun, models.PROTECT, related_name="more_files", verbose_name="取込み")
+    file = models.ForeignKey("files.StoredFile", models.PROTECT, related_name="+", verbose_name="ファイル")
+
+    class Meta:
+        verbose_name = "取込みのファイル"
+        verbose_name_plural = "取込みのファイル"
+
+    def __str__(self) -> str:
+        return self.file.name
+
+
+class ImportMatching(TrackedModel):
+    """How the user matched the columns and values of a file; used again for files with the same headings."""
+
+    register = models.CharField("台帳", max_length=30)
+    signature = models.CharField("見出しの組", max_length=64)
+    columns = models.JSONField("列の対応", default=dict, blank=True)
+    values = models.JSONField("値の対応", default=dict, blank=True)
+
+    class Meta:
+        verbose_name = "取込みの対応"
+        verbose_name_plural = "取込みの対応"
+        constraints = [models.UniqueConstraint(name="importmatching_once", fields=["register", "signature"])]
+
+    def __str__(self) -> str:
+        return f"{registers.get(self.register).label}の取込みの対応"
+
+
+class ImportReading(models.Model):
+    """What the reader made of an import's files (exchange.reading.report). Not tracked, as ImportRow."""
+
+    run = models.OneToOneField(ImportRun, models.CASCADE, related_name="reading", verbose_name="取込み")
+    report = models.JSONField("読み取った内容", default=dict)
+
+    class Meta:
+        verbose_name = "取込みの読み取り"
+        verbose_name_plural = "取込みの読み取り"
+
+    def __str__(self) -> str:
+        return str(self.run)
+
+
 class ImportRow(models.Model):
     """取込みの行: what one row would do, as the preview shows it.
 
@@ -125,12 +176,14 @@ class ImportRow(models.Model):
 
     run = models.ForeignKey(ImportRun, models.CASCADE, related_name="found", verbose_name="取込み")
     line = models.PositiveIntegerField("行")
+    place = models.TextField("シートと行", blank=True)  # where `line` does not say it
     outcome = models.CharField("判定", max_length=10, choices=Outcome)
     title = models.TextField("内容", blank=True)
     kind = models.TextField("取込みのしかた", blank=True)
     # [[column, before, after]] and [[column, value, message]]
     changes = models.JSONField("変更", default=list)
     faults = models.JSONField("誤り", default=list)
+    values = models.JSONField("登録される値", default=list)  # [[column, text]]
 
     class Meta:
         verbose_name = "取込みの行"

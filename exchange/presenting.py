@@ -8,9 +8,11 @@ from django.urls import reverse
 from common.tables.decoding import LABELS
 from common.tables.writing import csv_bytes
 from exchange import registers, services
+from exchange.applying import report_of
 from exchange.drafts import Outcome
 from exchange.holding import BROKEN_OFF, is_at_work, is_broken_off
 from exchange.models import ImportRow, ImportRun, RunState
+from exchange.reading.report import SENSITIVE, omitted_words
 from exchange.registers import Register
 from organization import rules
 from organization.models import User
@@ -30,7 +32,7 @@ ROW_LOOKS = {
     Outcome.SAME: ("", "check"),
     Outcome.WRONG: ("err", "ngc"),
 }
-ACTIONS = ["check_import", "confirm_import", "cancel_import"]
+ACTIONS = ["check_import", "confirm_import", "cancel_import", "import_columns"]
 ERROR_COLUMNS = ["行", "列", "値", "誤り"]
 
 
@@ -43,6 +45,10 @@ def run_page(request: HttpRequest, run: ImportRun) -> dict[str, Any]:
     """取込みの内容: how it stands, and what may be done."""
     waits = is_at_work(run)
     return {
+        **reading_page(report_of(run)),
+        "files": run.files,
+        "warnings": [words for words in run.notes if SENSITIVE in words],
+        "notes": [words for words in run.notes if SENSITIVE not in words],
         "run": run,
         "state": look_of(run),
         "broken_off": BROKEN_OFF if is_broken_off(run) else "",
@@ -52,6 +58,17 @@ def run_page(request: HttpRequest, run: ImportRun) -> dict[str, Any]:
         "list_url": reverse(registers.get(run.register).list_url),
         "waits": waits,
         "may_watch": waits and "view_job" in rules.allowed(request.user, ["view_job"], run.job),
+    }
+
+
+def reading_page(report: dict[str, Any]) -> dict[str, Any]:
+    """What was read of the files, for every step."""
+    counts, sheets = report.get("omitted_counts", {}), report.get("sheets", [])
+    return {
+        "report": report,
+        "omitted_words": omitted_words(counts),
+        "omitted_more": sum(counts.values()) - len(report.get("omitted", ())),
+        "sheet_words": "、".join(sheets[:2]) + (f" ほか{len(sheets) - 2:,}" if len(sheets) > 2 else ""),
     }
 
 
@@ -65,5 +82,5 @@ def look_of(run: ImportRun) -> tuple[str, str, str]:
 def errors_csv(run: ImportRun) -> bytes:
     """誤りの一覧: a line for each wrong cell, as Excel opens it."""
     wrong = ImportRow.objects.filter(run=run, outcome=Outcome.WRONG).order_by("line")
-    lines = [[str(row.line), *fault] for row in wrong for fault in row.faults]
+    lines = [[row.place or str(row.line), *fault] for row in wrong for fault in row.faults]
     return csv_bytes(ERROR_COLUMNS, lines, "utf-8-sig").content

@@ -17,8 +17,12 @@ from import_export.results import Result
 from tablib import Dataset
 
 from common.tables.characters import GETA, cp932_form
+from exchange.cells import Answer, Choice
 from exchange.columns import Column
 from exchange.drafts import Change, Draft, Fault, Outcome
+from exchange.reading import completing
+from exchange.reading.options import Options
+from exchange.reading.shapes import Record
 from history.writing import Actor
 
 KEY = "id"  # 管理番号: says which entry a row means, and nothing about it
@@ -26,6 +30,11 @@ STEP_ROWS = 200  # how often a long check says how far it is
 OVERWRITING = (
     f"置きかえられた文字{GETA}があります。登録の文字が、ファイルでは{GETA}になっています。"
     "もとの文字に直して、ExcelブックまたはUTF-8のCSVで取り込んでください。"
+)
+OWN_NUMBERS = "自庁で付けた番号のときは、「列の対応」でそのように指定してください（コマンドでは --own-ids）。"
+STRANGER = (
+    f"この管理番号は「{{name}}」のもので、この行とは番号のほかに同じ内容がありません。{OWN_NUMBERS}"
+    "登録をこの行の内容に訂正するときも、同じ画面で指定します（--correct-by-id）。"
 )
 Step = Callable[[int, int], None]
 
@@ -66,6 +75,8 @@ class RegisterResource(Resource):
         instance_loader_class = BaseInstanceLoader
 
     help_lines: Sequence[str] = ()
+    records: Sequence[Record] = ()
+    corrects = False  # as Options.corrects
 
     @property
     def columns(self) -> list[Column]:
@@ -76,6 +87,20 @@ class RegisterResource(Resource):
         """The columns that a file must have and this one has not."""
         there = set(headers)
         return [column.label for column in self.columns if column.required and column.label not in there]
+
+    def check_records(
+        self, records: Sequence[Record], labels: Sequence[str], options: Options, *, today: date, **arguments: Any
+    ) -> Checked:
+        """`check` for what the reader has found under the headings `labels`. A cell that a sheet lacks is None."""
+        self.today, self.corrects = today, options.corrects
+        completing.fill_in(records, options.constants)
+        self.records, labels = self.arrange(records, labels)
+        completing.match_values(self.records, options.values)
+        lacking = {column.label: "" for column in self.columns if column.required}
+        dataset = Dataset(headers=list(labels))
+        for record in self.records:
+            dataset.append([record.cells.get(label, lacking.get(label)) for label in labels])
+        return self.check(dataset, list(completing.lines_of(self.records)), today=today, **arguments)
 
     def check(
         self,
@@ -97,7 +122,7 @@ class RegisterResource(Resource):
         self.drafts: list[Draft] = []
         self.lines, self.today, self.locking, self.step = lines, today, locking, step
         for column in self.columns:
-            column.widget.encoding = encoding
+            column.widget.encoding, column.widget.today = encoding, today
         result = self.import_data(dataset, dry_run=True, use_transactions=False)
         for fault in [*result.base_errors, *(error for row in result.rows for error in row.errors)]:
             raise fault.error  # a fault of the programme, not of the file
@@ -110,7 +135,7 @@ class RegisterResource(Resource):
             drafts=self.drafts,
             matched=[name for name in headers if name in known],
             unknown=[name for name in headers if name not in known],
-            absent=[column.label for column in self.columns if column.label not in headers],
+            absent=[column.label for column in self.columns if column.exported and column.label not in headers],
         )
 
     def _take_refusals(self, result: Result, dataset: Dataset) -> None:
@@ -141,7 +166,8 @@ class RegisterResource(Resource):
     def before_import_row(self, row: Any, **kwargs: Any) -> None:
         """A draft for the row, whatever becomes of it."""
         number = kwargs["row_number"]
-        self.drafts.append(Draft(self.lines[number - 1]))
+        record = self.records[number - 1] if self.records else None
+        self.drafts.append(Draft(self.lines[number - 1], record=record, remarks=list(record.remarks) if record else []))
         if number % STEP_ROWS == 0:
             self.step(number, len(self.lines))
 
@@ -167,9 +193,26 @@ class RegisterResource(Resource):
         """What is wrong with the row as a whole, beside the cells that could not be read."""
         errors = self.key_faults | dict(import_validation_errors or {})
         if not errors:
-            errors = self.faults_of(instance) or self._overwriting(instance)
+            errors = self._stranger(instance) or self.faults_of(instance) or self._overwriting(instance)
         if errors:
             raise ValidationError({name or NON_FIELD_ERRORS: found for name, found in errors.items()})
+
+    def _stranger(self, draft: Draft) -> dict[str, list[str]]:
+        """A row that shares only its 管理番号 with an entry. Empty cells and answers such as 含む say nothing."""
+        if self.corrects or draft.is_new or not draft.values.get(KEY):
+            return {}
+        told = [
+            column
+            for column in self.columns
+            if column.attribute != KEY
+            and draft.values.get(column.attribute)
+            and not isinstance(column.widget, Answer | Choice)
+        ]
+        changed = {change.column for change in draft.changes}
+        if not told or any(column.label not in changed for column in told):
+            return {}
+        named = next((column for column in told if column.required), told[0])
+        return {KEY: [STRANGER.format(name=named.export(draft.state)[:60])]}
 
     def _overwriting(self, draft: Draft) -> dict[str, list[str]]:
         """〓 in a changed cell: it stands for a character of the register that would be lost.
@@ -211,6 +254,10 @@ class RegisterResource(Resource):
         }
 
     # What each register fills in.
+
+    def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
+        """The records and headings as this register reads them, where a file may say things in another way."""
+        return records, labels
 
     def open_book(self, dataset: Dataset) -> None:
         """Read what the rows concern; a constant number of statements."""

@@ -1,16 +1,26 @@
 """取込みの手続: upload, look, confirm, call off. The page and the command go through the same functions."""
 
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
 from django.db import IntegrityError, transaction
+from django.db.models import Q
 from django.utils import timezone
 
-from common.tables.shapes import Table
+from common.tables.reading import read_table
+from common.tables.shapes import Table, TableError
+from common.tables.sheets import Book
 from exchange import importing, registers
-from exchange.applying import ACTION, apply_run, check_run, locked
-from exchange.errors import NotConfirmed
-from exchange.holding import is_broken_off, refuse_second, refuse_while_written, release
-from exchange.models import ImportRun, RunState
+from exchange.applying import ACTION, apply_run, check_run, locked, report_of
+from exchange.errors import BeingChecked, NotConfirmed, Unreadable
+from exchange.holding import is_at_work, is_broken_off, refuse_second, refuse_while_written, release
+from exchange.models import ImportFile, ImportRun, RunState
+from exchange.reading.options import Options
 from exchange.registers import Register
+from exchange.remembering import remember
 from files.errors import FileRefused
+from files.kinds import FileType
 from files.models import StoredFile
 from files.services import content_of, require_acceptable, store
 from history.writing import Actor
@@ -34,38 +44,79 @@ def require(actor: Actor, register: Register) -> None:
 
 
 def read(name: str, content: bytes) -> Table:
-    """The table of a file that an import would take; nothing is kept. Raises Unreadable, FileRefused."""
-    table = importing.read(name, content)
+    """The plain table of a file that an import would take; nothing is kept. Raises Unreadable, FileRefused."""
+    try:
+        table = read_table(name, content)
+    except TableError as refusal:
+        raise Unreadable(str(refusal)) from refusal
     require_acceptable(name, content, purpose=PURPOSE)
     return table
 
 
-def begin_import(register: Register, *, name: str, content: bytes, actor: Actor) -> ImportRun:
-    """取込みの受付: keep the file; `look` comes next.
+def read_files(files: Sequence[tuple[str, bytes]]) -> list[Book]:
+    """The sheets of each (name, content) that an import would take. Raises Unreadable, FileRefused."""
+    books = importing.read_all(files)
+    for name, content in files:
+        require_acceptable(name, content, purpose=PURPOSE)
+    return books
+
+
+def begin_import(
+    register: Register,
+    *,
+    name: str,
+    content: bytes,
+    actor: Actor,
+    more: Sequence[tuple[str, bytes]] = (),
+    options: Options | None = None,
+) -> ImportRun:
+    """取込みの受付: keep the file, and `more` (name, content) with it; `look` comes next.
 
     Raises NotPermitted, ImportUnderWay, FileRefused, or Unreadable where common.tables has better words for it.
     """
     require(actor, register)
     refuse_while_written()
     with transaction.atomic():
-        return _keep(register, name, content, actor)
+        first, *others = (_keep(*file, actor) for file in ((name, content), *more))
+        owner = actor if isinstance(actor, User) else None
+        run = ImportRun(register=register.code, owner=owner, file=first, options=options.as_json() if options else {})
+        run.full_clean()
+        run.save_as(actor, action=ACTION, reason=run.file_name)
+        for stored in others:
+            ImportFile(run=run, file=stored).save_as(actor, action=ACTION, reason=stored.name)
+        return run
 
 
-def _keep(register: Register, name: str, content: bytes, actor: Actor) -> ImportRun:
+def _keep(name: str, content: bytes, actor: Actor) -> StoredFile:
     try:
-        stored = store(name, content, actor=actor, purpose=PURPOSE)
+        return store(name, content, actor=actor, purpose=PURPOSE)
     except FileRefused as refusal:
         importing.read(name, content)
         raise refusal
-    owner = actor if isinstance(actor, User) else None
-    run = ImportRun(register=register.code, owner=owner, file=stored)
-    run.full_clean()
-    return run.save_as(actor, action=ACTION, reason=run.file_name)
+
+
+def match(run: ImportRun, *, actor: User, **said: Any) -> ImportRun:
+    """列と値の対応: change the fields `said` of the run's Options, remember them, and look again.
+
+    Raises NotPermitted, NotConfirmed for one that is in already, being written or called off.
+    """
+    require(actor, registers.get(run.register))
+    with transaction.atomic():
+        run = locked(run)
+        rules.require(actor, "import_columns", run)
+        if is_at_work(run):
+            raise BeingChecked
+        options = replace(Options(**run.options), **said, is_remembered=False)
+        run.options, run.status, run.digest = options.as_json(), RunState.UPLOADED, ""
+        run.save_as(actor, action=ACTION, reason=run.file_name)
+        if key := report_of(run).get("signature"):
+            remember(run.register, key, options, actor=actor, reason=run.file_name)
+    return look(run, actor=actor)
 
 
 def may_read(user: User, stored: StoredFile) -> bool:
     """Whether the person may bring files into the register that `stored` was meant for."""
-    runs = ImportRun.objects.filter(file=stored).values_list("register", flat=True)
+    runs = ImportRun.objects.filter(Q(file=stored) | Q(more_files__file=stored)).values_list("register", flat=True)
     return any(may_import(user, registers.get(code)) for code in runs)
 
 
@@ -87,7 +138,7 @@ def look(run: ImportRun, *, actor: User) -> ImportRun:
             run = release(run, actor=actor)
         elif not run.can_be_checked:
             raise NotConfirmed
-    if not _is_long(run.file_name, content_of(run.file)):
+    if not _is_long(run.files):
         return check_run(run, actor=actor, today=timezone.localdate())
     with transaction.atomic():
         run = locked(run)
@@ -143,7 +194,8 @@ def cancel_import(run: ImportRun, *, actor: Actor) -> ImportRun:
     return run.save_as(actor, action="cancel_import")
 
 
-def _is_long(name: str, content: bytes) -> bool:
-    if name.lower().endswith(".xlsx"):
-        return len(content) > BYTES_AT_ONCE
+def _is_long(files: Sequence[StoredFile]) -> bool:
+    if len(files) > 1 or files[0].type != FileType.CSV:
+        return sum(stored.size for stored in files) > BYTES_AT_ONCE
+    content = content_of(files[0])
     return max(content.count(b"\n"), content.count(b"\r")) > ROWS_AT_ONCE

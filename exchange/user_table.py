@@ -13,7 +13,7 @@ from tablib import Dataset
 
 from exchange.cells import Answer, Choice, Day, Text, plain
 from exchange.columns import Column, model_column
-from exchange.departments import DepartmentName
+from exchange.departments import HEADINGS, DepartmentName
 from exchange.drafts import Draft, Fault, Outcome
 from exchange.lives import ACTION, Faults
 from exchange.resources import RegisterResource, Step, no_step
@@ -77,11 +77,19 @@ class UserResource(RegisterResource):
     """利用者の表: a row for each charge; a user without any has one row."""
 
     id = Column("id", ID, note="担当の、このシステムの番号。新しい担当は空欄")
-    username = model_column(User, "username", SignInName(), required=True)
-    name = model_column(User, "name", required=True)
-    email = model_column(User, "email")
+    username = model_column(
+        User, "username", SignInName(), required=True, also=("ユーザー名", "ユーザーID", "ログインID", "アカウント")
+    )
+    name = model_column(User, "name", required=True, also=("氏名", "職員名", "表示名"))
+    email = model_column(User, "email", also=("メール", "Eメール", "e-mail"))
     is_active = model_column(User, "is_active", Answer("有効", "無効"), note="有効、または無効。空欄は、いまのまま")
-    department = model_column(Assignment, "department", DepartmentName(), note="担当がまだないときは空欄")
+    department = model_column(
+        Assignment,
+        "department",
+        DepartmentName(),
+        also=(*HEADINGS, "所管課", "所属課"),
+        note="担当がまだないときは空欄",
+    )
     role = model_column(Assignment, "role", Choice(ROLES), note="、".join(ROLES.values()))
     valid_from = model_column(Assignment, "valid_from", Day())
     valid_to = model_column(Assignment, "valid_to", Day(), note="担当でなくなる最初の日")

@@ -15,10 +15,10 @@ from django.core.exceptions import ValidationError
 from tablib import Dataset
 
 from common.wareki import format_date
-from exchange.cells import plain
-from exchange.drafts import Draft
+from exchange.cells import plain, spelling_key
+from exchange.drafts import Draft, Remark
 from exchange.lives import Entry, Faults, Life, LifeWriter
-from exchange.resources import Step, no_step
+from exchange.resources import OWN_NUMBERS, Step, no_step
 from exchange.states import CHUNK, VersionStates
 from history.writing import Actor
 
@@ -26,6 +26,7 @@ SLICE = 500  # rows written before the next are made
 ID = "管理番号"
 MOVED_BACK = "訂正（さかのぼって所管課が変わります。組織改正や移管は変更年月日を入れてください）"
 MOVES_LATER = "{day}の組織改正が先に登録されています。その日までの変更と廃止は、画面で登録してください。"
+NO_REASON = "移行前の台帳に記載なし"
 UNDER_WAY = "手続中の変更があります。登録または取りやめのあとに取り込んでください。"
 
 
@@ -43,13 +44,13 @@ class VersionedResource(VersionStates):
         self.taken: dict[Any, int] = {}
         ids = {int(text) for text in (id_text(row) for row in rows) if is_number(text)}
         ids |= self.ids_of_keys(rows)
-        names = {plain(row.get(self.name_column)) for row in rows if self.is_found_by_name(row)}
-        for part in _chunks(sorted(names)):
-            ids |= set(self.registered().filter(name__in=part).values_list(f"{self.link}_id", flat=True))
+        if names := {self._name_of(row) for row in rows if self.is_found_by_name(row)}:
+            known = self.registered().order_by().values_list(f"{self.link}_id", "name")
+            ids |= {pk for pk, name in known if spelling_key(name) in names}  # no database folds width
         self.entries = self._entries(sorted(ids))
         self.by_name: dict[tuple[str, int], list[Entry]] = defaultdict(list)
         for entry in self.entries.values():
-            self.by_name[plain(entry.standing.name), entry.standing.department_id].append(entry)
+            self.by_name[spelling_key(entry.standing.name), entry.standing.department_id].append(entry)
 
     def _lines_of(self, rows: Sequence[Any]) -> dict[tuple[str, str], list[int]]:
         """(column, key) → the rows that bear it."""
@@ -126,13 +127,19 @@ class VersionedResource(VersionStates):
 
     def namesakes_of(self, row: Any) -> list[Entry]:
         """The entries of the row's name and department."""
-        return self.by_name[plain(row.get(self.name_column)), self._department_of(row)]
+        same = self.by_name.get((self._name_of(row), self._department_of(row)), [])
+        return [entry for entry in same if plain(entry.standing.name) == plain(row.get(self.name_column))] or same
+
+    def _name_of(self, row: Any) -> str:
+        return spelling_key(row.get(self.name_column))
 
     def entry_by_id(self, text: str, faults: Faults) -> Entry | None:
         """The entry of a 管理番号."""
         entry = self.entries.get(int(text)) if is_number(text) else None
         if entry is None:
-            faults["id"] = ["この管理番号の登録はありません。新しいものは、管理番号を空欄にしてください。"]
+            faults["id"] = [
+                f"この管理番号の登録はありません。新しいものは、管理番号を空欄にしてください。{OWN_NUMBERS}"
+            ]
         return entry
 
     def _department_of(self, row: Any) -> int:
@@ -149,7 +156,7 @@ class VersionedResource(VersionStates):
         elif any(self.keys_of(row)):
             return
         else:
-            key = (plain(row.get(self.name_column)), self._department_of(row))
+            key = (self._name_of(row), self._department_of(row))
         other = self.taken.setdefault(key, draft.line)
         if other != draft.line:
             faults.setdefault("", []).append(f"{other}行目と同じものです（番号、または名称と所管課が同じ）。")
@@ -158,6 +165,9 @@ class VersionedResource(VersionStates):
 
     def settle(self, draft: Draft) -> None:
         """An empty 効力の始まる日 is the 登録年月日 of the row; an empty 登録年月日 says nothing of what stands."""
+        if draft.values.get("abolished_on") and "abolition_reason" not in draft.values | draft.state:
+            draft.values["abolition_reason"] = NO_REASON
+            draft.remarks.append(Remark("廃止の理由", f"ファイルに列がないため、「{NO_REASON}」としました。"))
         if draft.is_new:
             return
         if draft.values.get("registered_on", "") is None:
@@ -170,7 +180,7 @@ class VersionedResource(VersionStates):
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """The name in the file, else the one in the register."""
-        return plain(row.get(self.name_column)) or str(draft.state.get("name", ""))
+        return str(draft.values.get("name") or plain(row.get(self.name_column))) or str(draft.state.get("name", ""))
 
     def life_of(self, draft: Draft) -> Life:
         """What shall stand."""

@@ -1,5 +1,6 @@
 """個人情報ファイルの表: the register of files as a table, out and in (domain §1.9, §3.2)."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import Any
@@ -7,11 +8,27 @@ from typing import Any
 from tablib import Dataset
 
 from common.business_number import BusinessNumberError, parse
+from common.wareki import format_date
 from exchange import registers
-from exchange.cells import Answer, Choice, Choices, Day, Days, Lines, PartialDay, Text, day_of, plain
+from exchange.cells import (
+    Answer,
+    Choice,
+    Choices,
+    Day,
+    Days,
+    Lines,
+    Name,
+    PartialDay,
+    Text,
+    day_of,
+    plain,
+    spelling_key,
+)
 from exchange.columns import Column, model_column
-from exchange.departments import DepartmentName
+from exchange.departments import HEADINGS, DepartmentName
+from exchange.drafts import Draft, Remark
 from exchange.lives import Entry
+from exchange.reading.shapes import Record
 from exchange.versioned import ID, VersionedResource, is_number
 from file_register.kinds import EXCLUSION_CHOICES, UNDECIDED, FileKind, WithheldPart
 from file_register.migrating import FileWriter, count_faults
@@ -20,6 +37,22 @@ from registry.models import Activity, ActivityStatus
 
 MARK = "移行"
 BY_ID = "#"  # before the 管理番号 of a business that has no number
+KIND_WORDS = {
+    word: kind.value
+    for kind, number, words in (
+        (FileKind.COMPUTER, "1", ("電算", "電算処理", "電子計算機処理", "電子計算機処理ファイル", "電子")),
+        (FileKind.MANUAL, "2", ("マニュアル", "マニュアル処理", "手作業", "手作業処理ファイル")),
+    )
+    for word in (
+        kind.short,
+        f"法第60条第2項第{number}号",
+        f"第{number}号",
+        f"{number}号",
+        f"{kind.short}（法第60条第2項第{number}号）",
+        *words,
+    )
+}
+_COUNTED_ON = re.compile(r"(.+?)\s*[（(](.+?)(?:現在|時点)[)）]")
 
 
 class Businesses(Text):
@@ -61,9 +94,23 @@ class Counts(Lines):
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The lines, days as ISO text. ValueError for one that the register would refuse."""
         lines = super().clean(value)
+        if len(lines) == 1 and not any(lines[0][1:]):
+            lines = (self._dated(lines[0][0], kwargs.get("draft")),)
         if faults := count_faults(lines):
             raise ValueError(" ".join(faults))
         return tuple((str(day_of(day)), text, note) for day, text, note in lines)
+
+    def _dated(self, text: str, draft: Draft | None) -> tuple[str, str, str]:
+        """A count alone: of the day in its brackets, else the register's newest if it says the same, else of today."""
+        if told := _COUNTED_ON.fullmatch(text):
+            return told[2], told[1], ""
+        standing = draft.state.get("counts") if draft else None
+        if standing and spelling_key(standing[-1][1]) == spelling_key(text):
+            return tuple(standing[-1])
+        if draft is not None:
+            words = f"調べた日がないため、取込みの日（{format_date(self.today)}）の人数としました。"
+            draft.remarks.append(Remark(self.label, words))
+        return self.today.isoformat(), text, ""
 
     def same(self, old: Any, new: Any) -> bool:
         """Days that the file leaves out stay as they are: counts are never taken away."""
@@ -90,26 +137,63 @@ class PersonalFileResource(VersionedResource):
     )  # fmt: skip
 
     id = Column("id", ID, note="このシステムの番号。登録されているファイルを直すときに使います。新しいファイルは空欄")
-    name = _field("name", required=True)
-    department = _field("department", DepartmentName(), required=True, note="例：区民部 収納課")
-    organ_name = _field("organ_name")
-    section_name = _field("section_name")
-    purpose = _field("purpose")
-    items = _field("items")
-    scope = _field("scope")
-    collection_method = _field("collection_method")
-    has_sensitive = _field("has_sensitive", Answer("含む", "含まない"), note="含む、含まない、または空欄")
-    has_ordinance_sensitive = _field("has_ordinance_sensitive", Answer("含む", "含まない", empty=False))
-    recipients = _field("recipients")
+    name = _field("name", Name(), required=True, also=("ファイル名", "ファイルの名称", "個人情報ファイル名", "名称"))
+    department = _field("department", DepartmentName(), required=True, note="例：区民部 収納課", also=HEADINGS)
+    organ_name = _field("organ_name", also=("実施機関", "実施機関の名称", "行政機関の名称"))
+    section_name = _field(
+        "section_name", also=("事務をつかさどる組織の名称", "利用に供される事務をつかさどる組織の名称", "組織の名称")
+    )
+    purpose = _field("purpose", also=("利用目的", "ファイルの利用目的"))
+    items = _field("items", also=("個人情報ファイルの記録項目",))
+    scope = _field("scope", also=("個人の範囲", "対象者の範囲"))
+    collection_method = _field("collection_method", also=("収集方法",))
+    has_sensitive = _field(
+        "has_sensitive",
+        Answer("含む", "含まない"),
+        note="含む、含まない、または空欄",
+        also=(
+            "要配慮個人情報が含まれるときは、その旨",
+            "記録情報に要配慮個人情報が含まれるときは、その旨",
+            "要配慮個人情報の有無",
+        ),
+    )
+    has_ordinance_sensitive = _field(
+        "has_ordinance_sensitive",
+        Answer("含む", "含まない", empty=False),
+        also=(
+            "条例要配慮個人情報が含まれるときは、その旨",
+            "条例要配慮個人情報が含まれているときは、その旨",
+            "記録情報に条例要配慮個人情報が含まれるときは、その旨",
+            "記録情報に条例要配慮個人情報が含まれているときは、その旨",
+            "条例要配慮個人情報の有無",
+        ),
+    )
+    recipients = _field("recipients", also=("経常的提供先",))
     request_office = _field("request_office")
-    special_procedure = _field("special_procedure")
+    special_procedure = _field(
+        "special_procedure",
+        also=(
+            "他の法令の規定による特別の手続等",
+            "訂正及び利用停止に関する他の法律又はこれに基づく命令の規定による特別の手続等",
+        ),
+    )
     kind = _field(
         "kind",
-        Choice(dict(FileKind.choices), {kind.short: kind.value for kind in FileKind}),
+        Choice(dict(FileKind.choices), KIND_WORDS),
         note="電算処理ファイル、またはマニュアル処理ファイル",
+        also=("種別", "ファイルの種別"),
     )
-    has_manual_twin = _field("has_manual_twin", Answer("有", "無"), note="有、無、または空欄")
-    invites_proposals = _field("invites_proposals", Answer("該当", "非該当", empty=False))
+    has_manual_twin = _field(
+        "has_manual_twin",
+        Answer("有", "無"),
+        note="有、無、または空欄",
+        also=("令第21条第7項に該当するファイルの有無",),
+    )
+    invites_proposals = _field(
+        "invites_proposals",
+        Answer("該当", "非該当", empty=False),
+        also=("行政機関等匿名加工情報の提案の募集をする個人情報ファイルである旨",),
+    )
     proposal_office = _field("proposal_office")
     anonymised_summary = _field("anonymised_summary")
     anonymised_office = _field("anonymised_office")
@@ -126,22 +210,54 @@ class PersonalFileResource(VersionedResource):
         "本人の数",
         Counts(3, "2023-04-01｜1,234人｜住民記録から"),
         note="1行に1回分、調べた日｜人数｜注記。書いていない日の人数は、そのまま残ります。",
+        also=("本人数", "対象者数", "対象者の人数", "人数"),
     )
-    held_from = _field("held_from", PartialDay())
+    held_from = _field("held_from", PartialDay(), also=("保有開始年月日", "保有開始の予定年月日"))
     exclusions = _field("exclusions", Choices(dict(EXCLUSION_CHOICES)), note="1行に1つ")
     is_withheld = _field("is_withheld", Answer("掲載しない", "", empty=False), note="掲載しない、または空欄")
     withheld_parts = _field("withheld_parts", Choices(dict(WithheldPart.choices)))
     published_items = _field("published_items")
     withholding_reason = _field("withholding_reason")
-    registered_on = _field("registered_on", Day(), required=True, note="台帳に登録した日")
+    registered_on = _field(
+        "registered_on", Day(), required=True, note="台帳に登録した日", also=("届出年月日", "作成年月日", "掲載年月日")
+    )
     valid_from = _field("valid_from", Day(), note="空欄のときは登録年月日と同じです。")
     changed_on = Column(
-        "changed_on", "変更年月日", Days(), note="変更の効力が始まった日。何回かあれば「、」で区切ります。"
+        "changed_on",
+        "変更年月日",
+        Days(),
+        note="変更の効力が始まった日。何回かあれば「、」で区切ります。",
+        also=("最終変更年月日",),
     )
     abolished_on = Column("abolished_on", "廃止年月日", Day(), note="保有しなくなった最初の日")
     abolition_reason = Column("abolition_reason", "廃止の理由", note="廃止年月日を書いたときに必要です。")
     is_migrated = _field("is_migrated", Answer(MARK, "", empty=False), ignored=True, note="書出しだけの列")
     source_note = _field("source_note")
+    published_on = Column(
+        "published_on", "公表日", Day(), exported=False, note="登録年月日の列がないとき、その代わりにします。"
+    )
+
+    def missing(self, headers: Iterable[str]) -> list[str]:
+        """The standard form and the public register have other columns for 所管課 and 登録年月日."""
+        labels = set(headers)
+        return super().missing(labels | {label for label, other in self._stand_ins() if other in labels})
+
+    def _stand_ins(self) -> list[tuple[str, str]]:
+        pairs = (("department", "section_name"), ("registered_on", "published_on"))
+        return [(self.fields[name].label, self.fields[other].label) for name, other in pairs]
+
+    def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
+        """With the columns that others stand in for."""
+        added = {}
+        for record in records:
+            for label, other in self._stand_ins():
+                if label not in record.cells and other in record.cells:
+                    record.cells[label] = record.cells[other]
+                    record.given |= {label}
+                    record.remarks.append(Remark(label, f"ファイルに列がないため、「{other}」から読みました。"))
+                    added[label] = None
+        published = self.fields["published_on"].label
+        return records, [label for label in dict.fromkeys([*labels, *added]) if label != published]
 
     def open_book(self, dataset: Dataset) -> None:
         """Also the businesses that the rows name."""

@@ -8,7 +8,7 @@ from io import BytesIO
 from typing import Any, NamedTuple
 
 from files.errors import BrokenFile, EmptyFile, LockedFile, NamedOtherwise, TooLarge, TooManyPages, WrongType
-from files.kinds import SUFFIXES, TABLES, TEXTS, FileType
+from files.kinds import MEDIA_TYPES, SUFFIXES, TABLES, TEXTS, FileType
 from files.purposes import Purpose
 
 MAX_PAGES = 2000
@@ -57,6 +57,10 @@ def detect(content: bytes, among: Collection[FileType]) -> FileType | None:
     """Which of `among` the content begins as; text and CSV, which begin as anything, only when nothing else fits."""
     if FileType.DOCX in among and _is_word(content):
         return FileType.DOCX
+    if FileType.ODS in among and content.startswith(b"PK") and MEDIA_TYPES[FileType.ODS].encode() in content[:200]:
+        return FileType.ODS
+    if FileType.XLS in among and content.startswith(_OLD_CONTAINER) and any(one in content for one in _OLD_BOOKS):
+        return FileType.XLS
     for kind, begins in _SIGNATURES.items():
         if content.startswith(begins):
             return kind if kind in among else None
@@ -80,6 +84,7 @@ _FEW = 20
 # Office keeps what it encrypts in a container of the old kind, in a stream of this name.
 _OLD_CONTAINER = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
+_OLD_BOOKS = [name.encode("utf-16-le") for name in ("Workbook", "Book")]
 _WORD_PART = re.compile(r"word/document\d*\.xml")
 
 
@@ -199,4 +204,6 @@ _EXAMINERS: dict[FileType, Callable[[str, bytes], bool]] = {
     FileType.CSV: _examine_text,
     FileType.TEXT: _examine_text,
     FileType.DOCX: _examine_text,  # `detect` has opened it
+    FileType.XLS: _examine_text,
+    FileType.ODS: _examine_text,
 }

@@ -13,6 +13,8 @@ class FileType(models.TextChoices):
     CSV = "csv", "CSV"
     TEXT = "text", "テキスト（.txt）"
     DOCX = "docx", "Word文書（.docx）"
+    XLS = "xls", "Excel 97-2003ブック（.xls）"
+    ODS = "ods", "LibreOffice Calc（.ods）"
 
 
 MEDIA_TYPES = {
@@ -23,6 +25,8 @@ MEDIA_TYPES = {
     FileType.CSV: "text/csv",
     FileType.TEXT: "text/plain",
     FileType.DOCX: "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+    FileType.XLS: "application/vnd.ms-excel",
+    FileType.ODS: "application/vnd.oasis.opendocument.spreadsheet",
 }
 SUFFIXES = {
     FileType.PDF: [".pdf"],
@@ -32,10 +36,13 @@ SUFFIXES = {
     FileType.CSV: [".csv", ".tsv"],
     FileType.TEXT: [".txt"],
     FileType.DOCX: [".docx"],
+    FileType.XLS: [".xls"],
+    FileType.ODS: [".ods"],
 }
 # What a browser shows by itself; the rest is only kept.
 SHOWN = frozenset({FileType.PDF, FileType.PNG, FileType.JPEG})
 SCANS = frozenset({FileType.PDF, FileType.PNG, FileType.JPEG})
 TABLES = frozenset({FileType.XLSX, FileType.CSV})
+IMPORTS = TABLES | {FileType.XLS, FileType.ODS, FileType.DOCX}
 TEXTS = frozenset({FileType.TEXT})
 MEGABYTE = 1024 * 1024

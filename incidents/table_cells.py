@@ -54,6 +54,8 @@ class PartCell(TableCell):
         super().__init__()
         self.heading = heading
 
+    reads_blanks = True
+
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
         """The text. ValueError where it cannot be read, or contradicts 内容."""
         self.row_of(draft, self.heading)

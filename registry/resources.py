@@ -10,9 +10,9 @@ from django.db.models import QuerySet
 from common import municipality
 from common.business_number import BusinessNumberError, parse, parse_as
 from exchange import registers
-from exchange.cells import Answer, Choices, Day, Days, Lines, PartialDay, Text, plain
+from exchange.cells import Answer, Choices, Day, Days, Lines, Name, PartialDay, Text, plain
 from exchange.columns import Column, model_column
-from exchange.departments import DepartmentName
+from exchange.departments import HEADINGS, DepartmentName
 from exchange.drafts import Draft
 from exchange.lives import Entry, Faults, Life
 from exchange.states import by_number
@@ -68,40 +68,86 @@ class ActivityResource(VersionedResource):
     )  # fmt: skip
 
     id = Column("id", ID, note="このシステムの番号。業務登録番号のない業務を直すときに使います。新しい業務は空欄")
-    number = Column("number", NUMBER, NumberText(), note="どの書き方でも構いません（例：1309-14、１３０９－１４）")
-    name = _field("name", required=True)
-    purpose = _field("purpose")
-    department = _field("department", DepartmentName(), required=True, note="例：区民部 収納課")
-    responsible = _field("responsible")
-    subjects = _field("subjects")
-    persons = _field("persons")
+    number = Column(
+        "number",
+        NUMBER,
+        NumberText(),
+        note="どの書き方でも構いません（例：1309-14、１３０９－１４）",
+        also=("登録番号", "事務番号", "事務登録番号", "業務番号", "届出番号"),
+    )
+    name = _field(
+        "name",
+        Name(),
+        required=True,
+        also=(
+            "事務の名称",
+            "個人情報取扱事務の名称",
+            "個人情報を取り扱う事務の名称",
+            "個人情報取扱事務名",
+            "業務名",
+            "事務名",
+            "事務事業名",
+            "名称",
+        ),
+    )
+    purpose = _field(
+        "purpose",
+        also=("事務の目的", "個人情報取扱事務の目的", "個人情報を取り扱う事務の目的", "利用目的", "収集の目的", "目的"),
+    )
+    department = _field(
+        "department",
+        DepartmentName(),
+        required=True,
+        note="例：区民部 収納課",
+        also=(*HEADINGS, "事務を所管する組織の名称", "事務を所掌する組織の名称", "組織の名称"),
+    )
+    responsible = _field("responsible", also=("管理責任者", "保護管理者"))
+    subjects = _field(
+        "subjects", also=("対象者", "対象者の範囲", "個人の範囲", "個人情報の対象者の範囲", "対象となる個人の範囲")
+    )
+    persons = _field("persons", also=("対象者数", "対象人数"))
     item_kinds = _field(
         "item_kinds",
         Choices({kind.value: kind.short for kind in ItemKind}, {str(kind.label): kind.value for kind in ItemKind}),
         note="「、」で区切ります。例：戸籍等事項、心身健康",
     )
-    items = _field("items")
-    collected_from = _field("collected_from", Choices(dict(Collection.choices)), note="例：本人から、本人以外から")
+    items = _field("items", also=("個人情報の記録項目", "個人情報の項目", "記録の項目"))
+    collected_from = _field(
+        "collected_from",
+        Choices(dict(Collection.choices), {"本人": Collection.PERSON, "本人以外": Collection.OTHERS}),
+        note="例：本人から、本人以外から",
+        also=("収集先", "個人情報の収集先", "個人情報の収集方法"),
+    )
     collection_note = _field("collection_note")
-    media = _field("media")
+    media = _field("media", also=("記録形態", "保存媒体"))
     has_sensitive = _field("has_sensitive", Answer("あり", "なし"), note="あり、なし、または空欄")
     has_deceased = _field("has_deceased", Answer("あり", "なし"), note="あり、なし、または空欄")
-    started_on = _field("started_on", PartialDay(), note="例：平成12年4月。書いたとおりに残ります。")
+    started_on = _field(
+        "started_on",
+        PartialDay(),
+        note="例：平成12年4月。書いたとおりに残ります。",
+        also=("開始年月日", "事務の開始年月日"),
+    )
     forms = Column(
         "forms",
         "帳票",
         FormLines(3, "保健相談票｜令和4年4月版｜氏名、住所"),
         note="1行に1つ、名称｜版｜記録項目。例：保健相談票｜令和4年4月版｜氏名、住所",
+        also=("収集に用いる帳票",),
     )
-    registered_on = _field("registered_on", Day(), required=True, note="台帳に登録した日")
+    registered_on = _field("registered_on", Day(), required=True, note="台帳に登録した日", also=("届出年月日",))
     valid_from = _field("valid_from", Day(), note="空欄のときは登録年月日と同じです。")
     changed_on = Column(
-        "changed_on", "変更年月日", Days(), note="変更の効力が始まった日。何回かあれば「、」で区切ります。"
+        "changed_on",
+        "変更年月日",
+        Days(),
+        note="変更の効力が始まった日。何回かあれば「、」で区切ります。",
+        also=("最終変更年月日",),
     )
     abolished_on = _field("abolished_on", Day(), note="効力がなくなった最初の日")
-    abolition_reason = _field("abolition_reason", note="廃止年月日を書いたときに必要です。")
+    abolition_reason = _field("abolition_reason", note="廃止年月日を書いたときに必要です。", also=("廃止事由",))
     is_migrated = _field("is_migrated", Answer(MARK, "", empty=False), ignored=True, note="書出しだけの列")
-    source_note = _field("source_note")
+    source_note = _field("source_note", also=("備考",))
 
     def in_order(self, versions: QuerySet) -> QuerySet:
         """By number, those without one at the end."""

@@ -15,9 +15,11 @@ from common.tables.writing import xlsx_bytes
 from common.templatetags.ui import chip
 from common.views import download, go_to
 from exchange import presenting, registers, services
+from exchange.applying import next_page, report_of
 from exchange.drafts import Outcome
-from exchange.forms import UploadForm
+from exchange.forms import ColumnsForm, UploadForm, ValuesForm
 from exchange.models import ImportRun, RunState
+from exchange.reading.options import Options
 from exchange.registers import Register
 from files.kinds import MEDIA_TYPES, FileType
 from history.errors import DomainError
@@ -72,14 +74,58 @@ class ImportRegisterView(ServiceFormView):
         return register
 
     def perform(self, form: Any) -> ImportRun:
-        upload = form.cleaned_data["file"]
-        return services.look(self.call_service(name=upload.name, content=upload.read()), actor=self.user)
+        (name, content), *more = [(upload.name, upload.read()) for upload in form.cleaned_data["file"]]
+        return services.look(self.call_service(name=name, content=content, more=more), actor=self.user)
+
+    def succeed(self, result: ImportRun) -> HttpResponse:
+        return _go_on(self.request, result, next_page(result))
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"columns": self.object.resource().columns}
+
+
+class ImportValuesView(ServiceFormView):
+    """値の対応."""
+
+    form_class = ValuesForm
+    form_takes = {"report": "report", "options": "said"}
+    service = services.match
+    template_name = "exchange/import_values.html"
+    context_object_name = "run"
+    success_message = ""
+
+    def get_object(self) -> ImportRun:
+        return self.find(_runs(self.request))
+
+    @cached_property
+    def report(self) -> dict[str, Any]:
+        return report_of(self.object)
+
+    @property
+    def said(self) -> Options:
+        return Options(**self.object.options)
 
     def succeed(self, result: ImportRun) -> HttpResponse:
         return _go_on(self.request, result)
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"columns": self.object.resource().columns}
+        return presenting.reading_page(self.report) | {"may": ["import_columns"]}
+
+
+class ImportColumnsView(ImportValuesView):
+    """列の対応."""
+
+    form_class = ColumnsForm
+    form_takes = {"report": "report", "options": "said", "columns": "columns"}
+    template_name = "exchange/import_columns.html"
+
+    @property
+    def columns(self) -> list[Any]:
+        return registers.get(self.object.register).resource().columns
+
+    def succeed(self, result: ImportRun) -> HttpResponse:
+        page = "import_values" if report_of(result).get("unknown") else next_page(result)
+        return _go_on(self.request, result, page)
 
 
 @require_GET
@@ -87,7 +133,7 @@ def blank_table(request: HttpRequest, code: str) -> FileResponse:
     """ひな型: an Excel book with the headings of a register, to be filled in."""
     register = _register(code)
     services.require(request.user, register)
-    headings = [column.label for column in register.resource().columns if not column.readonly]
+    headings = [column.label for column in register.resource().columns if column.exported and not column.readonly]
     book = BytesIO(xlsx_bytes(headings, [], register.label))
     name = f"{register.label}.xlsx"
     return FileResponse(book, as_attachment=True, filename=name, content_type=MEDIA_TYPES[FileType.XLSX])
@@ -186,8 +232,8 @@ def _run(request: HttpRequest, pk: int, action: str) -> ImportRun:
     return rules.find(_runs(request), request.user, action, pk=pk)
 
 
-def _go_on(request: HttpRequest, run: ImportRun) -> HttpResponse:
-    """To the progress of what is long, else to the rows."""
+def _go_on(request: HttpRequest, run: ImportRun, page: str = "view_import") -> HttpResponse:
+    """To the progress of what is long, else to `page`."""
     if run.job is not None and run.job.is_unfinished:
         return go_to(request, "view_job", pk=run.job.pk)
-    return go_to(request, "view_import", pk=run.pk)
+    return go_to(request, page, pk=run.pk)

@@ -9,27 +9,29 @@ from common.tables import limits
 from common.tables.shapes import TableError
 
 ZIP = b"PK\x03\x04"
-_OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _LOCKED = "EncryptedPackage".encode("utf-16-le")
 _BROKEN = "Excelファイルとして開けません。壊れているか、別の種類のファイルです。"
-_TOO_LARGE = "Excelファイルの中身が大きすぎます。不要なシート、書式および画像を除いて保存し直してください。"
+_TOO_LARGE = "ファイルの中身が大きすぎます。不要なシート、書式および画像を除いて保存し直してください。"
 _FORMULA = re.compile(rb"<f[ >/]")
 _CHUNK = 256 * 1024
 
 
-def refuse_old_and_locked(content: bytes) -> None:
-    """TableError for an Excel file with a password and for one of the old format, whatever its name says."""
-    if not content.startswith(_OLE):
-        return
-    if _LOCKED in content:
+def refuse_locked(content: bytes) -> None:
+    """TableError for an Office file with a password, whatever its name says."""
+    if content.startswith(OLE) and _LOCKED in content:
         raise TableError("パスワードで保護されたExcelファイルです。パスワードを外して保存し直してください。")
-    raise TableError("古いExcelの形式（.xls）です。「Excelブック（.xlsx）」として保存し直してください。")
 
 
 def has_formulas(content: bytes) -> bool:
-    """Unpack everything once, in pieces that are thrown away; whether a sheet holds formulas.
+    """`check` for an xlsx."""
+    return check(content, "xl/workbook.xml", _BROKEN)
 
-    TableError for no xlsx and for a zip bomb.
+
+def check(content: bytes, part: str, broken: str, *, most: int = limits.MAX_UNPACKED) -> bool:
+    """Unpack everything once, in pieces that are thrown away; whether a sheet of Excel holds formulas.
+
+    TableError `broken` for a file without `part`; another where that is longer than `most`, and for a zip bomb.
 
     First by the sizes that the archive declares, then by those that come out: a reader believes the first.
     """
@@ -37,11 +39,13 @@ def has_formulas(content: bytes) -> bool:
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             entries = archive.infolist()
             _check_declared(entries, len(content))
-            if "xl/workbook.xml" not in archive.namelist():
-                raise TableError(_BROKEN)
+            if part not in archive.namelist():
+                raise TableError(broken)
+            if archive.getinfo(part).file_size > most:
+                raise TableError(_TOO_LARGE)
             return _unpack(archive, entries)
     except (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, RuntimeError, OSError) as error:
-        raise TableError(_BROKEN) from error
+        raise TableError(broken) from error
 
 
 def _check_declared(entries: list[zipfile.ZipInfo], packed: int) -> None:

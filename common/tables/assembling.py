@@ -23,7 +23,9 @@ def assemble(numbered: Numbered, *, encoding: str, label: str, warnings: list[st
         raise TableError("表に何も書かれていません。")
     columns = _columns(number, header)
     rows = [Row(number, _fitted(number, cells, columns, padded=padded)) for number, cells in filled]
-    return Table(columns, rows, encoding, label, [*warnings, *_odd_characters(columns, rows)])
+    return Table(
+        columns, rows, encoding, label, [*warnings, *odd_characters(columns, ((row.number, row.cells) for row in rows))]
+    )
 
 
 def _filled(numbered: Numbered) -> Iterator[tuple[int, list[str]]]:
@@ -32,10 +34,7 @@ def _filled(numbered: Numbered) -> Iterator[tuple[int, list[str]]]:
     for number, cells in numbered:
         if any(cells):
             found += 1
-            if found > limits.MAX_ROWS + 1:
-                raise TableError(
-                    f"行が多すぎます。取り込めるのは{limits.MAX_ROWS:,}行までです。ファイルを分けてください。"
-                )
+            limits.check_rows(found - 1)
             yield number, cells
 
 
@@ -44,8 +43,6 @@ def _columns(number: int, header: list[str]) -> list[str]:
     names = [cell.replace("\r", "").replace("\n", "").strip() for cell in header]
     while names and not names[-1]:
         names.pop()
-    if len(names) > limits.MAX_COLUMNS:
-        raise TableError(f"列が多すぎます（{len(names):,}列）。取り込めるのは{limits.MAX_COLUMNS}列までです。")
     for position, name in enumerate(names):
         if not name:
             raise TableError(f"{number}行目の見出しに空の列（{column_letter(position)}列）があります。")
@@ -69,12 +66,12 @@ def _fitted(number: int, cells: list[str], columns: list[str], *, padded: bool) 
     return cells[:width] + [""] * (width - len(cells))
 
 
-def _odd_characters(columns: list[str], rows: list[Row]) -> list[str]:
+def odd_characters(columns: list[str], rows: Iterable[tuple[object, list[str]]]) -> list[str]:
     """外字: kept, but only the system that they come from knows what they are."""
     found = [
-        f"{row.number}行目「{column}」に外字（{code_points(character)}）があります。そのまま取り込みます。"
-        for row in rows
-        for column, cell in zip(columns, row.cells, strict=True)
+        f"{number}行目「{column}」に外字（{code_points(character)}）があります。そのまま取り込みます。"
+        for number, cells in rows
+        for column, cell in zip(columns, cells, strict=True)
         if not cell.isascii()
         for character in sorted(set(PRIVATE_USE.findall(cell)))
     ]

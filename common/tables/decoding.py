@@ -10,6 +10,9 @@ LABELS = {
     "utf-8": "UTF-8（BOMなし）",
     "utf-8-sig": "UTF-8（BOMつき）",
     "xlsx": "Excel（.xlsx）",
+    "xls": "Excel 97-2003（.xls）",
+    "ods": "LibreOffice Calc（.ods）",
+    "docx": "Word（.docx）",
 }
 _SAVE_AGAIN = "Excelで「CSV UTF-8（コンマ区切り）」または「Excelブック（.xlsx）」として保存し直してください。"
 _BOM = b"\xef\xbb\xbf"

@@ -253,7 +253,7 @@ STORAGES = {
 UPLOAD_LIMIT = 64 * 1024 * 1024  # bytes of a whole request; each purpose of a file has its own, smaller limit
 DATA_UPLOAD_MAX_MEMORY_SIZE = 5 * 1024 * 1024  # a form without its files
 DATA_UPLOAD_MAX_NUMBER_FIELDS = 5000
-DATA_UPLOAD_MAX_NUMBER_FILES = 20
+DATA_UPLOAD_MAX_NUMBER_FILES = 1000  # above common.tables.limits.MAX_FILES, so that the form says what is wrong
 FILE_UPLOAD_MAX_MEMORY_SIZE = 5 * 1024 * 1024  # what is larger waits in a temporary file
 FILE_UPLOAD_PERMISSIONS = 0o600
 

@@ -11,6 +11,7 @@ from common.newer import project_labels
 # What is no record of the ward: label → what the reader of the archive is told.
 LEFT_OUT = {
     "audits.IndexedChange": "履歴を検索するための索引（履歴から作るもの）",
+    "exchange.ImportReading": "取り込む前の読み取りの結果（ファイルから作るもの）",
     "exchange.ImportRow": "取り込む前の確認の表（ファイルから作るもの）",
     "history.CaseKey": "開示等請求の暗号の鍵",
     "records.EditBuffer": "まだ保存していない書きかけ",

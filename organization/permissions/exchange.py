@@ -7,6 +7,7 @@ from organization.roles import Role
 _IMPORT = {role: ward() for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)}
 # One that stands as being written may be looked at again once its process has died; the service asks that.
 _LOOK = {role: ward("uploaded", "ready", "wrong", "refused", "applying") for role in (Role.OFFICE, Role.ADMIN)}
+_MATCH = {role: ward("uploaded", "ready", "wrong", "refused") for role in (Role.OFFICE, Role.ADMIN)}
 EXCHANGE = {
     "import_list": page("取込みの一覧", Role.OFFICE, Role.ADMIN),
     "import_register": Rule("台帳の取込み", _IMPORT, needs_reason=True),
@@ -15,6 +16,8 @@ EXCHANGE = {
     "view_import": Rule("取込みの内容", _IMPORT),
     "import_errors": Rule("取込みの誤りの一覧", _IMPORT),
     "check_import": Rule("取込みの確認", _LOOK),
+    "import_columns": Rule("取込みの列の対応", _MATCH),
+    "import_values": Rule("取込みの値の対応", _MATCH),
     "confirm_import": Rule("取込みの確定", {role: ward("ready") for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)}),
     "cancel_import": Rule(
         "取込みの取りやめ",

@@ -51,7 +51,7 @@ def test_a_file_of_all_items_comes_in_again_as_the_same(code, kind, client):
     answer = taken(client, code, kind)
     table = read_table("a.xlsx" if kind == "xlsx" else "a.csv", answer.content)
     resource = registers.get(code).resource()
-    assert table.columns == [column.label for column in resource.columns]
+    assert table.columns == [column.label for column in resource.columns if column.exported]
     data = Dataset(*[row.cells for row in table.rows], headers=table.columns)
     found = resource.check(data, [row.number for row in table.rows], today=TODAY, encoding=table.encoding)
     others = [draft for draft in found.drafts if draft.outcome != Outcome.SAME]

@@ -2,6 +2,7 @@
 
 import zipfile
 from io import BytesIO
+from pathlib import Path
 
 import pikepdf
 import pytest
@@ -41,6 +42,7 @@ def archive(*names):
     return out.getvalue()
 
 
+BOOKS = Path(__file__).parents[1] / "exchange" / "files"
 WORKBOOK = archive("[Content_Types].xml", "xl/workbook.xml")
 SAMPLES = {
     FileType.PDF: pdf(),
@@ -48,6 +50,8 @@ SAMPLES = {
     FileType.JPEG: picture("JPEG"),
     FileType.XLSX: WORKBOOK,
     FileType.DOCX: archive("[Content_Types].xml", "word/document.xml"),
+    FileType.XLS: (BOOKS / "untidy.xls").read_bytes(),
+    FileType.ODS: (BOOKS / "untidy.ods").read_bytes(),
     FileType.CSV: "番号,名称\n0119-01,収納\n".encode("cp932"),
     FileType.TEXT: "会議要録\n（委員） 伺います。\n".encode(),
 }

@@ -20,6 +20,7 @@ pytestmark = pytest.mark.both_engines
 OURS = [app.label for app in apps.get_app_configs() if Path(app.path).parent == Path(settings.BASE_DIR)]
 EXEMPT = {
     "audits.IndexedChange": "derived: the chain in the words of a reader, made anew from it (index_changes)",
+    "exchange.ImportReading": "what the reader made of a file: made anew with each look",
     "exchange.ImportRow": "what a preview shows: it follows from the file, and is made anew with each look",
     "history.Link": "the chain over the trail: it holds each history row, and refuses changes as the trail does",
     "history.CaseKey": "its history would keep the very key that erasure must destroy",

@@ -167,7 +167,7 @@ class Official(FastHttpUser):
     def page_of(self, response: Any) -> Any:
         """What stands on it, as a tree; when it failed, which is counted, the person begins something else."""
         if response.status_code != 200:
-            raise RescheduleTask
+            raise RescheduleTask(f"{response.status_code} {response.url}")
         page = html.fromstring(response.content, base_url=response.url)
         for box in page.iter("textarea"):
             box.text = (box.text or "").removeprefix("\n")  # belongs to the tag, as every browser knows
@@ -190,7 +190,7 @@ class Redactor(Official):
             token = part.format('"csrfmiddlewaretoken"') + form.fields["csrfmiddlewaretoken"] + "\r\n"
             body = (token + part.format('"file"; filename="a.pdf"')).encode() + self.paper + b"\r\n--part--\r\n"
             headers = {"Content-Type": "multipart/form-data; boundary=part"}
-            page = self.page_of(self.client.post(form.action, body, headers=headers, name=CHECKING))
+            page = self.page_of(self.client.post(form.action or form.base_url, body, headers=headers, name=CHECKING))
             while watching := page.xpath("//*[@id='job']/@hx-get"):
                 gevent.sleep(1)
                 page = self.open(CHECKING, watching[0])

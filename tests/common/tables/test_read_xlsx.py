@@ -137,7 +137,10 @@ def _lying_bomb() -> bytes:
     [
         (_bomb, "中身が大きすぎます"),
         (_lying_bomb, "壊れているか"),
-        (lambda: repacked({f"xl/media/{number}.png": b"" for number in range(1_001)}), "中身が大きすぎます"),
+        (
+            lambda: repacked({f"xl/media/{number}.png": b"" for number in range(limits.MAX_ENTRIES)}),
+            "中身が大きすぎます",
+        ),
         (lambda: zipped({"word/document.xml": b"<a/>"}), "壊れているか"),
         (lambda: b"PK\x03\x04 and nothing more", "壊れているか"),
         (lambda: "番号,名称\n1,2\n".encode(), "壊れているか"),

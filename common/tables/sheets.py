@@ -1,0 +1,127 @@
+"""A file as it is laid out: sheets of cells, with what is merged, hidden or struck through. No header is known here."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from common.tables import limits
+from common.tables.shapes import TableError
+
+NOTHING: Mapping[int, Any] = MappingProxyType({})
+
+
+class Merge(NamedTuple):
+    """A merged range, both ends included; rows count from 1 and columns from 0."""
+
+    top: int
+    left: int
+    bottom: int
+    right: int
+
+
+class Covered(NamedTuple):
+    """A cell under a merged range: the range, and the text of its first cell."""
+
+    merge: Merge
+    text: str
+
+
+@dataclass(slots=True)
+class SheetRow:
+    """A row with anything in it.
+
+    unstruck  position → what is left of a cell without its struck-through text
+    covered   position → the merged range that hides the cell
+    """
+
+    number: int
+    cells: list[str]
+    is_hidden: bool = False
+    unstruck: Mapping[int, str] = field(default_factory=lambda: NOTHING)
+    covered: Mapping[int, Covered] = field(default_factory=lambda: NOTHING)
+
+    def at(self, position: int) -> str:
+        """The cell's own text; empty beyond the row's end."""
+        return self.cells[position] if position < len(self.cells) else ""
+
+    def shown(self, position: int) -> str:
+        """What a reader sees at that place: a merged range shows its text in all its cells."""
+        return self.covered[position].text if position in self.covered else self.at(position)
+
+    def continues(self, position: int) -> bool:
+        """Whether the cell is merged with the one above it."""
+        return position in self.covered and self.covered[position].merge.top < self.number
+
+    @property
+    def width(self) -> int:
+        """With the cells that merged ranges cover."""
+        return max(len(self.cells), max(self.covered, default=-1) + 1)
+
+
+@dataclass
+class Sheet:
+    """A worksheet, a table of a Word file, or a CSV (which has no name)."""
+
+    name: str
+    rows: list[SheetRow]
+    is_hidden: bool = False
+
+
+@dataclass
+class Book:
+    """One file. `encoding` is a key of `common.tables.decoding.LABELS`; `warnings` are Japanese sentences."""
+
+    name: str
+    encoding: str
+    sheets: list[Sheet]
+    warnings: list[str] = field(default_factory=list)
+
+    @property
+    def is_text(self) -> bool:
+        """Whether a stray delimiter can have shifted the cells of a row."""
+        return self.encoding in ("cp932", "utf-8", "utf-8-sig")
+
+
+class SheetBuilder:
+    """Makes the sheets of one file, and refuses the file as soon as it passes a limit."""
+
+    def __init__(self) -> None:
+        self.sheets: list[Sheet] = []
+        self._rows = self._covered = 0
+
+    def add(self, name: str, rows: Iterable[SheetRow], merges: Iterable[Merge] = (), *, hidden: bool = False) -> None:
+        """`merges` is read after `rows`, so one pass over a file may give both."""
+        limits.check_sheets(len(self.sheets) + 1)
+        kept = [row for row in rows if self._counts(row)]
+        self._cover(kept, merges)
+        self.sheets.append(Sheet(name, kept, hidden))
+
+    def _counts(self, row: SheetRow) -> bool:
+        if not any(row.cells):
+            return False
+        if len(row.cells) > limits.MAX_COLUMNS:
+            width = max(at for at, cell in enumerate(row.cells) if cell) + 1
+            limits.check_columns(width)
+            del row.cells[limits.MAX_COLUMNS :]
+        self._rows += 1
+        limits.check_rows(self._rows - limits.OTHER_ROWS)
+        return True
+
+    def _cover(self, rows: list[SheetRow], merges: Iterable[Merge]) -> None:
+        numbers = [row.number for row in rows]
+        for merge in merges:
+            under = rows[bisect_left(numbers, merge.top) : bisect_right(numbers, merge.bottom)]
+            if not under or under[0].number != merge.top:
+                continue
+            columns = range(merge.left, min(merge.right + 1, limits.MAX_COLUMNS))
+            self._covered += len(under) * len(columns)
+            if self._covered > limits.MAX_MERGED:
+                raise TableError("結合されたセルが多すぎます。結合を解除するか、ファイルを分けてください。")
+            cell = Covered(merge, under[0].at(merge.left))
+            for row in under:
+                hidden = {at: cell for at in columns if (row.number, at) != (merge.top, merge.left)}
+                row.covered = {**row.covered, **hidden}
+                for at in hidden.keys() & range(len(row.cells)):
+                    row.cells[at] = ""  # LibreOffice keeps unseen text under a merged range

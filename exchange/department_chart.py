@@ -1,0 +1,83 @@
+"""An organisation chart (a column for each level) as rows of the departments' table (a row for each unit)."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+
+from exchange.departments import DepartmentBook, key_of
+from exchange.drafts import Remark
+from exchange.reading.shapes import Record
+from organization.models import Department, DepartmentKind
+
+ORGAN, BUREAU, DIVISION, SECTION = LEVELS = ("実施機関", "局", "部", "課")
+KIND, PARENT, NAME = "段階", "上位の組織", "名称"
+_KINDS = {
+    ORGAN: DepartmentKind.ORGAN,
+    BUREAU: DepartmentKind.DIVISION,
+    DIVISION: DepartmentKind.DIVISION,
+    SECTION: DepartmentKind.SECTION,
+}
+
+
+class Chart:
+    """Gives each unit once, where the chart names it first. A unit above that is registered already gets no row."""
+
+    def __init__(self, book: DepartmentBook, today: date) -> None:
+        self.book, self.today = book, today
+        organs = [row for row in book.rows.values() if row.kind == DepartmentKind.ORGAN and row.exists_on(today)]
+        heads = [row for row in organs if row.name.endswith(("長", "知事")) and not row.is_assembly]
+        self.head = heads[0].name if heads else ""
+        self.seen: set[tuple[str, ...]] = set()
+        self.above: dict[str, str] = {}
+
+    def rows(self, records: Sequence[Record]) -> Iterator[Record]:
+        """The other cells of a row belong to its lowest unit."""
+        for record in records:
+            units = self._units(record)
+            parent, path = "", ()
+            for level, name in units:
+                is_lowest = level == units[-1][0]
+                path = (*path, key_of(name))  # type: ignore[assignment]
+                standing = self._standing(level, name, parent)
+                if path not in self.seen and (is_lowest or standing is None):
+                    yield self._row(record, level, name, parent, standing, is_lowest=is_lowest)
+                elif is_lowest:
+                    continue  # a 課 stands again in the row of each of its 係
+                self.seen.add(path)
+                parent = self.book.path(standing) if standing else f"{parent or self._top(level)} {name}".strip()
+            if not units:
+                yield replace(record, cells={KIND: "", PARENT: "", NAME: ""})
+
+    def _units(self, record: Record) -> list[tuple[str, str]]:
+        """An empty cell left of the first name means the unit above it; a dash means none."""
+        units: list[tuple[str, str]] = []
+        is_leading = True
+        for level in (level for level in LEVELS if level in record.cells):
+            name = "".join(record.cells[level].splitlines()).strip()
+            is_leading = is_leading and (not name or level in record.given) and level not in record.typed
+            if is_leading and not name and (name := self.above.get(level, "")) and level != SECTION:
+                record.remarks.append(Remark(PARENT, f"{level}が空欄のため、上の行の「{name}」と読みました。"))
+            self.above[level] = name
+            if name and not (units and key_of(units[-1][1]) == key_of(name)):
+                units.append((level, name))
+        return units
+
+    def _top(self, level: str) -> str:
+        return "" if level == ORGAN else self.head
+
+    def _standing(self, level: str, name: str, parent: str) -> Department | None:
+        there = self.book.bearers(f"{parent}{name}", self.today, [_KINDS[level]])
+        own = [row for row in there if row.lineage[-1].name == self.head] if len(there) > 1 else there
+        return own[0] if len(own) == 1 else None
+
+    def _row(
+        self, record: Record, level: str, name: str, parent: str, standing: Department | None, *, is_lowest: bool
+    ) -> Record:
+        row = replace(record, remarks=list(record.remarks)) if is_lowest else Record(record.place, {})
+        if standing is not None:
+            parent = self.book.path(standing.parent) if standing.parent else ""
+        elif not parent and (parent := self._top(level)):
+            words = f"実施機関の列がないため、「{name}」は「{parent}」の下に置きます。"
+            row.remarks.append(Remark(PARENT, words))
+        row.cells = row.cells | {KIND: str(_KINDS[level].label), PARENT: parent, NAME: name}
+        return row

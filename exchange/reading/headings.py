@@ -1,0 +1,111 @@
+"""Which column of a register a file's heading means."""
+
+import difflib
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from functools import lru_cache
+
+from common.text import name_key
+from exchange.columns import Column
+from exchange.errors import Unreadable
+from exchange.reading.shapes import Source
+
+CHOSEN, EXACT, SYNONYM, SUGGESTED, SERIAL, ASIDE = "chosen", "exact", "synonym", "suggested", "serial", "aside"
+# verdict → its words, look and icon as a chip
+VERDICTS = {
+    CHOSEN: ("指定", "ok", "check"),
+    EXACT: ("一致", "ok", "check"),
+    SYNONYM: ("一致", "ok", "check"),
+    SUGGESTED: ("推定", "warn", "alert"),
+    SERIAL: ("連番", "", ""),
+    ASIDE: ("対応なし", "", ""),
+}
+_RANKS = [CHOSEN, EXACT, SYNONYM]
+LONGEST = 120  # characters; what is longer is a value
+_SPELLINGS = {"及ビ": "オヨビ", "又ハ": "マタハ", "政令": "令", "年月日": "日", "取リ扱ウ": "取扱", "取扱イ": "取扱"}
+_ORNAMENTS = re.compile(r"^\(?\d{1,2}[).]?(?=\D)|^[【\[・■●◆○*※]|※.*|\((?:必須|任意|注\d*|\*\d*)\)|[】\]、,・:*.ノ]")
+_BRACKETS = re.compile(r"\([^()]*\)$")
+_SERIALS = {"no", "番号", "連番", "通番", "項番", "通シ番号", "整理番号", "順番", "#", "項"}
+_SENSITIVE = re.compile("要配慮|要注意|センシティブ|機微|病歴|障害|信条|犯罪|人種|社会的身分|診療|健康診断")
+
+
+@lru_cache(maxsize=4096)
+def heading_key(text: str) -> str:
+    """Headings that differ in width, blanks, numbering, footnotes, の and 及び/および have the same key."""
+    key = name_key(text)
+    for spelling, usual in _SPELLINGS.items():
+        key = key.replace(spelling, usual)
+    return _ORNAMENTS.sub("", key)
+
+
+def looks_sensitive(heading: str) -> bool:
+    """Whether a heading speaks of 要配慮個人情報."""
+    return bool(_SENSITIVE.search(heading))
+
+
+class Headings:
+    """The headings of one register, with those that the user has matched."""
+
+    def __init__(self, columns: Sequence[Column], chosen: Mapping[str, str]) -> None:
+        self.columns = {column.label: column for column in columns}
+        self.known = {heading_key(word): (one.label, SYNONYM) for one in columns for word in one.also}
+        self.known |= {heading_key(label): (label, EXACT) for label in self.columns}
+        self.chosen = {name_key(heading): label for heading, label in chosen.items()}
+
+    def label_of(self, text: str) -> str:
+        """The register's heading that one cell means; empty for none."""
+        return self.find((text,))[0]
+
+    def find(self, parts: Sequence[str]) -> tuple[str, str]:
+        """The register's heading and the verdict, for a heading of one or more rows."""
+        if not parts or max(map(len, parts)) > LONGEST:
+            return "", ASIDE
+        for text in ("／".join(parts), parts[-1]):
+            if name_key(text) in self.chosen:
+                return self.chosen[name_key(text)], CHOSEN
+        if parts[-1] in self.columns and len(parts) == 1:
+            return parts[-1], EXACT
+        keys = [heading_key(part) for part in parts]
+        together = ["".join(keys), "".join(reversed(keys))]
+        # 「開示請求等を受理する組織／名称」 is the organisation's name, and not the file's.
+        alone = [key for key in reversed(keys) if self.known.get(key, ("", ""))[1] == EXACT]
+        alone += keys[::-1]
+        for key in (*together, *alone, *(_BRACKETS.sub("", key) for key in alone)):
+            if key in self.known:
+                return self.known[key]
+        return "", SERIAL if keys[-1] in _SERIALS else ASIDE
+
+    def score(self, headings: Iterable[Sequence[str]]) -> int:
+        """How many of the register's columns they name."""
+        return len({self.find(parts)[0] for parts in headings} - {""})
+
+    def match(self, sources: Sequence[Source]) -> None:
+        """Set the target and verdict of each. Raises Unreadable for a heading of the register that stands twice."""
+        rivals: dict[str, list[Source]] = defaultdict(list)
+        for source in sources:
+            source.target, source.verdict = self.find(source.parts)
+            rivals[source.target].append(source)
+        for label, same in rivals.items():
+            if label:
+                _settle(same)
+        free = [label for label, column in self.columns.items() if label not in rivals and not column.readonly]
+        for source in sources:
+            if source.verdict == ASIDE and (label := self._nearest(source.heading, free)):
+                source.suggestion, source.verdict = label, SUGGESTED
+                free.remove(label)
+
+    def _nearest(self, heading: str, free: Sequence[str]) -> str:
+        keys = {key: label for key, (label, _) in self.known.items() if label in free and label != "管理番号"}
+        close = difflib.get_close_matches(heading_key(heading), keys, n=1, cutoff=0.6)
+        return keys[close[0]] if close else ""
+
+
+def _settle(rivals: list[Source]) -> None:
+    """Of several columns for one target the best is taken, with those under the same upper heading or chosen too."""
+    best = min(rivals, key=lambda source: _RANKS.index(source.verdict))
+    for source in rivals:
+        if source is not best and source.parts == best.parts:
+            raise Unreadable(f"見出し「{best.heading}」が{len(rivals)}列あります。1列にしてください。")
+        if source is not best and source.verdict != CHOSEN and source.parts[0] != best.parts[0]:
+            source.target, source.verdict = "", ASIDE

@@ -1,0 +1,100 @@
+"""What the reader did, in words and as data: the page and the command's JSON say the same."""
+
+import difflib
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+from exchange.drafts import Draft
+from exchange.reading.headings import SERIAL, SYNONYM, looks_sensitive
+from exchange.reading.options import LeftOut, Options
+from exchange.reading.shapes import Omitted, Source
+from exchange.reading.understanding import Understood
+
+LISTED = 300  # rows left out that a page lists
+ASKED = 100  # unknown values that a page asks about at once
+REMEMBERED = "同じ見出しのファイルで保存した、列と値の対応を使いました。"
+SENSITIVE = "要配慮個人情報に関する列のようです。取り込まないと、その内容は台帳に残りません。"
+
+
+class Note(NamedTuple):
+    """Of the file as a whole, or of one of its columns."""
+
+    column: str
+    message: str
+
+
+def notes(found: Understood, options: Options) -> list[Note]:
+    """Everything but the rows that were left out, which are only counted here."""
+    told = [Note("", words) for words in (*found.warnings, *[REMEMBERED] * options.is_remembered)]
+    told += [
+        Note(source.target, f"列「{heading}」は「{source.target}」として読みました。")
+        for heading, source in found.sources.items()
+        if source.verdict == SYNONYM
+    ]
+    told += [Note(heading, _left_aside(found.sources[heading])) for heading in found.left_aside]
+    told += [
+        Note(label, f"「{label}」が空欄の行は「{text}」としました。登録済みの値は変えません。")
+        for label, text in options.constants.items()
+    ]
+    if counts := omitted_counts(found.omitted):
+        told.append(Note("", f"取り込まない行またはシートがあります（{omitted_words(counts)}）。"))
+    return told
+
+
+def _left_aside(source: Source) -> str:
+    words = f"列「{source.heading}」は{'連番のため、' if source.verdict == SERIAL else ''}取り込みません。"
+    if source.suggestion:
+        words += f"「{source.suggestion}」のことであれば、列の対応を指定してください。"
+    return words + (SENSITIVE if looks_sensitive(source.heading) else "")
+
+
+def omitted_counts(omitted: Sequence[Omitted]) -> dict[str, int]:
+    """By reason."""
+    return dict(Counter(str(one.why.value) for one in omitted))
+
+
+def omitted_words(counts: dict[str, int]) -> str:
+    """「表題・注記2件、取消線5件」."""
+    return "、".join(f"{LeftOut(why).label}{count:,}件" for why, count in counts.items())
+
+
+def omitted_place(one: Omitted) -> str:
+    """「健康部」の3行目, or the sheet."""
+    return f"{one.place}行目" if one.place.number else f"シート「{one.place.sheet}」"
+
+
+def as_json(found: Understood) -> dict[str, Any]:
+    """What the pages 列の対応 and 値の対応 show of the file."""
+    return {
+        "columns": [
+            {"heading": heading, "examples": found.examples[heading]} | _column(source)
+            for heading, source in found.sources.items()
+        ],
+        "sheets": [name for name in found.sheets if name],
+        "headers": found.headers,
+        "omitted": [[omitted_place(one), one.why.label, one.text] for one in found.omitted[:LISTED]],
+        "omitted_counts": omitted_counts(found.omitted),
+        "dittos": found.dittos,
+    }
+
+
+def _column(source: Source) -> dict[str, str]:
+    return {name: getattr(source, name) for name in ("letter", "target", "verdict", "suggestion")}
+
+
+def unknown_values(drafts: Sequence[Draft]) -> Iterator[dict[str, Any]]:
+    """Each value that the register does not know, once, the most frequent first."""
+    choices = {(one.column, one.value): one.choices for draft in drafts for one in draft.unknown}
+    rows = Counter((one.column, one.value) for draft in drafts for one in draft.unknown)
+    for (column, value), count in rows.most_common(ASKED):
+        near = difflib.get_close_matches(value[:100], choices[column, value], n=3, cutoff=0.4)
+        yield {"column": column, "value": value, "rows": count, "near": near}
+
+
+def choices_of(drafts: Sequence[Draft]) -> dict[str, list[str]]:
+    """The register's heading → what its unknown values may mean."""
+    found: dict[str, dict[str, None]] = {}
+    for one in {(one.column, one.value): one for draft in drafts for one in draft.unknown}.values():
+        found.setdefault(one.column, {}).update(dict.fromkeys(one.choices))
+    return {column: list(choices) for column, choices in found.items()}

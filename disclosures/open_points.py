@@ -21,6 +21,7 @@ from disclosures.models import (
     RequestCorrection,
     RequestStatus,
 )
+from disclosures.outcomes import ACCEPTING
 
 _WITHDRAWN = Q(status=RequestStatus.WITHDRAWN)
 _NEVER = Q(pk__in=[])
@@ -61,7 +62,7 @@ POINTS: Sequence[OpenPoint] = (
     OpenPoint("appeal", "審査請求の裁決", "裁決のない審査請求があります", Appeal, Q(ruled_on=None)),
     OpenPoint(
         "recipients", "提供先の確認", "訂正した情報の提供先を確かめていません",
-        Outcome, Q(kind=OutcomeKind.ACCEPTED, case__kind=RequestKind.CORRECTION) & ~Q(Exists(_LISTED)),
+        Outcome, Q(kind__in=ACCEPTING, case__kind=RequestKind.CORRECTION) & ~Q(Exists(_LISTED)),
     ),
     OpenPoint(
         "recipient", "提供先への通知", "通知していない提供先があります",

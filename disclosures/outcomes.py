@@ -30,11 +30,19 @@ OUTCOMES: Mapping[Regime, Mapping[RequestKind, Words]] = {
     },
     Regime.ACT: {
         RequestKind.DISCLOSURE: _DISCLOSURE,
-        RequestKind.CORRECTION: {OutcomeKind.ACCEPTED: "訂正する", OutcomeKind.DECLINED: "訂正しない"}
+        RequestKind.CORRECTION: {
+            OutcomeKind.ACCEPTED: "訂正する",
+            OutcomeKind.PARTLY_ACCEPTED: "一部訂正",
+            OutcomeKind.DECLINED: "訂正しない",
+        }
         | _DISMISSED
         | _TRANSFERRED
         | _WITHDRAWN,
-        RequestKind.SUSPENSION: {OutcomeKind.ACCEPTED: "利用停止する", OutcomeKind.DECLINED: "利用停止しない"}
+        RequestKind.SUSPENSION: {
+            OutcomeKind.ACCEPTED: "利用停止する",
+            OutcomeKind.PARTLY_ACCEPTED: "一部利用停止",
+            OutcomeKind.DECLINED: "利用停止しない",
+        }
         | _DISMISSED
         | _WITHDRAWN,
     },
@@ -42,6 +50,8 @@ OUTCOMES: Mapping[Regime, Mapping[RequestKind, Words]] = {
 
 # Something is shown, at once or as a copy: third parties are told, and the execution follows.
 SHOWING = frozenset({OutcomeKind.FULL, OutcomeKind.PARTIAL})
+# Data is corrected or no longer used, in whole or in part.
+ACCEPTING = frozenset({OutcomeKind.ACCEPTED, OutcomeKind.PARTLY_ACCEPTED})
 # What is not there, or may not even be said to be there, has no documents.
 WITHOUT_DOCUMENTS = frozenset({OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED})
 # Whoever does not get what was asked for is told why; of 移送, to whom.
@@ -50,6 +60,7 @@ REASONED = frozenset(
         OutcomeKind.REFUSED,
         OutcomeKind.ABSENT,
         OutcomeKind.EXISTENCE_REFUSED,
+        OutcomeKind.PARTLY_ACCEPTED,
         OutcomeKind.DECLINED,
         OutcomeKind.DISMISSED,
         OutcomeKind.TRANSFERRED,

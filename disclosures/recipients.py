@@ -7,7 +7,8 @@ from datetime import date
 from django.db.models import Q
 
 from disclosures.kinds import RequestKind
-from disclosures.models import DisclosureRequest, Outcome, OutcomeKind
+from disclosures.models import DisclosureRequest, Outcome
+from disclosures.outcomes import ACCEPTING
 from organization.models import Department
 from records.models import Linkage, LinkageVersion, Provision, ProvisionVersion
 from registry.impact_subjects import of_departments
@@ -39,7 +40,7 @@ def correction_of(case: DisclosureRequest) -> Outcome | None:
     """The decision to correct; None for every other request."""
     if case.kind != RequestKind.CORRECTION:
         return None
-    return case.outcomes.standing().filter(kind=OutcomeKind.ACCEPTED).order_by("-decided_on").first()
+    return case.outcomes.standing().filter(kind__in=ACCEPTING).order_by("-decided_on").first()
 
 
 def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:

@@ -13,7 +13,7 @@ from reports.texts import FIGURES
 
 REFUSALS = (
     OutcomeKind.PARTIAL, OutcomeKind.REFUSED, OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.DECLINED,
-    OutcomeKind.DISMISSED,
+    OutcomeKind.DISMISSED, OutcomeKind.PARTLY_ACCEPTED,
 )  # fmt: skip
 
 

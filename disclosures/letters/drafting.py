@@ -11,7 +11,7 @@ from datetime import date
 from typing import Any
 
 from disclosures.letters.facts import Facts, facts_of
-from disclosures.models import Letter, LetterKind
+from disclosures.models import Letter, LetterKind, OutcomeKind
 from printing.errors import NoLayout
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
@@ -24,7 +24,14 @@ _PLACE = re.compile(r"\{(\w+)\}")
 
 def code_of(letter: Letter) -> str:
     """The layout of a letter: that of its kind, of a decision that of the outcome."""
-    return f"{FAMILY}{letter.kind}" + (f"-{letter.outcome.kind}" if letter.kind == LetterKind.DECISION else "")
+    if letter.kind != LetterKind.DECISION:
+        return f"{FAMILY}{letter.kind}"
+    return f"{FAMILY}{letter.kind}-{OutcomeKind.ACCEPTED if _is_partly_accepted(letter) else letter.outcome.kind}"
+
+
+def _is_partly_accepted(letter: Letter) -> bool:
+    """一部訂正 and 一部利用停止 use the layout of the full decision, which names the act."""
+    return letter.kind == LetterKind.DECISION and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED
 
 
 def draft(letter: Letter, person: Mapping[str, str]) -> Words:
@@ -37,6 +44,8 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     layout = _layout(code_of(letter), day)
     wording = layout.wording
     facts = facts_of(letter, person) | wording.get("by_kind", {}).get(letter.case.kind, {})
+    if _is_partly_accepted(letter):
+        facts["act"] = f"一部{facts['act']}"
     facts |= {name: fill(text, facts) for name, text in _layout(SHARED, day).wording["texts"].items()}
     facts["contact"] = _with_address(facts.get("contact", ""), facts)
     return {

@@ -29,6 +29,7 @@ class OutcomeKind(models.TextChoices):
     ABSENT = "absent", "不存在"
     EXISTENCE_REFUSED = "existence_refused", "存否応答拒否"
     ACCEPTED = "accepted", "応じる"
+    PARTLY_ACCEPTED = "partly_accepted", "一部応じる"
     DECLINED = "declined", "応じられない"
     DISMISSED = "dismissed", "却下"
     TRANSFERRED = "transferred", "移送"

@@ -9,7 +9,7 @@ from django.db import transaction
 
 from common.wareki import format_date
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus
-from disclosures.outcomes import REASONED, WITHOUT_DOCUMENTS, outcomes_of
+from disclosures.outcomes import ACCEPTING, REASONED, WITHOUT_DOCUMENTS, outcomes_of
 from disclosures.services.deadlines import save_recounted
 from disclosures.services.documents import undecided
 from disclosures.services.entries import enter, take_back, write
@@ -135,7 +135,7 @@ def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
     outcome = locked_row(outcome, actor, "remove_outcome")
     _refuse_used(outcome, executions="実施の記録", appeals="審査請求")
     case = outcome.case
-    if outcome.kind == OutcomeKind.ACCEPTED and case.recipient_notices.standing().exists():
+    if outcome.kind in ACCEPTING and case.recipient_notices.standing().exists():
         raise OutcomeInUse("提供先への通知の記録")
     take_back(outcome, actor, "remove_outcome", reason)
     for document in outcome.documents.standing():

@@ -92,8 +92,9 @@ def _one(case: Case, outcome: str, on: date) -> Handled:
 
 # What a request of several outcomes counts as, where none of its data was shown in part.
 _ORDER = (
-    OutcomeKind.FULL, OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.ABSENT, OutcomeKind.ACCEPTED,
-    OutcomeKind.DECLINED, OutcomeKind.DISMISSED, OutcomeKind.TRANSFERRED, OutcomeKind.WITHDRAWN,
+    OutcomeKind.FULL, OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.ABSENT,
+    OutcomeKind.PARTLY_ACCEPTED, OutcomeKind.ACCEPTED, OutcomeKind.DECLINED, OutcomeKind.DISMISSED,
+    OutcomeKind.TRANSFERRED, OutcomeKind.WITHDRAWN,
 )  # fmt: skip
 _SHOWN = {OutcomeKind.FULL, OutcomeKind.PARTIAL}
 _WITHHELD = {OutcomeKind.PARTIAL, OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED}

@@ -134,7 +134,9 @@ def _groups(found: Iterable[Handled], held: Regime) -> list[Group]:
 
 def _outcome_rows(kind: RequestKind, counts: Counter, held: Regime) -> list[Row]:
     """The rows that the table always has, then 却下, 移送 and what else there is, only where there is any."""
-    always = _OF_A_DISCLOSURE if kind == RequestKind.DISCLOSURE else _OF_OTHERS
+    always: Sequence[OutcomeKind] = _OF_A_DISCLOSURE if kind == RequestKind.DISCLOSURE else _OF_OTHERS
+    if counts[kind, OutcomeKind.PARTLY_ACCEPTED]:
+        always = (OutcomeKind.ACCEPTED, OutcomeKind.PARTLY_ACCEPTED, OutcomeKind.DECLINED)
     further = [outcome for outcome in OutcomeKind if outcome not in always and counts[kind, outcome]]
     rows = [
         Row(one.value, outcome_words(one, kind, held), counts[kind, one], one != OutcomeKind.WITHDRAWN)

@@ -132,6 +132,15 @@ def test_what_is_withdrawn_or_inadmissible_needs_no_council():
         assert rule_appeal(appeal, ruled_on=ON, ruling=ruling, on=ON, actor=SYSTEM).ruled_on == ON
 
 
+def test_a_partial_correction_needs_a_reason_and_has_recipients_too():
+    case = correction()
+    with pytest.raises(ValidationError, match="「一部訂正」には、理由が必要"):
+        decided(case, OutcomeKind.PARTLY_ACCEPTED, reason="")
+    decided(case, OutcomeKind.PARTLY_ACCEPTED, reason="住所のみ事実と異なるため")
+    list_recipients(case, recipients=[Recipient("東京都")], actor=SYSTEM)
+    assert case.recipient_notices.get().name == "東京都"
+
+
 def test_only_a_correction_has_recipients_and_each_is_told_or_not_with_a_reason():
     with pytest.raises(NothingCorrected):
         list_recipients(notified().case, recipients=[Recipient("東京都")], actor=SYSTEM)

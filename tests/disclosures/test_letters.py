@@ -18,7 +18,7 @@ from organization.rules import NotPermitted
 from printing.prose.filling import TO_FILL
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received
-from tests.disclosures.letters import LATER, decided, drafted, edited, issued, on_the_way, text, ward
+from tests.disclosures.letters import LATER, asked, decided, drafted, edited, issued, on_the_way, text, ward
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
@@ -221,3 +221,9 @@ def test_the_words_are_whole_without_their_layout():
     words = words_of(drafted(decided().case))
     assert set(words) >= {"title", "form_label", "seal", "sections", *HEAD}
     assert json.loads(json.dumps(words)) == words
+
+
+def test_a_partial_correction_is_told_as_such():
+    words = words_of(drafted(decided(OutcomeKind.PARTLY_ACCEPTED, case=asked("correction")).case))
+    assert words["title"] == "保有個人情報一部訂正決定通知書"
+    assert "一部訂正をすることを決定した" in words["lead"]

@@ -4,13 +4,16 @@ from collections.abc import Iterator
 from typing import NamedTuple, Self
 
 from common import fiscal_year
+from disclosures.models import DisclosureRequest
 from disclosures.statistics.counting import Case, Handled, first_requests, handled
+from disclosures.statistics.dimensions import HEADINGS, expressions
 from disclosures.statistics.reading import Basis, appealed_in, bases_of
 from disclosures.statistics.tables import PENDING, band_reader
 
 REQUESTERS, REQUESTS, OUTCOMES, DAYS, APPEALS = "requesters", "requests", "outcomes", "days", "appeals"
 RESIDENTS, OTHERS = "residents", "others"
 _TABLES = {REQUESTERS: "表1", REQUESTS: "表1", OUTCOMES: "表2", DAYS: "表3", APPEALS: "審査請求"}
+_TABLES |= {dimension: f"{heading}の状況" for dimension, heading in HEADINGS.items()}
 
 
 class Figure(NamedTuple):
@@ -43,8 +46,16 @@ def requests_behind(figure: Figure) -> list[int]:
     """The keys of the requests that `figure` counts; one that counts twice stands once."""
     if figure.table == APPEALS:
         return appealed_in(figure.year)
+    if figure.table in HEADINGS:
+        return _in_breakdown(figure)
     basis = bases_of(figure.year).get(figure.year)
     return [] if basis is None else [case.pk for case in _counted(figure, basis)]
+
+
+def _in_breakdown(figure: Figure) -> list[int]:
+    cases = DisclosureRequest.objects.in_fiscal_year(figure.year)
+    rows = cases.values_list("pk", "kind", expressions()[figure.table])
+    return [pk for pk, kind, key in rows if figure.code in ("", str(key)) and figure.kind in ("", kind)]
 
 
 def _counted(figure: Figure, basis: Basis) -> Iterator[Case]:

@@ -10,11 +10,16 @@ from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column
+from common.year_input import requested_year
+from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest
+from disclosures.statistics.behind import REQUESTS
+from disclosures.statistics.breakdowns import Breakdown, breakdowns
 from disclosures.statistics.checks import checks
 from disclosures.statistics.comparing import Cell, Table, tables
 from disclosures.statistics.printed import lead, rate_words, remark
 from disclosures.statistics.reading import figures_of, requests_by_year
+from disclosures.statistics.words import kind_words
 
 YEARS_SHOWN = 10
 
@@ -43,27 +48,33 @@ COLUMNS = [
 def request_figures(request: HttpRequest) -> HttpResponse:
     """開示等請求の状況 of a fiscal year, beside the year before; without any request the page says so."""
     by_year = requests_by_year()
-    year = _year(request.GET.get("year", ""), by_year)
+    year, year_error = _year(request.GET.get("year", ""), by_year)
     found = figures_of(year, year - 1)
     context: dict[str, Any] = {"label": fiscal_year.label(year), "exports": exporting.menu(request)}
     if year in found:
         now = found[year]
         shown = tables(now, found.get(year - 1))
-        if exporting.asked(request):
+        details = breakdowns(year)
+        if exporting.asked(request) and not year_error:
             day = min(timezone.localdate(), fiscal_year.last_day(year))
-            export = exporting.of("開示等請求の状況", COLUMNS, _exported(shown), day)
+            export = exporting.of("開示等請求の状況", COLUMNS, [*_exported(shown), *_exported_breakdowns(details)], day)
             return exporting.answer(request, export, DisclosureRequest.objects.in_fiscal_year(year))
         context |= {"figures": now, "tables": shown, "compares": year - 1 in found, "checks": checks(now)}
+        context |= {"breakdowns": details, "year_error": year_error}
         context |= {"lead": lead(now), "remark": remark(now), "of_what": rate_words(year), **_years(by_year, year)}
     return render(request, "disclosures/request_figures.html", context)
 
 
-def _year(asked: str, by_year: Mapping[int, int]) -> int:
-    """The asked year; else the newest that is over, else the newest with requests, else this one."""
-    if asked.isdecimal() and int(asked) in by_year:
-        return int(asked)
-    this_year = fiscal_year.of(timezone.localdate())
-    return max((year for year in by_year if year < this_year), default=max(by_year, default=this_year))
+def _year(asked: str, by_year: Mapping[int, int]) -> tuple[int, str]:
+    """The asked year; else the newest that is over, the newest with requests or this one, with the reason."""
+    today = timezone.localdate()
+    year, error = requested_year(asked, today)
+    if year in by_year:
+        return year, ""
+    if year is not None:
+        error = f"{fiscal_year.label(year)}の開示等請求は登録されていません。"
+    this_year = fiscal_year.of(today)
+    return max((one for one in by_year if one < this_year), default=max(by_year, default=this_year)), error
 
 
 def _years(by_year: Mapping[int, int], chosen: int) -> dict[str, Any]:
@@ -80,3 +91,12 @@ def _exported(shown: list[Table]) -> Iterator[Exported]:
         for part, line in (*lines, ("", table.total)):
             for unit, cell in zip(table.columns, line.cells, strict=True):
                 yield Exported(f"{table.number}　{table.heading}", part, line.label, unit, cell)
+
+
+def _exported_breakdowns(details: list[Breakdown]) -> Iterator[Exported]:
+    for table in details:
+        for line in (*table.lines, table.total):
+            for measure, cell in zip(table.measures, line.cells, strict=True):
+                kind = kind_words(RequestKind(measure.kind)) if measure.kind else ""
+                counted = measure.group if measure.code == REQUESTS else measure.label
+                yield Exported(table.heading, kind, line.label, f"{counted} ({measure.unit})", cell)

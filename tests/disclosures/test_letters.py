@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from disclosures.kinds import RequestKind
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, LetterStatus, OutcomeKind
 from disclosures.services import letters as services
@@ -17,7 +18,7 @@ from organization.models import Role
 from organization.rules import NotPermitted
 from printing.prose.filling import TO_FILL
 from tests.disclosures.dump import whole_database
-from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received
+from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received, terms
 from tests.disclosures.letters import LATER, asked, decided, drafted, edited, issued, on_the_way, text, ward
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import person
@@ -224,6 +225,7 @@ def test_the_words_are_whole_without_their_layout():
 
 
 def test_a_partial_correction_is_told_as_such():
+    terms(RequestKind.CORRECTION)
     words = words_of(drafted(decided(OutcomeKind.PARTLY_ACCEPTED, case=asked("correction")).case))
     assert words["title"] == "保有個人情報一部訂正決定通知書"
     assert "一部訂正をすることを決定した" in words["lead"]

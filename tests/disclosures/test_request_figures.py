@@ -8,26 +8,37 @@ from django.urls import reverse
 from bench.timing import statements
 from bench.visitors import Visitor
 from disclosures.kinds import RequestKind
-from disclosures.models import BandKind, CountingPolicy, DayBand, DisclosureRequest, Outcome, TermPolicy
+from disclosures.models import (
+    BandKind,
+    CountingPolicy,
+    DayBand,
+    DisclosureRequest,
+    Execution,
+    Outcome,
+    Referral,
+    TermPolicy,
+)
+from disclosures.statistics.behind import requests_behind
+from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.comparing import Cell
 from history.writing import SYSTEM
 from organization.models import Role
-from tests.disclosures.factories import received, reference
+from tests.disclosures.factories import received, reference, requester_kind
 from tests.incidents.pages import signed_in
-from tests.organization.factories import person
+from tests.organization.factories import DepartmentFactory, person
 from tests.web.test_exports import exported
 
 pytestmark = pytest.mark.django_db
-MOST = 11  # who looks and what they may, and the figures of two years
+MOST = 16  # who looks and what they may, the figures of two years, and five for the breakdowns
 URL = f"{reverse('request_figures')}?year=2024"
 
 
-def decided(kind, received_on=date(2024, 6, 3), days=10, **given):
+def decided(result, received_on=date(2024, 6, 3), days=10, **given):
     """A request with this outcome."""
     case = received(received_on, **given)
-    outcome = Outcome(case=case, kind=kind, decided_on=date.fromordinal(received_on.toordinal() + days))
+    outcome = Outcome(case=case, kind=result, decided_on=date.fromordinal(received_on.toordinal() + days))
     outcome.save_as(SYSTEM, action="edit_reference", reason="試験のため")
-    case.status = "withdrawn" if kind == "withdrawn" else "decided"
+    case.status = "withdrawn" if result == "withdrawn" else "decided"
     return case.save_as(SYSTEM, action="edit_reference", reason="試験のため")
 
 
@@ -69,9 +80,11 @@ def test_a_year_without_one_before_compares_nothing(cases):
 
 
 def test_a_year_that_nobody_knows_gives_the_newest_that_is_over(cases):
-    for asked in ("", "?year=1999", "?year=x", "?year=9999999999999999999999"):
-        page = signed_in(Role.OFFICE).get(f"{reverse('request_figures')}{asked}")
-        assert page.context["label"] == "令和6年度"
+    office = signed_in(Role.OFFICE)
+    for asked, why in {"": "", "1999": "登録されていません", "x": "読み取れません", "9" * 22: "読み取れません"}.items():
+        page = office.get(reverse("request_figures"), {"year": asked})
+        assert (page.context["label"], bool(page.context["year_error"])) == ("令和6年度", bool(why))
+        assert why in page.content.decode()
 
 
 def test_without_requests_the_page_says_so_and_offers_no_file():
@@ -93,7 +106,10 @@ def test_the_file_has_every_figure_of_the_page(cases):
     assert table[0] == ["表", "請求の種類", "区分", "数えるもの", "数", "前年度"]
     assert ["表1 保有個人情報の開示等請求状況", "", "合計", "請求者数 (人)", "3", "1"] in table
     assert ["表2 開示等請求処理状況", "開示請求", "処理中", "件数 (件)", "1", "0"] in table
-    assert table[-1] == ["表3 諾否の決定に要した期間", "", "合計", "件数 (件)", "3", "1"]
+    assert ["表3 諾否の決定に要した期間", "", "合計", "件数 (件)", "3", "1"] in table
+    assert ["月別の状況", "開示請求", "6月", "請求件数 (件)", "3", "1"] in table
+    assert ["実施機関別の状況", "開示請求", "所管課への照会なし", "全部開示 (件)", "1", "0"] in table
+    assert table[-1] == ["請求者の区分別の状況", "", "合計", "費用 (円)", "0", "0"]
 
 
 def test_the_page_asks_as_much_for_many_requests_as_for_few(cases):
@@ -140,3 +156,65 @@ def test_a_request_with_two_outcomes_stands_once_behind_the_sum():
     office = signed_in(Role.OFFICE)
     assert shown(office.get(URL), "表2")["合計"] == [(2, "―")]
     assert len(office.get(reverse("request_list"), {"figure": "2024.outcomes.."}).context["rows"]) == 1
+
+
+@pytest.mark.both_engines
+def test_requests_are_broken_down_by_month_organ_and_kind_of_requester():
+    def section(organ):
+        top = DepartmentFactory(kind="organ", name=organ, parent=None)
+        return DepartmentFactory(parent=DepartmentFactory(kind="division", parent=top))
+
+    def refer(case, department, is_held=None):
+        day = case.received_on
+        answer = {"is_held": is_held, "answered_on": None if is_held is None else day}
+        Referral(case=case, department=department, asked_on=day, due_on=day, **answer).save_as(
+            SYSTEM, action="load_demo"
+        )
+
+    mayor, schools = section("市長"), section("教育委員会")
+    neighbour = DepartmentFactory(name="学務課", parent=schools.parent)
+    shown_in_part, both, absent = decided("partial"), received(date(2025, 1, 6)), decided("absent")
+    corrected = decided(
+        "partly_accepted", kind=RequestKind.CORRECTION, values={"requester_kind": requester_kind("遺族")}
+    )
+    for case, department, is_held in [
+        (shown_in_part, schools, True), (shown_in_part, neighbour, True),
+        (shown_in_part, mayor, False), (both, mayor, None), (both, schools, True), (absent, mayor, False),
+    ]:  # fmt: skip
+        refer(case, department, is_held)
+    for method, sheets, is_removed in [("reading", None, False), *[("copy", 6, False)] * 2, ("copy", 99, True)]:
+        values = {"method": method, "sheets": sheets, "fee": 10 * (sheets or 0), "is_removed": is_removed}
+        row = Execution(
+            case=shown_in_part, outcome=shown_in_part.outcomes.get(), executed_on=date(2024, 7, 1), **values
+        )
+        row.save_as(SYSTEM, action="load_demo")
+
+    tables = breakdowns(2024)
+    months, organs, kinds = (
+        {
+            line.label: {
+                one.label: cell.count for one, cell in zip(table.measures, line.cells, strict=True) if cell.count
+            }
+            for line in table.lines
+        }
+        for table in tables
+    )
+    one_request, one_correction = {"開示請求": 1, "合計": 1}, {"訂正請求": 1, "合計": 1, "一部訂正": 1}
+    assert organs == {
+        "市長": one_request | {"不存在": 1},
+        "教育委員会": one_request | {"部分開示": 1, "閲覧": 1, "写しの交付": 2, "写しの枚数": 12, "費用": 120},
+        "複数の実施機関": one_request,
+        "所管課への照会なし": one_correction,
+    }
+    assert (list(months)[::11], months["6月"]["合計"], months["7月"], months["1月"]) == (
+        ["4月", "3月"],
+        3,
+        {},
+        one_request,
+    )
+    assert (kinds["本人"]["合計"], kinds["遺族"]) == (3, one_correction)
+    assert requests_behind(tables[1].lines[-1].cells[1].figure) == [corrected.pk]
+    for table in tables:
+        for line in (*table.lines, table.total):
+            assert len(requests_behind(line.cells[0].figure)) == line.cells[0].count
+    assert shown(signed_in(Role.OFFICE).get(URL), "表2")["一部訂正"] == [(1, "―")]

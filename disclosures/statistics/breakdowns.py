@@ -1,0 +1,150 @@
+"""内訳: the requests of a year by month, 実施機関 and kind of requester, with their outcomes and copies.
+
+The database counts. Everything belongs to the month in which its request was received, and each decision counts.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from typing import Any
+
+from django.db.models import Count, F, Q, QuerySet, Sum
+
+from disclosures.kinds import KINDS
+from disclosures.models import DisclosureRequest, Execution, Method, Outcome, OutcomeKind, RequesterKind
+from disclosures.statistics.behind import REQUESTS, Figure
+from disclosures.statistics.comparing import Cell, Line
+from disclosures.statistics.dimensions import (
+    HEADINGS,
+    MONTH,
+    NO_ORGAN,
+    ORGAN,
+    REQUESTER_KIND,
+    SEVERAL_ORGANS,
+    expressions,
+)
+from disclosures.statistics.tables import regime_of
+from disclosures.statistics.words import kind_words, outcome_words
+from organization.models import Department, DepartmentKind
+
+_MONTHS = (*range(4, 13), 1, 2, 3)
+_OTHER_ORGANS = {SEVERAL_ORGANS: "複数の実施機関", NO_ORGAN: "所管課への照会なし"}
+# 開示の実施: label, unit and aggregate by code.
+_EXECUTIONS: Mapping[str, tuple[str, str, Any]] = {
+    "readings": ("閲覧", "件", Count("pk", filter=Q(method=Method.READING))),
+    "copies": ("写しの交付", "件", Count("pk", filter=~Q(method=Method.READING))),
+    "copied_sheets": ("写しの枚数", "枚", Sum("sheets", default=0)),
+    "fees": ("費用", "円", Sum("fee", default=0)),
+}
+# (year, dimension) → the dimension's value → (what is counted, kind of request) → number
+Counts = Mapping[tuple[int, str], Mapping[int, Counter[tuple[str, str]]]]
+
+
+@dataclass(frozen=True)
+class Measure:
+    """A column. `code` is REQUESTS, an outcome or a code of _EXECUTIONS; without a `kind` it is of all requests."""
+
+    group: str
+    label: str
+    code: str
+    kind: str = ""
+    unit: str = "件"
+
+    def of(self, counts: Counter[tuple[str, str]]) -> int:
+        """Its number among the counts of one row."""
+        return sum(number for (code, kind), number in counts.items() if code == self.code and self.kind in ("", kind))
+
+
+@dataclass(frozen=True)
+class Breakdown:
+    """One table."""
+
+    code: str
+    heading: str
+    measures: Sequence[Measure]
+    lines: Sequence[Line]
+    total: Line
+
+    @property
+    def groups(self) -> list[tuple[str, int]]:
+        """The upper row of the header: each heading with the number of its columns."""
+        return [(group, len(list(columns))) for group, columns in groupby(self.measures, lambda one: one.group)]
+
+
+def breakdowns(year: int) -> list[Breakdown]:
+    """The three tables, each cell beside that of the year before; five queries however many requests there are."""
+    counts = _count((year, year - 1))
+    measures = list(_measures(year, _total(counts[year, MONTH])))
+    labels = {
+        MONTH: {month: f"{month}月" for month in _MONTHS},
+        ORGAN: dict(Department.objects.filter(kind=DepartmentKind.ORGAN).order_by("pk").values_list("pk", "name"))
+        | _OTHER_ORGANS,
+        REQUESTER_KIND: dict(RequesterKind.objects.values_list("pk", "name")),
+    }
+    return [_table(year, dimension, labels[dimension], measures, counts) for dimension in HEADINGS]
+
+
+def _count(years: Sequence[int]) -> Counts:
+    counts: Counts = defaultdict(lambda: defaultdict(Counter))
+
+    def add(row: Mapping[str, Any], code: str, number: int) -> None:
+        for dimension in HEADINGS:
+            counts[row["by_year"], dimension][row[f"by_{dimension}"]][code, row["by_kind"]] += number
+
+    for row in _grouped(DisclosureRequest.objects.all(), "", years).annotate(number=Count("pk")):
+        add(row, REQUESTS, row["number"])
+    for row in _grouped(Outcome.objects.standing(), "case__", years, "kind").annotate(number=Count("pk")):
+        add(row, row["kind"], row["number"])
+    sums = {code: aggregate for code, (_, _, aggregate) in _EXECUTIONS.items()}
+    for row in _grouped(Execution.objects.standing(), "case__", years).annotate(**sums):
+        for code in sums:
+            add(row, code, row[code])
+    return counts
+
+
+def _grouped(rows: QuerySet, path: str, years: Sequence[int], *fields: str) -> Any:
+    keys = {"year": F(f"{path}fiscal_year"), "kind": F(f"{path}kind"), **expressions(path)}
+    rows = rows.filter(**{f"{path}fiscal_year__in": years}).order_by()
+    return rows.values(*fields, **{f"by_{name}": expression for name, expression in keys.items()})
+
+
+def _total(rows: Mapping[int, Counter[tuple[str, str]]]) -> Counter[tuple[str, str]]:
+    return sum(rows.values(), Counter())
+
+
+def _measures(year: int, total: Counter[tuple[str, str]]) -> Iterator[Measure]:
+    """Kinds and outcomes that the year did not have get no column."""
+    regime = regime_of(year)
+    kinds = [kind for kind in KINDS[regime] if total[REQUESTS, kind]]
+    for kind in kinds:
+        yield Measure("請求件数", kind_words(kind), REQUESTS, kind)
+    yield Measure("請求件数", "合計", REQUESTS)
+    for kind in kinds:
+        for outcome in OutcomeKind:
+            if total[outcome, kind]:
+                yield Measure(f"{kind_words(kind)}の処理", outcome_words(outcome, kind, regime), outcome, kind)
+    for code, (label, unit, _) in _EXECUTIONS.items():
+        yield Measure("開示の実施", label, code, unit=unit)
+
+
+def _table(
+    year: int, dimension: str, labels: Mapping[int, str], measures: Sequence[Measure], counts: Counts
+) -> Breakdown:
+    now, before = counts[year, dimension], counts[year - 1, dimension]
+
+    def line(label: str, key: int | None) -> Line:
+        new, old = (_total(rows) if key is None else rows.get(key, Counter()) for rows in (now, before))
+        code = "" if key is None else str(key)
+        cells = [
+            Cell(
+                measure.of(new),
+                measure.of(old) if before else None,
+                Figure(year, dimension, code, measure.kind) if measure.code == REQUESTS else None,
+            )
+            for measure in measures
+        ]
+        return Line(label, cells)
+
+    lines = [line(label, key) for key, label in labels.items() if dimension == MONTH or key in now]
+    return Breakdown(dimension, f"{HEADINGS[dimension]}の状況", measures, lines, line("合計", None))

@@ -9,7 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
 from common import fiscal_year
-from common.pictures import COLUMNS, UNKNOWN, Cell, Line, Picture, rows
+from common.pictures import COLUMNS, Cell, Line, Picture, rows
 from common.tables.writing import csv_bytes
 from common.wareki import format_date
 from public.annual import find_report, issued_reports, told
@@ -19,6 +19,8 @@ from public.registers import open_today
 from public.setting import Setting
 from reports.facts import STOCKS
 from reports.models import AnnualReport
+from reports.pictures import total_picture, with_marks
+from reports.provenance import CARRIED_OVER, MARK_KEYS, detail_mark, mark_in, marked
 from reports.trends import FIGURES
 
 
@@ -30,7 +32,8 @@ def pictures(report: AnnualReport, known: Setting) -> list[Picture]:
 
 def _stocks(said: Mapping[str, Any]) -> Picture:
     lines = [Line(FIGURES[code][0], [Cell(said["figures"].get(code))]) for code in STOCKS]
-    return Picture("stocks", "登録と記録", f"{said['at_end']}現在", ["件数"], lines, adds_up=False)
+    what = with_marks(f"{said['at_end']}現在", {FIGURES[code][0]: mark_in(said, code) for code in STOCKS})
+    return Picture("stocks", "登録と記録", what, ["件数"], lines, adds_up=False)
 
 
 def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
@@ -57,16 +60,20 @@ def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
 def _days(said: Mapping[str, Any]) -> Iterator[Picture]:
     """表3, where the ward has laid down its bands."""
     if not said["tables"]:
-        yield Picture("requests", "開示等請求", said["label"], [], [], f"数は{UNKNOWN}です。")
+        total, mark = said["figures"].get("requests"), mark_in(said, "requests")
+        yield total_picture("requests", "開示等請求", said["label"], total, mark)
     for table in said["tables"][2:]:
         lines = [Line(line["label"], [Cell(line["cells"][0][0])]) for part in table["parts"] for line in part["lines"]]
-        yield Picture("requests", table["heading"], "開示等請求", ["件数"], lines)
+        yield Picture(
+            "requests", table["heading"], marked("開示等請求", detail_mark(said, "requests")), ["件数"], lines
+        )
 
 
 def _incidents(said: Mapping[str, Any]) -> Iterator[Picture]:
     """表6 by 種別 and by 原因, in its own words."""
     if said["incidents"] is None:
-        yield Picture("incidents", "事務処理ミス", said["label"], [], [], f"数は{UNKNOWN}です。")
+        total = said.get("carried_over", {}).get("incidents")
+        yield total_picture("incidents", "事務処理ミス", said["label"], total, CARRIED_OVER)
         return
     for key, heading in {"kind": "種別", "cause": "原因"}.items():
         found = Counter(row[key] for row in said["incidents"]["rows"])
@@ -122,5 +129,6 @@ def report_json(request: HttpRequest, year: int) -> HttpResponse:
             }
             for picture in pictures(report, known)
         ],
+        **{key: value for key, value in told(report).items() if key in MARK_KEYS},
     }
     return answer_json(content)

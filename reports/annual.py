@@ -6,7 +6,7 @@ from typing import Any
 from reports import incident_table
 from reports.facts import Facts, facts_of
 from reports.models import AnnualReport
-from reports.requests import request_figures
+from reports.requests import request_figures, request_totals
 
 AS_ISSUED = "発行した運用状況は、いまの記録と同じである"
 
@@ -25,19 +25,22 @@ def annual_report(year: int) -> dict[str, Any]:
 
 def data_of(facts: Facts) -> dict[str, Any]:
     """The facts with the keys of the programming interface."""
+    provenance = facts.provenance
     asked = request_figures(facts.requests)
     return {
         "fiscal_year": facts.year,
         "as_of": facts.last_day.isoformat(),
-        **{name: asked[name] for name in ("requests", "days", "appeals")},
+        "requests": asked["requests"] or request_totals(provenance.number("requesters"), provenance.number("requests")),
+        "days": asked["days"],
+        "appeals": provenance.number("appeals"),
         **facts.stocks,
-        "out_of_purpose_persons": facts.persons.out_of_purpose,
-        "provision_persons": facts.persons.provision,
+        **{code: provenance.number(code) for code in ("out_of_purpose_persons", "provision_persons")},
         "assessments": _reviews(facts),
         "incidents": None
         if facts.incident_count is None
         else [incident_table.data_of(row) for row in facts.incidents["rows"]],
         "checks": [*asked["checks"], *incident_table.checks(facts.table)],
+        **provenance.as_data(),
     }
 
 
@@ -52,4 +55,6 @@ def _reviews(facts: Facts) -> list[dict[str, Any]] | None:
 
 
 def _figures(data: dict[str, Any]) -> dict[str, Any]:
-    return {name: value for name, value in data.items() if name != "checks"}
+    """Declaring a register complete changes no figure."""
+    ignored = ("checks", "provisional", "carried_over_source")
+    return {name: value for name, value in data.items() if name not in ignored}

@@ -5,6 +5,7 @@ those that are known to be asked, and a figure that no register has is 不明.
 """
 
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
@@ -16,11 +17,10 @@ from common import fiscal_year
 from common.leaks import Law
 from common.wareki import format_date
 from disclosures.statistics.behind import DAYS, OUTCOMES, Figure
-from disclosures.statistics.tables import Figures
-from file_register.kinds import PublicRegister
-from file_register.models import PublicEntry
 from records.kinds import OUT_OF_PURPOSE, PROVISION
 from reports.facts import Facts
+from reports.models import ReportedRegister
+from reports.provenance import PROVISIONAL, Provenance
 from reports.texts import figure_words
 
 
@@ -32,28 +32,42 @@ class Answer(NamedTuple):
     number: int | None
     unit: str
     url: str = ""
+    mark: str = ""
 
     @property
     def text(self) -> str:
         """「335件」, 「不明」."""
-        return figure_words(self.number, self.unit)
+        return figure_words(self.number, self.unit, self.mark)
 
 
 def enforcement(facts: Facts, links: Mapping[str, str]) -> list[Answer]:
     """施行状況の調査 of a fiscal year."""
-    files, uses, leaks, stocks = "個人情報ファイル", "利用目的外の利用・提供", "漏えい等", facts.stocks
-    entries = PublicEntry.objects.as_of(facts.last_day).filter(register=PublicRegister.ACT).count()
+    files, uses, leaks = "個人情報ファイル", "利用目的外の利用・提供", "漏えい等"
+    total = partial(_total, facts.with_figures_of_the_act(), links)
     return [
-        Answer(files, "年度末に保有しているもの", stocks["files"], "件", links["files"]),
-        Answer(files, "個人情報ファイル簿を公表しているもの", entries, "件", links["published_files"]),
-        *_requests(facts.requests, links),
-        _in_force(uses, "年度末に効力のある利用", OUT_OF_PURPOSE, facts),
-        _in_force(uses, "年度末に効力のある提供", PROVISION, facts),
-        Answer("委託", "年度末に効力のあるもの", stocks["outsourcings"], "件", links["outsourcings"]),
-        Answer(leaks, "年度に発生した事務処理ミス", facts.incident_count, "件", links["incidents"]),
+        total(files, "年度末に保有しているもの", "files"),
+        total(files, "個人情報ファイル簿を公表しているもの", "published_files"),
+        total("開示等請求", "請求", "requests"),
+        *_requests(facts, links),
+        _in_force(uses, "年度末に効力のある利用", OUT_OF_PURPOSE, ReportedRegister.USES, facts),
+        _in_force(uses, "年度末に効力のある提供", PROVISION, ReportedRegister.PROVISIONS, facts),
+        total("委託", "年度末に効力のあるもの", "outsourcings"),
+        total(leaks, "年度に発生した事務処理ミス", "incidents"),
         _reported(leaks, Law.ACT, facts, links),
         *_care(facts.year),
     ]
+
+
+def _total(
+    provenance: Provenance, links: Mapping[str, str], part: str, question: str, code: str, unit: str = "件"
+) -> Answer:
+    """A figure as the report states it."""
+    url = "" if code in provenance.carried else links[code]
+    return Answer(part, question, provenance.number(code), unit, url, provenance.mark(code))
+
+
+def _mark(facts: Facts, register: str) -> str:
+    return "" if facts.provenance.is_complete(register) else PROVISIONAL
 
 
 def _care(year: int) -> Iterator[Answer]:
@@ -70,36 +84,36 @@ def _care(year: int) -> Iterator[Answer]:
 def my_number(facts: Facts, links: Mapping[str, str]) -> list[Answer]:
     """特定個人情報の取扱いの報告 of a fiscal year."""
     works = AssessedWork.objects.as_of(facts.last_day).count() or None  # a ward without any has not entered them
-    reviews = None if facts.reviews is None else len(facts.reviews)
     return [
         Answer("特定個人情報ファイル", "年度末に取り扱っている事務", works, "事務", f"{links['reviews']}?{_on(facts)}"),
-        Answer("特定個人情報保護評価", "年度に受けた第三者点検", reviews, "事務", links["reviews"]),
+        _total(facts.provenance, links, "特定個人情報保護評価", "年度に受けた第三者点検", "reviews", "事務"),
         _reported("漏えい等", Law.MY_NUMBER, facts, links),
     ]
 
 
-def _requests(found: Figures | None, links: Mapping[str, str]) -> Iterator[Answer]:
+def _requests(facts: Facts, links: Mapping[str, str]) -> Iterator[Answer]:
     """Each kind of request with its outcomes, how long the decisions took, and the complaints."""
-    yield Answer("開示等請求", "請求", found.requests.total if found else None, "件", links["requests"])
-    if found is None:
-        return
-    for group in found.groups:
+    found, mark = facts.requests, _mark(facts, ReportedRegister.REQUESTS)
+    for group in found.groups if found else ():
         for row in group.rows:
-            key = Figure(found.year, OUTCOMES, row.code, group.kind).key
-            yield Answer(group.label, row.label, row.count, "件", f"{links['counted']}{key}")
-    for row in found.days:
-        key = Figure(found.year, DAYS, row.code).key
-        yield Answer("決定までの期間", row.label, row.count, "件", f"{links['counted']}{key}")
-    yield Answer("審査請求", "年度に受けたもの", found.appealed, "件", links["appeals"])
+            key = Figure(facts.year, OUTCOMES, row.code, group.kind).key
+            yield Answer(group.label, row.label, row.count, "件", f"{links['counted']}{key}", mark)
+    for row in found.days if found else ():
+        key = Figure(facts.year, DAYS, row.code).key
+        yield Answer("決定までの期間", row.label, row.count, "件", f"{links['counted']}{key}", mark)
+    if facts.provenance.number("appeals") is not None:
+        yield _total(facts.provenance, links, "審査請求", "年度に受けたもの", "appeals")
 
 
-def _in_force(part: str, question: str, kind: Any, facts: Facts) -> Answer:
+def _in_force(part: str, question: str, kind: Any, register: str, facts: Facts) -> Answer:
     number = kind.model.objects.as_of(facts.last_day).count()
-    return Answer(part, question, number, "件", f"{reverse(kind.list_page)}?{_on(facts)}")
+    return Answer(part, question, number, "件", f"{reverse(kind.list_page)}?{_on(facts)}", _mark(facts, register))
 
 
 def _reported(part: str, law: Law, facts: Facts, links: Mapping[str, str]) -> Answer:
-    return Answer(part, "委員会へ報告したもの", facts.leak_reports(law), "件", f"{links['leak_reports']}-{law}")
+    """By law, which a carried-over total does not tell apart."""
+    url, mark = f"{links['leak_reports']}-{law}", _mark(facts, ReportedRegister.INCIDENTS)
+    return Answer(part, "委員会へ報告したもの", facts.leak_reports(law), "件", url, mark)
 
 
 def _on(facts: Facts) -> str:

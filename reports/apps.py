@@ -10,7 +10,9 @@ class ReportsConfig(AppConfig):
     def ready(self) -> None:
         from records.demo import register_part
         from reports.demo import load_reports
+        from reports.resources import register_resource
         from reports.sheets import register_annual_report
 
         register_part(load_reports)
         register_annual_report()
+        register_resource()

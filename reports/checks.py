@@ -9,6 +9,7 @@ from disclosures.statistics import checks as rules
 from disclosures.statistics.tables import Figures
 from reports import incident_table
 from reports.facts import Facts
+from reports.models import CARRIED_FIGURES
 from reports.texts import FIGURES
 
 REFUSALS = (
@@ -29,7 +30,7 @@ class Check:
 
 def checks(facts: Facts, values: Mapping[str, Any]) -> list[Check]:
     """Those that do not hold first, then warnings, then what is right."""
-    found = [*_sums(values), *_between(facts), *_unlikely(facts), *_unknown(facts, values)]
+    found = [*_sums(values), *_between(facts), *_unlikely(facts), *_unknown(facts, values), *_provenance(facts, values)]
     return sorted(found, key=lambda check: (check.holds, check.is_warning))
 
 
@@ -67,7 +68,24 @@ def _refused(requests: Figures) -> int:
 def _unknown(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
     """What the report calls 不明."""
     names = [name for name, (code, _) in FIGURES.items() if values["figures"].get(code, 0) is None]
-    names += ["第三者点検"] if facts.reviews is None else []
-    names += ["事務処理ミス"] if facts.incident_count is None else []
+    names += ["第三者点検"] if facts.provenance.number("reviews") is None else []
+    names += ["事務処理ミス"] if facts.provenance.number("incidents") is None else []
     if names:
         yield Check("登録がなく、不明と書かれる数があります", False, "、".join(names), is_warning=True)
+
+
+def _provenance(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
+    """Counts that are no facts yet, and carried-over figures beside which a register counts otherwise."""
+    if codes := values.get("provisional"):
+        names = "、".join(CARRIED_FIGURES[code] for code in codes)
+        yield Check("台帳の登録が完了しておらず、未確定と書かれる数があります", False, names, is_warning=True)
+    provenance = facts.provenance
+    differences = [
+        f"{CARRIED_FIGURES[code]}（移行値 {number:,}、台帳 {provenance.counted[code]:,}）"
+        for code, number in provenance.carried.items()
+        if provenance.counted.get(code) and provenance.differs(code)
+    ]
+    if differences:
+        yield Check(
+            "台帳の件数と異なる移行値があります。移行値を載せます", False, "、".join(differences), is_warning=True
+        )

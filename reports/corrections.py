@@ -10,18 +10,19 @@ from history.conflicts import Difference
 from incidents.sheets import yearly_table
 from reports.facts import facts_of
 from reports.models import AnnualReport
+from reports.provenance import CARRIED_OVER, Declarations
 from reports.sheets import as_it_stands
-from reports.texts import FIGURES, UNKNOWN, figure_words
+from reports.texts import FIGURES, figure_words
 
 NOTHING = "（なし）"
 _UNITS = {code: (name, unit) for name, (code, unit) in FIGURES.items()}
 
 
-def corrections(report: AnnualReport) -> list[Difference]:
+def corrections(report: AnnualReport, declarations: Declarations | None = None) -> list[Difference]:
     """正誤 of an issued report, in the order of its sheet; none for one that was not issued."""
     if report.printed is None:
         return []
-    now = as_it_stands(report, facts_of(report.fiscal_year, as_recorded=True))
+    now = as_it_stands(report, facts_of(report.fiscal_year, as_recorded=True, declarations=declarations))
     return differences(report.printed["sheet"], now)
 
 
@@ -37,9 +38,10 @@ def differences(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Dif
 
 def _places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """(Where, what it says) of everything that comes from the registers."""
+    carried = values.get("carried_over", {})
     for code, number in values["figures"].items():
         name, unit = _UNITS[code]
-        yield name, figure_words(number, unit)
+        yield name, figure_words(number, unit, CARRIED_OVER if code in carried else "")
     yield "審査請求", values["appeals"]
     for table in values["tables"]:
         for part in [*table["parts"], {"heading": "", "lines": [table["total"]]}]:
@@ -47,23 +49,23 @@ def _places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
                 for column, (number, _) in zip(table["columns"], line["cells"], strict=True):
                     where = (table["heading"], part["heading"], line["label"], column)
                     yield "　".join(filter(None, where)), f"{number:,}"
-    yield from _reviews(values["reviews"])
-    yield from _incidents(values["incidents"])
+    yield from _reviews(values["reviews"], carried.get("reviews"))
+    yield from _incidents(values["incidents"], carried.get("incidents"))
 
 
-def _reviews(tables: list[Mapping[str, Any]] | None) -> Iterator[tuple[str, str]]:
+def _reviews(tables: list[Mapping[str, Any]] | None, carried: int | None) -> Iterator[tuple[str, str]]:
     if tables is None:
-        yield "第三者点検", UNKNOWN
+        yield "第三者点検", figure_words(carried, "件", CARRIED_OVER)
         return
     for table in tables:
         for row in table["rows"]:
             yield f"{table['kind']}　{row['name']}　{row['day']}", "、".join(row["departments"])
 
 
-def _incidents(told: Mapping[str, Any] | None) -> Iterator[tuple[str, str]]:
+def _incidents(told: Mapping[str, Any] | None, carried: int | None) -> Iterator[tuple[str, str]]:
     """A case is known by its words: its number follows from the others. Equal words are told apart by their order."""
     if told is None:
-        yield "事務処理ミス", UNKNOWN
+        yield "事務処理ミス", figure_words(carried, "件", CARRIED_OVER)
         return
     seen: dict[str, int] = {}
     for row in told["rows"]:

@@ -2,11 +2,13 @@
 
 from history.writing import SYSTEM
 from records.demo import DemoWard
-from reports.models import AnnualReport
+from reports.models import AnnualReport, PresumedCompletion, ReportedRegister
 
 
 def load_reports(ward: DemoWard) -> None:
-    """The reports of a demo ward; their figures come from its registers."""
+    """The reports of a demo ward; their figures come from its registers, as in a ward that has long been running."""
+    for register in ReportedRegister:
+        PresumedCompletion.objects.get_or_create(register=register)
     for item in ward.data.get("annual_reports", []):
         report = AnnualReport(**item)
         report.full_clean()

@@ -3,6 +3,8 @@
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from reports.models import CARRIED_FIGURES
+from reports.provenance import detail_mark, mark_in, marked
 from reports.texts import FIGURES as PLACES
 from reports.texts import UNKNOWN
 
@@ -38,20 +40,30 @@ INCIDENTS: Columns = [
 
 
 def figure_rows(told: Mapping[str, Any], appeals: int | None) -> Iterator[Figure]:
-    """表1から表3, the figures of the sentences with the 審査請求, and 第三者点検 with their days."""
+    """表1から表3, the figures of the sentences with the 審査請求, and 第三者点検 with their days.
+
+    A total that is carried over or provisional says so in 区分.
+    """
     for number, table in enumerate(told["tables"], start=1):
         lines = [(part["heading"], line) for part in table["parts"] for line in part["lines"]]
         for part, line in (*lines, ("", table["total"])):
             for unit, (count, _) in zip(table["columns"], line["cells"], strict=True):
-                yield Figure(f"表{number}　{table['heading']}", part, line["label"], unit, str(count))
-    for name, (code, unit) in PLACES.items():
-        if code in told["figures"]:
-            number = told["figures"][code]
-            yield Figure("", "", name, unit, UNKNOWN if number is None else str(number))
-    yield Figure("", "", "審査請求の件数", "件", UNKNOWN if appeals is None else str(appeals))
+                heading = marked(f"表{number}　{table['heading']}", detail_mark(told, "requests"))
+                yield Figure(heading, part, line["label"], unit, str(count))
+    totals = [
+        (name, code, unit, told["figures"][code]) for name, (code, unit) in PLACES.items() if code in told["figures"]
+    ]
+    totals.append((CARRIED_FIGURES["appeals"], "appeals", "件", appeals))
+    carried = told.get("carried_over", {})
+    totals += [
+        (CARRIED_FIGURES[code], code, "件", carried[code]) for code in ("reviews", "incidents") if code in carried
+    ]
+    for name, code, unit, total in totals:
+        yield Figure("", mark_in(told, code), name, unit, UNKNOWN if total is None else str(total))
     for table in told["reviews"] or ():
+        kind = marked(table["kind"], detail_mark(told, "reviews"))
         for row in table["rows"]:
-            yield Figure(table["kind"], "、".join(row["departments"]), row["name"], "点検実施日", row["day"])
+            yield Figure(kind, "、".join(row["departments"]), row["name"], "点検実施日", row["day"])
 
 
 def incident_rows(told: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:

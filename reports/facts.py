@@ -1,10 +1,11 @@
 """年度の事実: what the registers say of a fiscal year, read once for the page, the sheet, the files and the data.
 
 Stock is what was in force on March 31, by validity, never by the trail. None: nothing is registered that would say it.
+`Facts.provenance` has the totals as the report states them, carried-over ones included.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -15,13 +16,15 @@ from assessments.reading import Reviewed
 from common import fiscal_year
 from disclosures.statistics.reading import figures_of
 from disclosures.statistics.tables import Figures
-from file_register.models import PersonalFileVersion
+from file_register.kinds import PublicRegister
+from file_register.models import PersonalFileVersion, PublicEntry
 from incidents.models import Statement, YearlyTable
 from incidents.sheets import yearly_table
 from records import surveys
 from records.models import LinkageVersion, OutsourcingVersion
 from records.surveys import Totals
 from registry.models import ActivityVersion
+from reports.provenance import Declarations, Provenance
 
 STOCKS: Mapping[str, Any] = {
     "activities": ActivityVersion,
@@ -33,15 +36,19 @@ STOCKS: Mapping[str, Any] = {
 
 @dataclass(frozen=True)
 class Facts:
-    """年度の事実; `reviews` are 第三者点検, `incidents` what 表6 says: as it was issued, else as the log is now."""
+    """年度の事実; `reviews` are 第三者点検, `incidents` what 表6 says: as it was issued, else as the log is now.
+
+    Details that do not add up to a carried-over total are left out: `requests` and `reviews` are None, and
+    `incident_count` too.
+    """
 
     year: int
     requests: Figures | None
-    stocks: Mapping[str, int | None]
     persons: Totals
     reviews: Sequence[Reviewed] | None
     table: YearlyTable
     incidents: Mapping[str, Any]
+    provenance: Provenance
 
     @property
     def last_day(self) -> date:
@@ -49,31 +56,64 @@ class Facts:
         return fiscal_year.last_day(self.year)
 
     @property
+    def stocks(self) -> dict[str, int | None]:
+        """How many of each register were in force."""
+        return {code: self.provenance.number(code) for code in STOCKS}
+
+    @property
     def incident_count(self) -> int | None:
-        """事務処理ミスの件数; that a year had none, its issued 表6 alone can say."""
-        return len(self.incidents["rows"]) or (0 if self.table.issued_on else None)
+        """The rows of 表6; that a year had none, its issued 表6 or the office's word alone can say."""
+        return None if self.provenance.differs("incidents") else self.provenance.number("incidents")
 
     def leak_reports(self, law: str = "") -> int | None:
         """漏えい等報告: the cases of which the Commission was told; without a log of the year none is not known."""
         told = Statement.objects.leak_reports_in(self.year, law).order_by().values("incident").distinct().count()
         return told or (None if self.incident_count is None else 0)
 
+    def with_figures_of_the_act(self) -> Provenance:
+        """`provenance` with the published ファイル簿 and the cases reported to the Commission; two queries."""
+        entries = PublicEntry.objects.as_of(self.last_day).filter(register=PublicRegister.ACT).count()
+        published = entries or (None if self.provenance.differs("files") else 0)
+        counted = {**self.provenance.counted, "published_files": published, "leak_reports": self.leak_reports()}
+        return replace(self.provenance, counted=counted)
 
-def facts_of(year: int, *, as_recorded: bool = False) -> Facts:
+
+def facts_of(year: int, *, as_recorded: bool = False, declarations: Declarations | None = None) -> Facts:
     """The facts of one fiscal year; the number of statements does not depend on what is registered.
 
     `as_recorded`: the incidents as the log is now, also where 表6 was issued.
     """
+    declarations = declarations or Declarations()
     table = YearlyTable.objects.of_year(year)
-    is_reviewed = assessments.has_reviews_by(fiscal_year.last_day(year))
+    reviews = assessments.reviewed_in(year) or ([] if assessments.has_reviews_by(fiscal_year.last_day(year)) else None)
+    asked, persons = figures_of(year, even_empty=True)[year], surveys.totals(year)
+    incidents = yearly_table.as_it_stands(table) if as_recorded else yearly_table.values(table)
+    # A year without a request may have a complaint about an earlier one.
+    is_exhaustive = asked.appealed > 0 and "requests" in declarations.declared(year)
+    counted = {
+        "requests": asked.requests.total or None,
+        "requesters": asked.requesters.total or None,
+        "appeals": asked.appealed if asked.requests.total or is_exhaustive else None,
+        **stocks(year)[year],
+        "out_of_purpose_persons": persons.out_of_purpose,
+        "provision_persons": persons.provision,
+        "reviews": None if reviews is None else len(reviews),
+        "incidents": len(incidents["rows"]) or (0 if table.issued_on else None),
+    }
+    provenance = declarations.of(year, counted, has_issued_table=bool(table.issued_on))
+
+    def has_details(*codes: str) -> bool:
+        total = counted[codes[0]] if codes[0] in provenance.carried else provenance.number(codes[0])
+        return total is not None and not any(map(provenance.differs, codes))
+
     return Facts(
         year=year,
-        requests=figures_of(year).get(year),
-        stocks=stocks(year)[year],
-        persons=surveys.totals(year),
-        reviews=assessments.reviewed_in(year) if is_reviewed else None,
+        requests=asked if has_details("requests", "requesters") else None,
+        persons=persons,
+        reviews=(reviews or []) if has_details("reviews") else None,
         table=table,
-        incidents=yearly_table.as_it_stands(table) if as_recorded else yearly_table.values(table),
+        incidents=incidents,
+        provenance=provenance,
     )
 
 

@@ -74,6 +74,92 @@ class AnnualReport(CountedSaves, FrozenOnceIssued):
         return f"{reverse('annual_report')}?year={self.fiscal_year}"
 
 
+def _figure(label: str) -> models.PositiveIntegerField:
+    return models.PositiveIntegerField(label, null=True, blank=True)
+
+
+class CarriedOverYear(CountedSaves, TrackedModel):
+    """移行値: the totals of a fiscal year as they were counted before the move; null where the registers are asked."""
+
+    fiscal_year = models.PositiveSmallIntegerField("年度", unique=True)
+    requests = _figure("開示等請求の件数")
+    requesters = _figure("開示等請求の請求者数")
+    appeals = _figure("審査請求の件数")
+    activities = _figure("業務の登録数")
+    files = _figure("個人情報ファイルの登録数")
+    published_files = _figure("公表しているファイル数")
+    outsourcings = _figure("外部委託の業務数")
+    out_of_purpose_persons = _figure("目的外利用の延べ人数")
+    provision_persons = _figure("外部提供の延べ人数")
+    linkages = _figure("電算結合の件数")
+    reviews = _figure("第三者点検の件数")
+    incidents = _figure("事務処理ミスの件数")
+    leak_reports = _figure("漏えい等報告の件数")
+    source = models.CharField("出典", max_length=200, blank=True, help_text="資料の名称など。運用状況の注に載ります。")
+    lock = models.PositiveIntegerField("保存回数", default=0)
+
+    class Meta:
+        verbose_name = "移行値"
+        verbose_name_plural = "移行値"
+        ordering = ["-fiscal_year"]
+
+    def __str__(self) -> str:
+        return f"{fiscal_year.label(self.fiscal_year)}の移行値"
+
+    def get_absolute_url(self) -> str:
+        """The report that shows them."""
+        return f"{reverse('annual_report')}?year={self.fiscal_year}"
+
+
+# The label of each figure by its code, in the order of the report.
+CARRIED_FIGURES = {field.name: str(field.verbose_name) for field in CarriedOverYear._meta.fields if field.null}
+
+
+class ReportedRegister(models.TextChoices):
+    """The registers that the report counts; one with a total of its own has the code of that figure."""
+
+    REQUESTS = "requests", "開示等請求"
+    ACTIVITIES = "activities", "業務登録"
+    FILES = "files", "個人情報ファイル"
+    OUTSOURCINGS = "outsourcings", "外部委託"
+    USES = "out_of_purpose_uses", "目的外利用"
+    PROVISIONS = "provisions", "外部提供"
+    LINKAGES = "linkages", "電算結合"
+    REVIEWS = "reviews", "第三者点検"
+    INCIDENTS = "incidents", "事務処理ミス"
+
+
+class RegisterCompletion(TrackedModel):
+    """台帳の登録完了: the office declares that a register lacks nothing from a fiscal year on."""
+
+    register = models.CharField("台帳", max_length=24, choices=ReportedRegister, unique=True)
+    from_year = models.PositiveSmallIntegerField("登録が完了している最初の年度", null=True, blank=True)
+    lock = models.PositiveIntegerField("保存回数", default=0)
+
+    class Meta:
+        verbose_name = "台帳の登録完了"
+        verbose_name_plural = "台帳の登録完了"
+
+    def __str__(self) -> str:
+        return f"{self.get_register_display()}の登録完了"
+
+
+class PresumedCompletion(models.Model):
+    """A register that was in use before completion could be declared: its counts stay facts until the office decides.
+
+    Written by a migration, which has no actor for the trail, and for the demo wards.
+    """
+
+    register = models.CharField("台帳", max_length=24, choices=ReportedRegister, unique=True)
+
+    class Meta:
+        verbose_name = "登録完了とみなす台帳"
+        verbose_name_plural = "登録完了とみなす台帳"
+
+    def __str__(self) -> str:
+        return self.get_register_display()
+
+
 class MatterKind(models.TextChoices):
     """委員会とのやりとりの種類 (domain §3.1, §3.7)."""
 

@@ -1,7 +1,7 @@
 """図で見る運用状況: a year of the registers in pictures, each beside the table of its figures."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from urllib.parse import urlencode
 
@@ -13,12 +13,15 @@ from common.wareki import format_date
 from disclosures.statistics.behind import DAYS, Figure
 from disclosures.statistics.printed import headings
 from disclosures.statistics.reading import figures_of
+from disclosures.statistics.tables import Figures
 from incidents import counts
 from incidents.models import Incident, YearlyTable
 from organization.models import Department, DepartmentKind
 from records import pace
 from records.kinds import KINDS
 from reports.holdings import REGISTERS, Holding, Register, holdings
+from reports.models import ReportedRegister
+from reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations, Provenance, marked
 
 # 案件の決定までの日数: the council meets every month or two. The last band has no end.
 _BANDS = {30: "30日まで", 60: "31日から60日まで", 90: "61日から90日まで"}
@@ -26,6 +29,15 @@ _LONGER, _PENDING = "91日以上", "手続中"
 _UNKNOWN = f"登録がなく、数は{UNKNOWN}です。"
 # 年度の動き, by the codes with which the list of 業務登録 is asked for it.
 _MOVED = {"new": "新規", "changed": "変更", "abolished": "終了"}
+
+_REPORTED = {
+    "activities": ReportedRegister.ACTIVITIES,
+    "files": ReportedRegister.FILES,
+    "outsourcing": ReportedRegister.OUTSOURCINGS,
+    "out-of-purpose": ReportedRegister.USES,
+    "provision": ReportedRegister.PROVISIONS,
+    "linkage": ReportedRegister.LINKAGES,
+}
 
 
 def pictures(year: int, today: date) -> list[Picture]:
@@ -35,21 +47,56 @@ def pictures(year: int, today: date) -> list[Picture]:
     """
     day = min(fiscal_year.last_day(year), today)
     held = holdings(year, day)
-    return [_registers(held, year, day), _divisions(held, day), _requests(year), _proposals(year), *_incidents(year)]
+    asked, table = figures_of(year, even_empty=True)[year], YearlyTable.objects.of_year(year)
+    cases = Incident.objects.in_fiscal_year(year)
+    divisions = (counts.by_kind(cases, year), counts.by_cause(cases, year))
+    counted = {
+        **{_REPORTED[register.code]: one and one.standing for register, one in zip(REGISTERS, held, strict=True)},
+        "requests": asked.requests.total or None,
+        "incidents": sum(tally.cases for tally in divisions[0].tallies) or (0 if table.issued_on else None),
+    }
+    provenance = Declarations().of(year, counted, has_issued_table=bool(table.issued_on))
+    return [
+        _registers(held, provenance, year, day),
+        _divisions(held, provenance, day),
+        _requests(asked, provenance),
+        _proposals(year),
+        *_incidents(divisions, provenance, year),
+    ]
 
 
-def _registers(held: Sequence[Holding | None], year: int, day: date) -> Picture:
-    """登録と記録の数, with what the year brought."""
-    lines = []
+def with_marks(what: str, marks: Mapping[str, str]) -> str:
+    """「令和4年3月31日現在（移行値：業務登録／未確定：外部委託、電算結合）」; `marks` by label."""
+    labels = {mark: [label for label in marks if marks[label] == mark] for mark in (CARRIED_OVER, PROVISIONAL)}
+    return marked(what, "／".join(f"{mark}：{'、'.join(some)}" for mark, some in labels.items() if some))
+
+
+def total_picture(code: str, heading: str, what: str, number: int | None, mark: str) -> Picture:
+    """The picture of a register whose details are not there: its total alone, or that nobody knows it."""
+    if number is None:
+        return Picture(code, heading, what, [], [], f"数は{UNKNOWN}です。")
+    lines = [Line("合計", [Cell(number)])]
+    return Picture(code, heading, marked(what, mark), ["件数"], lines, "内訳はありません。", adds_up=False)
+
+
+def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int, day: date) -> Picture:
+    """登録と記録の数, with what the year brought; of that a register that differs from its total says nothing."""
+    lines, marks = [], {}
     for register, one in zip(REGISTERS, held, strict=True):
-        moved = {"new": one.new, "changed": one.changed, "abolished": one.ended} if one else dict.fromkeys(_MOVED)
+        code = _REPORTED[register.code]
+        moved: Mapping[str, int | None] = dict.fromkeys(_MOVED)
+        if one and not provenance.differs(code):
+            moved = {"new": one.new, "changed": one.changed, "abolished": one.ended}
         cells = [Cell(number, _movement(register, name, year, day)) for name, number in moved.items()]
-        lines.append(Line(register.label, [Cell(one.standing if one else None, _list(register, day)), *cells]))
+        url = "" if code in provenance.carried else _list(register, day)
+        lines.append(Line(register.label, [Cell(provenance.number(code), url), *cells]))
+        marks[register.label] = provenance.mark(code)
     columns = ["効力のあるもの", *_MOVED.values()]
-    return Picture("registers", "登録と記録", f"{format_date(day)}現在と、年度の動き", columns, lines, adds_up=False)
+    what = with_marks(f"{format_date(day)}現在と、年度の動き", marks)
+    return Picture("registers", "登録と記録", what, columns, lines, adds_up=False)
 
 
-def _divisions(held: Sequence[Holding | None], day: date) -> Picture:
+def _divisions(held: Sequence[Holding | None], provenance: Provenance, day: date) -> Picture:
     """部ごとの数, the largest first."""
     known = [one for one in held if one]
     sizes: Counter[Department] = sum((Counter(one.divisions) for one in known), Counter())
@@ -59,7 +106,12 @@ def _divisions(held: Sequence[Holding | None], day: date) -> Picture:
     ]
     columns = [one.register.short for one in known]
     remark = "" if lines else "効力のあるものはありません。" if known else _UNKNOWN
-    return Picture("divisions", "部ごとの登録と記録", f"{format_date(day)}現在", columns, lines, remark)
+    marks = {
+        one.register.short: PROVISIONAL for one in known if not provenance.is_complete(_REPORTED[one.register.code])
+    }
+    return Picture(
+        "divisions", "部ごとの登録と記録", with_marks(f"{format_date(day)}現在", marks), columns, lines, remark
+    )
 
 
 def _list(register: Register, day: date, division: Department | None = None) -> str:
@@ -79,15 +131,18 @@ def _movement(register: Register, movement: str, year: int, day: date) -> str:
     return f"{reverse(register.list_page)}?{urlencode({'movement': movement, 'year': year})}"
 
 
-def _requests(year: int) -> Picture:
+def _requests(asked: Figures, provenance: Provenance) -> Picture:
     """表3 of the 運用状況."""
-    found, url = figures_of(year).get(year), reverse("request_list")
+    year, url, total = asked.year, reverse("request_list"), provenance.number("requests")
+    if provenance.differs("requests"):
+        return total_picture("requests", "開示等請求", fiscal_year.label(year), total, CARRIED_OVER)
     lines = [
         Line(row.label, [Cell(row.count, f"{url}?figure={Figure(year, DAYS, row.code).key}")])
-        for row in (found.days if found else ())
+        for row in (() if total is None else asked.days)
     ]
-    remark = "" if lines else "日数の段階が定められていません。" if found else _UNKNOWN
-    return Picture("requests", headings(year)[2], "開示等請求", ["件数"], lines, remark)
+    remark = "" if lines else _UNKNOWN if total is None else "日数の段階が定められていません。"
+    what = marked("開示等請求", PROVISIONAL if "requests" in provenance.provisional else "")
+    return Picture("requests", headings(year)[2], what, ["件数"], lines, remark)
 
 
 def _proposals(year: int) -> Picture:
@@ -104,15 +159,16 @@ def _band(days: int | None) -> str:
     return next((words for up_to, words in _BANDS.items() if days <= up_to), _LONGER)
 
 
-def _incidents(year: int) -> list[Picture]:
-    """事務処理ミス by 種別 and by 原因; that a year had none, its issued 年度の表 alone can say."""
-    rows, label = Incident.objects.in_fiscal_year(year), fiscal_year.label(year)
-    table = YearlyTable.objects.of_year(year)
-    found = [_of_division(division, label) for division in (counts.by_kind(rows, year), counts.by_cause(rows, year))]
-    if found[0].lines:
-        return found
-    words = "この年度の事務処理ミスはありません。" if table.issued_on else _UNKNOWN
-    return [Picture("incidents", "事務処理ミス", label, [], [], words)]
+def _incidents(divisions: Sequence[counts.Division], provenance: Provenance, year: int) -> list[Picture]:
+    """事務処理ミス by 種別 and by 原因."""
+    label, total = fiscal_year.label(year), provenance.number("incidents")
+    if provenance.differs("incidents"):
+        return [total_picture("incidents", "事務処理ミス", label, total, CARRIED_OVER)]
+    if total:
+        what = marked(label, PROVISIONAL if "incidents" in provenance.provisional else "")
+        return [_of_division(division, what) for division in divisions]
+    words = _UNKNOWN if total is None else "この年度の事務処理ミスはありません。"
+    return [Picture("incidents", "事務処理ミス", marked(label, provenance.mark("incidents")), [], [], words)]
 
 
 def _of_division(division: counts.Division, label: str) -> Picture:

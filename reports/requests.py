@@ -1,4 +1,4 @@
-"""開示等請求 in the yearly report as data: the keys `requests`, `days`, `appeals` and `checks` (architecture.md §5)."""
+"""開示等請求 in the yearly report as data: the keys `requests`, `days` and `checks` (architecture.md §5)."""
 
 from typing import Any
 
@@ -12,9 +12,9 @@ _KEYS = {OutcomeKind.DECLINED.value: "refused"}  # 応じられない; the other
 
 
 def request_figures(found: Figures | None) -> dict[str, Any]:
-    """The four keys; None, and no check, where no request of the year is registered."""
+    """The three keys; None, and no check, where no request of the year is registered."""
     if found is None:
-        return {"requests": None, "days": None, "appeals": None, "checks": []}
+        return {"requests": None, "days": None, "checks": []}
     days = {row.code: row.count for row in found.days}
     return {
         "requests": {
@@ -23,9 +23,16 @@ def request_figures(found: Figures | None) -> dict[str, Any]:
             "outcomes": _outcomes(found),
         },
         "days": days | {"total": sum(days.values())} if days else None,
-        "appeals": found.appealed,
         "checks": [{"rule": check.rule, "holds": check.holds} for check in checks(found)],
     }
+
+
+def request_totals(requesters: int | None, requests: int | None) -> dict[str, Any] | None:
+    """`requests` of a year of which no more than the totals is known."""
+    if requesters is None and requests is None:
+        return None
+    unknown = {"residents": None, "others": None}
+    return {"requesters": unknown | {"total": requesters}, "requests": unknown | {"total": requests}, "outcomes": None}
 
 
 def _split(split: Split) -> dict[str, int]:

@@ -20,8 +20,6 @@ from common import fiscal_year, regime
 from common.wareki import format_date
 from disclosures.statistics import comparing
 from disclosures.statistics import printed as words
-from file_register.kinds import PublicRegister
-from file_register.models import PublicEntry
 from incidents.models import YearlyTable
 from incidents.sheets import yearly_table
 from organization.models import Ward
@@ -29,11 +27,15 @@ from printing import output, pdf, sheets
 from printing.sheets import Sheet, register
 from reports.facts import Facts, facts_of
 from reports.models import AnnualReport
-from reports.texts import BLOCKS, pieces
+from reports.provenance import CARRIED_OVER, PROVISIONAL, detail_mark, mark_in, marked
+from reports.texts import BLOCKS, FIGURES, figure_words, pieces
 
 CODE = "annual-report"
 TEMPLATE = "reports/_sheet_annual_report.html"
 PLAIN = ("activities", "files", "outsourcings", "uses", "linkages")  # sections that are one paragraph
+# Not in the layouts: those that a municipality has stored know no carried-over figure.
+_CARRIED_REVIEWS = "{{年度}}に実施した第三者点検は、{count}である。"
+_CARRIED_INCIDENTS = "{{年度}}に発生した個人情報に係る事務処理ミスは、{count}である。"
 _NUMBER = re.compile("^表[0-9]+")
 
 
@@ -45,11 +47,14 @@ def values(report: AnnualReport) -> Mapping[str, Any]:
 def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, Any]:
     """year, label, at_end, ward, review_body, texts, figures, appeals, tables, remark, reviews, incidents, note.
 
-    Plain values, fit to be frozen; a figure or a table that nobody knows is None. From `facts` where they are read.
+    And the keys of `Provenance.as_data`. Plain values, fit to be frozen; a figure or a table that nobody knows is None.
+    From `facts` where they are read.
     """
     facts = facts or facts_of(report.fiscal_year)
     asked, policy = facts.requests, AssessmentPolicy.objects.as_of(facts.last_day).first()
     ward = Ward.objects.first()
+    is_under_the_act = regime.on(facts.last_day).regime == regime.Regime.ACT
+    provenance = facts.with_figures_of_the_act() if is_under_the_act else facts.provenance
     return {
         "year": facts.year,
         "label": fiscal_year.label(facts.year),
@@ -57,29 +62,23 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         "ward": ward.name if ward else "",
         "review_body": policy.review_body if policy else "",
         "texts": dict(report.texts),
-        "figures": {
-            "requests": asked.requests.total if asked else None,
-            "requesters": asked.requesters.total if asked else None,
-            **facts.stocks,
-            "out_of_purpose_persons": facts.persons.out_of_purpose,
-            "provision_persons": facts.persons.provision,
-            **_of_the_act(facts),
-        },
-        "appeals": words.appeals(asked) if asked else "",
+        "figures": {code: provenance.number(code) for code, _ in FIGURES.values() if code in provenance.counted},
+        "appeals": _appeals(facts),
         "tables": [_table(one) for one in comparing.tables(asked, None)] if asked else [],
         "remark": words.remark(asked) if asked else "",
         "reviews": None if facts.reviews is None else _reviews(facts.reviews),
         "incidents": None if facts.incident_count is None else dict(facts.incidents),
         "note": report.remark,
+        **provenance.as_data(),
     }
 
 
-def _of_the_act(facts: Facts) -> dict[str, int | None]:
-    """What only the Act asks for: the published ファイル簿, and the cases reported to the Commission."""
-    if regime.on(facts.last_day).regime != regime.Regime.ACT:
-        return {}
-    entries = PublicEntry.objects.as_of(facts.last_day).filter(register=PublicRegister.ACT)
-    return {"published_files": entries.count(), "leak_reports": facts.leak_reports()}
+def _appeals(facts: Facts) -> str:
+    """The sentence on 審査請求; what they were about only where the register has all of them."""
+    if facts.requests and not facts.provenance.differs("appeals"):
+        return words.appeals(facts.requests)
+    number = facts.provenance.number("appeals")
+    return f"また、審査請求が{number:,}件あった。" if number else ""
 
 
 def _table(table: comparing.Table) -> dict[str, Any]:
@@ -123,8 +122,8 @@ def wording_of(report: AnnualReport) -> dict[str, Any]:
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
-    """The template's context: sheet, unfinished, lead, tables, remark, sections, reviews, incidents, leaks, note,
-    anchor.
+    """The template's context: sheet, unfinished, lead, tables, remark, sections, reviews, incidents, leaks, legend,
+    note, anchor.
 
     Beside the keys of `as_it_stands`: `incident_layout`, `links` (for a screen), and what the layout of 表6 asks for.
     """
@@ -134,8 +133,8 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     links, numbers = values.get("links", {}), count(1)
     say = partial(pieces, values=values, links=links)
 
-    def caption(heading: str) -> str:
-        return phrases["table"].format(number=next(numbers), heading=heading)
+    def caption(heading: str, code: str) -> str:
+        return marked(phrases["table"].format(number=next(numbers), heading=heading), detail_mark(values, code))
 
     headings = ("requests", *PLAIN, "reviews", "incidents")
     heads = {key: f"{place} {labels[key]}" for place, key in enumerate(headings, start=1)}
@@ -147,28 +146,54 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "lead": say(texts["lead"]),
         "asked": say(texts["requests"]),
         "tables": [
-            _shown(table, links) | {"caption": caption(table["heading"]), "division": division}
+            _shown(table, links) | {"caption": caption(table["heading"], "requests"), "division": division}
             for table, division in zip(values.get("tables", ()), wording["divisions"], strict=False)
         ],
-        "remark": values.get("remark", ""),
+        "remark": marked(values.get("remark", ""), detail_mark(values, "requests")),
         "sections": [(key, heads[key], say(texts[key])) for key in PLAIN],
-        "reviewed": say(texts["reviews"] if values.get("reviews") else phrases[_no_reviews(values)]),
+        "reviewed": say(texts["reviews"] if values.get("reviews") else _no_reviews(values, phrases)),
         "reviews": [
             {
-                "caption": caption(phrases["review_table"].format(kind=table["kind"], count=len(table["rows"]))),
+                "caption": caption(
+                    phrases["review_table"].format(kind=table["kind"], count=len(table["rows"])), "reviews"
+                ),
                 "rows": [row | {"url": _named(links.get("reviews", ""), row["name"])} for row in table["rows"]],
             }
             for table in values.get("reviews") or ()
         ],
         "leaks": say(texts["leaks"]),
-        "incidents": _incidents(values, caption, say(phrases["unknown_incidents"])),
+        "incidents": _incidents(values, caption, say(_no_incidents(values, phrases))),
+        "legend": legend(values),
         "note": values.get("note", ""),
         "anchor": values.get("anchor", ""),
     }
 
 
-def _no_reviews(values: Mapping[str, Any]) -> str:
-    return "unknown_reviews" if values.get("reviews") is None else "no_reviews"
+def legend(values: Mapping[str, Any]) -> list[str]:
+    """What the marks of a report mean; nothing where it has none."""
+    lines = []
+    if values.get("carried_over"):
+        source = f"（出典：{values['carried_over_source']}）" if values.get("carried_over_source") else ""
+        lines.append(f"「{CARRIED_OVER}」は、台帳の移行前に集計した数を引き継いだものである{source}。")
+    if values.get("provisional"):
+        lines.append(f"「{PROVISIONAL}」は、台帳の登録が完了しておらず、登録済みの分だけを数えたものである。")
+    return lines
+
+
+def _no_reviews(values: Mapping[str, Any], phrases: Mapping[str, str]) -> str:
+    if number := values.get("carried_over", {}).get("reviews"):
+        return _CARRIED_REVIEWS.format(count=figure_words(number, "件", CARRIED_OVER))
+    mark = mark_in(values, "reviews")
+    if mark == CARRIED_OVER:
+        return marked(phrases["no_reviews"], mark)
+    return phrases["unknown_reviews" if mark or values.get("reviews") is None else "no_reviews"]
+
+
+def _no_incidents(values: Mapping[str, Any], phrases: Mapping[str, str]) -> str:
+    number = values.get("carried_over", {}).get("incidents")
+    if number is None:
+        return phrases["unknown_incidents"]
+    return _CARRIED_INCIDENTS.format(count=figure_words(number, "件", CARRIED_OVER))
 
 
 def _shown(table: Mapping[str, Any], links: Mapping[str, str]) -> dict[str, Any]:
@@ -192,10 +217,10 @@ def _named(url: str, name: str) -> str:
 def _incidents(values: Mapping[str, Any], caption: Any, unknown: Sequence[Any]) -> dict[str, Any]:
     """The context of the printed tables of 表6, under its number in this report."""
     told = values.get("incidents")
-    if "incident_layout" not in values or told is None:
+    if "incident_layout" not in values or told is None or (not told["rows"] and mark_in(values, "incidents")):
         return {"lead": "".join(piece.text for piece in unknown), "tables": []}
     found = yearly_table.context({**told, **values.get("paging", {})}, values["incident_layout"])
-    return {**found, "caption": caption(_NUMBER.sub("", found["caption"]).strip())}
+    return {**found, "caption": caption(_NUMBER.sub("", found["caption"]).strip(), "incidents")}
 
 
 def _unfinished(report: AnnualReport, today: date) -> str:

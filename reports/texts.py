@@ -9,6 +9,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from reports.provenance import CARRIED_OVER, PROVISIONAL, mark_in, marked
+
 UNKNOWN = "不明"
 # The blocks in the order of the sheet, with what the office reads beside their boxes.
 BLOCKS = {
@@ -57,9 +59,9 @@ def unknown_places(text: str) -> list[str]:
     return [*names, *_BRACE.findall(_PLACE.sub("", text))]
 
 
-def figure_words(number: int | None, unit: str) -> str:
-    """「1,710,634人」; 「不明」 for what nobody knows."""
-    return UNKNOWN if number is None else f"{number:,}{unit}"
+def figure_words(number: int | None, unit: str, mark: str = "") -> str:
+    """「1,710,634人」, 「498件（移行値）」, 「未確定（登録済み3件）」; 「不明」 for what nobody knows."""
+    return "".join(piece.text for piece in _figure(number, unit, mark, ""))
 
 
 def pieces(text: str, values: Mapping[str, Any], links: Mapping[str, str]) -> list[Piece]:
@@ -69,9 +71,12 @@ def pieces(text: str, values: Mapping[str, Any], links: Mapping[str, str]) -> li
         if at % 2 == 0:
             found.append(Piece(part))
         elif part in FIGURES:
-            found += _figure(*FIGURES[part], values.get("figures", {}), links)
+            code, unit = FIGURES[part]
+            found += _figure(values.get("figures", {}).get(code), unit, mark_in(values, code), links.get(code, ""))
         elif part == "審査請求の文":
-            found += _counts(values.get("appeals", ""), links.get("appeals", ""))
+            mark = mark_in(values, "appeals")
+            url = "" if mark == CARRIED_OVER else links.get("appeals", "")
+            found += _counts(marked(values.get("appeals", ""), mark), url)
         else:
             found.append(Piece(values.get(WORDS[part], "")))
     return [piece for piece in found if piece.text]
@@ -82,9 +87,13 @@ def plain(text: str, values: Mapping[str, Any]) -> str:
     return "".join(piece.text for piece in pieces(text, values, {}))
 
 
-def _figure(code: str, unit: str, figures: Mapping[str, int | None], links: Mapping[str, str]) -> list[Piece]:
-    number = figures.get(code)
-    return [Piece(UNKNOWN)] if number is None else [Piece(f"{number:,}", links.get(code, "")), Piece(unit)]
+def _figure(number: int | None, unit: str, mark: str, url: str) -> list[Piece]:
+    """No list stands behind a carried-over figure."""
+    if number is None:
+        return [Piece(UNKNOWN)]
+    if mark == PROVISIONAL:
+        return [Piece(f"{PROVISIONAL}（登録済み"), Piece(f"{number:,}", url), Piece(f"{unit}）")]
+    return [Piece(f"{number:,}", "" if mark else url), Piece(marked(unit, mark))]
 
 
 def _counts(text: str, url: str) -> list[Piece]:

@@ -1,6 +1,6 @@
 """年度の推移: the main figures over the years, each year counted as its report counts it."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -8,11 +8,13 @@ from django.db.models import Count
 
 from common import charts, fiscal_year
 from common.charts import Columns
+from common.wareki import FIRST_DAY
 from disclosures.models import DisclosureRequest
 from incidents import counts
 from incidents.models import Incident, YearlyTable
 from records import surveys
 from reports.facts import stocks
+from reports.provenance import PROVISIONAL, Declarations, Provenance
 
 YEARS_SHOWN = 10
 # What is compared: label and unit by code, in the order of the report.
@@ -38,6 +40,17 @@ class Line:
     label: str
     unit: str
     numbers: Sequence[int | None]
+    marks: Sequence[str]
+
+    @property
+    def cells(self) -> list[tuple[int | None, str]]:
+        """Each number with its mark (reports.provenance)."""
+        return list(zip(self.numbers, self.marks, strict=True))
+
+    @property
+    def change_mark(self) -> str:
+        """A difference to or from a provisional count is provisional too."""
+        return PROVISIONAL if PROVISIONAL in self.marks[-2:] and None not in self.numbers[-2:] else ""
 
     @property
     def change(self) -> str:
@@ -50,26 +63,34 @@ class Line:
 
 def years_up_to(last: int, number: int = YEARS_SHOWN) -> list[int]:
     """The fiscal years that are compared, the oldest first."""
-    return list(range(last - number + 1, last + 1))
+    return list(range(max(last - number + 1, FIRST_DAY.year), last + 1))
 
 
-def lines(years: Sequence[int]) -> list[Line]:
-    """The main figures of `years`, in eight statements however many they are."""
-    found = _by_year(years)
+def lines(years: Sequence[int], declarations: Declarations | None = None) -> list[Line]:
+    """The main figures of `years`, in ten statements however many they are."""
+    found = _by_year(years, declarations or Declarations())
     return [
-        Line(code, label, unit, [found[year].get(code) for year in years]) for code, (label, unit) in FIGURES.items()
+        Line(code, label, unit, [one.number(code) for one in found], [one.mark(code) for one in found])
+        for code, (label, unit) in FIGURES.items()
     ]
 
 
 def picture(line: Line, years: Sequence[int]) -> Columns:
-    """The columns of a line; a year of which nothing is known has none."""
-    labels = [fiscal_year.label(year).removesuffix("年度") for year in years]
-    return charts.columns(
-        [(label, number) for label, number in zip(labels, line.numbers, strict=True) if number is not None]
-    )
+    """The columns of a line, a carried-over one with ※; a year that is unknown or provisional has none."""
+    points = [
+        (fiscal_year.label(year).removesuffix("年度") + ("※" if mark else ""), number)
+        for year, (number, mark) in zip(years, line.cells, strict=True)
+        if number is not None and mark != PROVISIONAL
+    ]
+    return charts.columns(points)
 
 
-def _by_year(years: Sequence[int]) -> Mapping[int, Mapping[str, int | None]]:
+def marked_figures(found: Sequence[Line], place: int, mark: str) -> str:
+    """The labels of the figures that bear `mark` in the year at `place`."""
+    return "、".join(line.label for line in found if line.marks[place] == mark)
+
+
+def _by_year(years: Sequence[int], declarations: Declarations) -> list[Provenance]:
     found: dict[int, dict[str, Any]] = stocks(*years)
     requests = DisclosureRequest.objects.filter(fiscal_year__in=years).order_by().values("fiscal_year")
     for row in requests.annotate(requests=Count("pk"), requesters=Count("requester", distinct=True)):
@@ -82,4 +103,4 @@ def _by_year(years: Sequence[int]) -> Mapping[int, Mapping[str, int | None]]:
         year = int(tally.asked["year"])
         if year in found and (tally.cases or year in told):  # as Facts.incident_count
             found[year]["incidents"] = tally.cases
-    return found
+    return [declarations.of(year, found[year], has_issued_table=year in told) for year in years]

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from reports.views import annual, matters, pictures
+from reports.views import annual, matters, moving_in, pictures
 from web.menu import in_menu
 
 urlpatterns = [
@@ -11,6 +11,10 @@ urlpatterns = [
         path("", annual.annual_report, name="annual_report"),
         path("trends/", annual.annual_report_trends, name="annual_report_trends"),
         path("pictures/", pictures.annual_report_pictures, name="annual_report_pictures"),
+        path("carried-over/", moving_in.CarriedOverListView.as_view(), name="carried_over_list"),
+        path("carried-over/new/", moving_in.RecordCarriedOverView.as_view(), name="record_carried_over"),
+        path("carried-over/<int:pk>/edit/", moving_in.EditCarriedOverView.as_view(), name="edit_carried_over"),
+        path("registers/", moving_in.DeclareRegistersView.as_view(), name="declare_registers"),
         path("<int:year>.pdf", annual.print_annual_report, name="print_annual_report"),
         path("<int:year>.docx", annual.export_annual_report, name="export_annual_report"),
         path("<int:year>/edit/", annual.EditAnnualReportView.as_view(), name="edit_annual_report"),

@@ -60,6 +60,8 @@ def _incidents(document: Any, report: Mapping[str, Any]) -> None:
             for row in table["rows"]
         ]
         _table(document, told["caption"], [words for _, words in told["labels"]], rows)
+    for line in report["legend"]:
+        document.add_paragraph(f"※ {line}")
     if report["note"]:
         document.add_paragraph(f"注　{report['note']}")
 

@@ -35,27 +35,27 @@ class Basis(NamedTuple):
     counted_by: str
 
 
-def figures_of(*years: int) -> dict[int, Figures]:
-    """The tables of these fiscal years, by year; a year of which no request is registered has none: nobody knows."""
+def figures_of(*years: int, even_empty: bool = False) -> dict[int, Figures]:
+    """The tables of these fiscal years, by year; unless `even_empty`, a year without a request has none."""
     appeals = _appeals(years)
     return {
         year: figures(
             year, basis.cases, bands=basis.bands, counted_by=basis.counted_by, appeals=list(appeals[year].items())
         )
-        for year, basis in bases_of(*years).items()
+        for year, basis in bases_of(*years, even_empty=even_empty).items()
     }
 
 
-def bases_of(*years: int) -> dict[int, Basis]:
-    """What the tables of these years count, and how; nothing of a year without a request."""
+def bases_of(*years: int, even_empty: bool = False) -> dict[int, Basis]:
+    """What the tables of these years count, and how; nothing of a year without a request, unless `even_empty`."""
     cases = _cases(years)
     bands, policies = list(DayBand.objects.all()), list(CountingPolicy.objects.all())
     found = {}
-    for year in cases:
+    for year in years if even_empty else cases:
         day = fiscal_year.first_day(year)
         held = [policy.counted_by for policy in policies if in_force(policy, day)]
         held_bands = [band for band in bands if in_force(band, day)]
-        found[year] = Basis(cases[year], held_bands, held[-1] if held else CountedBy.OUTCOME)
+        found[year] = Basis(cases.get(year, []), held_bands, held[-1] if held else CountedBy.OUTCOME)
     return found
 
 

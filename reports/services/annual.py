@@ -107,7 +107,9 @@ def issue_annual_report(year: int, *, issued_on: date, remark: str, lock: int, o
 
 
 def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:
-    if facts.table.issued_on is None:
+    # A year from before the move may have no case to print, and an empty 表6 would say that there was none.
+    prints_no_case = bool(facts.provenance.carried) and not facts.incident_count
+    if facts.table.issued_on is None and not prints_no_case:
         raise TableNotIssued
     faults = [check.words for check in found if not check.holds and not check.is_warning]
     if faults and not remark:

@@ -27,8 +27,9 @@ from reports.facts import Facts, facts_of
 from reports.forms import EditReportForm, IssueReportForm
 from reports.links import links_of
 from reports.models import AnnualReport
+from reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations
 from reports.services import annual as services
-from reports.years import year_choices
+from reports.years import choose_year
 from web.editing import ServiceFormView
 
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
@@ -40,25 +41,27 @@ _TABLE_6 = "incidents"  # `?table=`
 def annual_report(request: HttpRequest) -> HttpResponse:
     """運用状況: as it was issued, else as the registers are now; every figure leads to the list that it counts."""
     today = timezone.localdate()
-    years = year_choices(request.GET.get("year", ""), today)
-    year = next(year for year, _, chosen in years if chosen)
+    year, years, year_error = choose_year(request.GET.get("year", ""), today)
     report = AnnualReport.objects.of_year(year)
-    facts = facts_of(year)
+    declarations = Declarations()
+    facts = facts_of(year, declarations=declarations)
     told = report.printed["sheet"] if report.printed else sheets.as_it_stands(report, facts)
-    if exporting.asked(request):
-        appeals = report.printed["data"]["appeals"] if report.printed else facts.requests and facts.requests.appealed
+    if exporting.asked(request) and not year_error:
+        appeals = report.printed["data"]["appeals"] if report.printed else facts.provenance.number("appeals")
         return exporting.answer(request, _export(request, told, appeals, year), AnnualReport.objects.all())
     compared = trends.years_up_to(year, 2)
     context = {
         "report": report,
         "label": fiscal_year.label(year),
         "years": years,
+        "year_error": year_error,
+        "is_provisional": report.printed is None and "provisional" in told,
         "is_running": fiscal_year.last_day(year) >= today,
         **_paper(report, told, links_of(facts)),
         "checks": checks(facts, told),
-        "corrections": corrections(report),
+        "corrections": corrections(report, declarations),
         "kinds": _kinds(facts),
-        "lines": trends.lines(compared),
+        "lines": trends.lines(compared, declarations),
         "exports": _menu(request),
         "may": {name for name in _STEPS if rules.may(request.user, name) and report.printed is None},
     }
@@ -75,7 +78,7 @@ def _paper(report: AnnualReport, told: Mapping[str, Any], links: Mapping[str, st
 
 def _kinds(facts: Facts) -> list[dict[str, Any]]:
     """種別ごとの件数 of 表6, each with the length of its bar."""
-    cases = Counter(row["kind"] for row in facts.incidents["rows"])
+    cases = Counter(row["kind"] for row in facts.incidents["rows"] if facts.incident_count)
     keys = dict(IncidentKind.objects.filter(name__in=cases).values_list("name", "pk"))
     most = max(cases.values(), default=0)
     return [
@@ -163,18 +166,16 @@ class IssueAnnualReportView(ReportFormView):
 @require_GET
 def annual_report_trends(request: HttpRequest) -> HttpResponse:
     """年度の推移: the main figures of ten years, with their pictures and the change against the year before."""
-    choices = year_choices(request.GET.get("year", ""), timezone.localdate())
-    last = next(year for year, _, chosen in choices if chosen)
+    last, choices, year_error = choose_year(request.GET.get("year", ""), timezone.localdate())
     years = trends.years_up_to(last)
     found = trends.lines(years)
-    if exporting.asked(request):
-        columns = [Column("項目", lambda line: line.label), Column("単位", lambda line: line.unit)]
-        columns += [Column(fiscal_year.label(year), _number_of(place)) for place, year in enumerate(years)]
-        export = exporting.of("運用状況の推移", columns, found, fiscal_year.last_day(last))
-        return exporting.answer(request, export, AnnualReport.objects.all())
+    if exporting.asked(request) and not year_error:
+        return exporting.answer(request, _trends_export(found, years), AnnualReport.objects.all())
     context = {
         "label": fiscal_year.label(last),
         "choices": choices,
+        "year_error": year_error,
+        "has_marks": any(any(line.marks) for line in found),
         "years": [(year, fiscal_year.label(year).removesuffix("年度")) for year in years],
         "lines": found,
         "pictures": [(line, trends.picture(line, years)) for line in found if line.code in trends.PICTURES],
@@ -183,9 +184,15 @@ def annual_report_trends(request: HttpRequest) -> HttpResponse:
     return render(request, "reports/annual_report_trends.html", context)
 
 
-def _number_of(place: int) -> Any:
-    """The cell of a year; empty where nothing says it."""
-    return lambda line: "" if line.numbers[place] is None else str(line.numbers[place])
+def _trends_export(found: list[trends.Line], years: list[int]) -> Export:
+    """A cell is empty where nothing says it. Marks stand in rows of their own below, so that figures stay numbers."""
+    rows = [[line.label, line.unit, *("" if one is None else str(one) for one in line.numbers)] for line in found]
+    for mark in (CARRIED_OVER, PROVISIONAL):
+        cells = [trends.marked_figures(found, place, mark) for place in range(len(years))]
+        if any(cells):
+            rows.append([f"{mark}の項目", "", *cells])
+    columns = ["項目", "単位", *map(fiscal_year.label, years)]
+    return Export("運用状況の推移", columns, rows, fiscal_year.last_day(years[-1]))
 
 
 def _find(year: int) -> AnnualReport:

@@ -15,7 +15,7 @@ from reports.forms import AnswerMatterForm, EditMatterForm, MatterForm
 from reports.links import links_of
 from reports.models import CommissionMatter, MatterKind
 from reports.services import matters as services
-from reports.years import year_choices
+from reports.years import choose_year
 from web.columns import Column, state_column
 from web.editing import ServiceFormView
 from web.filters import ChipFilter, select_box
@@ -91,13 +91,12 @@ class AnswerMatterView(MatterFormView):
 @require_GET
 def commission_answers(request: HttpRequest) -> HttpResponse:
     """国への回答の下書き: what the registers say to the yearly questions."""
-    choices = year_choices(request.GET.get("year", ""), timezone.localdate())
-    year = next(year for year, _, chosen in choices if chosen)
+    year, choices, year_error = choose_year(request.GET.get("year", ""), timezone.localdate())
     asked = request.GET.get("of") if request.GET.get("of") in QUESTIONS else "enforcement"
     title, questions = QUESTIONS[asked]
     facts = facts_of(year)
     found = questions(facts, links_of(facts))
-    if exporting.asked(request):
+    if exporting.asked(request) and not year_error:
         export = exporting.of(f"{fiscal_year.label(year)}の{title}", ANSWERS, found, facts.last_day)
         return exporting.answer(request, export, CommissionMatter.objects.all())
     context = {
@@ -105,6 +104,7 @@ def commission_answers(request: HttpRequest) -> HttpResponse:
         "label": fiscal_year.label(year),
         "selects": [select_box("of", "調査", [(key, words) for key, (words, _) in QUESTIONS.items()], asked)],
         "years": choices,
+        "year_error": year_error,
         "rows": found,
         "is_before_the_act": asked == "enforcement" and regime.on(facts.last_day).regime != regime.Regime.ACT,
         "exports": exporting.menu(request),

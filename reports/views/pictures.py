@@ -9,24 +9,24 @@ from common import exporting, fiscal_year
 from common.pictures import COLUMNS, rows
 from reports.models import AnnualReport
 from reports.pictures import pictures
-from reports.years import year_choices
+from reports.years import choose_year
 
 
 @require_GET
 def annual_report_pictures(request: HttpRequest) -> HttpResponse:
     """図で見る運用状況: a fiscal year in pictures, each beside the table of its figures."""
     today = timezone.localdate()
-    years = year_choices(request.GET.get("year", ""), today)
-    year = next(year for year, _, chosen in years if chosen)
+    year, years, year_error = choose_year(request.GET.get("year", ""), today)
     found = pictures(year, today)
     last_day = fiscal_year.last_day(year)
-    if exporting.asked(request):
+    if exporting.asked(request) and not year_error:
         export = exporting.of("図で見る運用状況", COLUMNS, rows(found), min(last_day, today))
         return exporting.answer(request, export, AnnualReport.objects.all())
     context = {
         "label": fiscal_year.label(year),
         "year": year,
         "years": years,
+        "year_error": year_error,
         "is_running": last_day >= today,
         "pictures": found,
         "exports": exporting.menu(request),

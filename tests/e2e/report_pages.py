@@ -1,7 +1,7 @@
 """Every page of the yearly report and of the correspondence, in a state in which somebody can open it."""
 
 from tests.e2e.page import Page
-from tests.reports.factories import issued, matter
+from tests.reports.factories import carried, issued, matter
 
 
 def reports():
@@ -20,6 +20,10 @@ def reports():
         Page("edit_annual_report", office, [2022]),
         Page("issue_annual_report", office, [2022]),
         *[Page("commission_answers", office, query=query) for query in ("", "?of=my_number")],
+        Page("carried_over_list", office),
+        Page("record_carried_over", office),
+        Page("edit_carried_over", office, [carried(2020, requests=300, activities=490).pk]),
+        Page("declare_registers", office),
         Page("matter_list", office),
         Page("record_matter", office),
         *[Page(name, office, [row.pk]) for name in ("view_commissionmatter", "edit_matter", "answer_matter")],

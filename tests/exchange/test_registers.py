@@ -18,10 +18,11 @@ from tests.registry.factories import (
     submitted_change_of,
     written_activity,
 )
+from tests.reports.factories import carried
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
-CODES = ["departments", "files", "incidents", "registry", "users"]
+CODES = ["departments", "files", "incidents", "registry", "users", "yearly_figures"]
 
 
 @pytest.fixture
@@ -46,6 +47,7 @@ def ward():
     )
     person(Role.ADMIN, first.department)
     UserFactory()
+    carried(2020, requests=335, source="見本")
 
 
 def exported(code):

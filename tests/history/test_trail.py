@@ -27,6 +27,7 @@ EXEMPT = {
     "notices.Job": "says of itself who began what and when it ended; what its work writes has its own history",
     "notices.Notice": "a line to one person about something that has its own history",
     "organization.SavedList": "one person's own filters of a list: they change nothing but that screen",
+    "reports.PresumedCompletion": "written once by a migration; what the office declares is tracked and overrides it",
     "signin.Session": "who sits where now; that somebody signed in is noted by django-axes",
     "signin.SharedNote": "what is forgotten after minutes: codes that were used, how many were wrong",
     "search.SearchDocument": "derived: written anew from the registers, which have their own history (rebuild_search)",

@@ -62,6 +62,7 @@ STANDS_ON = {
     "records/out-of-purpose/#": "records.OutOfPurposeUseVersion",
     "records/outsourcing/#": "records.OutsourcingVersion",
     "records/provision/#": "records.ProvisionVersion",
+    "reports/carried-over/#": "reports.CarriedOverYear",
     "reports/matters/#": "reports.CommissionMatter",
     "requests/#": "disclosures.DisclosureRequest",
     "requests/referrals/#": "disclosures.Referral",

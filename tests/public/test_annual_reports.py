@@ -10,7 +10,7 @@ from common.tables.reading import read_table
 from tests.printing.papers import text_of
 from tests.public.factories import public_policy
 from tests.registry.factories import registered_activity
-from tests.reports.factories import issued, table_issued
+from tests.reports.factories import declared, issued, table_issued
 
 pytestmark = pytest.mark.django_db
 LIST, PAGE, PDF = reverse("public_report_list"), reverse("public_report", args=[2024]), "/public/reports/2024.pdf"
@@ -22,6 +22,7 @@ STATEMENTS = 8
 def report(open_ward):
     """令和6年度, with one business in it."""
     registered_activity(on=date(2024, 5, 1))
+    declared(activities=2024)
     table_issued()
     return issued()
 

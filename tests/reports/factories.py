@@ -8,9 +8,10 @@ from history.writing import SYSTEM, Actor
 from incidents.models import YearlyTable
 from incidents.services.yearly_tables import edit_yearly_table
 from printing.models import SheetLayout
-from reports.models import AnnualReport, CommissionMatter, MatterKind
+from reports.models import AnnualReport, CarriedOverYear, CommissionMatter, MatterKind
 from reports.services.annual import issue_annual_report
 from reports.services.matters import record_matter
+from reports.services.moving_in import Completions, declare_registers, record_carried_over
 from tests.seeds import seed_layouts
 
 TODAY = date(2025, 6, 2)
@@ -35,6 +36,16 @@ def issued(year: int = 2024, on: date = TODAY, actor: Actor = SYSTEM, **given: A
     """The report of a year as it went out on a day; its 表6 is issued already."""
     values = {"issued_on": on, "remark": "", "lock": AnnualReport.objects.of_year(year).lock} | given
     return issue_annual_report(year, on=on, actor=actor, **values)
+
+
+def carried(year: int = 2024, **values: Any) -> CarriedOverYear:
+    """The figures of a year from before the move."""
+    return record_carried_over(year=year, values=values, on=TODAY, actor=SYSTEM)
+
+
+def declared(**years: int | None) -> None:
+    """Registers as complete from these years."""
+    declare_registers(years=years, lock=Completions.read().lock, actor=SYSTEM)
 
 
 def matter(received_on: date = TODAY, on: date = TODAY, actor: Actor = SYSTEM, **given: Any) -> CommissionMatter:

@@ -25,7 +25,7 @@ from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import registered_activity
-from tests.reports.factories import TODAY, layouts, matter
+from tests.reports.factories import TODAY, declared, layouts, matter
 
 pytestmark = pytest.mark.django_db
 EDIT = "/reports/2024/edit/"
@@ -87,6 +87,7 @@ def test_the_years_stand_beside_each_other_with_the_change_and_unknown_years_apa
 
 @pytest.mark.parametrize("of", ["enforcement", "my_number"])
 def test_the_yearly_questions_are_answered_from_the_registers(of):
+    declared(requests=2024)
     received(date(2024, 6, 3))
     office = signed_in(Role.OFFICE)
     url = f"{reverse('commission_answers')}?year=2024&of={of}"
@@ -116,6 +117,8 @@ def test_what_the_commission_was_told_leads_to_those_cases_alone():
 
     assert told("enforcement").text == "不明"
     first, _ = reported(occurred_on="R6.5.1"), reported(occurred_on="R6.5.2")
+    assert told("enforcement").text == "未確定（登録済み0件）"
+    declared(incidents=2024)
     assert told("enforcement").text == "0件"
     told_the_commission(first, date(2024, 5, 7))
     assert (told("enforcement").text, told("my_number").text) == ("1件", "0件")

@@ -28,7 +28,7 @@ from tests.disclosures.factories import received
 from tests.organization.factories import DepartmentFactory, person
 from tests.public.test_minutes import settled
 from tests.records.factories import carry_on, submitted
-from tests.reports.factories import matter
+from tests.reports.factories import carried, matter
 from tests.seeds import seed_layouts
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
@@ -38,6 +38,7 @@ SHOWN = 4
 HERE = {
     "access_change_list": Role.AUDITOR,
     "audit_list": Role.OFFICE,
+    "carried_over_list": Role.OFFICE,
     "finding_list": Role.OFFICE,
     "look_list": Role.AUDITOR,
     "matter_list": Role.OFFICE,
@@ -82,6 +83,7 @@ def one_more(office, number):
     planned(department, fiscal_year=fiscal_year.of(today), planned_on=today)  # the list begins with this year's
     trained(department)
     matter()
+    carried(2010 + number, requests=number)
     access_changes.record(AccessChangeKind.PASSWORD, person(Role.CLERK, department), actor=SYSTEM, reason="失念")
     check = TrailCheck(begun_at=timezone.now(), ended_at=timezone.now(), is_full=True, links=number, fault_count=1)
     check.save_as(SYSTEM, action="check_trail")

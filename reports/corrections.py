@@ -6,6 +6,7 @@ Nothing is typed: each line follows from the frozen values and today's, so that 
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from common.municipality import localize
 from history.conflicts import Difference
 from incidents.sheets import yearly_table
 from reports.facts import facts_of
@@ -47,7 +48,8 @@ def _places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         for part in [*table["parts"], {"heading": "", "lines": [table["total"]]}]:
             for line in part["lines"]:
                 for column, (number, _) in zip(table["columns"], line["cells"], strict=True):
-                    where = (table["heading"], part["heading"], line["label"], column)
+                    # A 市 may have issued 表1 while its rows were called 区民.
+                    where = (table["heading"], part["heading"], localize(line["label"]), column)
                     yield "　".join(filter(None, where)), f"{number:,}"
     yield from _reviews(values["reviews"], carried.get("reviews"))
     yield from _incidents(values["incidents"], carried.get("incidents"))

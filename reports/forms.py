@@ -8,9 +8,10 @@ from typing import Any
 from django import forms
 
 from common.formfields import WholeDateField
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from reports.models import CommissionMatter, MatterKind
-from reports.texts import BLOCKS, FIGURES, WORDS
+from reports.texts import BLOCKS, FIGURES, WORDS, shown_text, stored_text
 from web.forms import ECHO, CaseForm, area
 
 
@@ -29,11 +30,11 @@ class EditReportForm(CaseForm):
     @property
     def places(self) -> list[str]:
         """What may stand in braces."""
-        return [f"{{{name}}}" for name in (*WORDS, *FIGURES)]
+        return [shown_text(f"{{{name}}}") for name in (*WORDS, *FIGURES)]
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        texts = {key: self.cleaned_data[key] for key in BLOCKS if key in self.cleaned_data}
+        texts = {key: stored_text(self.cleaned_data[key]) for key in BLOCKS if key in self.cleaned_data}
         return {"texts": texts, "lock": self.cleaned_data["lock"]}
 
 
@@ -59,7 +60,7 @@ class MatterForm(CaseForm):
     received_on = WholeDateField(
         label="受けた日",
         widget=forms.TextInput(attrs=ECHO),
-        help_text="区から届け出るときは、届け出ることになった日。",
+        help_text=localize_lazy("区から届け出るときは、届け出ることになった日。"),
     )
     due_on = WholeDateField(label="期限", required=False, widget=forms.TextInput(attrs=ECHO))
     number = forms.CharField(label="文書番号", required=False, max_length=60)

@@ -8,6 +8,7 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common import fiscal_year
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
@@ -194,7 +195,9 @@ class CommissionMatter(CountedSaves, TrackedModel):
     subject = models.CharField("件名", max_length=200)
     text = models.TextField("内容", blank=True, validators=[long_text])
     number = models.CharField("文書番号", max_length=60, blank=True)
-    received_on = models.DateField("受けた日", help_text="区から届け出るときは、届け出ることになった日。")
+    received_on = models.DateField(
+        "受けた日", help_text=localize_lazy("区から届け出るときは、届け出ることになった日。")
+    )
     needs_answer = models.BooleanField("回答・提出が必要", default=True)
     due_on = models.DateField("期限", null=True, blank=True)
     answered_on = models.DateField("回答・提出した日", null=True, blank=True)

@@ -14,6 +14,7 @@ from exchange import registers
 from exchange.cells import Text, plain
 from exchange.columns import Column, model_column
 from exchange.drafts import Draft, Remark
+from exchange.reading.shapes import Record
 from exchange.resources import RegisterResource, Step, no_step
 from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
@@ -66,8 +67,8 @@ class CarriedOverResource(RegisterResource):
         YEAR,
         Year(),
         required=True,
-        also=("対象年度", "年"),
-        note="例：令和3年度、2021。1年度を1行にします",
+        also=("対象年度", "年", "項目", "区分"),
+        note="例：令和3年度、2021。1年度を1行または1列にします",
     )
     requests = _figure("requests", "開示等請求件数", "請求件数", "開示等請求")
     requesters = _figure("requesters", "請求者数", "開示等請求者数")
@@ -91,6 +92,10 @@ class CarriedOverResource(RegisterResource):
     def iter_queryset(self, queryset: QuerySet) -> Iterator[dict[str, Any]]:
         """The states of the rows."""
         return map(_state, queryset)
+
+    def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
+        """A table with the years across may have a column of units, which is no year."""
+        return [record for record in records if plain(record.cells.get(YEAR)) != "単位"], labels
 
     def open_book(self, dataset: Dataset) -> None:
         """The stored years, and those whose report was issued."""

@@ -17,12 +17,12 @@ from django.utils.safestring import SafeString
 from assessments.models import AssessmentPolicy
 from assessments.reading import Reviewed
 from common import fiscal_year, regime
+from common.municipality import current
 from common.wareki import format_date
 from disclosures.statistics import comparing
 from disclosures.statistics import printed as words
 from incidents.models import YearlyTable
 from incidents.sheets import yearly_table
-from organization.models import Ward
 from printing import output, pdf, sheets
 from printing.sheets import Sheet, register
 from reports.facts import Facts, facts_of
@@ -52,14 +52,13 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
     """
     facts = facts or facts_of(report.fiscal_year)
     asked, policy = facts.requests, AssessmentPolicy.objects.as_of(facts.last_day).first()
-    ward = Ward.objects.first()
     is_under_the_act = regime.on(facts.last_day).regime == regime.Regime.ACT
     provenance = facts.with_figures_of_the_act() if is_under_the_act else facts.provenance
     return {
         "year": facts.year,
         "label": fiscal_year.label(facts.year),
         "at_end": format_date(facts.last_day).partition("月")[0] + "月末",
-        "ward": ward.name if ward else "",
+        "ward": current().name,
         "review_body": policy.review_body if policy else "",
         "texts": dict(report.texts),
         "figures": {code: provenance.number(code) for code, _ in FIGURES.values() if code in provenance.counted},

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from common.municipality import current
 from reports.provenance import CARRIED_OVER, PROVISIONAL, mark_in, marked
 
 UNKNOWN = "不明"
@@ -57,6 +58,20 @@ def unknown_places(text: str) -> list[str]:
     """The places of `text` that stand for nothing, and braces without their other half."""
     names = [f"{{{name}}}" for name in _PLACE.findall(text) if name not in FIGURES and name not in WORDS]
     return [*names, *_BRACE.findall(_PLACE.sub("", text))]
+
+
+def shown_text(text: str) -> str:
+    """A block as the office edits it: the place of the municipality's name, stored as {区}, is {市} in a 市."""
+    return _renamed(text, "区", current().kind)
+
+
+def stored_text(text: str) -> str:
+    """The reverse of `shown_text`."""
+    return _renamed(text, current().kind, "区")
+
+
+def _renamed(text: str, old: str, new: str) -> str:
+    return _PLACE.sub(lambda place: place[0].replace(old, new) if place[1] == old else place[0], text)
 
 
 def figure_words(number: int | None, unit: str, mark: str = "") -> str:

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from common.municipality import localize
 from disclosures.statistics.behind import DAYS, OTHERS, OUTCOMES, REQUESTERS, REQUESTS, RESIDENTS, Figure
 from disclosures.statistics.counting import Split
 from disclosures.statistics.printed import headings
@@ -82,7 +83,11 @@ def _persons_and_requests(now: Figures, before: Figures | None) -> list[Line]:
         ]
         return Line(label, cells)
 
-    return [line("区民", "residents", RESIDENTS), line("区民以外", "others", OTHERS), line("合計", "total", "")]
+    return [
+        line(localize("区民"), "residents", RESIDENTS),
+        line(localize("区民以外"), "others", OTHERS),
+        line("合計", "total", ""),
+    ]
 
 
 def _outcomes(now: Figures, before: Figures | None) -> list[Part]:

@@ -29,6 +29,7 @@ from reports.links import links_of
 from reports.models import AnnualReport
 from reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations
 from reports.services import annual as services
+from reports.texts import shown_text
 from reports.years import choose_year
 from web.editing import ServiceFormView
 
@@ -143,7 +144,8 @@ class EditAnnualReportView(ReportFormView):
         return sheets.wording_of(self.object)[sheets.CODE]["wording"]["phrases"]
 
     def get_initial(self) -> dict[str, Any]:
-        return {**self.usual, **self.object.texts, "lock": self.object.lock}
+        texts = {key: shown_text(text) for key, text in {**self.usual, **self.object.texts}.items()}
+        return {**texts, "lock": self.object.lock}
 
 
 class IssueAnnualReportView(ReportFormView):

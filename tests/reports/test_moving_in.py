@@ -15,6 +15,7 @@ from common.tables.reading import read_table
 from history.writing import SYSTEM
 from incidents.services.reporting import accept_incident
 from organization.models import Role
+from organization.services import name_ward
 from public.models import PublicPolicy
 from reports import sheets, trends
 from reports.annual import annual_report
@@ -169,6 +170,8 @@ def test_the_years_come_in_from_a_table_and_its_export_comes_in_as_the_same(tmp_
     assert imported(path, "年度,電算結合の件数\n2020,77\n")["changed"] == 1
     stored = CarriedOverYear.objects.values_list("fiscal_year", "requests", "provision_persons", "linkages")
     assert list(stored) == [(2020, 300, 398074, 77), (2019, 0, None, None)]
+    across = "項目,単位,R1,R2\n請求件数,件,0,300\n結合件数,件,－,77\n"
+    assert imported(path, across)["same"] == 2
     office = signed_in(Role.OFFICE)
     for query in ("export=csv-utf8", "export=csv-cp932&items=all"):
         assert imported(path, office.get(f"{reverse('carried_over_list')}?{query}").content)["same"] == 2
@@ -182,3 +185,18 @@ def test_a_page_shows_the_year_asked_for_or_says_why_not():
         assert "まだ始まっていません" in page.content.decode()
     assert office.get("/reports/", {"year": "平成27年度"}).context["report"].fiscal_year == 2015
     assert "「去年」は年度として読み取れません" in office.get("/reports/", {"year": "去年"}).content.decode()
+
+
+def test_a_city_reads_its_own_words_and_what_it_issued_in_those_of_a_ward_needs_no_correction():
+    received()
+    table_issued()
+    report = issued(remark="処理中の請求がある。")
+    name_ward("見本市", actor=SYSTEM)
+    assert (corrections(report), "区民以外" in paper()) == ([], True)
+    received(date(2023, 6, 1))
+    assert "市民以外" in paper(2023)
+    office, url = signed_in(Role.OFFICE), reverse("edit_annual_report", args=[2023])
+    opened = boxes(office, url)
+    assert "{市}" in opened["lead"]
+    assert office.post(url, opened | {"linkages": "｛市｝の結合"}).status_code == 303
+    assert "見本市の結合" in paper(2023)

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from file_register import scan_views, step_views, views
+from file_register import publication_views, scan_views, step_views, views
 from web.menu import in_menu
 
 urlpatterns = in_menu(
@@ -10,6 +10,7 @@ urlpatterns = in_menu(
     path("", views.PersonalFileListView.as_view(), name="personal_file_list"),
     path("print/", views.PersonalFileListView.as_view(), name="print_file_entries"),
     path("new/", views.CreatePersonalFileView.as_view(), name="create_personal_file"),
+    path("publish-migrated/", publication_views.PublishMigratedFilesView.as_view(), name="publish_migrated_files"),
     path("<int:pk>/", views.view_personalfile, name="view_personalfile"),
     path("<int:pk>/history/", views.personal_file_history, name="personal_file_history"),
     path("<int:pk>/count/", step_views.CountPersonalFileView.as_view(), name="count_personal_file"),

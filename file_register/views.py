@@ -58,6 +58,7 @@ def _register_cell(row: listing.Row) -> SafeString:
 class PersonalFileListView(BatchListView):
     """The files in force on a day, or those under way that the user may see (file_register.listing)."""
 
+    template_name = "file_register/personal_file_list.html"
     title = "個人情報ファイル"
     caption = "個人情報ファイル（{view.state}）、所管課の順、基準日 {day}"
     columns = [

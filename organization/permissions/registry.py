@@ -113,6 +113,7 @@ FILES = {
     "count_personal_file": Rule("本人の数の記入", _COUNT_FILE),
     "correct_file_count": Rule("本人の数の訂正", _COUNT_FILE, needs_reason=True),
     "publish_file_entry": Rule("個人情報ファイル簿への掲載", _PUBLISH_FILE),
+    "publish_migrated_files": Rule("移行したファイルの一括公表", _PUBLISH_FILE),
     "correct_file_entry": Rule("個人情報ファイル簿の修正", _PUBLISH_FILE),
     "remove_file_entry": Rule("個人情報ファイル簿からの消除", _PUBLISH_FILE, needs_reason=True),
     "correct_entry_days": Rule("公表日・修正日・消除日の訂正", _PUBLISH_FILE, needs_reason=True),

@@ -18,6 +18,7 @@ from home import (
     in_force,
     incident_waiting,
     matter_waiting,
+    migration_waiting,
     pending,
     referral_waiting,
     request_waiting,
@@ -46,6 +47,7 @@ def home(request: HttpRequest) -> HttpResponse:
         *survey_waiting.groups(user, today, found),
         *spread_waiting.groups(user, today, found),
         *audit_waiting.groups(user, today, found),
+        *migration_waiting.groups(user, today, found),
     ]
     lacks_meeting = Role.SECRETARIAT in user.roles_today and all(group.code != "meetings" for group in groups)
     request.waiting = waiting.by_list(groups)  # for the menu

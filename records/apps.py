@@ -12,6 +12,7 @@ class RecordsConfig(AppConfig):
 
         from notices import housekeeping
         from records.impact import register_impact
+        from records.importing.registration import register_resources
         from records.kinds import KINDS
         from records.links import register_links
         from records.models.proposals import register_kind
@@ -34,5 +35,6 @@ class RecordsConfig(AppConfig):
         register_links()
         register_impact()
         register_documents()
+        register_resources()
         housekeeping.register(lambda now: send_reminders(timezone.localdate(now)))
         register_offers()

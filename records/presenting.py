@@ -20,6 +20,7 @@ from records.kinds import KINDS, RecordKind, kind_of
 from records.models import LinkageVersion, OutOfPurposeUseVersion, Partner, Proposal, RecordVersion
 from records.models.parts import WithPartner
 from records.papers.layouts import headings_of
+from records.services import completing
 from records.services.completeness import missing_labels
 from records.services.remarks import remarks
 from records.sheets.values import written
@@ -44,7 +45,7 @@ class Card:
     @property
     def lacks_number(self) -> bool:
         """Whether a 業務登録番号 is still to be given before the sheet takes effect."""
-        return not (self.record.activity_number or self.in_force or self.record.is_end)
+        return not (self.record.activity_number or self.in_force or self.record.is_end or self.record.is_migrated)
 
 
 def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:
@@ -56,7 +57,7 @@ def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:
             record=record,
             kind=kind_of(record),
             number=number,
-            missing=missing_labels(record),
+            missing=completing.missing_labels(record) if record.is_migrated else missing_labels(record),
             in_force=record.in_force(today),
             facts=facts(record),
             remarks=remarks(record),
@@ -81,8 +82,8 @@ def _out_of_sight(user: User, records: Iterable[RecordVersion]) -> set[RecordVer
 
 
 def _asks_provider(record: RecordVersion) -> bool:
-    """A new use or a change; of an end nothing is asked."""
-    return isinstance(record, OutOfPurposeUseVersion) and not record.is_end
+    """A new use or a change; of an end or a migrated use nothing is asked."""
+    return isinstance(record, OutOfPurposeUseVersion) and not record.is_end and not record.is_migrated
 
 
 def facts(record: RecordVersion) -> list[tuple[str, str]]:
@@ -94,7 +95,8 @@ def facts(record: RecordVersion) -> list[tuple[str, str]]:
     if isinstance(record, LinkageVersion):
         change = _bracket(record.change_council_date, record.change_consultation_number)
         lines = [("結合年月日", f"{written(record.linked_on)}{bracket}")]
-        lines += [("結合変更年月日", f"{written(record.changed_on)}{change}")] if record.is_change else []
+        if record.is_change or (record.is_migrated and record.changed_on):
+            lines.append(("結合変更年月日", f"{written(record.changed_on)}{change}"))
     else:
         lines = [("期間", _period(record)), ("審議会事項", bracket.strip("（）"))]
     if isinstance(record, OutOfPurposeUseVersion):
@@ -104,7 +106,9 @@ def facts(record: RecordVersion) -> list[tuple[str, str]]:
 
 
 def _bracket(day: PartialDate, number: str) -> str:
-    return f"（審議会　{day}　諮問第{number}号）" if number else ""
+    if not number:
+        return f"（審議会　{day}）" if day else ""
+    return f"（審議会　{day}　諮問第{number}号）"
 
 
 def _period(record: RecordVersion) -> str:

@@ -16,6 +16,7 @@ class Status(models.TextChoices):
     NOTIFIED = "notified", "届出済"
     REJECTED = "rejected", "不承認"
     WITHDRAWN = "withdrawn", "取下げ"
+    MIGRATED = "migrated", "移行"
 
 
 class Route(models.TextChoices):
@@ -24,6 +25,7 @@ class Route(models.TextChoices):
     CONSULTATION = "consultation", "諮問"
     REPORT = "report", "報告"
     NOTIFICATION = "notification", "届出"
+    MIGRATION = "migration", "移行"
 
 
 # No decision yet: at most one such version of a record.
@@ -32,9 +34,10 @@ UNDECIDED = [Status.DRAFT, Status.AWAITING_HEAD, Status.SUBMITTED, Status.ACCEPT
 UNDER_REVIEW = [Status.AWAITING_HEAD, Status.SUBMITTED]
 # The office has taken it: it waits for the council, on the agenda of a meeting or not yet.
 WAITING = [Status.ACCEPTED, Status.SCHEDULED]
-# The department has let it go: everything that the paper demands must be there.
-FINAL = [Status.SUBMITTED, *WAITING, Status.DECIDED, Status.REPORTED, Status.NOTIFIED, Status.REJECTED]
-# Nothing more is to come: the council has dealt with it, or the office has taken note of it (届出).
-SETTLED = [Status.DECIDED, Status.REPORTED, Status.NOTIFIED]
+# Nothing more is to come: the council has dealt with it, the office has taken note of it (届出), or it came from the
+# former register (移行).
+SETTLED = [Status.DECIDED, Status.REPORTED, Status.NOTIFIED, Status.MIGRATED]
+# The department has let it go: everything that the paper demands must be there, unless it was migrated.
+FINAL = [Status.SUBMITTED, *WAITING, *SETTLED, Status.REJECTED]
 # Sent to the office at least once, or withdrawn: what 情報政策課 may see of (with a 提出日).
 LEFT_THE_DEPARTMENT = [*FINAL, Status.WITHDRAWN]

@@ -78,7 +78,10 @@ def _without_review(kind: RecordKind, day: date) -> QuerySet:
     reviews = SupervisionEntry.objects.as_of(day).filter(kind=REVIEW, **{kind.identity: OuterRef(kind.identity)})
     newest = reviews.order_by().values(kind.identity).annotate(newest=Max("on")).values("newest")
     rows = kind.model.objects.as_of(day).order_by().annotate(last_review=Subquery(newest))
-    waiting = rows.filter(Q(last_review__isnull=True) | Q(last_review__lt=fiscal_year.first_day(fiscal_year.of(day))))
+    year_begins = fiscal_year.first_day(fiscal_year.of(day))
+    # The reviews up to the year of a migration are in the former register.
+    rows = rows.exclude(proposal__migrated_on__gte=year_begins)
+    waiting = rows.filter(Q(last_review__isnull=True) | Q(last_review__lt=year_begins))
     return waiting.values(
         "pk",
         "activity_name",

@@ -14,6 +14,7 @@ from records.views import (
     flows,
     inquiries,
     lists,
+    migration,
     paper_parts,
     papers,
     partners,
@@ -74,6 +75,9 @@ urlpatterns = [
         path("records/<kind:kind>/<int:pk>/revise/", records.ReviseRecordView.as_view(), name="revise_record"),
         path("records/<kind:kind>/<int:pk>/ending/", endings.AnswerEndingView.as_view(), name="answer_ending"),
         path("records/<kind:kind>/<int:pk>/correct/", records.CorrectRecordView.as_view(), name="correct_record"),
+        path("records/<kind:kind>/migrate/", migration.MigrateRecordView.as_view(), name="migrate_record"),
+        path("records/<kind:kind>/<int:pk>/complete/", migration.CompleteRecordView.as_view(), name="complete_record"),
+        path("records/incomplete/", migration.IncompleteRecordListView.as_view(), name="incomplete_record_list"),
         path("records/<kind:kind>/<int:pk>/end/", record_ends.EndRecordView.as_view(), name="end_record"),
         path("records/<kind:kind>/<int:pk>/edit-end/", record_ends.EditEndView.as_view(), name="edit_end"),
         path(

@@ -27,6 +27,7 @@ STATE_LOOKS = {
     "decided": ("ok", "check"),
     "reported": ("ok", "check"),
     "notified": ("ok", "check"),
+    "migrated": ("ok", "check"),
     "rejected": ("err", "x"),
     "withdrawn": ("", "dash"),
     "in_force": ("ok", "check"),

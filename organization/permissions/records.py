@@ -4,8 +4,10 @@ from organization.permissions.grants import STAFF, Grant, Rule, Scope, own, page
 from organization.permissions.states import (
     ACCEPTED,
     AWAITING_HEAD,
+    CONCLUDED,
     DRAFT,
     LEFT_THE_DEPARTMENT,
+    MIGRATED,
     OPEN,
     REJECTED,
     SCHEDULED,
@@ -129,7 +131,7 @@ RECORDS = {
     "decide_proposal": Rule("審議会の決定の記入", _council(*WAITING)),
     "report_proposal": Rule("審議会への報告の記入", _council(*WAITING)),
     "reject_proposal": Rule("審議会の不承認の記入", _council(*WAITING), needs_reason=True),
-    "undo_decision": Rule("結果の取消し", _council(*WAITING, *SETTLED, REJECTED), needs_reason=True),
+    "undo_decision": Rule("結果の取消し", _council(*WAITING, *CONCLUDED, REJECTED), needs_reason=True),
     "withdraw_proposal": Rule(
         "取下げ",
         {Role.CLERK: own(*OPEN), Role.HEAD: own(*OPEN), Role.OFFICE: ward(SUBMITTED, *WAITING)},
@@ -165,6 +167,15 @@ RECORDS = {
     "correct_paper": Rule("資料の正誤", {Role.OFFICE: ward(*SETTLED)}, needs_reason=True),
     # What a 変更 under way copied with the slip in it; a part of these two.
     "carry_correction": Rule("変更前の正誤の引継ぎ", {Role.OFFICE: ward(*OPEN)}, needs_reason=True),
+}
+
+# 移行: the office brings in the records of the former register, and their departments fill in what these lack.
+RECORDS |= {
+    "migrate_record": Rule("既存の記録票の登録（移行）", {Role.OFFICE: ward(), Role.SYSTEM: ward()}),
+    "incomplete_record_list": page("未記入の項目がある記録票の一覧", Role.CLERK, Role.HEAD, Role.OFFICE),
+    "complete_record": Rule(
+        "移行した記録票の補記", {Role.CLERK: own(MIGRATED), Role.HEAD: own(MIGRATED), Role.OFFICE: ward(MIGRATED)}
+    ),
 }
 
 # 照会: seen by those who may see the file and have a hand in it. The states of an answer are the parties it waits for.

@@ -8,11 +8,12 @@ from django.db import models
 from django.db.models import Q
 
 from common import business_number
-from common.text import company_key, name_key
+from common.text import name_key
 from common.wareki import PartialDate
 from records.models import ActGround, Ground, Partner, RecordVersion
 from records.models.grounds import NEED_REASON
 from records.models.parts import WithGrounds, WithPeriod
+from records.partner_names import partner_key
 from registry.models import Activity
 
 # First day in force and first day no longer in force; None: not written yet, and no end.
@@ -116,14 +117,14 @@ def own_activity(record: RecordVersion) -> Activity | None:
 
 def partner_named(name: str) -> Partner | None:
     """The partner of the register that bears or bore the name on the sheet, in any spelling; None for none."""
-    wanted, key = name.strip(), company_key(name)
+    wanted, key = name.strip(), partner_key(name)
     if not wanted:
         return None
     known = list(Partner.objects.order_by("pk"))
     tests: list[Callable[[Partner], bool]] = [
         lambda partner: partner.name == wanted,
         lambda partner: any(row["name"] == wanted for row in partner.former_names),
-        lambda partner: company_key(partner.name) == key,
+        lambda partner: partner_key(partner.name) == key,
     ]
     return next((partner for test in tests for partner in known if test(partner)), None)
 
@@ -131,7 +132,7 @@ def partner_named(name: str) -> Partner | None:
 def partner_spelt_like(name: str, *, but: int | None) -> Partner | None:
     """The partner whose name is the same but for its spelling (㈱, blanks, widths), other than the one of key `but`."""
     others = Partner.objects.exclude(pk=but).order_by("pk")
-    return next((partner for partner in others if company_key(partner.name) == company_key(name)), None)
+    return next((partner for partner in others if partner_key(partner.name) == partner_key(name)), None)
 
 
 def period_of_lines(record: WithPeriod) -> Period:
@@ -197,7 +198,7 @@ def same_partner(record: RecordVersion) -> Q | None:
         alike = [one for one in names if name_key(one) == name_key(business)]
         same_business = Q(activity=None, activity_name__in=alike, proposal__department=record.proposal.department_id)
     spelt = set(model.objects.filter(same_business).values_list("partner_name", flat=True))
-    partner = Q(partner_name__in=[one for one in spelt if company_key(one) == company_key(name)])
+    partner = Q(partner_name__in=[one for one in spelt if partner_key(one) == partner_key(name)])
     if record.partner_id is not None:
         partner |= Q(partner=record.partner_id)
     return same_business & partner

@@ -23,7 +23,10 @@ from registry.models import ActivityVersion
 
 def _derive(record: OutOfPurposeUseVersion) -> None:
     record.activity = own_activity(record)
-    record.providing_activity = find_activity(record.providing_number)
+    provider = record.providing_activity
+    # A migrated record may be tied to a business that has no number to find it by.
+    if record.providing_number.strip() or (provider is not None and provider.number is not None):
+        record.providing_activity = find_activity(record.providing_number)
     record.route = provisional_route(record)
     derive_criterion(record, CriterionScope.USE)
 

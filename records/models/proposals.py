@@ -81,6 +81,8 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     )
     filing_reason = models.TextField("起案の理由", blank=True, validators=[long_text])
     form_date = models.DateField("提出日", null=True, blank=True)
+    # 移行: the day on which it came in from the former register. What was over by then is asked of nobody.
+    migrated_on = models.DateField("移行日", null=True, blank=True, editable=False)
     return_reason = models.TextField("差戻しの理由", blank=True)
     # What the council said beside its decision.
     conditions = models.TextField("付された条件", blank=True, validators=[reason_text])

@@ -97,6 +97,11 @@ class RecordVersion(DepartmentScoped, VersionModel):
         return self.replaces_id is not None
 
     @property
+    def is_migrated(self) -> bool:
+        """移行: whether this version came from the former register, without the approval procedure."""
+        return self.status == Status.MIGRATED
+
+    @property
     def is_end(self) -> bool:
         """終了: whether this version takes the one before it out of force."""
         return self.ends_on is not None

@@ -19,6 +19,7 @@ from records.services.drafting import create_proposal
 from records.services.errata import carry_into_change, columns_of, fill_in, require_slip, with_evidence
 from records.services.errors import AlreadyChanged, ChangeUnderWay, Ended, NotInForceYet, RouteDoesNotFit
 from records.services.locks import lock_record
+from records.services.migrating import require_essentials
 from records.services.routes import offered_routes
 from records.services.validity import put_into_force
 from records.states import UNDECIDED
@@ -111,7 +112,10 @@ def correct_record(
     if was_offered and route not in offered_routes(record, record.proposal.form_date):
         raise RouteDoesNotFit("訂正で、審議会への経路が変わる根拠には直せません。変更の案件をつくってください。")
     changed = require_slip(record, before, evidence)
-    require_complete([record])
+    if record.is_migrated:
+        require_essentials(record)
+    else:
+        require_complete([record])
     reason = with_evidence(reason, evidence)
     put_into_force(record, actor=actor, action="correct_record", reason=reason)
     carry_into_change(record, changed, before, actor=actor, reason=reason)

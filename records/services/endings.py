@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from common.wareki import format_date
@@ -49,8 +49,12 @@ def ending(kind: RecordKind, today: date, within: int) -> QuerySet:
 
 
 def run_out(kind: RecordKind, since: date, day: date) -> QuerySet:
-    """期間の過ぎた記録: last in force on a day from `since` until before `day`, neither followed nor said to end."""
-    return _left_open(kind, kind.model.objects.filter(valid_to__gt=since, valid_to__lte=day))
+    """期間の過ぎた記録: last in force on a day from `since` until before `day`, neither followed nor said to end.
+
+    One that was over when it was migrated has not run out unnoticed.
+    """
+    over = kind.model.objects.filter(valid_to__gt=since, valid_to__lte=day)
+    return _left_open(kind, over.filter(Q(proposal__migrated_on=None) | Q(proposal__migrated_on__lt=F("valid_to"))))
 
 
 def _left_open(kind: RecordKind, records: QuerySet) -> QuerySet:

@@ -1,6 +1,6 @@
 """相手方の台帳の手続: companies and bodies outside the ward, once for all kinds of records."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
+from history.bulk import create_all_as, save_all_as
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
@@ -44,6 +45,14 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
     partner = Partner.objects.select_for_update().get(pk=partner.pk)
     rules.require(actor, "edit_partner", partner)
     partner.check_lock(lock)
+    assign(partner, values, on=on)
+    partner.full_clean()
+    _require_new_name(partner)
+    return partner.save_as(actor, action="edit_partner")
+
+
+def assign(partner: Partner, values: Mapping[str, Any], *, on: date) -> None:
+    """Set `values`; a name that changes on `on` stays among the former ones."""
     before = partner.name
     for name in FIELDS:
         if name in values:
@@ -51,9 +60,16 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
     former = {row["name"] for row in partner.former_names}
     if partner.name != before and before not in former:
         partner.former_names = [*partner.former_names, {"name": before, "until": format_date(on)}]
-    partner.full_clean()
-    _require_new_name(partner)
-    return partner.save_as(actor, action="edit_partner")
+
+
+@transaction.atomic
+def save_partners(rows: Sequence[Partner], *, actor: Actor, action: str, reason: str) -> None:
+    """Write validated partners, new and stored ones, in bulk; the caller has checked the permission."""
+    new, stored = [row for row in rows if row.pk is None], [row for row in rows if row.pk is not None]
+    for row in stored:
+        row.lock += 1
+    save_all_as(stored, actor, action=action, reason=reason)
+    create_all_as(new, actor, action=action, reason=reason)
 
 
 def _require_new_name(partner: Partner) -> None:

@@ -23,6 +23,7 @@ from records.services.errors import (
     RecordContradictory,
     SamePairInForce,
 )
+from records.states import Status
 from registry.models import Activity
 
 
@@ -145,7 +146,12 @@ def require_only_one(record: RecordVersion, start: date, end: date | None) -> No
     meanwhile = Q(valid_from__isnull=False) & (Q(valid_to__isnull=True) | Q(valid_to__gt=start))
     if end is not None:
         meanwhile &= Q(valid_from__lt=end)
-    other = kind.model.objects.filter(pair, meanwhile).exclude(**same_record).order_by("valid_from").first()
+    others = kind.model.objects.filter(pair, meanwhile).exclude(**same_record).order_by("valid_from")
+    other = others.first()
+    migrated = kind.model.objects.filter(status=Status.MIGRATED)
+    if other is not None and migrated.filter(**same_record).exists():
+        # Records that stood side by side in the former register may go on doing so.
+        other = others.exclude(**{f"{kind.identity}__in": migrated.values(kind.identity)}).first()
     if other is not None:
         raise SamePairInForce(other, other.valid_from)
 

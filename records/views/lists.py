@@ -69,6 +69,7 @@ def _number_of_sheets(model: Any) -> Coalesce:
 class RecordListView(BatchListView):
     """電算結合・目的外利用・外部委託・外部提供: the records of the URL's kind in force on a day, or over by then."""
 
+    template_name = "records/record_list.html"
     caption = "{view.title}の一覧（{view.shown}）、基準日 {day}、業務登録番号の順。"
     ordering = [by_number("activity__number"), "pk"]
     has_as_of = keyset = True

@@ -29,7 +29,7 @@ class PartnerListView(ListView):
         words_column("認証", lambda partner: [row["name"] for row in partner.certifications]),
     ]
     filters = [SearchFilter(label="名称または住所で探す", fields=("name", "address", "former_names"))]
-    exportable = clearable = False
+    clearable = False
     create = ("create_partner", "相手方を登録")
 
 

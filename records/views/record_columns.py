@@ -16,7 +16,8 @@ from web.routes import link_to
 
 def _council(record: Any) -> str:
     number = record.consultation_number
-    return f"{wareki_dense(record.council_date)} 諮問第{number}号" if number else ""
+    parts = [wareki_dense(record.council_date), number and f"諮問第{number}号", record.is_migrated and "（移行）"]
+    return " ".join(filter(None, parts))
 
 
 def _period(record: Any) -> str:

@@ -21,6 +21,7 @@ from records.kinds import RecordKind
 from records.models import RecordVersion
 from records.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
 from records.services import amending
+from records.services.completing import missing_labels
 from records.services.remarks import remarks
 from records.services.supervision import is_supervised
 from records.stale import refuse
@@ -32,7 +33,8 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     record = rules.find(records_of(kind), request.user, kind.view_page, pk=pk)
     marks = request.GET.get("changes") == "1"
     entries = changes.entries([record])
-    allowed = rules.allowed(request.user, ["revise_record", "end_record", "correct_record", "supervision"], record)
+    actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision"]
+    allowed = rules.allowed(request.user, actions, record)
     context = {
         "record": record,
         "kind": kind,
@@ -46,6 +48,8 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "may_revise": record.in_force(timezone.localdate()) and "revise_record" in allowed,
         "may_end": record.in_force(timezone.localdate()) and "end_record" in allowed,
         "may_correct": not record.is_end and "correct_record" in allowed,
+        "may_complete": "complete_record" in allowed,
+        "missing": missing_labels(record) if record.is_migrated else [],
         "may_supervise": record.valid_from is not None and is_supervised(record) and "supervision" in allowed,
         "trail": _trail(record) if rules.may(request.user, "recorded_changes") else "",
         "may_open_proposal": rules.may_on(request.user, "view_proposal", record.proposal),

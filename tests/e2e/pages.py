@@ -66,6 +66,7 @@ from tests.e2e.drafts import (
 from tests.e2e.page import Page
 from tests.exchange.conftest import table as register_file
 from tests.file_register.factories import counted, file_draft, published, registered_file, submitted_file
+from tests.records.factories import migrated
 
 EXCUSED = {
     "health_live": "a word for machines",
@@ -300,6 +301,7 @@ def files():
     return [
         Page("personal_file_list", "kansa"),
         Page("create_personal_file", "shuno-tanto"),
+        Page("publish_migrated_files", "kokai-tanto"),
         *[Page(name, "kokai-tanto", [held.file_id]) for name in of_the_file],
         Page("view_impact", "shuno-tanto", ["file", held.file_id]),
         Page("correct_file_count", "kokai-tanto", [held.file_id, held.file.counts.get().pk]),
@@ -413,6 +415,17 @@ def partners():
         Page("edit_partner", "kokai-tanto", [partner.pk]),
         Page("criterion_list", "kansa", query="?as_of=R4.1.24"),
         Page("criterion_list", "shuno-tanto"),
+    ]
+
+
+def migrations():
+    """Records of the former register: typed in, listed, completed."""
+    kind = KINDS["outsourcing"]
+    record = migrated(kind, department=Department.objects.get(name="収納課")).records()[0]
+    return [
+        Page("migrate_record", "kokai-tanto", [kind]),
+        Page("incomplete_record_list", "shuno-tanto"),
+        Page("complete_record", "shuno-tanto", [kind, record.pk]),
     ]
 
 
@@ -574,6 +587,7 @@ PARTS = [
     on_the_way,
     asked,
     partners,
+    migrations,
     in_force,
     endings,
     surveys,

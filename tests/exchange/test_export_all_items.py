@@ -95,5 +95,5 @@ def test_the_list_of_a_register_offers_all_its_items(code, client):
 
 
 def test_a_list_without_a_register_offers_its_own_columns_only(client):
-    answer = client.get(reverse("linkage_list"))
+    answer = client.get(reverse("proposal_list"))
     assert [group["label"] for group in answer.context["list"]["exports"]] == ["一覧の項目"]

@@ -23,6 +23,8 @@ from tests.reports.factories import carried
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
 CODES = ["departments", "files", "incidents", "registry", "users", "yearly_figures"]
+# Their round trip is in tests/records/test_import_records.py.
+OF_RECORDS = ["linkages", "out_of_purpose_uses", "outsourcings", "partners", "provisions"]
 
 
 @pytest.fixture
@@ -59,7 +61,7 @@ def checked(code, table):
 
 
 def test_the_registers_are_known_by_their_codes():
-    assert sorted(registers.codes()) == CODES
+    assert sorted(registers.codes()) == sorted([*CODES, *OF_RECORDS])
 
 
 @pytest.mark.parametrize("code", CODES)

@@ -5,11 +5,13 @@ import uuid
 from datetime import date
 from typing import Any
 
+from common.fields import typed_date
 from history.writing import SYSTEM
 from organization.models import Department, Role
+from records.businesses import Business
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.models import Criterion, CriterionScope, Proposal, RecordVersion
-from records.services import amending, criteria, drafting, scheduling, settling, steps
+from records.services import amending, criteria, drafting, migrating, scheduling, settling, steps
 from records.states import Route, Status
 from tests.organization.factories import DepartmentFactory, person
 
@@ -170,6 +172,18 @@ def withdrawn(kind: RecordKind = LINKAGE, **values: Any) -> Proposal:
     return steps.withdraw_proposal(submitted(kind, **values), reason="中止のため", actor=person(Role.OFFICE))
 
 
+def migrated(kind: RecordKind = LINKAGE, *, department: Department | None = None, **values: Any) -> Proposal:
+    """移行: a record of the former register with nothing but what such a one must have, and `values`."""
+    department = department or section("収納課")
+    given = {"business": Business(None, "見本の業務"), "department": department, "purpose": "見本の目的"}
+    given |= {"start": typed_date("R3.4.1")}
+    if kind is OUT_OF_PURPOSE:
+        given |= {"providing_business": Business(None, "見本の提供業務"), "providing_department": section("区立中学校")}
+    else:
+        given["partner_name"] = "見本印刷株式会社"
+    return migrating.migrate_record(kind=kind, values=given | values, token=token(), actor=SYSTEM).proposal
+
+
 def carry_on(proposal: Proposal, status: Status) -> Proposal:
     """From draft or any later state forward to 受理, 決定 or 報告済."""
     proposal = Proposal.objects.get(pk=proposal.pk)
@@ -248,6 +262,7 @@ _MAKERS = {
     Status.DECIDED: decided,
     Status.REPORTED: lambda kind, **values: carry_on(submitted(kind, **values), Status.REPORTED),
     Status.WITHDRAWN: withdrawn,
+    Status.MIGRATED: migrated,
     Status.SCHEDULED: lambda kind, **values: carry_on(submitted(kind, **values), Status.SCHEDULED),
     Status.REJECTED: lambda kind, **values: carry_on(submitted(kind, **values), Status.REJECTED),
 }

@@ -184,7 +184,7 @@ def test_a_paper_is_corrected_by_nobody_else(paper, who):
         mend_paper(paper, actor=somebody(who, paper.proposal.department), department="税務課")
 
 
-@pytest.mark.parametrize("status", states_but("decided", "reported", "notified"))
+@pytest.mark.parametrize("status", states_but("decided", "reported", "notified", "migrated"))
 def test_a_paper_is_corrected_after_the_decision_alone(layouts, status):
     proposal = draft()
     paper = paper_draft(proposal)

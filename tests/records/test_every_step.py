@@ -16,6 +16,7 @@ from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
 from records.models import Checklist, Proposal
 from records.services import (
     amending,
+    completing,
     drafting,
     paper_parts,
     papers,
@@ -39,7 +40,7 @@ from records.services.errors import (
 from records.services.papers import PaperEntry
 from records.states import Route, Status
 from tests.organization.factories import person
-from tests.records.cast import NOBODY, OTHERS, OWN, REASON, somebody
+from tests.records.cast import NOBODY, OTHERS, OWN, REASON, somebody, states_but
 from tests.records.factories import (
     FOR_COUNCIL,
     NUMBER,
@@ -61,7 +62,8 @@ WRITERS = {"担当", "課長"}
 WAITING = {"accepted", "scheduled"}
 OPEN = {"draft", "awaiting_head", "submitted", *WAITING}
 COUNCIL = ["情報公開課", "審議会事務局"]
-SETTLED = {"decided", "reported", "notified"}
+CONCLUDED = {"decided", "reported", "notified"}
+SETTLED = {*CONCLUDED, "migrated"}
 # Who may, in which states; everything else is refused by the permission table.
 ALLOWED = {
     "edit_proposal": {who: {"draft"} for who in WRITERS},
@@ -80,11 +82,12 @@ ALLOWED = {
     "decide_proposal": dict.fromkeys(COUNCIL, WAITING),
     "report_proposal": dict.fromkeys(COUNCIL, WAITING),
     "reject_proposal": dict.fromkeys(COUNCIL, WAITING),
-    "undo_decision": {who: {*WAITING, *SETTLED, "rejected"} for who in COUNCIL},
+    "undo_decision": {who: {*WAITING, *CONCLUDED, "rejected"} for who in COUNCIL},
     "withdraw_proposal": {**dict.fromkeys(WRITERS, OPEN), "情報公開課": {"submitted", *WAITING}},
     "revise_record": {who: {*WAITING, *SETTLED} for who in WRITERS},
     "end_record": {who: {*WAITING, *SETTLED} for who in WRITERS},
     "correct_record": {"情報公開課": {*WAITING, *SETTLED}},
+    "complete_record": {who: {"migrated"} for who in (*WRITERS, "情報公開課")},
 }
 # The papers of a file are written with its draft, by its department alone.
 OF_PAPERS = (
@@ -211,6 +214,9 @@ def attempts(proposal, record, actor):
             token=uuid.uuid4(),
             actor=actor,
         ),
+        "complete_record": lambda: completing.complete_record(
+            record, values={"responsible": "収納課長"}, lock=record.lock, actor=actor
+        ),
         "correct_record": lambda: amending.correct_record(
             record, values={"responsible": "訂正"}, reason=REASON, lock=record.lock, actor=actor
         ),
@@ -285,7 +291,7 @@ def paper_in(status):
 
 
 @pytest.mark.usefixtures("layouts")
-@pytest.mark.parametrize("status", list(Status))
+@pytest.mark.parametrize("status", states_but("migrated"))  # which has no papers
 def test_papers_attachments_and_checklists_are_written_with_the_draft_of_their_department_alone(status):
     paper = paper_in(status)
     assert Proposal.objects.get().status == status

@@ -1,0 +1,18 @@
+"""The registers that this application offers for export and import."""
+
+from exchange import registers
+from records.importing import record_tables
+from records.importing.partner_resource import PartnerResource
+
+
+def register_resources() -> None:
+    """Called when the application starts; in the order in which a municipality moves in."""
+    registers.register(registers.Register("partners", "相手方", PartnerResource, "partner_list"))
+    resources = {
+        "outsourcings": record_tables.OutsourcingResource,
+        "linkages": record_tables.LinkageResource,
+        "out_of_purpose_uses": record_tables.OutOfPurposeUseResource,
+        "provisions": record_tables.ProvisionResource,
+    }
+    for code, resource in resources.items():
+        registers.register(registers.Register(code, resource.kind.short, resource, resource.kind.list_page))

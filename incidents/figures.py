@@ -19,7 +19,8 @@ LONGEST_UNIT, LONGEST_WHAT = 8, 40
 # Persons are written one way, so that they can be added.
 _SAME = dict.fromkeys(("名", "人", "名様"), PERSONS)
 _DIGITS = r"(?:[0-9]{1,3}(?:,[0-9]{3})+(?![0-9])|[0-9]+)"
-_NUMBER = re.compile(rf"({_DIGITS}(?:\.[0-9]+)?万(?:[0-9]千|{_DIGITS})?|[0-9]+千|{_DIGITS})")
+_NO_PAPER_SIZE = "(?!(?<=[AB])(?<![A-Z][AB])[3-5](?![0-9,]))"  # A4用紙3枚
+_NUMBER = re.compile(rf"{_NO_PAPER_SIZE}({_DIGITS}(?:\.[0-9]+)?万(?:[0-9]千|{_DIGITS})?|[0-9]+千|{_DIGITS})")
 _BETWEEN = "、,・/;()"
 _SEPARATOR = re.compile(rf"[{_BETWEEN}]|および|及び")
 _LEADING = re.compile(rf"\A(?:[{_BETWEEN}]|および|及び)+")
@@ -37,7 +38,8 @@ _NO_UNIT = re.compile(
 )
 _UNKNOWN = re.compile(
     rf"(?:\A|(?<=[{_BETWEEN}])|(?<=[分件通名人]))(?:(?:件数・)?(?P<what>[^0-9{_BETWEEN}]*?)"
-    rf"(?P<unit>{'|'.join(UNITS)}|者)?(?P<of>数量?)[は:]?)?(?:不明|不詳|特定できず|特定不能)(?=\Z|[{_BETWEEN}])"
+    rf"(?P<unit>{'|'.join(UNITS)}|者)?(?P<of>数量?)[は:]?)?(?:不明|不詳|特定できず|特定不能)"
+    rf"(?:\((?:調査中|確認中)\))?(?=\Z|[{_BETWEEN}])"
 )
 
 

@@ -12,7 +12,7 @@ from datetime import date
 from common import fiscal_year, wareki
 from common.fields import MAX_TYPED
 from common.wareki import BLANK, PartialDate, Precision
-from common.wareki.errors import YearMissingError
+from common.wareki.errors import UnreadableError, YearMissingError
 
 UNKNOWN = "不明"
 _UNKNOWN = re.compile(r"(?:発生)?(?:日時?|時期|年月日?)?(?:不明|不詳)(?:\((?P<year>[^()]+?)(?:に?(?:発覚|判明))?\))?")
@@ -32,7 +32,10 @@ def parse(text: str, year: int | None = None) -> PartialDate:
         return unknown_in(said, text) if said else replace(BLANK, text=UNKNOWN)
     ends = _ends(bare, year)
     if ends is None:
-        return _date(text, year)
+        try:
+            return _date(text, year)
+        except UnreadableError as refusal:
+            raise ValueError(f"{refusal}期間は「令和3年5月～7月」、分からないときは「不明」と書きます。") from refusal
     first, last = ends
     if first.start is None or last.end is None or last.end < first.start:
         raise ValueError(f"「{text}」は期間として読めません。早い日を先に、例えば「令和3年5月～6月」と書いてください。")
@@ -122,7 +125,13 @@ def _ends(bare: str, year: int | None) -> tuple[PartialDate, PartialDate] | None
         head, tail = parts
     else:
         return None
+    if re.search("年[0-9]+$", head):  # 令和3年5～6月
+        head += "月"
+    elif re.search("月[0-9]+$", head):
+        head += "日"
     first = _date(head, year)
+    if tail.endswith("旬") and "月" not in tail and first.start:
+        tail = f"{first.start.month}月{tail}"
     is_day = first.precision == Precision.DAY
     if tail.isdecimal() and len(tail) <= 2:
         tail += "日" if is_day else "月"

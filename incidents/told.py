@@ -12,6 +12,8 @@ from incidents.models import ActorKind
 EXAMPLE = "【3年5月】 （委託事業者）…を紛失（2名分）"
 _ERA = "令和"  # the one that a table leaves out
 _ERALESS = re.compile(r"(?:元|\d{1,2})\s*(?:年|[./-]\d{1,2}[./-])")
+_CLOCK = r"(?:(?:午前|午後)?\d{1,2}(?:時(?:\d{1,2}分|半)?|:\d\d)|午前中?|午後)(?:頃|ごろ)?"
+_TIME = re.compile(rf"(?:(?<=[日)])\s*|\s+){_CLOCK}(?:\s*[~〜]\s*{_CLOCK})?")  # behind a day; only the day is kept
 _DATED = re.compile(r"\s*【(?P<day>[^】]*)】\s*(?P<rest>.*)", re.DOTALL)
 _BY = re.compile(
     r"[（(【](?P<actor>[^（()）】:：]+)(?:[（(](?P<note>[^（()）]*)[）)]\s*|[:：](?P<named>[^（()）】]*))?[）)】](?P<rest>.*)",
@@ -67,7 +69,7 @@ def written(told: Told) -> str:
 
 def day_in(words: str, year: int | None = None) -> PartialDate:
     """The date of 「3年5月」, as the table writes it: without its era it is of 令和. ValueError in Japanese."""
-    inside = unicodedata.normalize("NFKC", words).strip().replace("~", "～").replace("\n", "")
+    inside = _TIME.sub("", unicodedata.normalize("NFKC", words)).strip().replace("~", "～").replace("\n", "")
     return occurrence.parse(_ERA + inside if lacks_era(inside) else inside, year)
 
 

@@ -105,6 +105,7 @@ def test_what_is_written_is_read_as_the_same_case(case):
             Told(typed_date("令和3年5月"), "紛失", "contractor", "見本社", parse("郵便物1通\n3名分")),
         ),
         ("【3年5月】(提供先)紛失(2組)", Told(typed_date("令和3年5月"), "紛失", "recipient", "", [Figure(2, "組")])),
+        ("【3年5月6日 午前10時～11時頃】誤送付", Told(typed_date("令和3年5月6日"), "誤送付")),
         ("【3年5月】誤送付（令和3年度分）", Told(typed_date("令和3年5月"), "誤送付（令和3年度分）")),
         ("【平成30年4月】他の参加者に漏えい(誤送信)", Told(typed_date("平成30年4月"), "他の参加者に漏えい(誤送信)")),
     ],

@@ -10,8 +10,10 @@ from typing import Any
 from django.db.models import Prefetch, Q, QuerySet
 
 from common.text import name_key
+from exchange.cells import spelling_key
 from exchange.drafts import Remark
 from exchange.lives import Faults
+from exchange.resources import OWN_NUMBERS
 from exchange.versioned import is_number
 from incidents import occurrence
 from incidents.directory import Directory
@@ -19,11 +21,10 @@ from incidents.figures import of
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.sharing import Shared
 from incidents.table_book import NUMBER, TableRow
-from incidents.table_cells import squeezed
 from incidents.told import Told
 
 CHUNK = 500  # keys a statement
-NONE_OF_THIS_NUMBER = "この管理番号の事故はありません。新しい事故は空欄にしてください。"
+NONE_OF_THIS_NUMBER = f"この管理番号の事故はありません。新しい事故は空欄にしてください。{OWN_NUMBERS}"
 SEVERAL = "同じ内容の事故がいくつもあります（管理番号{keys}）。どの事故の行か、管理番号を書いてください。"
 _WAYS_OUT = "直すときは管理番号を書き、新しい事故のときは番号を空欄にするか、番号の列を取り込まないでください。"
 RENUMBERED = (
@@ -119,6 +120,11 @@ class CaseBook:
         remarks.append(Remark(NUMBER, ONLY_NUMBER.format(**told), {"id": numbered[0].pk}))
         return None, {}
 
+    def is_stranger(self, row: TableRow, case: Incident) -> bool:
+        """Whether the row has neither the text of the case nor its date and departments."""
+        shared = self._shared(row, case)
+        return "text" not in shared and not {"date", "departments"} <= shared
+
     def new_token(self, row: TableRow) -> uuid.UUID:
         """A token of the row that no case bears and no other row of the file was given."""
         token = next((one for one in row.tokens if one not in self.tokens), None) or uuid.uuid4()
@@ -137,10 +143,10 @@ class CaseBook:
         """Each row with a case that says the same; of several, first with one that agrees in everything."""
         by_text: dict[str, list[Incident]] = defaultdict(list)
         for case in self._cases("pk", self._keys_like(rows)):
-            by_text[squeezed(case.summary)].append(case)
+            by_text[spelling_key(case.summary)].append(case)
         for is_exact in (True, False):
             for row in (row for row in rows if row.line not in self.matched):
-                cases = (case for case in by_text[squeezed(row.told.summary)] if case.pk not in self.claimed)
+                cases = (case for case in by_text[spelling_key(row.told.summary)] if case.pk not in self.claimed)
                 alike = [case for case in cases if self._says(row, case)]
                 if is_exact:
                     alike = [case for case in alike if self._shared(row, case) == _FACTS][:1]
@@ -153,13 +159,13 @@ class CaseBook:
         """The cases of the rows' years with one of their texts; the database cannot compare texts in every width."""
         if not rows:
             return []
-        texts = {squeezed(row.told.summary) for row in rows}
+        texts = {spelling_key(row.told.summary) for row in rows}
         days = [row.told.occurred_on for row in rows]
         cases = Incident.objects.standing()
         if all(days):
             span = min(day.start for day in days) - timedelta(days=366), max(day.end for day in days)
             cases = cases.filter(Q(occurred_on__start__range=span) | Q(occurred_on__start=""))
-        return [key for key, text in cases.values_list("pk", "summary").iterator() if squeezed(text) in texts]
+        return [key for key, text in cases.values_list("pk", "summary").iterator() if spelling_key(text) in texts]
 
     def _is_moved(self, row: TableRow) -> bool:
         """Whether the number of the row was another case's, and its own case stood elsewhere."""
@@ -170,13 +176,13 @@ class CaseBook:
         """Whether the case is what the row tells: the same text, in its month, in the same departments."""
         return (
             occurrence.overlap(row.told.occurred_on, case.occurred_on)
-            and squeezed(row.told.summary) == squeezed(case.summary)
+            and spelling_key(row.told.summary) == spelling_key(case.summary)
             and self.directory.are_same(row.shared, case.shares, case.occurred_on)
         )
 
     def _shared(self, row: TableRow, case: Any) -> set[str]:
         """The facts that a row and a case have in common; in one department a text that is nearly the same is."""
-        text, known = squeezed(row.told.summary), squeezed(case.summary)
+        text, known = spelling_key(row.told.summary), spelling_key(case.summary)
         departments = self.directory.are_same(row.shared, case.shares, case.occurred_on)
         facts = {
             "text": text == known
@@ -184,7 +190,7 @@ class CaseBook:
             "date": occurrence.overlap(row.told.occurred_on, case.occurred_on),
             "departments": departments,
             "kind": name_key(row.kind.name) == name_key(case.kind.name),
-            "cause": squeezed(row.cause.text or "") == squeezed(case.cause),
+            "cause": spelling_key(row.cause.text or "") == spelling_key(case.cause),
             "figures": row.told.figures == [of(one) for one in case.counts],
         }
         # A similar text at another time is the same mistake made again.

@@ -59,16 +59,16 @@ class Directory:
         for one in said:
             key = known.get(one.name) or names_key(one.name)
             if self.asks and key not in before and one.name not in known and not one.name.endswith(NAME_ONLY):
-                raise self._question(one, said, told.occurred_on)
+                raise self._question(one, told.occurred_on)
             name = before.get(key) or one.name.removesuffix(NAME_ONLY).strip()
             # Counts go by name, so one department has one spelling; a printed table's stays as printed.
-            if self.asks and isinstance(key, Department) and key not in before and name_key(name) == name_key(key.name):
-                name = key.name
+            if self.asks and isinstance(key, Department) and key not in before:
+                name = key.name if self.tied([Shared(key.name)], told.occurred_on).get(key.name) == key else name
             found.setdefault(key, one._replace(name=name))
         return list(found.values())
 
-    def _question(self, unknown: Shared, said: Sequence[Shared], day: PartialDate) -> UnknownValueError:
-        """Each choice is the whole cell, with another name in the place of the unknown one."""
+    def _question(self, unknown: Shared, day: PartialDate) -> UnknownValueError:
+        """The nearest names come first; a choice keeps the role that stands behind the name."""
         name = unknown.name
         bearers = self.book.bearers(name, day.end or self.today) or self.book.bearers(name, self.today)
         if bearers:
@@ -81,8 +81,5 @@ class Directory:
             first = self._nearest[name]
             message = f"「{name}」という組織はありません。組織を選ぶか、名称だけを残してください："
         first = [*first, f"{name}{NAME_ONLY}"]
-        cells = [
-            "、".join(line_of(one._replace(name=choice) if one is unknown else one) for one in said)
-            for choice in dict.fromkeys([*first, *self.labels])
-        ]
-        return UnknownValueError(message + "、".join(f"「{choice}」" for choice in first), cells)
+        choices = [line_of(unknown._replace(name=choice)) for choice in dict.fromkeys([*first, *self.labels])]
+        return UnknownValueError(message + "、".join(f"「{choice}」" for choice in first), choices, line_of(unknown))

@@ -17,10 +17,12 @@ from exchange import registers
 from exchange.columns import Column
 from exchange.drafts import Draft, Remark
 from exchange.lives import Faults
-from exchange.resources import RegisterResource, Step, no_step
+from exchange.reading.shapes import Record
+from exchange.resources import STRANGER, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text
 from history.writing import Actor
 from incidents import occurrence
+from incidents.arranging import list_departments, one_row_each
 from incidents.case_book import CHUNK, CaseBook, state_of, with_parts
 from incidents.directory import Directory
 from incidents.duties.asking import overtaken
@@ -134,6 +136,13 @@ class IncidentResource(RegisterResource):
         """The states of the cases, `CHUNK` at a time."""
         return map(state_of, with_parts(queryset).iterator(CHUNK))
 
+    def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
+        """One record for each incident; in a list, with its departments parted so that each can be matched."""
+        records = one_row_each(records)
+        if is_list(labels):
+            list_departments(records, Directory(self.today, asks=True).knows)
+        return records, labels
+
     def open_book(self, dataset: Dataset) -> None:
         """The rows read together, and the cases that they may mean."""
         rows = dataset.dict
@@ -170,7 +179,7 @@ class IncidentResource(RegisterResource):
         read = self.rows[draft.line]
         draft.remarks += read.facts.remarks
         if self.is_list and read.kind.name and not row[KIND]:
-            draft.remarks.append(Remark(KIND, f"空欄のため、上の行と同じ「{read.kind.name}」と読みました。"))
+            draft.remarks.append(Remark(KIND, f"上の行と同じ「{read.kind.name}」と読みました。"))
         case, faults = self.cases.find(read, draft.remarks)
         if case is not None:
             draft.standing, draft.state = case, state_of(case)
@@ -215,6 +224,9 @@ class IncidentResource(RegisterResource):
         """What a closed case must have, what the table of cases refuses, and a case that is not closed."""
         if draft.standing is not None and draft.standing.status != IncidentStatus.CLOSED:
             return {"": [UNDER_WAY.format(state=draft.standing.get_status_display())]}
+        is_by_id = draft.values.get("id") and not self.corrects
+        if is_by_id and self.cases.is_stranger(self.rows[draft.line], draft.standing):
+            return {"id": [STRANGER.format(name=draft.standing.summary[:60])]}
         asked = {
             "told": (draft.target("told").figures, NO_FIGURES),
             "cause": (draft.target("cause"), "原因を書いてください。"),

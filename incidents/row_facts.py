@@ -1,7 +1,7 @@
 """行の事実: when, by whom and how many, from 内容 and from the columns that other offices have for them."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
 from common import fiscal_year
@@ -34,7 +34,7 @@ class RowFacts:
     remarks: list[Remark] = field(default_factory=list)
 
 
-def is_list(headings: Mapping[str, object]) -> bool:
+def is_list(headings: Collection[str]) -> bool:
     """Whether a file has its dates in columns of their own, and not in 内容 as a printed table has."""
     return OCCURRED in headings or NOTICED in headings
 

@@ -73,7 +73,7 @@ def read_table(
     departments = cache(lambda cell: departments_in(cell, is_department))
     found: list[TableRow] = []
     for line, row, kind, cause in zip(lines, rows, kinds, causes, strict=True):
-        facts = row_facts.read({name: plain(row[name]) for name in row_facts.HEADINGS if name in row})
+        facts = row_facts.read({name: plain(row[name]) for name in row_facts.HEADINGS if row.get(name) is not None})
         one = TableRow(line, label_of(plain(row.get(NUMBER))), kind, cause, facts)
         if cause.above is not None:
             one.above = found[cause.above]

@@ -1,6 +1,5 @@
 """事故の表のセル: 番号, 種別, 内容, 原因 and 所管, each read with the rows around it (incidents.table_book)."""
 
-import unicodedata
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
@@ -8,7 +7,7 @@ from typing import Any
 from common.tables.characters import same_text
 from common.text import name_key
 from common.wareki import PartialDate
-from exchange.cells import PartialDay, Text, UnknownValueError, plain
+from exchange.cells import PartialDay, Text, UnknownValueError, plain, spelling_key
 from exchange.drafts import Remark
 from incidents.directory import Directory, names_key
 from incidents.ditto import is_ditto
@@ -53,8 +52,6 @@ class PartCell(TableCell):
     def __init__(self, heading: str) -> None:
         super().__init__()
         self.heading = heading
-
-    reads_blanks = True
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
         """The text. ValueError where it cannot be read, or contradicts 内容."""
@@ -170,8 +167,12 @@ class DepartmentsCell(TableCell):
         if known and names_key(self.render(known)) == names_key(self.render(found)):
             return known
         if any(is_ditto(one.name) for one in found):
-            raise ValueError("「同上」と書けるのは原因だけです。所管の名称を書いてください。")
-        return self.directory.spelt(found, known, self.rows[draft.line].told)
+            raise ValueError("「同上」は、他の名称と並べて書けません。所管の名称を書いてください。")
+        spelt = self.directory.spelt(found, known, self.rows[draft.line].told)
+        if names_key(self.render(spelt)) != names_key(self.render(found)):
+            words = f"「{plain(value)[:60]}」は「{'、'.join(one.name for one in spelt)}」と読みました。"
+            draft.remarks.append(Remark(DEPARTMENTS, words))
+        return spelt
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """A name a line, with its part where that is not 発生."""
@@ -182,11 +183,6 @@ class DepartmentsCell(TableCell):
         return same_text(self.render(old), self.render(new), self.encoding)
 
 
-def squeezed(text: str) -> str:
-    """Texts as they are compared: in one width, without blanks and line breaks."""
-    return "".join(unicodedata.normalize("NFKC", text).split())
-
-
 def unknown_value(what: str, name: str, choices: Sequence[str]) -> UnknownValueError:
     """The question for a name that the register does not know."""
     words = "、".join(f"「{one}」" for one in choices)
@@ -195,7 +191,7 @@ def unknown_value(what: str, name: str, choices: Sequence[str]) -> UnknownValueE
 
 
 def _as_known(text: str, known: str) -> str:
-    return known if squeezed(text) == squeezed(known) else text
+    return known if spelling_key(text) == spelling_key(known) else text
 
 
 def _expansion(row: TableRow, above: TableRow) -> Remark:

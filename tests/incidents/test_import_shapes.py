@@ -70,6 +70,28 @@ def test_what_a_list_leaves_open_is_asked_at_its_cell(kinds, sections, run):
         assert (error["column"], words in error["message"]) == (column, True), error
 
 
+def test_dittos_serials_and_a_row_for_each_department_are_read_in_a_list(kinds, sections, run):
+    header = ["No.", "発生年月日", "類型", "概要", "対象者数", "発生原因", "担当課"]
+    rows = [
+        ("1", "43599", "誤送付", "通知を送付", "2", "確認不足", "収納課 収納係"),
+        ("1", "43599", "誤送付", "通知を送付", "2", "確認不足", "税務課"),
+        ("2", "同上", "〃", "案内を送付", "〃", "同上", "〃"),
+    ]
+    assert run(table(rows, header))[0]["errors"] == []
+    assert stored() == [
+        ("【2019-05-14】 通知を送付（2名分）", "収納課", "税務課"),
+        ("【2019-05-14】 案内を送付（2名分）", "税務課"),
+    ]
+
+
+def test_an_offices_own_管理番号_overwrites_no_incident(kinds, run):
+    run([FIRST])
+    row = (str(Incident.objects.get().pk), "誤送付", "【3年9月】 名簿を送付（2名分）", "確認不足", "学務課")
+    file = table([row], ["管理番号", "種別", "内容", "原因", "所管"])
+    outcomes = [figures(run(file, "--dry-run", *flag)[0]) for flag in ([], ["--own-ids"], ["--correct-by-id"])]
+    assert [(one["wrong"], one["new"], one["changed"]) for one in outcomes] == [(1, 0, 0), (0, 1, 0), (0, 0, 1)]
+
+
 def test_a_row_that_shares_only_its_number_is_new_and_is_found_by_it_later(kinds, run):
     run([FIRST])
     other = ("1", "誤送付", "【3年11月】 入園案内を別人に送付（2名分）", "確認不足", "保育課")

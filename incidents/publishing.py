@@ -9,6 +9,7 @@ from django.db.models import QuerySet
 
 from common import fiscal_year
 from common.leaks import Head
+from common.municipality import KINDS
 from incidents.duties import found_heads
 from incidents.duties.asking import likely
 from incidents.models import Counted, Incident, IncidentStatus, Publication, PublicationPolicy
@@ -19,7 +20,8 @@ _PERIODS_SHOWN = 6
 # A name right before the kind of school: what stands before it in 「区立中学校」 is no name.
 _SCHOOL = re.compile(r"([一-龠々ヶケ]{1,12})(小学校|中学校|高等学校|幼稚園|保育園|小中一貫校)")
 _NO_NAMES = frozenset(
-    {"区立", "私立", "公立", "都立", "国立", "市立", "区内", "当該", "認可", "各", "全", "同", "本", "某"}
+    {"私立", "公立", "国立", "当該", "認可", "各", "全", "同", "本", "某"}
+    | {kind + word for kind in KINDS for word in "立内"}
 )
 # 氏名 and 皆様 name nobody. Who stands before 「ほか3名」 is one of them.
 _PERSON = re.compile(r"[一-龠々]{1,6}(?:氏(?!名)|さん|くん|ちゃん)|[一-龠々]{2,8}(?=ほか(?:延べ)?約?[0-9０-９,]+名)")

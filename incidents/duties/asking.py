@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from common import fiscal_year
 from common.leaks import BY_CODE, HEADS, Head, Law
+from common.municipality import localize_lazy
 from common.wareki import BLANK, PartialDate, Precision, format_date
 from incidents.duties.facts import Suggestion, suggest
 from incidents.models import DutyReply, Incident, LeakPolicy, Quantity
@@ -24,8 +25,8 @@ QUESTIONS = {
     "mynumber-4": "特定個人情報の本人の数は、100人をこえますか。",
 }
 
-_OFFICE_KNEW = "情報公開課が知った日"
-_WHY = "区または委託先などのだれかが、はじめに気付いた、または知った日から数えます。"
+_OFFICE_KNEW = localize_lazy("情報公開課が知った日")
+_WHY = localize_lazy("区または委託先などのだれかが、はじめに気付いた、または知った日から数えます。")
 
 
 class Knowing(NamedTuple):
@@ -85,7 +86,7 @@ def _recorded(incident: Incident) -> list[tuple[str, PartialDate]]:
     return [
         ("気付いた日", incident.noticed_on),
         ("所管課が知った日", incident.department_knew_on),
-        (_OFFICE_KNEW, incident.office_knew_on),
+        (str(_OFFICE_KNEW), incident.office_knew_on),
     ]
 
 

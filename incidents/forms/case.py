@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from common.municipality import localize_lazy
 from common.validators import reason_text
 from incidents import figures, sharing
 from incidents.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
@@ -54,8 +55,8 @@ class EditIncidentForm(IncidentForm):
 
     opens_all = True
 
-    office_knew_on = day_box("情報公開課が知った日")
-    reported_on = day_box("区の外へ報告した日", help_text="議会の委員会、個人情報保護委員会など")
+    office_knew_on = day_box(localize_lazy("情報公開課が知った日"))
+    reported_on = day_box(localize_lazy("区の外へ報告した日"), help_text="議会の委員会、個人情報保護委員会など")
     departments = forms.CharField(
         label="所管",
         widget=area(2),

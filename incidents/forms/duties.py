@@ -7,6 +7,7 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.utils.html import format_html
 
+from common.municipality import localize_lazy
 from common.validators import reason_text
 from incidents.duties.asking import Question
 from incidents.duties.standing import Duties
@@ -118,7 +119,7 @@ class ExemptNoticeForm(CaseForm):
         required=False,
         widget=area(3),
         validators=[reason_text],
-        help_text="例：区のホームページに事故の概要と問い合わせ先を掲載する",
+        help_text=localize_lazy("例：区のホームページに事故の概要と問い合わせ先を掲載する"),
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
 

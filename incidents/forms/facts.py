@@ -8,6 +8,7 @@ from django.urls import reverse_lazy
 from django.utils import timezone
 
 from common.fields import PartialDateFormField
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from common.wareki import PartialDate
 from incidents import figures, occurrence
@@ -96,12 +97,14 @@ class IncidentForm(CaseForm):
     kind = forms.ModelChoiceField(label="種別", queryset=IncidentKind.objects.none(), empty_label="選んでください")
     occurred_on = OccurrenceField(
         label="発生した日",
-        widget=forms.TextInput(attrs=ECHO | {"data-date-echo": reverse_lazy("occurrence_echo")}),
+        widget=forms.TextInput(attrs={"data-date-echo": reverse_lazy("occurrence_echo")}),
         help_text="分かるところまで。例：令和3年11月30日、令和3年11月、令和3年5月～7月、不明",
     )
     noticed_on = day_box(
         "気付いた日",
-        help_text="区または委託先などのだれかが、はじめに気付いた日。報告の期限は、この日を1日めとして数えます。",
+        help_text=localize_lazy(
+            "区または委託先などのだれかが、はじめに気付いた日。報告の期限は、この日を1日めとして数えます。"
+        ),
     )
     department_knew_on = day_box(
         "所管課が知った日", help_text="気付いた日が空欄のときは、この日を1日めとして数えます。"
@@ -126,7 +129,9 @@ class IncidentForm(CaseForm):
     cause = _lines("原因", 3, "氏名は書きません。")
     cause_certainty = choice("原因の確からしさ", CauseCertainty)
     actor = forms.ChoiceField(label="起こした者", choices=ActorKind, initial=ActorKind.WARD)
-    actor_note = forms.CharField(label="起こした者の補足", required=False, max_length=80, help_text="例：区内病院")
+    actor_note = forms.CharField(
+        label="起こした者の補足", required=False, max_length=80, help_text=localize_lazy("例：区内病院")
+    )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

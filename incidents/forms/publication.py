@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 
 from common.formfields import WholeDateField
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from common.wareki import Precision
 from incidents.models import Incident, Publication
@@ -21,7 +22,9 @@ class DecidePublicationForm(CaseForm):
         required=False,
         widget=area(2),
         validators=[reason_text],
-        help_text="基準とちがう方法にするとき（区長の判断ですぐに公表するときなど）、公表しないときに書きます。",
+        help_text=localize_lazy(
+            "基準とちがう方法にするとき（区長の判断ですぐに公表するときなど）、公表しないときに書きます。"
+        ),
     )
     public_summary = forms.CharField(
         label="公表する内容",

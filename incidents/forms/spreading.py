@@ -8,6 +8,7 @@ from django import forms
 from django.utils import timezone
 
 from common.formfields import WholeDateField
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from common.working_days import rolled
 from incidents.addressees import Whom, others_on, partners_on, units_of
@@ -42,8 +43,10 @@ class OpenSpreadForm(CaseForm):
         required=False,
         widget=area(4),
         validators=[long_text],
-        help_text="学校、相手方などを1行に1つ。課と相手方は、台帳と同じ名称で書くとつながります。"
-        "課のほかの回答は、情報公開課が記入します。",
+        help_text=localize_lazy(
+            "学校、相手方などを1行に1つ。課と相手方は、台帳と同じ名称で書くとつながります。"
+            "課のほかの回答は、情報公開課が記入します。"
+        ),
     )
     token = forms.UUIDField(widget=forms.HiddenInput)
 

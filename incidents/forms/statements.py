@@ -40,7 +40,7 @@ class DraftStatementForm(CaseForm):
         label="あわせて発表する事故",
         queryset=Incident.objects.none(),
         required=False,
-        widget=forms.CheckboxSelectMultiple,
+        widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
         help_text="複数の事故を1つのプレスリリースで発表するときに選びます。",
     )
     token = forms.UUIDField(widget=forms.HiddenInput)

@@ -2,6 +2,8 @@
 
 from django.db import models
 
+from common.municipality import localize_lazy
+
 
 class IncidentStatus(models.TextChoices):
     """事故の状態."""
@@ -71,7 +73,7 @@ class NoticeExemption(models.TextChoices):
 class ActorKind(models.TextChoices):
     """だれが起こしたか: who was at work; an outsourcing partner's case is still the ward's."""
 
-    WARD = "ward", "区直営"
+    WARD = "ward", localize_lazy("区直営")
     CONTRACTOR = "contractor", "委託事業者"
     OPERATOR = "operator", "指定管理者"
     SUBCONTRACTOR = "subcontractor", "再委託先"

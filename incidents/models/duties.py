@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from common import leaks
+from common.municipality import localize_lazy
 from common.validators import reason_text
 from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.incidents import Incident
@@ -77,7 +78,7 @@ class PublicationPolicy(Policy):
     at_once_heads = models.CharField(
         "すぐに公表する号", max_length=120, blank=True, help_text="コンマで区切ります。例：rule43-1,rule43-2"
     )
-    by_decision = models.BooleanField("区長の判断ですぐに公表できる", default=True)
+    by_decision = models.BooleanField(localize_lazy("区長の判断ですぐに公表できる"), default=True)
     batch_months = models.PositiveSmallIntegerField(
         "まとめて公表する月数", default=6, help_text="6なら上期と下期です。"
     )

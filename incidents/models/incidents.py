@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from common import fiscal_year
 from common.fields import EndTransform, PartialDateField, StartTransform
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from common.wareki import PartialDate
 from history.locking import CountedSaves
@@ -95,10 +96,12 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
     occurred_on = PartialDateField("発生した日", blank=True)
     noticed_on = PartialDateField("気付いた日", blank=True)
     department_knew_on = PartialDateField("所管課が知った日", blank=True)
-    office_knew_on = PartialDateField("情報公開課が知った日", blank=True)
+    office_knew_on = PartialDateField(localize_lazy("情報公開課が知った日"), blank=True)
     # When its department wrote the report: by then it knew. Null: taken over from a table.
     filed_on = models.DateField("所管課が報告した日", null=True, blank=True, editable=False)
-    reported_on = PartialDateField("区の外へ報告した日", blank=True, help_text="議会の委員会、個人情報保護委員会など")
+    reported_on = PartialDateField(
+        localize_lazy("区の外へ報告した日"), blank=True, help_text="議会の委員会、個人情報保護委員会など"
+    )
     published_on = PartialDateField("公表した日", blank=True)
     # When something that everybody reads of the case was last put right.
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
@@ -211,7 +214,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
     @property
     def actor_words(self) -> str:
         """「委託事業者（区内病院）」."""
-        label = ActorKind(self.actor).label  # a list asks for each of its rows
+        label = str(ActorKind(self.actor).label)  # a list asks for each of its rows
         return f"{label}（{self.actor_note}）" if self.actor_note else label
 
     @property

@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import Q
 
 from common.fields import PartialDateField
+from common.municipality import localize_lazy
 from common.validators import reason_text
 from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.incidents import Incident
@@ -18,7 +19,7 @@ class Strand(models.TextChoices):
 
     COURSE = "course", "経緯"
     USAGE = "usage", "使用状況"
-    RESPONSE = "response", "区の対応"
+    RESPONSE = "response", localize_lazy("区の対応")
 
 
 class TimelineEventQuerySet(TrackedQuerySet):

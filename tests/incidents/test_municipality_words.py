@@ -1,0 +1,41 @@
+"""The pages and papers of incidents speak of the municipality that is set up."""
+
+import re
+import uuid
+from datetime import date
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from history.writing import SYSTEM
+from incidents.models import StatementKind
+from incidents.services.statements import draft_statement
+from organization.models import Role
+from organization.services import name_ward
+from tests.incidents.factories import known
+from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.seeds import seed_layouts
+
+
+@pytest.mark.django_db
+def test_no_page_or_paper_of_a_city_speaks_of_a_ward():
+    seed_layouts(SYSTEM)
+    name_ward("札幌市", actor=SYSTEM)
+    section = DepartmentFactory(name="総務課", parent=OrganFactory(name="市長"))
+    case, office = known(department=section), Client()
+    office.force_login(person(Role.OFFICE, section, name="見本 担当"))
+    given = {"law": "", "paper_day": date(2024, 5, 20), "actor": SYSTEM}
+    papers = [
+        draft_statement(case, kind=kind, token=uuid.uuid4(), **given).get_absolute_url()
+        for kind in (StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT, StatementKind.NOTICE)
+    ]
+    of_case = ("view_incident", "edit_incident", "answer_duties", "exempt_notice", "decide_publication", "open_spread")
+    urls = [*papers, *(reverse(name, args=[case.pk]) for name in of_case), reverse("incident_list")]
+    urls += [f"{reverse(name)}?year=2024" for name in ("incident_year", "incident_figures")]
+    pages = {url: office.get(url).content.decode() for url in urls}
+    assert "札幌市プレスリリース" in pages[papers[0]]
+    assert "市直営" in pages[case.get_absolute_url()]
+    assert [
+        (url, word) for url, page in pages.items() for word in re.findall(".{0,9}(?:練馬|区(?![分切]))", page)
+    ] == []

@@ -1,5 +1,6 @@
 """業務登録の表: the register of businesses as a table, out and in (domain §1.4)."""
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence
 from functools import lru_cache
@@ -15,6 +16,7 @@ from exchange.columns import Column, model_column
 from exchange.departments import HEADINGS, DepartmentName
 from exchange.drafts import Draft
 from exchange.lives import Entry, Faults, Life
+from exchange.reading.shapes import Record
 from exchange.states import by_number
 from exchange.versioned import ID, VersionedResource, id_text
 from registry.kinds import ItemKind
@@ -23,6 +25,7 @@ from registry.models import UNDECIDED, Activity, ActivityVersion, CollectingForm
 
 NUMBER = "業務登録番号"
 MARK = "移行"
+_WITH_NOTE = re.compile(r"(本人[^（(]*)[（(](.+)[)）]", re.DOTALL)
 
 
 class NumberText(Text):
@@ -152,6 +155,17 @@ class ActivityResource(VersionedResource):
     def in_order(self, versions: QuerySet) -> QuerySet:
         """By number, those without one at the end."""
         return versions.order_by(by_number("activity__number"), "pk")
+
+    def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
+        """「本人から（申請書による）」, as the public register says it, is a choice and its note."""
+        choice, note = (self.fields[name].label for name in ("collected_from", "collection_note"))
+        if note in labels:
+            return records, labels
+        for record in records:
+            if told := _WITH_NOTE.fullmatch(record.cells.get(choice, "")):
+                record.cells |= {choice: told[1], note: told[2]}
+                record.given |= {note}
+        return records, [*labels, note] if any(note in record.cells for record in records) else labels
 
     def keys_of(self, row: Any) -> list[tuple[str, str]]:
         """管理番号 and 業務登録番号; a number that cannot be read is told at its cell."""

@@ -97,7 +97,7 @@ class Headings:
 
     def _nearest(self, heading: str, free: Sequence[str]) -> str:
         keys = {key: label for key, (label, _) in self.known.items() if label in free and label != "管理番号"}
-        close = difflib.get_close_matches(heading_key(heading), keys, n=1, cutoff=0.6)
+        close = difflib.get_close_matches(heading_key(heading), keys, n=1, cutoff=0.7)
         return keys[close[0]] if close else ""
 
 

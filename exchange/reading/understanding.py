@@ -18,6 +18,8 @@ from exchange.reading.tidying import Tidier
 
 SHEET_NAME = "シート名"  # offered as a column: some books say the department nowhere else
 EXAMPLES = 3
+PUBLIC_COPY = "公表用のCSVです。公表しない内容が省かれているため、登録済みの値は書き換えません。"
+_PUBLIC_FRAME = {"識別子", "アドレス"}  # docs/open-data.md
 _EXAMPLE_SHEET = re.compile("記入例|記載例|入力例|作成例")
 
 
@@ -56,6 +58,7 @@ class _Candidate:
     sheet: Sheet
     header: layouts.Header
     form_score: int
+    required: set[str]  # the register's required headings that stand in its first rows
 
     @property
     def score(self) -> int:
@@ -82,10 +85,10 @@ def understand(books: Sequence[Book], columns: Sequence[Column], options: Option
     found = Understood("cp932" if "cp932" in encodings else encodings[0])
     found.warnings = list(dict.fromkeys(words for book in books for words in book.warnings))
     candidates = list(_candidates(books, headings, options))
-    shown = [one for one in candidates if not _why_not(one, 0, options)]
-    best = max((one.score for one in shown), default=0)
+    shown = [one for one in candidates if not _why_not(one, one, options)]
+    best = max(shown, key=lambda one: one.score, default=None)
     for one in candidates:
-        why = _why_not(one, best, options)
+        why = _why_not(one, best or one, options)
         if why is None:
             found.sheets.append(one.name)
         if why or one.name in options.skipped:
@@ -105,18 +108,21 @@ def _candidates(books: Sequence[Book], headings: Headings, options: Options) -> 
         for sheet in sheets:
             name = " ".join(filter(None, (book.name * (len(books) > 1), sheet.name * (len(sheets) > 1))))
             header = layouts.find_header(sheet.rows, headings, options.header_row)
-            yield _Candidate(
-                name, book, sheet, header, 0 if options.header_row else single_forms.score(sheet.rows, headings)
-            )
+            form_score = 0 if options.header_row else single_forms.score(sheet.rows, headings)
+            named = {headings.label_of(cell) for row in sheet.rows[: header.end] for cell in row.cells}
+            named |= {headings.label_of(cell) for cell in single_forms.first_cells(sheet.rows)} if form_score else set()
+            required = {label for label in named if label and headings.columns[label].required}
+            yield _Candidate(name, book, sheet, header, form_score, required)
 
 
-def _why_not(one: _Candidate, best: int, options: Options) -> LeftOut | None:
+def _why_not(one: _Candidate, best: _Candidate, options: Options) -> LeftOut | None:
     """A cover or a list of codes names few of the register's columns beside the sheet that names most."""
     if one.sheet.is_hidden and LeftOut.HIDDEN not in options.taken:
         return LeftOut.HIDDEN
     if _EXAMPLE_SHEET.search(one.sheet.name) and LeftOut.EXAMPLE not in options.taken:
         return LeftOut.EXAMPLE
-    return LeftOut.OTHER if one.score < min(best, 2) or one.header.start == one.header.end else None
+    is_alike = one.score * 2 > best.score or (one.score > 1 and one.required >= best.required)
+    return LeftOut.OTHER if (best.score and not is_alike) or one.header.start == one.header.end else None
 
 
 def _blocks(one: _Candidate, headings: Headings, options: Options, found: Understood) -> list[Block]:
@@ -162,6 +168,10 @@ def _take(block: Block, headings: Headings, found: Understood) -> None:
     tidier = Tidier(block, headings)
     for record in block.records:
         tidier.tidy(record)
+    if {source.heading for source in block.sources} >= _PUBLIC_FRAME:
+        found.warnings.append(PUBLIC_COPY)
+        for record in block.records:
+            record.given = frozenset(record.cells)
     found.records += block.records
     found.labels += [label for label in tidier.sources if label not in found.labels]
     found.dittos += tidier.dittos

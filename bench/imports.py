@@ -11,7 +11,7 @@ from datetime import date
 from django.db import connection, models, transaction
 
 from bench.rows import BenchWard
-from bench.timing import MEGABYTES, Line, in_turn, line
+from bench.timing import MEGABYTES, Line, in_turn, line, milliseconds
 from common.tables.writing import csv_bytes
 from exchange import importing, registers
 from history.signals import rows_written
@@ -25,27 +25,31 @@ HEADER = [
 TEXT = "保健に関する業務を行うため、対象者の氏名、住所および生年月日を記録する。" * 4
 TODAY = date(2024, 4, 1)
 TIMES = 20  # rows of the file for each row that the bench adds to a register, as long as there are few
-MOST = 10_000  # the file of performance.md §5
+MOST = 10_000
 ROUNDS = 3
 DOCUMENTS = "search"  # how search.apps is connected
-# 1,000 and 600 rows a second where a bulk insert took 4,013 and 2,582 (performance.md §5, §6); the rest is chosen: the
-# search documents may cost twice as much again, and the drafts that a person looks at four times the bare rows.
-TO_INSERT = {"sqlite": 4.0, "postgresql": 4.3}
-WITH_DOCUMENTS = 3
-TO_MEMORY = 4.0
+TO_INSERT = {"sqlite": 4.0, "postgresql": 4.3}  # 1,000 and 600 rows a second where a bulk insert took 4,013 and 2,582
+WITH_DOCUMENTS = 6.0
+MOST_MEGABYTES = 200
+TO_LINEAR = 1.25  # a row of the whole file against a row of a tenth of it
 
 
 def import_lines(ward: BenchWard, row_count: int) -> list[Line]:
     """Time and peak memory of reading, checking and writing with history; everything is rolled back."""
-    content = _file(ward, min(row_count * TIMES, MOST))
+    count = min(row_count * TIMES, MOST)
+    content = _file(ward, count)
     ours, floor = _rolled_back(lambda: _import(ward, content)), _rolled_back(lambda: _insert(ward, content))
     rounds, target = min(ROUNDS, ward.most_rounds), TO_INSERT[connection.vendor]
     name = "取込み（確認と履歴）／表への一括登録"
     with _no_documents():
         alone = line(name, *in_turn(ours, floor, rounds), target=target)
-    whole = line(f"{name}：検索文書もふくむ", *in_turn(ours, floor, rounds), target=target * WITH_DOCUMENTS)
-    memory = line(f"{name}：メモリーの最大", [_peak(ours)], [_peak(floor)], target=TO_MEMORY, unit=MEGABYTES)
-    return [alone, whole, memory]
+    whole = line(f"{name}：検索文書もふくむ", *in_turn(ours, floor, rounds), target=WITH_DOCUMENTS)
+    memory = line(
+        f"取込み：メモリーの最大／{MOST_MEGABYTES}MB", [_peak(ours)], [MOST_MEGABYTES], target=1.0, unit=MEGABYTES
+    )
+    small = _file(ward, max(count // 10, 1))
+    tenths = [milliseconds(_rolled_back(lambda: _import(ward, small))) * 10 for _ in range(rounds)]
+    return [alone, whole, memory, line("取込み／10分の1の行数の10倍", [whole.value], tenths, target=TO_LINEAR)]
 
 
 @contextmanager
@@ -61,8 +65,8 @@ def _no_documents() -> Iterator[None]:
 def _file(ward: BenchWard, count: int) -> bytes:
     department = ward.linkage.proposal.department.full_name
     rows = [
-        [f"{2000 + at // 100:04}-{at % 100:02}", f"業務{at}", department, "平成20年4月1日", TEXT, TEXT, TEXT, "課長",
-         "文書", "約1,200人"]
+        [f"{2000 + at // 100:04}-{at % 100:02}", f"業務{at}", department, "平成20年4月1日",
+         *[f"{TEXT}（{at}）"] * 3, "課長", "文書", "約1,200人"]
         for at in range(count)
     ]  # fmt: skip
     return csv_bytes(HEADER, rows, "cp932").content

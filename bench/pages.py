@@ -115,6 +115,7 @@ def list_statement_lines(ward: BenchWard) -> Iterator[Line]:
         visitor = Visitor(user)
         for label, name in COUNTED:
             get = _getter(visitor, reverse(name))
+            get()  # the first request of a visitor also writes its session
             with rows_a_page(PER_PAGE * 2):
                 many = statements(get)
             yield counted(f"{label}の一覧（{words}）", many, statements(get), most=MOST_ON_A_LIST)
@@ -134,6 +135,8 @@ def page_statements(ward: BenchWard) -> dict[str, int]:
         "様式の印刷": (office, reverse("print_record", args=[LINKAGE, linkage.pk])),
         "業務登録": (office, reverse("view_activity", args=[linkage.activity_id])),
     }
+    for visitor, url in pages.values():
+        visitor.get(url)  # the first request after a change also fills history.memo
     return {label: statements(_getter(visitor, url)) for label, (visitor, url) in pages.items()}
 
 

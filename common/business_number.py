@@ -6,6 +6,7 @@ A municipality may set another format (9 a digit, A a letter), or none.
 import re
 import unicodedata
 from dataclasses import dataclass
+from functools import lru_cache
 
 from django.core.exceptions import ValidationError
 from django.utils.functional import lazy
@@ -56,6 +57,7 @@ def parse(text: str) -> BusinessNumber:
     return parse_as(text, municipality.last_read().number_format)
 
 
+@lru_cache(maxsize=64)  # a row of an import asks some times in a row
 def parse_as(text: str, number_format: str) -> BusinessNumber:
     """As `parse`, in `number_format`. Width, blanks, dashes and the words around a number make no difference."""
     if number_format == municipality.NUMBER_FORMAT:

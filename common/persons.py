@@ -3,6 +3,7 @@
 import re
 import unicodedata
 from dataclasses import dataclass
+from functools import lru_cache
 
 from django.core.exceptions import ValidationError
 
@@ -35,6 +36,7 @@ class Persons:
     highest: int | None
 
 
+@lru_cache(maxsize=256)  # an imported row asks three times
 def parse(text: str) -> Persons:
     """A count as people write it: 「1,234人」「約1,200人」「900〜1,100人」「1,000人以上」「約71万人」「不明」.
 

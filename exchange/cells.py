@@ -8,6 +8,7 @@ import re
 import unicodedata
 from collections.abc import Iterable, Mapping
 from datetime import date
+from functools import lru_cache
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -37,7 +38,7 @@ class UnknownValueError(ValueError):
 def plain(value: Any) -> str:
     """The text of a cell: one kind of line break, no blanks around it."""
     text = "" if value is None else str(value)
-    return text.replace("\r\n", "\n").replace("\r", "\n").strip()
+    return (text.replace("\r\n", "\n").replace("\r", "\n") if "\r" in text else text).strip()
 
 
 class Text(Widget):
@@ -319,6 +320,7 @@ def refuse_without_era(text: str) -> None:
         raise ValidationError(f"「{text}」には元号がありません。どれかを書いてください：{words}")
 
 
+@lru_cache(maxsize=4096)  # a file says the same few days again and again
 def day_of(text: str) -> date | None:
     """The day that a text means, down to the day; None for an empty one. ValidationError says what is wrong."""
     if not text:

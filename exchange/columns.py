@@ -39,13 +39,8 @@ class Column(Field):
         super().__init__(attribute=attribute, column_name=label, widget=widget or Text(), readonly=ignored)
         if isinstance(self.widget, PartialDay):
             self.widget.attribute = attribute
-        self.widget.label = label
+        self.label = self.widget.label = label
         self.required, self.note, self.also, self.exported = required, note, also, exported
-
-    @property
-    def label(self) -> str:
-        """The heading."""
-        return str(self.column_name)
 
     def save(self, instance: Draft, row: Mapping[str, Any], is_m2m: bool = False, **kwargs: Any) -> None:
         """Read the cell of `row` into the draft's values. ValueError says what is wrong with it."""

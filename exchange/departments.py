@@ -5,19 +5,22 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date, timedelta
+from functools import lru_cache
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils.functional import cached_property
 
 from common.tables.characters import same_text
-from common.text import name_key as key_of
+from common.text import name_key
 from common.wareki import format_date
 from exchange.cells import Text, UnknownValueError, day_of, plain
 from exchange.drafts import Remark
 from organization.models import Department, DepartmentKind, Succession
 
 __all__ = ["DepartmentBook", "DepartmentName", "key_of"]
+
+key_of = lru_cache(maxsize=1024)(name_key)  # each row asks for its department several times
 
 HEADINGS = (
     "担当課",

@@ -84,6 +84,7 @@ class LifeWriter:
 
     def __init__(self, action: str = ACTION) -> None:
         self.action = action
+        self._excluded: dict[frozenset[str], set[str]] = {}
 
     @transaction.atomic
     def write(self, lives: Sequence[Life], *, actor: Actor, reason: str) -> None:
@@ -111,12 +112,15 @@ class LifeWriter:
             found.setdefault(name, []).extend(messages)
         return found
 
-    def _not_asked(self, life: Life) -> list[str]:
+    def _not_asked(self, life: Life) -> set[str]:
         """The fields that the life leaves as they are, or as they begin; what must be filled in is always asked."""
-        fields = self.version._meta.concrete_fields
-        needed = {field.name for field in fields if not field.blank and not field.has_default()}
-        asked = (life.values.keys() | needed) - {*self.unasked, self.link, "id"}
-        return [field.name for field in fields if field.name not in asked]
+        said = frozenset(life.values)
+        if said not in self._excluded:
+            fields = self.version._meta.concrete_fields
+            needed = {field.name for field in fields if not field.blank and not field.has_default()}
+            asked = (said | needed) - {*self.unasked, self.link, "id"}
+            self._excluded[said] = {field.name for field in fields} - asked
+        return self._excluded[said]
 
     def _sample(self, life: Life) -> Any:
         """The version that would stand, not saved."""

@@ -1,8 +1,7 @@
 """台帳の表: what every register has in common when its rows go out to a table and come in from one.
 
-django-import-export reads the cells, sorts the rows and collects what is wrong with them. It writes nothing: the rows
-of a register are versions of something that lives on, so each register writes its drafts by a service of its own, in
-bulk and with their history.
+django-import-export declares the columns and exports them. Its import is not used: the rows of a register are versions
+of something that lives on, so each register writes its drafts by a service of its own, in bulk and with their history.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -10,10 +9,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
-from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
-from import_export.instance_loaders import BaseInstanceLoader
 from import_export.resources import Resource
-from import_export.results import Result
 from tablib import Dataset
 
 from common.tables.characters import GETA, cp932_form
@@ -65,15 +61,6 @@ class Checked:
 class RegisterResource(Resource):
     """台帳の表. A register's own class declares the columns and fills in the hooks at the end."""
 
-    class Meta:
-        use_bulk = True  # no savepoint a row: nothing is written while rows are read
-        skip_diff = True
-        report_skipped = True
-        clean_model_instances = False
-        use_transactions = False
-        import_id_fields = ()  # `find` knows the keys
-        instance_loader_class = BaseInstanceLoader
-
     help_lines: Sequence[str] = ()
     records: Sequence[Record] = ()
     corrects = False  # as Options.corrects
@@ -123,14 +110,18 @@ class RegisterResource(Resource):
         self.lines, self.today, self.locking, self.step = lines, today, locking, step
         for column in self.columns:
             column.widget.encoding, column.widget.today = encoding, today
-        result = self.import_data(dataset, dry_run=True, use_transactions=False)
-        for fault in [*result.base_errors, *(error for row in result.rows for error in row.errors)]:
-            raise fault.error  # a fault of the programme, not of the file
-        self.step(len(self.lines), len(self.lines))
-        self._take_refusals(result, dataset)
+        self.open_book(dataset)
+        headers = list(dataset.headers or [])
+        read = [column for column in self.columns if column.label in headers]
+        for at, line in enumerate(lines):
+            record = self.records[at] if self.records else None
+            self.drafts.append(Draft(line, record=record, remarks=list(record.remarks) if record else []))
+            self._judge(self.drafts[-1], dict(zip(headers, dataset[at], strict=True)), read)
+            if (at + 1) % STEP_ROWS == 0:
+                step(at + 1, len(lines))
+        step(len(lines), len(lines))
         self.check_together()
         known = {column.label for column in self.columns}
-        headers = list(dataset.headers or [])
         return Checked(
             drafts=self.drafts,
             matched=[name for name in headers if name in known],
@@ -138,64 +129,31 @@ class RegisterResource(Resource):
             absent=[column.label for column in self.columns if column.exported and column.label not in headers],
         )
 
-    def _take_refusals(self, result: Result, dataset: Dataset) -> None:
-        labels = {column.attribute: column.label for column in self.columns}
-        places = {label: at for at, label in enumerate(dataset.headers or [])}
-        for at, (draft, row) in enumerate(zip(self.drafts, result.rows, strict=True)):
-            if row.validation_error is None:
-                continue
-            for name, messages in row.validation_error.message_dict.items():
-                label = labels.get(name, "")
-                value = str(dataset[at][places[label]] or "") if label in places else ""
-                draft.faults += [Fault(label, value, message) for message in messages]
-
-    # What django-import-export calls for each row, in this order.
-
-    def before_import(self, dataset: Dataset, **kwargs: Any) -> None:
-        """Read what the rows concern, all at once."""
-        self.open_book(dataset)
-
-    def get_import_fields(self) -> list[Column]:
-        """All columns, in their order."""
-        return self.columns
+    def _judge(self, draft: Draft, row: dict[str, Any], columns: Sequence[Column]) -> None:
+        """Find the row's entry, read its cells, compare, and then ask what is wrong with it as a whole."""
+        errors = dict(self.find(draft, row))
+        for column in columns:
+            try:
+                column.save(draft, row)
+            except ValueError as error:
+                errors[column.attribute] = [str(error)]
+        draft.title = self.title_of(draft, row)
+        if not errors:
+            self.settle(draft)
+            if not draft.is_new:
+                draft.changes = self.changes_of(draft)
+                if not draft.changes:
+                    return
+            errors = self._stranger(draft) or self.faults_of(draft) or self._overwriting(draft)
+        if not errors:
+            draft.kind = self.kind_of(draft)
+        for name, messages in errors.items():
+            label = next((column.label for column in self.columns if column.attribute == name), "")
+            draft.faults += [Fault(label, str(row.get(label) or ""), str(message)) for message in messages]
 
     def get_export_fields(self, selected_fields: Any = None) -> list[Column]:
         """Without the columns that are only read."""
         return [column for column in super().get_export_fields(selected_fields) if column.exported]
-
-    def before_import_row(self, row: Any, **kwargs: Any) -> None:
-        """A draft for the row, whatever becomes of it."""
-        number = kwargs["row_number"]
-        record = self.records[number - 1] if self.records else None
-        self.drafts.append(Draft(self.lines[number - 1], record=record, remarks=list(record.remarks) if record else []))
-        if number % STEP_ROWS == 0:
-            self.step(number, len(self.lines))
-
-    def get_or_init_instance(self, instance_loader: Any, row: Any) -> tuple[Draft, bool]:
-        """The draft, with what the register holds under the row's key."""
-        draft = self.drafts[-1]
-        self.key_faults = self.find(draft, row)
-        return draft, draft.is_new
-
-    def skip_row(self, instance: Draft, original: Any, row: Any, import_validation_errors: Any = None) -> bool:
-        """Whether the register already says what the row says."""
-        instance.title = self.title_of(instance, row)
-        if import_validation_errors or self.key_faults:
-            return False
-        self.settle(instance)
-        if not instance.is_new:
-            instance.changes = self.changes_of(instance)
-        return not instance.is_new and not instance.changes
-
-    def validate_instance(
-        self, instance: Draft, import_validation_errors: Any = None, validate_unique: bool = True
-    ) -> None:
-        """What is wrong with the row as a whole, beside the cells that could not be read."""
-        errors = self.key_faults | dict(import_validation_errors or {})
-        if not errors:
-            errors = self._stranger(instance) or self.faults_of(instance) or self._overwriting(instance)
-        if errors:
-            raise ValidationError({name or NON_FIELD_ERRORS: found for name, found in errors.items()})
 
     def _stranger(self, draft: Draft) -> dict[str, list[str]]:
         """A row that shares only its 管理番号 with an entry. Empty cells and answers such as 含む say nothing."""
@@ -226,10 +184,6 @@ class RegisterResource(Resource):
             if change.after.count(GETA) > change.before.count(GETA)
             and cp932_form(change.before).count(GETA) > change.before.count(GETA)
         }
-
-    def save_instance(self, instance: Draft, is_create: bool, row: Any, **kwargs: Any) -> None:
-        """Nothing yet: `write` does it for all rows, after a person has confirmed."""
-        instance.kind = self.kind_of(instance)
 
     def changes_of(self, draft: Draft) -> list[Change]:
         """What the file says otherwise than the register."""

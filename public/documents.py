@@ -20,6 +20,7 @@ from registry.models import Activity, ActivityStatus
 from registry.search import KIND as ACTIVITY
 from search.documents import Document, register_public, through_time
 from search.places import Audience
+from search.versioned import FEW
 
 
 def register_documents() -> None:
@@ -58,6 +59,8 @@ def _activities(identities: Collection[int]) -> list[Document]:
         return []
     named = {field.key: field.label for field in ACTIVITY_FIELDS if field.key in chosen}
     rows = sheets.printable().filter(activity__in=identities, status=ActivityStatus.REGISTERED, abolished_on=None)
+    if len(identities) > FEW:
+        rows = rows.select_related(None).select_related("activity").prefetch_related("department__parent")
     said: dict[int, list[tuple[date, dict[str, str]]]] = defaultdict(list)
     for row in rows.order_by("-valid_from", "-pk"):
         said[row.activity_id].append((row.valid_from, activities.texts_of(row, named)))

@@ -248,7 +248,8 @@ class ActivityVersion(DepartmentScoped, VersionModel):
     @property
     def forms_in_use(self) -> list["CollectingForm"]:
         """帳票 in their order, without those taken out; from a prefetch of `collecting_forms` where there is one."""
-        return [form for form in self.collecting_forms.all() if not form.is_removed]
+        forms = self.read_forms if hasattr(self, "read_forms") else self.collecting_forms.all()
+        return [form for form in forms if not form.is_removed]
 
     @property
     def item_kind_labels(self) -> list[str]:
@@ -287,6 +288,11 @@ class CollectingFormQuerySet(TrackedQuerySet):
     def in_use(self) -> Self:
         """Those that were not taken out again, in their order."""
         return self.filter(is_removed=False).order_by("position", "pk")
+
+
+def with_forms() -> models.Prefetch:
+    """For `forms_in_use` of many versions: into a list, since a queryset for each costs more than reading it."""
+    return models.Prefetch("collecting_forms", to_attr="read_forms")
 
 
 class CollectingForm(DepartmentScoped, TrackedModel):

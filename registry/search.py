@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from common.business_number import BusinessNumberError, parse
 from organization.models import Department, Succession
-from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
+from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm, with_forms
 from registry.presenting import state_of
 from search.documents import DocumentKind, register
 from search.versioned import Versioned
@@ -79,6 +79,6 @@ VERSIONS = Versioned(
     state_of=state_of,
     page="view_activity",
     related=["activity", "department__parent"],
-    prefetch=["collecting_forms"],
+    prefetch=[with_forms()],
     long=["purpose", "items", "subjects"],
 )

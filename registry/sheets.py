@@ -17,7 +17,7 @@ from exchange.batches import Batch
 from printing.cells import Filler, Values
 from printing.sheets import Sheet, register
 from registry import links
-from registry.models import ActivityVersion
+from registry.models import ActivityVersion, with_forms
 
 CODE = "activity"
 TEMPLATE = "registry/_sheet_activity.html"
@@ -78,7 +78,7 @@ def values(version: ActivityVersion) -> Mapping[str, Any]:
 def printable() -> QuerySet:
     """The versions with what their sheets need, in statements that do not grow with their number."""
     rows = ActivityVersion.objects.with_first_registered_on()
-    return rows.select_related("activity", "department__parent").prefetch_related("collecting_forms").order_by("pk")
+    return rows.select_related("activity", "department__parent").prefetch_related(with_forms()).order_by("pk")
 
 
 def complete(versions: Sequence[ActivityVersion], today: date) -> None:

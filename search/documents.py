@@ -15,7 +15,7 @@ from organization.models import User
 from search.places import Audience
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, slots=True)
 class Line:
     """本文の一行: a labelled text, from `since` on (None: always) and until the day before `until` (None: on)."""
 
@@ -144,6 +144,9 @@ def through_time(
     Of every field (name, label) each text that it has at any time, the newest first. What holds is therefore asked of
     the day on which somebody looks, never of the day on which this was written.
     """
+    if len(states) == 1:  # nearly all, and an import writes thousands
+        [(since, texts)] = states
+        return [Line(label, text, since, None) for name, label in fields if (text := texts.get(name, "").strip())]
     return [
         line for name, label in fields for line in _runs(label, [(day, texts.get(name, "")) for day, texts in states])
     ]

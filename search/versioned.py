@@ -26,6 +26,8 @@ from search.words import understand
 PREDECESSOR, SUCCESSOR = "承継前の所管課", "承継先の所管課"
 Texts = Callable[[Sequence[Any]], Mapping[int, Mapping[str, str]]]
 
+FEW = 300  # identities; the departments of more are read once, and not with each row
+
 
 @dataclass(frozen=True)
 class Versioned:
@@ -53,7 +55,7 @@ class Versioned:
     state_of: Callable[[Any, date], tuple[str, str]]
     page: str
     related: Sequence[str]
-    prefetch: Sequence[str] = ()
+    prefetch: Sequence[Any] = ()
     long: Sequence[str] = ()
     decided_when: Q | None = None
     holds: Callable[[Any], bool] | None = None
@@ -74,7 +76,8 @@ class Versioned:
     def build(self, identities: Collection[int]) -> list[Document]:
         """One document for all staff of each identity with a decided version, one of each undecided version."""
         rows = self.model.objects.filter(self.kept or Q(), **{f"{self.identity}__in": identities})
-        rows = rows.select_related(*self.related)
+        shared = [name for name in self.related if name.startswith(self.department_path) and len(identities) > FEW]
+        rows = rows.select_related(*(name for name in self.related if name not in shared)).prefetch_related(*shared)
         versions = list(rows.select_for_update(of=("self",)).prefetch_related(*self.prefetch).order_by("pk"))
         names = names_through_time({self.department_of(version).pk for version in versions})
         texts = self._texts(versions)

@@ -43,9 +43,11 @@ def tokens(text_key: str) -> list[str]:
 
     So each character begins one word (one character is asked for as a beginning), and pairs of two runs never meet.
     """
-    # Made of every text that is written: over the whole key at once, not run by run.
-    neighbours = map(add, text_key, text_key[1:] + " ")
-    return " ".join([two for two in neighbours if two[0] != " "]).split()
+    words: list[str] = []
+    for run in text_key.split():
+        words += map(add, run, run[1:])
+        words.append(run[-1])
+    return words
 
 
 def pairs(run: str) -> list[str]:

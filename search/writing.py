@@ -1,24 +1,27 @@
 """検索文書を書く: with the rows that they come from, in the same transaction, many in few statements."""
 
+import json
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import date
+from functools import cache
+from itertools import chain
 from typing import Any
 
-from django.db import connection, models, transaction
+from django.db import DEFAULT_DB_ALIAS, connection, connections, models, transaction
 
 from common.batches import batched
 from search import documents, engines, places
 from search.documents import Document, DocumentKind
 from search.models import SearchDocument
 from search.places import Audience, Place
-from search.words import LONGEST_KEY, key
+from search.words import LONGEST_KEY, key, tokens
 
 BATCH = 500
 _COMPARED = [
     "audience", "kind", "identity", "version", "number", "title", "passages", "name_key", "purpose_key", "all_key",
 ]  # fmt: skip
-_WRITTEN = [*_COMPARED, "name_words", "purpose_words", "all_words"]
+_WORDS = ["name_words", "purpose_words", "all_words"]
 
 
 def renew_after(sender: type[models.Model], rows: Sequence[Any], **kwargs: Any) -> None:
@@ -53,13 +56,12 @@ def renew(kind: DocumentKind, identities: Collection[int], *, everything: bool =
     standing = SearchDocument.objects.filter(kind=kind.code, identity__in=identities)
     # Before the rows, which may wait for another writer: what that one adds meanwhile is then not taken for gone.
     found = {row["id"]: row for row in standing.values("id", *_COMPARED)}
-    wanted = {row.id: row for row in (_row(kind, one) for one in kind.all_documents(identities))}
+    key_of = cache(key)  # the staff's and the public's documents share most texts
+    wanted = {row["id"]: row for row in (_row(kind, one, key_of) for one in kind.all_documents(identities))}
     if gone := found.keys() - wanted.keys():
         SearchDocument.objects.filter(pk__in=gone).delete()
     changed = [row for pk, row in wanted.items() if everything or pk not in found or _differs(row, found[pk])]
-    SearchDocument.objects.bulk_create(
-        changed, batch_size=BATCH, update_conflicts=True, unique_fields=["id"], update_fields=_WRITTEN
-    )
+    _upsert(changed)
     return len(changed)
 
 
@@ -84,31 +86,60 @@ def is_missing() -> bool:
     return not SearchDocument.objects.exists() and any(kind.identities().exists() for kind in documents.kinds())
 
 
-def _row(kind: DocumentKind, document: Document) -> SearchDocument:
+def _row(kind: DocumentKind, document: Document, key_of: Callable[[str], str]) -> dict[str, Any]:
     is_draft = document.audience == Audience.DRAFT
     own_key = document.version if is_draft else document.identity
     place = Place(Audience(document.audience), places.position(document.number), kind.place, own_key)
-    name, purpose = key(document.title), key(document.purpose)
+    name, purpose = key_of(document.title), key_of(document.purpose)
     told = dict.fromkeys(line.text for line in document.lines)
-    rest = key(document.number, *(text for text in told if text not in (document.title, document.purpose)))
-    return SearchDocument(
-        id=place.id,
-        audience=document.audience,
-        kind=kind.code,
-        identity=document.identity,
-        version=document.version if is_draft else None,
-        number=document.number,
-        title=document.title,
-        passages=[[line.label, line.text, _iso(line.since), _iso(line.until)] for line in document.lines],
-        name_key=name,
-        purpose_key=purpose,
-        all_key=" ".join(part for part in (name, purpose, rest) if part)[:LONGEST_KEY],
-    )
+    others = (text for text in told if text not in (document.title, document.purpose))
+    rest = " ".join(filter(None, map(key_of, (document.number, *others))))
+    return {
+        "id": place.id,
+        "audience": str(document.audience),
+        "kind": kind.code,
+        "identity": document.identity,
+        "version": document.version if is_draft else None,
+        "number": document.number,
+        "title": document.title,
+        "passages": [[line.label, line.text, _iso(line.since), _iso(line.until)] for line in document.lines],
+        "name_key": name,
+        "purpose_key": purpose,
+        "all_key": " ".join(part for part in (name, purpose, rest) if part)[:LONGEST_KEY],
+    }
+
+
+def _upsert(rows: Sequence[dict[str, Any]]) -> None:
+    """In plain SQL, because making a model and compiling each of its values takes longer than the database does.
+
+    Many rows a statement: SQLite's index writes itself out after each.
+    """
+    database = connections[DEFAULT_DB_ALIAS]
+    fields: list[Any] = [SearchDocument._meta.get_field(name) for name in _WORDS]
+    marks = ", ".join(["%s"] * (len(_COMPARED) + 1) + [one.get_placeholder(None, None, database) for one in fields])
+    columns = [f'"{name}"' for name in (*_COMPARED, *_WORDS)]
+    of_run = cache(tokens)  # a run comes again in `all_key`, in the public's document, and in other entries
+    words = {
+        text: fields[0].get_db_prep_value(chain.from_iterable(map(of_run, text.split())), database)
+        for text in {row[one.of] for row in rows for one in fields}
+    }
+    for batch in batched(rows, BATCH):
+        statement = f"""
+            INSERT INTO "{SearchDocument._meta.db_table}" (id, {", ".join(columns)})
+            VALUES {", ".join([f"({marks})"] * len(batch))}
+            ON CONFLICT (id) DO UPDATE SET {", ".join(f"{column} = excluded.{column}" for column in columns)}
+        """  # noqa: S608  names of columns
+        values: list[Any] = []
+        for row in batch:
+            stored = row | {"passages": json.dumps(row["passages"], ensure_ascii=False)}
+            values += [row["id"], *(stored[name] for name in _COMPARED), *(words[row[one.of]] for one in fields)]
+        with database.cursor() as cursor:
+            cursor.execute(statement, values)
 
 
 def _iso(day: date | None) -> str:
     return day.isoformat() if day else ""
 
 
-def _differs(row: SearchDocument, stored: dict[str, Any]) -> bool:
-    return any(getattr(row, name) != stored[name] for name in _COMPARED)
+def _differs(row: dict[str, Any], stored: dict[str, Any]) -> bool:
+    return any(row[name] != stored[name] for name in _COMPARED)

@@ -92,7 +92,7 @@ def _as_cp932(content: bytes) -> str:
     if wrong := _IMPOSSIBLE.search(text):
         raise _undecodable(content, len(text[: wrong.start()].encode("cp932")), "")
     # EUC-JP passes as CP932 in half-width kana.
-    if _count(_HALF_KANA, text) > _count(_JAPANESE, text) and _is_euc(content):
+    if _HALF_KANA.search(text) and _count(_HALF_KANA, text) > _count(_JAPANESE, text) and _is_euc(content):
         raise TableError(f"文字コードがEUC-JPです。{_SAVE_AGAIN}")
     return text
 

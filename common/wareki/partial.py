@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 from datetime import date
+from functools import lru_cache
 from typing import Self
 
 from django.db.models import TextChoices
@@ -85,6 +86,7 @@ class PartialDate:
         return cls(day, day, Precision.DAY, format_date(day, style))
 
     @classmethod
+    @lru_cache(maxsize=1024)  # most rows of a table hold the blank one
     def deserialise(cls, serial: str) -> Self:
         """The value of a column text `START/END/PRECISION/original`; ValueError for anything else."""
         match = _SERIAL.fullmatch(serial)

@@ -38,6 +38,7 @@ class Tidier:
             if source.target:
                 self.sources.setdefault(source.target, []).append(source)
         self.headings, self.columns = headings, headings.columns
+        self.choices = [one for one in self.sources.items() if isinstance(self.columns[one[0]].widget, Choice)]
         self.above: dict[str, tuple[str, Record]] = {}
         self.dittos = 0
 
@@ -47,19 +48,22 @@ class Tidier:
         self._split_nested(record)
         for label, sources in self.sources.items():
             column = self.columns[label]
-            texts = [self._resolved(record, source, column) for source in sources]
-            text = texts[0] if len(sources) == 1 else _joined(sources, texts)
-            cells[label] = self.cell(column, text, record.remarks)
-            before = record.cells.get(sources[0].heading, "")
-            if len(sources) == 1 and before.strip() and (cells[label] != before or label in record.faults):
+            if len(sources) > 1:
+                text = _joined(sources, [self._resolved(record, source.heading, column) for source in sources])
+                cells[label] = self.cell(column, text, record.remarks)
+                continue
+            heading = sources[0].heading
+            cells[label] = self.cell(column, self._resolved(record, heading, column), record.remarks)
+            before = record.cells.get(heading, "")
+            if (cells[label] != before or label in record.faults) and before.strip():
                 typed[label] = before
         record.cells, record.typed = cells, typed
 
     def _split_nested(self, record: Record) -> None:
         """A question that a form prints within another's box, as 令第21条第7項 within 個人情報ファイルの種別."""
-        for label, sources in list(self.sources.items()):
+        for label, sources in self.choices:
             text = record.cells.get(sources[0].heading, "")
-            if not isinstance(self.columns[label].widget, Choice) or "\n" not in text:
+            if "\n" not in text:
                 continue
             lines = text.split("\n")
             for at, line in enumerate(lines[1:], start=1):
@@ -70,17 +74,17 @@ class Tidier:
                     record.cells |= {sources[0].heading: "\n".join(lines[:at]), self.sources[nested][0].heading: rest}
                     break
 
-    def _resolved(self, record: Record, source: Source, column: Column) -> str:
-        text = without_marks(record.cells.get(source.heading, ""))
+    def _resolved(self, record: Record, heading: str, column: Column) -> str:
+        text = without_marks(record.cells.get(heading, ""))
         is_ditto = len(text) < 9 and "".join(text.split()) in DITTO
-        if column.widget.reads_blanks and (is_ditto or source.heading in record.merged):
+        if column.widget.reads_blanks and (is_ditto or heading in record.merged):
             return ""
         if not is_ditto:
-            self.above[source.heading] = (text, record)
+            self.above[heading] = (text, record)
             return text
         if column.widget.reads_ditto:
             return "同上"
-        above, origin = self.above.get(source.heading, ("", record))
+        above, origin = self.above.get(heading, ("", record))
         if not above.strip():
             record.faults = {**record.faults, column.label: NOTHING_ABOVE}
             return text

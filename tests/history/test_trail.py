@@ -47,7 +47,6 @@ ALLOWED_WRITES = {
     "organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
     "records/buffering.py": {"update_or_create"},  # EditBuffer, exempt above
     "signin/buffering.py": {"update_or_create"},  # FormBuffer, exempt above
-    "search/writing.py": {"bulk_create"},  # SearchDocument, exempt above
 }
 
 

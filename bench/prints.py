@@ -120,6 +120,7 @@ def first_print(code: str, values: dict[str, Any], layout: dict[str, Any]) -> tu
 
     Warmed up as bin/gunicorn.conf.py does it; no database, since a worker's first query is not printing.
     """
+    reverse("home")
     pdf.warm_up()
     sheet, fragments = sheets.get(code), []
 

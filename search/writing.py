@@ -134,7 +134,7 @@ def _upsert(rows: Sequence[dict[str, Any]]) -> None:
             stored = row | {"passages": json.dumps(row["passages"], ensure_ascii=False)}
             values += [row["id"], *(stored[name] for name in _COMPARED), *(words[row[one.of]] for one in fields)]
         with database.cursor() as cursor:
-            cursor.execute(statement, values)
+            cursor.execute(statement.strip(), values)
 
 
 def _iso(day: date | None) -> str:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Any, Self
 
 from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
@@ -97,13 +97,9 @@ class User(AbstractBaseUser, TrackedWrites):
         """
         if self.pk is None or not self.is_active:
             return []
-        today = timezone.localdate()
-        took_over = Succession.objects.filter(after=OuterRef("department"), on__lte=today)
-        handed_over = HandOver.objects.filter(after=OuterRef("user"), on__lte=today)
-        charges = self.assignments.as_of(today).annotate(
-            department_took_over=Exists(took_over), user_took_over=Exists(handed_over), facts=facts_subquery()
-        )
-        found = list(charges.select_related("department__parent", "stands_in_for").order_by("pk"))
+        found = list(_charges_on(timezone.localdate()).filter(user=self.pk))
+        for charge in found:
+            charge.user = self
         if found:
             municipality.remember(facts_from(found[0].facts))
         return found
@@ -226,3 +222,14 @@ class Assignment(TrackedModel):
         """役割, with 「…の代理」 when the person stands in for somebody."""
         label = municipality.localize(Role(self.role).label)
         return f"{label}（{self.stands_in_for.name}の代理）" if self.stands_in_for else label
+
+
+@lru_cache(maxsize=1)
+def _charges_on(day: date) -> AssignmentQuerySet:
+    """Built once a day and never evaluated itself: every request narrows it to its user."""
+    took_over = Succession.objects.filter(after=OuterRef("department"), on__lte=day)
+    handed_over = HandOver.objects.filter(after=OuterRef("user"), on__lte=day)
+    charges = Assignment.objects.as_of(day).annotate(
+        department_took_over=Exists(took_over), user_took_over=Exists(handed_over), facts=facts_subquery()
+    )
+    return charges.select_related("department__parent", "stands_in_for").order_by("pk")

@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from django.db.models import Count, OuterRef, Q, QuerySet, Subquery
-from django.db.models.functions import Coalesce
+from django.db.models import IntegerField, Q, QuerySet
+from django.db.models.expressions import RawSQL
 from django.http import HttpRequest
 from django.urls import reverse
 
@@ -61,9 +61,11 @@ def _with_counts(proposals: QuerySet) -> QuerySet:
     return proposals.annotate(**{f"{kind.identity}_count": _number_of_sheets(kind.model) for kind in KINDS.values()})
 
 
-def _number_of_sheets(model: Any) -> Coalesce:
-    kept = model.objects.filter(proposal=OuterRef("pk")).exclude(status=Status.WITHDRAWN).order_by()
-    return Coalesce(Subquery(kept.values("proposal").annotate(number=Count("pk")).values("number")), 0)
+def _number_of_sheets(model: Any) -> RawSQL:
+    """Written out: building and compiling the four as subqueries took a fifth of the page's time."""
+    sheets, files = model._meta.db_table, Proposal._meta.db_table
+    count = f'SELECT COUNT(*) FROM "{sheets}" s WHERE s.proposal_id = "{files}".id AND s.status <> %s'  # noqa: S608
+    return RawSQL(count, [Status.WITHDRAWN.value], output_field=IntegerField())  # noqa: S611  names of tables only
 
 
 class RecordListView(BatchListView):

@@ -7,7 +7,8 @@ from datetime import date
 from exchange.departments import DepartmentBook, key_of
 from organization.models import Department, DepartmentKind
 
-ABOVE = (DepartmentKind.ORGAN, DepartmentKind.DIVISION)  # what another department may stand under
+# What another department may stand under.
+ABOVE = (DepartmentKind.ORGAN, DepartmentKind.BUREAU, DepartmentKind.DIVISION)
 
 
 @dataclass(frozen=True)

@@ -68,7 +68,7 @@ def incident_year_json(request: HttpRequest, year: int) -> HttpResponse:
         "issued_on": table.issued_on.isoformat(),
         "corrections": sheet.values(table).get("corrections", []),
         "licence": licence(known),
-        "labels": COLUMNS,
+        "labels": {key: localize(label) for key, label in COLUMNS.items()},
         "rows": sheet.values(table)["rows"],
     }
     return answer_json(content)

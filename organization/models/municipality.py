@@ -4,7 +4,7 @@ import json
 import re
 import unicodedata
 from datetime import date
-from typing import Any, Self
+from typing import Any, ClassVar, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -139,7 +139,7 @@ class OrganHead(TrackedModel):
     valid_from = models.DateField("就任日", null=True, blank=True, help_text="空欄は「はじめから」です。")
     valid_to = models.DateField("退任日の翌日", null=True, blank=True)
 
-    objects = OrganHeadQuerySet.as_manager()
+    objects: ClassVar[Any] = OrganHeadQuerySet.as_manager()
 
     class Meta:
         verbose_name = "実施機関の長"

@@ -18,6 +18,7 @@ from incidents.models import IncidentKind, LeakPolicy, PublicationPolicy
 from organization import first_passwords, rules
 from organization.models import Assignment, Department, DepartmentKind, OrganHead, Role, User, Ward
 from public.models import PublicPolicy
+from records.models import OutsourcingVersion
 from registry.models import ActivityVersion
 
 
@@ -111,6 +112,10 @@ FURTHER_STEPS = [
     Step(
         "passwords", "初期パスワード", "取り込んだ利用者の全員に、まとめて発行します。", "初期パスワードを発行する",
         _everybody_has_a_password, "issue_first_passwords", (), "issue_first_passwords",
+    ),
+    Step(
+        "records", "記録票", "外部委託、電算結合、目的外利用、外部提供の、いまの台帳を移します。", "記録票を取り込む",
+        OutsourcingVersion.objects.all, "import_list", (), "import_register",
     ),
     Step(
         "members", "審議会の委員", "会議を開く前に、委員と委嘱の期間を登録します。", "委員を登録する",

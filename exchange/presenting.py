@@ -43,9 +43,10 @@ def open_registers(user: User) -> list[Register]:
 
 def run_page(request: HttpRequest, run: ImportRun) -> dict[str, Any]:
     """取込みの内容: how it stands, and what may be done."""
-    waits = is_at_work(run)
+    waits, report = is_at_work(run), report_of(run)
     return {
-        **reading_page(report_of(run)),
+        **reading_page(report),
+        "question": _question(report),
         "files": run.files,
         "warnings": [words for words in run.notes if SENSITIVE in words],
         "notes": [words for words in run.notes if SENSITIVE not in words],
@@ -59,6 +60,13 @@ def run_page(request: HttpRequest, run: ImportRun) -> dict[str, Any]:
         "waits": waits,
         "may_watch": waits and "view_job" in rules.allowed(request.user, ["view_job"], run.job),
     }
+
+
+def _question(report: dict[str, Any]) -> tuple[str, ...]:
+    """The route and the button of the step that can clear up what is wrong."""
+    if report.get("missing") or report.get("doubts_ids"):
+        return ("import_columns", "列の対応へ進む")
+    return ("import_values", "値の対応へ進む") if report.get("unknown") else ()
 
 
 def reading_page(report: dict[str, Any]) -> dict[str, Any]:

@@ -523,6 +523,8 @@ def imports():
         *[Page("import_register", "kokai-tanto", [code]) for code in ("registry", "incidents")],
         *[Page("import_register", "kanri", [code]) for code in ("files", "departments", "users")],
         *[Page("view_import", "kokai-tanto", [run.pk]) for run in runs],
+        Page("import_columns", "kokai-tanto", [runs[2].pk]),
+        Page("import_values", "kokai-tanto", [runs[1].pk]),
     ]
 
 

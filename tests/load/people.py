@@ -185,7 +185,7 @@ class Redactor(Official):
         """Upload, watch the job's page until it has a result, and again."""
         self.on_start()
         while True:
-            form = form_with("file", self.open(CHECKING, "/redaction-check/"))
+            form = form_with("file", self.open(CHECKING, "/requests/redaction-check/"))
             part = "--part\r\nContent-Disposition: form-data; name={}\r\n\r\n"
             token = part.format('"csrfmiddlewaretoken"') + form.fields["csrfmiddlewaretoken"] + "\r\n"
             body = (token + part.format('"file"; filename="a.pdf"')).encode() + self.paper + b"\r\n--part--\r\n"

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
+from exchange.department_tree import ABOVE
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Remark
 from exchange.reading.shapes import Record
@@ -13,7 +14,7 @@ ORGAN, BUREAU, DIVISION, SECTION = LEVELS = ("実施機関", "局", "部", "課"
 KIND, PARENT, NAME = "段階", "上位の組織", "名称"
 _KINDS = {
     ORGAN: DepartmentKind.ORGAN,
-    BUREAU: DepartmentKind.DIVISION,
+    BUREAU: DepartmentKind.BUREAU,
     DIVISION: DepartmentKind.DIVISION,
     SECTION: DepartmentKind.SECTION,
 }
@@ -66,7 +67,7 @@ class Chart:
         return "" if level == ORGAN else self.head
 
     def _standing(self, level: str, name: str, parent: str) -> Department | None:
-        there = self.book.bearers(f"{parent}{name}", self.today, [_KINDS[level]])
+        there = self.book.bearers(f"{parent}{name}", self.today, [_KINDS[level]] if level == SECTION else ABOVE)
         own = [row for row in there if row.lineage[-1].name == self.head] if len(there) > 1 else there
         return own[0] if len(own) == 1 else None
 
@@ -79,5 +80,9 @@ class Chart:
         elif not parent and (parent := self._top(level)):
             words = f"実施機関の列がないため、「{name}」は「{parent}」の下に置きます。"
             row.remarks.append(Remark(PARENT, words))
-        row.cells = row.cells | {KIND: str(_KINDS[level].label), PARENT: parent, NAME: name}
+        row.cells = row.cells | {
+            KIND: str(DepartmentKind(standing.kind if standing else _KINDS[level]).label),
+            PARENT: parent,
+            NAME: name,
+        }
         return row

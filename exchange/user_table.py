@@ -11,6 +11,8 @@ from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from tablib import Dataset
 
+from common.municipality import localize
+from common.text import name_key
 from exchange.cells import Answer, Choice, Day, Text, plain
 from exchange.columns import Column, model_column
 from exchange.departments import HEADINGS, DepartmentName
@@ -73,6 +75,15 @@ class UserName(Text):
         return old == new
 
 
+class RoleName(Choice):
+    """役割: in the municipality's words, or as an export from before they were set gives it."""
+
+    def code_of(self, text: str) -> Any:
+        """The role."""
+        own = {name_key(localize(label)): code for code, label in self.labels.items()}
+        return own.get(name_key(text)) or super().code_of(text)
+
+
 class UserResource(RegisterResource):
     """利用者の表: a row for each charge; a user without any has one row."""
 
@@ -90,7 +101,7 @@ class UserResource(RegisterResource):
         also=(*HEADINGS, "所管課", "所属課"),
         note="担当がまだないときは空欄",
     )
-    role = model_column(Assignment, "role", Choice(ROLES), note="、".join(ROLES.values()))
+    role = model_column(Assignment, "role", RoleName(ROLES), note="、".join(ROLES.values()))
     valid_from = model_column(Assignment, "valid_from", Day())
     valid_to = model_column(Assignment, "valid_to", Day(), note="担当でなくなる最初の日")
     stands_in_for = model_column(Assignment, "stands_in_for", UserName(), note="代理のとき、相手の利用者名")

@@ -138,7 +138,7 @@ class PersonalFileResource(VersionedResource):
 
     id = Column("id", ID, note="このシステムの番号。登録されているファイルを直すときに使います。新しいファイルは空欄")
     name = _field("name", Name(), required=True, also=("ファイル名", "ファイルの名称", "個人情報ファイル名", "名称"))
-    department = _field("department", DepartmentName(), required=True, note="例：区民部 収納課", also=HEADINGS)
+    department = _field("department", DepartmentName(), required=True, note="例：総務部 総務課", also=HEADINGS)
     organ_name = _field("organ_name", also=("実施機関", "実施機関の名称", "行政機関の名称"))
     section_name = _field(
         "section_name", also=("事務をつかさどる組織の名称", "利用に供される事務をつかさどる組織の名称", "組織の名称")
@@ -174,7 +174,7 @@ class PersonalFileResource(VersionedResource):
         "special_procedure",
         also=(
             "他の法令の規定による特別の手続等",
-            "訂正及び利用停止に関する他の法律又はこれに基づく命令の規定による特別の手続等",
+            "訂正および利用停止に関する他の法律またはこれに基づく命令の規定による特別の手続等",
         ),
     )
     kind = _field(

@@ -101,7 +101,7 @@ class ActivityResource(VersionedResource):
         "department",
         DepartmentName(),
         required=True,
-        note="例：区民部 収納課",
+        note="例：総務部 総務課",
         also=(*HEADINGS, "事務を所管する組織の名称", "事務を所掌する組織の名称", "組織の名称"),
     )
     responsible = _field("responsible", also=("管理責任者", "保護管理者"))

@@ -25,6 +25,7 @@ GROUNDS = {
     Subject.AUDIT: f"安全管理の考え方（{CITATION}）",
     Subject.ASSESSMENT: "特定個人情報保護評価の第三者点検（特定個人情報保護評価に関する規則第7条第4項）",
 }
+APPEAL_GROUND = "審査請求（個人情報の保護に関する法律第105条第3項において準用する同条第1項）"
 # What a title says that names a single case of a kind.
 _CASES = ("電子計算組織の結合", "電算結合", "外部委託", "目的外利用", "外部提供")
 
@@ -56,7 +57,14 @@ def ground_of(meeting: Meeting, subject: str) -> str:
     """諮問の根拠 that an item of `subject` is offered; empty where the ordinance had the council asked by kind."""
     if consults_on_files(meeting.body, meeting.held_on):
         return ""
+    if meeting.body.kind == BodyKind.APPEALS and subject == Subject.FREE:
+        return APPEAL_GROUND
     return GROUNDS.get(Subject(subject), GROUNDS[Subject.FREE])
+
+
+def grounds_of(body: Body) -> list[str]:
+    """The grounds on which `body` may be asked; a 審査会 hears appeals, and may be the body of 法129条 too."""
+    return [*([APPEAL_GROUND] if body.kind == BodyKind.APPEALS else []), *GROUNDS.values()]
 
 
 def looks_like_a_case(item: AgendaItem) -> bool:

@@ -6,6 +6,7 @@ from councils.views import (
     agenda,
     amendments,
     attendance,
+    bodies,
     follow_ups,
     importing,
     meetings,
@@ -86,6 +87,8 @@ urlpatterns = [
     *in_menu(
         "member_list",
         path("members/", members.MemberListView.as_view(), name="member_list"),
+        path("bodies/create/", bodies.CreateBodyView.as_view(), name="create_body"),
+        path("members/categories/", bodies.EditMemberCategoriesView.as_view(), name="edit_member_categories"),
         path("terms/begin/", members.BeginTermView.as_view(), name="begin_term"),
         path("members/appoint/", members.AppointMemberView.as_view(), name="appoint_member"),
         path("members/appoint/all/", members.AppointMembersView.as_view(), name="appoint_members"),

@@ -85,8 +85,8 @@ STEPS = [
         lambda: IncidentKind.objects.filter(Exists(RequesterKind.objects.all())), "starting_choices", (), _REFERENCE,
     ),
     Step(
-        "council", "審議会", "名称と種類を書きます。略号は半角の英字で決めます（例：council）。", "審議会を登録する",
-        Body.objects.all, "admin:councils_body_add", (), _REFERENCE,
+        "council", "審議会", "審議会や審査会の名称、定足数、回の数え方を登録します。", "審議会を登録する",
+        Body.objects.all, "create_body", (), _REFERENCE,
     ),
     Step(
         "council_rules", "審議会の定め", "定足数と回の数えかたを決めます。", "審議会の定めを登録する",

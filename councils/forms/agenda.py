@@ -9,7 +9,7 @@ from django import forms
 from common.forms import WardForm
 from common.validators import reason_text
 from councils.agenda import Part
-from councils.lawful import GROUNDS, ground_of
+from councils.lawful import ground_of, grounds_of
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
 from councils.ordering import Order, block_moved, item_moved, parse, placed
 from web.forms import area
@@ -122,11 +122,12 @@ class NumberForm(WardForm):
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
         help_text="空欄なら、つぎの番号を付けます。",
     )
-    ground = forms.ChoiceField(label="諮問の根拠", choices=[(words, words) for words in GROUNDS.values()])
+    ground = forms.ChoiceField(label="諮問の根拠")
 
     def __init__(self, *args: Any, item: AgendaItem, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if offered := ground_of(item.meeting, item.subject):
+            self.fields["ground"].choices = [(words, words) for words in grounds_of(item.meeting.body)]
             self.fields["ground"].initial = offered
         else:
             del self.fields["ground"]

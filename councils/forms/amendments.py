@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.forms.meetings import day_field
 from councils.models import Amendment, Body
@@ -16,8 +17,12 @@ from web.forms import area
 class AmendmentForm(WardForm):
     """条例改正の編集: the paper's sections, and both texts, one provision a line."""
 
-    ordinance = forms.CharField(label="条例・規則の名称", max_length=200, help_text="例：練馬区個人情報保護条例")
-    title = forms.CharField(label="標題", max_length=300, help_text="例：練馬区個人情報保護条例の一部改正について")
+    ordinance = forms.CharField(
+        label="条例・規則の名称", max_length=200, help_text=localize_lazy("例：練馬区個人情報保護条例")
+    )
+    title = forms.CharField(
+        label="標題", max_length=300, help_text=localize_lazy("例：練馬区個人情報保護条例の一部改正について")
+    )
     dated = forms.CharField(label="日付の行", required=False, max_length=60)
     sender = forms.CharField(label="報告する課", required=False, max_length=120)
     lead = forms.CharField(label="前文", required=False, widget=area(3), validators=[long_text])

@@ -10,6 +10,7 @@ from django.utils import timezone
 from common import wareki
 from common.formfields import ClockField, WholeDateField
 from common.forms import WardForm
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils import stretches
 from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Term
@@ -55,7 +56,7 @@ class OpennessForm(WardForm):
         return given | {"is_public": not given.pop("is_closed")}
 
 
-def _usual_body() -> Body | None:
+def usual_body() -> Body | None:
     """審議体 of the latest meeting; before the first one the only body there is, if there is but one."""
     latest = Meeting.objects.select_related("body").order_by("-held_on", "-pk").first()
     if latest is not None:
@@ -84,9 +85,11 @@ class CreateMeetingForm(OpennessForm):
         super().__init__(*args, **kwargs)
         self.fields["token"].initial = uuid.uuid4
         self.fields["body"].queryset = Body.objects.all()
-        self.fields["body"].initial = _usual_body()
+        self.fields["body"].initial = usual_body()
         self.fields["term"].queryset = Term.objects.select_related("body").order_by("body", "-number")
         self.fields["term"].label_from_instance = lambda term: f"{term.body.short_name}　{term}"
+        if not self.fields["body"].initial and not Body.objects.exists():
+            self.fields["body"].help_text = "審議体が未登録です。会議の一覧の「審議体を登録」から登録してください。"
         coming = "、".join(next_meetings(timezone.localdate()))
         self.fields["number"].help_text = f"空欄なら、つぎの回です（きょうの開催なら、{coming}）。" if coming else ""
 
@@ -252,7 +255,9 @@ class ChairForm(WardForm):
 class WardSideForm(WardForm):
     """区側の出席者: one title a line."""
 
-    titles = forms.CharField(label="区側の出席者（1行に1職名）", required=False, widget=area(8), validators=[long_text])
+    titles = forms.CharField(
+        label=localize_lazy("区側の出席者（1行に1職名）"), required=False, widget=area(8), validators=[long_text]
+    )
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments: each title once, in the order typed."""

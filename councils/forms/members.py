@@ -6,10 +6,14 @@ from django import forms
 
 from common.forms import WardForm
 from common.rows import Column, RowsFormField
-from councils.forms.meetings import MOST, day_field
-from councils.models import Appointment, Body, Category, Office, OfficeHolding, Term
+from councils.forms.meetings import MOST, day_field, usual_body
+from councils.models import Appointment, Body, Office, OfficeHolding, Term
+from councils.models.categories import categories
 
-_CATEGORIES = [("", "（不明）"), *Category.choices]
+
+def offered_categories(current: str = "") -> dict[str, str]:
+    """Code → name of the categories in use; a seat keeps its `current` one after that was retired."""
+    return {code: row.name for code, row in categories().items() if row.is_offered or code == current}
 
 
 class SeatForm(WardForm):
@@ -21,9 +25,14 @@ class SeatForm(WardForm):
     distinction = forms.CharField(
         label="同姓の区別", required=False, max_length=10, help_text="例：三。空欄なら、名の最初の文字です。"
     )
-    category = forms.ChoiceField(label="区分", choices=_CATEGORIES, required=False)
+    category = forms.ChoiceField(label="区分", required=False)
     starts_on = day_field("委嘱の日", required=False, help_text="空欄なら、期のはじまりからです。")
     ends_on = day_field("解嘱の日", required=False, help_text="空欄なら、期のおわりまでです。")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        offered = offered_categories(self.initial.get("category", ""))
+        self.fields["category"].choices = [("", "（不明）"), *offered.items()]
 
 
 class EditAppointmentForm(SeatForm):
@@ -48,38 +57,62 @@ class EditAppointmentForm(SeatForm):
 
 
 class OfTermForm(WardForm):
-    """期を選ぶ."""
+    """The term of a seat, or the body alone where it has no terms."""
 
-    term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), empty_label="選んでください")
+    body = forms.ModelChoiceField(
+        label="審議体", queryset=Body.objects.all(), required=False, empty_label="選んでください"
+    )
+    term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), required=False, empty_label="期なし")
+    optional_notes = {"body": "期を選ばないときは必須"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.fields["body"].initial = usual_body()
         self.fields["term"].queryset = Term.objects.select_related("body").order_by("body", "-number")
         self.fields["term"].label_from_instance = lambda term: f"{term.body.short_name}　{term}"
+
+    def clean(self) -> dict[str, Any]:
+        """A seat without a term and without a last day would stay on the roster of every later term."""
+        given = super().clean()
+        body, term = given.get("body"), given.get("term")
+        if "body" in self.errors or "term" in self.errors:
+            return given
+        if body is None and term is None:
+            self.add_error("body", "審議体か期を選んでください。")
+        elif body and term and term.body_id != body.pk:
+            self.add_error("term", f"{body.short_name}の期ではありません。")
+        elif term is None and not given.get("ends_on") and body.terms.exists():
+            self.add_error("term", "期を選んでください。期によらない委嘱のときは、解嘱の日を入力してください。")
+        return given
 
 
 class AppointForm(OfTermForm, SeatForm):
     """委嘱."""
 
     surname = forms.CharField(label="姓", max_length=40, help_text="名簿のとおりの文字で（柴﨑など）。")
-    field_order = ("term", "surname")
+    field_order = ("body", "term", "surname")
 
 
 class AppointAllForm(OfTermForm):
     """名簿の委嘱: a member a row."""
 
-    seats = RowsFormField(
-        label="委員",
-        required=True,
-        columns=[
-            Column("surname", "姓", needed=True),
-            Column("given_name", "名"),
-            Column("distinction", "同姓の区別", is_short=True),
-            Column("category", "区分", choices=dict(Category.choices)),
-        ],
-        blank_rows=5,
-        help_text="名簿の順に書きます。委嘱の日が期とちがう委員は、あとで委員のページで直します。",
-    )
+    starts_on = day_field("委嘱の日", required=False, help_text="空欄なら、期のはじまりからです。")
+    ends_on = day_field("解嘱の日", required=False, help_text="空欄なら、期のおわりまでです。")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["seats"] = RowsFormField(
+            label="委員",
+            required=True,
+            columns=[
+                Column("surname", "姓", needed=True),
+                Column("given_name", "名"),
+                Column("distinction", "同姓の区別", is_short=True),
+                Column("category", "区分", choices=offered_categories()),
+            ],
+            blank_rows=5,
+            help_text="名簿の順に書きます。委嘱の日がほかと異なる委員は、あとで委員のページで修正します。",
+        )
 
 
 class TermForm(WardForm):

@@ -3,6 +3,7 @@
 from councils.models.agenda import AgendaBlock, AgendaItem, BlockKind, Consultation, Subject
 from councils.models.amendments import Amendment, AmendmentStage, ComparedProvision
 from councils.models.bodies import Body, BodyKind, BodyRule, Quorum, Restart, Term
+from councils.models.categories import Category, MemberCategory
 from councils.models.follow_ups import FollowUp, FollowUpKind, FollowUpStatus
 from councils.models.meetings import (
     Answer,
@@ -15,7 +16,7 @@ from councils.models.meetings import (
     Presence,
     WardAttendee,
 )
-from councils.models.members import Appointment, Category, Member, Office, OfficeHolding
+from councils.models.members import Appointment, Member, Office, OfficeHolding
 from councils.models.minutes import Minutes, MinutesStatus, Utterance
 from councils.models.papers import Distribution, MeetingAttachment, MeetingPaper
 from councils.models.votes import APPROVALS, Extent, Method, Outcome, OutcomePhrase, Result, Vote
@@ -48,6 +49,7 @@ __all__ = [
     "MeetingPaper",
     "MeetingStatus",
     "Member",
+    "MemberCategory",
     "Method",
     "Minutes",
     "MinutesStatus",

@@ -15,6 +15,7 @@ class BodyKind(models.TextChoices):
     """審議体の種類: what a body is there for."""
 
     COUNCIL = "council", "審議会"
+    APPEALS = "appeals", "審査会"
     REVIEW = "review", "第三者点検"  # of 特定個人情報保護評価
     MANAGEMENT = "management", "庁内の管理運営会議"
     SUBCOMMITTEE = "subcommittee", "小委員会"

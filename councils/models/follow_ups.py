@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from common.municipality import localize_lazy
 from common.validators import reason_text
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
@@ -21,7 +22,7 @@ class FollowUpKind(models.TextChoices):
     """要望・宿題の種類."""
 
     REQUEST = "request", "委員の要望"
-    PROMISE = "promise", "区側の約束"
+    PROMISE = "promise", localize_lazy("区側の約束")
     QUESTION = "question", "答えられていない質問"
 
 

@@ -8,6 +8,7 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common import fiscal_year
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.models.bodies import Body, Term
 from councils.models.members import Appointment, Office
@@ -269,8 +270,8 @@ class WardAttendee(OfMeeting, TrackedModel):
     is_removed = models.BooleanField("取消し", default=False)
 
     class Meta:
-        verbose_name = "区側の出席者"
-        verbose_name_plural = "区側の出席者"
+        verbose_name = localize_lazy("区側の出席者")
+        verbose_name_plural = localize_lazy("区側の出席者")
         ordering = ["position", "pk"]
         constraints = [
             models.UniqueConstraint(

@@ -8,16 +8,11 @@ from django.db import models
 from django.db.models import F, Q
 
 from councils.models.bodies import Body, Term
+from councils.models.categories import Category, CategoryField, category_names
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 
-
-class Category(models.TextChoices):
-    """委員の区分 (domain §1.12)."""
-
-    EXPERT = "expert", "学識経験者"
-    RESIDENT = "resident", "区民委員"
-    ASSEMBLY = "assembly", "区議会議員"
+__all__ = ["Appointment", "Category", "Member", "Office", "OfficeHolding", "overlap"]
 
 
 class Member(CountedSaves, TrackedModel):
@@ -64,11 +59,13 @@ class AppointmentQuerySet(TrackedQuerySet):
 
 
 class Appointment(CountedSaves, TrackedModel):
-    """委嘱: a member's seat in one term; null days are those of the term, or unknown with them."""
+    """委嘱: a member's seat, in a term if the body has terms; null days are those of the term, or unknown."""
 
     member = models.ForeignKey(Member, models.PROTECT, related_name="appointments", verbose_name="委員")
-    term = models.ForeignKey(Term, models.PROTECT, related_name="appointments", verbose_name="期")
-    category = models.CharField("区分", max_length=12, choices=Category, blank=True)  # empty: in no source
+    term = models.ForeignKey(
+        Term, models.PROTECT, null=True, blank=True, related_name="appointments", verbose_name="期"
+    )
+    category = CategoryField("区分", max_length=12, blank=True)  # empty: in no source
     position = models.PositiveSmallIntegerField("名簿の順", default=0)
     starts_on = models.DateField("委嘱の日", null=True, blank=True)
     ends_on = models.DateField("解嘱の日", null=True, blank=True)  # the last day
@@ -105,22 +102,28 @@ class Appointment(CountedSaves, TrackedModel):
         return f"{self.member}委員"
 
     def clean(self) -> None:
-        """The days of the seat lie within the term (ValidationError)."""
+        """The category is a known one, and the days of the seat lie within the term (ValidationError)."""
+        if self.category and self.category not in category_names():
+            raise ValidationError({"category": "この区分は登録されていません。"})
         for name in ("starts_on", "ends_on"):
             day = getattr(self, name)
-            if day is not None and not self.term.holds(day):
+            if day is not None and self.term is not None and not self.term.holds(day):
                 label = self._meta.get_field(name).verbose_name
                 raise ValidationError({name: f"{label}が、{self.term}の期間（{self.term.period}）の外です。"})
+
+    def get_category_display(self) -> str:
+        """The category's name; a query, so lists annotate `category_name`."""
+        return category_names().get(self.category, self.category)
 
     @property
     def first_day(self) -> date | None:
         """委嘱の日, else that of the term; None where no source has either."""
-        return self.starts_on or self.term.starts_on
+        return self.starts_on or (self.term.starts_on if self.term else None)
 
     @property
     def last_day(self) -> date | None:
         """The last day of the seat, else of the term; None where no source has either."""
-        return self.ends_on or self.term.ends_on
+        return self.ends_on or (self.term.ends_on if self.term else None)
 
 
 class Office(models.TextChoices):
@@ -175,15 +178,21 @@ class OfficeHolding(CountedSaves, TrackedModel):
         if self.ends_on and not _within(self.ends_on, seat):
             raise ValidationError({"ends_on": "退任の日が、委嘱の期間の外です。"})
         same = Q(office=self.office) | Q(appointment=seat.pk)  # nobody holds both
-        others = OfficeHolding.objects.filter(same, appointment__term=seat.term_id, is_removed=False)
+        peers = Q(appointment__term=seat.term_id, appointment__member__body=seat.member.body_id)
+        others = OfficeHolding.objects.filter(same, peers, is_removed=False)
         for other in others.exclude(pk=self.pk).select_related("appointment__term", "appointment__member"):
             began = other.starts_on or other.appointment.first_day
             left = other.ends_on or other.appointment.last_day
-            if (began is None or ends is None or began <= ends) and (starts is None or left is None or starts <= left):
+            if overlap((began, left), (starts, ends)):
                 raise ValidationError(
                     f"この期間には、{other.appointment}がすでに{other.get_office_display()}です。"
                     "さきに、その退任の日を記入してください。"
                 )
+
+
+def overlap(one: tuple[date | None, date | None], other: tuple[date | None, date | None]) -> bool:
+    """Whether two periods (first day, last day) share a day; an unknown day does not limit."""
+    return max(one[0] or date.min, other[0] or date.min) <= min(one[1] or date.max, other[1] or date.max)
 
 
 def _within(day: date, seat: Appointment) -> bool:

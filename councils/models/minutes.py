@@ -4,6 +4,7 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
@@ -34,7 +35,7 @@ class Minutes(CountedSaves, TrackedModel):
     when = models.CharField("日時", max_length=120, blank=True)
     place = models.CharField("場所", max_length=200, blank=True)
     members = models.TextField("出席者（委員）", blank=True, validators=[long_text])
-    ward_side = models.TextField("出席者（区側）", blank=True, validators=[long_text])
+    ward_side = models.TextField(localize_lazy("出席者（区側）"), blank=True, validators=[long_text])
     observers = models.CharField("傍聴人", max_length=60, blank=True)
     settled_on = models.DateField("確定した日", null=True, blank=True)
     published_on = models.DateField("公開した日", null=True, blank=True)

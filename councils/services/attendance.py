@@ -18,6 +18,7 @@ from councils.models import (
     Presence,
     WardAttendee,
 )
+from councils.roster import roster_of
 from councils.stretches import Stretch
 from councils.stretches import format_stretches as written
 from history.errors import DomainError
@@ -79,11 +80,14 @@ class Entry:
 
 @transaction.atomic
 def call_members(meeting: Meeting, *, actor: Actor) -> list[Attendance]:
-    """名簿の読込み: everybody appointed on the day of the meeting who is not on its list yet."""
+    """名簿の読込み: everybody appointed on the day of the meeting who is not on its list yet.
+
+    Raises AmbiguousTermError.
+    """
     meeting = _locked(meeting)
     rules.require(actor, "call_members", meeting)
     here = set(meeting.attendances.values_list("appointment", flat=True))
-    roster = Appointment.objects.as_of(meeting.held_on).filter(term=meeting.term).exclude(pk__in=here)
+    roster = [seat for seat in roster_of(meeting.body, meeting.held_on, meeting.term) if seat.pk not in here]
     return [
         Attendance(meeting=meeting, appointment=appointment, position=len(here) + place).save_as(
             actor, action="call_members"

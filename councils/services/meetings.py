@@ -1,6 +1,7 @@
 """会議の日程: a meeting is planned, convened, opened, closed or cancelled."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import date, time
 from typing import Any
 from uuid import UUID
@@ -13,6 +14,7 @@ from common.wareki import format_date
 from councils.lawful import OnlyReported, unlawful_items
 from councils.models import Body, Meeting, MeetingStatus, Outcome, Term
 from councils.numbering import next_meeting_number, rule_of, series_of
+from councils.roster import AmbiguousTermError
 from councils.services.agenda import remove_agenda_item
 from councils.services.attendance import call_members, require_all_within
 from history.errors import DomainError
@@ -157,8 +159,9 @@ def open_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
     rules.require(actor, "open_meeting", meeting)
     if timezone.localdate() < meeting.held_on:
         raise NotYetOpen(meeting)
-    if meeting.term_id and not meeting.attendances.exists():
-        call_members(meeting, actor=actor)
+    if not meeting.attendances.exists():
+        with suppress(AmbiguousTermError):  # no reason not to open; 名簿を読み込む names it
+            call_members(meeting, actor=actor)
     meeting.status = MeetingStatus.OPEN
     return _written(meeting, actor, "open_meeting")
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import date
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -9,6 +10,7 @@ from django.db.models import Max
 
 from common.wareki import format_date
 from councils.models import Appointment, Body, Member, OfficeHolding, Term
+from councils.models.members import overlap
 from history.errors import DomainError, StaleEdit
 from history.writing import Actor
 from organization import rules
@@ -17,10 +19,10 @@ from organization import rules
 class SameSurname(DomainError):
     """同姓の委員: lists tell them apart by 中村（三）, 中村（弘）."""
 
-    def __init__(self, surname: str, mark: str) -> None:
+    def __init__(self, surname: str, mark: str, within: str = "この期") -> None:
         words = f"「（{mark}）」のほかの区別" if mark else "区別"
         super().__init__(
-            f"この期には、「{surname}」委員がすでにいます。名簿で見分けられるよう、名か{words}を記入してください。"
+            f"{within}には、「{surname}」委員がすでにいます。名簿で見分けられるよう、名か{words}を記入してください。"
         )
 
 
@@ -45,10 +47,11 @@ def begin_term(
 
 @transaction.atomic
 def appoint(
-    term: Term,
+    term: Term | None,
     *,
     surname: str,
     actor: Actor,
+    body: Body | None = None,
     given_name: str = "",
     distinction: str = "",
     category: str = "",
@@ -56,43 +59,41 @@ def appoint(
     ends_on: date | None = None,
     source_note: str = "",
 ) -> Appointment:
-    """委嘱: the member of the term's body by that name, or a new one, sits in `term`.
+    """委嘱: the member of the body by that name, or a new one, sits in `term`; without a term, `body` says where.
 
     Raises SameSurname, ValidationError (the member has the seat already, days in the wrong order).
     """
     rules.require_action(actor, "appoint_member")
-    Term.objects.select_for_update().get(pk=term.pk)
-    _tell_apart(term, surname, distinction or given_name[:1])
+    body = term.body if term else body
+    if body is None:
+        raise ValidationError({"body": "審議体か期を選んでください。"})
+    lock_members(body.pk)
+    row = Appointment(term=term, category=category, starts_on=starts_on, ends_on=ends_on, source_note=source_note)
+    _tell_apart(row, body.pk, surname, distinction or given_name[:1])
     name = {"surname": surname, "given_name": given_name, "distinction": distinction}
-    member = Member.objects.filter(body=term.body, **name).first()
+    member = Member.objects.filter(body=body, **name).first()
     if member is None:
-        member = Member(body=term.body, source_note=source_note, **name)
+        member = Member(body=body, source_note=source_note, **name)
         member.full_clean()
         member.save_as(actor, action="appoint_member")
-    last = term.appointments.aggregate(last=Max("position"))["last"]
-    row = Appointment(
-        member=member,
-        term=term,
-        category=category,
-        position=0 if last is None else last + 1,
-        starts_on=starts_on,
-        ends_on=ends_on,
-        source_note=source_note,
-    )
+    last = Appointment.objects.filter(term=term, member__body=body).aggregate(last=Max("position"))["last"]
+    row.member, row.position = member, 0 if last is None else last + 1
     row.full_clean()
     return row.save_as(actor, action="appoint_member")
 
 
 @transaction.atomic
-def appoint_members(term: Term, *, seats: Iterable[Mapping[str, str]], actor: Actor) -> list[Appointment]:
+def appoint_members(
+    term: Term | None, *, seats: Iterable[Mapping[str, str]], actor: Actor, **shared: Any
+) -> list[Appointment]:
     """名簿の委嘱: everybody of `seats` (arguments of `appoint`) in this order, or nobody.
 
-    Raises ValidationError with every row that cannot stand.
+    `shared` are the arguments that all have in common. Raises ValidationError with every row that cannot stand.
     """
     appointed, faults = [], []
     for number, seat in enumerate(seats, start=1):
         try:
-            appointed.append(appoint(term, **seat, actor=actor))
+            appointed.append(appoint(term, **shared | dict(seat), actor=actor))
         except ValidationError as refusal:
             faults += [f"{number}行目：{words}" for words in refusal.messages]
         except SameSurname as refusal:
@@ -126,13 +127,13 @@ def edit_appointment(
     if member_lock != member.lock:
         raise StaleEdit(appointment)
     appointment.check_lock(lock)
-    _tell_apart(appointment.term, member.surname, distinction or given_name[:1], without=appointment)
+    appointment.category, appointment.starts_on, appointment.ends_on = category, starts_on, ends_on
+    _tell_apart(appointment, member.body_id, member.surname, distinction or given_name[:1])
     if (given_name, distinction) != (member.given_name, member.distinction):
         member.check_lock(member_lock)
         member.given_name, member.distinction = given_name, distinction
         member.full_clean()
         member.save_as(actor, action="edit_appointment")
-    appointment.category, appointment.starts_on, appointment.ends_on = category, starts_on, ends_on
     appointment.full_clean()
     appointment.save_as(actor, action="edit_appointment")
     came = appointment.attendances.filter(came=True)
@@ -179,9 +180,14 @@ def remove_office(holding: OfficeHolding, *, actor: Actor) -> OfficeHolding:
     return holding.save_as(actor, action="remove_office")
 
 
+def lock_members(body: int) -> None:
+    """Whoever writes about the members of a body waits for the others, until the transaction ends."""
+    Body.objects.select_for_update(no_key=True).get(pk=body)
+
+
 def _locked(appointment: Appointment) -> Appointment:
-    """The seat as it stands; whoever writes about the members of its term waits for the others."""
-    Term.objects.select_for_update().get(pk=appointment.term_id)
+    """The seat as it stands, with the members of its body locked."""
+    lock_members(appointment.member.body_id)
     return Appointment.objects.select_related("member", "term").get(pk=appointment.pk)
 
 
@@ -192,11 +198,23 @@ def _standing(holding: OfficeHolding) -> OfficeHolding:
     return row
 
 
-def _tell_apart(term: Term, surname: str, mark: str, *, without: Appointment | None = None) -> None:
-    """Raise SameSurname where another member of the term has the surname and nothing tells the two apart."""
-    others = term.appointments.filter(member__surname=surname).select_related("member")
-    if without is not None:
-        others = others.exclude(pk=without.pk)
-    marks = {other.member.distinction or other.member.given_name[:1] for other in others}
+def _tell_apart(seat: Appointment, body: int, surname: str, mark: str) -> None:
+    """Raise SameSurname where another member of the roster has the surname and nothing tells the two apart."""
+    others = Appointment.objects.filter(member__body=body, member__surname=surname).exclude(pk=seat.pk)
+    require_distinct(seat, surname, mark, others.select_related("member", "term"))
+
+
+def require_distinct(seat: Appointment, surname: str, mark: str, namesakes: Iterable[Appointment]) -> None:
+    """Raise SameSurname unless `mark` tells `seat` from those `namesakes` that are on one roster with it."""
+    marks = {
+        other.member.distinction or other.member.given_name[:1] for other in namesakes if sit_together(seat, other)
+    }
     if marks and (not mark or mark in marks):
-        raise SameSurname(surname, mark)
+        raise SameSurname(surname, mark, "この期" if seat.term else "この期間")
+
+
+def sit_together(one: Appointment, other: Appointment) -> bool:
+    """Whether two seats of one body are on the same roster: of one term, or without a term at the same time."""
+    if one.term and other.term:
+        return one.term.number == other.term.number
+    return overlap((one.first_day, one.last_day), (other.first_day, other.last_day))

@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from common.municipality import localize_lazy
 from councils import agenda
 from councils.drafting import heads_of
 from councils.forms.meetings import AttendanceForm, ChairForm, WardSideForm
@@ -24,8 +25,6 @@ from web.editing import ActionView
 
 SECTION = "meeting_attendance"
 _ACTIONS = ["call_members", "record_presence", "take_chair", "name_ward_side"]
-# Who is there at every meeting (domain §1.12); the presenting departments follow.
-_ALWAYS = ["総務部長", "情報公開課長", "情報政策課長"]
 
 
 def meeting_attendance(request: HttpRequest, pk: int) -> HttpResponse:
@@ -45,9 +44,7 @@ class CallMembersView(MeetingActionView):
         elif self.object.attendances.exists():
             messages.success(self.request, "この日の名簿の委員は、すべて入っています。")
         else:
-            messages.warning(
-                self.request, "この日に委嘱されている委員がいません。「委員」で、期と委嘱を登録してください。"
-            )
+            messages.warning(self.request, "この日に委嘱されている委員がいません。「委員」で、委嘱を登録してください。")
         return super().succeed(result)
 
 
@@ -93,7 +90,7 @@ class RemoveChairingView(MeetingPartMixin, ActionView):
 class NameWardSideView(MeetingFormView):
     form_class = WardSideForm
     service = services.name_ward_side
-    heading = "区側の出席者"
+    heading = localize_lazy("区側の出席者")
     section = SECTION
 
     def get_initial(self) -> dict[str, Any]:
@@ -103,9 +100,23 @@ class NameWardSideView(MeetingFormView):
 
 
 def _offered(meeting: Meeting) -> list[str]:
-    lines = [line for part in agenda.read(meeting) for line in part.lines]
-    heads = heads_of([name for line in lines for name in line.item.presenter_names])
-    return list(dict.fromkeys([*_ALWAYS, *heads.values()]))
+    return list(dict.fromkeys([*_regulars(meeting), *_presenters(meeting).values()]))
+
+
+def _presenters(meeting: Meeting) -> dict[str, str]:
+    return heads_of(
+        [name for part in agenda.read(meeting) for line in part.lines for name in line.item.presenter_names]
+    )
+
+
+def _regulars(meeting: Meeting) -> list[str]:
+    """Who came to the body's last meeting other than to present an item; the secretariat's head comes for both."""
+    earlier = Meeting.objects.filter(body=meeting.body, held_on__lte=meeting.held_on, ward_attendees__is_removed=False)
+    last = earlier.exclude(pk=meeting.pk).first()
+    if last is None:
+        return []
+    guests = {head for name, head in _presenters(last).items() if name not in meeting.body.office}
+    return [row.title for row in last.ward_attendees.filter(is_removed=False) if row.title not in guests]
 
 
 def _attendances(meeting: Meeting) -> list[Attendance]:

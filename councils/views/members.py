@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any
 
-from django.db.models import Prefetch
+from django.db.models import F, Prefetch
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -20,6 +20,7 @@ from councils.forms.members import (
     TermForm,
 )
 from councils.models import Appointment, Attendance, Body, Member, OfficeHolding
+from councils.models.categories import category_name
 from councils.services import members as services
 from councils.views.steps import (
     StepView,
@@ -52,26 +53,27 @@ class MemberListView(ListView):
     title = "委員"
     caption = "{day}の委員の名簿。審議体、期、名簿の順。"
     unit = "人"
-    ordering = ["term__body", "term__number", "position", "pk"]
+    ordering = ["member__body", F("term__number").asc(nulls_last=True), "position", "pk"]
     columns = [
         Column(
             "委員", lambda row: row.member.surname + row.member.bracketed, "nowrap", link=link_to(SECTION, "member_id")
         ),
         Column("名", lambda row: row.member.given_name or UNKNOWN),
-        Column("審議体", "term.body.short_name"),
-        Column("期", "term"),
-        Column("区分", lambda row: row.get_category_display() or UNKNOWN),
+        Column("審議体", "member.body.short_name"),
+        Column("期", lambda row: str(row.term or "")),
+        Column("区分", lambda row: row.category_name or UNKNOWN),
         Column("役職", offices),
         Column("委嘱の期間", lambda row: period(row.first_day, row.last_day)),
     ]
-    filters = [SelectFilter("body", "審議体", field="term__body__key")]
+    filters = [SelectFilter("body", "審議体", field="member__body__key")]
     has_as_of = True
     clearable = False
     create = ("appoint_member", "委員を加える")
 
     def get_queryset(self) -> Any:
         held = Prefetch("offices", OfficeHolding.objects.as_of(self.day), to_attr="held")
-        return Appointment.objects.as_of(self.day).select_related("member", "term__body").prefetch_related(held)
+        seats = Appointment.objects.as_of(self.day).annotate(category_name=category_name("category"))
+        return seats.select_related("member__body", "term").prefetch_related(held)
 
     def body_choices(self) -> Any:
         return Body.objects.values_list("key", "short_name")

@@ -34,6 +34,8 @@ MEETINGS = {
 
 MEMBERS = {
     "member_list": Rule("委員の名簿", _READ),
+    "create_body": Rule("審議体の登録", {**keepers(), Role.ADMIN: ward()}),
+    "edit_member_categories": Rule("委員の区分の編集", {**keepers(), Role.ADMIN: ward()}),
     "begin_term": Rule("期の登録", keepers()),
     "appoint_member": Rule("委員の委嘱", keepers()),
     "appoint_members": Rule("名簿による委嘱", keepers()),

@@ -7,6 +7,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.models import Convocation, Meeting, MeetingStatus, Restart
+from councils.services.agenda import add_block, add_item
+from councils.services.attendance import name_ward_side
 from councils.services.members import hold_office
 from councils.services.outcomes import settle_items
 from files.services import content_of
@@ -198,10 +200,16 @@ def test_chair_and_presence_are_two_things(secretary):
 
 
 def test_the_ward_side_is_offered_from_the_agenda(secretary):
-    meeting = sitting()
-    consulted(meeting, accepted())
+    earlier = sitting(members=0)
+    add_item(
+        add_block(earlier, kind="report", actor=SYSTEM), title="監査", presenter="情報公開課・保育課", actor=SYSTEM
+    )
+    name_ward_side(earlier, ["総務部長", "情報公開課長", "情報政策課長", "保育課長"], actor=SYSTEM)
+    meeting = sitting(term=earlier.term)
+    item = consulted(meeting, accepted())
+    add_item(item.block, title="制度の在り方", presenter="税務課", actor=SYSTEM)
     offered = secretary.get(page("name_ward_side", meeting)).context["form"]["titles"].value().splitlines()
-    assert offered[:3] == ["総務部長", "情報公開課長", "情報政策課長"]
+    assert offered == ["総務部長", "情報公開課長", "情報政策課長", "税務課長"]
     secretary.post(page("name_ward_side", meeting), {"titles": "税務課長\n総務部長\n税務課長\n"})
     assert list(meeting.ward_attendees.values_list("title", flat=True)) == ["税務課長", "総務部長"]
 

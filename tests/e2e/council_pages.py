@@ -66,6 +66,8 @@ def council():
         Page("member_list", "shingikai"),
         Page("appoint_member", "shingikai"),
         Page("appoint_members", "shingikai"),
+        Page("create_body", "shingikai"),
+        Page("edit_member_categories", "shingikai"),
         Page("begin_term", "shingikai"),
         *[Page(name, "shingikai", [seat.pk]) for name in ("edit_appointment", "hold_office")],
         Page("view_member", "shingikai", [seat.member_id]),

@@ -1,0 +1,44 @@
+"""The roster of a meeting: who is appointed on its day, whether or not the meeting names a term (期)."""
+
+from datetime import date
+
+from django.db.models import Q
+
+from common.wareki import format_date
+from councils.models import Appointment, Body, Term
+from history.errors import DomainError
+
+
+class AmbiguousTermError(DomainError):
+    """Several terms may include the day, since their dates are not known."""
+
+    def __init__(self, day: date, terms: list[Term]) -> None:
+        names = "、".join(map(str, terms))
+        super().__init__(
+            f"{format_date(day)}の委員がどの期の委員か決められません（{names}）。"
+            "期の期間、または各委員の委嘱の日と解嘱の日を登録してください。"
+        )
+
+
+def roster_of(body: Body, day: date, term: Term | None = None) -> list[Appointment]:
+    """One appointment for each member on `day`: those of the term, and those without one. Raises AmbiguousTermError."""
+    rows = Appointment.objects.as_of(day).filter(member__body=body).select_related("member", "term")
+    if term is not None:
+        rows = rows.filter(Q(term=term) | Q(term=None))
+    seats = list(rows.order_by("position", "pk"))
+    if term is None:
+        seats = _of_current_term(seats, day)
+    return list({seat.member_id: seat for seat in seats}.values())
+
+
+def _of_current_term(seats: list[Appointment], day: date) -> list[Appointment]:
+    """An unknown date does not limit an appointment, so terms that followed each other can all seem to be current."""
+    terms = sorted({seat.term for seat in seats if seat.term}, key=lambda term: term.number)
+    if len(terms) <= 1:
+        return seats
+    dated = [seat for seat in seats if seat.first_day and seat.last_day]
+    if any(seat.term == terms[-1] and seat.first_day for seat in seats):
+        current = {terms[-1]}
+    elif not (current := {seat.term for seat in dated if seat.term}):
+        raise AmbiguousTermError(day, terms)
+    return [seat for seat in seats if seat.term is None or seat.term in current or seat in dated]

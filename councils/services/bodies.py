@@ -1,0 +1,79 @@
+"""Setting up a body (審議体), and the categories of its members."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from itertools import count
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.text import name_key
+from councils.models import Body, BodyRule, MemberCategory, OutcomePhrase, Result, Term
+from councils.models.categories import categories
+from history.writing import Actor
+from organization import rules
+
+
+@transaction.atomic
+def create_body(
+    *,
+    name: str,
+    short_name: str,
+    kind: str,
+    rule: Mapping[str, Any],
+    actor: Actor,
+    office: str = "",
+    parent: Body | None = None,
+    term_number: int | None = None,
+    starts_on: date | None = None,
+    ends_on: date | None = None,
+) -> Body:
+    """A body with all that its first meeting needs: its rule, the phrases of results and, if given, the current term.
+
+    Raises ValidationError.
+    """
+    rules.require_action(actor, "create_body")
+    others = list(Body.objects.all())
+    if any(name_key(other.name) == name_key(name) for other in others):
+        raise ValidationError({"name": "この名称の審議体は、すでに登録されています。"})
+    keys = {other.key for other in others}
+    key = next(key for number in count(1) if (key := f"{kind}-{number}") not in keys)
+    body = Body(key=key, name=name, short_name=short_name, kind=kind, office=office, parent=parent)
+    body.full_clean()
+    body.save_as(actor, action="create_body")
+    rows: list[BodyRule | OutcomePhrase | Term] = [BodyRule(body=body, **rule)]
+    rows += [
+        OutcomePhrase(body=body, result=result, words=result.label, position=position)
+        for position, result in enumerate(Result)
+    ]
+    if term_number is not None:
+        rows.append(Term(body=body, number=term_number, starts_on=starts_on, ends_on=ends_on))
+    for row in rows:
+        row.full_clean()
+        row.save_as(actor, action="create_body")
+    return body
+
+
+@transaction.atomic
+def edit_member_categories(*, edits: Mapping[str, tuple[str, bool]], added: Sequence[str], actor: Actor) -> None:
+    """Rename or retire categories (`edits`: code → name, is_offered), and add others. Raises ValidationError."""
+    rules.require_action(actor, "edit_member_categories")
+    known = categories()
+    changed = [known[code] for code, edit in edits.items() if edit != (known[code].name, known[code].is_offered)]
+    for row in changed:
+        row.name, row.is_offered = edits[row.code]
+    changed += [new_category(name, known) for name in added]
+    keys = [name_key(row.name) for row in known.values()]
+    for row in changed:
+        if keys.count(name_key(row.name)) > 1:
+            raise ValidationError(f"「{row.name}」という区分が二つあります。別の名称にしてください。")
+        row.full_clean()
+        row.save_as(actor, action="edit_member_categories")
+
+
+def new_category(name: str, known: dict[str, MemberCategory]) -> MemberCategory:
+    """An unsaved category under a free code, which is added to `known`."""
+    code = next(code for number in count(1) if (code := f"own-{number}") not in known)
+    known[code] = MemberCategory(code=code, name=name)
+    return known[code]

@@ -13,6 +13,7 @@ class CouncilsConfig(AppConfig):
         from councils.distributing import register_work
         from councils.keeping import register_purposes
         from councils.lawful import is_asked_under_the_act
+        from councils.member_table import register_members
         from councils.mentions import register_mentions
         from councils.packet import register_packet
         from councils.shares import register_shares
@@ -34,6 +35,7 @@ class CouncilsConfig(AppConfig):
         search.register_documents()
         search_meetings.register_documents()
         search_minutes.register_documents()
+        register_members()
         register_mentions()
         register_part(load_council)
         register_meetings(is_asked_under_the_act)

@@ -8,6 +8,7 @@ from exchange import registers
 from exchange.drafts import Outcome
 from file_register.kinds import EXCLUSION_CHOICES
 from organization.models import Role
+from tests.councils.factories import AppointmentFactory
 from tests.file_register.factories import changed_file, counted, file_draft, registered_file
 from tests.incidents.factories import reported
 from tests.organization.factories import UserFactory, person
@@ -24,7 +25,7 @@ pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
 CODES = ["departments", "files", "incidents", "registry", "users", "yearly_figures"]
 # Their round trip is in tests/records/test_import_records.py.
-OF_RECORDS = ["linkages", "out_of_purpose_uses", "outsourcings", "partners", "provisions"]
+OF_RECORDS = ["linkages", "members", "out_of_purpose_uses", "outsourcings", "partners", "provisions"]
 
 
 @pytest.fixture
@@ -50,6 +51,7 @@ def ward():
     person(Role.ADMIN, first.department)
     UserFactory()
     carried(2020, requests=335, source="見本")
+    AppointmentFactory(category="expert")
 
 
 def exported(code):

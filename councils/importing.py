@@ -3,11 +3,17 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from common.tables.decoding import decode
-from councils.models import Appointment, Body, Consultation, Meeting, MeetingStatus, Term
+from common.wareki import format_date
+from councils.keeping import LIMIT
+from councils.models import Appointment, Body, Consultation, Meeting, MeetingStatus, Restart, Term
+from councils.naming import body_named, seats_named
 from councils.numbering import rule_of, series_of
 from councils.reading.findings import Findings, findings_of
-from councils.reading.minutes import Doubt, Item, MinutesText, Name, NotMinutes, fold, parse
+from councils.reading.minutes import Doubt, Item, MinutesText, Name, NotMinutes, fold, read_minutes
+from councils.reading.shapes import UnreadableFileError
+from councils.reading.source import read_source
+from councils.roster import roster_of
+from files.kinds import MEGABYTE
 from history.errors import DomainError
 from records.kinds import KINDS
 from records.models import Paper, Proposal
@@ -17,7 +23,9 @@ class UnknownBody(DomainError):
     """登録のない審議体."""
 
     def __init__(self, name: str) -> None:
-        super().__init__(f"「{name}」は審議体として登録されていません。基礎データで登録してください。")
+        super().__init__(
+            f"「{name}」は審議体として登録されていません。会議の一覧の「審議体を登録」で登録してください。"
+        )
 
 
 class UnreadableDay(DomainError):
@@ -34,7 +42,8 @@ class Plan:
     members    (name as printed, the seat in the roster or None) of those present, then of those absent
     proposals  by 諮問番号: the file here that the council decided on that day under that number
     papers     by 資料番号: the paper of that file
-    refusals   why it cannot be taken over; empty when it can
+    refusals   what is seen to stand against it without trying; `services.importing.refusals_of` has everything
+    matched    doubts about how the file was matched with what is registered
     """
 
     text: MinutesText
@@ -48,6 +57,7 @@ class Plan:
     proposals: dict[int, Proposal]
     papers: dict[int, Paper]
     refusals: list[str] = field(default_factory=list)
+    matched: list[Doubt] = field(default_factory=list)
 
     @property
     def unknown(self) -> list[Name]:
@@ -57,59 +67,120 @@ class Plan:
     @property
     def doubts(self) -> list[Doubt]:
         """Everything to look at, in the order of the file."""
-        return sorted([*self.text.doubts, *self.findings.doubts], key=lambda doubt: doubt.line)
+        return sorted([*self.text.doubts, *self.findings.doubts, *self.matched], key=lambda doubt: doubt.line)
 
 
 def plan_of(content: bytes) -> Plan:
     """Read the file and lay it beside what is here.
 
-    Raises NotMinutes, UnreadableDay, UnknownBody, TableError (another encoding), NoBodyRule.
+    Raises UnreadableFileError, NotMinutes, UnreadableDay, UnknownBody, NoBodyRule, AmbiguousTermError.
     """
-    decoded = decode(content)
+    if len(content) > LIMIT:
+        raise UnreadableFileError(f"ファイルが{LIMIT // MEGABYTE}MBを超えています。画像などを除いてください。")
+    source = read_source(content)
     try:
-        text = parse(decoded.text)
+        text = read_minutes(source)
     except ValueError as refusal:
         raise UnreadableDay(str(refusal)) from refusal
-    body = next((body for body in Body.objects.all() if fold(body.name) == fold(text.body)), None)
-    if body is None:
-        raise UnknownBody(text.body)
-    term = body.terms.filter(number=text.term).first() if text.term else None
-    refusals = []
-    if text.term and term is None:
-        refusals.append(f"第{text.term}期が登録されていません。基礎データで登録してください。")
-        series = ""
-    else:
-        series = series_of(rule_of(body, text.held_on).session_restart, text.held_on, term)
-    findings = findings_of(text)
-    seats = _seats(term)
-    proposals = _proposals(text, findings)
+    body = _body(text.body)
+    proposals = _proposals(text)
     plan = Plan(
         text=text,
-        findings=findings,
-        encoding=decoded.encoding,
+        findings=findings_of(text),
+        encoding=source.encoding,
         body=body,
-        term=term,
-        series=series,
-        present=[(name, seats.get(str(name))) for name in text.members],
-        absent=[(name, seats.get(str(name))) for name in findings.absent],
+        term=None,
+        series="",
+        present=[],
+        absent=[],
         proposals=proposals,
         papers=_papers(text.items, proposals),
-        refusals=refusals,
     )
+    _find_term(plan)
+    _find_members(plan)
+    plan.matched += [
+        Doubt(
+            paper.line,
+            paper.title,
+            f"資料{paper.item.paper}は登録済みの案件の資料を使います。この本文は取り込みません。",
+        )
+        for paper in text.papers
+        if paper.item.paper in plan.papers
+    ]
     plan.refusals += _standing_against(plan)
     return plan
 
 
-def _seats(term: Term | None) -> dict[str, Appointment]:
-    """The roster by the names that lists print; a surname alone where nobody shares it."""
-    if term is None:
-        return {}
-    rows = list(term.appointments.select_related("member"))
-    alone = {row.member.surname: row for row in rows}
-    return alone | {row.member.surname + row.member.bracketed: row for row in rows}
+def _body(name: str) -> Body:
+    """In 「…会議録」, 会議 may or may not be the end of the body's name."""
+    bodies = list(Body.objects.all())
+    for spelling in (name, f"{name}会議", name.removesuffix("会議")):
+        if body := body_named(spelling, bodies):
+            return body
+    raise UnknownBody(name)
 
 
-def _proposals(text: MinutesText, findings: Findings) -> dict[int, Proposal]:
+def _find_term(plan: Plan) -> None:
+    """The term of the title; without one, that of the day where the body counts by terms."""
+    text, rule = plan.text, rule_of(plan.body, plan.text.held_on)
+    terms = list(plan.body.terms.all())
+    if text.term:
+        plan.term = next((term for term in terms if term.number == text.term), None)
+        if plan.term is None:
+            plan.refusals.append(f"第{text.term}期が登録されていません。基礎データで登録してください。")
+            return
+    elif Restart.TERM in (rule.session_restart, rule.consultation_restart):
+        current = [term for term in terms if term.holds(text.held_on)]
+        if len(current) != 1:
+            plan.refusals.append(
+                "標題に期がなく、開催日からも決められません。開催日を含む期とその期間を登録してください。"
+            )
+            return
+        plan.term = current[0]
+        plan.matched.append(Doubt(1, text.title, f"標題に期がないため、開催日から{plan.term}としました。"))
+    plan.series = series_of(rule.session_restart, text.held_on, plan.term)
+
+
+def _find_members(plan: Plan) -> None:
+    """Each name's seat on the day of the meeting."""
+    day = plan.text.held_on
+    roster = roster_of(plan.body, day, plan.term) if plan.series else []
+    others = list(plan.term.appointments.select_related("member")) if plan.term else []
+    taken: dict[int, Name] = {}
+    for names, found in ((plan.text.members, plan.present), (plan.findings.absent, plan.absent)):
+        for name in names:
+            seats = _seats_of(name, roster, plan)
+            if len(seats) > 1:
+                choices = "、".join(str(seat.member) for seat in seats)
+                plan.refusals.append(
+                    f"「{name}」がどの委員か分かりません（{choices}）。名か同姓の区別を書き加えてください。"
+                )
+            elif seats and taken.setdefault(seats[0].pk, name) != name:
+                plan.refusals.append(
+                    f"「{taken[seats[0].pk]}」と「{name}」が、名簿の同じ委員に当たります。名簿に名か同姓の区別を入力してください。"
+                )
+            elif not seats and (seats := seats_named(others, name.surname, name.given_name, name.distinction)):
+                plan.refusals.append(
+                    f"{seats[0]}は、{format_date(day)}には委嘱されていません。委嘱の期間を確認してください。"
+                )
+            found.append((name, seats[0] if seats else None))
+
+
+def _seats_of(name: Name, roster: list[Appointment], plan: Plan) -> list[Appointment]:
+    """Either side may have surname and given name in one word, and the other the surname alone."""
+    if seats := seats_named(roster, name.surname, name.given_name, name.distinction):
+        return seats
+    for seat in roster:
+        short, long = sorted((name.surname, seat.member.surname), key=len)
+        has_more = name.given_name or name.distinction or seat.member.given_name
+        if not has_more and 2 <= len(short) <= len(long) - 2 and long.startswith(short):
+            seats.append(seat)
+    if len(seats) == 1:
+        plan.matched.append(Doubt(1, str(name), f"名簿の{seats[0]}として読みました。"))
+    return seats
+
+
+def _proposals(text: MinutesText) -> dict[int, Proposal]:
     """The files that carry this day and number already, else those with the item's very title."""
     carrying: dict[int, int] = {}
     for kind in KINDS.values():
@@ -148,6 +219,9 @@ def _papers(items: Iterable[Item], proposals: dict[int, Proposal]) -> dict[int, 
 def _standing_against(plan: Plan) -> list[str]:
     text = plan.text
     found = []
+    if other := text.other_meeting:
+        title = other.words.partition("\n")[0]
+        found.append(f"{other.line}行目から別の会議（{title}）があります。1回の会議ごとにファイルを分けてください。")
     meetings = Meeting.objects.filter(body=plan.body, series=plan.series, number=text.session)
     if (meeting := meetings.exclude(status=MeetingStatus.CANCELLED).first()) is not None:
         found.append(f"{meeting}は、すでに登録されています。")
@@ -160,7 +234,7 @@ def _standing_against(plan: Plan) -> list[str]:
                 found.append(f"諮問第{used.number}号は、すでに「{used.title}」に使われています。")
     for number in {number for number in numbers if numbers.count(number) > 1}:
         found.append(f"諮問第{number}号が、二つの議題にあります。")
-    papers = [(item.paper, item.branch) for item in text.items if item.paper]
+    papers = [paper for item in text.items for paper in item.papers]
     for paper in {paper for paper in papers if papers.count(paper) > 1}:
         found.append(f"資料{paper[0]}が、二つの議題にあります。")
     return found

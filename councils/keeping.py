@@ -15,7 +15,7 @@ MOST = 200 * MEGABYTE
 
 def register_purposes() -> None:
     """Called once, while the application starts."""
-    purposes.register(purposes.Purpose(MINUTES, "会議要録", TEXTS, LIMIT, _may_import, shown=False))
+    purposes.register(purposes.Purpose(MINUTES, "会議要録", TEXTS | {FileType.DOCX}, LIMIT, _may_import, shown=False))
     pdfs = frozenset({FileType.PDF})
     purposes.register(purposes.Purpose(CONVOCATION, "開催通知", pdfs, LIMIT, _may_read_meetings))
     purposes.register(purposes.Purpose(PAPERS, "会議資料", pdfs, MOST, _may_read_meetings))

@@ -47,9 +47,7 @@ class MemberResource(RegisterResource):
     """委員名簿. A term or a category that is not registered yet is created, with a note."""
 
     id = Column("id", ID, note="委嘱の、このシステムの番号。新しい委嘱は空欄")
-    body = Column(
-        "body", "審議体", BodyName(), also=("審議会", "審議会名", "会議名", "附属機関名"), note="一つだけなら空欄"
-    )
+    body = Column("body", "審議体", BodyName(), also=("審議会", "審議会名", "会議名"), note="一つだけなら空欄")
     term = Column("term", "期", TermNumber(), also=("期数", "期別"), note="例：第7期。期のない審議体は空欄")
     term_starts_on = Column("term_starts_on", "期の開始日", Day(), note="新しい期を登録するとき")
     term_ends_on = Column("term_ends_on", "期の終了日", Day(), note="新しい期を登録するとき")

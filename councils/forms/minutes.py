@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm, WardModelForm
+from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.keeping import LIMIT
 from councils.models import AgendaItem, Minutes, Utterance
@@ -48,7 +49,7 @@ class UtteranceForm(WardForm):
         label="発言者",
         max_length=60,
         widget=forms.TextInput(attrs={"list": "speakers", "autocomplete": "off"}),
-        help_text="委員は「委員」とだけ書きます。区側は職名です。",
+        help_text=localize_lazy("委員は「委員」とだけ書きます。区側は職名です。"),
     )
     text = forms.CharField(label="発言", widget=area(12), validators=[long_text])
     item = forms.ModelChoiceField(
@@ -106,8 +107,8 @@ class MinutesFileForm(WardForm):
 
     file = forms.FileField(
         label="会議要録のファイル",
-        widget=forms.FileInput(attrs={"accept": ".txt"}),
-        help_text=f"テキスト（.txt、UTF-8またはCP932）。{LIMIT // MEGABYTE}MBまで。",
+        widget=forms.FileInput(attrs={"accept": ".docx,.txt"}),
+        help_text=f"Word文書（.docx）またはテキスト（.txt）。1回の会議ごとに、{LIMIT // MEGABYTE}MBまで。",
         error_messages={"empty": "ファイルが空です。"},
     )
 
@@ -115,4 +116,4 @@ class MinutesFileForm(WardForm):
 class ConfirmImportForm(WardForm):
     """取込みの確定."""
 
-    add_members = forms.BooleanField(label="名簿にない委員を、この期の名簿に加える", required=False)
+    add_members = forms.BooleanField(label="名簿にない委員を、名簿に加える", required=False)

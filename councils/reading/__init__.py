@@ -1,1 +1,1 @@
-"""会議要録を読む: an existing 要録 as plain text, understood as far as it says so itself."""
+"""Reads existing minutes (会議要録), from text or Word, as far as they explain themselves."""

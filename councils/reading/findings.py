@@ -10,9 +10,9 @@ from common import wareki
 from common.wareki import format_date
 from councils.marks import unresolved
 from councils.models import BlockKind, Extent, Method, Office, Result
-from councils.reading.minutes import DIGITS, Doubt, Item, MinutesText, Name, Said, fold
+from councils.reading.shapes import DIGITS, Doubt, Item, MinutesText, Name, Said, fold
 
-_ABSENT = re.compile(r"((?:[^、。]+委員、)*[^、。]+委員)からお休みの連絡")
+_ABSENT = re.compile(r"((?:[^、。]{1,20}委員、){0,50}[^、。]{1,20}委員)からお休みの連絡")
 _SUM = re.compile(r"(\d+)人中(\d+)名が欠席")
 _MEMBER = re.compile(r"([^（）]+?)(?:（([^（）]+)）)?委員")
 _LATE = re.compile(r"(会長|副会長)は[^。]*遅れ")
@@ -22,7 +22,9 @@ _CONSULTATION = re.compile(r"第([0-9]+)号")
 _MARK = re.compile(r"([^＜＞]*)＜([^＜＞]+)＞")
 _PHRASE = re.compile(r"(原案(?:通り|どおり)(?:承認|可決|了承))")
 _DATE = re.compile(r"(?:平成|令和)\s*(?:\d+|元)\s*年\s*\d+\s*月\s*\d+\s*日")
-_CHAIRS = {"会長": Office.CHAIR, "副会長": Office.VICE_CHAIR}
+_CHAIR = re.compile(r"(?:(?<!部)会長|委員長)$")
+_MARKED = {"不承認": Result.REJECTED, "継続審議": Result.CONTINUED}
+_AGREED = ("承認", "了承", "可決", "異議なし")
 _EXTENTS = {"全員": Extent.UNANIMOUS, "全員一致": Extent.UNANIMOUS, "多数": Extent.MAJORITY, "少数": Extent.MINORITY}
 
 
@@ -64,11 +66,11 @@ def findings_of(minutes: MinutesText) -> Findings:
 
 
 def _who_was_there(minutes: MinutesText, found: Findings) -> None:
+    found.absent = list(minutes.absent)
     for said in minutes.said:
-        if names := _ABSENT.search(said.text):
-            found.absent = [
-                Name(name[1], name[2] or "") for name in map(_MEMBER.fullmatch, names[1].split("、")) if name
-            ]
+        if not minutes.absent and "からお休みの連絡" in said.text and (names := _ABSENT.search(said.text)):
+            told = [Name(name[1], name[2] or "") for name in map(_MEMBER.fullmatch, names[1].split("、")) if name]
+            found.absent = [name for name in dict.fromkeys(told) if name not in minutes.members]
         if counts := _SUM.search(said.text.translate(DIGITS)):
             found.total, absent = int(counts[1]), int(counts[2])
             if absent != len(found.absent):
@@ -81,13 +83,16 @@ def _who_was_there(minutes: MinutesText, found: Findings) -> None:
 
 def _what_was_dealt_with(minutes: MinutesText, found: Findings) -> None:
     """An explanation line names its paper; what follows is about its item, and who spoke before it led the meeting."""
-    by_paper = {item.paper: item for item in minutes.items if item.paper}
+    by_paper = {number: item for item in minutes.items for number, _ in item.papers}
     item: Item | None = None
-    leader = next((said.speaker for said in minutes.said if said.speaker in _CHAIRS), "")
+    heading: Item | None = None
+    leader = next(filter(None, map(_office_of, minutes.said)), "")
     if leader:
-        found.chairs.append((_CHAIRS[leader], None))
+        found.chairs.append((leader, None))
     last = leader
     for said in minutes.said:
+        if said.under is not heading:
+            item = heading = said.under
         explained = [
             by_paper[int(number)]
             for words in _EXPLAINED.findall(said.text)
@@ -100,22 +105,29 @@ def _what_was_dealt_with(minutes: MinutesText, found: Findings) -> None:
             item = explained[0]
             if last and last != leader:
                 leader = last
-                found.chairs.append((_CHAIRS[leader], item))
+                found.chairs.append((leader, item))
         if item is not None:
             found.subjects[said.line] = item
-        if said.speaker in _CHAIRS:
-            last = said.speaker
+        last = _office_of(said) or last
+
+
+def _office_of(said: Said) -> str:
+    """会長 or 副会長, also behind a name."""
+    found = _CHAIR.search(said.speaker)
+    if found is None:
+        return ""
+    return Office.VICE_CHAIR if said.speaker[: found.start()].endswith("副") else Office.CHAIR
 
 
 def _how_it_was_settled(minutes: MinutesText, found: Findings) -> None:
     by_number = {item.consultation: item for item in minutes.items if item.consultation}
     for said in minutes.said:
         for paragraph in said.paragraphs:
-            marks = _MARK.findall(paragraph)
+            marks = _MARK.findall(paragraph) if "＞" in paragraph else []
             if not marks:
                 continue
             numbers = [int(number) for number in _CONSULTATION.findall(paragraph.translate(DIGITS))]
-            items = [by_number[number] for number in numbers if number in by_number]
+            items = [by_number[number] for number in dict.fromkeys(numbers) if number in by_number]
             settled = _settled(said, items, paragraph, marks, found)
             if settled is not None:
                 found.settled.append(settled)
@@ -130,8 +142,9 @@ def _how_it_was_settled(minutes: MinutesText, found: Findings) -> None:
 def _settled(
     said: Said, items: list[Item], paragraph: str, marks: list[tuple[str, str]], found: Findings
 ) -> Settled | None:
-    if not items:
-        found.doubts.append(Doubt(said.line, paragraph, "どの諮問の採決か分かりません。"))
+    if not items or any(item in earlier.items for earlier in found.settled for item in items):
+        question = "採決が二度あります。最初の結果を取り込みます。" if items else "どの諮問の採決か分かりません。"
+        found.doubts.append(Doubt(said.line, paragraph, question))
         return None
     phrase = _PHRASE.search(paragraph)
     settled = Settled(items, Result.APPROVED, phrase[1] if phrase else "承認")
@@ -143,8 +156,13 @@ def _settled(
             settled.method, settled.against = Method.HANDS, int(count[1])
         elif count:
             settled.method, settled.in_favour = Method.HANDS, int(count[1])
-        elif mark != "承認":
+        elif mark in _MARKED:
+            return Settled(items, _MARKED[mark], mark)
+        elif mark not in _AGREED:
             found.doubts.append(Doubt(said.line, f"＜{mark}＞", "結果の印として読めません。"))
+            return None
+    if settled.extent == Extent.MINORITY:
+        return None  # not approved; whether it was refused or put off, the mark does not say
     if settled.extent == Extent.MAJORITY or settled.against:
         settled.result = Result.BY_MAJORITY
     return settled

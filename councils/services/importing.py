@@ -1,7 +1,9 @@
 """会議要録の取込み: an existing 要録 becomes a meeting with its roster, agenda, papers, outcomes and utterances."""
 
+import re
 import uuid
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from councils.importing import Plan, plan_of
@@ -11,11 +13,12 @@ from councils.models import (
     Answer,
     Appointment,
     Meeting,
+    MeetingPaper,
     MeetingStatus,
+    Member,
     Minutes,
     Result,
     Subject,
-    Term,
     Utterance,
 )
 from councils.reading.minutes import Item, Name, fold
@@ -32,6 +35,7 @@ from history.writing import Actor
 from organization import rules
 
 _TOKENS = uuid.UUID("0a6f3a34-5f0b-4f5a-8f8e-3f5a6e5d2c11")
+_LABELS = {"title": "標題・議題・職名", "text": "発言・資料の本文", "number": "番号"}  # fields of several models
 _ON_DESK = "机上配布された資料"
 
 
@@ -68,12 +72,54 @@ def import_minutes(stored: StoredFile, *, actor: Actor, add_members: bool = Fals
     content = files.content_of(stored)
     if (there := Minutes.objects.filter(imported_from__digest=stored.digest).first()) is not None:
         return there
-    plan = plan_of(content)
+    return _write(plan_of(content), stored, actor=actor, add_members=add_members, source_note=source_note)
+
+
+def refusals_of(plan: Plan, *, actor: Actor, add_members: bool = False) -> list[str]:
+    """Why the import would be refused; empty if it would not. Nothing stays written.
+
+    The import itself is run and rolled back, so that no rule of a meeting has to be repeated here.
+    """
+    rules.require_action(actor, "import_minutes")
+    if plan.refusals:
+        return plan.refusals
+    found = [str(UnknownMembers(plan.unknown))] if plan.unknown and not add_members else []
+    try:
+        with transaction.atomic():
+            _write(plan, None, actor=actor, add_members=True, source_note="")
+            transaction.set_rollback(True)
+    except DomainError as refusal:
+        found.append(str(refusal))
+    return found
+
+
+def _write(plan: Plan, stored: StoredFile | None, *, actor: Actor, add_members: bool, source_note: str) -> Minutes:
+    """`stored`: None in a dry run."""
     if plan.refusals:
         raise CannotImport(plan.refusals)
     if plan.unknown and not add_members:
         raise UnknownMembers(plan.unknown)
-    note = source_note or f"会議要録の取込み：{stored.name}"
+    note = source_note or f"会議要録の取込み：{stored.name if stored else ''}"
+    try:
+        return _write_meeting(plan, stored, note, actor)
+    except ValidationError as error:
+        raise CannotImport(_in_words(error)) from error
+
+
+def _in_words(error: ValidationError) -> list[str]:
+    """There is no form whose fields would say what a message is about."""
+    if not hasattr(error, "error_dict"):
+        return error.messages
+    models = (Member, MeetingPaper, AgendaItem, Utterance, Minutes, Meeting)
+    labels = {field.name: field.verbose_name for model in models for field in model._meta.fields} | _LABELS
+    return [
+        f"{labels[name]}：{message}" if name in labels else message
+        for name, messages in error.message_dict.items()
+        for message in messages
+    ]
+
+
+def _write_meeting(plan: Plan, stored: StoredFile | None, note: str, actor: Actor) -> Minutes:
     text = plan.text
     meeting = create_meeting(
         body=plan.body,
@@ -82,7 +128,9 @@ def import_minutes(stored: StoredFile, *, actor: Actor, add_members: bool = Fals
         number=text.session,
         starts_at=text.starts_at,
         place=text.place,
-        token=uuid.uuid5(_TOKENS, stored.digest),
+        is_public=not text.closed_ground,
+        closed_ground=text.closed_ground,
+        token=uuid.uuid5(_TOKENS, stored.digest) if stored else uuid.uuid4(),
         actor=actor,
         source_note=note,
     )
@@ -91,7 +139,7 @@ def import_minutes(stored: StoredFile, *, actor: Actor, add_members: bool = Fals
     meeting.status, meeting.ends_at = MeetingStatus.CLOSED, text.ends_at
     meeting.observers = _count(text.observers)
     meeting.full_clean()
-    meeting.save_as(actor, action="import_minutes", reason=stored.name)
+    meeting.save_as(actor, action="import_minutes", reason=stored.name if stored else "")
     _write_outcomes(plan, meeting, items, actor)
     return _write_minutes(plan, meeting, items, stored, note, actor)
 
@@ -116,20 +164,20 @@ def _write_agenda(plan: Plan, meeting: Meeting, actor: Actor) -> dict[int, Agend
             if item.consultation:
                 agenda.give_number(entry, number=item.consultation, actor=actor)
             items[item.line] = entry
-    for item in sorted(plan.text.items, key=lambda item: (item.paper or 0, item.branch)):
-        if item.paper is None:
-            continue
-        paper, printed = plan.papers.get(item.paper), texts.get(item.line)
+    numbered = [(one, item) for item in plan.text.items for one in item.papers]
+    for (number, branch), item in sorted(numbered, key=lambda pair: pair[0]):
+        is_first = (number, branch) == item.papers[0]
+        paper, printed = (plan.papers.get(number), texts.get(item.line)) if is_first else (None, None)
         add_paper(
             items[item.line],
-            number=item.paper,
-            branch=item.branch,
+            number=number,
+            branch=branch,
             title=item.title,
             paper=paper,
             text="" if paper or printed is None else printed.text,
             dated="" if paper or printed is None else printed.dated,
             senders="" if paper or printed is None else "\n".join(printed.senders),
-            on_desk=f"{fold(_ON_DESK)}{item.paper}" in said,
+            on_desk=f"{fold(_ON_DESK)}{number}" in said,
             is_ready=True,
             actor=actor,
         )
@@ -144,10 +192,9 @@ def _subject_of(item: Item) -> str:
 
 
 def _write_roster(plan: Plan, meeting: Meeting, items: dict[int, AgendaItem], actor: Actor) -> None:
-    present = [seat or _seat(name, plan.term, actor) for name, seat in plan.present]
-    absent = [seat or _seat(name, plan.term, actor) for name, seat in plan.absent]
-    if plan.term is not None:
-        call_members(meeting, actor=actor)
+    present = [seat or _seat(name, plan, actor) for name, seat in plan.present]
+    absent = [seat or _seat(name, plan, actor) for name, seat in plan.absent]
+    call_members(meeting, actor=actor)
     rows = {row.appointment_id: row for row in meeting.attendances.all()}
     for place, seat in enumerate([*present, *absent]):
         row = rows[seat.pk]
@@ -157,13 +204,22 @@ def _write_roster(plan: Plan, meeting: Meeting, items: dict[int, AgendaItem], ac
         record_presence(row, came=seat not in absent, actor=actor)
     for office, item in plan.findings.chairs:
         take_chair(meeting, office=office, from_item=items[item.line] if item else None, actor=actor)
-    name_ward_side(meeting, plan.text.ward_side, actor=actor)
+    name_ward_side(meeting, list(dict.fromkeys(plan.text.ward_side)), actor=actor)
 
 
-def _seat(name: Name, term: Term | None, actor: Actor) -> Appointment:
-    if term is None:
-        raise UnknownMembers([name])
-    return appoint(term, surname=name.surname, distinction=name.distinction, actor=actor)
+def _seat(name: Name, plan: Plan, actor: Actor) -> Appointment:
+    """Without a term only the day itself is known; an open-ended seat would count in the quorum of every meeting."""
+    day = None if plan.term else plan.text.held_on
+    return appoint(
+        plan.term,
+        body=plan.body,
+        surname=name.surname,
+        given_name=name.given_name,
+        distinction=name.distinction,
+        starts_on=day,
+        ends_on=day,
+        actor=actor,
+    )
 
 
 def _write_outcomes(plan: Plan, meeting: Meeting, items: dict[int, AgendaItem], actor: Actor) -> None:
@@ -184,7 +240,7 @@ def _write_outcomes(plan: Plan, meeting: Meeting, items: dict[int, AgendaItem], 
 
 
 def _write_minutes(
-    plan: Plan, meeting: Meeting, items: dict[int, AgendaItem], stored: StoredFile, note: str, actor: Actor
+    plan: Plan, meeting: Meeting, items: dict[int, AgendaItem], stored: StoredFile | None, note: str, actor: Actor
 ) -> Minutes:
     text = plan.text
     minutes = Minutes(
@@ -192,33 +248,34 @@ def _write_minutes(
         title=text.title,
         when=text.when,
         place=text.place,
-        members="、".join(f"{name}委員" for name in text.members),
+        members=text.attendees,
         ward_side="、".join(text.ward_side),
         observers=text.observers,
         imported_from=stored,
         source_note=note,
     )
     minutes.full_clean()
-    minutes.save_as(actor, action="import_minutes", reason=stored.name)
-    remarks: dict[int, list[str]] = {}
-    for doubt in plan.findings.doubts:
-        remarks.setdefault(doubt.line, []).append(f"{doubt.words}：{doubt.question}")
+    minutes.save_as(actor, action="import_minutes", reason=stored.name if stored else "")
+    doubts = plan.doubts
     for position, said in enumerate(text.said):
         subject = plan.findings.subjects.get(said.line)
+        remarks = [f"{one.words[:80]}：{one.question}" for one in doubts if said.line <= one.line <= said.last_line]
         row = Utterance(
             minutes=minutes,
             position=position,
             speaker=said.speaker,
             text=said.text,
             item=items[subject.line] if subject else None,
-            remark="".join(remarks.get(said.line, []))[:300],
+            remark="".join(remarks)[:300],
         )
         row.full_clean()
-        row.save_as(actor, action="import_minutes", reason=stored.name)
+        row.save_as(actor, action="import_minutes", reason=stored.name if stored else "")
     return minutes
 
 
 def _count(words: str) -> int | None:
-    """「1名」 → 1; None where no number stands."""
-    digits = fold(words).removesuffix("名").removesuffix("人")
-    return int(digits) if digits.isdigit() else None
+    """「1名」 → 1, 「なし」 → 0; None where no single number stands."""
+    if fold(words) in ("なし", "無", "無し"):
+        return 0
+    found = re.fullmatch(r"([0-9]{1,4})[名人]?", fold(words))
+    return int(found[1]) if found else None

@@ -5,7 +5,6 @@ from typing import Any
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from common.tables.shapes import TableError
 from councils.forms.minutes import ConfirmImportForm, MinutesFileForm
 from councils.importing import plan_of
 from councils.keeping import MINUTES
@@ -23,7 +22,7 @@ class ImportMinutesView(ServiceFormView):
     heading = "会議要録の取込み"
     list_page = ("審議会の会議", "meeting_list")
     success_message = ""
-    error_fields = {DomainError: "file", TableError: "file"}
+    error_fields = {DomainError: "file"}
 
     def perform(self, form: Any) -> Any:
         upload = form.cleaned_data["file"]
@@ -48,4 +47,5 @@ class ConfirmMinutesImportView(ServiceFormView):
         return get_object_or_404(StoredFile.objects.filter(purpose=MINUTES), pk=self.kwargs["pk"])
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"plan": plan_of(content_of(self.object))}
+        plan = plan_of(content_of(self.object))
+        return {"plan": plan, "refusals": services.refusals_of(plan, actor=self.user, add_members=True)}

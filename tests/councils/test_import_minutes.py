@@ -3,19 +3,22 @@
 import json
 import re
 from datetime import date, time
-from io import StringIO
+from io import BytesIO, StringIO
 from pathlib import Path
 
 import pytest
 from django.conf import settings
 from django.core.management import CommandError, call_command
+from docx import Document
 
 from councils import agenda
 from councils.importing import UnknownBody, UnreadableDay, plan_of
-from councils.models import Chairing, Extent, Meeting, MeetingStatus, Method, Minutes, Result
+from councils.models import Chairing, Extent, Meeting, MeetingStatus, Member, Method, Minutes, Result
 from councils.quorum import has_quorum, members_present
 from councils.reading.minutes import NotMinutes, parse
-from councils.services.importing import CannotImport, UnknownMembers, import_minutes, keep_file
+from councils.roster import roster_of
+from councils.services.importing import CannotImport, UnknownMembers, import_minutes, keep_file, refusals_of
+from files.models import StoredFile
 from history.writing import SYSTEM
 from tests.councils.factories import AppointmentFactory, BodyFactory, BodyRuleFactory, MemberFactory, TermFactory
 from tests.records.factories import decided, draft
@@ -242,3 +245,55 @@ def test_a_file_is_found_by_its_title_unless_another_consultation_decided_it():
         proposal.title = item.title
         proposal.save_as(SYSTEM, action="edit_proposal")
     assert plan_of(SOURCE.encode()).proposals == {first.consultation: files[0]}
+
+
+SHORT = f"""第７期第９回{NAME}会議要録
+日時 平成25年7月18日 10:00～11:30
+出席者 内田会長、中村（三）委員
+議題
+報告 見本事業について
+発言内容
+（会長） 開会します。
+"""
+
+
+def roster(term, *names):
+    for surname, _, given_name in (name.partition(" ") for name in names):
+        AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname=surname, given_name=given_name))
+
+
+def test_the_dry_run_refuses_what_the_import_would(tmp_path):
+    roster(seventh_term(), "内田", "中村 三郎", "中村 弘")
+    file = tmp_path / "要録.txt"
+    for text, words in {
+        SHORT.replace("、中村（三）委員", ""): "定足数2名に足りません",
+        SHORT.replace("（三）", ""): "「中村」がどの委員か分かりません（中村三郎、中村弘）",
+        SHORT.replace("内田会長", "内田会長、小泉委員"): "名簿にない委員がいます（小泉）",
+        SHORT.replace("平成25年", "令和99年"): "より前には",
+        SHORT.replace("議題", "場所 " + "室" * 201 + "\n議題"): "場所：",
+        SHORT + SHORT.replace("９回", "１０回"): "8行目から別の会議（第７期第１０回",
+    }.items():
+        file.write_text(text)
+        out = StringIO()
+        call_command("import_minutes", str(file), "--dry-run", stdout=out)
+        with pytest.raises(CommandError, match=words) as refusal:
+            call_command("import_minutes", str(file))
+        assert json.loads(out.getvalue())["refusals"] == [str(refusal.value)]
+    assert refusals_of(plan_of(SHORT.encode()), actor=SYSTEM) == []
+    assert (Meeting.objects.count(), StoredFile.objects.count(), Member.objects.count()) == (0, 0, 3)
+
+
+def test_a_word_document_of_a_closed_meeting_of_a_body_without_terms():
+    BodyRuleFactory(body=BodyFactory(name=NAME), session_restart="fiscal_year")
+    text = (
+        SHORT.replace("第７期", "平成25年度").replace("および", "及び").replace("議題", "公開の可否 一部非公開\n議題")
+    )
+    document, out = Document(), BytesIO()
+    for line in text.splitlines():
+        document.add_paragraph(line)
+    document.save(out)
+    minutes = import_minutes(keep_file("要録.docx", out.getvalue(), actor=SYSTEM), actor=SYSTEM, add_members=True)
+    meeting = minutes.meeting
+    assert (str(meeting), meeting.is_public, members_present(meeting, None)) == ("平成25年度第9回審議会", False, 2)
+    assert minutes.members == "内田会長、中村（三）委員"
+    assert roster_of(meeting.body, date(2013, 7, 19)) == []

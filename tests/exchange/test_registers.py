@@ -23,9 +23,9 @@ from tests.reports.factories import carried
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
-CODES = ["departments", "files", "incidents", "registry", "users", "yearly_figures"]
+CODES = ["departments", "files", "incidents", "members", "registry", "users", "yearly_figures"]
 # Their round trip is in tests/records/test_import_records.py.
-OF_RECORDS = ["linkages", "members", "out_of_purpose_uses", "outsourcings", "partners", "provisions"]
+OF_RECORDS = ["linkages", "out_of_purpose_uses", "outsourcings", "partners", "provisions"]
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""会議要録の取込み: an existing 要録 from the command line (docs/import.md)."""
+"""会議要録の取込み: an existing 要録 from the command line (docs/import-councils.md)."""
 
 import json
 import uuid
@@ -7,11 +7,13 @@ from pathlib import Path
 from typing import Any
 
 from django.core.management.base import CommandError
+from django.db import transaction
 
 from common.commands import ProjectCommand
-from common.tables.shapes import TableError
 from councils.importing import Plan, plan_of
-from councils.services.importing import import_minutes, keep_file
+from councils.keeping import MINUTES
+from councils.services.importing import import_minutes, keep_file, refusals_of
+from files.services import require_acceptable
 from history.errors import DomainError
 from history.writing import SYSTEM, request_id
 
@@ -21,13 +23,13 @@ USAGE = 2
 class Command(ProjectCommand):
     """会議要録を取り込む。 Exit codes: 0 done, 1 refused (nothing is written), 2 wrong call."""
 
-    help = "会議要録のテキストを、会議・名簿・次第・資料・発言として取り込みます。"
+    help = "会議要録（Word文書またはテキスト）を、会議・名簿・次第・資料・発言として取り込みます。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of docs/import.md."""
-        parser.add_argument("file", metavar="FILE", type=Path, help="取り込むファイル（.txt）")
+        """The options of docs/import-councils.md."""
+        parser.add_argument("file", metavar="FILE", type=Path, help="取り込むファイル（.docx、.txt）")
         parser.add_argument("--dry-run", action="store_true", help="確認だけして、書き込まない")
-        parser.add_argument("--add-members", action="store_true", help="名簿にない委員を、この期の名簿に加える")
+        parser.add_argument("--add-members", action="store_true", help="名簿にない委員を、名簿に加える")
         parser.add_argument("--format", choices=["json"], default="json", help="書き出す形式（初期値: json）")
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -39,11 +41,14 @@ class Command(ProjectCommand):
             raise CommandError(f"{path} を読めません（{error.strerror}）。", returncode=USAGE) from error
         try:
             plan = plan_of(content)
-            if not options["dry_run"]:
-                with request_id(uuid.uuid4().hex):
+            require_acceptable(path.name, content, purpose=MINUTES)
+            if options["dry_run"]:
+                plan.refusals = refusals_of(plan, actor=SYSTEM, add_members=options["add_members"])
+            else:
+                with request_id(uuid.uuid4().hex), transaction.atomic():
                     stored = keep_file(path.name, content, actor=SYSTEM)
                     import_minutes(stored, actor=SYSTEM, add_members=options["add_members"])
-        except (DomainError, TableError) as refusal:
+        except DomainError as refusal:
             raise CommandError(str(refusal), returncode=1) from refusal
         self.stdout.write(json.dumps(_answer(plan), ensure_ascii=False, indent=2))
 

@@ -86,7 +86,7 @@ class BodyName(Text):
         text = plain(value)
         body = body_named(text, self.bodies) if text else None
         if text and body is None:
-            message = f"「{text[:60]}」という審議体はありません。委員の一覧の「審議体を登録」で登録できます。"
+            message = f"「{text[:60]}」という審議体はありません。会議の一覧の「審議体を登録」で登録できます。"
             raise UnknownValueError(message, [body.name for body in self.bodies])
         return body
 

@@ -220,7 +220,7 @@ class MemberResource(RegisterResource):
             return {"name": ["氏名を入力してください。"]}
         if body is None:
             names = "、".join(f"「{one}」" for one in self.bodies)
-            way = f"{names}から選んでください。" if names else "先に、委員の一覧の「審議体を登録」で登録してください。"
+            way = f"{names}から選んでください。" if names else "先に、会議の一覧の「審議体を登録」で登録してください。"
             return {"body": [f"どの審議体の委員か分かりません。{way}"]}
         if not draft.is_new:
             moved = [name for name in ("body", "term") if draft.target(name) != draft.state[name]]
@@ -238,7 +238,7 @@ class MemberResource(RegisterResource):
         if term.starts_on and term.ends_on and term.ends_on < term.starts_on:
             return {"term_ends_on": ["期の終了日は、開始日以後の日にしてください。"]}
         return {
-            name: [f"{term}の期間（{term.period}）と異なります。登録済みの期の期間は、マスタ管理で変更してください。"]
+            name: [f"{term}の期間（{term.period}）と異なります。登録済みの期の期間は、基礎データで変更してください。"]
             for name, day in (("term_starts_on", term.starts_on), ("term_ends_on", term.ends_on))
             if draft.values.get(name, day) != day
         }
@@ -286,7 +286,7 @@ class MemberResource(RegisterResource):
         found = next((row for row in self.categories.values() if name_key(row.name) == name_key(name)), None)
         if name and found is None:
             found = new_category(name, self.categories)
-            draft.remarks.append(Remark("区分", f"区分「{name[:40]}」を新しく登録します。"))
+            draft.remarks.append(Remark("区分", f"「{name[:40]}」を新しく登録します。"))
         return found
 
     def check_together(self) -> None:

@@ -44,7 +44,7 @@ def test_an_office_roster_comes_in_once_and_survives_the_round_trip():
         "8,中村 弘,臨時委員,委員,"
     )
     notes = [remark.message for draft in imported(table) for remark in draft.remarks]
-    assert {"第8期を新しく登録します。", "区分「臨時委員」を新しく登録します。"} <= set(notes)
+    assert {"第8期を新しく登録します。", "「臨時委員」を新しく登録します。"} <= set(notes)
     assert exported("期", "氏名", "同姓の区別", "区分", "役職", "解嘱の日") == [
         ("第8期", "内田　太郎", "", "学識経験者", "会長", "2026-03-31"),
         ("第8期", "中村", "三", "臨時委員", "副会長（2024-05-01～）", ""),

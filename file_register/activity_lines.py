@@ -7,7 +7,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from common.business_number import BusinessNumberError, parse
+from common.business_number import BusinessNumberError, parse, with_example_lazy
 from registry.models import Activity, ActivityStatus, ActivityVersion
 
 
@@ -33,7 +33,7 @@ class ActivityLinesField(forms.CharField):
         words = {
             "label": "ファイルを利用する業務",
             "required": False,
-            "help_text": "業務登録番号または業務の名称を、1行に1つ書きます。例：1309-14",
+            "help_text": with_example_lazy("業務登録番号または業務の名称を、1行に1つ書きます。例：1309-14"),
         }
         super().__init__(**words | kwargs)
 

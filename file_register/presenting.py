@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.safestring import SafeString
 
 from common import regime
+from common.municipality import localize
 from file_register import duties, sheets
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry
@@ -57,7 +58,7 @@ _FILE_ACTIONS = [*_PUBLIC_BUTTONS, "count_personal_file", "correct_entry_days"]
 def version_buttons(version: PersonalFileVersion, actions: list[str], open_now: set[str]) -> list[Button]:
     """Those of `actions` on `version` that are `open_now`."""
     return [
-        Button(label, reverse(action, args=[version.pk]), look, icon)
+        Button(localize(label), reverse(action, args=[version.pk]), look, icon)
         for action in actions
         for label, look, icon in [_VERSION_BUTTONS[action]]
         if action in open_now

@@ -7,6 +7,7 @@ from datetime import date
 from django.db import models
 
 from common import regime
+from common.municipality import localize
 
 
 class Outcome(models.TextChoices):
@@ -78,7 +79,7 @@ def decide(facts: Facts) -> Decision:
     law = regime.files_on(facts.day)
     if law is None:
         words = "この日は、練馬区個人情報保護条例による登録の対象です。個人情報ファイル簿の制度はまだありません。"
-        return Decision(Outcome.BEFORE_ACT, (Reason(words, "令和3年法律第37号第51条"),))
+        return Decision(Outcome.BEFORE_ACT, (Reason(localize(words), "令和3年法律第37号第51条"),))
     rules = regime.on(facts.day, facts.body)
     if not rules.chapter5:
         return Decision(Outcome.OUTSIDE, (Reason(_OUTSIDE_WORDS, rules.outside_citation),))
@@ -112,10 +113,12 @@ def _by_size(facts: Facts, law: regime.FileRules) -> Decision:
 def _small(facts: Facts, law: regime.FileRules) -> Decision:
     small = Reason(f"本人の数が{law.minimum_persons:,}人に満たない", law.minimum_citation)
     if facts.publishes_small:
-        choice = Reason("区は、小さいファイルも条例個人情報ファイル簿に掲載している", law.ordinance_register_citation)
+        choice = Reason(
+            localize("区は、小さいファイルも条例個人情報ファイル簿に掲載している"), law.ordinance_register_citation
+        )
         return Decision(Outcome.ORDINANCE, (small, choice))
     if facts.publishes_small is None:
         words = "小さいファイルを掲載するかどうか、区の方針は登録されていない"
     else:
         words = "区は、小さいファイルを掲載していない"
-    return Decision(Outcome.NOT_REQUIRED, (small, Reason(words, law.ordinance_register_citation)))
+    return Decision(Outcome.NOT_REQUIRED, (small, Reason(localize(words), law.ordinance_register_citation)))

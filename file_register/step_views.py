@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
+from common.municipality import localize_lazy
 from common.wareki import format_date
 from file_register import duties, presenting, reading, services
 from file_register.impact import of_file
@@ -65,8 +66,8 @@ class FileStepView(VersionStepView):
 class SubmitPersonalFileView(VersionStepView):
     service = services.submit_personal_file
     submit_label = "提出する"
-    explanation = "情報公開課へ提出します。登録または差戻しまで、内容は変えられません。"
-    success_message = "情報公開課へ提出しました。"
+    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変えられません。")
+    success_message = localize_lazy("情報公開課へ提出しました。")
 
 
 class ReturnPersonalFileView(VersionStepView):
@@ -126,7 +127,9 @@ class AbolishPersonalFileView(VersionStepView):
     form_takes = {"version": "object"}
     service = services.abolish_personal_file
     submit_label = "廃止する"
-    explanation = "区がこのファイルを保有しなくなったときに行います。公表しているときは、記載の消除も必要です。"
+    explanation = localize_lazy(
+        "区がこのファイルを保有しなくなったときに行います。公表しているときは、記載の消除も必要です。"
+    )
     success_message = "廃止しました。"
     is_destructive = True
     shows_impact = True

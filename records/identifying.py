@@ -3,10 +3,14 @@
 from itertools import combinations
 from typing import Any
 
+from django.utils.text import Truncator
+
 from common.text import name_key
 from common.wareki import PartialDate
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
 from records.partner_names import PartnerBook
+
+_SUBJECT_LENGTH = 40
 
 
 def content_fields(kind: RecordKind) -> tuple[str, ...]:
@@ -18,6 +22,13 @@ def content_keys(record: Any) -> dict[str, str]:
     """Those of them that are filled in, without regard to width and spaces."""
     texts = {name: getattr(record, name) for name in content_fields(kind_of(record))}
     return {name: name_key(text) for name, text in texts.items() if text.strip()}
+
+
+def subject_of(record: Any) -> str:
+    """The 件名 of an outsourcing; of a migrated one without it, the beginning of its 委託内容."""
+    if kind_of(record) is not OUTSOURCING:
+        return ""
+    return str(record.subject.strip() or Truncator(" ".join(record.work.split())).chars(_SUBJECT_LENGTH))
 
 
 def paper_period(record: Any) -> tuple[PartialDate, PartialDate]:

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from common.municipality import localize_lazy
 from common.text import search_key
 from organization import rules
 from organization.models import User
@@ -58,7 +59,7 @@ OUTSOURCED = Group(
 GIVEN = Group(
     "provisions",
     "外部提供",
-    "区の外に、個人情報を提供しています。",
+    localize_lazy("区の外に、個人情報を提供しています。"),
     frozenset({"activity", "department", "file", "partner"}),
     31,
 )

@@ -107,8 +107,8 @@ def facts(record: RecordVersion) -> list[tuple[str, str]]:
 
 def _bracket(day: PartialDate, number: str) -> str:
     if not number:
-        return f"（審議会　{day}）" if day else ""
-    return f"（審議会　{day}　諮問第{number}号）"
+        return f"（審議会　{written(day)}）" if day else ""
+    return f"（審議会　{written(day)}　諮問第{number}号）"
 
 
 def _period(record: RecordVersion) -> str:

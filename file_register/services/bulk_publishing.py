@@ -61,8 +61,8 @@ def candidates(day: date) -> list[Candidate]:
         ~Exists(PublicEntry.objects.filter(**same_file)),
         status=FileStatus.REGISTERED,
     )
-    rows = duties.with_facts(rows.select_related("department__parent"), day)
-    return [_candidate(version, day) for version in rows.order_by("department__name", "name", "pk")]
+    judged = duties.with_facts(rows.select_related("department__parent"), day)
+    return [_candidate(version, day) for version in judged.order_by("department__name", "name", "pk")]
 
 
 def _candidate(version: PersonalFileVersion, day: date) -> Candidate:

@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from common import municipality
 from common.wareki import format_date
 from file_register.publication import Decision
 from history.errors import DomainError
@@ -102,5 +103,6 @@ class OrdinanceRegisterClosed(DomainError):
     def __init__(self) -> None:
         super().__init__(
             "その日に効力のある「1,000人に満たないファイルも公表する」方針がないため、条例個人情報ファイル簿には掲載できません。"
-            "区がそのように定めているときは、さきに基礎データの「個人情報ファイルの方針」に、根拠と適用開始日を登録してください。"
+            f"{municipality.last_read().kind}がそのように定めているときは、"
+            "さきに基礎データの「個人情報ファイルの方針」に、根拠と適用開始日を登録してください。"
         )

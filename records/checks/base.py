@@ -4,7 +4,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from enum import Enum
 
+from common.municipality import localize
 from records.checks.reading import Facet, Reading
+from records.wording import is_model_ward
 
 
 class Level(Enum):
@@ -54,9 +56,14 @@ class Rule:
         """Whether the file has anything that the rule is about."""
         return not self.kinds or bool(self.kinds & reading.kinds)
 
+    @property
+    def own_passages(self) -> tuple[Passage, ...]:
+        """The passages quote the model ward's council, so no other municipality is shown them as its own."""
+        return self.passages if is_model_ward() else ()
+
     def words(self, finding: Finding) -> str:
         """The message with what was found in its places."""
-        return self.message.format(**finding.fill)
+        return localize(self.message).format(**finding.fill)
 
 
 def of_parts(told_of: Mapping[str, bool], fill: Mapping[str, str] | None = None) -> Finding | None:

@@ -12,7 +12,9 @@ from records.checks.words import FREE_TEXT, SENSITIVE, THIRD_PERSONS
 # 「送信する項目と同じ。」, 「送信する項目に同じ」: the list of the other direction once more.
 _SAME = re.compile(r"^(?:送信|提供)する(?:項目|管理個人情報|個人情報)[とに](?:同じ|同様)")
 # 「【区が送信する項目】」, 「受信する項目」, 「提供を受ける個人情報」: the items below go this way.
-_DIRECTION = re.compile(r"^[【〔＜〈]?(?:区が)?(送信する|提供する|受信する|提供を受ける)[^、。]{0,12}[】〕＞〉]?$")
+_DIRECTION = re.compile(
+    r"^[【〔＜〈]?(?:[区市町村都道府県]が)?(送信する|提供する|受信する|提供を受ける)[^、。]{0,12}[】〕＞〉]?$"
+)
 _NESTED = 5
 _INNERMOST = re.compile(r"\([^()]*\)")
 _WITHIN = re.compile(r"・|及び|および|並びに|ならびに|又は|または")

@@ -12,6 +12,7 @@ from common.rows import RowsWidget
 from common.validators import reason_text
 from records.kinds import RecordKind, kind_of
 from records.models import RecordVersion
+from records.wording import reworded
 from web.forms import ECHO, area
 
 NUMBER_BOX = {"class": "num-in", "inputmode": "text"}
@@ -55,6 +56,8 @@ class RecordForm(WardModelForm):
     ) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
+        for field in self.fields.values():
+            field.help_text = reworded(str(field.help_text))
         if asks_reason:
             self.fields["reason"] = forms.CharField(label="正誤の理由", widget=area(3), validators=[reason_text])
             self.fields["evidence"] = evidence_field()

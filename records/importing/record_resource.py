@@ -48,7 +48,8 @@ class RecordResource(RegisterResource):
 
     def get_queryset(self) -> QuerySet:
         """Every record that has taken effect, in its newest version."""
-        begun = self.kind.model.objects.filter(valid_from__isnull=False)
+        model: Any = self.kind.model  # typed as the abstract base, which lacks the fields of a kind
+        begun = model.objects.filter(valid_from__isnull=False)
         return begun.filter(~Exists(begun.filter(replaces=OuterRef("pk")))).order_by(self.kind.identity)
 
     def iter_queryset(self, queryset: QuerySet) -> Iterator[dict[str, Any]]:
@@ -97,7 +98,7 @@ class RecordResource(RegisterResource):
         self.spellings: set[str] = set()
 
     def _read_register(self) -> None:
-        model = self.kind.model
+        model: Any = self.kind.model
         rows = model.objects.filter(valid_from__isnull=False).select_related("proposal").order_by("valid_from", "pk")
         self.versions: dict[int, list[Any]] = {}
         self.stored = RecordIndex(self.partners)

@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
 
+from common.municipality import localize_lazy
 from common.validators import reason_text
 from history.models import TrackedModel
 from organization.models import Department, User
@@ -19,10 +20,10 @@ from records.states import LEFT_THE_DEPARTMENT
 class Party(models.TextChoices):
     """照会の当事者: who has a hand in a file. The code is also what the permission table's grants name."""
 
-    OFFICE = "office", "情報公開課"
+    OFFICE = "office", localize_lazy("情報公開課")
     DEPARTMENT = "department", "所管課"
     PROVIDER = "provider", "提供課"
-    IT = "it", "情報政策課（技術確認）"
+    IT = "it", localize_lazy("情報政策課（技術確認）")
 
 
 class InquiryState(models.TextChoices):

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.db.models import F
 
+from common import municipality
 from organization.models import Ward
 from printing.models import SheetLayout
 from printing.prose.cleaning import clean
@@ -64,7 +65,8 @@ def unfinished(wording: Wording, texts: Mapping[str, str]) -> list[str]:
 def measure_side(section: Mapping[str, Any], group: str) -> str:
     """Which side a measure binds: as its heading says, else as its section does; the ward's own when neither says."""
     if group:
-        return Side.WARD if "区" in group.strip("【】＜＞〔〕")[:3] else Side.PARTNER
+        ours = {"区", municipality.last_read().kind}
+        return Side.WARD if ours & set(group.strip("【】＜＞〔〕")[:3]) else Side.PARTNER
     return Side.PARTNER if "受託" in section["heading"] or "相手" in section["heading"] else Side.WARD
 
 

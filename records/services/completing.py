@@ -49,7 +49,8 @@ def missing_fields(record: RecordVersion) -> list[str]:
 
 def missing_labels(record: RecordVersion) -> list[str]:
     """The same, as the form calls them."""
-    return [str(record._meta.get_field(name).verbose_name) for name in missing_fields(record)]
+    labels = {field.name: str(field.verbose_name) for field in record._meta.fields}
+    return [labels[name] for name in missing_fields(record)]
 
 
 def open_fields(record: RecordVersion) -> list[str]:

@@ -29,7 +29,7 @@ from organization import rules
 from organization.models import Department
 from organization.services import one_at_a_time
 from records.businesses import Business
-from records.identifying import RecordIndex, content_fields, paper_period
+from records.identifying import RecordIndex, content_fields, paper_period, subject_of
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
 from records.kinds.base import is_empty
 from records.models import Partner, Proposal
@@ -124,7 +124,7 @@ def _on_sheets(department: Department) -> str:
 def _title(record: Any) -> str:
     kind = kind_of(record)
     other = record.providing_activity_name if kind is OUT_OF_PURPOSE else record.partner_name
-    subject = getattr(record, "subject", "").strip() or f"{record.activity_name}に係る{kind.short}"
+    subject = subject_of(record) or f"{record.activity_name}に係る{kind.short}"
     return f"{subject}（{other}）"[:200]
 
 

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
+from common import municipality
 from history import actions
 from history.errors import StaleEdit
 from history.once import sent_before
@@ -163,6 +164,6 @@ def _tell_department(proposal: Proposal) -> None:
     for charge in people.filter(user__is_active=True).select_related("user").order_by("user"):
         tell(
             charge.user,
-            f"情報公開課が、案件「{proposal.title}」の下書きをつくりました。",
+            f"{municipality.last_read().office}が、案件「{proposal.title}」の下書きをつくりました。",
             reverse("view_proposal", args=[proposal.pk]),
         )

@@ -12,6 +12,7 @@ from common import regime
 from records.kinds import kind_of
 from records.models import Ground, RecordVersion
 from records.states import Route
+from records.wording import reworded
 
 _NOTIFY = "法のもとでは、種類による諮問は要りません（法第129条）。届出で足り、受理した日から手続が済みます。"
 _TELL = "審議会に報告するときに選びます。効力は、期間の初日または適用日からです。"
@@ -41,7 +42,7 @@ def offered_routes(record: RecordVersion, form_date: date) -> dict[Route, str]:
     if record.is_end:
         return {Route.REPORT: _TELL_END, Route.CONSULTATION: _ASK_END} if by_kind else _under_the_act(_END)
     if not kind_of(record).has_grounds:
-        return {Route.CONSULTATION: _ASK_BY_KIND[kind_of(record).code]} if by_kind else _under_the_act(_NEW)
+        return {Route.CONSULTATION: reworded(_ASK_BY_KIND[kind_of(record).code])} if by_kind else _under_the_act(_NEW)
     if Ground.COUNCIL in record.grounds and (by_kind or _is_anybody_asked()):
         return {Route.CONSULTATION: "根拠が「審議会事項」のため、審議会に諮問します。"}
     if Ground.PREAPPROVED in record.grounds:

@@ -6,6 +6,7 @@ from datetime import date
 from django.db import transaction
 from django.utils import timezone
 
+from common.municipality import localize
 from history.writing import Actor
 from organization import rules
 from organization.models import User
@@ -112,7 +113,7 @@ def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     proposal = lock_proposal(proposal)
     rules.require(actor, "return_proposal", proposal)
     proposal.return_reason = reason
-    tell_department(proposal, "を情報公開課が差し戻しました。", actor=actor)
+    tell_department(proposal, localize("を情報公開課が差し戻しました。"), actor=actor)
     return move(proposal, Status.DRAFT, actor=actor, action="return_proposal", reason=reason)
 
 

@@ -4,6 +4,7 @@ from typing import Any
 
 from django.utils.safestring import SafeString
 
+from common.municipality import localize
 from common.paging import ListPage
 from common.text import row_number
 from organization.models import Department
@@ -57,7 +58,7 @@ class FlowMapView(ListView):
 
     def get_columns(self) -> list[Column]:
         return [
-            Column("区の組織", "source.full_name"),
+            Column(localize("区の組織"), "source.full_name"),
             Column("向き", "way", "c"),
             Column("相手方・利用する課", "target_name"),
             Column("種類", "kind.short"),

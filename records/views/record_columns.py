@@ -9,6 +9,7 @@ from django.utils.safestring import SafeString
 from common.templatetags.ui import state_chip
 from common.templatetags.wording import wareki_dense
 from records.hits import state_of
+from records.identifying import subject_of
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from web.columns import Column
 from web.routes import link_to
@@ -55,7 +56,7 @@ COLUMNS = {
         Column("経路", _route),
     ],
     OUTSOURCING.code: [
-        Column("件名", lambda record: record.subject or str(record), link=link_to(OUTSOURCING.view_page)),
+        Column("件名", lambda record: subject_of(record) or str(record), link=link_to(OUTSOURCING.view_page)),
         Column("業務の名称", str),
         _NUMBER,
         Column("所管課名", "department_name"),
@@ -77,7 +78,7 @@ _DATED = [*_ALL, "continues_from", "period_from", "period_to", "route"]
 FIELDS = {
     LINKAGE.code: [*_ALL, "partner_name", "linked_on", "council_date", "consultation_number"],
     OUT_OF_PURPOSE.code: [*_DATED, "providing_activity_name", "providing_department_name", "criterion_type"],
-    OUTSOURCING.code: [*_DATED, "subject", "partner_name", "continuing_clause", "consultation_number"],
+    OUTSOURCING.code: [*_DATED, "subject", "work", "partner_name", "continuing_clause", "consultation_number"],
     PROVISION.code: [*_DATED, "partner_name", "continuing_clause", "criterion_type"],
 }
 

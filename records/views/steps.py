@@ -13,6 +13,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import URLPattern, path
 
+from common.municipality import localize
 from common.views import answer_form, go_to
 from organization import rules
 from organization.models import User
@@ -150,7 +151,7 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
     if form.is_valid():
         with refusals_in(form):
             _carry_out(page, form, row, proposal, request.user)
-            messages.success(request, page.done)
+            messages.success(request, localize(page.done))
             return go_to(request, "view_proposal", pk=proposal.pk)
         form.data = form.data.copy()
         form.data["version"] = version  # the page now shows the file as it stands

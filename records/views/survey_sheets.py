@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.functional import cached_property
 
+from common.municipality import localize_lazy
 from common.paging import ListPage, page_of
 from history import changes, conflicts
 from history.conflicts import Difference
@@ -123,7 +124,7 @@ class SheetStepView(ServiceFormView):
 class SubmitSurveyView(SheetStepView):
     service = answering.submit_survey
     submit_label = "提出する"
-    explanation = "調査票を情報公開課へ提出します。提出したあとは、返却されるまで直せません。"
+    explanation = localize_lazy("調査票を情報公開課へ提出します。提出したあとは、返却されるまで直せません。")
     success_message = "状況調査票を提出しました。"
 
 

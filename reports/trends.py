@@ -76,9 +76,9 @@ def lines(years: Sequence[int], declarations: Declarations | None = None) -> lis
 
 
 def picture(line: Line, years: Sequence[int]) -> Columns:
-    """The columns of a line, a carried-over one with ※; a year that is unknown or provisional has none."""
+    """The columns of a line, a carried-over one with *; a year that is unknown or provisional has none."""
     points = [
-        (fiscal_year.label(year).removesuffix("年度") + ("※" if mark else ""), number)
+        (fiscal_year.label(year).removesuffix("年度") + ("*" if mark else ""), number)
         for year, (number, mark) in zip(years, line.cells, strict=True)
         if number is not None and mark != PROVISIONAL
     ]

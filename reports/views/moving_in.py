@@ -27,7 +27,6 @@ class CarriedOverListView(ListView):
     template_name = "reports/carried_over_list.html"
     title = "移行値"
     caption = "移行前の年度の数。新しい年度の順。"
-    unit = "年度"
     queryset = CarriedOverYear.objects.all()
 
     def get_columns(self) -> list[Column]:

@@ -3,6 +3,7 @@
 from dataclasses import asdict
 from typing import Any
 
+from common.municipality import localize
 from reports import incident_table
 from reports.facts import Facts, facts_of
 from reports.models import AnnualReport
@@ -55,6 +56,8 @@ def _reviews(facts: Facts) -> list[dict[str, Any]] | None:
 
 
 def _figures(data: dict[str, Any]) -> dict[str, Any]:
-    """Declaring a register complete changes no figure."""
+    """Declaring a register complete changes no figure, nor does 市直営 for what was issued as 区直営."""
+    if data["incidents"]:
+        data = data | {"incidents": [row | {"actor": localize(row["actor"] or "")} for row in data["incidents"]]}
     ignored = ("checks", "provisional", "carried_over_source")
     return {name: value for name, value in data.items() if name not in ignored}

@@ -188,11 +188,14 @@ def test_a_page_shows_the_year_asked_for_or_says_why_not():
 
 
 def test_a_city_reads_its_own_words_and_what_it_issued_in_those_of_a_ward_needs_no_correction():
+    name_ward("見本区", actor=SYSTEM)
     received()
+    accept_incident(reported(occurred_on="R6.5.1", summary="名簿を紛失", cause="確認不足"), actor=SYSTEM)
     table_issued()
     report = issued(remark="処理中の請求がある。")
     name_ward("見本市", actor=SYSTEM)
     assert (corrections(report), "区民以外" in paper()) == ([], True)
+    assert annual_report(2024)["checks"][-1]["holds"]
     received(date(2023, 6, 1))
     assert "市民以外" in paper(2023)
     office, url = signed_in(Role.OFFICE), reverse("edit_annual_report", args=[2023])

@@ -10,7 +10,6 @@ from django.utils import timezone
 
 from common import fiscal_year
 from common.commands import ProjectCommand
-from common.municipality import localize
 from common.tables.writing import csv_bytes
 from printing import checks
 from printing.errors import MissingGlyphs
@@ -77,7 +76,7 @@ def _csv(year: int) -> str:
     rows = []
     for row in incident_table.texts(incident_table.table_of(year)):
         data = incident_table.data_of(row)
-        told = [str(row["number"]), row["kind"], data["month"] or "", localize(data["actor"] or "")]
+        told = [str(row["number"]), row["kind"], data["month"] or "", data["actor"] or ""]
         rows.append([*told, "、".join(row["departments"]), "、".join(row["figures"])])
     columns = ["番号", "種別", "発生した月", "起こした者", "所管", "影響のあった数"]
     return csv_bytes(columns, rows, "utf-8-sig").content.decode().rstrip()

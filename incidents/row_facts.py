@@ -19,6 +19,7 @@ TOLD, OCCURRED, NOTICED, YEAR, ACTOR = "内容", "発生日", "発覚日", "年�
 COUNTS = {"件数・人数": "", "件数": "件", "世帯数": "世帯", "人数": PERSONS}
 HEADINGS = (TOLD, OCCURRED, NOTICED, YEAR, ACTOR, *COUNTS)
 _NOUGHT = re.compile(r"[0０]\s*[^\W\d]{0,3}")
+_POINT_NOUGHT = re.compile(r"(?<=\d)\.00?\Z")  # 2.0, as programs export a whole number
 _SUBJECT = re.compile(r"(?P<actor>.{3,10}?)(?:の?(?:職員|従業員|社員|担当者))?(?:が|において)")
 _NOTED = re.compile(r"(?P<actor>[^（(:：]+)(?:[（(:：](?P<note>[^（()）]*)[）)]?)?")
 
@@ -104,7 +105,7 @@ def _occurred(row: RowFacts, in_text: PartialDate, cell: str, year: int | None) 
 
 def _counts(row: RowFacts, cells: Mapping[str, str]) -> dict[str, list[Figure]]:
     """By heading; a nought beside another column's figure says only that its unit was not counted."""
-    filled = {heading: cells[heading] for heading in COUNTS if cells.get(heading)}
+    filled = {heading: _POINT_NOUGHT.sub("", cells[heading]) for heading in COUNTS if cells.get(heading)}
     counted = {heading: cell for heading, cell in filled.items() if not _NOUGHT.fullmatch(cell)} or filled
     found = {}
     for heading, cell in counted.items():

@@ -11,6 +11,7 @@ from exchange.cells import PartialDay, Text, UnknownValueError, plain, spelling_
 from exchange.drafts import Remark
 from incidents.directory import Directory, names_key
 from incidents.ditto import is_ditto
+from incidents.headings import UNKNOWN
 from incidents.occurrence import holds
 from incidents.row_facts import NOTICED, TOLD
 from incidents.sharing import Shared, line_of
@@ -93,6 +94,8 @@ class KindCell(TableCell):
             raise ValueError(kind.fault)
         if name := self.names.get(name_key(kind.name)):
             return name
+        if not kind.name:
+            raise ValueError(UNKNOWN)
         if not plain(value):
             raise ValueError(f"上の行の「{kind.name[:40]}」という種別はありません。")
         raise unknown_value("種別", kind.name, list(self.names.values()))

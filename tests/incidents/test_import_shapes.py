@@ -11,7 +11,7 @@ from tests.organization.factories import DepartmentFactory
 pytestmark = pytest.mark.django_db
 LIST = ["発生日", "発覚日", "種別", "内容", "件数", "人数", "原因", "所管"]
 ROWS = [
-    ("2019/5/14", "", "誤送付", "通知を別人に送付", "0", "2", "確認不足", "収納課・税務課"),
+    ("2019/5/14", "", "誤送付", "通知を別人に送付", "0", "2.0", "確認不足", "収納課・税務課"),
     ("R2.5.1～6.30", "", "紛 失", "受託事業者が名簿を紛失（3月分）", "37", "911", "管理不足", "大泉総合\n福祉事務所"),
     ("不明", "R4.2.1", "紛失", "申請書を紛失", "", "", "不明", "収納課"),
     ("不明", "", "紛失", "台帳を紛失（2冊）", "不明", "", "管理不足", "旧課（名称のみ）"),
@@ -68,6 +68,9 @@ def test_what_a_list_leaves_open_is_asked_at_its_cell(kinds, sections, run):
     assert (code, Incident.objects.count()) == (1, 0)
     for error, (column, _, words) in zip(answer["errors"], asked, strict=True):
         assert (error["column"], words in error["message"]) == (column, True), error
+    misspelt = good | {"所管": "税務課・収納科", "種別": "誤配送"}
+    run(table([list(misspelt.values())], header), "--match", "所管:収納科=収納課", "--match", "種別:誤配送=誤送付")
+    assert stored() == [("【R3.5.14】 （委託事業者）送付（2名分）", "税務課", "収納課")]
 
 
 def test_dittos_serials_and_a_row_for_each_department_are_read_in_a_list(kinds, sections, run):

@@ -106,7 +106,7 @@ class IncidentResource(RegisterResource):
     occurred = Column(
         "occurred", OCCURRED, OccurredCell(OCCURRED), note="例：令和3年5月14日、令和3年5月～7月、不明", exported=False,
         also=("発生年月日", "発生年月", "発生月", "発生月日", "発生日時", "発生時期", "発生", "発生した日",
-              "事故発生日", "事案発生日", "年月日", "日付"),
+              "発生した月", "事故発生日", "事案発生日", "年月日", "日付"),
     )  # fmt: skip
     noticed_on = Column(
         "noticed_on", NOTICED, NoticedCell(), note="発生日が不明の事故は、この日の年度に数えます", exported=False,
@@ -125,7 +125,7 @@ class IncidentResource(RegisterResource):
     households = _part("households", "世帯数", "例：8", "対象世帯数")
     quantities = _part(
         "quantities", "件数・人数", "単位を付けます。例：8世帯11名分、件数不明",
-        "人数・件数", "件数（人数）", "人数（件数）", "件数等", "数量", "規模", "対象数",
+        "人数・件数", "件数（人数）", "人数（件数）", "件数等", "数量", "規模", "対象数", "影響のあった数",
     )  # fmt: skip
 
     def get_queryset(self) -> QuerySet:

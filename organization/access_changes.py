@@ -71,6 +71,20 @@ def watch_assignments(sender: Any, rows: Sequence[Assignment], **kwargs: Any) ->
     create_all_as(changes, write.actor, action=write.action, reason=write.reason)
 
 
+def watch_users(sender: Any, rows: Sequence[User], **kwargs: Any) -> None:
+    """Receiver of `rows_written`: an administrator who is made inactive approves nothing, so that is told too."""
+    write, inactive = current_write(), {row.pk: row for row in rows if not row.is_active}
+    if write is None or not inactive:
+        return
+    charges = Assignment.objects.as_of(timezone.localdate()).filter(user__in=inactive, role=Role.ADMIN)
+    changes = [
+        _change(AccessChangeKind.ROLE, inactive[pk], "管理者の無効化", write.actor, write.reason)
+        for pk in set(charges.values_list("user", flat=True))
+        if any(User.history.filter(id=pk).order_by("-history_id").values_list("is_active", flat=True)[1:2])
+    ]
+    create_all_as(changes, write.actor, action=write.action, reason=write.reason)
+
+
 @transaction.atomic
 def request_assignment(assignment: Assignment, *, actor: User, reason: str) -> AccessChange:
     """承認の申請 for an assignment of one's own, which is not saved. Raises NotPermitted, ReasonRequired."""

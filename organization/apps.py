@@ -19,10 +19,11 @@ class OrganizationConfig(AppConfig):
         register_shares()
 
         from history.signals import rows_written
-        from organization.access_changes import watch_assignments
+        from organization.access_changes import watch_assignments, watch_users
         from organization.models import Assignment
 
         rows_written.connect(watch_assignments, sender=Assignment)
+        rows_written.connect(watch_users, sender=self.get_model("User"))
 
         from common import municipality
         from organization.models import Ward

@@ -5,7 +5,9 @@ stand for it (`telling`), what lies around the pages (`parts`) and every other o
 It changes nothing in the file: whoever finds something makes the copy anew.
 """
 
+import os
 import subprocess
+import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from io import BytesIO
@@ -19,12 +21,14 @@ from files.examining import MAX_PAGES
 from files.redaction.accounting import unaccounted
 from files.redaction.apart import Ended, Report, apart
 from files.redaction.covering import Sheet
-from files.redaction.findings import Finding
+from files.redaction.findings import Finding, Hidden
 from files.redaction.painting import pages_of
 from files.redaction.parts import in_document
 from files.redaction.telling import unshown
+from files.redaction.translucency import see_through_pages
 
 _SECONDS = 50  # the server takes a request for a dead one soon after
+_IN_MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None  # noqa: S108  no unredacted text on a disk
 _PAGES_A_SECOND = 2  # of a longer file, which only the command reads
 _JOB_FACTOR = 10  # nobody waits for a job, and it gives way to the pages
 # What the readers say of a page that they cannot make sense of.
@@ -50,10 +54,13 @@ def examine(
     `name` is how messages call it; `seconds` is a shorter time limit; `progress` is that of a job. Raises LockedFile,
     BrokenFile, TooManyPages (more than `most_pages`), TooIntricate: what cannot be read to the end is not let out.
     """
-    with opened(name, BytesIO(content), most_pages) as pdf:
+    # The folder is made here, so that it goes also when the check is killed.
+    with opened(name, BytesIO(content), most_pages) as pdf, tempfile.TemporaryDirectory(dir=_IN_MEMORY) as folder:
         limit = max(_SECONDS, len(pdf.pages) // _PAGES_A_SECOND) * (_JOB_FACTOR if progress else 1)
         try:
-            found = apart(lambda report: findings_in(pdf, content, report), min(seconds or limit, limit), progress)
+            found = apart(
+                lambda report: findings_in(pdf, content, report, folder), min(seconds or limit, limit), progress
+            )
         except Ended:
             raise TooIntricate(name) from None
     if found is None:
@@ -79,7 +86,7 @@ def opened(name: str, source: BytesIO | Path, most_pages: int) -> Iterator[pikep
         raise BrokenFile(name) from None
 
 
-def findings_in(pdf: pikepdf.Pdf, content: bytes, report: Report) -> list[Finding] | None:
+def findings_in(pdf: pikepdf.Pdf, content: bytes, report: Report, folder: str | None = None) -> list[Finding] | None:
     """All that is found, in this process and without limits; None when something cannot be read."""
     found: list[Finding] = []
     words = []
@@ -90,6 +97,13 @@ def findings_in(pdf: pikepdf.Pdf, content: bytes, report: Report) -> list[Findin
             words.append(sheet.text)
             report(number, len(pdf.pages))
         shown = "".join(words)
-        return [*found, *unshown(pdf, shown), *in_document(pdf, content), *unaccounted(pdf, shown)]
+        found = sorted([*found, *_see_through(content, folder)], key=lambda finding: finding.page or 0)
+        return [*found, *unshown(pdf, shown), *in_document(pdf, content, shown), *unaccounted(pdf, shown)]
     except UNREADABLE:
         return None
+
+
+def _see_through(content: bytes, within: str | None) -> list[Finding]:
+    with tempfile.TemporaryDirectory(dir=within) as folder:
+        pages = list(see_through_pages(content, Path(folder), only_translucent=True))
+    return [Finding(Hidden.SEE_THROUGH, "墨塗りが透けています。不透明な黒で塗り直してください", page) for page in pages]

@@ -14,6 +14,7 @@ class Hidden(StrEnum):
     UNDER_ANNOTATION = "text_under_annotation"
     UNSEEN = "unseen_text"
     OUTSIDE = "text_outside_page"
+    SEE_THROUGH = "see_through_box"
     IMAGE = "hidden_image"
     UNSHOWN = "unshown_text"
     ANNOTATION = "annotation"

@@ -9,6 +9,7 @@ from defusedxml.ElementTree import ParseError, fromstring
 from files.examining import acts
 from files.redaction.findings import Finding, Hidden
 from files.redaction.objects import dictionaries
+from files.redaction.telling import folded, is_read
 
 # What names people and matters; who made the file, with what and when, does not.
 _UNTOLD = frozenset({"/Producer", "/Creator", "/CreationDate", "/ModDate", "/Trapped"})
@@ -24,12 +25,12 @@ _RDF = "{http://www.w3.org/1999/02/22-rdf-syntax-ns#}"
 _XMP_PREFIXES = {"purl.org/dc": "dc:", "ns.adobe.com/pdf/": "pdf:", "/xap/1.0/mm/": "xmpMM:"}
 
 
-def in_document(pdf: pikepdf.Pdf, content: bytes) -> Iterator[Finding]:
-    """What the document holds beside its pages."""
+def in_document(pdf: pikepdf.Pdf, content: bytes, shown: str) -> Iterator[Finding]:
+    """What the document holds beside its pages, on which everybody reads `shown`."""
     root = pdf.Root
     if "/OCProperties" in root:
         yield Finding(Hidden.LAYER, "表示を切りかえる層（レイヤー）があります。隠した層に文字が残ります")
-    if names := _metadata(pdf):
+    if names := _metadata(pdf, folded(shown)):
         yield Finding(Hidden.METADATA, f"文書の情報が残っています（{'、'.join(names)}）")
     if len(pdf.attachments):
         yield Finding(Hidden.ATTACHMENT, f"添付ファイルがあります（{len(pdf.attachments)}件）")
@@ -45,29 +46,34 @@ def in_document(pdf: pikepdf.Pdf, content: bytes) -> Iterator[Finding]:
         yield Finding(Hidden.PRIVATE, "作成したソフトウェアの編集用のデータが残っています")
 
 
-def _metadata(pdf: pikepdf.Pdf) -> list[str]:
+def _metadata(pdf: pikepdf.Pdf, read: str) -> list[str]:
     """The names of what tells of people or matters."""
     info = pdf.trailer.get("/Info", {})
-    names = [name for name, value in info.items() if name not in _UNTOLD and str(value).strip()]
+    told = [(name, str(value)) for name, value in info.items() if name not in _UNTOLD and str(value).strip()]
     for item in pdf.objects:  # pages and images have their own
         if isinstance(item, pikepdf.Stream) and item.get("/Type") == "/Metadata":
-            names += _xmp_properties(item.read_bytes())
-    return sorted({name.removeprefix("/") for name in names})
+            told += _xmp_properties(item.read_bytes())
+    return sorted({name.removeprefix("/") for name, value in told if not _is_harmless_title(name, value, read)})
 
 
-def _xmp_properties(packet: bytes) -> Iterator[str]:
-    """The names of those that have a value and are not known to be harmless."""
+def _is_harmless_title(name: str, value: str, read: str) -> bool:
+    """A browser writes the page's title, or its address where it has none."""
+    return name in ("/Title", "dc:title") and (value.strip() == "about:blank" or is_read(value, read))
+
+
+def _xmp_properties(packet: bytes) -> Iterator[tuple[str, str]]:
+    """Name and value of those that have a value and are not known to be harmless."""
     try:
         descriptions = fromstring(packet.strip()).iterfind(f".//{_RDF}RDF/{_RDF}Description") if packet.strip() else []
     except (ParseError, ValueError):
-        yield "XMP"
+        yield "XMP", ""
         return
     for description in descriptions:
         values = {one.tag: "".join(one.itertext()) + _attributes(one) for one in description} | description.attrib
         for name, value in values.items():
             space, _, local = name.rpartition("}")
             if value.strip() and local not in _UNTOLD_XMP and not name.startswith(_RDF):
-                yield next((prefix for part, prefix in _XMP_PREFIXES.items() if part in space), "XMP:") + local
+                yield next((prefix for part, prefix in _XMP_PREFIXES.items() if part in space), "XMP:") + local, value
 
 
 def _attributes(element: Any) -> str:

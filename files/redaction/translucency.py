@@ -16,31 +16,55 @@ _DOTS = 50  # an inch
 _CELL = 4  # dots, 2 mm: what is smaller is no box
 _DARK = 80  # of 255: a box that is meant to hide
 _TINT = 215  # a lighter one is the shading of a table
+_WHITE = 250
+_PICTURE = 224  # what stands for a picture: no box, and not white, on which a multiplied box would look opaque
 _READABLE = 60  # letters that are so much lighter than their ground are meant to be read
 _WRITING = ("Tj", "TJ", "'", '"')
 _FILLING = "f F f* B B* b b* S s sh Do BI ID EI"
 _STRETCH = 10  # pages a process
 
 
-def see_through_pages(source: Path, folder: Path) -> Iterator[int]:
-    """The numbers of the pages with such a box; `folder` takes the variants of the file that are drawn."""
-    with pikepdf.open(source) as pdf:
+def see_through_pages(source: Path | bytes, folder: Path, *, only_translucent: bool = False) -> Iterator[int]:
+    """The numbers of the pages with such a box; `folder` takes the variants of the file that are drawn.
+
+    With `only_translucent`, a file without any transparency is not drawn at all.
+    """
+    with _open(source) as pdf:
         count = len(pdf.pages)
-        if not any(_may_have_box(page) for page in pdf.pages):
+        if not any(_may_have_box(page) for page in pdf.pages) or (only_translucent and not _has_transparency(source)):
             return
-        _whiten_images(pdf)
+        _blank_images(pdf)
         pdf.save(folder / "words.pdf", compress_streams=False)
         _remove_words(pdf)
         pdf.save(folder / "ground.pdf", compress_streams=False)
-        variants = ["words.pdf", "ground.pdf"]
-        if _make_opaque(pdf):
-            pdf.save(folder / "opaque.pdf", compress_streams=False)
-            variants.append("opaque.pdf")
+    variants = ["words.pdf", "ground.pdf"]
+    for name in list(variants):
+        with pikepdf.open(folder / name) as pdf:
+            if _make_opaque(pdf):
+                pdf.save(folder / f"opaque-{name}", compress_streams=False)
+                variants.append(f"opaque-{name}")
     for first in range(1, count + 1, _STRETCH):
         drawings = [_draw(folder / name, first, min(count, first + _STRETCH - 1)) for name in variants]
         for number, (words, ground, *opaque) in enumerate(zip(*drawings, strict=True), first):
-            if _sees_through(words, ground, opaque[0] if opaque else ground):
+            is_dark = _sees_through(words, ground, opaque[-1] if opaque else ground)
+            if is_dark or (opaque and _is_whited_out(words, ground, *opaque)):
                 yield number
+
+
+def _open(source: Path | bytes) -> pikepdf.Pdf:
+    return pikepdf.open(BytesIO(source) if isinstance(source, bytes) else source)
+
+
+def _has_transparency(source: Path | bytes) -> bool:
+    with _open(source) as pdf:
+        return _make_opaque(pdf)
+
+
+def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.Image, opaque: Image.Image) -> bool:
+    """Whether letters show faintly through white that would hide them if it were opaque."""
+    faint = ImageChops.difference(words, ground).point(lambda value: 255 * (0 < value < 2 * _READABLE))
+    hidden = ImageChops.darker(opaque_words, opaque).point(lambda value: 255 * (value >= _WHITE))
+    return ImageChops.darker(faint, hidden).getbbox() is not None
 
 
 def _may_have_box(page: pikepdf.Page) -> bool:
@@ -63,7 +87,7 @@ def _under(drawing: Image.Image, limit: int) -> Image.Image:
     return drawing.point(lambda value: 255 * (value < limit))
 
 
-def _whiten_images(pdf: pikepdf.Pdf) -> None:
+def _blank_images(pdf: pikepdf.Pdf) -> None:
     """A photograph's dark parts are no box. An image that is translucent all over stays: it may be one."""
     images = [item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.get("/Subtype") == "/Image"]
     masks = masks_of(pdf)
@@ -71,7 +95,7 @@ def _whiten_images(pdf: pikepdf.Pdf) -> None:
         if image.objgen not in masks and not _is_veil(image):
             for key in {"/ImageMask", "/Decode", "/SMask", "/Mask"} & set(image.keys()):
                 del image[key]
-            image.write(b"\xff")
+            image.write(bytes([_PICTURE]))
             image.Width, image.Height, image.BitsPerComponent, image.ColorSpace = 1, 1, 8, pikepdf.Name.DeviceGray
 
 

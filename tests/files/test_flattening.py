@@ -76,3 +76,13 @@ def test_a_redaction_that_the_picture_would_not_hide_is_refused(flatten, tmp_pat
 def test_white_headings_shaded_rows_and_markers_are_no_redactions(flatten):
     styles = ["background: #222; color: #fff", "background: rgba(0, 0, 0, .08)", "background: rgba(255, 255, 0, .5)"]
     assert len(pictures(flatten(pdf("".join(f'<p style="{style}; padding: 4mm">{NAME}</p>' for style in styles))))) == 1
+
+
+@pytest.mark.parametrize("style", [f"{BLACK}; opacity: .8", f"{BLACK}; background: #fff; opacity: .8"])
+def test_the_check_finds_a_see_through_box_too(style):
+    assert "see_through_box" in kinds(written(more=f'<div style="{style}"></div>'))
+
+
+@pytest.mark.parametrize("title", [NAME, "about:blank"])
+def test_a_title_that_hides_nothing_passes(title):
+    assert kinds(changed(written(), lambda opened: opened.docinfo.__setitem__("/Title", title))) == []

@@ -167,3 +167,11 @@ def test_a_second_factor_goes_with_the_approval(admin, second, auditor):
     decide(second)
     assert not Authenticator.objects.exists()
     assert "二段階認証の登録の削除" in auditor.notices.get().text
+
+
+def test_deactivating_the_other_administrator_is_reported_once(admin, second):
+    second.is_active = False
+    for _ in range(2):
+        second.save_as(admin, action="edit_organization", reason="休職")
+    [change] = AccessChange.objects.filter(user=second)
+    assert (change.summary, change.actor, change.reason) == ("管理者の無効化", admin, "休職")

@@ -28,6 +28,8 @@ QUOTATIONS = {
     "fixtures/demo/papers/shinjuku.json": "新宿区's own papers, word for word",
     "councils/naming.py": "matches a body's name as other bodies write it",
     "councils/reading/headings.py": "reads the headings of other bodies' minutes",
+    "incidents/department_cells.py": "reads lists as other bodies write them, too",
+    "incidents/figures.py": "reads lists as other bodies write them, too",
     "records/checks/items.py": "reads lists as other bodies write them, too",
     "fixtures/layouts/papers.json": "headings and set phrases of the papers of 2013 and of 新宿区, word for word",
     "fixtures/layouts/file-entry.json": "the headings of the national standard form 個人情報ファイル簿（単票）",

@@ -16,6 +16,7 @@ _DOTS = 50  # an inch
 _CELL = 4  # dots, 2 mm: what is smaller is no box
 _DARK = 80  # of 255: a box that is meant to hide
 _TINT = 215  # a lighter one is the shading of a table
+_SHADE = 140
 _WHITE = 250
 _PICTURE = 224  # what stands for a picture: no box, and not white, on which a multiplied box would look opaque
 _READABLE = 60  # letters that are so much lighter than their ground are meant to be read
@@ -27,7 +28,8 @@ _STRETCH = 10  # pages a process
 def see_through_pages(source: Path | bytes, folder: Path, *, only_translucent: bool = False) -> Iterator[int]:
     """The numbers of the pages with such a box; `folder` takes the variants of the file that are drawn.
 
-    With `only_translucent`, a file without any transparency is not drawn at all.
+    With `only_translucent`, a file without any transparency is not drawn at all, and a light shade on which
+    letters are read as usual is no box.
     """
     with _open(source) as pdf:
         count = len(pdf.pages)
@@ -46,7 +48,9 @@ def see_through_pages(source: Path | bytes, folder: Path, *, only_translucent: b
     for first in range(1, count + 1, _STRETCH):
         drawings = [_draw(folder / name, first, min(count, first + _STRETCH - 1)) for name in variants]
         for number, (words, ground, *opaque) in enumerate(zip(*drawings, strict=True), first):
-            is_dark = _sees_through(words, ground, opaque[-1] if opaque else ground)
+            is_dark = _sees_through(
+                words, ground, opaque[-1] if opaque else ground, _SHADE if only_translucent else _TINT
+            )
             if is_dark or (opaque and _is_whited_out(words, ground, *opaque)):
                 yield number
 
@@ -71,8 +75,8 @@ def _may_have_box(page: pikepdf.Page) -> bool:
     return "/Annots" in page.obj or bool(pikepdf.parse_content_stream(page, _FILLING))
 
 
-def _sees_through(words: Image.Image, ground: Image.Image, opaque: Image.Image) -> bool:
-    boxes = ImageChops.darker(_under(opaque, _DARK), _under(ground, _TINT))
+def _sees_through(words: Image.Image, ground: Image.Image, opaque: Image.Image, lightest: int) -> bool:
+    boxes = ImageChops.darker(_under(opaque, _DARK), _under(ground, lightest))
     cells = boxes.reduce(_CELL // 2).point(lambda value: 255 * (value == 255)).filter(ImageFilter.MinFilter(3))
     if cells.getbbox() is None:
         return False

@@ -187,7 +187,7 @@ def test_unusual_words_that_one_can_read_are_no_finding(body):
 
 
 def test_the_wards_own_sheets_hide_nothing():
-    assert set(kinds(printing.render(two_forms(), title="記録票"))) == {Hidden.METADATA}
+    assert kinds(printing.render(two_forms(), title="記録票")) == []
 
 
 def _nested(opened):

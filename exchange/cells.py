@@ -47,8 +47,14 @@ class Text(Widget):
     encoding = ""
     label = ""  # of its column
     today = date.max
+    is_dated = False  # it reads 「…（令和5年4月1日現在）」, which a heading may say for all rows
     reads_ditto = False  # the register resolves 同上 itself
     reads_blanks = False  # it takes an empty cell for the one above, so merged cells and 同上 reach it empty
+
+    @property
+    def takes_parts(self) -> bool:
+        """Whether several columns of a file may make one cell, a line each."""
+        return type(self) is Text
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The text without blanks around it."""
@@ -98,6 +104,8 @@ class Day(Text):
 
 class Days(Day):
     """年月日の並び: several days in one cell, in their order."""
+
+    takes_parts = True
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> tuple[date, ...]:  # type: ignore[override]
         """The days in their order, each once."""
@@ -231,6 +239,8 @@ class Choice(Text):
 
 class Choices(Choice):
     """選択肢の並び: several words, in the order of the form; 「、」 between them, or a line each."""
+
+    takes_parts = True
 
     def __init__(self, labels: Mapping[Any, str], also: Mapping[str, Any] | None = None) -> None:
         super().__init__(labels, also)

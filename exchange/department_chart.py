@@ -1,13 +1,16 @@
 """An organisation chart (a column for each level) as rows of the departments' table (a row for each unit)."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import chain
 
 from exchange.department_tree import ABOVE
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Remark
 from exchange.reading.shapes import Record
+from exchange.reading.tidying import DITTO
 from organization.models import Department, DepartmentKind
 
 ORGAN, BUREAU, DIVISION, SECTION = LEVELS = ("実施機関", "局", "部", "課")
@@ -18,6 +21,17 @@ _KINDS = {
     DIVISION: DepartmentKind.DIVISION,
     SECTION: DepartmentKind.SECTION,
 }
+
+
+def _each_section(record: Record) -> Iterator[Record]:
+    """A cell may list the sections of a 部; a name that is only wrapped does not end as one on each line."""
+    names = [name.strip() for name in re.split(r"[\n、,，]", record.cells.get(SECTION, "")) if name.strip()]
+    if len(names) < 2 or not all(name.endswith(("課", "室", "所", "館", "局", "センター")) for name in names):
+        yield record
+        return
+    for name in names:
+        remark = Remark(NAME, f"1つのセルにある{len(names)}つの課を、別々の課と読みました。")
+        yield replace(record, cells=record.cells | {SECTION: name}, remarks=[*record.remarks, remark])
 
 
 class Chart:
@@ -33,7 +47,7 @@ class Chart:
 
     def rows(self, records: Sequence[Record]) -> Iterator[Record]:
         """The other cells of a row belong to its lowest unit."""
-        for record in records:
+        for record in chain.from_iterable(map(_each_section, records)):
             units = self._units(record)
             parent, path = "", ()
             for level, name in units:
@@ -55,7 +69,9 @@ class Chart:
         is_leading = True
         for level in (level for level in LEVELS if level in record.cells):
             name = "".join(record.cells[level].splitlines()).strip()
-            is_leading = is_leading and (not name or level in record.given) and level not in record.typed
+            is_leading = (
+                is_leading and (not name or level in record.given) and record.typed.get(level, "同上").strip() in DITTO
+            )
             if is_leading and not name and (name := self.above.get(level, "")) and level != SECTION:
                 record.remarks.append(Remark(PARENT, f"{level}が空欄のため、上の行の「{name}」と読みました。"))
             self.above[level] = name

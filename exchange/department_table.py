@@ -58,9 +58,15 @@ class ParentName(Text):
         return old == new
 
 
+class LevelName(Text):
+    """A level of a chart; `department_chart` says what an empty cell means."""
+
+    reads_blanks = True
+
+
 def _level(attribute: str, label: str, *also: str) -> Column:
     note = "組織図の形の表で、段階・上位の組織・名称の代わりに使います。"
-    return Column(attribute, label, note=note, also=also, exported=False)
+    return Column(attribute, label, LevelName(), note=note, also=also, exported=False)
 
 
 class DepartmentResource(RegisterResource):

@@ -183,6 +183,8 @@ def _is_named_within(section: Department, key: str) -> bool:
 class DepartmentName(Text):
     """所管課の名称: the cell of a department; `book` and `today` are set before the rows are read."""
 
+    takes_parts = True
+
     def __init__(self) -> None:
         super().__init__()
         self._book: DepartmentBook | None = None

@@ -133,7 +133,8 @@ class ColumnsForm(WardForm):
                 help_text="例：令和5年4月1日、R5.4.1" if isinstance(column.widget, Day) else "",
                 widget=forms.TextInput(attrs=_DENSE),
             )
-        self.needed = frozenset(name for name, column in self.absent.items() if column.label in self.missing)
+        lacking = set(self.missing) - {source["suggestion"] for source in self.sources}
+        self.needed = frozenset(name for name, column in self.absent.items() if column.label in lacking)
 
     def rows(self) -> list[dict[str, Any]]:
         """For the table of columns."""

@@ -13,8 +13,9 @@ from import_export.resources import Resource
 from tablib import Dataset
 
 from common.tables.characters import GETA, cp932_form
-from exchange.cells import Answer, Choice
+from exchange.cells import Answer, Choice, Day
 from exchange.columns import Column
+from exchange.departments import DepartmentName
 from exchange.drafts import Change, Draft, Fault, Outcome
 from exchange.reading import completing
 from exchange.reading.options import Options
@@ -29,7 +30,7 @@ OVERWRITING = (
 )
 OWN_NUMBERS = "自庁で付けた番号のときは、「列の対応」でそのように指定してください（コマンドでは --own-ids）。"
 STRANGER = (
-    f"この管理番号は「{{name}}」のもので、この行とは番号のほかに同じ内容がありません。{OWN_NUMBERS}"
+    f"この管理番号は「{{name}}」のもので、この行は別のもののようです。{OWN_NUMBERS}"
     "登録をこの行の内容に訂正するときも、同じ画面で指定します（--correct-by-id）。"
 )
 Step = Callable[[int, int], None]
@@ -167,9 +168,12 @@ class RegisterResource(Resource):
             and not isinstance(column.widget, Answer | Choice)
         ]
         changed = {change.column for change in draft.changes}
-        if not told or any(column.label not in changed for column in told):
+        shared = [column for column in told if column.label not in changed]
+        named = next((column for column in told if column.required), None)
+        # A department or a day is shared by many entries: one of them alone does not make it the same one.
+        is_by_chance = len(shared) == 1 < len(told) - 1 and isinstance(shared[0].widget, Day | DepartmentName)
+        if named is None or (shared and not (is_by_chance and named.label in changed)):
             return {}
-        named = next((column for column in told if column.required), told[0])
         return {KEY: [STRANGER.format(name=named.export(draft.state)[:60])]}
 
     def _overwriting(self, draft: Draft) -> dict[str, list[str]]:

@@ -91,6 +91,8 @@ class Businesses(Text):
 class Counts(Lines):
     """本人の数: a line for each day on which somebody counted."""
 
+    is_dated = True
+
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The lines, days as ISO text. ValueError for one that the register would refuse."""
         lines = super().clean(value)

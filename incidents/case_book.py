@@ -114,7 +114,8 @@ class CaseBook:
                 continue
             if self.is_renumbered:
                 return None, {"number": [RENUMBERED.format(**told, near=case.pk)]}
-            if {"text", "date"} <= shared or len(_FACTS - shared) == 1:
+            # Lists that each department keeps all begin at 1, and tell the same mistakes in the same words.
+            if "departments" in shared and ({"text", "date"} <= shared or len(_FACTS - shared) == 1):
                 return case, {}
             return None, {"number": [UNSURE.format(number=row.number, key=case.pk, told=case.summary[:30])]}
         remarks.append(Remark(NUMBER, ONLY_NUMBER.format(**told), {"id": numbered[0].pk}))

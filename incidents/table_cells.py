@@ -162,6 +162,8 @@ class CauseCell(TableCell):
 class DepartmentsCell(TableCell):
     """所管: one name or several, as printed; `directory` is set with the rows."""
 
+    takes_parts = True
+
     directory: Directory
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> list[Shared]:

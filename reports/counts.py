@@ -13,7 +13,7 @@ def parse_count(text: str) -> int | None:
     if folded in ("", "不明"):
         return None
     match = _COUNT.fullmatch(folded)
-    if match is None:
+    if match is None or re.search(r"\d\s+\d", text):
         raise ValueError("0以上の整数で入力してください（例：1,234）。分からない数は空欄にします。")
     digits = match[1].replace(",", "")
     if len(digits) > len(str(MAX_COUNT)) or int(digits) > MAX_COUNT:

@@ -24,8 +24,11 @@ VERDICTS = {
 _RANKS = [CHOSEN, EXACT, SYNONYM]
 LONGEST = 120  # characters; what is longer is a value
 _SPELLINGS = {"及ビ": "オヨビ", "又ハ": "マタハ", "政令": "令", "年月日": "日", "取リ扱ウ": "取扱", "取扱イ": "取扱"}
-_ORNAMENTS = re.compile(r"^\(?\d{1,2}[).]?(?=\D)|^[【\[・■●◆○*※]|※.*|\((?:必須|任意|注\d*|\*\d*)\)|[】\]、,・:*.ノ]")
+_ORNAMENTS = re.compile(
+    r"^\(?\d{1,2}[).]?(?=[^\d年月日件人号])|^[【\[・■●◆○*※]|※.*|\((?:必須|任意|注\d*|\*\d*)\)|[】\]、,・:*.ノ]"
+)
 _BRACKETS = re.compile(r"\([^()]*\)$")
+_SCALE = re.compile(r"\((?:単位)?[百千万][^()]?\)$")
 _SERIALS = {"no", "番号", "連番", "通番", "項番", "通シ番号", "整理番号", "順番", "#", "項"}
 _SENSITIVE = re.compile("要配慮|要注意|センシティブ|機微|病歴|障害|信条|犯罪|人種|社会的身分|診療|健康診断")
 
@@ -37,6 +40,11 @@ def heading_key(text: str) -> str:
     for spelling, usual in _SPELLINGS.items():
         key = key.replace(spelling, usual)
     return _ORNAMENTS.sub("", key)
+
+
+def is_scaled(heading: str) -> bool:
+    """Whether a heading says that its figures are in hundreds or thousands."""
+    return bool(_SCALE.search(heading_key(heading)))
 
 
 def looks_sensitive(heading: str) -> bool:
@@ -71,6 +79,8 @@ class Headings:
         # 「開示請求等を受理する組織／名称」 is the organisation's name, and not the file's.
         alone = [key for key in reversed(keys) if self.known.get(key, ("", ""))[1] == EXACT]
         alone += keys[::-1]
+        if _SCALE.search(keys[-1]):
+            return "", ASIDE  # its figures would be read a thousand times too small
         for key in (*together, *alone, *(_BRACKETS.sub("", key) for key in alone)):
             if key in self.known:
                 return self.known[key]
@@ -91,7 +101,11 @@ class Headings:
                 _settle(same)
         free = [label for label, column in self.columns.items() if label not in rivals and not column.readonly]
         for source in sources:
-            if source.verdict == ASIDE and (label := self._nearest(source.heading, free)):
+            if (
+                source.verdict == ASIDE
+                and not is_scaled(source.heading)
+                and (label := self._nearest(source.heading, free))
+            ):
                 source.suggestion, source.verdict = label, SUGGESTED
                 free.remove(label)
 

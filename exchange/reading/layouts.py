@@ -22,6 +22,7 @@ _NUMBER = re.compile(r"(?:no\.?)?[\d-]+\.?")
 _NOTE = re.compile(
     r"\s*(?:[※*＊【■●◆○〔<＜]|[（(]?(?:注|備考|出典|資料|作成)[\d０-９]*[)）:：\s]|以\s*上\s*$|以下余白)"
 )
+_HINT = re.compile(r"[（(][^（()）]*[)）]|※.*", re.DOTALL)
 EXAMPLE = re.compile(r"\s*(?:[（(【<＜]?(?:記入|記載|入力)?例[\d０-９]?(?:[)）】>＞:：]|\s*$)|(?:記入|記載|入力)例\s)")
 
 
@@ -171,6 +172,8 @@ class TableReader:
         if self._is_struck(row, filled) and LeftOut.STRUCK not in self.options.taken:
             return LeftOut.STRUCK
         if any(EXAMPLE.match(row.cells[at]) for at in self._leading(filled)):
+            return LeftOut.EXAMPLE
+        if len(filled) > 1 and not self.last_taken and all(_HINT.fullmatch(row.cells[at].strip()) for at in filled):
             return LeftOut.EXAMPLE
         if _is_total([row.cells[at] for at in filled]):
             return LeftOut.TOTAL

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 from exchange.drafts import Draft
-from exchange.reading.headings import SERIAL, SYNONYM, looks_sensitive
+from exchange.reading.headings import SERIAL, SYNONYM, is_scaled, looks_sensitive
 from exchange.reading.options import LeftOut, Options
 from exchange.reading.shapes import Omitted, Source
 from exchange.reading.understanding import Understood
@@ -46,6 +46,8 @@ def _left_aside(source: Source) -> str:
     words = f"列「{source.heading}」は{'連番のため、' if source.verdict == SERIAL else ''}取り込みません。"
     if source.suggestion:
         words += f"「{source.suggestion}」のことであれば、列の対応を指定してください。"
+    if is_scaled(source.heading):
+        words += "千人などの単位で書かれているためです。実数に直すと取り込めます。"
     return words + (SENSITIVE if looks_sensitive(source.heading) else "")
 
 

@@ -13,19 +13,41 @@ from exchange.reading.headings import Headings
 from exchange.reading.shapes import Block, Record, Source
 
 DITTO = frozenset(
-    {"同上", "〃", "々", "仝", "″", "”", '"', "↑", "上に同じ", "上記に同じ", "同前", "（同上）", "(同上)"}
+    {
+        "同上",
+        "〃",
+        "々",
+        "仝",
+        "″",
+        "”",
+        '"',
+        "↑",
+        "上に同じ",
+        "上記に同じ",
+        "同前",
+        "前項に同じ",
+        "上と同じ",
+        "（同上）",
+        "(同上)",
+    }
 )
+SAME_AS_LEFT = frozenset({"同左", "左に同じ", "左記に同じ"})
+SEVERAL = "{headings}の{count}列に値があります。合計など、取り込む列を1つにして「列の対応」で指定してください。"
 NOTHING_ABOVE = "上の行に値がないため、何を指すのか分かりません。値を書いてください。"
 _DASH = re.compile(r"[-‐‑‒–—―−ーｰ－─━/／]{1,3}")
 _NO_DAY = frozenset({"なし", "無し", "無", "該当なし"})
 _TICKED, _UNTICKED = "■☑☒✓✔✅▣", "□☐"
 _BOX = re.compile(f"([{_TICKED}{_UNTICKED}])([^{_TICKED}{_UNTICKED}]*)")
-_MARKS = frozenset(f"○〇◯●◎レ1{_TICKED}")
-_CROSSES = frozenset(f"×✕0{_UNTICKED}")
+_MARKS = frozenset([*f"○〇◯●◎レ{_TICKED}", "有", "有り", "あり"])
+_CROSSES = frozenset([*f"×✕{_UNTICKED}", "無", "無し", "なし"])
 _TIME = re.compile(
-    r"(?<=[\d日)）])(?:T|\s+)(?:午[前後]\s*)?\d{1,2}[:：時]\d{1,2}分?(?:[:：]\d\d(?:\.\d+)?)?(?:\s*[AP]M)?$"
+    r"(?<=[\d日)）])(?:T|\s+)(?:午[前後]\s*)?\d{1,2}(?:時|[:：時]\d{1,2}分?)(?:[:：]\d\d(?:\.\d+)?)?(?:\s*[AP]M)?$"
 )
 _SERIAL = re.compile(r"([1-6]\d{4})(?:\.\d+)?")  # 1927 to 2091
+_AS_OF = re.compile(r"[（(][^（()）]+(?:現在|時点)[)）]$")
+_BOX_BEHIND = re.compile(f"([^{_TICKED}{_UNTICKED}]+)([{_TICKED}{_UNTICKED}])")
+_UNTICKED_ITEM = re.compile(f"[{_UNTICKED}][^{_TICKED}{_UNTICKED}\\n（(）)]*(?:[（(][^{_TICKED}）)]*[)）])?")
+_DAY_PARTS = ["年", "月", "日"]
 _SERIAL_ZERO = date(1899, 12, 30)
 
 
@@ -38,6 +60,7 @@ class Tidier:
             if source.target:
                 self.sources.setdefault(source.target, []).append(source)
         self.headings, self.columns = headings, headings.columns
+        self.order = [source.heading for source in block.sources]
         self.choices = [one for one in self.sources.items() if isinstance(self.columns[one[0]].widget, Choice)]
         self.above: dict[str, tuple[str, Record]] = {}
         self.dittos = 0
@@ -49,12 +72,19 @@ class Tidier:
         for label, sources in self.sources.items():
             column = self.columns[label]
             if len(sources) > 1:
-                text = _joined(sources, [self._resolved(record, source.heading, column) for source in sources])
-                cells[label] = self.cell(column, text, record.remarks)
+                texts = [self._resolved(record, source.heading, column).strip() for source in sources]
+                cells[label] = self.cell(column, _joined(column, sources, texts, record), record.remarks)
                 continue
             heading = sources[0].heading
             cells[label] = self.cell(column, self._resolved(record, heading, column), record.remarks)
             before = record.cells.get(heading, "")
+            if (
+                column.widget.is_dated
+                and cells[label]
+                and not _AS_OF.search(before)
+                and (day := _AS_OF.search(heading))
+            ):
+                cells[label] += day[0]
             if (cells[label] != before or label in record.faults) and before.strip():
                 typed[label] = before
         record.cells, record.typed = cells, typed
@@ -69,6 +99,7 @@ class Tidier:
             for at, line in enumerate(lines[1:], start=1):
                 heading = _BOX.sub("", line).strip()
                 if (nested := self.headings.label_of(heading)) and nested != label:
+                    self.order.append(heading)
                     self.sources.setdefault(nested, [Source((heading,), target=nested)])
                     rest = "\n".join(lines[at:]).replace(heading, "", 1)
                     record.cells |= {sources[0].heading: "\n".join(lines[:at]), self.sources[nested][0].heading: rest}
@@ -76,6 +107,10 @@ class Tidier:
 
     def _resolved(self, record: Record, heading: str, column: Column) -> str:
         text = without_marks(record.cells.get(heading, ""))
+        if text.strip() in SAME_AS_LEFT and (at := self.order.index(heading)):
+            left = record.cells.get(self.order[at - 1], "")
+            record.remarks.append(Remark(column.label, f"「{text.strip()}」は、左の列の「{left[:40]}」と読みました。"))
+            text = left
         is_ditto = len(text) < 9 and "".join(text.split()) in DITTO
         if column.widget.reads_blanks and (is_ditto or heading in record.merged):
             return ""
@@ -100,17 +135,26 @@ class Tidier:
             return ""
         if isinstance(column.widget, Day | PartialDay):
             text = _day(column, short, remarks)
-        elif short[0] in _TICKED + _UNTICKED:
+        elif _BOX.search(short):
             text = _ticked(column, short, remarks)
         return text
 
 
-def _joined(sources: Sequence[Source], texts: Sequence[str]) -> str:
-    """Several columns as one cell; a ○ stands for the heading above it."""
-    said = [(source, text.strip()) for source, text in zip(sources, texts, strict=True) if text.strip()]
-    said = [(source, text) for source, text in said if text not in _CROSSES and not _DASH.fullmatch(text)]
-    joint = "、" if all(text in _MARKS for _, text in said) else "\n"
-    return joint.join(source.parts[-1] if text in _MARKS else text for source, text in said)
+def _joined(column: Column, sources: Sequence[Source], texts: Sequence[str], record: Record) -> str:
+    """Several columns as one cell; a ○ stands for the heading above it. Figures and days are never run together."""
+    said = [
+        (source.parts[-1], text)
+        for source, text in zip(sources, texts, strict=True)
+        if text and text not in _CROSSES and not _DASH.fullmatch(text)
+    ]
+    if isinstance(column.widget, Day | PartialDay) and [name for name, _ in said][-3:] == _DAY_PARTS:
+        return "".join(text.removesuffix(name) + name if name in _DAY_PARTS else text for name, text in said)
+    if len(said) > 1 and not column.widget.takes_parts:
+        headings = "、".join(f"「{name}」" for name, _ in said)
+        record.faults = {**record.faults, column.label: SEVERAL.format(headings=headings, count=len(said))}
+    if column.widget.takes_parts and any(len(text) == 1 or text in _MARKS for _, text in said):
+        return "、".join(name if text in _MARKS else f"{name}（{text}）" for name, text in said)
+    return "\n".join(name if text in _MARKS else text for name, text in said)
 
 
 def _day(column: Column, text: str, remarks: list[Remark]) -> str:
@@ -122,12 +166,17 @@ def _day(column: Column, text: str, remarks: list[Remark]) -> str:
 
 
 def _ticked(column: Column, text: str, remarks: list[Remark]) -> str:
-    """The words behind the ticked boxes. In free text, boxes of one kind alone may be bullets, and stay."""
+    """Without what is not ticked. In free text, lines that all begin with the same box may be bullets, and stay."""
+    if text[0] not in _TICKED + _UNTICKED and text[-1] in _TICKED + _UNTICKED:
+        text = "".join(box + words for words, box in _BOX_BEHIND.findall(text))
     boxes = [(box in _TICKED, words.strip().strip("、,・／/").strip()) for box, words in _BOX.findall(text)]
     chosen = [words or "○" for is_ticked, words in boxes if is_ticked]
     if isinstance(column.widget, Choice | Answer):
-        return "\n".join(chosen)
-    if not chosen or len(chosen) == len(boxes):
+        return "\n".join(chosen) if text[0] in _TICKED + _UNTICKED else text
+    is_one_line = "\n" not in text and len(boxes) > 1
+    if len(chosen) == len(boxes) or not (chosen or (is_one_line and text[0] in _UNTICKED)):
         return text
-    remarks.append(Remark(column.label, f"印のある項目だけを読みました（{'、'.join(chosen)[:60]}）。"))
-    return "、".join(chosen)
+    left = re.sub(rf"[^\S\n]*[{_TICKED}]\s*", "、", _UNTICKED_ITEM.sub("", text))
+    left = re.sub(r"(?m)(^|[（(：:、])、|[^\S\n]+(?=$|[）)])", r"\1", left).strip()
+    remarks.append(Remark(column.label, f"印のある項目だけを読みました（{left[:60] or 'なし'}）。"))
+    return left

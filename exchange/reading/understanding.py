@@ -10,7 +10,7 @@ from common.tables.assembling import odd_characters
 from common.tables.sheets import Book, Sheet
 from common.text import name_key
 from exchange.columns import Column
-from exchange.reading import layouts, single_forms
+from exchange.reading import continuing, layouts, single_forms
 from exchange.reading.headings import ASIDE, Headings
 from exchange.reading.options import LeftOut, Options
 from exchange.reading.shapes import Block, Omitted, Place, Record, Source
@@ -83,8 +83,8 @@ def understand(books: Sequence[Book], columns: Sequence[Column], options: Option
     headings = Headings(columns, options.columns)
     encodings = [book.encoding for book in books]
     found = Understood("cp932" if "cp932" in encodings else encodings[0])
-    found.warnings = list(dict.fromkeys(words for book in books for words in book.warnings))
     candidates = list(_candidates(books, headings, options))
+    found.warnings = list(dict.fromkeys(words for book in books for words in book.warnings))
     shown = [one for one in candidates if not _why_not(one, one, options)]
     best = max(shown, key=lambda one: one.score, default=None)
     for one in candidates:
@@ -104,7 +104,7 @@ def understand(books: Sequence[Book], columns: Sequence[Column], options: Option
 
 def _candidates(books: Sequence[Book], headings: Headings, options: Options) -> Iterator[_Candidate]:
     for book in books:
-        sheets = [sheet for sheet in book.sheets if sheet.rows]
+        sheets = list(continuing.joined([sheet for sheet in book.sheets if sheet.rows], headings, book.warnings))
         for sheet in sheets:
             name = " ".join(filter(None, (book.name * (len(books) > 1), sheet.name * (len(sheets) > 1))))
             header = layouts.find_header(sheet.rows, headings, options.header_row)

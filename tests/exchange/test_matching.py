@@ -47,7 +47,7 @@ def test_the_pages_match_a_file_once_and_remember_it(section, sign_in):
 
     columns = upload("見本A", "見本B")
     form = client.get(columns).context["form"]
-    assert (form["column_0"].value(), form.needed) == ("業務の名称", {"set_name", "set_registered_on"})
+    assert (form["column_0"].value(), form.needed) == ("業務の名称", {"set_registered_on"})
     said = {"column_0": "業務の名称", "column_1": "所管課", "sheets": ["見本A.csv", "見本B.csv"]}
     refused = client.post(columns, said | {"set_registered_on": "5.4.1"})
     assert (refused.status_code, "元号がありません" in refused.text) == (422, True)
@@ -95,6 +95,7 @@ def test_nothing_is_overwritten_by_accident(run):
     given = ["--dry-run", "--set", "所管課=収納課"]
     [error] = run(*other, flags=given)["errors"]
     assert (error["column"], "見本ファイルの管理" in error["message"]) == ("管理番号", True)
+    assert run(["管理番号", *HEAD], [key, "別の業務", "収納課", "H20.4.1"])["wrong"] == 1
     assert run(*other, flags=[*given, "--own-ids"])["new"] == 1
     assert run(*other, flags=[*given, "--correct-by-id"])["changed"] == 1
 

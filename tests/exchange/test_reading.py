@@ -58,10 +58,14 @@ def cells(*files, **options):
         text(HEAD, ["（例）○○業務", "○○課", "R1.5.1"], *ROWS, [], ["作成 総務課", "", ""]),
         text(*zip(HEAD, *ROWS, strict=True)),
         book([["表紙"]], [HEAD, ROWS[0]], [["区分", "コード"], ["a", "1"]], [HEAD[::-1], ROWS[1][::-1]]),
+        book([HEAD, ROWS[0]], [ROWS[1]]),
+        book(
+            list(zip(HEAD[:2], ROWS[0], strict=False)), [[HEAD[2], ROWS[0][2]]], list(zip(HEAD, ROWS[1], strict=True))
+        ),
+        text(HEAD, ["（正式名称）", "（課名）", "（和暦）"], *ROWS),
         book([HEAD, ["区民部"], *ROWS], merges=["A2:C2"]),
         book([["業務登録票"], *zip(HEAD, ROWS[0], strict=True), [], *zip(HEAD, ROWS[1], strict=True)]),
     ],
-    ids="titles foot margin two-rows ornaments repeated example turned sheets section stacked-forms".split(),  # noqa: SIM905
 )
 def test_an_untidy_table_reads_as_the_clean_one(file):
     assert cells(file) == CLEAN
@@ -170,3 +174,29 @@ def test_too_many_sheets_or_files_are_refused(monkeypatch):
         understood(book([HEAD], [HEAD]))
     with pytest.raises(Unreadable, match="ファイルが多すぎます"):
         understood(*[text(HEAD)] * (limits.MAX_FILES + 1))
+
+
+@pytest.mark.parametrize(
+    ("label", "typed", "read"),
+    [
+        ("記録の媒体", "□本人 ■本人以外（□他の実施機関 ■他の官公庁）", "本人以外（他の官公庁）"),
+        ("記録の媒体", "基本：■氏名 □住所 ■電話", "基本：氏名、電話"),
+        ("記録の媒体", "□文書 □電算", ""),
+        ("記録の媒体", "■文書\n■電算", "■文書\n■電算"),
+        ("要注意情報", "有 ☑　無 ☐", "有"),
+        ("記録の媒体", "同左", "H28.4.1"),
+    ],
+)
+def test_a_cell_says_what_is_ticked_or_pointed_at(label, typed, read):
+    assert cells(book([[*HEAD, label], [*ROWS[0], typed]]))[0][label] == read
+
+
+def test_figures_under_one_heading_are_not_run_together():
+    rows = [["年度", "開示等請求の件数", ""], ["", "本人", "代理人"], ["H28", "120", "15"]]
+    [record] = understood(text(*rows), code="yearly_figures").records
+    assert "「本人」、「代理人」の2列に値があります" in record.faults["開示等請求の件数"]
+
+
+def test_a_heading_gives_its_date_to_a_count_and_keeps_thousands_out():
+    found = understood(text([NAME, "本人の数（R5.4.1現在）", "人数（千人）"], ["見本", "1234", "1"]), code="files")
+    assert (found.records[0].cells["本人の数"], found.left_aside) == ("1234（R5.4.1現在）", ["人数（千人）"])

@@ -12,6 +12,8 @@ _ERA = rf"(?P<era>{ERA_PATTERN})"
 _YEAR_FORMS = (
     rf"{_ERA}(?P<year>元|[0-9]{{1,4}})年(?:\((?P<western>[0-9]{{4}})年\))?",  # 令和3年, 令和3年（2021年）
     rf"(?P<western>[0-9]{{4}})年(?:\({_ERA}(?P<year>元|[0-9]{{1,4}})年\))?",  # 2021年, 2021年（令和3年）
+    rf"{_ERA}(?P<year>元|[0-9]{{1,2}})\((?P<western>[0-9]{{4}})\)年",  # 令和3（2021）年
+    rf"(?P<western>[0-9]{{4}})\({_ERA}(?P<year>元|[0-9]{{1,2}})\)年",  # 2021（令和3）年
     r"(?P<year>元|[0-9]{1,2})年",  # 3年: the era is understood
 )
 # A figure may be missing before 月 or 日: that is a template filled in part (平成12年4月　日).

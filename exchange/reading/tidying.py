@@ -142,6 +142,8 @@ class Tidier:
 
 def _joined(column: Column, sources: Sequence[Source], texts: Sequence[str], record: Record) -> str:
     """Several columns as one cell; a ○ stands for the heading above it. Figures and days are never run together."""
+    if column.widget.takes_parts:
+        texts = [{"1": "○", "0": "×"}.get(text, text) for text in texts]
     said = [
         (source.parts[-1], text)
         for source, text in zip(sources, texts, strict=True)

@@ -31,6 +31,10 @@ RENUMBERED = (
     "番号の変わった行がある表です。{number}番だった事故（管理番号{key}）を直す行か、"
     "内容の近い事故（管理番号{near}）を直す行か、別の事故の行かが分かりません。" + _WAYS_OUT
 )
+OTHER_DEPARTMENT = (
+    "番号と内容が同じ事故（管理番号{key}）の、所管の訂正と読みました。課ごとの一覧にある別の事故のときは、"
+    "「列の対応」で番号の列を取り込まないようにしてください。"
+)
 UNSURE = "{number}番の事故（管理番号{key}、{told}）を直す行か、別の事故の行かが分かりません。" + _WAYS_OUT
 MOVED = "番号が変わった、同じ内容の事故（管理番号{key}）と読みました。"
 ONLY_NUMBER = "{number}番の事故（管理番号{key}）とは内容が異なるため、別の事故として取り込みます。"
@@ -114,8 +118,9 @@ class CaseBook:
                 continue
             if self.is_renumbered:
                 return None, {"number": [RENUMBERED.format(**told, near=case.pk)]}
-            # Lists that each department keeps all begin at 1, and tell the same mistakes in the same words.
-            if "departments" in shared and ({"text", "date"} <= shared or len(_FACTS - shared) == 1):
+            if {"text", "date"} <= shared or len(_FACTS - shared) == 1:
+                if "departments" not in shared:
+                    remarks.append(Remark(NUMBER, OTHER_DEPARTMENT.format(key=case.pk), {"id": case.pk}))
                 return case, {}
             return None, {"number": [UNSURE.format(number=row.number, key=case.pk, told=case.summary[:30])]}
         remarks.append(Remark(NUMBER, ONLY_NUMBER.format(**told), {"id": numbered[0].pk}))

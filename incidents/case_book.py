@@ -119,8 +119,8 @@ class CaseBook:
             if self.is_renumbered:
                 return None, {"number": [RENUMBERED.format(**told, near=case.pk)]}
             if {"text", "date"} <= shared or len(_FACTS - shared) == 1:
-                if "departments" not in shared:
-                    remarks.append(Remark(NUMBER, OTHER_DEPARTMENT.format(key=case.pk), {"id": case.pk}))
+                moved = Remark(NUMBER, OTHER_DEPARTMENT.format(key=case.pk), {"id": case.pk})
+                remarks += [] if "departments" in shared else [moved]
                 return case, {}
             return None, {"number": [UNSURE.format(number=row.number, key=case.pk, told=case.summary[:30])]}
         remarks.append(Remark(NUMBER, ONLY_NUMBER.format(**told), {"id": numbered[0].pk}))

@@ -46,7 +46,7 @@ def run_page(request: HttpRequest, run: ImportRun) -> dict[str, Any]:
     waits, report = is_at_work(run), report_of(run)
     return {
         **reading_page(report),
-        "question": _question(report),
+        "question": () if run.status == RunState.READY else _question(report),
         "files": run.files,
         "warnings": [words for words in run.notes if SENSITIVE in words],
         "notes": [words for words in run.notes if SENSITIVE not in words],

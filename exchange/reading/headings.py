@@ -25,7 +25,7 @@ _RANKS = [CHOSEN, EXACT, SYNONYM]
 LONGEST = 120  # characters; what is longer is a value
 _SPELLINGS = {"及ビ": "オヨビ", "又ハ": "マタハ", "政令": "令", "年月日": "日", "取リ扱ウ": "取扱", "取扱イ": "取扱"}
 _ORNAMENTS = re.compile(
-    r"^\(?\d{1,2}[).]?(?=[^\d年月日件人号])|^[【\[・■●◆○*※]|※.*|\((?:必須|任意|注\d*|\*\d*)\)|[】\]、,・:*.ノ]"
+    r"^\(?\d{1,2}(?:[).](?=\D)|(?=[^\d年月日号.]))|^[【\[・■●◆○*※]|※.*|\((?:必須|任意|注\d*|\*\d*)\)|[】\]、,・:*.ノ]"
 )
 _BRACKETS = re.compile(r"\([^()]*\)$")
 _SCALE = re.compile(r"\((?:単位)?[百千万][^()]?\)$")
@@ -36,7 +36,7 @@ _SENSITIVE = re.compile("要配慮|要注意|センシティブ|機微|病歴|�
 @lru_cache(maxsize=4096)
 def heading_key(text: str) -> str:
     """Headings that differ in width, blanks, numbering, footnotes, の and 及び/および have the same key."""
-    key = name_key(text)
+    key = name_key(re.sub(r"^\d{1,2}\s+(?=\D)", "", text))
     for spelling, usual in _SPELLINGS.items():
         key = key.replace(spelling, usual)
     return _ORNAMENTS.sub("", key)

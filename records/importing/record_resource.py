@@ -12,7 +12,7 @@ from common.batches import batched
 from common.wareki import format_date
 from exchange.applying import ACTION as IMPORT
 from exchange.cells import plain
-from exchange.drafts import Draft, Fault, Remark
+from exchange.drafts import Draft, Fault, Remark, Unknown
 from exchange.lives import Faults
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
@@ -290,7 +290,7 @@ class RecordResource(RegisterResource):
         """What the office should know of a row that can be written."""
         record, found = draft.life, []
         if "partner_name" in draft.values and (draft.is_new or "partner_name" in self._changed(draft)):
-            found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record)]
+            found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record, draft)]
         if not draft.is_new:
             return found
         business = draft.values["business"]
@@ -311,7 +311,7 @@ class RecordResource(RegisterResource):
             found.append(Remark("", words))
         return found
 
-    def _of_the_partner(self, record: Any) -> Iterator[str]:
+    def _of_the_partner(self, record: Any, draft: Draft) -> Iterator[str]:
         """Once for each spelling."""
         name = record.partner_name
         if record.partner_is_open or name in self.spellings:
@@ -323,6 +323,8 @@ class RecordResource(RegisterResource):
             yield f"「{name}」を相手方の台帳に登録します。"
             if similar is not None:
                 yield f"「{similar}」とは法人の種類の有無または位置が異なるため、別の相手方として扱います。"
+                yield "同じ相手方のときは、「値の対応」で読み替えてください。"
+                draft.unknown = [*draft.unknown, Unknown(self._label("partner_name"), name, [similar.name])]
             if count_legal_forms(name) > 1:
                 yield "複数の相手方に見えます。別々に登録するときは、行を分けてください。"
         elif partner.name != name:

@@ -83,6 +83,7 @@ def _period(verb: str, *starts: str, label: str = "開始年月日") -> list[Col
             note="例：R3.4.1、平成12年4月。「R3.4.1～R4.3.31」のように期間でも記入できます。",
             also=(
                 *starts, "開始日", "開始時期", "開始年月", "始期", "期間", f"{verb}開始日", f"{verb}開始年月日",
+                f"{verb}開始年月", "実施予定年月",
                 f"{verb}期間", f"{verb}の期間", f"{verb}期間の初日", "開始", "自",
             ),
         ),
@@ -177,7 +178,9 @@ LinkageResource = _resource(
     "LinkageResource",
     LINKAGE,
     *_business(),
-    field_column(LINKAGE.model, "purpose", "電算結合の目的", "結合の目的", "結合目的", "内容", required=True),
+    field_column(
+        LINKAGE.model, "purpose", "電算結合の目的", "結合の目的", "結合目的", "事業目的", "概要", "内容", required=True
+    ),
     *_partner(LINKAGE, "電算結合の相手方", "結合先", "結合の相手方", "接続先"),
     *_period("結合", "開始年月日", "結合日", label="結合年月日"),
     field_column(LINKAGE.model, "continuing_clause"),

@@ -248,3 +248,12 @@ def test_partners_are_merged_by_name_and_renamed_by_id():
         assert outcomes(bring("partners", ["管理番号", *header], [key, *row])) == [outcome]
     assert [row["name"] for row in Partner.objects.get(pk=key).former_names] == ["見本印刷株式会社"]
     assert outcomes(bring("partners", header, *rows)) == ["same"] * 3
+
+
+def test_a_partner_with_a_similar_name_is_offered_for_matching():
+    bring("outsourcings", HEADER, ROW)
+    row = [INSURANCE, "収納課", "入力", "見本印刷", "R4.4.1"]
+    [asked, _] = bring("outsourcings", HEADER, row, ["", *row[1:]])
+    assert [(one.value, one.choices) for one in asked.unknown] == [("見本印刷", ["見本印刷株式会社"])]
+    bring("outsourcings", HEADER, row, values={"委託先": {"見本印刷": "見本印刷株式会社"}})
+    assert Partner.objects.count() == 1

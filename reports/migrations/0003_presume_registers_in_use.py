@@ -33,4 +33,4 @@ class Migration(migrations.Migration):
         ("reports", "0002_moving_in"),
     ]
 
-    operations = [migrations.RunPython(presume, migrations.RunPython.noop)]
+    operations = [migrations.RunPython(presume, migrations.RunPython.noop, elidable=True)]

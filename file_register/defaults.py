@@ -3,7 +3,8 @@
 from datetime import date
 
 from file_register.models import FilePolicy
-from organization.models import Department, DepartmentKind, Ward
+from organization import municipality
+from organization.models import Department
 
 
 def starting_values(department: Department, day: date) -> dict[str, str]:
@@ -17,11 +18,5 @@ def starting_values(department: Department, day: date) -> dict[str, str]:
 
 
 def organ_name(department: Department) -> str:
-    """「練馬区長」「練馬区教育委員会」: the ward and the 実施機関 above the department; without a ward, the organ."""
-    organ = department
-    while organ.kind != DepartmentKind.ORGAN and organ.parent is not None:
-        organ = organ.parent
-    ward = Ward.objects.first()
-    if ward is None:
-        return organ.name
-    return ward.name.removesuffix("区") + organ.name if organ.name.startswith("区") else ward.name + organ.name
+    """「練馬区長」「札幌市教育委員会」: the 実施機関 above the department, as the municipality's letters name it."""
+    return municipality.organ_name(department)

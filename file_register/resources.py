@@ -30,6 +30,7 @@ from exchange.drafts import Draft, Remark
 from exchange.lives import Entry
 from exchange.reading.shapes import Record
 from exchange.versioned import ID, VersionedResource, is_number
+from file_register.defaults import organ_name
 from file_register.kinds import EXCLUSION_CHOICES, UNDECIDED, FileKind, WithheldPart
 from file_register.migrating import FileWriter, count_faults
 from file_register.models import FileActivity, FileCount, PersonalFileVersion, PublishedState
@@ -271,7 +272,24 @@ class PersonalFileResource(VersionedResource):
             for start in range(0, len(keys), 500):
                 found = registered.filter(**{lookup: keys[start : start + 500]})
                 column.widget.learn(found.values_list("pk", "number"))
+        self._names_by_department: dict[int, dict[str, str]] = {}
         super().open_book(dataset)
+
+    def settle(self, draft: Draft) -> None:
+        """The 単票 must name its 実施機関 and 組織: where the file has no such column, a new one's 所管課 says."""
+        super().settle(draft)
+        department = draft.values.get("department")
+        absent = [name for name in ("organ_name", "section_name") if name not in draft.values]
+        if not (draft.is_new and department and absent):
+            return
+        if department.pk not in self._names_by_department:
+            self._names_by_department[department.pk] = {
+                "organ_name": organ_name(department),
+                "section_name": department.full_name,
+            }
+        for name in absent:
+            text = draft.values[name] = self._names_by_department[department.pk][name]
+            draft.remarks.append(Remark(self.fields[name].label, f"ファイルに列がないため、「{text}」としました。"))
 
     def hanging_on(self, versions: Sequence[Any]) -> dict[int, dict[str, Any]]:
         """Businesses, counts, and whether everybody could read it; three statements."""

@@ -11,7 +11,9 @@ from exchange.lives import Life
 from file_register.migrating import PUBLISHED, migrate_files
 from file_register.models import FileCount, PersonalFile, PersonalFileVersion
 from history.writing import SYSTEM
+from organization.services import name_ward
 from tests.file_register.factories import counted, published, registered_file
+from tests.organization.factories import DepartmentFactory, OrganFactory
 from tests.registry.factories import registered_activity
 
 pytestmark = pytest.mark.django_db
@@ -131,3 +133,13 @@ def test_words_that_were_published_are_changed_from_a_day_and_never_in_place(dep
     version.refresh_from_db()
     assert version.scope != "別の範囲"
     assert version.replaced_by.get().scope == "別の範囲"
+
+
+def test_a_new_file_without_the_columns_names_the_organ_and_section_of_its_department():
+    name_ward("札幌市", actor=SYSTEM)
+    DepartmentFactory(name=NAMED["所管課"], parent=OrganFactory(name="市長"))
+    (draft,) = write(NAMED)
+    version = PersonalFileVersion.objects.get()
+    assert (version.organ_name, version.section_name) == ("札幌市長", version.department.full_name)
+    assert "「札幌市長」としました" in draft.words
+    assert check(NAMED)[1][0].outcome == Outcome.SAME

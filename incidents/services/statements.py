@@ -8,6 +8,7 @@ from uuid import UUID
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
+from common import municipality
 from common.wareki import PartialDate, format_date
 from files import services as files
 from history.errors import DomainError, ReasonRequired
@@ -15,7 +16,15 @@ from history.once import AlreadySent, sent_before
 from history.writing import Actor
 from incidents import drafting
 from incidents.joint_releases import incidents_of
-from incidents.models import LEAK_REPORTS, Incident, JointIncident, Statement, StatementSection, StatementStatus
+from incidents.models import (
+    LEAK_REPORTS,
+    Incident,
+    JointIncident,
+    Statement,
+    StatementKind,
+    StatementSection,
+    StatementStatus,
+)
 from incidents.services.statement_checks import (
     FactsChanged,
     WrongIssueDay,
@@ -34,6 +43,7 @@ from incidents.sheets.statements import code_of
 from incidents.statement_facts import facts_of
 from incidents.statement_files import STATEMENT
 from organization import rules
+from organization.municipality import organ_name
 from printing import output, sheets
 
 
@@ -96,7 +106,7 @@ def draft_statement(
     row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, token=token, title="-")
     wording, facts = wording_of(row), [facts_of(one, paper_day) for one in incidents]
     row.title = drafting.joint_title(len(facts), wording) if facts[1:] else drafting.title_of(facts[0], law, wording)
-    row.issuer = drafting.issuer_of(*facts)
+    row.issuer = _issuer(incident, kind, drafting.issuer_of(*facts))
     row.full_clean()
     try:
         with transaction.atomic():
@@ -113,6 +123,16 @@ def draft_statement(
         _check_section(section)
         section.save_as(actor, action="draft_statement")
     return row
+
+
+def _issuer(incident: Incident, kind: str, departments: str) -> str:
+    """Outside the municipality a 課 alone names nobody: the 実施機関 reports, and a notice says whose 課 it is."""
+    if kind in LEAK_REPORTS:
+        share = incident.departments.filter(is_removed=False, department__isnull=False).first()
+        return organ_name(share.department if share else incident.department)
+    if kind == StatementKind.NOTICE:
+        return municipality.current().qualified(departments)[:200]
+    return departments
 
 
 @transaction.atomic

@@ -35,6 +35,7 @@ class Step:
     arguments: tuple[str, ...]
     action: str
     whose: str = "管理者"
+    review_page: str = ""  # of a step that a command can do in part
 
     @property
     def url(self) -> str:
@@ -58,6 +59,7 @@ STEPS = [
         "名称、所在地、担当課の名称、業務登録番号の形式です。画面と様式の言葉が、これに合わせて変わります。",
         "自治体を登録する",
         Ward.objects.all, "admin:organization_ward_add", (), _ORGANIZATION,
+        review_page="admin:organization_ward_changelist",
     ),
     Step(
         "departments", "組織", "局、部、課の表（CSV、Excel）を取り込みます。", "組織を取り込む",

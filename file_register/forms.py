@@ -117,7 +117,7 @@ class PersonalFileForm(WardModelForm):
             "scope": "だれの情報を記録しているか、いつからのものか。",
             "collection_method": "例：本人からの届出、他の実施機関からの提供",
             "recipients": "経常的に提供する先。ないときは空欄（紙には「―」と印刷します）",
-            "has_ordinance_sensitive": "条例で定めた区だけが使います（法第60条第5項）。",
+            "has_ordinance_sensitive": "条例で定めた自治体だけが使います（法第60条第5項）。",
             "published_items": "公表する単票には、ここに書いた項目だけを印刷します。",
             "held_from": "H12.4、平成12年4月1日、2000/4 のどれでも構いません。",
         }

@@ -28,7 +28,7 @@ class WardKeyMissing(DomainError):
     """区の鍵の不足: none of the ward's keys opens this case."""
 
     def __init__(self) -> None:
-        super().__init__("区の鍵（CASE_KEYS）のどれを使っても、これを開けません。システムの管理者に連絡してください。")
+        super().__init__("CASE_KEYS のどの鍵を使っても、これを開けません。システムの管理者に連絡してください。")
 
 
 def new_secret() -> bytes:

@@ -13,8 +13,8 @@ from history import adoptions, casekeys, signing
 from history.links import Link
 
 _FROM_SERVICE = (
-    "本番の区では、サービスと同じ環境変数（/etc/nerima-privacy.env など）を読み込んでから実行してください。"
-    "そのほかの区では、{folder} の {name} を元のファイルに戻してください。"
+    "本番の環境では、サービスと同じ環境変数（/etc/nerima-privacy.env など）を読み込んでから実行してください。"
+    "そのほかの環境では、{folder} の {name} を元のファイルに戻してください。"
 )
 
 
@@ -107,7 +107,7 @@ def warnings() -> list[str]:
     if not _has_tables() or problems():
         return []
     found = [
-        f"履歴のうち{one.count:,}件（{one.first}〜{one.last}番）は、区の鍵ではない鍵（{one.key}）で署名されています。"
+        f"履歴のうち{one.count:,}件（{one.first}〜{one.last}番）は、このシステムのものではない鍵（{one.key}）で署名されています。"
         "以前の鍵であれば、その公開鍵を HISTORY_PUBLIC_KEYS に設定してください。"
         f"誤って使われた鍵であれば、{settings.COMMAND_PREFIX}manage adopt_links で内容を確認し、追認してください。"
         for one in foreign_signers()
@@ -123,7 +123,7 @@ def _problem(name: str, cause: str, advice: str = "") -> str:
     if name in settings.KEY_FILES:
         path = settings.KEY_FILES[name]
         return cause + _FROM_SERVICE.format(folder=path.parent, name=path.name)
-    return f"{cause}この区の {name} を設定してください。{advice}"
+    return f"{cause}この環境の {name} を設定してください。{advice}"
 
 
 def _has_tables() -> bool:

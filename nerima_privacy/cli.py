@@ -11,7 +11,7 @@ from nerima_privacy import paths
 USAGE = """\
 使い方:
   {0}serve                見本の区で起動します（http://127.0.0.1:8000/ 、ポートは PORT で変更）
-  {0}serve --new-ward     見本のない、新しい区で起動します
+  {0}serve --new-ward     見本のない、新しい自治体で起動します
   {0}serve --production   本番の設定で起動します
   {0}manage コマンド …    管理コマンドを実行します（一覧は manage help）
   {0}backup フォルダー --to age1…

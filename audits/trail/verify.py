@@ -39,7 +39,7 @@ def ensure_signed(text, key, signature, what):
     try:
         Ed25519PublicKey.from_public_bytes(keys[key]).verify(signed, text.encode())
     except InvalidSignature:
-        ensure(False, f"{what}：区の鍵で署名されていません")
+        ensure(False, f"{what}：このシステムの鍵で署名されていません")
 
 
 def signed_lines(name):

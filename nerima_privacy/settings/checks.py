@@ -150,7 +150,7 @@ def refuse_wrong_database() -> None:
     if is_empty and is_production() and any(map(Path.exists, (settings.HISTORY_ANCHOR, settings.LAST_BACKUP))):
         _refuse(
             [
-                f"{settings.VAR_DIR} は使われていた区のフォルダーですが、データベースが空です。"
+                f"{settings.VAR_DIR} は使われていたデータのフォルダーですが、データベースが空です。"
                 f"接続先を確かめるか、{COMMAND_PREFIX}restore で控えを戻してください。"
             ]
         )

@@ -59,9 +59,9 @@ class OtherKeys(DomainError):
     def __init__(self) -> None:
         super().__init__(
             "この控えの履歴は、ここで知られていない鍵で署名されています。"
-            f"控えを作った区で {settings.COMMAND_PREFIX}manage history_key public が示す公開鍵を、"
+            f"控えを作った環境で {settings.COMMAND_PREFIX}manage history_key public が示す公開鍵を、"
             "HISTORY_PUBLIC_KEYS に設定してください。"
-            "鍵がファイルの区では、代わりに元の VAR_DIR の history-key と case-key をここの VAR_DIR にコピーします。"
+            "鍵がファイルの環境では、代わりに元の VAR_DIR の history-key と case-key をここの VAR_DIR にコピーします。"
         )
 
 

@@ -7,6 +7,7 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from common.municipality import localize_lazy
 from common.validators import long_text
 from files.models import StoredFile
 from history.locking import CountedSaves
@@ -108,7 +109,7 @@ class PaperSection(TrackedModel):
 class Side(models.TextChoices):
     """措置を講じる側."""
 
-    WARD = "ward", "区"
+    WARD = "ward", localize_lazy("区")
     PARTNER = "partner", "相手方"
 
 

@@ -50,7 +50,7 @@ def stray_key(ward, settings, monkeypatch):
 )
 def test_a_valid_key_of_another_ward_writes_nothing_and_is_named(ward, settings, setting, value):
     setattr(settings, setting, value)
-    with pytest.raises(keys.WrongKeys, match=f"この区の {setting} を設定してください"):
+    with pytest.raises(keys.WrongKeys, match=f"この環境の {setting} を設定してください"):
         OrganFactory(name="監査委員")
     assert (Department.objects.count(), Link.objects.count()) == (1, 1)
     with pytest.raises(keys.WrongKeys, match=setting):

@@ -20,13 +20,16 @@ class Command(ProjectCommand):
     """Exit codes: 0 listed or adopted, 1 refused, 2 wrong call."""
 
     help = (
-        "区の鍵ではない鍵で署名された履歴を示します。--key と --reason を付けると追認します。元の履歴は変更しません。"
+        "このシステムのものではない鍵で署名された履歴を示します。"
+        "--key と --reason を付けると追認します。元の履歴は変更しません。"
     )
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """Without --key nothing is written."""
         parser.add_argument("--key", help="追認する履歴に署名した鍵の名前（一覧に表示されます）")
-        parser.add_argument("--reason", default="", help="追認の理由。履歴に残り、監査と情報公開課に通知されます")
+        parser.add_argument(
+            "--reason", default="", help="追認の理由。履歴に残り、監査と個人情報保護の担当課に通知されます"
+        )
 
     def handle(self, *args: Any, key: str | None, reason: str, **options: Any) -> None:
         """List, or adopt."""

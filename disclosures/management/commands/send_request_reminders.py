@@ -11,7 +11,7 @@ from disclosures.services.reminding import remind_request_ends
 class Command(ProjectCommand):
     """`bin/manage send_request_reminders`: tell the office which requests must be decided soon; nobody twice."""
 
-    help = "決定の期限が近い、またはすぎた開示等請求を、情報公開課に番号で知らせます。前とあとに一度ずつです。"
+    help = "決定の期限が近い、またはすぎた開示等請求を、担当課に番号で知らせます。前とあとに一度ずつです。"
 
     def handle(self, *args: Any, **options: Any) -> None:
         """As of today."""

@@ -15,7 +15,7 @@ from history.casekeys import CaseKey, WardKeyMissing, bind_ward_keys, count_unop
 class Command(BaseCommand):
     """区の鍵をつくる、かけ直す。 Exit codes: 0 done, 1 a case that none of the keys opens."""
 
-    help = "区の鍵を新しくつくる（new）、案件の鍵をはじめの区の鍵にかけ直す（rewrap）。"
+    help = "CASE_KEYS の鍵を新しくつくる（new）、案件の鍵をその先頭の鍵にかけ直す（rewrap）。"
     requires_system_checks: list[str] = []  # they ask for the key that is being made
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -14,7 +14,7 @@ from operations.stopping import tidy_on_term
 class Command(ProjectCommand):
     """Exit codes: 0 moved and verified, 1 refused or failed (the source is as it was), 2 wrong call."""
 
-    help = "SQLite の区を、空の PostgreSQL のデータベースに複写して検証します。移行元は変更しません。"
+    help = "SQLite のデータを、空の PostgreSQL のデータベースに複写して検証します。移行元は変更しません。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The target."""

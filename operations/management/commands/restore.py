@@ -40,7 +40,7 @@ class Command(BaseCommand):
             file.flush()
             call_command("verify_history", anchor=Path(file.name), stdout=self.stdout)
         if closed := casekeys.count_unopened():  # no failure: a rehearsal does without the ward's keys
-            self.stdout.write(f"注意：いまの区の鍵（CASE_KEYS）では、案件の鍵のうち{closed:,}件を開けません。")
+            self.stdout.write(f"注意：いまの鍵（CASE_KEYS）では、案件の鍵のうち{closed:,}件を開けません。")
         if lost := missing_contents():
             names = "、".join(lost[:5])
             raise CommandError(f"控えは戻しましたが、内容のないファイルが{len(lost):,}件あります：{names}")

@@ -38,7 +38,7 @@ CHROMIUM_ARGUMENTS = [
 VIEWPORT = {"width": 1366, "height": 768}  # the ward's notebooks
 
 
-ASKS_THE_DATABASE = {"db", "transactional_db", "live_server", "_served_ward"}
+ASKS_THE_DATABASE = {"db", "transactional_db", "live_server", "_served_ward", "city"}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -22,7 +22,7 @@ WITHHELD = "同席した見本　次郎の氏名"
 SECRETS = [*PERSON.values(), SUBJECT, TITLE, WITHHELD]
 
 
-def receive(page):
+def receive(page, residence="区民", address=PERSON["address"]):
     """From the paper form at the counter to the page of the request."""
     page.goto("/")
     page.get_by_role("link", name="開示等請求", exact=True).click()
@@ -30,9 +30,9 @@ def receive(page):
     field(page, "請求の種類").select_option("開示請求")
     field(page, "請求者の区分").select_option("本人")
     field(page, "氏名").fill(PERSON["name"])
-    field(page, "住所または居所").fill(PERSON["address"])
+    field(page, "住所または居所").fill(address)
     field(page, "電話番号").fill(PERSON["phone"])
-    field(page, "住所による区分").select_option("区民")
+    field(page, "住所による区分").select_option(residence)
     field(page, "請求する個人情報の内容").fill(SUBJECT)
     page.get_by_role("combobox", name="書類").first.select_option("個人番号カード")
     page.get_by_role("button", name="受け付ける").click()
@@ -49,7 +49,7 @@ def refer(page):
     expect(page.get_by_text("回答待ち")).to_have_count(2)
 
 
-def answer(page, title, is_held):
+def answer(page, title, is_held, ground="　文例：ほかの個人の氏名など", reason=""):
     """From the first page of a department to its answer; it reads what is asked for and not who asks."""
     page.goto("/")
     page.get_by_role("link", name=title, exact=True).click()
@@ -61,7 +61,9 @@ def answer(page, title, is_held):
         page.get_by_role("textbox", name="文書の件名").first.fill(TITLE)
         page.get_by_role("textbox", name="枚数").first.fill("3")
         page.get_by_role("textbox", name="開示しない部分").first.fill(WITHHELD)
-        page.get_by_role("combobox", name="条文・文例").first.select_option(label="　文例：ほかの個人の氏名など")
+        page.get_by_role("combobox", name="条文・文例").first.select_option(label=ground)
+        if reason:  # a 文例 brings its own
+            page.get_by_role("textbox", name="理由").first.fill(reason)
     page.get_by_role("button", name="回答する").click()
     expect(page.get_by_text("回答ずみ").first).to_be_visible()
 

@@ -1,0 +1,362 @@
+"""An empty 市 moves in as docs/first-thirty-minutes.md says and carries a case of each kind, all in its own words."""
+
+import re
+from io import BytesIO, StringIO
+
+import pytest
+from django.core.management import call_command
+from django.db import connections
+from django.utils import timezone
+from openpyxl import load_workbook
+from playwright.sync_api import expect
+
+from common.wareki import format_date
+from tests import migrated
+from tests.e2e import city_files, filing
+from tests.e2e import test_incident_case as incident
+from tests.e2e import test_request_case as request_case
+from tests.e2e.conftest import WardOffice
+from tests.e2e.databases import connected_to, copy_of
+from tests.e2e.filing import downloaded, field, fill, heading
+from tests.e2e.serving import served
+from tests.e2e.test_import import work
+from tests.e2e.test_meeting import section
+from tests.printing.papers import fold, text_of
+
+pytestmark = pytest.mark.sweep
+
+PASSWORD = "yuki-no-hi-no-tokeidai"
+ADDRESS = "札幌市見本町1丁目1番地"
+PROPOSAL = "軽自動車税に関する業務に係る電子計算組織の結合について"
+# 区 in any sense of a ward: not 区分, 区切り and the like, nor the bare choice among the types of municipality.
+FOREIGN = re.compile(r".{0,12}(?:練馬|(?<![地市])区(?![分別切画域間]|\s+市\s)|札幌市市[長役]).{0,12}")
+# Hidden text, the choices of a list, what a field holds and what a screen reader is told count as well.
+TELL_THE_TEXT = """addEventListener("DOMContentLoaded", () => {
+    const named = [...document.querySelectorAll("*")].flatMap((element) =>
+        ["aria-label", "title", "alt", "placeholder", "value"].map((name) => element.getAttribute(name) ?? ""));
+    window.pageSays(location.pathname, [document.documentElement.textContent, ...named].join("\\n"));
+})"""
+
+
+class City(WardOffice):
+    """The served city, which keeps the text of every page and paper that its people see."""
+
+    def __init__(self, *args):
+        super().__init__(*args)
+        self.texts = []
+
+    def window(self):
+        page = super().window()
+        page.context.expose_function("pageSays", lambda place, text: self.texts.append((place, text)))
+        page.context.add_init_script(TELL_THE_TEXT)
+        return page
+
+    def paper(self, page, link):
+        """The folded text of the PDF behind the link of that name."""
+        found = page.get_by_role("link", name=link).first
+        text = fold(text_of(downloaded(page, found)))
+        self.texts.append((found.get_attribute("href"), text))
+        return text
+
+
+@pytest.fixture
+def city(django_db_setup, django_db_blocker, browser, monkeypatch):
+    """What the first start and create_admin leave: the layouts and one administrator."""
+    monkeypatch.setattr("getpass.getpass", lambda prompt: PASSWORD)
+    with django_db_blocker.unblock(), copy_of(migrated.template()) as empty, connected_to(empty):
+        call_command("seed_layouts", stdout=StringIO())
+        call_command("create_admin", "kanri", "管理者", municipality="札幌市")
+        with served() as (address, application):
+            office = City(address, browser, application)
+            yield office
+            office.close()
+    connections.close_all()  # see _served_ward
+    assert office.complaints == [], "\n".join(office.complaints)
+
+
+def test_an_empty_city_moves_in_and_no_page_or_paper_speaks_of_a_ward(city):
+    admin = sign_in(city, "kanri", PASSWORD)
+    passwords = set_up(city, admin)
+    office, secretary, clerk, head = (
+        first_sign_in(city, name, passwords[name]) for name in ("joho", "jimu", "zei", "zei-kacho")
+    )
+    bring_in_the_registers(city, office)
+    carry_a_proposal(city, clerk, head, office)
+    carry_a_request(city, clerk, office)
+    carry_an_incident(city, clerk, office)
+    hold_a_meeting(city, secretary)
+    read_the_public_pages(city)
+    for page in (admin, office):
+        open_each(page, page.get_by_role("navigation", name="主なメニュー"), at="/")
+
+    assert len({place for place, _text in city.texts}) > 100
+    assert sorted({(words, place) for place, text in city.texts for words in FOREIGN.findall(text)}) == []
+
+
+def press(page, role, name):
+    """The first link or button whose name begins so, and the page that it leads to."""
+    with page.expect_navigation():
+        page.get_by_role(role, name=re.compile(rf"^\s*{re.escape(name)}")).first.click()
+
+
+def today():
+    return format_date(timezone.localdate(), "short")
+
+
+def open_each(page, part, at):
+    """Every page that `part` of the page `at` links to."""
+    page.goto(at)
+    for address in part.locator("a[href^='/']").evaluate_all("links => links.map((link) => link.pathname)"):
+        if address.endswith("/"):
+            assert page.goto(address).ok, address
+
+
+def sign_in(city, username, password):
+    page = city.window()
+    page.goto("/")
+    page.get_by_label("利用者名").fill(username)
+    page.get_by_label("パスワード").fill(password)
+    press(page, "button", "ログイン")
+    return page
+
+
+def first_sign_in(city, username, issued):
+    """The issued password is good only for choosing one's own."""
+    page = sign_in(city, username, issued)
+    for name, text in {"old_password": issued, "new_password1": PASSWORD, "new_password2": PASSWORD}.items():
+        page.locator(f"[name={name}]").fill(text)
+    with page.expect_navigation():
+        page.keyboard.press("Enter")
+    return page
+
+
+def first_step(page, link):
+    """Through はじめての設定."""
+    page.goto("/first-steps/")
+    press(page, "link", link)
+
+
+def save_reference(page, texts):
+    """A form of 基礎データ."""
+    for label, text in texts.items():
+        page.get_by_label(label).first.fill(text)
+    press(page, "button", "保存")
+    expect(page.locator(".messagelist .success")).to_be_visible()
+
+
+def upload(page, files):
+    page.get_by_label("取り込むファイル").set_input_files(files)
+    press(page, "button", "内容を確認する")
+
+
+def confirm(page, new):
+    press(page, "button", f"この内容で取り込む（新規{new}件、")
+    expect(page.get_by_text("取込み済")).to_be_visible()
+
+
+def set_up(city, page):
+    """The administrator's steps; gives back the issued passwords by user name."""
+    first_step(page, "自治体の設定を確認する")
+    press(page, "link", "札幌市")
+    facts = {"所在地": ADDRESS, "電話番号": "011-000-0000", "個人情報保護の担当課": "行政情報課"}
+    save_reference(page, facts | {"業務登録番号の形式": "999", "理由": "移行"})
+    first_step(page, "組織を取り込む")
+    upload(page, city_files.chart())
+    confirm(page, 11)
+    first_step(page, "利用者を取り込む")
+    upload(page, city_files.staff())
+    confirm(page, 4)
+
+    first_step(page, "初期パスワードを発行する")
+    field(page, "理由").fill("移行")
+    press(page, "button", "発行する")
+    work(city)
+    with page.expect_download() as download:
+        page.get_by_role("link", name="結果を開く").click()
+    issued = load_workbook(BytesIO(download.value.path().read_bytes())).active.iter_rows(min_row=2, values_only=True)
+
+    first_step(page, "はじめの区分を入れる")
+    press(page, "button", "この区分を入れる")
+    first_step(page, "審議会を登録する")
+    fill(page, {"名称": "札幌市個人情報保護審議会（見本）", "略称": "審議会", "事務局": "行政情報課"})
+    for label, choice in {"会議の回の数え方": "年度ごと", "諮問番号の数え方": "通し", "定足数": "委員の過半数"}.items():
+        field(page, label).select_option(choice)
+    press(page, "button", "登録")
+    for _kind in ("開示", "訂正", "利用停止"):
+        first_step(page, "期限の方針を登録する")
+        save_reference(page, {})
+    first_step(page, "公表の基準を登録する")
+    save_reference(page, {"根拠": "公表基準（見本）"})
+    first_step(page, "公表の方針を登録する")
+    for box in page.locator("[name=activity_fields]").all():
+        box.check()
+    save_reference(page, {"根拠": "施行条例（見本）"})
+    first_step(page, "実施機関の長を登録する")
+    page.get_by_label("実施機関").first.select_option("市長")
+    save_reference(page, {"職名": "市長", "氏名": "見本 太郎"})
+    return {username: password for _department, _name, username, password in issued}
+
+
+def bring_in_the_registers(city, page):
+    first_step(page, "業務登録を取り込む")
+    upload(page, city_files.businesses())
+    page.get_by_label("登録年月日（全行に設定）").fill("R5.4.1")
+    press(page, "button", "保存して次へ")
+    page.get_by_label("「保育運営課」の読替え先").fill("保育課")
+    press(page, "button", "保存して内容の確認へ")
+    confirm(page, 4)
+    press(page, "link", "業務登録の一覧を見る")
+    expect(page.get_by_role("row").filter(has_text="保育課")).to_have_count(2)
+    press(page, "link", city_files.TAX)
+    assert city_files.TAX in city.paper(page, "印刷")
+
+    first_step(page, "個人情報ファイルを取り込む")
+    upload(page, city_files.single_forms())
+    page.get_by_label("登録年月日（全行に設定）").fill("R5.4.1")
+    press(page, "button", "保存して次へ")
+    confirm(page, 2)
+    press(page, "link", "個人情報ファイルの一覧を見る")
+    files = page.url
+    press(page, "link", "移行分の一括公表")
+    with page.expect_navigation():
+        page.get_by_role("button", name="公表").click()
+    page.goto(files)
+    press(page, "link", next(iter(city_files.FILES)))
+    assert "札幌市長" in city.paper(page, "印刷")
+
+    first_step(page, "記録票を取り込む")
+    page.get_by_role("region", name="ファイルを取り込む").get_by_role("link", name="外部委託").click()
+    upload(page, city_files.outsourcings())
+    confirm(page, 3)
+    page.get_by_role("link", name="の一覧を見る").click()
+    press(page, "link", city_files.WORK)
+    assert "見本印刷" in city.paper(page, "様式を印刷")
+
+    page.goto("/council/members/")
+    press(page, "link", "名簿を取り込む")
+    upload(page, city_files.members())
+    confirm(page, 3)
+    page.goto("/first-steps/")
+    expect(page.get_by_text("11のうち11が済み")).to_be_visible()
+
+
+def carry_a_proposal(city, clerk, head, office):
+    filing.create_proposal(clerk, PROPOSAL)
+    filing.add_records(clerk, "電算結合記録票", [city_files.TAX])
+    partner = {"相手方の名称": "見本情報株式会社", "相手方の住所": "見本町2丁目"}
+    typed = {label: text for label, text in filing.COLLECTION.items() if "管理個人情報" not in label}
+    fill(clerk, typed | partner | {"結合年月日": today(), "個人情報保護管理責任者": "市民税課長"})
+    clerk.get_by_role("textbox", name=re.compile("^提供する")).fill("氏名、住所")
+    filing.save(clerk)
+    press(clerk, "button", "案件へ進む")
+    proposal = clerk.url
+
+    press(clerk, "link", "資料を追加")
+    clerk.get_by_label("電算結合の資料").check()
+    press(clerk, "button", "つくる")
+    for box in clerk.locator("main textarea[id^=id_text_]:visible").all():
+        box.fill(box.input_value() + "見本")
+    filing.save(clerk)
+    clerk.goto(proposal)
+    assert "【市が講じる保護措置】" in city.paper(clerk, re.compile("^印刷"))
+
+    filing.take_step(clerk, "課長の確認に出す")
+    filing.open_waiting(head, PROPOSAL)
+    filing.take_step(head, "承認して提出する")
+    filing.open_waiting(office, PROPOSAL)
+    press(office, "link", "受理する")
+    office.get_by_role("radio", name="審議会に報告するとき").check()
+    press(office, "button", "受理する")
+    assert "見本情報株式会社" in city.paper(office, "様式を印刷")
+
+
+def carry_a_request(city, clerk, office):
+    address, title = request_case.receive(office, residence="市民", address="見本町9丁目9番地")
+    press(office, "link", "照会する")
+    field(office, "照会する課1").select_option("市民税課")
+    press(office, "button", "照会する")
+    ground = "法第78条第1項第2号（開示請求者以外の個人に関する情報）"
+    request_case.answer(clerk, title, is_held=True, ground=ground, reason="ほかの個人を識別できるため")
+    office.reload()
+    request_case.decide(office)
+    request_case.notify(office)
+    assert "札幌市長見本太郎" in city.paper(office, "PDF")
+    office.goto(address)
+    request_case.hand_out(office)
+    request_case.close(office)
+
+
+def carry_an_incident(city, clerk, office):
+    incident.report(clerk, "101名分")
+    incident.take_over(office)
+    incident.answer(office, "101")
+    law = "個人情報の保護に関する法律第68条第1項"
+    for kind, under, words in (
+        ("漏えい等報告（速報）", law, "御中札幌市長"),
+        ("本人への通知", "", "札幌市税政部市民税課"),
+        ("プレスリリース", "", "札幌市プレスリリース"),
+        ("審議会への報告", "", "市の対応"),
+    ):
+        incident.draft(office, kind, under)
+        incident.fill_gaps(office, "なし")
+        assert words in city.paper(office, "PDF"), kind
+        incident.issue(office)
+
+
+def hold_a_meeting(city, page):
+    page.goto("/council/meetings/")
+    press(page, "link", "会議を登録する")
+    page.locator("#id_body").select_option(label="札幌市個人情報保護審議会（見本）")
+    fill(page, {"開催日": today(), "開会の時刻": "午前10時", "場所": "本庁舎 会議室"})
+    press(page, "button", "登録する")
+    expect(heading(page)).to_contain_text("第1回")
+    assert "札幌市個人情報保護審議会" in city.paper(page, "開催通知を印刷")
+
+    section(page, "次第")
+    press(page, "link", "案件から加える")
+    page.get_by_role("button").filter(has_text=PROPOSAL).click()
+    expect(page.locator(".messages")).to_contain_text("次第に加えました")
+    press(page, "link", "次第に戻る")
+    section(page, "資料")
+    press(page, "button", "案件の資料に番号を付ける")
+    packet = city.paper(page, "資料一式を印刷")
+    assert all(words in packet for words in ("次第", PROPOSAL, "【市が講じる保護措置】"))
+
+    section(page, "出欠")
+    press(page, "button", "名簿を読み込む")
+    came = page.locator('select[name^="came-"]')
+    expect(came).to_have_count(3)
+    for member in came.all():
+        member.select_option("yes")
+    press(page, "button", "出欠を保存する")
+    section(page, "概要")
+    press(page, "button", "開会する")
+    page.locator('form.now input[name="items"]').check()
+    page.locator("#id_result").select_option("reported")
+    press(page, "button", "結果を記録する")
+    expect(page.get_by_text("結果を記録しました。")).to_be_visible()
+    section(page, "概要")
+    press(page, "link", "閉会する")
+    page.get_by_label("閉会の時刻").fill("11:00")
+    page.get_by_label("傍聴人の数").fill("0")
+    press(page, "button", "閉会する")
+
+    section(page, "要録")
+    press(page, "button", "会議要録を作りはじめる")
+    press(page, "link", "後ろに加える")
+    page.locator("#id_speaker").fill("会長")
+    page.locator("#id_text").fill("本日の審議会はこれで終了いたします。")
+    press(page, "button", "加える")
+    press(page, "button", "確認に回す")
+    press(page, "link", "確定する")
+    press(page, "button", "確定する")
+    press(page, "button", "公開する")
+    minutes = city.paper(page, "要録を印刷")
+    assert all(words in minutes for words in ("午前10時から11時まで", "本日の審議会はこれで終了いたします。"))
+
+
+def read_the_public_pages(city):
+    page = city.window()
+    open_each(page, page.locator("body"), at="/public/")
+    shown = "".join(text for place, text in city.texts if place.startswith("/public/"))
+    assert all(words in shown for words in (ADDRESS, city_files.TAX, *city_files.FILES))

@@ -11,7 +11,7 @@ from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from tablib import Dataset
 
-from common.municipality import localize
+from common.municipality import localize, localize_lazy
 from common.text import name_key
 from exchange.cells import Answer, Choice, Day, Text, plain
 from exchange.columns import Column, model_column
@@ -83,6 +83,10 @@ class RoleName(Choice):
         own = {name_key(localize(label)): code for code, label in self.labels.items()}
         return own.get(name_key(text)) or super().code_of(text)
 
+    def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
+        """Its name here."""
+        return localize(super().render(value))
+
 
 class UserResource(RegisterResource):
     """利用者の表: a row for each charge; a user without any has one row."""
@@ -101,7 +105,7 @@ class UserResource(RegisterResource):
         also=(*HEADINGS, "所管課", "所属課"),
         note="担当がまだないときは空欄",
     )
-    role = model_column(Assignment, "role", RoleName(ROLES), note="、".join(ROLES.values()))
+    role = model_column(Assignment, "role", RoleName(ROLES), note=localize_lazy("、".join(ROLES.values())))
     valid_from = model_column(Assignment, "valid_from", Day())
     valid_to = model_column(Assignment, "valid_to", Day(), note="担当でなくなる最初の日")
     stands_in_for = model_column(Assignment, "stands_in_for", UserName(), note="代理のとき、相手の利用者名")

@@ -30,6 +30,7 @@ from files.redaction.translucency import see_through_pages
 _SECONDS = 50  # the server takes a request for a dead one soon after
 _IN_MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None  # noqa: S108  no unredacted text on a disk
 _PAGES_A_SECOND = 2  # of a longer file, which only the command reads
+_MOST_PAGES_A_SECOND = 10
 _JOB_FACTOR = 10  # nobody waits for a job, and it gives way to the pages
 # What the readers say of a page that they cannot make sense of.
 UNREADABLE = (
@@ -56,6 +57,8 @@ def examine(
     """
     # The folder is made here, so that it goes also when the check is killed.
     with opened(name, BytesIO(content), most_pages) as pdf, tempfile.TemporaryDirectory(dir=_IN_MEMORY) as folder:
+        if seconds and len(pdf.pages) > seconds * _MOST_PAGES_A_SECOND:
+            raise TooIntricate(name)  # trying would only keep a web process from the pages
         limit = max(_SECONDS, len(pdf.pages) // _PAGES_A_SECOND) * (_JOB_FACTOR if progress else 1)
         try:
             found = apart(

@@ -6,6 +6,8 @@ import pikepdf
 import pytest
 from django.core.management import CommandError, call_command
 
+from files.errors import TooIntricate
+from files.redaction import examine
 from files.redaction.translucency import see_through_pages
 from tests.files.test_redaction import BLACK, NAME, WORDS, annotated, changed, kinds, pdf, written
 from tests.printing.papers import text_of
@@ -86,3 +88,12 @@ def test_the_check_finds_a_see_through_box_too(style):
 @pytest.mark.parametrize("title", [NAME, "about:blank"])
 def test_a_title_that_hides_nothing_passes(title):
     assert kinds(changed(written(), lambda opened: opened.docinfo.__setitem__("/Title", title))) == []
+
+
+def test_a_long_file_is_not_tried_within_a_short_time_limit():
+    def lengthen(opened):
+        for _ in range(20):
+            opened.add_blank_page()
+
+    with pytest.raises(TooIntricate):
+        examine("a.pdf", changed(written(), lengthen), seconds=2)

@@ -51,8 +51,8 @@ def test_free_numbers_are_imported_found_and_printed_and_keep_the_format_free(cl
     assert set(Activity.objects.values_list("number", flat=True)) == {"12", "総務-2016-0013"}
     client.force_login(officer)
     assert "見本相談" in client.get(reverse("search"), {"q": "総務-2016-0013"}).text
-    version = Activity.objects.get(number="総務-2016-0013").versions.get()
-    assert "総務-2016-0013" in client.get(reverse("view_activity", args=[version.pk])).text
+    activity = Activity.objects.get(number="総務-2016-0013")
+    assert "総務-2016-0013" in client.get(reverse("view_activity", args=[activity.pk])).text
     ward.number_format = "9999-99"
     with pytest.raises(ValidationError, match="合わない業務登録番号が2件"):
         ward.full_clean()

@@ -26,7 +26,20 @@ RELEASES = [
 def tables_of_file(path):
     """How every table, index and trigger is defined."""
     with sqlite3.connect(path) as database:
-        return sorted(database.execute("SELECT type, name, sql FROM sqlite_master WHERE sql IS NOT NULL"))
+        rows = database.execute("SELECT type, name, sql FROM sqlite_master WHERE sql IS NOT NULL")
+        return sorted((kind, name, definitions(sql) if kind == "table" else sql) for kind, name, sql in rows)
+
+
+def definitions(sql):
+    """A table's columns and constraints, sorted: where Django rebuilds a table, an altered column may move."""
+    parts, depth = [""], 0
+    for character in sql[sql.index("(") + 1 : sql.rindex(")")]:
+        depth += (character == "(") - (character == ")")
+        if character == "," and depth == 0:
+            parts.append("")
+        else:
+            parts[-1] += character
+    return sql[: sql.index("(")], sorted(part.strip() for part in parts), sql[sql.rindex(")") :]
 
 
 def tables_of_database(name):

@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.db.models.signals import post_migrate
 
 
 class HomeConfig(AppConfig):
@@ -12,7 +13,8 @@ class HomeConfig(AppConfig):
         from files.services import discard_old_files
         from history.signals import rows_written
         from history.writing import SYSTEM
-        from home.layout_words import follow_ward
+        from home import issued_sheets, sheet_samples
+        from home.layout_words import follow_release, follow_ward
         from notices import housekeeping
         from organization.models import Ward
         from printing import caching
@@ -23,3 +25,6 @@ class HomeConfig(AppConfig):
         housekeeping.register(services.tidy)
         housekeeping.register(caching.tidy)
         rows_written.connect(follow_ward, sender=Ward)
+        post_migrate.connect(follow_release, sender=self)
+        issued_sheets.register()
+        sheet_samples.register()

@@ -1,12 +1,21 @@
 """The layouts follow the municipality's facts; here because printing and organization do not know each other."""
 
+import logging
+from io import StringIO
 from typing import Any
 
+from django.core.management import call_command
+from django.db import DEFAULT_DB_ALIAS
 from django.utils import timezone
 
+from common import newer
+from history.keys import WrongKeys
 from history.writing import SYSTEM
 from organization.models import Ward
 from printing.layouts import reword_layouts
+from printing.models import SheetLayout
+
+logger = logging.getLogger(__name__)
 
 
 def follow_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
@@ -19,3 +28,18 @@ def follow_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
     is_set_up = timezone.localdate(trail[0].history_date) < today
     earlier = list(dict.fromkeys(entry.instance.facts for entry in trail))
     reword_layouts(SYSTEM, rows[0].facts, earlier, since=today if is_set_up else None)
+
+
+def follow_release(using: str, **kwargs: Any) -> None:
+    """Receiver of `post_migrate`: a database in use gets this release's defaults, however it is upgraded.
+
+    An empty one stays empty, so that a backup can be restored or moved into it.
+    """
+    if using != DEFAULT_DB_ALIAS or not newer.is_migrated() or not SheetLayout.objects.exists():
+        return
+    try:
+        call_command("seed_layouts", stdout=StringIO())
+    except WrongKeys:  # a restore is rehearsed without the ward's keys
+        logger.warning(
+            "鍵が合わないため、様式の初期値は更新していません。鍵を設定して seed_layouts を実行してください。"
+        )

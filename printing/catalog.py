@@ -1,17 +1,31 @@
 """The registry of printable sheets. It imports no model, so `SheetLayout.clean` can check a wording against it."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
+from operator import attrgetter
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from printing.errors import UnknownSheet
 
 Values = Mapping[str, Any]
 Layout = Mapping[str, Any]
 Context = Callable[[Values, Layout, Values | None], dict[str, Any]]
+
+
+@dataclass(frozen=True)
+class Issued:
+    """When a paper has gone out: while the row of the tracked `model` whose key is `key(row)` is in `state`.
+
+    `again`: the action by which it goes out anew in that state.
+    """
+
+    model: Any
+    state: Q
+    key: Callable[[Any], int | None] = attrgetter("pk")
+    again: str = ""
 
 
 @dataclass(frozen=True)
@@ -25,6 +39,11 @@ class Sheet:
     `pictures(row)` are those that its fragment shows, by their digests (printing.fetcher).
     `complete(rows, today)` reads, before `values`, what the sheets of all rows print from other tables on their day.
     `bound(row, today, allow_missing)` gives the PDF of a row that is more than one fragment: a packet of many papers.
+    `issued` says from when on a row keeps its wording, whatever becomes of the layout (printing.as_issued).
+
+    For the page on which the office edits a layout: `sample(layout)` gives the values of its preview, `part_labels` the
+    Japanese names of the wording's keys, and `placeholders(layout)` names with their meanings that all its texts may
+    use; without it a text may use those that the defaults have in the same part.
     """
 
     code: str
@@ -40,6 +59,10 @@ class Sheet:
     complete: Callable[[Sequence[Any], date], None] | None = None
     pictures: Callable[[Any], Mapping[str, bytes]] | None = None
     bound: Callable[[Any, date, bool], bytes] | None = None
+    issued: Issued | None = None
+    sample: Callable[[Layout], Values] | None = None
+    part_labels: Mapping[str, str] = field(default_factory=dict, hash=False)
+    placeholders: Callable[[Layout], Mapping[str, str]] | None = None
 
 
 _SHEETS: dict[str, Sheet] = {}
@@ -79,6 +102,6 @@ def problem_with(layout: Mapping[str, Any]) -> str:
         sheet.context({}, layout, None)
     except KeyError as error:
         return f"文言に「{error.args[0]}」がありません。"
-    except (TypeError, AttributeError, ValueError):
+    except (IndexError, TypeError, AttributeError, ValueError):
         return "文言の組立てが、この様式に合いません。"
     return ""

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import TYPE_CHECKING
 
+from common.municipality import localize
 from common.wareki import format_date
 from history.errors import DomainError
 
@@ -24,6 +25,16 @@ class NoLayout(DomainError):
     def __init__(self, title: str, day: date) -> None:
         super().__init__(
             f"{title}には、{format_date(day)}に使う様式の版がありません。基礎データの「様式の版」に登録してください。"
+        )
+
+
+class BrokenLayout(DomainError):
+    """様式の文言の誤り: a stored layout cannot be filled."""
+
+    def __init__(self, title: str, problem: str) -> None:
+        super().__init__(
+            f"様式「{title}」の文言に誤りがあるため、作成できません。{problem}"
+            f"（{localize('情報公開課')}または管理者が、メニューの「様式」で直せます。）"
         )
 
 

@@ -1,49 +1,86 @@
-"""様式の版の初期値: the layouts that the ward's sources show, as data under fixtures/layouts/."""
+"""様式の版の初期登録: the seeds, written into a new database and followed by one that is in use."""
 
-import json
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import date
-from pathlib import Path
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
+from django.utils import timezone
 
 from common import municipality
 from common.municipality import Municipality
 from history.writing import Actor
+from printing.merging import edited_paths, merged
 from printing.models import SheetLayout
+from printing.parts import PRINTED, Path
 from printing.rewording import PLACEHOLDER, TEXTS, reworded, worded
+from printing.seeds import read_seeds
+
+__all__ = ["ACTIONS", "SEED", "read_seeds", "reword_layouts", "seed_layouts"]
 
 SEED = "seed_sheet_layout"
 ACTIONS = {SEED: "様式の版の初期登録"}
 _REWORDED = "自治体の名称などに合わせた文言の変更"
+_UPDATED = "初期値の更新"
+Seed = dict[str, Any]
 
 
-def read_seeds() -> list[dict[str, Any]]:
-    """Every seed layout, dates as date or None; keys are the fields of SheetLayout."""
-    files = sorted((Path(settings.BASE_DIR) / "fixtures" / "layouts").glob("*.json"))
-    seeds = [seed for file in files for seed in json.loads(file.read_text())]
-    for seed in seeds:
-        for name in ("valid_from", "valid_to"):
-            seed[name] = date.fromisoformat(seed[name]) if seed[name] else None
-    return seeds
-
-
+@transaction.atomic
 def seed_layouts(actor: Actor, ours: Municipality | None = None) -> list[SheetLayout]:
-    """様式の版の初期登録: write the seeds that are not there yet, one history row each; answers those written.
+    """様式の版の初期登録: bring the layouts to what the seeds say, but for the parts that the office has edited.
 
-    In the words of `ours`, else of the municipality of this database.
+    In the words of `ours`, else of the municipality of this database. Answers the versions that are new or say
+    something new. Papers that have gone out keep their wording (printing.as_issued).
     """
-    there = set(SheetLayout.objects.values_list("code", "valid_from"))
+    stored: dict[str, list[SheetLayout]] = {}
+    for layout in SheetLayout.objects.select_for_update():
+        stored.setdefault(layout.code, []).append(layout)
     written = []
     for seed in worded(read_seeds(), ours or municipality.current()):
-        if (seed["code"], seed["valid_from"]) in there:
-            continue
-        layout = SheetLayout(**seed)
-        layout.full_clean()
-        written.append(layout.save_as(actor, action=SEED))
+        versions = stored.setdefault(seed["code"], [])
+        overlapping = [one for one in versions if _start(one) < _end(seed) and _start(seed) < _end(one)]
+        if behind := [one for one in overlapping if one.seed_digest != seed["seed_digest"]]:
+            edited = edited_paths(SheetLayout.history.filter(code=seed["code"]).order_by("history_id"), SEED)
+            for layout in behind:
+                paths = edited.get(layout.pk, frozenset())
+                written += _follow(_within(layout, seed, versions, actor), seed, paths, actor)
+        if not overlapping:
+            written.append(SheetLayout(**seed).save_as(actor, action=SEED))
+        elif behind and _start(seed) < (first := min(map(_start, versions))):
+            written.append(SheetLayout(**seed | {"valid_to": first}).save_as(actor, action=SEED))
     return written
+
+
+def _start(one: SheetLayout | Seed) -> date:
+    return (one["valid_from"] if isinstance(one, dict) else one.valid_from) or date.min
+
+
+def _end(one: SheetLayout | Seed) -> date:
+    return (one["valid_to"] if isinstance(one, dict) else one.valid_to) or date.max
+
+
+def _within(layout: SheetLayout, seed: Seed, versions: list[SheetLayout], actor: Actor) -> SheetLayout:
+    """The piece of `layout` in the period of `seed`; what lies outside becomes a version of its own."""
+    for day in (_start(seed), _end(seed)):
+        if _start(layout) < day < _end(layout):
+            rest = layout.continued(day)
+            layout.save_as(actor, action=SEED, reason=_UPDATED)
+            versions.append(rest.save_as(actor, action=SEED, reason=_UPDATED))
+            layout = rest if day == _start(seed) else layout
+    return layout
+
+
+def _follow(layout: SheetLayout, seed: Seed, edited: Collection[Path], actor: Actor) -> list[SheetLayout]:
+    """Not validated: a part that the office has stored wrong must not stop an upgrade; its page names it."""
+    old = {name: getattr(layout, name) for name in PRINTED}
+    new = merged(old, {name: seed[name] for name in PRINTED}, edited)
+    for name, value in new.items():
+        setattr(layout, name, value)
+    layout.seed_digest = seed["seed_digest"]
+    if new != old:
+        layout.revised_at = timezone.now()
+    layout.save_as(actor, action=SEED, reason=_UPDATED)
+    return [layout] if new != old else []
 
 
 @transaction.atomic
@@ -81,14 +118,13 @@ def _seed_of(layout: SheetLayout, seeds: list[dict[str, Any]]) -> int | None:
 
 
 def _rewrite(layout: SheetLayout, texts: dict[str, Any], since: date | None, actor: Actor) -> SheetLayout:
-    if since and (layout.valid_from or date.min) < since:
-        successor = SheetLayout(
-            code=layout.code, draft_mark=layout.draft_mark, valid_from=since, valid_to=layout.valid_to
-        )
-        layout.valid_to = since
+    if since and _start(layout) < since:
+        successor = layout.continued(since)
         layout.save_as(actor, action=SEED, reason=_REWORDED)
         layout = successor
     for name, value in texts.items():
         setattr(layout, name, value)
-    layout.full_clean()
+    if since:
+        layout.revised_at = timezone.now()
+    layout.clean_fields()
     return layout.save_as(actor, action=SEED, reason=_REWORDED)

@@ -1,15 +1,17 @@
 """様式の版: which wording a sheet has on which day. A ward's decision, so a row with a period, not code."""
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, ClassVar, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F, Max, Q
 
+from common.wareki import format_date
 from history.models import TrackedModel, TrackedQuerySet
-from printing.catalog import problem_with
+from printing.faults import faults_of, in_words
+from printing.part_names import name_of
 
 
 class SheetLayoutQuerySet(TrackedQuerySet):
@@ -30,6 +32,10 @@ class SheetLayout(TrackedModel):
     title = models.CharField("標題", max_length=120)
     draft_mark = models.BooleanField("標題に「（案）」を付ける", default=False)
     wording = models.JSONField("文言", default=dict)
+    adopted_on = models.DateField("採用した日", null=True, blank=True, editable=False)
+    # Empty while the version says what it was seeded with: then no paper can have gone out with other words.
+    revised_at = models.DateTimeField("文言を改めた日時", null=True, blank=True, editable=False)
+    seed_digest = models.CharField("もとにした初期値", max_length=64, blank=True, default="", editable=False)
 
     objects: ClassVar[models.Manager["SheetLayout"]] = SheetLayoutQuerySet.as_manager()
 
@@ -72,8 +78,37 @@ class SheetLayout(TrackedModel):
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if SheetLayout.objects.filter(later, earlier, code=self.code).exclude(pk=self.pk).exists():
             raise ValidationError({"valid_from": "この様式のほかの版と、使用する期間が重なっています。"})
-        if problem := problem_with(self.as_mapping()):
-            raise ValidationError({"wording": problem})
+        layout = self.as_mapping()
+        if problems := in_words(layout, faults_of(layout)):
+            raise ValidationError({"wording": problems})
+
+    @property
+    def name(self) -> str:
+        """What staff call it."""
+        return name_of(self.code, self.title)
+
+    @property
+    def period(self) -> str:
+        """「令和5年4月1日から」, with the last day of use where there is one."""
+        start = f"{format_date(self.valid_from)}から" if self.valid_from else ""
+        end = f"{format_date(self.valid_to - timedelta(days=1))}まで" if self.valid_to else ""
+        return start + end or "はじめから"
+
+    @property
+    def lock(self) -> int:
+        """Changes with each write to any version of this layout."""
+        return int(SheetLayout.history.filter(code=self.code).aggregate(last=Max("history_id"))["last"] or 0)
+
+    def holds_on(self, day: date) -> bool:
+        """Whether `day` lies in its period."""
+        return (self.valid_from or date.min) <= day and (self.valid_to is None or day < self.valid_to)
+
+    def continued(self, day: date) -> "SheetLayout":
+        """End this version before `day`, and give its copy for the rest of its period; neither is saved."""
+        kept = ("code", "valid_to", "form_label", "title", "draft_mark", "wording", "adopted_on", "seed_digest")
+        rest = SheetLayout(valid_from=day, revised_at=self.revised_at, **{name: getattr(self, name) for name in kept})
+        self.valid_to = day
+        return rest
 
     def as_mapping(self) -> Mapping[str, Any]:
         """What a sheet's context function takes: plain values, no database behind them."""

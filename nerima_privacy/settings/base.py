@@ -84,6 +84,7 @@ MIDDLEWARE = [
     "organization.middleware.PermissionTableMiddleware",
     "signin.limits.LimitMiddleware",
     "home.middleware.DomainErrorMiddleware",
+    "printing.in_use.LayoutsInUseMiddleware",
     "exchange.slow_requests.SlowRequestMiddleware",
     "axes.middleware.AxesMiddleware",
 ]

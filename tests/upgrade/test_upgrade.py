@@ -1,22 +1,27 @@
 """Upgrades: the wards of earlier releases (README.md here) come to today's tables whole."""
 
 import json
+import os
 import re
 import sqlite3
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 from django.conf import settings
 
+from printing.seeds import read_seeds
 from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 
 HERE = Path(__file__).parent
 NEWEST = "b92490c0"
+PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
+ALWAYS = {PAPERS, f"{NEWEST}-postgresql.tar.gz.age"}
 RELEASES = [
     pytest.param(
-        path, id=path.name, marks=[pytest.mark.only_on(engine), *([] if NEWEST in path.name else [pytest.mark.sweep])]
+        path, id=path.name, marks=[pytest.mark.only_on(engine), *([] if path.name in ALWAYS else [pytest.mark.sweep])]
     )
     for engine in ("sqlite", "postgresql")
     for path in sorted(HERE.glob(f"*-{engine}.tar.gz.age"))
@@ -61,5 +66,22 @@ def test_a_ward_of_an_earlier_release_is_brought_up_to_date(release, tmp_path):
         else:
             assert tables_of_file(tmp_path / "var" / "test.sqlite3") == tables_of_file(migrated.template())
         _, figures, complaint = manage(place, "annual_report", 2021, "--format", "json")
-        then = HERE / f"{release.name.rpartition('-')[0]}-figures.json"
+        then = HERE / f"{release.name.rpartition('-')[0].removesuffix('-papers')}-figures.json"
         assert json.loads(figures) == json.loads(then.read_text()), complaint
+        if release.name == PAPERS:
+            check_papers(place, tmp_path / "var" / "test.sqlite3")
+
+
+def check_papers(place, database):
+    """The papers say what that release printed, while today's layouts are the new ones but for the office's edit."""
+    call = [sys.executable, "-m", "tests.upgrade.printed"]
+    printed = subprocess.run(
+        call, cwd=settings.BASE_DIR, env=os.environ | place, capture_output=True, text=True, check=False
+    )
+    assert printed.returncode == 0, printed.stderr
+    now, then = json.loads(printed.stdout), json.loads((HERE / "b92490c0-papers-texts.json").read_text())
+    assert {paper: now[paper] for paper in then} == then
+    with sqlite3.connect(database) as ward:
+        labels = dict(ward.execute("SELECT code, form_label FROM printing_sheetlayout WHERE valid_to IS NULL"))
+    seeded = {seed["code"]: seed["form_label"] for seed in read_seeds() if seed["valid_to"] is None}
+    assert labels == seeded | {"letter-mass": "第９号様式（見本）"}

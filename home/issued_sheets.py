@@ -1,0 +1,51 @@
+"""When the paper of each sheet has gone out, and so keeps its wording (printing.as_issued).
+
+A letter and the 運用状況 keep a copy of their words by themselves.
+"""
+
+from dataclasses import replace
+from operator import attrgetter
+
+from django.db.models import Q
+
+from audits.models import AuditPaper
+from councils.models import Amendment, Meeting, Minutes
+from disclosures.models import DisclosureRequest, Erasure, Letter
+from disposal.models import Disposal
+from file_register.models import PersonalFileVersion
+from incidents.models import Statement, YearlyTable
+from printing import sheets
+from printing.sheets import Issued
+from records.kinds import KINDS
+from records.models import Proposal, SurveySheet
+from registry.models import ActivityVersion
+
+_ISSUED, _REGISTERED = Q(status="issued"), Q(status="registered")
+_CONVENED = ~Q(status="preparing")
+_SUBMITTED = ~Q(status__in=["draft", "awaiting_head"])
+_SHEETS = {
+    ("address-page",): Issued(Letter, _ISSUED),
+    ("request-form",): Issued(DisclosureRequest, ~Q(status="open")),
+    ("erasure",): Issued(Erasure, Q()),
+    ("press-release", "incident-report", "incident-notice", "leak-report"): Issued(Statement, _ISSUED),
+    ("incident-table",): Issued(YearlyTable, Q(issued_on__isnull=False)),
+    ("audit-paper",): Issued(AuditPaper, _ISSUED),
+    ("disposal",): Issued(Disposal, Q(status="decided")),
+    ("convocation", "agenda"): Issued(Meeting, _CONVENED, again="convene_meeting"),
+    ("meeting-paper",): Issued(Meeting, _CONVENED, attrgetter("meeting_id")),
+    ("minutes",): Issued(Minutes, Q(status__in=["settled", "published"])),
+    ("amendment",): Issued(Amendment, Q(enacted_on__isnull=False)),
+    ("activity",): Issued(ActivityVersion, _REGISTERED),
+    ("file-entry",): Issued(PersonalFileVersion, _REGISTERED),
+    ("survey-sheet",): Issued(SurveySheet, Q(status="submitted")),
+    ("paper", *(kind.sheet_code for kind in KINDS.values())): Issued(Proposal, _SUBMITTED, attrgetter("proposal_id")),
+    ("checklist",): Issued(Proposal, _SUBMITTED, attrgetter("paper.proposal_id")),
+}
+
+
+def register() -> None:
+    """Called once, after the other applications have registered their sheets."""
+    for codes, issued in _SHEETS.items():
+        for code in codes:
+            sheet = sheets.get(code)
+            sheets.register(replace(sheet, issued=sheet.issued or issued))

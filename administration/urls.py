@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from administration.views import access_changes, first_passwords, imports, notices, organization, saved_lists
+from administration.views import access_changes, first_passwords, imports, layouts, notices, organization, saved_lists
 from web.menu import in_menu
 
 urlpatterns = [
@@ -48,6 +48,15 @@ urlpatterns = [
     *in_menu(
         "system_state",
         path("jobs/all/", notices.WorkQueueView.as_view(), name="work_queue"),
+    ),
+    *in_menu(
+        "layout_list",
+        path("layouts/", layouts.LayoutListView.as_view(), name="layout_list"),
+        path("layouts/adopt/", layouts.AdoptAllLayoutsView.as_view(), name="adopt_all_layouts"),
+        path("layouts/new/", layouts.CreateOwnLetterView.as_view(), name="create_own_letter"),
+        path("layouts/<slug:code>/edit/", layouts.EditLayoutView.as_view(), name="edit_layout"),
+        path("layouts/<slug:code>/adopt/", layouts.AdoptLayoutView.as_view(), name="adopt_layout"),
+        path("layouts/<slug:code>/end/", layouts.EndOwnLetterView.as_view(), name="end_own_letter"),
     ),
     *in_menu(
         "import_list",

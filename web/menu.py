@@ -101,6 +101,7 @@ SECTIONS: list[tuple[str, list[Entry]]] = [
             Entry("閲覧の記録", "閲覧", "people", "look_list"),
             Entry("稼働状況", "稼働", "chart", "system_state"),
             Entry("取込み", "取込", "inbox", "import_list"),
+            Entry("様式", "様式", "print", "layout_list"),
             Entry("基礎データ", "管理", "shield", "admin", route="admin:index"),
         ],
     ),

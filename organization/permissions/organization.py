@@ -13,11 +13,19 @@ ORGANIZATION = {
     "stand_in": Rule("代理", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
 }
 
+_LAYOUTS = {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
+
 # Reference data, edited in the admin; the command that seeds them runs as the system.
 REFERENCE = {
     "edit_reference": Rule("基礎データの編集", {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}),
     "edit_organization": Rule("組織・利用者の編集", {Role.ADMIN: ward(), Role.SYSTEM: ward()}),
     "seed_sheet_layout": Rule("様式の版の初期登録", {Role.SYSTEM: ward()}),
+    "layout_list": page("様式の一覧", Role.ADMIN, Role.OFFICE),
+    "edit_layout": Rule("様式の編集", _LAYOUTS),
+    "adopt_layout": Rule("様式の採用", _LAYOUTS),
+    "adopt_all_layouts": Rule("様式の一括採用", _LAYOUTS),
+    "create_own_letter": Rule("独自の通知書の追加", _LAYOUTS),
+    "end_own_letter": Rule("独自の通知書の使用の終了", _LAYOUTS),
     "store_file": Rule("ファイルの保管", {role: Grant() for role in [*STAFF, Role.SYSTEM]}),
     "send_reminders": Rule("継続の確認の通知", {Role.SYSTEM: ward()}),
     "discard_file": Rule("期限の過ぎたファイルの廃棄", {Role.SYSTEM: ward()}),

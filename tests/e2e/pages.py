@@ -72,6 +72,8 @@ EXCUSED = {
     "health_live": "a word for machines",
     "health_ready": "a word for machines",
     "metrics": "counts for machines",
+    "adopt_layout": "answers a POST and leads to the list",
+    "end_own_letter": "answers a POST and leads to the list",
     "logout": "answers a POST and leads to the sign-in page",
     "account_login": "login under the name by which django-allauth leads there",
     "mfa_authenticate": "open only between the password and the first page: test_second_factor.py",
@@ -257,6 +259,8 @@ def organization():
         Page("issue_first_passwords", "kanri"),
         Page("hand_over", "kanri", query=f"?user={head.user_id}"),
         Page("stand_in", "kanri", query=f"?charge={head.pk}"),
+        *[Page(name, "kokai-tanto") for name in ("layout_list", "adopt_all_layouts", "create_own_letter")],
+        *[Page("edit_layout", "kokai-tanto", [code]) for code in ("letter-extension", "linkage-record")],
     ]
 
 

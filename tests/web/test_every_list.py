@@ -51,6 +51,7 @@ HERE = {
 # Where the others are walked, with what it takes to fill them.
 ELSEWHERE = {
     "tests/assessments/test_pages.py": {"assessed_work_list"},
+    "tests/administration/test_layout_pages.py": {"layout_list"},
     "tests/audits/test_changes.py": {"change_list"},
     "tests/councils/test_lists.py": {"amendment_list", "followup_list", "meeting_list", "member_list"},
     "tests/councils/test_precedents.py": {"precedent_list"},

@@ -1,0 +1,27 @@
+"""Which version stands for a layout on a day, and which layouts the office is shown."""
+
+from collections.abc import Sequence
+from datetime import date
+from itertools import groupby
+from operator import attrgetter
+
+from common import municipality
+from printing.models import SheetLayout
+from printing.seeds import OWN_LETTER
+
+
+def in_use_or_next(versions: Sequence[SheetLayout], day: date) -> SheetLayout:
+    """Of one layout's versions in their order: that of `day`, else the next, else the last."""
+    return next((one for one in versions if day < (one.valid_to or date.max)), versions[-1])
+
+
+def listed(day: date) -> list[SheetLayout]:
+    """One version of each layout, without the pattern of the own letters and other municipalities' papers."""
+    by_code = groupby(SheetLayout.objects.exclude(code=OWN_LETTER), key=attrgetter("code"))
+    ours = municipality.current().name
+    layouts = [in_use_or_next(list(versions), day) for _, versions in by_code]
+    return [one for one in layouts if not ours or _ward_of(one) in {None, ours}]
+
+
+def _ward_of(layout: SheetLayout) -> str | None:
+    return layout.wording.get("ward") if isinstance(layout.wording, dict) else None

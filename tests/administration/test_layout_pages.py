@@ -1,0 +1,181 @@
+"""様式の編集: every part has a field, a wrong text is refused with the way out, and a change is a new version."""
+
+import json
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from councils.services.convening import convene_meeting
+from history.writing import SYSTEM
+from organization.models import Role
+from printing import faults, parts, sheets
+from printing.errors import BrokenLayout
+from printing.models import SheetLayout
+from tests.councils.factories import TermFactory, meeting_of
+from tests.organization.factories import person
+from tests.records.factories import accepted_under_the_act, draft, the_record
+from tests.seeds import seed_layouts
+from web.sheets import sheet_html
+
+pytestmark = pytest.mark.django_db
+DEFAULT = "初期値のままで"
+
+
+@pytest.fixture
+def office(client):
+    seed_layouts(SYSTEM)
+    client.force_login(person(Role.OFFICE))
+    return client
+
+
+def page(code):
+    return reverse("edit_layout", args=[code])
+
+
+def current(code):
+    return SheetLayout.objects.as_of(timezone.localdate()).get(code=code)
+
+
+def fields(client, url):
+    """What the page sends when nothing is typed."""
+    values = {field.name: field.value() for field in client.get(url).context["form"]}
+    return {name: value for name, value in values.items() if value not in (None, False)}
+
+
+@pytest.mark.parametrize(
+    ("code", "path"),
+    [
+        ("letter-extension", ("wording", "lead")),
+        ("letter-texts", ("wording", "texts", "appeal")),
+        ("agenda", ("wording", "phrases", "from")),
+        ("linkage-record", ("wording", "labels", "purpose")),
+        ("annual-report", ("wording", "phrases", "lead")),
+        ("press-release", ("title",)),
+    ],
+)
+def test_a_wrong_placeholder_is_named_with_the_way_out(office, code, path):
+    layout = current(code).as_mapping()
+    wrong = [
+        "{phone}",
+        "｛phone｝",
+        "{}",
+        "{0}",
+        "{day.year}",
+        "{day!r}",
+        "{{ward}}",
+        "{ ward }",
+        "{ward",
+        "}",
+        "｛ward}",
+    ]
+    for text in wrong:
+        found = faults.faults_of(parts.with_texts(layout, {path: f"前{text}後"}))
+        assert list(found) == [path], text
+        assert found[path].endswith("ください。")
+
+
+def test_a_placeholder_of_another_part_is_taken_only_where_it_is_filled_in(office):
+    layout = current("incident-table").as_mapping()
+    assert "このらんでは使えません" in str(
+        faults.faults_of(parts.with_texts(layout, {("wording", "phrases", "month"): "{year}"}))
+    )
+    layout = current("annual-report").as_mapping()
+    assert faults.faults_of(parts.with_texts(layout, {("wording", "phrases", "lead"): "{請求件数}"})) == {}
+
+
+def test_the_page_and_the_admin_refuse_and_keep_what_was_typed(office):
+    layout, written = current("agenda"), SheetLayout.history.count()
+    sent = fields(office, page("agenda"))
+    for name, text in {"part-phrases-from": "{phone}から", "title": "　", "valid_from": "きのう"}.items():
+        answer = office.post(page("agenda"), sent | {name: text})
+        assert (answer.status_code, list(answer.context["form"].errors)) == (422, [name])
+        assert text in answer.text
+    layout.wording["phrases"]["from"] = "{phone}から"
+    for wording, said in ((layout.wording, "日時の形：「{phone}」という差し込みはありません"), ([1], "組立て")):
+        sent = {"code": "agenda", "title": "次第", "wording": json.dumps(wording), "change_reason": "見本"}
+        sent["valid_from"] = layout.valid_from or ""
+        assert said in office.post(reverse("admin:printing_sheetlayout_change", args=[layout.pk]), sent).text
+    assert SheetLayout.history.count() == written
+
+
+def test_a_stored_fault_gives_a_message_and_is_mended_on_its_page(office):
+    layout = current("agenda")
+    layout.wording["phrases"]["from"] = "{phone}から"
+    layout.save_as(SYSTEM, action="edit_reference")
+    with pytest.raises(BrokenLayout, match="phone"):
+        sheets.render_fragment(sheets.get("agenda"), {"starts": "午前10時"}, layout)
+    assert office.get(reverse("layout_list")).context["rows"][0].layout == layout
+    assert "「{phone}」という差し込みはありません" in office.get(page("agenda")).text
+    assert (
+        office.post(page("agenda"), fields(office, page("agenda")) | {"part-phrases-from": "{day}"}).status_code == 303
+    )
+    assert current("agenda").pk == layout.pk
+    assert faults.faults_of(current("agenda").as_mapping()) == {}
+
+
+def test_a_preview_shows_what_is_typed_with_and_without_javascript_and_saves_nothing(office):
+    written = SheetLayout.history.count()
+    sent = fields(office, page("agenda")) | {"part-phrases-from": "{starts}開会", "preview": "1"}
+    whole, fragment = (office.post(page("agenda"), sent, headers=one) for one in ({}, {"HX-Request": "true"}))
+    assert [(one.status_code, "午前10時開会" in one.text, "<form" in one.text) for one in (whole, fragment)] == [
+        (200, True, True),
+        (200, True, False),
+    ]
+    assert SheetLayout.history.count() == written
+
+
+def test_a_change_is_a_new_version_from_its_day_and_a_second_click_writes_nothing(office):
+    before, start = current("linkage-record"), timezone.localdate() + timedelta(days=30)
+    sent = fields(office, page("linkage-record")) | {"form_label": "第９号様式", "valid_from": start.isoformat()}
+    assert [office.post(page("linkage-record"), sent).status_code for _ in range(2)] == [303, 422]
+    assert (current("linkage-record").as_mapping(), current("linkage-record").valid_to) == (before.as_mapping(), start)
+    later = SheetLayout.objects.as_of(start).get(code="linkage-record")
+    assert later.as_mapping() == {**before.as_mapping(), "form_label": "第９号様式"}
+    sent = fields(office, page("linkage-record")) | {"valid_from": start.isoformat()}
+    assert "この版の期間" in office.post(page("linkage-record"), sent).text
+
+
+@pytest.mark.both_engines
+def test_what_has_gone_out_keeps_its_wording_even_against_a_change_from_an_earlier_day(office):
+    def filed():
+        return the_record(accepted_under_the_act(draft()))
+
+    old, url = filed(), page("linkage-record")
+    before = sheet_html("linkage-record", old)
+    office.post(url, fields(office, url) | {"form_label": "第９号様式", "valid_from": "R5.4.1"})
+    new = filed()
+    office.post(url, fields(office, url) | {"form_label": "第10号様式", "valid_from": "R5.4.1"})
+    assert sheet_html("linkage-record", old) == before
+    volume = sheets.Layouts(sheets.get("linkage-record"))
+    labels = [volume.of(row, today=timezone.localdate()).form_label for row in (old, new, the_record(draft()))]
+    assert labels[1:] == ["第９号様式", "第10号様式"]
+    assert labels[0] not in labels[1:]
+
+
+def test_a_notice_that_is_sent_anew_has_the_wording_of_then(office):
+    meeting = convene_meeting(meeting_of(TermFactory(), timezone.localdate() + timedelta(days=9)), actor=SYSTEM)
+    office.post(page("convocation"), fields(office, page("convocation")) | {"part-phrases-lead": "改めた本文"})
+    assert "改めた本文" not in sheet_html("convocation", meeting)
+    assert "改めた本文" in sheet_html("convocation", convene_meeting(meeting, actor=SYSTEM))
+
+
+def test_staff_are_told_of_a_default_until_the_office_adopts_it(office, django_assert_max_num_queries):
+    record = the_record(draft())
+    assert DEFAULT in office.get(record.get_absolute_url()).text
+    assert DEFAULT not in sheet_html("linkage-record", record)
+    office.post(reverse("adopt_layout", args=["linkage-record"]))
+    assert DEFAULT not in office.get(record.get_absolute_url()).text
+    office.post(reverse("adopt_all_layouts"))
+    with django_assert_max_num_queries(8):
+        assert {row.state for row in office.get(reverse("layout_list")).context["rows"]} <= {"adopted", "ended"}
+
+
+def test_a_checklist_gets_and_loses_items(office):
+    url = page("checklist-linkage")
+    sent = fields(office, url) | {"remove-i1": "on", "new-2-text": "加えた{項目}"}
+    assert list(office.post(url, sent).context["form"].errors) == ["new-2-text"]
+    office.post(url, sent | {"new-2-text": "加えた項目"})
+    items = current("checklist-linkage").wording["items"]
+    assert (items[0]["key"], items[-1]["text"]) == ("i2", "加えた項目")

@@ -8,4 +8,6 @@ class FilesConfig(AppConfig):
     verbose_name = "添付"
 
     def ready(self) -> None:
-        from files import checks  # noqa: F401  (registers itself)
+        from files import checks, issued  # noqa: F401  (checks registers itself)
+
+        issued.register_keeping()

@@ -3,7 +3,7 @@
 from django.db import models
 
 from files.kinds import FileType
-from history.models import TrackedModel
+from history.models import CaseKey, TrackedModel
 
 
 class StoredFile(TrackedModel):
@@ -34,6 +34,37 @@ class StoredFile(TrackedModel):
 
     def __str__(self) -> str:
         return self.name
+
+
+class KeptPaper(TrackedModel):
+    """発出した書類の控え: the PDF of an issued row of a sheet (files.issued); of several, the last one counts.
+
+    It is written with the issue, and gets `file` and `digest` once the PDF is made. With a `key`, the file is encrypted
+    and the digest is keyed.
+    """
+
+    sheet = models.SlugField("様式", max_length=60)
+    row = models.PositiveBigIntegerField("書類の番号")
+    title = models.CharField("書類", max_length=200)
+    key = models.ForeignKey(CaseKey, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="鍵")
+    file = models.ForeignKey(
+        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="ファイル"
+    )
+    digest = models.CharField("PDFのダイジェスト", max_length=64, blank=True)
+    has_substitutes = models.BooleanField("〓で印刷した文字あり", default=False)
+
+    class Meta:
+        verbose_name = "発出した書類の控え"
+        verbose_name_plural = "発出した書類の控え"
+        indexes = [models.Index(fields=["sheet", "row"], name="keptpaper_by_row")]
+        constraints = [
+            models.CheckConstraint(
+                name="keptpaper_file_has_digest", condition=models.Q(file=None) ^ ~models.Q(digest="")
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return self.title
 
 
 class Scan(TrackedModel):

@@ -12,6 +12,7 @@ from django.utils import timezone
 from files import purposes
 from files.errors import ContentChanged, Discarded
 from files.examining import examine
+from files.kinds import FileType
 from files.models import StoredFile
 from files.storage import digest_of, place_of
 from files.storage import store as storage
@@ -32,6 +33,11 @@ def store(name: str, content: bytes, *, actor: Actor, purpose: str) -> StoredFil
     rules.require_action(actor, "store_file")
     name = plain_name(name)
     found = examine(name, content, purposes.get(purpose))
+    return put(name, content, kind=found.type, is_active=found.is_active, actor=actor, purpose=purpose)
+
+
+def put(name: str, content: bytes, *, kind: FileType, is_active: bool, actor: Actor, purpose: str) -> StoredFile:
+    """As `store`, unexamined: for what was examined, and for what the application made itself."""
     digest = digest_of(content)
     # Written before the row is there: a content without a row does no harm, a row without its content would.
     storage().save(place_of(digest), ContentFile(content))
@@ -39,8 +45,8 @@ def store(name: str, content: bytes, *, actor: Actor, purpose: str) -> StoredFil
         name=name,
         digest=digest,
         size=len(content),
-        type=found.type,
-        is_active=found.is_active,
+        type=kind,
+        is_active=is_active,
         purpose=purpose,
         owner=actor if isinstance(actor, User) else None,
         stored_at=timezone.now(),

@@ -7,6 +7,7 @@ The keys stand in the database encrypted themselves, under the ward's keys of `s
 it: whoever has the database alone, or a copy of it, reads nothing.
 """
 
+import hmac
 from collections.abc import Callable
 from datetime import datetime
 
@@ -66,6 +67,19 @@ class CaseKey(models.Model):
     def decrypt(self, token: str) -> str:
         """What `encrypt` was given. Raises CaseKeyErased, WardKeyMissing."""
         return self._fernet().decrypt(token.encode("ascii")).decode()
+
+    def encrypt_bytes(self, content: bytes) -> bytes:
+        """As `encrypt`, of a file."""
+        return self._fernet().encrypt(content)
+
+    def decrypt_bytes(self, token: bytes) -> bytes:
+        """What `encrypt_bytes` was given. Raises CaseKeyErased, WardKeyMissing."""
+        return self._fernet().decrypt(token)
+
+    def digest(self, content: bytes) -> str:
+        """HMAC-SHA-256 of `content`: once the key is erased, nobody can try a guess against it. Raises as `decrypt`."""
+        derived = hmac.digest(self._own_key(), b"digest", "sha256")  # no key serves two algorithms
+        return hmac.digest(derived, content, "sha256").hex()
 
     def erase(self, at: datetime) -> None:
         """廃棄: destroy the key; irreversible."""

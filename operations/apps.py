@@ -6,3 +6,9 @@ class OperationsConfig(AppConfig):
 
     name = "operations"
     verbose_name = "運用管理"
+
+    def ready(self) -> None:
+        from files import issued
+        from notices import housekeeping
+
+        housekeeping.register(lambda now: issued.print_owed())

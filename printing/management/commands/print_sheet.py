@@ -9,8 +9,9 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils import timezone
 
+from history.errors import DomainError
 from printing import checks, output, sheets
-from printing.errors import MissingGlyphs, NoLayout, UnknownSheet
+from printing.errors import MissingGlyphs, UnknownSheet
 
 USAGE, NOT_FOUND, NOT_PRINTABLE, NOT_WRITTEN = 2, 3, 4, 5
 REASONS: dict[type[OSError], str] = {
@@ -48,7 +49,7 @@ class Command(BaseCommand):
         except MissingGlyphs as error:
             hint = "〓で印刷するには --allow-missing を付けてください。"
             raise CommandError(f"{error}\n{hint}", returncode=NOT_PRINTABLE) from error
-        except NoLayout as error:
+        except DomainError as error:
             raise CommandError(str(error), returncode=NOT_PRINTABLE) from error
 
     def _list(self, code: str | None) -> None:

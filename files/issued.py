@@ -1,0 +1,160 @@
+"""発出した書類の保管: what is issued is kept as the very PDF, and no other PDF of it is ever handed out.
+
+`keep` notes in the issuing transaction that a PDF is owed, and has it printed after the commit, when no lock is held.
+Should that fail, the first download prints it, or the nightly housekeeping (docs/decisions/0036).
+"""
+
+import logging
+from collections.abc import Callable
+from datetime import date, datetime
+from functools import partial
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from common import municipality
+from files import purposes, sealing, services
+from files.errors import ContentChanged
+from files.kinds import MEGABYTE, FileType
+from files.models import KeptPaper, StoredFile
+from files.storage import digest_of
+from history import actions
+from history.casekeys import CaseKey
+from history.errors import DomainError
+from history.writing import SYSTEM, Actor
+from printing import imprint, output, sheets
+from printing.errors import MissingGlyphs
+
+logger = logging.getLogger(__name__)
+
+ACTION = "keep_paper"
+PLAIN, SEALED = "issued-paper", "issued-paper-sealed"
+_TITLE_LENGTH = 200
+
+_ISSUED_ON: dict[str, Callable[[Any], date | None]] = {}
+
+
+def register_keeping() -> None:
+    """Called once, while the application starts."""
+    actions.register(ACTION, "発出した書類の保管")
+    for code, label in ((PLAIN, "発出した書類"), (SEALED, "発出した書類（暗号化）")):
+        # Nobody gets one by the number of its file: the paper's own page asks the permission and notes the look.
+        purpose = purposes.Purpose(code, label, frozenset({FileType.PDF}), 200 * MEGABYTE, lambda user, stored: False)
+        purposes.register(purpose)
+
+
+def register(code: str, *, issued_on: Callable[[Any], date | None]) -> None:
+    """Rows of this sheet are issued through `keep`; `issued_on(row)` is None of one that is not issued now."""
+    _ISSUED_ON[code] = issued_on
+    output.serve_issued(code, partial(_serve, code))
+
+
+def register_stored(code: str, *, file: Callable[[Any], StoredFile | None]) -> None:
+    """Rows of this sheet name the PDF that went out themselves, and it is what every print of them gives."""
+
+    def serve(row: Any, allow_missing: bool) -> bytes | None:
+        return services.content_of(stored) if (stored := file(row)) else None
+
+    output.serve_issued(code, serve)
+
+
+def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> KeptPaper:
+    """Keep the PDF of `row`, which the caller's transaction issues; one with personal data under its case's `key`.
+
+    The sheet's label of the row stands in the trail, in clear. A later `keep` of the same row takes the place of this.
+    """
+    paper = KeptPaper(sheet=code, row=row.pk, title=sheets.get(code).label(row)[:_TITLE_LENGTH], key=key)
+    paper.full_clean()
+    paper.save_as(actor, action=ACTION)
+    transaction.on_commit(lambda: _print_owed(paper), robust=True)
+    return paper
+
+
+def content_of(paper: KeptPaper) -> bytes:
+    """The PDF. Raises CaseKeyErased, WardKeyMissing, Discarded, and ContentChanged when it is damaged or gone."""
+    if paper.file is None:
+        raise ContentChanged(paper.title)
+    content = services.content_of(paper.file)
+    if paper.key is not None:
+        content = sealing.unseal(content, paper.key, paper.title)
+    if _digest(content, paper.key) != paper.digest:
+        raise ContentChanged(paper.title)
+    return content
+
+
+def files_under(key: CaseKey) -> QuerySet[StoredFile]:
+    """The PDFs that are kept under a case's key."""
+    return StoredFile.objects.filter(pk__in=KeptPaper.objects.filter(key=key).values("file"), discarded_at=None)
+
+
+def discard_under(key: CaseKey, *, action: str, actor: Actor, at: datetime) -> list[StoredFile]:
+    """Remove the PDFs of a case with the caller's transaction, which erases its key."""
+    return services.discard(files_under(key), action=action, actor=actor, at=at)
+
+
+def print_owed() -> None:
+    """Print what could not be printed when it was issued; one that still cannot does not hold up the others."""
+    for paper in KeptPaper.objects.filter(file=None, key__erased_at=None).order_by("pk"):
+        try:
+            _print_owed(paper)
+        except (DomainError, OSError):
+            logger.exception("kept paper %s could not be printed", paper.pk)
+
+
+def _serve(code: str, row: Any, allow_missing: bool) -> bytes | None:
+    day, sheet = _ISSUED_ON[code](row), sheets.get(code)
+    if day is None:
+        return None
+    paper = _last(code, row.pk)
+    if paper is None:  # issued before PDFs were kept, or on paper
+        with imprint.using(day=day, numbers_pages=False):
+            return output.print_anew(sheet, row, day, allow_missing)
+    if paper.file is None:
+        paper = _print(paper, row, day)
+    if paper.has_substitutes and not allow_missing:
+        output.print_anew(sheet, row, day, allow_missing=False)  # for its MissingGlyphs, which names the characters
+    return content_of(paper)
+
+
+def _last(code: str, pk: int) -> KeptPaper | None:
+    return KeptPaper.objects.filter(sheet=code, row=pk).select_related("file", "key").order_by("pk").last()
+
+
+def _print_owed(paper: KeptPaper) -> None:
+    """Unless it is printed by now, or the row says something else since: it was taken back or issued again."""
+    sheet, last = sheets.get(paper.sheet), _last(paper.sheet, paper.row)
+    row = sheet.queryset().filter(pk=paper.row).first()
+    if last is None or last != paper or last.file or row is None or not (day := _ISSUED_ON[paper.sheet](row)):
+        return
+    with municipality.holding(reads_on_demand=True):
+        if sheet.complete is not None:
+            sheet.complete([row], day)
+        _print(last, row, day)
+
+
+def _print(paper: KeptPaper, row: Any, day: date) -> KeptPaper:
+    sheet = sheets.get(paper.sheet)
+    with imprint.using(day=day):
+        try:
+            return _store(paper, output.print_anew(sheet, row, day, allow_missing=False), has_substitutes=False)
+        except MissingGlyphs:
+            return _store(paper, output.print_anew(sheet, row, day, allow_missing=True), has_substitutes=True)
+
+
+@transaction.atomic
+def _store(paper: KeptPaper, pdf: bytes, *, has_substitutes: bool) -> KeptPaper:
+    """Of two processes that printed at once, the first one's is kept."""
+    paper = KeptPaper.objects.select_for_update().get(pk=paper.pk)
+    if paper.file is not None:
+        return paper
+    content, purpose = (sealing.seal(pdf, paper.key), SEALED) if paper.key else (pdf, PLAIN)
+    name = services.plain_name(f"{paper.title.replace('/', '／')}.pdf")
+    paper.file = services.put(name, content, kind=FileType.PDF, is_active=False, actor=SYSTEM, purpose=purpose)
+    paper.digest, paper.has_substitutes = _digest(pdf, paper.key), has_substitutes
+    paper.full_clean()
+    return paper.save_as(SYSTEM, action=ACTION)
+
+
+def _digest(pdf: bytes, key: CaseKey | None) -> str:
+    return key.digest(pdf) if key else digest_of(pdf)

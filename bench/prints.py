@@ -4,21 +4,22 @@ import multiprocessing
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
+from io import BytesIO
 from statistics import median
 from typing import Any
 
 import django
-from django.template.loader import render_to_string
+import pikepdf
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.safestring import mark_safe
 from weasyprint import CSS, HTML
+from weasyprint.css.counters import CounterStyle
 from weasyprint.text.fonts import FontConfiguration
 
 from bench.rows import BenchWard
 from bench.timing import Line, line, milliseconds, timed
 from bench.visitors import Visitor
-from printing import glyphs, output, pdf, sheets
+from printing import glyphs, imprint, output, pdf, sheets
 from printing.batch import Entry, Volume, chunks
 from records.kinds import LINKAGE
 from records.models import LinkageVersion
@@ -44,7 +45,7 @@ def print_lines(ward: BenchWard) -> Iterator[Line]:
     rounds = min(ROUNDS, ward.most_rounds)
     url = reverse("print_record", args=[LINKAGE, ward.linkage.pk])
     bare = bare_print(_document(fragment, ward))
-    if office.get(url).content != bare():
+    if _drawn(office.get(url).content) != _drawn(bare()):
         raise NotTheSamePaper(url)
     yield timed("様式1枚の印刷／素のWeasyPrint", lambda: office.get(url), bare, target=TO_BARE, rounds=rounds)
     check = partial(glyphs.missing, fragment)
@@ -142,22 +143,24 @@ def bare_print(html: str) -> Callable[[], bytes]:
 def bare_prints(pages: Sequence[str]) -> Callable[[], list[bytes]]:
     """The same for several, one after the other, with the same style sheets and fonts."""
     root = pdf.static_root()
-    fonts = FontConfiguration()
-    styles = [CSS(filename=root / name, font_config=fonts) for name in pdf.STYLESHEETS]
+    shared = {"font_config": FontConfiguration(), "counter_style": CounterStyle()}
+    styles = [CSS(filename=root / name, **shared) for name in (*pdf.STYLESHEETS, pdf.PAGE_NUMBERS)]
 
     def write() -> list[bytes]:
-        return [
-            HTML(string=html).write_pdf(stylesheets=styles, font_config=fonts, pdf_variant=pdf.VARIANT)
-            for html in pages
-        ]
+        return [HTML(string=html).write_pdf(stylesheets=styles, pdf_variant=pdf.VARIANT, **shared) for html in pages]
 
     return write
 
 
 def document(fragment: str, title: str) -> str:
     """The static HTML that the print page hands to WeasyPrint."""
-    body = mark_safe(fragment.replace("～", "〜"))  # noqa: S308  a fragment's texts are escaped already
-    return render_to_string("printing/document.html", {"title": title, "body": body})
+    return pdf.document([fragment], title, imprint.current())
+
+
+def _drawn(content: bytes) -> list[bytes]:
+    """What its pages draw. Ours differs from a bare PDF in tags and metadata, whose mending counts against us."""
+    with pikepdf.open(BytesIO(content)) as opened:
+        return [page.Contents.read_bytes() for page in opened.pages]
 
 
 def _document(fragment: str, ward: BenchWard) -> str:

@@ -71,6 +71,11 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
     return paper
 
 
+def is_kept(code: str, row: Any) -> bool:
+    """Whether `row` was ever issued through `keep`."""
+    return _last(code, row.pk) is not None
+
+
 def content_of(paper: KeptPaper) -> bytes:
     """The PDF. Raises CaseKeyErased, WardKeyMissing, Discarded, and ContentChanged when it is damaged or gone."""
     if paper.file is None:

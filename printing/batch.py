@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, TypeVar
 from django.template.loader import render_to_string
 
 from printing import glyphs, pdf
+from printing.gathering import Gatherer
 from printing.press import PROCESSES, Order, Press
 from printing.stamping import stamp
 
@@ -131,16 +132,14 @@ class Volume:
         if not self.listed:
             raise ValueError("a volume without sheets")
         with pikepdf.new() as joined:
+            gatherer = Gatherer(joined)
             for part in (self._contents(), *self._chunks):
-                with pikepdf.open(BytesIO(part)) as pages:
-                    joined.pages.extend(pages.pages)
+                gatherer.append(part)
             front = len(joined.pages) - self._pages
             stamp(joined.pages[front:], [{"number": str(number)} for number in range(1, self._pages + 1)])
-            _link(joined, front, [line.page for line in self.listed])
+            _link(joined, front, self.listed)
             self._describe(joined, front)
-            out = BytesIO()
-            joined.save(out, object_stream_mode=pikepdf.ObjectStreamMode.generate, deterministic_id=True)
-        return out.getvalue()
+            return gatherer.write(self.title)
 
     def _contents(self) -> bytes:
         context = {
@@ -151,10 +150,10 @@ class Volume:
         }
         fragment = glyphs.substitute(render_to_string("printing/_contents.html", context))
         css = CONTENTS_NUMBERED + (pdf.static_root() / "css/contents.css").read_text()
-        return pdf.lay_out([fragment], title=self.title, more_css=css).document.write_pdf()
+        return pdf.written(pdf.lay_out([fragment], title=self.title, more_css=css).document)
 
     def _describe(self, joined: pikepdf.Pdf, front: int) -> None:
-        """Outline, page labels, title and language: what joining leaves out."""
+        """Outline and page labels: what joining leaves out."""
         import pikepdf
 
         with joined.open_outline() as outline:
@@ -166,10 +165,6 @@ class Volume:
             front, pikepdf.Dictionary(S=pikepdf.Name.D),
         ]  # fmt: skip
         joined.Root.PageLabels = pikepdf.Dictionary(Nums=pikepdf.Array(labels))
-        joined.Root.Lang = pikepdf.String("ja")
-        joined.Root.ViewerPreferences = pikepdf.Dictionary(DisplayDocTitle=True)
-        joined.Root.PageMode = pikepdf.Name.UseOutlines
-        joined.docinfo["/Title"] = self.title
 
 
 def chunks(items: Sequence[Item], size: int = CHUNK) -> Iterator[Sequence[Item]]:
@@ -189,7 +184,7 @@ def _result(order: Order) -> bytes | None:
         return None
 
 
-def _link(joined: pikepdf.Pdf, front: int, starts: Sequence[int]) -> None:
+def _link(joined: pikepdf.Pdf, front: int, listed: Sequence[Listed]) -> None:
     """Lead each line of the contents, on the first `front` pages, to the page its sheet begins on."""
     import pikepdf
 
@@ -197,6 +192,8 @@ def _link(joined: pikepdf.Pdf, front: int, starts: Sequence[int]) -> None:
         for link in page.obj.get("/Annots", pikepdf.Array()):
             address = str(link.get("/A", pikepdf.Dictionary()).get("/URI", ""))
             if address.startswith(LINK):
-                target = joined.pages[front + starts[int(address.removeprefix(LINK))] - 1]
+                line = listed[int(address.removeprefix(LINK))]
+                target = joined.pages[front + line.page - 1]
+                link["/Contents"] = line.entry.bookmark  # what a screen reader says
                 del link["/A"]
                 link["/Dest"] = pikepdf.Array([target.obj, pikepdf.Name.Fit])

@@ -11,7 +11,8 @@ from dataclasses import dataclass
 from io import BytesIO
 from typing import TYPE_CHECKING
 
-from printing.joining import Part, quieten
+from printing.gathering import Gatherer
+from printing.joining import Part
 from printing.stamping import Words, stamp
 
 if TYPE_CHECKING:
@@ -49,18 +50,13 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
     if not sections:
         raise ValueError("nothing to bind")
     with pikepdf.new() as bound:
-        outline, pages = _gathered(bound, sections)
+        gatherer = Gatherer(bound)
+        outline, pages = _gathered(bound, gatherer, sections)
         words = [_words(page, number, len(pages), name if number == 1 else "") for number, page in enumerate(pages, 1)]
         stamp([page.page for page in pages], words)
         with bound.open_outline() as tree:
             tree.root.extend(outline)
-        bound.Root.Lang = pikepdf.String("ja")
-        bound.Root.ViewerPreferences = pikepdf.Dictionary(DisplayDocTitle=True)
-        bound.Root.PageMode = pikepdf.Name.UseOutlines
-        bound.docinfo["/Title"] = title
-        out = BytesIO()
-        bound.save(out, object_stream_mode=pikepdf.ObjectStreamMode.generate, deterministic_id=True)
-    return out.getvalue()
+        return gatherer.write(title)
 
 
 def pages_of(content: bytes) -> int:
@@ -71,7 +67,9 @@ def pages_of(content: bytes) -> int:
         return len(pdf.pages)
 
 
-def _gathered(bound: pikepdf.Pdf, sections: Sequence[Section]) -> tuple[list[pikepdf.OutlineItem], list[_Page]]:
+def _gathered(
+    bound: pikepdf.Pdf, gatherer: Gatherer, sections: Sequence[Section]
+) -> tuple[list[pikepdf.OutlineItem], list[_Page]]:
     import pikepdf
 
     outline: list[pikepdf.OutlineItem] = []
@@ -82,16 +80,13 @@ def _gathered(bound: pikepdf.Pdf, sections: Sequence[Section]) -> tuple[list[pik
         for part in section.parts:
             if len(section.parts) > 1:
                 top.children.append(pikepdf.OutlineItem(part.bookmark, len(bound.pages), "Fit"))
-            first = len(bound.pages)
-            with pikepdf.open(BytesIO(part.pdf)) as source:
-                bound.pages.extend(source.pages)
-            owners += [(section, place - begins + 1, 0, part.is_foreign) for place in range(first, len(bound.pages))]
+            places = gatherer.append(part.pdf, is_foreign=part.is_foreign)
+            owners += [(section, place - begins + 1, 0, part.is_foreign) for place in places]
         outline.append(top)
         of = len(bound.pages) - begins
         owners[begins:] = [(owner, own, of, foreign) for owner, own, _, foreign in owners[begins:]]
     pages = []
     for page, (section, own, of, foreign) in zip(bound.pages, owners, strict=True):
-        quieten(page.obj)
         pages.append(_Page(page, section, own, of, needs_box=foreign and bool(section.label)))
     return outline, pages
 

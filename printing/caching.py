@@ -16,20 +16,20 @@ from django.conf import settings
 from django.core.cache import caches
 from django.utils import timezone
 
-from printing import pdf
+from printing import imprint, pdf
 
 CACHE = "prints"
 
 
 def render(fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = None) -> bytes:
-    """As `printing.pdf.render`, from the cache where it is there."""
-    key = key_of_document(pdf.document(fragments, title), pictures, pdf.VARIANT)
-    return _kept(key, lambda: pdf.render(fragments, title=title, pictures=pictures))
+    """A part of a packet, from the cache where it is there: its day and its page numbers are those of the whole."""
+    html = pdf.document(fragments, title)
+    return _kept(key_of_document(html, pictures), lambda: pdf.printed(html, pictures))
 
 
 def once(texts: Iterable[str], made: Callable[[], bytes]) -> bytes:
-    """The PDF that `made` makes of nothing but `texts` and the styles; from the cache where it is there."""
-    return _kept(key_of(texts), made)
+    """The PDF that `made` makes of nothing but `texts`, imprint and styles; from the cache where it is there."""
+    return _kept(key_of([repr(imprint.current()), *texts]), made)
 
 
 def key_of(texts: Iterable[str]) -> str:
@@ -41,9 +41,9 @@ def key_of(texts: Iterable[str]) -> str:
     return digest.hexdigest()
 
 
-def key_of_document(html: str, pictures: pdf.Pictures, variant: str | None) -> str:
+def key_of_document(html: str, pictures: pdf.Pictures) -> str:
     """The same of what `pdf.write` makes."""
-    return key_of((variant or "", html, *sorted(pictures or ())))
+    return key_of((pdf.VARIANT, html, *sorted(pictures or ())))
 
 
 def find(key: str) -> bytes | None:
@@ -93,5 +93,5 @@ def _kept(key: str, made: Callable[[], bytes]) -> bytes:
 
 @cache
 def _of_the_styles() -> bytes:
-    styles = b"".join((pdf.static_root() / name).read_bytes() for name in pdf.STYLESHEETS)
+    styles = b"".join((pdf.static_root() / name).read_bytes() for name in (*pdf.STYLESHEETS, pdf.PAGE_NUMBERS))
     return styles + version("weasyprint").encode()

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from io import BytesIO
 from typing import TYPE_CHECKING
 
+from printing.gathering import Gatherer
 from printing.press import Order
 
 if TYPE_CHECKING:
     import pikepdf
-
-_HARMLESS = ("/URI", "/GoTo")  # a link to a page of the net, and one within the file
 
 
 @dataclass(frozen=True)
@@ -40,13 +38,8 @@ def join(parts: Sequence[Part], *, title: str) -> bytes:
     if not parts:
         raise ValueError("nothing to join")
     with pikepdf.new() as joined:
-        starts = []
-        for part in parts:
-            starts.append(len(joined.pages))
-            with pikepdf.open(BytesIO(part.pdf)) as source:
-                joined.pages.extend(source.pages)
-        for page in joined.pages:
-            quieten(page.obj)
+        gatherer = Gatherer(joined)
+        starts = [gatherer.append(part.pdf, is_foreign=part.is_foreign).start for part in parts]
         with joined.open_outline() as outline:
             outline.root.extend(
                 pikepdf.OutlineItem(part.bookmark, start, "Fit") for part, start in zip(parts, starts, strict=True)
@@ -55,13 +48,7 @@ def join(parts: Sequence[Part], *, title: str) -> bytes:
         for part, start in zip(parts, starts, strict=True):
             labels += [start, _label(part.prefix)]
         joined.Root.PageLabels = pikepdf.Dictionary(Nums=pikepdf.Array(labels))
-        joined.Root.Lang = pikepdf.String("ja")
-        joined.Root.ViewerPreferences = pikepdf.Dictionary(DisplayDocTitle=True)
-        joined.Root.PageMode = pikepdf.Name.UseOutlines
-        joined.docinfo["/Title"] = title
-        out = BytesIO()
-        joined.save(out, object_stream_mode=pikepdf.ObjectStreamMode.generate, deterministic_id=True)
-    return out.getvalue()
+        return gatherer.write(title)
 
 
 def _label(prefix: str) -> pikepdf.Dictionary:
@@ -71,21 +58,3 @@ def _label(prefix: str) -> pikepdf.Dictionary:
     if prefix:
         numbered.P = pikepdf.String(prefix)
     return numbered
-
-
-def quieten(page: pikepdf.Object) -> None:
-    """Take off what acts by itself: actions of the page, and every annotation but plain links (printing.md §6)."""
-    import pikepdf
-
-    if "/AA" in page:
-        del page["/AA"]
-    if "/Annots" in page:
-        kept = [one for one in page["/Annots"] if _is_plain_link(one)]
-        page["/Annots"] = pikepdf.Array(kept)
-
-
-def _is_plain_link(annotation: pikepdf.Object) -> bool:
-    if annotation.get("/Subtype") != "/Link" or "/AA" in annotation:
-        return False
-    action = annotation.get("/A")
-    return action is None or (str(action.get("/S", "")) in _HARMLESS and "/Next" not in action)

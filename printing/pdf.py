@@ -15,7 +15,7 @@ from django.template.loader import render_to_string
 from django.utils.safestring import mark_safe
 
 from common import progress
-from printing import glyphs
+from printing import glyphs, imprint, titles
 
 if TYPE_CHECKING:
     from weasyprint.document import Document
@@ -24,7 +24,8 @@ if TYPE_CHECKING:
 logger = logging.getLogger(__name__)
 
 STYLESHEETS = ("css/sheet.css", "css/report.css", "css/page.css")
-VARIANT = "pdf/ua-1"
+PAGE_NUMBERS = "css/page-numbers.css"
+VARIANT = "pdf/a-2a"  # and PDF/UA-1, which printing.tagging adds
 PICTURE = "attachment:"
 Pictures = Mapping[str, bytes] | None
 
@@ -48,6 +49,7 @@ class _Tools(threading.local):
 
     def __init__(self) -> None:
         from weasyprint import CSS
+        from weasyprint.css.counters import CounterStyle
         from weasyprint.text.fonts import FontConfiguration
 
         from printing.fetcher import StaticOnly
@@ -58,6 +60,8 @@ class _Tools(threading.local):
             CSS(string=(root / name).read_text(), font_config=self.fonts, url_fetcher=StaticOnly(root))
             for name in STYLESHEETS
         ]
+        self.counters = CounterStyle()
+        self.page_numbers = CSS(string=(root / PAGE_NUMBERS).read_text(), counter_style=self.counters)
 
 
 @cache
@@ -85,29 +89,41 @@ def static_root() -> Path:
 
 
 def render(fragments: Sequence[str], *, title: str, pictures: Pictures = None) -> bytes:
-    """The PDF (pdf/ua-1, Japanese, titled, bookmarked) of finished sheet fragments, each starting on a new page.
+    """The PDF (PDF/A-2a, PDF/UA-1, bookmarked) of finished sheet fragments, each starting on a new page.
 
     `fragments` come from sheets.render_fragment, so their texts are escaped already. Equal input gives equal bytes.
-    `pictures` are what `attachment:<digest>` in them stands for.
+    `pictures` are what `attachment:<digest>` in them stands for. Author, day and page numbers: printing.imprint.
     """
-    printed = render_checked(fragments, title=title, pictures=pictures)
-    if printed.refused:
-        logger.error("%s: refused while printing: %s", title, printed.refused)
-    return printed.pdf
+    return printed(document(fragments, title, imprint.current()), pictures)
+
+
+def printed(html: str, pictures: Pictures = None) -> bytes:
+    """The PDF of a whole `document`; the log hears of addresses that were refused."""
+    made = write(html, pictures)
+    if made.refused:
+        logger.error("refused while printing: %s", made.refused)
+    return made.pdf
 
 
 def render_checked(fragments: Sequence[str], *, title: str, pictures: Pictures = None) -> Printed:
     """Like `render`, with the list of refused addresses."""
-    return write(document(fragments, title), pictures=pictures, variant=VARIANT)
+    return write(document(fragments, title, imprint.current()), pictures=pictures)
 
 
-def write(html: str, pictures: Pictures = None, variant: str | None = None) -> Printed:
+def write(html: str, pictures: Pictures = None) -> Printed:
     """The PDF of a whole `document`.
 
     Asks nothing of Django but its settings, so that a process without applications and database can do it.
     """
     laid_out = _laid_out(html, pictures=pictures)
-    return Printed(laid_out.document.write_pdf(pdf_variant=variant), laid_out.refused)
+    return Printed(written(laid_out.document), laid_out.refused)
+
+
+def written(pages: "Document") -> bytes:
+    """Laid-out pages as a tagged PDF that claims the standards it meets."""
+    from printing import tagging
+
+    return pages.write_pdf(pdf_variant=VARIANT, finisher=tagging.finish)
 
 
 def lay_out(fragments: Sequence[str], *, title: str, more_css: str = "", pictures: Pictures = None) -> LaidOut:
@@ -121,11 +137,11 @@ def warm_up() -> None:
     render(['<article class="sheet"><h1 class="sheet-title">様式</h1></article>'], title="様式")
 
 
-def document(fragments: Sequence[str], title: str) -> str:
-    """The whole HTML of finished fragments, each of which starts on a new page."""
+def document(fragments: Sequence[str], title: str, about: imprint.Imprint | None = None) -> str:
+    """The whole HTML of finished fragments, each of which starts on a new page; without `about` a part of a PDF."""
     # U+FF5E may start a line in Pango, U+301C may not; they look alike, and only this copy for the paper changes.
-    body = "\n".join(fragments).replace("～", "〜")
-    return render_to_string("printing/document.html", {"title": title, "body": mark_safe(body)})  # noqa: S308
+    body = mark_safe(titles.held_together("\n".join(fragments).replace("～", "〜")))  # noqa: S308
+    return render_to_string("printing/document.html", {"title": title, "about": about, "body": body})
 
 
 def _laid_out(html: str, *, more_css: str = "", pictures: Pictures = None) -> LaidOut:
@@ -137,4 +153,7 @@ def _laid_out(html: str, *, more_css: str = "", pictures: Pictures = None) -> La
     fetcher, tools = StaticOnly(static_root(), pictures=by_url), _tools()
     own = [CSS(string=more_css, font_config=tools.fonts, url_fetcher=fetcher)] if more_css else []
     page = HTML(string=html, url_fetcher=fetcher)
-    return LaidOut(page.render(stylesheets=[*tools.styles, *own], font_config=tools.fonts), fetcher.refused)
+    if page.etree_element.get("class") == "numbers-pages":
+        own.append(tools.page_numbers)
+    pages = page.render(stylesheets=[*tools.styles, *own], font_config=tools.fonts, counter_style=tools.counters)
+    return LaidOut(pages, fetcher.refused)

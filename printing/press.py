@@ -29,7 +29,6 @@ class _Document(NamedTuple):
 
     html: str
     pictures: pdf.Pictures
-    variant: str | None
 
 
 class Order:
@@ -67,15 +66,15 @@ class Press:
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
         self._children.shutdown(cancel_futures=True)
 
-    def order(self, html: str, *, pictures: pdf.Pictures = None, variant: str | None = None) -> Order:
+    def order(self, html: str, *, pictures: pdf.Pictures = None) -> Order:
         """Have a whole document printed, or taken from what was printed before."""
-        document = _Document(html, pictures, variant)
+        document = _Document(html, pictures)
         key = caching.key_of_document(*document)
         return Order(key, document, caching.find(key) or self._begun(document))
 
     def render(self, fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = None) -> Order:
-        """As `printing.pdf.render`, of which it takes the place where many documents are made."""
-        return self.order(pdf.document(fragments, title), pictures=pictures, variant=pdf.VARIANT)
+        """As `printing.caching.render`, of which it takes the place where many parts are made."""
+        return self.order(pdf.document(fragments, title), pictures=pictures)
 
     def _begun(self, document: _Document) -> Future[pdf.Printed]:
         # Not `max_tasks_per_child`: with it a pool may wait for ever (python/cpython#115634, up to Python 3.14).

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from django.utils.html import escape
 
-from printing import caching
+from printing import caching, glyphs
 
 if TYPE_CHECKING:
     import pikepdf
@@ -54,7 +54,7 @@ def _press(page: pikepdf.Page, made: pikepdf.Page, name: str) -> None:
     )
     page.contents_add(b"q\n", prepend=True)
     page.contents_add(b"Q\n")
-    page.contents_add(drawn)
+    page.contents_add(b"/Artifact <</Type /Pagination>> BDC\n" + drawn + b"\nEMC\n")
 
 
 def _stamps(pages: Sequence[pikepdf.Page], words: Sequence[Words]) -> bytes:
@@ -92,4 +92,4 @@ def _stamp(size: tuple[float, float], words: Words) -> str:
 def _texts(words: Words) -> Iterator[str]:
     for place, text in words.items():
         if text:
-            yield f"<p class='{place}'>{escape(text)}</p>"
+            yield f"<p class='{place}'>{escape(glyphs.substitute(text))}</p>"

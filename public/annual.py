@@ -11,7 +11,8 @@ from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 
-from printing import caching
+from files import issued
+from printing import caching, catalog, imprint, output
 from public.fields import REPORT_KEYS
 from public.framing import for_everybody, show, today
 from public.setting import Setting
@@ -44,12 +45,16 @@ def report(request: HttpRequest, year: int) -> HttpResponse:
 
 @for_everybody
 def report_pdf(request: HttpRequest, year: int) -> HttpResponse:
-    """年度の運用状況の印刷: made once, since anybody may ask."""
+    """年度の運用状況の印刷: the kept PDF, if all that it says is public; else made once, as anybody may ask."""
     known = today()
     found = find_report(year, known)
     said = told(found)
-    texts = [str(found), json.dumps([said, sheets.wording_of(found)])]
-    content = caching.once(texts, lambda: sheets.printed(found, known.today, True, said))
+    if issued.is_kept(sheets.CODE, found) and said == sheets.values(found):
+        content = output.print_one(catalog.get(sheets.CODE), found, known.today, True)
+    else:
+        texts = [str(found), json.dumps([said, sheets.wording_of(found)])]
+        with imprint.using(day=found.issued_on, numbers_pages=issued.is_kept(sheets.CODE, found)):
+            content = caching.once(texts, lambda: sheets.printed(found, known.today, True, said))
     answer = HttpResponse(content, content_type="application/pdf")
     answer.headers["Content-Disposition"] = f'inline; filename="annual-report-{year}.pdf"'
     return answer

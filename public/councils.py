@@ -12,7 +12,7 @@ from django.utils import timezone
 from common.paging import page_of
 from councils.models import Minutes, MinutesStatus
 from councils.sheets import minutes as sheet
-from printing import caching, output, sheets
+from printing import caching, imprint, output, pdf, sheets
 from public.framing import for_everybody, show, today
 
 
@@ -50,7 +50,9 @@ def minutes_pdf(request: HttpRequest, key: UUID) -> HttpResponse:
     found = _find(key)
     fragment = sheets.render_fragment(sheets.get(sheet.CODE), sheet.public_values(found), _layout(found))
     (checked,) = output.checked([fragment], allow_missing=True)
-    answer = HttpResponse(caching.render([checked], title=str(found)), content_type="application/pdf")
+    with imprint.using(day=found.published_on or timezone.localdate()):
+        content = caching.once([str(found), checked], lambda: pdf.render([checked], title=str(found)))
+    answer = HttpResponse(content, content_type="application/pdf")
     answer.headers["Content-Disposition"] = f'inline; filename="minutes-{key}.pdf"'
     return answer
 

@@ -11,7 +11,7 @@ from common.municipality import localize
 from common.tables.writing import csv_bytes
 from incidents.models import YearlyTable
 from incidents.sheets import yearly_table as sheet
-from printing import sheets
+from printing import output, sheets
 from public.framing import answer_csv, answer_json, for_everybody, show, today
 from public.open_data import licence
 
@@ -44,7 +44,8 @@ def incident_year(request: HttpRequest, year: int) -> HttpResponse:
 @for_everybody
 def incident_year_pdf(request: HttpRequest, year: int) -> HttpResponse:
     """年度の表の印刷."""
-    answer = HttpResponse(sheet.printed(_find(year), timezone.localdate(), True), content_type="application/pdf")
+    content = output.print_one(sheets.get(sheet.CODE), _find(year), timezone.localdate(), True)
+    answer = HttpResponse(content, content_type="application/pdf")
     answer.headers["Content-Disposition"] = f'inline; filename="incidents-{year}.pdf"'
     return answer
 

@@ -5,6 +5,7 @@ tables.csv       the tables with their names and numbers of rows
 columns.csv      what each column is (operations.leaving.tables)
 tables/….csv     the rows
 files/…          the contents of stored files, by their digest
+papers/…         issued PDFs with personal data, in clear; only where encrypted texts are opened
 SHA256SUMS       the digest of each of these
 """
 
@@ -26,8 +27,10 @@ from audits.trail.evidence import holds_sealed
 from common.tables.writing import write_csv
 from common.wareki import PartialDate
 from disclosures.views.reading import opened
+from files import issued
+from files.errors import ContentChanged
 from files.kinds import SUFFIXES
-from files.models import StoredFile
+from files.models import KeptPaper, StoredFile
 from files.storage import place_of, store
 from history import signing
 from history.links import Link
@@ -51,7 +54,7 @@ def write(path: Path, at: datetime, *, opens_sealed: bool) -> list[str]:
             archive.writestr("はじめに.txt", _introduction(at, opens_sealed=opens_sealed))
             with snapshot():
                 _add_tables(archive, opens_sealed=opens_sealed)
-                missing = _add_contents(archive)
+                missing = _add_contents(archive) + (_add_sealed_papers(archive) if opens_sealed else [])
             digests = _digests(archive)
             archive.writestr("SHA256SUMS", "".join(f"{digest}  {name}\n" for name, digest in digests.items()))
         os.replace(unfinished, path)
@@ -118,13 +121,26 @@ def _text(value: Any) -> str:
 def _add_contents(archive: ZipFile) -> list[str]:
     """Each content once; answers the digests of those that the store lacks."""
     missing = []
-    kept = StoredFile.objects.filter(discarded_at=None).order_by("digest").values_list("digest", "type").distinct()
+    readable = StoredFile.objects.filter(discarded_at=None).exclude(purpose=issued.SEALED)
+    kept = readable.order_by("digest").values_list("digest", "type").distinct()
     for digest, kind in kept.iterator(_BATCH):
         try:
             with store().open(place_of(digest)) as content:
                 archive.writestr(f"files/{digest}{SUFFIXES[kind][0]}", content.read(), ZIP_STORED)
         except FileNotFoundError:
             missing.append(digest)
+    return missing
+
+
+def _add_sealed_papers(archive: ZipFile) -> list[str]:
+    """Each under the number of its row; answers the digests of the files that are damaged or gone."""
+    missing = []
+    papers = KeptPaper.objects.filter(file__purpose=issued.SEALED, file__discarded_at=None, key__erased_at=None)
+    for paper in papers.select_related("file", "key").order_by("pk").iterator(_BATCH):
+        try:
+            archive.writestr(f"papers/{paper.pk}.pdf", issued.content_of(paper), ZIP_STORED)
+        except ContentChanged:
+            missing.append(paper.file.digest)
     return missing
 
 

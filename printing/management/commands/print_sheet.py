@@ -6,9 +6,10 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.utils import timezone
 
+from common.commands import ProjectCommand
 from history.errors import DomainError
 from printing import checks, output, sheets
 from printing.errors import MissingGlyphs, UnknownSheet
@@ -22,7 +23,7 @@ REASONS: dict[type[OSError], str] = {
 }
 
 
-class Command(BaseCommand):
+class Command(ProjectCommand):
     """様式を印刷する。 Exit codes: 0 done, 2 wrong call, 3 no such sheet or row, 4 not printable, 5 not written."""
 
     help = "様式をPDFで書き出します。--list で、印刷できるものの一覧をJSONで示します。"

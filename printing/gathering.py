@@ -1,0 +1,127 @@
+"""PDFの連結: pages of several PDFs as one, in which our own keep their tags.
+
+The whole claims a standard only when every part does. Of a PDF from elsewhere nothing is known, so with one among the
+parts the whole claims nothing.
+"""
+
+from __future__ import annotations
+
+from io import BytesIO
+from typing import TYPE_CHECKING
+
+from printing import claims, imprint
+from printing.claims import Claims
+
+if TYPE_CHECKING:
+    import pikepdf
+
+_HARMLESS = ("/URI", "/GoTo")  # a link to a page of the net, and one within the file
+
+
+class Gatherer:
+    """Appends PDFs to the empty `pdf`, and writes it."""
+
+    def __init__(self, pdf: pikepdf.Pdf) -> None:
+        import pikepdf
+
+        self._pdf = pdf
+        self._claims = Claims.ARCHIVAL | Claims.ACCESSIBLE
+        self._root = pdf.make_indirect(pikepdf.Dictionary(Type=pikepdf.Name.StructTreeRoot))
+        self._document = pdf.make_indirect(
+            pikepdf.Dictionary(Type=pikepdf.Name.StructElem, S=pikepdf.Name.Document, P=self._root, K=[])
+        )
+        self._owners: list[pikepdf.Object] = []  # of each page and each link, the elements that it belongs to
+
+    def append(self, content: bytes, *, is_foreign: bool = False) -> range:
+        """Answers the places of its pages. What a PDF would do by itself stays behind."""
+        import pikepdf
+
+        first = len(self._pdf.pages)
+        with pikepdf.open(BytesIO(content)) as source:
+            self._pdf.pages.extend(source.pages)
+            pages = [page.obj for page in self._pdf.pages[first:]]
+            for page in pages:
+                quieten(page)
+            if is_foreign or "/StructTreeRoot" not in source.Root:
+                self._claims = Claims.NONE
+                for page in pages:
+                    _untag(page)
+            else:
+                self._claims &= claims.of(source.Root.Metadata.read_bytes())
+                self._take_tags(source, pages)
+        return range(first, first + len(pages))
+
+    def write(self, title: str) -> bytes:
+        """The PDF with title, author, day and language. Equal parts give equal bytes."""
+        import pikepdf
+
+        pdf, about = self._pdf, imprint.current()
+        if self._owners:
+            numbers = [item for pair in enumerate(self._owners) for item in pair]
+            self._root.K = [self._document]
+            self._root.ParentTree = pdf.make_indirect(pikepdf.Dictionary(Nums=numbers))
+            pdf.Root.StructTreeRoot, pdf.Root.MarkInfo = self._root, pikepdf.Dictionary(Marked=True)
+        packet = claims.metadata(self._claims, title=title, author=about.author, created=about.created)
+        pdf.Root.Metadata = pdf.make_stream(packet, Type=pikepdf.Name.Metadata, Subtype=pikepdf.Name.XML)
+        pdf.Root.Lang = pikepdf.String("ja")
+        pdf.Root.ViewerPreferences = pikepdf.Dictionary(DisplayDocTitle=True)
+        pdf.Root.PageMode = pikepdf.Name.UseOutlines
+        pdf.docinfo["/Title"], pdf.docinfo["/Author"] = title, about.author
+        pdf.docinfo["/CreationDate"] = f"D:{about.day:%Y%m%d}000000+09'00'"
+        out = BytesIO()
+        pdf.save(
+            out,
+            object_stream_mode=pikepdf.ObjectStreamMode.generate,
+            deterministic_id=True,
+            min_version="1.7",
+            fix_metadata_version=False,
+        )
+        return out.getvalue()
+
+    def _take_tags(self, source: pikepdf.Pdf, pages: list[pikepdf.Object]) -> None:
+        """Its document becomes a part of ours. After its pages, so that the copied tags point at the copied pages."""
+        import pikepdf
+
+        tree = self._pdf.copy_foreign(source.Root.StructTreeRoot)
+        part = tree.K[0]
+        part.S, part.P = pikepdf.Name.Part, self._document
+        self._document.K.append(part)
+        before = len(self._owners)
+        self._owners += list(tree.ParentTree.Nums)[1::2]  # numbered from 0 without a gap
+        for page in pages:
+            page.StructParents = int(page.StructParents) + before
+            for link in page.get("/Annots", pikepdf.Array()):
+                link.StructParent = int(link.StructParent) + before
+        if "/OutputIntents" in source.Root and "/OutputIntents" not in self._pdf.Root:
+            self._pdf.Root.OutputIntents = self._pdf.copy_foreign(source.make_indirect(source.Root.OutputIntents))
+
+
+def _untag(page: pikepdf.Object) -> None:
+    """Take off the numbers by which it found its own tags: here they would be those of our pages."""
+    import pikepdf
+
+    resources = page.get("/Resources")
+    drawn = resources.get("/XObject") if isinstance(resources, pikepdf.Dictionary) else None
+    forms = [form for _, form in drawn.items()] if isinstance(drawn, pikepdf.Dictionary) else []
+    for one in (page, *page.get("/Annots", pikepdf.Array()), *forms):
+        for key in ("/StructParents", "/StructParent"):
+            if isinstance(one, pikepdf.Dictionary | pikepdf.Stream) and key in one:
+                del one[key]
+
+
+def quieten(page: pikepdf.Object) -> None:
+    """Take off what acts by itself: actions of the page, and every annotation but plain links (printing.md §6)."""
+    import pikepdf
+
+    if "/AA" in page:
+        del page["/AA"]
+    if "/Annots" in page:
+        kept = [one for one in page["/Annots"] if _is_plain_link(one)]
+        page["/Annots"] = pikepdf.Array(kept)
+
+
+def _is_plain_link(annotation: pikepdf.Object) -> bool:
+    if annotation.get("/Subtype") != "/Link" or "/AA" in annotation:
+        return False
+    action = annotation.get("/A")
+    return action is None or (str(action.get("/S", "")) in _HARMLESS and "/Next" not in action)

@@ -1,0 +1,53 @@
+"""標題の折り返し: a title of several lines breaks between phrases, never inside a word.
+
+The printing engine breaks Japanese between any two characters, so each phrase is put into a span that does not wrap.
+"""
+
+import re
+from html import escape, unescape
+
+ONE_LINE = 19  # characters that fit on a line even when they are spaced out
+LONGEST = 24  # of a phrase that is held together; every title's line has room for more
+_COMPOUND = 16  # a longer phrase may break between its nouns
+
+_TITLE = re.compile(r'(<h1 class="sheet-title[^>]*>)(.*?)(</h1>)', re.DOTALL)
+_TAG = re.compile("(<[^>]*>)")
+_OPENING, _CLOSING = "（(「『【〔［〈《", "）)」』】〕］〉》、。，．・"
+_NO_START = f"ぁ-ゖー々\\s{_CLOSING}"
+_BETWEEN_PHRASES = re.compile(
+    rf"(?:(?<=[のにをはとでへやてるびた])|(?<=から|より)|(?<=[{_CLOSING}]))(?=[^{_NO_START}])(?<![0-9０-９][，．])"
+    rf"|(?<=[^\s{_OPENING}])(?=[{_OPENING}])"
+    rf"|(?<=\s)(?=[^\s{_CLOSING}])"
+    rf"|(?<=[のにを])(?=[おご][一-鿿])"
+)
+_NOUNS = "情報|公開|保護|請求|決定|期間|事業|業務|事務|制度|管理|支援|福祉|保険|医療|年度"
+_BETWEEN_NOUNS = re.compile(
+    rf"(?:(?<={_NOUNS})(?=[一-鿿]{{2}})(?![等書者課部法費証票簿]|公開|保護)|(?<=[一-鿿])(?=[ァ-ヺ])|(?<=[ァ-ー])(?=[一-鿿]{{2}})(?<!・))"
+)
+
+
+def phrases(text: str) -> list[str]:
+    """`text` in the pieces between which a line may break."""
+    found = []
+    for phrase in filter(None, _BETWEEN_PHRASES.split(text)):
+        found += filter(None, _BETWEEN_NOUNS.split(phrase)) if len(phrase) > _COMPOUND else [phrase]
+    return found
+
+
+def held_together(html: str) -> str:
+    """`html` with the phrases of each long title in spans of the class `phrase` (page.css)."""
+    return _TITLE.sub(lambda found: found[1] + _title(found[2]) + found[3], html)
+
+
+def _title(html: str) -> str:
+    pieces = _TAG.split(html)
+    if sum(len(unescape(text)) for text in pieces[::2]) <= ONE_LINE:
+        return html
+    pieces[::2] = ["".join(map(_span, phrases(unescape(text)))) for text in pieces[::2]]
+    return "".join(pieces)
+
+
+def _span(phrase: str) -> str:
+    words = phrase.rstrip(" \t\r\n")  # a line break that was typed stays one
+    kind = "phrase" if len(words) <= LONGEST else "phrase is-long"
+    return f'<span class="{kind}">{escape(words)}</span>{phrase[len(words) :]}' if words else phrase

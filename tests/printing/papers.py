@@ -14,13 +14,15 @@ def poppler(pdf, *command):
 
 
 def text_of(pdf):
-    """The PDF's text in the order of the sheet."""
-    return poppler(pdf, "pdftotext", "-raw", "-", "-")
+    """The PDF's text in the order of the sheet, without the 「2 / 3」 that interrupts it at the foot of a page."""
+    pages = pages_of(pdf)
+    numbered = (re.sub(rf"(?m)^{at} ?/ ?{len(pages)}$\n?", "", page) for at, page in enumerate(pages, 1))
+    return "".join(f"{page}\f" for page in numbered)
 
 
 def pages_of(pdf):
     """The text of each page."""
-    return text_of(pdf).split("\f")[:-1]
+    return poppler(pdf, "pdftotext", "-raw", "-", "-").split("\f")[:-1]
 
 
 def fonts_of(pdf):

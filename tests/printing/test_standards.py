@@ -127,8 +127,8 @@ def test_a_long_title_breaks_between_phrases_stays_text_and_keeps_its_bookmark()
     content = pdf.render([sheet(title=title)], title="見本")
     lines = [fold(line) for line in poppler(content, "pdftotext", "-layout", "-", "-").strip().splitlines()]
     assert lines == [
-        "区立保育園の入園申込みに関する書類の誤送付による<b>個人情報",
-        "漏えい事故再発防止策について(報告)",
+        "区立保育園の入園申込みに関する書類の誤送付による",
+        "<b>個人情報漏えい事故再発防止策について(報告)",
     ]
     with pikepdf.open(BytesIO(content)) as read, read.open_outline() as outline:
         assert [fold(item.title) for item in outline.root] == ["".join(lines)]

@@ -5,14 +5,15 @@ import pytest
 from printing import pdf
 from printing.cells import LONG_LINES, VALUE_EM, line_count
 from tests.printing.forms import COLLECTION, NURSERY, SCHOOL, fragment
-from tests.printing.papers import fold, pages_of
+from tests.printing.papers import fold, text_of
 
 SENTENCE = "提供する事柄を一つずつ書き連ねていく長い文である。"
 LONG = "".join(f"{number:04}{SENTENCE}" for number in range(100))  # 2,900 characters, each sentence to be told apart
 
 
 def pages(code, values, **layout):
-    return [fold(page) for page in pages_of(pdf.render([fragment(code, values, **layout)], title="見本"))]
+    text = text_of(pdf.render([fragment(code, values, **layout)], title="見本"))
+    return [fold(page) for page in text.split("\f")[:-1]]
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,10 @@
 
 from dataclasses import dataclass, field
 
+from django.db.models import Exists, OuterRef
+
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Meeting, MeetingPaper, Outcome
+from records.models import Paper
 
 NUMERALS = "ⅠⅡⅢⅣⅤⅥⅦⅧⅨⅩ"
 
@@ -47,6 +50,10 @@ def read(meeting: Meeting) -> list[Part]:
         papers.setdefault(paper.item_id, []).append(paper)
     items: dict[int, list[AgendaItem]] = {}
     rows = meeting.items.filter(is_removed=False).select_related("consultation", "proposal", "outcome__vote")
+    # A paper that was taken off the meeting had its number: leaving it out was a decision.
+    numbered = MeetingPaper.objects.filter(meeting=meeting, paper__isnull=False).values("paper")
+    unnumbered = Paper.objects.in_use().filter(proposal=OuterRef("proposal")).exclude(pk__in=numbered)
+    rows = rows.annotate(has_unnumbered_paper=Exists(unnumbered))
     for item in rows.order_by("position", "pk"):
         items.setdefault(item.block_id, []).append(item)
     parts: list[Part] = []

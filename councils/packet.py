@@ -1,4 +1,4 @@
-"""資料一式: 次第 and 資料１…n with what is attached, as one PDF for the members (printing.md §7c)."""
+"""資料一式: 次第, 資料１…n with what is attached, and every 記録票 of the agenda, as one PDF for the members."""
 
 from collections.abc import Callable, Iterator
 from concurrent.futures.process import BrokenProcessPool
@@ -11,6 +11,7 @@ from django.template.loader import render_to_string
 from councils.agenda import fullwidth
 from councils.models import Attendance, Meeting, MeetingAttachment, MeetingPaper
 from councils.naming import names_of
+from councils.packet_records import remaining_records
 from councils.sheets import agenda, amendment, meeting_paper
 from files.services import content_of
 from history.errors import DomainError
@@ -20,7 +21,8 @@ from printing.caching import render
 from printing.joining import Part
 from printing.models import SheetLayout
 from printing.press import Press
-from records.papers.packet import Render, packet_parts
+from records.models import RecordVersion
+from records.papers.packet import Render, packet_parts, record_parts
 
 CODE = "packet"
 ON_DESK = "机上配布"
@@ -71,7 +73,12 @@ def print_packet(
     """
     run = _Run(today, allow_missing, press.render if press else render)
     sections = [Section("次第", [_sheet_part(agenda.CODE, meeting, "次第", run)])]
-    sections += [_section(paper, run) for paper in papers_of(meeting)]
+    papers = papers_of(meeting)
+    remaining = remaining_records(meeting, papers, today)
+    sections += [_section(paper, run, remaining.after_paper.get(paper.pk, [])) for paper in papers]
+    for name, line, records in remaining.alone:
+        parts = record_parts(records, today, allow_missing, render=run.render)
+        sections.append(Section(f"{name}　記録票　{line.item.title}", parts, f"{name}記録票"))
     for done, section in enumerate(sections):
         _wait_for(section)
         step(done, len(sections) - 1)
@@ -80,7 +87,8 @@ def print_packet(
 
 def print_paper(paper: MeetingPaper, today: date, allow_missing: bool) -> bytes:
     """一つの資料の印刷, with what is attached. Raises as `print_packet`."""
-    section = _section(paper, _Run(today, allow_missing))
+    remaining = remaining_records(paper.meeting, papers_of(paper.meeting), today)
+    section = _section(paper, _Run(today, allow_missing), remaining.after_paper.get(paper.pk, []))
     return bind([section], title=str(paper))
 
 
@@ -91,7 +99,7 @@ def papers_of(meeting: Meeting) -> list[MeetingPaper]:
         "item__amendment__body",
         "meeting__body",
         "meeting__term",
-        "paper__proposal__department__parent",
+        "paper__proposal__department__parent__parent",
         "file",
     )
     return list(
@@ -129,7 +137,7 @@ def _wait_for(section: Section) -> None:
         raise UnprintablePaper(section.bookmark) from death
 
 
-def _section(paper: MeetingPaper, run: _Run) -> Section:
+def _section(paper: MeetingPaper, run: _Run, records: list[RecordVersion]) -> Section:
     import pikepdf
 
     try:
@@ -139,8 +147,9 @@ def _section(paper: MeetingPaper, run: _Run) -> Section:
                 pikepdf.open(BytesIO(part.pdf)).close()
     except pikepdf.PdfError as refusal:
         raise BrokenPaper(paper) from refusal
+    parts += record_parts(records, run.today, run.allow_missing, render=run.render)
     notes = [ON_DESK] if paper.on_desk else []
-    if paper.paper is None and not paper.is_ready:
+    if paper.is_requested or (paper.paper is None and not paper.is_ready):
         notes.append(DRAFT)
     return Section(f"{label_of(paper)}　{''.join(paper.title.splitlines())}", parts, label_of(paper), "・".join(notes))
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from django.urls import reverse
 
+from common.wareki import format_date
 from councils.agenda import Line, Part, fullwidth
 from councils.errors import NoBodyRule
 from councils.lawful import CITATION, looks_like_a_case
@@ -25,6 +26,7 @@ class Remark:
 
     words: str
     url: str
+    is_advice: bool = False  # does not keep the papers from being distributed
 
 
 def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Remark]:
@@ -142,18 +144,28 @@ def without_presenter(parts: Sequence[Part]) -> Iterator[Remark]:
 
 
 def without_paper(parts: Sequence[Part]) -> Iterator[Remark]:
-    """Items without a paper."""
+    """Items without a paper. The packet has the 記録票 of a proposal anyway, so that alone does not hold it back."""
     for line in _lines(parts):
-        if not line.papers:
-            page = reverse("add_meeting_paper", args=[line.item.meeting_id])
-            yield Remark(f"資料がありません：{line.item.title}", f"{page}?item={line.item.pk}")
+        item, proposal = line.item, line.item.proposal
+        if proposal is not None and proposal.awaits_paper:
+            words = f"依頼した資料が提出されていません（{format_date(proposal.paper_due_on)}まで）：{item.title}"
+            yield Remark(words, proposal.get_absolute_url())
+        elif item.has_unnumbered_paper:
+            words = f"案件の資料に資料番号がありません：{item.title}"
+            yield Remark(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=bool(line.papers))
+        elif not line.papers and proposal is not None:
+            words = f"資料がありません：{item.title}（資料一式には記録票のみ入ります）"
+            yield Remark(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=True)
+        elif not line.papers:
+            page = reverse("add_meeting_paper", args=[item.meeting_id])
+            yield Remark(f"資料がありません：{item.title}", f"{page}?item={item.pk}")
 
 
 def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Remark]:
     """Papers that are drafts: of a file that was not accepted, or a text or PDF that nobody has called final."""
     for row in papers:
         board = reverse("view_agenda", args=[row.meeting_id])
-        if row.paper is None and not row.is_ready:
+        if row.is_requested or (row.paper is None and not row.is_ready):
             yield Remark(f"{row.label}（{row.title}）は、まだ確定していません。", board)
         elif row.paper is not None and row.paper.proposal.status not in _TAKEN:
             proposal = row.paper.proposal

@@ -116,6 +116,9 @@ class DisposalItem(DepartmentScoped, TrackedModel):
     reason = models.TextField("延長の理由", blank=True, validators=[reason_text])
     texts = models.PositiveIntegerField("消去した内容の数", default=0)
     files = models.PositiveIntegerField("廃棄したファイルの数", default=0)
+    # What went and what stayed, by kind: {"添付資料": 2}. Never a file's name, which may be a person's.
+    destroyed_files = models.JSONField("廃棄したファイルの内訳", default=dict, blank=True)
+    kept_files = models.PositiveIntegerField("ほかの文書が使用しているため残したファイルの数", default=0)
 
     objects = DisposalItemQuerySet.as_manager()
 

@@ -31,6 +31,7 @@ _ROWS: dict[str, Any] = {
     "decide_proposal": Proposal.objects.all(),
     "request_approval": Proposal.objects.all(),
     "submit_proposal": Proposal.objects.all(),
+    "submit_papers": Proposal.objects.all(),
     "complete_record": Proposal.objects.all(),
     "register_activity": ActivityVersion.objects.all(),
     "submit_activity": ActivityVersion.objects.all(),

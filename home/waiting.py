@@ -75,6 +75,7 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     makers = [
         ("confirm_provision", _confirmations),
         ("answer_inquiry", _inquiries),
+        ("submit_papers", partial(_requested_papers, today=today)),
         ("approve_proposal", _to_approve),
         (at_office, partial(_at_the_office, today=today)),
         ("register_activity", _to_register),
@@ -114,6 +115,15 @@ def _confirmations(user: User) -> Group:
 def _inquiries(user: User) -> Group:
     """照会への回答待ち: what the person's side is asked."""
     return group_of("inquiries", "照会への回答待ち", "照会日", "回答する", waiting_for(user), _inquiry_row)
+
+
+def _requested_papers(user: User, today: date) -> Group:
+    def row(proposal: Proposal) -> Row:
+        due = proposal.paper_due_on
+        return replace(proposal_row(proposal), day=format_date(due, "short"), days_left=(due - today).days)
+
+    rows = rules.permitted(Proposal.objects.all(), user, "submit_papers").order_by("paper_due_on", "pk")
+    return group_of("requested_papers", "資料の提出を依頼されている案件", "提出期限", "開く", rows, row)
 
 
 def _to_approve(user: User) -> Group:

@@ -180,6 +180,10 @@ def _scope(scope: Scope, departments: set[int], model: type[Model]) -> Q:
         return model.addressed_to(departments)
     if scope is Scope.TECHNICAL:
         return model.put_to_it()
+    if scope is Scope.SUPPLEMENT:
+        return model.supplements()
+    if scope is Scope.REQUESTED:
+        return model.requested_from(departments)
     if scope is Scope.OWN_OR_SHARED:
         return model.owned_by(departments) | model.shared_with(departments)
     return model.owned_by(departments)

@@ -23,6 +23,7 @@ from records.views import (
     records,
     steps,
     supervision,
+    supplements,
     survey_sheets,
     surveys,
 )
@@ -86,6 +87,16 @@ urlpatterns = [
             name="end_activity_records",
         ),
         path("proposals/<int:pk>/papers/new/", papers.CreatePaperView.as_view(), name="create_paper"),
+        path(
+            "proposals/<int:pk>/papers/supplement/", supplements.SupplementPaperView.as_view(), name="supplement_paper"
+        ),
+        path("proposals/<int:pk>/papers/request/", supplements.RequestPaperView.as_view(), name="request_paper"),
+        path(
+            "proposals/<int:pk>/papers/request/cancel/",
+            supplements.CancelPaperRequestView.as_view(),
+            name="cancel_paper_request",
+        ),
+        path("proposals/<int:pk>/papers/submit/", supplements.SubmitPapersView.as_view(), name="submit_papers"),
         path("papers/<int:pk>/", papers.view_paper, name="view_paper"),
         path("papers/<int:pk>/edit/", papers.edit_paper, name="edit_paper"),
         path("papers/<int:pk>/autosave/", papers.autosave_paper, name="autosave_paper"),

@@ -292,6 +292,9 @@ class Convocation(OfMeeting, TrackedModel):
     meeting = models.OneToOneField(Meeting, models.PROTECT, related_name="convocation", verbose_name="会議")
     text = models.TextField("本文", blank=True, validators=[long_text])
     reply_by = models.DateField("回答期限", null=True, blank=True)
+    document_number = models.CharField("文書番号", max_length=60, blank=True)
+    issuer = models.CharField("発信者", max_length=200, blank=True)
+    has_seal = models.BooleanField("公印を押す", default=False)
     # What the members were told; the meeting may be moved afterwards.
     told_day = models.DateField("知らせた開催日", null=True, blank=True)
     told_time = models.TimeField("知らせた開会の時刻", null=True, blank=True)

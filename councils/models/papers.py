@@ -75,6 +75,11 @@ class MeetingPaper(CountedSaves, OfMeeting, TrackedModel):
         """「資料1」, 「資料54-1」."""
         return f"資料{self.number}-{self.branch}" if self.branch else f"資料{self.number}"
 
+    @property
+    def is_requested(self) -> bool:
+        """Whether it is a supplement that its department may still edit."""
+        return self.paper is not None and self.paper.is_supplement and self.paper.proposal.awaits_paper
+
     def clean(self) -> None:
         """The item is the meeting's (ValidationError)."""
         if self.item_id and self.item.meeting_id != self.meeting_id:

@@ -201,7 +201,7 @@ def require_distributable(meeting: Meeting, paper: MeetingPaper | None = None) -
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     remarks = list(unfinished_papers(rows.filter(pk=paper.pk) if paper else rows))
     if paper is None:
-        remarks = [*without_paper(parts), *remarks]
+        remarks = [*(remark for remark in without_paper(parts) if not remark.is_advice), *remarks]
     if remarks:
         raise NotDistributable([f"{remark.words.removesuffix('。')}。" for remark in remarks])
 

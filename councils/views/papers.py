@@ -176,7 +176,7 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
         "rows": [
             (row, [one for one in row.attachments.all() if not one.is_removed], row.pk in drafts) for row in papers
         ],
-        "bare": meeting.items.filter(is_removed=False).exclude(papers__is_removed=False),
+        "bare": meeting.items.filter(is_removed=False).exclude(papers__is_removed=False).select_related("proposal"),
         "may": rules.allowed(request.user, _ACTIONS, meeting),
         "form": form,
         "distributions": meeting.distributions.select_related("file", "paper"),

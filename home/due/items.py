@@ -10,6 +10,7 @@ SORTS = {
     "requests": "開示等請求の決定",
     "matters": "個人情報保護委員会への回答",
     "meetings": "会議",
+    "papers": "資料の提出依頼",
     "follow_ups": "要望・宿題",
     "referrals": "開示等請求の照会",
     "surveys": "状況調査",

@@ -17,7 +17,7 @@ from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
 from organization import rules
 from organization.models import Role, User
 from records.kinds import KINDS
-from records.models import Survey, SurveySheet, SurveyStatus
+from records.models import Proposal, Survey, SurveySheet, SurveyStatus
 from records.services.endings import ending
 from reports.models import CommissionMatter
 
@@ -78,6 +78,13 @@ def _meetings(user: User, today: date) -> Iterator[Due]:
         for words, day in (("資料の提出期限", meeting.papers_due_on), ("出欠の回答期限", meeting.reply_by)):
             if day is not None:
                 yield Due(day, "meetings", f"{words}：{meeting}", url, is_event=True, part=words)
+
+
+def _papers(user: User, today: date) -> Iterator[Due]:
+    """Of a department those requested of it; of the secretariat and the office all."""
+    rows = rules.permitted(Proposal.objects.exclude(paper_due_on=None), user, "supplement_paper")
+    for one in rows.select_related("department__parent"):
+        yield Due(one.paper_due_on, "papers", f"資料の提出：{one}", one.get_absolute_url(), _of(one), part="paper")
 
 
 def _follow_ups(user: User, today: date) -> Iterator[Due]:
@@ -158,6 +165,6 @@ def _of(row: Any) -> list[str]:
 
 
 _SOURCES: list[Callable[[User, date], Iterator[Due]]] = [
-    _incidents, _requests, _matters, _meetings, _follow_ups, _referrals, _surveys, _spreads, _findings, _audits,
-    _assessments, _endings,
+    _incidents, _requests, _matters, _meetings, _papers, _follow_ups, _referrals, _surveys, _spreads, _findings,
+    _audits, _assessments, _endings,
 ]  # fmt: skip

@@ -17,6 +17,8 @@ class Scope(Enum):
     ONCE_SUBMITTED = "区全体の、いちどは提出されたもの"
     ADDRESSED = "自課に照会されたもの"
     TECHNICAL = "技術確認の照会"
+    SUPPLEMENT = "受理後に追加した資料"
+    REQUESTED = "自課が提出を依頼されている資料"
 
 
 ANY: frozenset[str] | None = None

@@ -41,6 +41,12 @@ def _council(*states: str) -> dict[Role, Grant]:
 
 
 _WRITE = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT)}
+# What the head approved stays as it is; only a paper added after the acceptance is written later.
+_REQUESTED = Grant(Scope.REQUESTED, frozenset(WAITING))
+_WRITE_PAPER = {
+    **dict.fromkeys(_WRITE, Grant(Scope.OWN, frozenset({DRAFT}), besides=_REQUESTED)),
+    **dict.fromkeys((Role.OFFICE, Role.SECRETARIAT), Grant(Scope.SUPPLEMENT, frozenset(WAITING))),
+}
 _ANSWER_CHECK = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT, AWAITING_HEAD)}
 RECORDS = {
     "proposal_list": page("案件の一覧", *[role for role in STAFF if role != Role.ADMIN]),
@@ -83,16 +89,20 @@ RECORDS = {
     "print_paper": Rule("資料の印刷", _SEE_PROPOSAL),
     "export_paper": Rule("資料の書出し（Word）", _SEE_PROPOSAL),
     "create_paper": Rule("資料の追加", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
-    "edit_paper": Rule("資料の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
-    "autosave_paper": Rule("資料の自動保存", _WRITE),
-    "discard_paper_buffer": Rule("資料の書きかけの破棄", _WRITE),
-    "remove_paper": Rule("資料の取りやめ", _WRITE),
+    "edit_paper": Rule("資料の編集", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}),
+    "autosave_paper": Rule("資料の自動保存", _WRITE_PAPER),
+    "discard_paper_buffer": Rule("資料の書きかけの破棄", _WRITE_PAPER),
+    "remove_paper": Rule("資料の取りやめ", _WRITE_PAPER),
+    "request_paper": Rule("資料の提出依頼", _council(*WAITING)),
+    "cancel_paper_request": Rule("資料の提出依頼の取消し", _council(*WAITING)),
+    "supplement_paper": Rule("受理後の資料の追加", {**dict.fromkeys(_WRITE, _REQUESTED), **_council(*WAITING)}),
+    "submit_papers": Rule("依頼された資料の提出", dict.fromkeys(_WRITE, _REQUESTED)),
     "view_attachment": Rule("添付資料を見る", _SEE_PROPOSAL),
-    "edit_attachment": Rule("添付資料の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
-    "own_attachment": Rule("添付資料を資料だけのものにする", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
-    "attach_policies": Rule("相手方の文書の添付", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "edit_attachment": Rule("添付資料の編集", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}),
+    "own_attachment": Rule("添付資料を資料だけのものにする", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}),
+    "attach_policies": Rule("相手方の文書の添付", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}),
     "view_checklist": Rule("チェックリストを見る", _SEE_PROPOSAL),
-    "edit_checklist": Rule("チェックリストの記入", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
+    "edit_checklist": Rule("チェックリストの記入", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}),
     "print_checklist": Rule("チェックリストの印刷", _SEE_PROPOSAL),
     "proposal_checks": Rule("提出前の点検を見る", _SEE_PROPOSAL),
     # The department answers what is asked of its file; the head also while the file waits for approval.

@@ -37,7 +37,7 @@ class Renewal(models.TextChoices):
 
 
 class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
-    """外部委託記録票 (様式番号は仮). Its fields are those of the ward's papers on outsourcing (domain §1.8, §6.4)."""
+    """外部委託記録票. Its fields are those of the ward's papers on outsourcing (domain §1.8, §6.4)."""
 
     IDENTITY = "outsourcing"
 
@@ -55,6 +55,8 @@ class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
     contract_method = models.CharField("契約方法", max_length=100, blank=True)
     clauses_signed_on = PartialDateField("特記事項の締結日", blank=True)
     return_certificate_on = PartialDateField("返還・廃棄の証明書の日付", blank=True)
+    # Of a migrated record: the last visit in the former register. Later ones are supervision entries.
+    last_inspected_on = models.DateField("前回の実地検査日", null=True, blank=True)
 
     objects = VersionQuerySet.as_manager()
 

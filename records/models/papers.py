@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Self
 
 from django.db import models
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 
 from common.municipality import localize_lazy
@@ -49,6 +49,16 @@ class OfProposal(DepartmentScoped):
         """Of a file that was submitted."""
         return Q(**{f"{cls.PROPOSAL}__form_date__isnull": False})
 
+    @classmethod
+    def supplements(cls) -> Q:
+        """The rows that belong to papers added after the acceptance, and to no other."""
+        return Q(pk__in=[])
+
+    @classmethod
+    def requested_from(cls, departments: Iterable[int]) -> Q:
+        """The supplements of `departments`, while a paper is requested of them."""
+        return cls.supplements() & cls.owned_by(departments) & Q(**{f"{cls.PROPOSAL}__paper_due_on__isnull": False})
+
 
 class Paper(OfProposal, TrackedModel):
     """資料: one paper of a file, in one of the layouts of its kind (domain §6.3–6.5, §6.11)."""
@@ -66,6 +76,7 @@ class Paper(OfProposal, TrackedModel):
     copied_from = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="copies", verbose_name="写しもとの資料"
     )
+    is_supplement = models.BooleanField("受理後の追加", default=False)
     is_removed = models.BooleanField("取りやめ", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
@@ -87,6 +98,11 @@ class Paper(OfProposal, TrackedModel):
     def get_absolute_url(self) -> str:
         """The paper's own page."""
         return reverse("view_paper", args=[self.pk])
+
+    @classmethod
+    def supplements(cls) -> Q:
+        """The papers added after the acceptance."""
+        return Q(is_supplement=True)
 
 
 class PaperSection(TrackedModel):
@@ -188,6 +204,13 @@ class Attachment(CountedSaves, OfProposal, TrackedModel):
         """The attachment's own page."""
         return reverse("view_attachment", args=[self.pk])
 
+    @classmethod
+    def supplements(cls) -> Q:
+        """Named by a supplement of its own proposal, and by no paper that a head approved."""
+        lines = PaperAttachment.objects.in_use().filter(attachment=OuterRef("pk"), paper__is_removed=False)
+        own = lines.filter(paper__is_supplement=True, paper__proposal=OuterRef("proposal"))
+        return Q(Exists(own), ~Exists(lines.filter(paper__is_supplement=False)))
+
 
 class PaperAttachment(TrackedModel):
     """資料の添付: a line of the section 添付資料, or a figure in the text.
@@ -235,6 +258,11 @@ class Checklist(CountedSaves, OfProposal, TrackedModel):
     def get_absolute_url(self) -> str:
         """The checklist's own page."""
         return reverse("view_checklist", args=[self.pk])
+
+    @classmethod
+    def supplements(cls) -> Q:
+        """Those of papers added after the acceptance."""
+        return Q(paper__is_supplement=True)
 
 
 class ChecklistAnswer(TrackedModel):

@@ -87,6 +87,9 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     # What the council said beside its decision.
     conditions = models.TextField("付された条件", blank=True, validators=[reason_text])
     rejection_reason = models.TextField("不承認の理由", blank=True, validators=[reason_text])
+    # 資料の提出依頼: open while it has a day. The trail keeps those that were answered or cancelled.
+    paper_due_on = models.DateField("資料の提出期限", null=True, blank=True)
+    paper_request = models.TextField("資料の提出依頼の内容", blank=True, validators=[reason_text])
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
@@ -118,6 +121,21 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
         uses = _KINDS["out-of-purpose"].model
         shown = uses.objects.filter(uses.shown_to_provider(departments))
         return Q(pk__in=shown.values("proposal"))
+
+    @classmethod
+    def requested_from(cls, departments: Iterable[int]) -> Q:
+        """The proposals of `departments` for which a paper is requested."""
+        return Q(department__in=departments, paper_due_on__isnull=False)
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether it was accepted and waits for the council."""
+        return self.status in WAITING
+
+    @property
+    def awaits_paper(self) -> bool:
+        """Whether a paper is requested; a request lapses when the council has dealt with the proposal."""
+        return self.paper_due_on is not None and self.is_waiting
 
     @property
     def shown_state(self) -> ShownState:

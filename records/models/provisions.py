@@ -6,6 +6,7 @@ from django.db.models import Q
 from common.validators import long_text
 from history.models import TrackedModel
 from history.versions import VersionQuerySet
+from records.models.grounds import ForeignBasis
 from records.models.parts import GROUND_CODES, WithGrounds, WithPartner, WithPeriod, period_constraints
 from records.models.record_versions import RecordVersion, decided_has_day, version_constraints
 from records.states import Status
@@ -25,7 +26,7 @@ class Provision(TrackedModel):
 
 
 class ProvisionVersion(WithPeriod, WithPartner, WithGrounds, RecordVersion):
-    """外部提供記録票 (様式番号は仮): no source shows the form; its fields mirror 第3号様式 (domain §1.6)."""
+    """外部提供記録票: no source shows the form; its fields mirror 第3号様式 (domain §1.6)."""
 
     IDENTITY = "provision"
     CODE_LISTS = GROUND_CODES
@@ -33,6 +34,9 @@ class ProvisionVersion(WithPeriod, WithPartner, WithGrounds, RecordVersion):
     provision = models.ForeignKey(Provision, models.PROTECT, related_name="versions", verbose_name="外部提供")
     items = models.TextField("提供する個人情報の項目", blank=True, validators=[long_text])
     demanded_measures = models.TextField("提供先に求める保護措置", blank=True, validators=[long_text])
+    foreign_country = models.CharField("提供先のある外国", max_length=100, blank=True)
+    foreign_basis = models.CharField("外国への提供の要件", max_length=12, choices=ForeignBasis, blank=True)
+    foreign_information = models.TextField("同意の前に本人に提供した情報", blank=True, validators=[long_text])
 
     objects = VersionQuerySet.as_manager()
 

@@ -53,6 +53,21 @@ def first_texts(wording: Wording, proposal: Proposal) -> dict[str, str]:
     return {section["key"]: _first_text(section, proposal) for section in wording["sections"]}
 
 
+def with_current_defaults(texts: Mapping[str, str], earlier: Wording, current: Wording) -> dict[str, str]:
+    """The texts of an earlier paper for the sections of `current`, with set phrases in their current wording.
+
+    A copy would otherwise go on citing the law of its original.
+    """
+    before = {section["key"]: section.get("default", "") for section in earlier["sections"]}
+    found = {}
+    for section in current["sections"]:
+        if (key := section["key"]) in texts:
+            old, new = before.get(key, "").split("\n"), section.get("default", "").split("\n")
+            reworded = dict(zip(old, new, strict=True)) if len(old) == len(new) and all([*old, *new]) else {}
+            found[key] = "\n".join(reworded.get(line, line) for line in texts[key].split("\n"))
+    return found
+
+
 def unfinished(wording: Wording, texts: Mapping[str, str]) -> list[str]:
     """The keys of the sections still to be written: empty, or as the layout began them."""
     return [

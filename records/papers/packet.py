@@ -1,6 +1,6 @@
 """資料一式: a paper with what belongs to it, in the ward's order: the sheet, what is attached, the 記録票."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -60,7 +60,17 @@ def packet_parts(
     stands there is not printed again, and what this paper prints is added under its own `words`.
     `render` makes the PDF of a fragment (a cache may stand in between). Raises as `print_packet` does.
     """
-    found = list(_parts(paper, today, {} if printed is None else printed, words))
+    return _rendered(list(_parts(paper, today, {} if printed is None else printed, words)), allow_missing, render)
+
+
+def record_parts(
+    records: Iterable[RecordVersion], today: date, allow_missing: bool, *, render: Render = pdf.render
+) -> list[Part]:
+    """The 記録票 alone, each a PDF. Raises MissingGlyphs, NoLayout."""
+    return _rendered([_record(record, today, "") for record in records], allow_missing, render)
+
+
+def _rendered(found: Sequence[_Own | Part], allow_missing: bool, render: Render) -> list[Part]:
     own = [part for part in found if isinstance(part, _Own)]
     checked = iter(output.checked([part.fragment for part in own], allow_missing=allow_missing))
     parts = []

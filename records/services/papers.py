@@ -16,7 +16,7 @@ from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.cleaning import clean
 from records.models import Checklist, Paper, PaperSection, Proposal
-from records.papers.layouts import checklists_of, first_texts, sections_of
+from records.papers.layouts import checklists_of, first_texts, sections_of, with_current_defaults
 from records.papers.sheets import PAPER
 from records.services.locks import lock_proposal
 from records.services.paper_rows import keep_attachments, keep_measures
@@ -56,18 +56,18 @@ def create_paper(
     """
     proposal = lock_proposal(proposal)
     rules.require(actor, "create_paper", proposal)
-    existing = Paper.objects.filter(token=token).first()
+    paper = Paper(proposal=proposal, made_on=made_on, token=token, source_note=source_note)
+    return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="create_paper")
+
+
+def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, actor: Actor, action: str) -> Paper:
+    """Save a new paper with its first texts, for a service that has locked the proposal and checked `action`."""
+    proposal = paper.proposal
+    existing = Paper.objects.filter(token=paper.token).first()
     if existing is not None:
         return existing
     last = proposal.papers.order_by("-position").first()
-    paper = Paper(
-        proposal=proposal,
-        position=min(last.position + 1, MAX_POSITION) if last else 1,
-        layout_code=layout.code,
-        made_on=made_on,
-        token=token,
-        source_note=source_note,
-    )
+    paper.position, paper.layout_code = min(last.position + 1, MAX_POSITION) if last else 1, layout.code
     texts = first_texts(layout.wording, proposal)
     old: Mapping[str, str] = {}
     if copy_of is None:
@@ -76,14 +76,15 @@ def create_paper(
         paper.title, paper.heading_choices, paper.copied_from = copy_of.title, copy_of.heading_choices, copy_of
         paper.marks_changes = True
         old = dict(copy_of.sections.values_list("key", "text"))
-        texts = {key: old.get(key, text) for key, text in texts.items()}
+        earlier = sheets.layout_for(sheets.get(PAPER), copy_of, today=timezone.localdate())
+        texts |= with_current_defaults(old, earlier.wording, layout.wording)
     paper.full_clean()
-    paper.save_as(actor, action="create_paper")
-    _write_sections(paper, texts, {key: old.get(key, "") for key in texts}, actor, "create_paper")
+    paper.save_as(actor, action=action)
+    _write_sections(paper, texts, {key: old.get(key, "") for key in texts}, actor, action)
     for code in checklists_of(layout.wording):
         checklist = Checklist(paper=paper, layout_code=code)
         checklist.full_clean()
-        checklist.save_as(actor, action="create_paper")
+        checklist.save_as(actor, action=action)
     return paper
 
 

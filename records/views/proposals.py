@@ -22,7 +22,7 @@ from records.views.base import PROPOSALS, CommentedFormView, DraftFormView, Prop
 from web.editing import ServiceFormView
 
 # What else the page of a file offers, beside the steps.
-RIGHTS = ("edit_proposal", "ask_inquiry", "number_proposal")
+RIGHTS = ("edit_proposal", "ask_inquiry", "number_proposal", "request_paper", "supplement_paper", "submit_papers")
 # How many earlier files the page of a new one offers to begin from; the others are found in their list.
 EARLIER = 5
 
@@ -45,6 +45,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "inquiries": of_file(request.user, proposal, records),
         "mentions": mentions.shown(request.user, proposal),
         "may_number": "number_proposal" in rights,
+        "rights": rights,
         "may_ask": "ask_inquiry" in rights,
         "may_copy": proposal.department_id in request.user.department_ids_today
         and rules.may(request.user, "copy_proposal"),

@@ -1,0 +1,59 @@
+"""The packet holds the 記録票 of every proposal on the agenda, with or without a 資料."""
+
+import pytest
+from django.utils import timezone
+
+from councils.packet import papers_of, print_packet
+from councils.packet_records import remaining_records
+from councils.services.papers import NotDistributable, add_paper, number_file_papers, require_distributable
+from history.writing import SYSTEM
+from records.kinds import OUTSOURCING
+from records.services import supplements
+from records.states import Status
+from tests.councils.sittings import consulted, sitting
+from tests.printing.papers import pages_of
+from tests.records.factories import accepted, add_sheet, carry_on, token
+from tests.records.paper_factories import layout, paper_draft
+from tests.seeds import seed_layouts
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def meeting():
+    seed_layouts(SYSTEM)
+    return sitting(members=0)
+
+
+def test_records_follow_the_paper_of_their_item_or_stand_alone(meeting):
+    consulted(meeting, accepted(), number=8)
+    item = consulted(meeting, accepted(OUTSOURCING), number=9)
+    add_paper(item, title="委託の説明", text="本文", is_ready=True, actor=SYSTEM)
+    _, paper, outsourcing, linkage = pages_of(print_packet(meeting, timezone.localdate(), False))
+    assert "委託の説明" in paper
+    assert ("軽自動車税事務等委託" in outsourcing, "資料１ 2／2" in outsourcing) == (True, True)
+    assert ("株式会社NTTデータ" in linkage, "諮問第８号記録票 1／1" in linkage) == (True, True)
+
+
+def test_a_record_that_a_paper_brings_is_not_printed_twice_and_one_of_another_kind_is_not_lost(meeting):
+    proposal = paper_draft().proposal
+    other = add_sheet(proposal, OUTSOURCING)
+    consulted(meeting, carry_on(proposal, Status.ACCEPTED))
+    (paper,) = number_file_papers(meeting, actor=SYSTEM)
+    remaining = remaining_records(meeting, papers_of(meeting), timezone.localdate())
+    assert (remaining.after_paper, remaining.alone) == ({paper.pk: [other]}, [])
+
+
+def test_records_alone_are_distributed_but_not_while_a_paper_is_awaited_or_has_no_number(meeting):
+    proposal = accepted()
+    consulted(meeting, proposal)
+    require_distributable(meeting)
+    supplements.request_paper(proposal, due_on=timezone.localdate(), actor=SYSTEM)
+    with pytest.raises(NotDistributable, match="依頼した資料が提出されていません"):
+        require_distributable(meeting)
+    supplements.supplement_paper(proposal, layout=layout(), token=token(), actor=SYSTEM)
+    supplements.cancel_paper_request(proposal, actor=SYSTEM)
+    with pytest.raises(NotDistributable, match="資料番号がありません"):
+        require_distributable(meeting)
+    number_file_papers(meeting, actor=SYSTEM)
+    require_distributable(meeting)

@@ -1,0 +1,73 @@
+"""Papers after the acceptance: requested from the department, or added by the secretariat."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from history.writing import SYSTEM
+from notices.models import Notice
+from organization import rules
+from organization.models import Role
+from records.models import Attachment, Paper
+from records.services import papers, supplements
+from records.states import Status
+from tests.organization.factories import person
+from tests.records.factories import accepted, carry_on, token
+from tests.records.paper_factories import TEXTS, layout, paper_draft
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+
+
+def write(paper, actor, **texts):
+    entry = papers.PaperEntry(title="追加の資料", texts=TEXTS | texts)
+    return papers.edit_paper(paper, layout=layout(), entry=entry, lock=paper.lock, actor=actor)
+
+
+def test_a_department_writes_a_paper_from_the_request_until_it_submits(client):
+    proposal, today = accepted(), timezone.localdate()
+    secretary, clerk = person(Role.SECRETARIAT), person(Role.CLERK, proposal.department)
+    assert not rules.may_on(clerk, "supplement_paper", proposal)
+    client.force_login(secretary)
+    url = reverse("request_paper", args=[proposal.pk])
+    refused = client.post(url, {"due_on": today - timedelta(days=1), "text": "構成図も"})
+    assert (refused.status_code, "本日以降" in refused.text, "構成図も" in refused.text) == (422, True, True)
+    assert client.post(url, {"due_on": today, "text": "構成図も"}).status_code == 303
+    assert "提出依頼" in Notice.objects.filter(user=clerk).get().text
+    assert not rules.may_on(person(Role.CLERK), "supplement_paper", proposal)
+
+    client.force_login(clerk)
+    assert "資料の提出を依頼されている案件" in client.get(reverse("home")).text
+    assert "構成図も" in client.get(proposal.get_absolute_url()).text
+    with pytest.raises(supplements.NoPaperToSubmit):
+        supplements.submit_papers(proposal, actor=clerk)
+    client.post(reverse("supplement_paper", args=[proposal.pk]), {"layout": "paper-linkage", "token": token()})
+    paper = Paper.objects.get()
+    assert (paper.is_supplement, paper.made_on) == (True, today)
+    with pytest.raises(supplements.PaperUnfinished, match="概要"):
+        supplements.submit_papers(proposal, actor=clerk)
+    write(paper, clerk)
+    assert client.post(reverse("submit_papers", args=[proposal.pk])).status_code == 303
+    assert "提出されました" in Notice.objects.filter(user=secretary).get().text
+    assert not rules.may_on(clerk, "edit_paper", paper)
+
+
+def test_only_what_was_added_after_the_acceptance_is_edited_and_only_until_the_decision():
+    approved = paper_draft()
+    proposal = carry_on(approved.proposal, Status.ACCEPTED)
+    secretary, clerk = person(Role.SECRETARIAT), person(Role.CLERK, proposal.department)
+    supplements.request_paper(proposal, due_on=timezone.localdate(), actor=secretary)
+    added = supplements.supplement_paper(proposal, layout=layout(), token=token(), actor=secretary)
+    write(added, secretary, attachments="・システム構成図\n・契約書の写し")
+    shared, own = (Attachment.objects.get(name=name) for name in ("システム構成図", "契約書の写し"))
+    asked = [("edit_paper", added), ("edit_attachment", own), ("edit_paper", approved), ("edit_attachment", shared)]
+
+    def allowed(actor):
+        return [rules.may_on(actor, action, row) for action, row in asked]
+
+    assert allowed(secretary) == allowed(clerk) == [True, True, False, False]
+    supplements.cancel_paper_request(proposal, actor=SYSTEM)
+    assert not any(allowed(clerk))
+    carry_on(proposal, Status.DECIDED)
+    assert not any(allowed(secretary))

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 from django.db import models
 
+from assessments.accidents import Accident
 from assessments.models import STEPS, AssessedWork, Assessment, AssessmentPolicy, Occasion, YearlyLook
 from assessments.procedure import HEARING, next_step
 from assessments.thresholds import Threshold
@@ -24,6 +25,7 @@ class PointKind(models.TextChoices):
     ASSESS = "assess", "評価の実施"
     STEP = "step", "実施中の評価"
     CORRECT = "correct", "評価書の修正"
+    ACCIDENT = "accident", "重大事故の確認"
     RENEW = "renew", "5年ごとの再実施"
     LOOK = "look", "年1回の見直し"
     END = "end", "終わった事務"
@@ -33,7 +35,7 @@ class PointKind(models.TextChoices):
 class Point:
     """するべきこと: `last` is the last day for it; None: there is no such day, it is to be done now.
 
-    `action` is the page on which it is done.
+    `action` is the page of the 事務 on which it is done, if there is one.
     """
 
     kind: PointKind
@@ -68,6 +70,7 @@ class Facts:
     done: list[Assessment]
     corrections: list[Assessment]
     look: YearlyLook | None
+    accidents: list[Accident]
 
 
 def years_after(day: date, years: int) -> date:
@@ -94,7 +97,8 @@ def points_of(facts: Facts, day: date) -> list[Point]:
         rounds = _assessment(facts, day)
         # A round that runs or is about to be due looks at the whole 評価書 anyway.
         is_looked_at = any(point.is_pressing(day) or point.kind == PointKind.STEP for point in rounds)
-        found = [*_figures(facts), *rounds, *([] if is_looked_at else _look(facts))]
+        found = [*_figures(facts), *rounds, *_after_accident(facts, day), *([] if is_looked_at else _look(facts))]
+        found += _possible_accidents(facts)
     return sorted(found, key=lambda point: point.urgency(day))
 
 
@@ -164,6 +168,31 @@ def last_day_of(facts: Facts, running: Assessment) -> date | None:
     if running.occasion == Occasion.RENEWAL and facts.done:
         return next((point.last for point in _renewal(facts.done[0])), None)
     return None
+
+
+def _after_accident(facts: Facts, day: date) -> list[Point]:
+    """A 重大事故 has the 評価書 corrected even where the level stays; any that was submitted since has done so."""
+    days = [accident.owed_from(day) for accident in facts.accidents if accident.is_settled]
+    if not days or not facts.done:
+        return []
+    since, running = max(days), facts.running
+    sent = [one.submitted_on or known[0] for one in (*facts.done, *facts.corrections) if (known := known_day(one))]
+    if running is not None and running.submitted_on is not None:
+        sent.append(running.submitted_on)
+    if any(since <= sent_on <= day for sent_on in sent):
+        return []
+    words = f"重大事故（{format_date(since)}）があったため、速やかに評価書を修正し、提出して公表する"
+    if running is None:
+        return [Point(PointKind.CORRECT, words, "規則第14条第1項", "start_assessment")]
+    if running.occasion == Occasion.CORRECTION and running.submitted_on is None:
+        return []  # its own steps are the points
+    return [Point(PointKind.CORRECT, f"{words}（実施中の評価にも反映する）", "規則第14条第1項", "")]
+
+
+def _possible_accidents(facts: Facts) -> list[Point]:
+    count = sum(not accident.is_settled and accident.is_of_my_number for accident in facts.accidents)
+    words = f"重大事故の可能性がある事故（{count}件）について、該当するかどうかを判断する"
+    return [Point(PointKind.ACCIDENT, words, "規則第6条第1項、第14条第1項", "")] if count else []
 
 
 def _renewal(last: Assessment | None) -> list[Point]:

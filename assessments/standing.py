@@ -6,7 +6,7 @@ from datetime import date
 
 from django.db.models import OuterRef, Prefetch, QuerySet, Subquery
 
-from assessments.accidents import Accident, accidents_before
+from assessments.accidents import Accident, accidents_until
 from assessments.models import (
     AssessedWork,
     Assessment,
@@ -22,17 +22,22 @@ from assessments.models import (
 from assessments.points import Facts, Point, known_day, points_of
 from assessments.thresholds import Count, Threshold, judge
 from file_register.models import FileCount, PersonalFileVersion
+from incidents.holders import organ_key
 
 
 @dataclass(frozen=True)
 class Standing:
-    """事務の状況 on a day; `done` are the rounds that were finished, the newest first."""
+    """事務の状況 on a day; `done` are the rounds that were finished, the newest first.
+
+    `accidents`: those of its 実施機関 that count on the day, or may.
+    """
 
     work: AssessedWork
     threshold: Threshold
     running: Assessment | None
     done: list[Assessment]
     points: list[Point]
+    accidents: list[Accident]
 
     @property
     def departments(self) -> str:
@@ -52,15 +57,15 @@ class Ward:
     accidents: Sequence[Accident]
     policy: AssessmentPolicy | None
 
-    @property
-    def has_accident(self) -> bool:
-        """Whether a 重大事故 is known for certain."""
-        return any(accident.is_settled for accident in self.accidents)
+    def accidents_of(self, work: AssessedWork) -> list[Accident]:
+        """Those of the 実施機関 of `work`, which has its `shares`."""
+        organs = {organ_key(share.department.lineage[-1].name) for share in work.shares if share.department}
+        return [accident for accident in self.accidents if accident.concerns(organs)]
 
 
 def ward_on(day: date) -> Ward:
     """重大事故 and the policy in force."""
-    return Ward(accidents_before(day), AssessmentPolicy.objects.as_of(day).first())
+    return Ward(accidents_until(day), AssessmentPolicy.objects.as_of(day).first())
 
 
 def counted_files(day: date) -> QuerySet[WorkFile]:
@@ -81,10 +86,9 @@ def standings(works: QuerySet[AssessedWork], day: date, ward: Ward | None = None
 
     One alone where there are none.
     """
+    shares = WorkDepartment.objects.standing().select_related("department__parent__parent__parent")
     rows = _with_last_counts(works, day).prefetch_related(
-        Prefetch(
-            "departments", WorkDepartment.objects.standing().select_related("department__parent"), to_attr="shares"
-        ),
+        Prefetch("departments", shares, to_attr="shares"),
         Prefetch("files", counted_files(day), to_attr="links"),
         Prefetch("assessments", Assessment.objects.standing(), to_attr="rounds"),
     )
@@ -113,9 +117,11 @@ def _last_count(work: AssessedWork, counted: Counted) -> Count | None:
 
 
 def _standing(work: AssessedWork, day: date, ward: Ward) -> Standing:
+    accidents = ward.accidents_of(work) if ward.accidents else []
+    recent = [accident for accident in accidents if accident.is_recent]
     threshold = judge(
         _last_count(work, Counted.PERSONS), _last_count(work, Counted.HANDLERS), work.links,
-        exemption=work.exemption, has_accident=ward.has_accident, policy=ward.policy,
+        exemption=work.exemption, has_accident=any(one.is_settled for one in recent), policy=ward.policy,
     )  # fmt: skip
     over = [one for one in work.rounds if _is_over(one, day)]
     running = next((one for one in work.rounds if one not in over and one.judged_on and one.judged_on <= day), None)
@@ -123,8 +129,8 @@ def _standing(work: AssessedWork, day: date, ward: Ward) -> Standing:
     done = [one for one in over if one.occasion != Occasion.CORRECTION]
     corrections = [one for one in over if one.occasion == Occasion.CORRECTION]
     look = YearlyLook(looked_on=work.looked_on, needs_correction=work.needs_correction) if work.looked_on else None
-    facts = Facts(work, threshold, ward.policy, running, done, corrections, look)
-    return Standing(work, threshold, running, done, points_of(facts, day))
+    facts = Facts(work, threshold, ward.policy, running, done, corrections, look, accidents)
+    return Standing(work, threshold, running, done, points_of(facts, day), recent)
 
 
 def _is_over(assessment: Assessment, day: date) -> bool:

@@ -1,7 +1,8 @@
 """漏えい等報告の決まり: which cases are reported to the Commission, and by when; national law by date (domain §3.5).
 
 個人情報の保護に関する法律第68条, 同法施行規則第43条・第44条; for 特定個人情報 番号法第29条の4 and 第2条 of its rule
-(平成27年個人情報保護委員会規則第5号). Where both apply, both reports are owed.
+(平成27年個人情報保護委員会規則第5号). Where both apply, both reports are owed. Hospitals and clinics report under
+第26条 and 規則第7条・第8条 instead of 第68条; the assembly under 番号法 alone.
 """
 
 from collections.abc import Collection, Sequence
@@ -11,6 +12,7 @@ from typing import NamedTuple
 
 from django.db.models import TextChoices
 
+from common.regime import Body
 from common.wareki import format_date, month_day
 from common.working_days import rolled
 
@@ -19,11 +21,30 @@ class Law(TextChoices):
     """どの法律の報告か."""
 
     ACT = "act", "個人情報の保護に関する法律第68条第1項"
+    MEDICAL = "medical", "個人情報の保護に関する法律第26条第1項"
     MY_NUMBER = "mynumber", "番号法第29条の4第1項"
 
 
-# 本人への通知 under each law (規則第45条; 番号法: 第5条 of its rule).
-NOTICE_ARTICLES = {Law.ACT: "個人情報の保護に関する法律第68条第2項", Law.MY_NUMBER: "番号法第29条の4第2項"}
+# 番号法第29条の4 binds every 個人番号利用事務等実施者, whatever the Act takes it for.
+LAWS_OF = {
+    Body.ORDINARY: (Law.ACT, Law.MY_NUMBER),
+    Body.MEDICAL: (Law.MEDICAL, Law.MY_NUMBER),
+    Body.ASSEMBLY: (Law.MY_NUMBER,),
+}
+OUTSIDE_68 = {
+    Body.MEDICAL: "病院・診療所の運営には、法第68条ではなく法第26条が適用されます"
+    "（法第58条第2項第1号、第125条第1項）。",
+    Body.ASSEMBLY: "議会には法第68条が適用されません（法第2条第11項第2号）。議会の条例などの定めを確認してください。",
+}
+DATA_NAMES = {Law.ACT: "保有個人情報", Law.MEDICAL: "個人データ", Law.MY_NUMBER: "特定個人情報"}
+# 本人への通知 under each law (規則第45条, 第10条; 番号法: 第5条 of its rule).
+NOTICE_ARTICLES = {
+    Law.ACT: "個人情報の保護に関する法律第68条第2項",
+    Law.MEDICAL: "個人情報の保護に関する法律第26条第2項",
+    Law.MY_NUMBER: "番号法第29条の4第2項",
+}
+# A leak of 特定個人情報 that falls under no head is reported all the same, unless it was encrypted. No days are set.
+GUIDELINE = "特定個人情報の適正な取扱いに関するガイドライン（行政機関等編）別添2 3B"
 
 
 @dataclass(frozen=True)
@@ -31,7 +52,8 @@ class Head:
     """報告の対象となる事態: one head of a list; in force from `first`.
 
     `more_than`: persons; a case with more of them falls under the head (None: one person is enough). `is_long`: the
-    final report has 60 days. `by_ordinance`: it needs an ordinance that names 条例要配慮個人情報.
+    final report has 60 days. `by_ordinance`: it needs an ordinance that names 条例要配慮個人情報. `counterpart`: of
+    a clinic's head, the code of the same head in 規則第43条.
     """
 
     code: str
@@ -42,6 +64,7 @@ class Head:
     more_than: int | None = None
     is_long: bool = False
     by_ordinance: bool = False
+    counterpart: str = ""
 
 
 # Since then the Act applies to local public bodies themselves (令和3年法律第37号第51条).
@@ -55,6 +78,19 @@ HEADS = (
     Head("rule43-3", Law.ACT, "規則第43条第3号", "不正の目的をもって行われたおそれがある", _ACT_FROM, is_long=True),
     Head("rule43-4", Law.ACT, "規則第43条第4号", "本人の数が100人をこえる", _ACT_FROM, more_than=100),
     Head("rule43-5", Law.ACT, "規則第43条第5号", "条例要配慮個人情報がふくまれる", _ACT_FROM, by_ordinance=True),
+    Head("rule7-1", Law.MEDICAL, "規則第7条第1号", "要配慮個人情報が含まれる", _ACT_FROM, counterpart="rule43-1"),
+    Head(
+        "rule7-2", Law.MEDICAL, "規則第7条第2号", "不正に利用されて財産的被害が生じるおそれがある", _ACT_FROM,
+        counterpart="rule43-2",
+    ),
+    Head(
+        "rule7-3", Law.MEDICAL, "規則第7条第3号", "不正の目的をもって行われたおそれがある", _ACT_FROM, is_long=True,
+        counterpart="rule43-3",
+    ),
+    Head(
+        "rule7-4", Law.MEDICAL, "規則第7条第4号", "本人の数が1,000人を超える", _ACT_FROM, more_than=1000,
+        counterpart="rule43-4",
+    ),
     Head(
         "mynumber-1", Law.MY_NUMBER, "特定個人情報の規則第2条第1号",
         "情報提供ネットワークシステム、個人番号利用事務・関係事務の情報システムの特定個人情報", _MY_NUMBER_FROM,
@@ -74,7 +110,11 @@ HEADS = (
 )  # fmt: skip
 BY_CODE = {head.code: head for head in HEADS}
 # What is encrypted well falls under no head: the brackets of the first one hold for all (「以下この条…において同じ」).
-ENCRYPTED_ARTICLES = {Law.ACT: "規則第43条第1号かっこ書", Law.MY_NUMBER: "特定個人情報の規則第2条第1号かっこ書"}
+ENCRYPTED_ARTICLES = {
+    Law.ACT: "規則第43条第1号かっこ書",
+    Law.MEDICAL: "規則第7条第1号かっこ書",
+    Law.MY_NUMBER: "特定個人情報の規則第2条第1号かっこ書",
+}
 
 # 規則第44条第1項 「速やかに」: the Commission's yardstick is three to five days, the day of knowing being the first.
 PROMPT_DAYS = (3, 5)
@@ -108,6 +148,11 @@ class Clock(NamedTuple):
         if self.last_day == self.final_by:
             return f"{self.days}日以内"
         return f"{self.days}日目の{month_day(self.last_day)}は閉庁日のため翌開庁日"
+
+
+def first_day(law: Law) -> date:
+    """The first day of knowing for which `law` asks for a report."""
+    return min(head.first for head in HEADS if head.law == law)
 
 
 def clocks(known_on: date, heads: Collection[Head]) -> list[Clock]:

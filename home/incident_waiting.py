@@ -18,7 +18,7 @@ from organization.models import Role, User
 def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """期限のある事故 and 受付を待っている事故 of the office; 自課の事故 that are not closed. None of them empty.
 
-    One statement, and for the office four more for the clocks of all cases, where there is one.
+    One statement, and for the office five more for the clocks of all cases, where there is one.
     """
     if "view_incident" not in pending:
         return []
@@ -72,6 +72,7 @@ def _owed_words(duties: Duties) -> list[str]:
     words += [f"未判断の号 {len(duties.unsettled)}"] if duties.unsettled else []
     if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
         words.append(reports)
+    words += ["特定個人情報の漏えい等報告"] if duties.lacks_guideline_report else []
     return words + (["本人への通知"] if duties.notice.is_open else [])
 
 

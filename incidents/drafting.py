@@ -5,19 +5,21 @@ filled in.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
-from common.leaks import Law
+from common.leaks import DATA_NAMES, Law
 from common.wareki import BLANK, format_date
 from incidents import printed_rows
-from incidents.models import Audience, CauseCertainty, Counted, Means, StatementKind, Strand, Telling
+from incidents.models import Audience, CauseCertainty, Counted, Means, NoticeExemption, StatementKind, Strand, Telling
+from incidents.outgoing import LAW, UNKNOWN_YET
 from incidents.printed_rows import Entry
 from incidents.statement_facts import Facts
 from printing.prose.cleaning import BAR
 from printing.prose.filling import TO_FILL
 
-UNKNOWN_YET = "調査中"
+# What the Commission's form asks for besides the nine items.
+DETAILS = ("report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media", "events")
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 _ONCE = ("when", "contact")  # sections that several incidents of one release share
 Spec = Mapping[str, Any]
@@ -36,10 +38,11 @@ class Drafted:
 
 def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
     """The sections of a sheet of `kind`, as its layout lists them; one without facts has the layout's own words."""
-    found = []
+    facts, found = replace(facts, law=law), []
     for spec in wording["sections"]:
         text = _text(facts, law, spec, wording)
-        if not text and kind == StatementKind.PROMPT and spec.get("number", True) and spec["style"] != "head":
+        is_item = spec["style"] != "head" and (spec.get("number", True) or spec["key"] in DETAILS)
+        if not text and kind == StatementKind.PROMPT and is_item and spec["heading"]:
             text = UNKNOWN_YET
         found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
     return found
@@ -89,15 +92,20 @@ def issuer_of(*all_facts: Facts) -> str:
 
 def _named(words: str, law: str) -> str:
     """What the law of a report calls the data."""
-    return words.replace("{data}", "特定個人情報" if law == Law.MY_NUMBER else "保有個人情報")
+    return words.replace("{data}", DATA_NAMES[Law(law or Law.ACT)])
 
 
 def _text(facts: Facts, law: str, spec: Spec, wording: Wording) -> str:
-    if spec["key"] == "heads":
-        return "\n".join(f"{head.article}（{head.words}）" for head in facts.heads if head.law == law)
-    drafted = _DRAFTS.get(spec["key"])
-    said = drafted(facts, spec, wording) if drafted else ""
-    return "\n".join(filter(None, [said, spec.get("text", "")]))
+    key, own = spec["key"], spec.get("text", "")
+    if "{law}" in own:  # a notice that no law asks for cites none
+        own = own.replace("{law}", facts.details[LAW]) if facts.details.get(LAW) else ""
+    if key in facts.details:
+        said = facts.details[key]
+    elif key == "heads":
+        said = "\n".join(f"{head.article}（{head.words}）" for head in facts.heads if head.law == law)
+    else:
+        said = _DRAFTS[key](facts, spec, wording) if key in _DRAFTS else ""
+    return "\n".join(filter(None, [said, _named(own, law)]))
 
 
 def _day(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -194,7 +202,7 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     told = facts.told(Audience.PERSONS)
     rows = printed_rows.by_column([Entry(one.told_on, "", _told(one)) for one in told], BLANK)
     lines = [f"{row.when}　{row.text}" for row in rows]
-    if incident.notice_exemption:
+    if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         lines += [incident.get_notice_exemption_display(), incident.substitute_measure]
     return "\n".join(filter(None, lines))
 

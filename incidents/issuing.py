@@ -7,10 +7,13 @@ that only stand in for an answer (未定, 同上, 「-」) are none.
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
 
-from incidents.drafting import UNKNOWN_YET
-from incidents.models import LEAK_REPORTS, StatementKind, StatementSection
-from printing.prose.filling import is_unfilled, letters
+from incidents.drafting import DETAILS
+from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, Style
+from incidents.outgoing import UNKNOWN_YET
+from printing import letterhead
+from printing.prose.filling import TO_FILL, is_unfilled, letters
 
 LEAK_ITEMS = (
     "overview", "data_items", "persons", "cause", "secondary_damage", "person_response", "publication", "measures",
@@ -21,6 +24,7 @@ ITEMS: Mapping[str, Sequence[str]] = {
     **dict.fromkeys(LEAK_REPORTS, LEAK_ITEMS),
     StatementKind.NOTICE: NOTICE_ITEMS,
 }
+UNHEADED = {"to": "あて名", "lead": "前文", "basis": "根拠"}
 # A gap that is named with its reason.
 _NAMED_GAP = re.compile(r"不明\(理由:(.*)\)[。\s]*", re.DOTALL)
 # What stands in for an answer in a final report, but for 「です」 and the like behind it.
@@ -42,15 +46,54 @@ _FILLERS = frozenset(
 _ENDINGS = re.compile("(?:です|である|でした|となっています)$")
 
 
+class Missing(NamedTuple):
+    """A part that keeps a draft from being issued; `field` is where the edit form takes it."""
+
+    label: str
+    why: str
+    field: str
+
+
+def missing_parts(statement: Statement, sections: Sequence[StatementSection], *, has_letterhead: bool) -> list[Missing]:
+    """All that is missing, in the order of the paper. A section that is not saved yet is one of a newer layout."""
+    empty = letterhead_gaps(statement, sections) if has_letterhead else {}
+    found = [Missing(label, "未入力です", field) for field, label in empty.items()]
+    for row in sections:
+        field, label = f"text_{row.key}", row.heading or UNHEADED.get(row.key, "本文")
+        if row.is_removed or field in empty:
+            continue
+        if row.pk is None:
+            found.append(Missing(label, "様式に追加された項目です。確認して保存してください", field))
+        elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
+            found.append(Missing(label, "答えがありません", field))
+        elif is_unfilled(row.text):
+            found.append(Missing(label, f"「{TO_FILL}」が残っています", field))
+    return found
+
+
+def letterhead_gaps(statement: Statement, sections: Iterable[StatementSection]) -> dict[str, str]:
+    """The labels of the empty parts of the letterhead, by field of the edit form."""
+    texts = {row.key: row.text for row in sections if not row.is_removed}
+    parts = {
+        "number": ("number", statement.number),
+        "to_name": ("text_to", texts.get("to", "")),
+        "issuer": ("issuer", statement.issuer),
+        "contact": ("text_contact", texts.get("contact", "")),
+    }
+    # A blank left in a section is named as such.
+    return {
+        field: letterhead.REQUIRED[key]
+        for key, (field, text) in parts.items()
+        if not letters(text) or (is_unfilled(text) and not field.startswith("text_"))
+    }
+
+
 def gaps(kind: str, sections: Iterable[StatementSection]) -> list[str]:
-    """The headings of the items that the law asks of a sheet of `kind` and that have no answer; one that was taken out
+    """The headings of the items that a sheet of `kind` must answer and does not; one of the law's that was taken out
     of the sheet, by its key."""
     standing = {row.key: row for row in sections if not row.is_removed}
-    return [
-        standing[key].heading if key in standing else key
-        for key in ITEMS.get(kind, ())
-        if key not in standing or not _is_answered(kind, standing[key].text)
-    ]
+    found = [str(row) for row in standing.values() if _is_required(kind, row) and not _is_answered(kind, row)]
+    return found + [key for key in ITEMS.get(kind, ()) if key not in standing]
 
 
 def unfilled(sections: Iterable[StatementSection]) -> list[str]:
@@ -58,12 +101,19 @@ def unfilled(sections: Iterable[StatementSection]) -> list[str]:
     return [str(row) for row in sections if not row.is_removed and is_unfilled(row.text)]
 
 
-def _is_answered(kind: str, text: str) -> bool:
+def _is_required(kind: str, row: StatementSection) -> bool:
+    is_detail = kind in LEAK_REPORTS and row.key in DETAILS and row.style != Style.HEAD
+    return is_detail or row.key in ITEMS.get(kind, ())
+
+
+def _is_answered(kind: str, row: StatementSection) -> bool:
+    text = row.text
     if kind != StatementKind.FINAL:
         return bool(letters(text))
     if gap := _NAMED_GAP.fullmatch(unicodedata.normalize("NFKC", text).strip()):
         return _says_something(gap[1])
-    return _says_something(text) and UNKNOWN_YET not in text
+    # The course of events may tell that something was being looked into then.
+    return _says_something(text) and (UNKNOWN_YET not in text or row.key == "events")
 
 
 def _says_something(text: str) -> bool:

@@ -62,7 +62,7 @@ def suggestion(incident: Incident, policy: PublicationPolicy | None) -> Suggesti
     """公表の方法の案; None without a policy."""
     if policy is None:
         return None
-    heads = [head for head in found_heads(incident) if head.code in policy.head_codes]
+    heads = [head for head in found_heads(incident) if policy.names(head)]
     if heads:
         return Suggestion(Publication.AT_ONCE, f"{_articles(heads)}にあたる事故は、すぐに公表します。")
     if heads := unjudged(incident, policy):
@@ -76,7 +76,7 @@ def suggestion(incident: Incident, policy: PublicationPolicy | None) -> Suggesti
 
 def unjudged(incident: Incident, policy: PublicationPolicy | None) -> list[Head]:
     """判断待ちの号 that would have the case published at once, and that apply by its facts."""
-    return [head for head in likely(incident) if policy is not None and head.code in policy.head_codes]
+    return [head for head in likely(incident) if policy is not None and policy.names(head)]
 
 
 def _articles(heads: Iterable[Head]) -> str:

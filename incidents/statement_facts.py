@@ -1,7 +1,7 @@
 """書類の事実: what the sheets of a case are drafted from, read once for all their sections."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import date
 
 from common.leaks import Head
@@ -23,6 +23,9 @@ class Facts:
     tellings: Sequence[Telling]
     departments: Sequence[str]
     heads: Sequence[Head]
+    # Of the paper that is drafted: the law of a report, and `incidents.outgoing.details_of`.
+    law: str = ""
+    details: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def last_day(self) -> PartialDate:

@@ -36,6 +36,7 @@ urlpatterns = [
         path("<int:pk>/accept/", case.AcceptIncidentView.as_view(), name="accept_incident"),
         path("<int:pk>/duties/", duties.AnswerDutiesView.as_view(), name="answer_duties"),
         path("<int:pk>/exempt-notice/", duties.ExemptNoticeView.as_view(), name="exempt_notice"),
+        path("<int:pk>/severity/", duties.SettleSeverityView.as_view(), name="settle_severity"),
         path("<int:pk>/close/", case.CloseIncidentView.as_view(), name="close_incident"),
         path("<int:pk>/reopen/", case.ReopenIncidentView.as_view(), name="reopen_incident"),
         path("<int:pk>/publication/", publication.DecidePublicationView.as_view(), name="decide_publication"),
@@ -55,6 +56,7 @@ urlpatterns = [
         path("<int:pk>/statements/compare/", statements.compare_statements, name="compare_statements"),
         path("<int:pk>/statements/<int:number>/", statements.view_statement, name="view_statement"),
         path("<int:pk>/statements/<int:number>/print/", statements.print_statement, name="print_statement"),
+        path("<int:pk>/statements/<int:number>/copy/", statements.copy_statement, name="copy_statement"),
         path("<int:pk>/statements/<int:number>/edit/", statements.EditStatementView.as_view(), name="edit_statement"),
         path(
             "<int:pk>/statements/<int:number>/redraft/", statements.RedraftSectionView.as_view(), name="redraft_section"

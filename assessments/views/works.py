@@ -64,6 +64,8 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         may.discard("start_assessment")
     if now.running or now.done:  # it was assessed: it ends, and is not taken back
         may.discard("remove_assessed_work")
+    if rules.may(request.user, "settle_severity"):
+        may.add("settle_severity")
     context = {
         "work": standing.work,
         "may": may,
@@ -77,7 +79,7 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         "figures": work.figures.standing(),
         "looks": work.looks.standing(),
         "rounds": _rounds(work, now, ward_now),
-        **_accidents(request, ward),
+        **_accidents(request, standing),
     }
     return render(request, "assessments/assessed_work.html", context)
 
@@ -137,12 +139,15 @@ def _steps(row: Assessment, ward: Ward) -> list[ShownStep]:
     ]
 
 
-def _accidents(request: HttpRequest, ward: Ward) -> dict[str, Any]:
+def _accidents(request: HttpRequest, standing: Standing) -> dict[str, Any]:
     """重大事故: those that this person may read, by name; the others are counted."""
-    keys = [accident.incident.pk for accident in ward.accidents]
+    keys = [accident.incident.pk for accident in standing.accidents]
     rows = Incident.objects.filter(pk__in=keys)
     seen = set(rules.permitted(rows, request.user, "view_incident").values_list("pk", flat=True)) if keys else set()
+    hidden = [accident for accident in standing.accidents if accident.incident.pk not in seen]
     return {
-        "accidents": [accident for accident in ward.accidents if accident.incident.pk in seen],
-        "hidden_accidents": sum(one.is_settled and one.incident.pk not in seen for one in ward.accidents),
+        "accidents": [accident for accident in standing.accidents if accident.incident.pk in seen],
+        "hidden_accidents": sum(one.is_settled for one in hidden),
+        "hidden_unsettled": sum(not one.is_settled for one in hidden),
+        "unsettled": sum(not one.is_settled for one in standing.accidents),
     }

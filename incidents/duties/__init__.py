@@ -3,7 +3,9 @@
 `facts` suggests, `answers` knows what was answered by a day, `clocks` counts, `standing` puts a case together.
 """
 
-from common.leaks import BY_CODE, Head
+from common.leaks import BY_CODE, Head, Law
+from incidents.duties.asking import is_my_number_leak
+from incidents.duties.scope import read_scope
 from incidents.models import DutyReply, Incident
 
 
@@ -11,3 +13,11 @@ def found_heads(incident: Incident) -> list[Head]:
     """あたるとされた号, in the order of the laws; none of what is still being looked into."""
     found = set(incident.duty_answers.filter(reply=DutyReply.YES).values_list("head", flat=True))
     return [head for code, head in BY_CODE.items() if code in found]
+
+
+def owed_laws(incident: Incident) -> list[Law]:
+    """The laws under which the incident is reported to the Commission."""
+    owed = {head.law for head in found_heads(incident)}
+    if is_my_number_leak(incident):
+        owed.add(Law.MY_NUMBER)
+    return [law for law in read_scope(incident, is_answered=True).laws if law in owed] if owed else []

@@ -6,10 +6,11 @@ from datetime import date
 from typing import NamedTuple
 
 from common import fiscal_year
-from common.leaks import BY_CODE, HEADS, Head, Law
+from common.leaks import BY_CODE, HEADS, Head, Law, first_day
 from common.municipality import localize_lazy
 from common.wareki import BLANK, PartialDate, Precision, format_date
 from incidents.duties.facts import Suggestion, suggest
+from incidents.duties.scope import Scope, read_scope
 from incidents.models import DutyReply, Incident, LeakPolicy, Quantity
 
 # In plain words, as the page asks.
@@ -19,6 +20,10 @@ QUESTIONS = {
     "rule43-3": "不正の目的をもって行われたおそれがありますか。取得しようとしていた情報もふくみます。",
     "rule43-4": "本人の数は、100人をこえますか。",
     "rule43-5": "条例で定める条例要配慮個人情報がふくまれますか。",
+    "rule7-1": "要配慮個人情報（病歴、診療の記録、健康診断の結果、障害など）が含まれますか。",
+    "rule7-2": "不正に利用されて、財産的被害が生じるおそれがありますか。",
+    "rule7-3": "不正の目的をもって行われたおそれがありますか。",
+    "rule7-4": "本人の数は、1,000人を超えますか。",
     "mynumber-1": "情報提供ネットワークシステム、または個人番号の利用事務・関係事務のシステムの特定個人情報ですか。",
     "mynumber-2": "不正の目的による漏えい、利用または提供のおそれがありますか。",
     "mynumber-3": "電磁的方法により、不特定多数の者に閲覧され、またはそのおそれがありますか。",
@@ -110,6 +115,13 @@ def _known_by(incident: Incident) -> date | None:
     return min(told, default=None)
 
 
+def is_my_number_leak(incident: Incident) -> bool:
+    """Whether it is reported whatever heads apply (`common.leaks.GUIDELINE`); encryption must be known to excuse it."""
+    known_on = knowing(incident).day
+    is_in_force = known_on is not None and known_on >= first_day(Law.MY_NUMBER)
+    return is_in_force and bool(incident.has_my_number) and not incident.is_encrypted
+
+
 class Answer(NamedTuple):
     """号の判断, as it stood on a day; `suggested`: what the facts said when it was given."""
 
@@ -189,6 +201,7 @@ class Asked:
     quantities: Sequence[Quantity]
     answers: Mapping[str, Answer]
     policies: Iterable[LeakPolicy]
+    scope: Scope
 
 
 def overtaken(incident: Incident, quantities: Sequence[Quantity]) -> list[Question]:
@@ -204,7 +217,7 @@ def overtaken(incident: Incident, quantities: Sequence[Quantity]) -> list[Questi
 def likely(incident: Incident) -> list[Head]:
     """あたる見込みの号: the heads that apply by the facts, and that nobody has judged, or not since the facts changed.
 
-    None of a law that did not hold yet when the case was known.
+    None of a law that did not hold yet when the case was known, or that does not bind who holds its data.
     """
     known = knowing(incident)
     since = known.day or known.latest
@@ -218,7 +231,8 @@ def likely(incident: Incident) -> list[Head]:
         is_open = not question.is_settled or question.is_overtaken
         if is_open and question.suggestion.reply == DutyReply.YES and (since is None or head.first <= since):
             found.append(head)
-    return found
+    laws = read_scope(incident, is_answered=bool(answers)).laws if found else ()
+    return [head for head in found if head.law in laws]
 
 
 def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPart:
@@ -226,8 +240,9 @@ def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPar
     of_law = [head for head in HEADS if head.law == law]
     in_force = [head for head in of_law if head.first <= known_on]
     if not in_force:
-        first = min(head.first for head in of_law)
-        return LawPart(law, [], f"施行前：{format_date(first)}から適用されます。")
+        return LawPart(law, [], f"施行前：{format_date(first_day(law))}から適用されます。")
+    if law not in read.scope.laws:
+        return LawPart(law, [], read.scope.outside_68)
     names_care = any(policy.names_ordinance_care for policy in read.policies if policy.in_force(known_on))
     asked = [head for head in in_force if names_care or not head.by_ordinance]
     left_out = "、".join(head.article for head in in_force if head not in asked)

@@ -28,6 +28,7 @@ class Deadline:
     day: date
     # No law asked for it: its days are shown, nothing runs out.
     is_before_the_law: bool = False
+    is_met_by_final: bool = False
 
     @property
     def label(self) -> str:
@@ -83,10 +84,13 @@ class Deadline:
         return not self.is_met and not self.is_before_the_law and self.days_left <= _PRESSING
 
 
-def deadlines(clock: Clock, known_on: date, issued: Iterable[Statement], day: date) -> list[Deadline]:
+def deadlines(
+    clock: Clock, known_on: date, issued: Iterable[Statement], day: date, *, final_is_both: bool = True
+) -> list[Deadline]:
     """速報 and 確報 of `clock` as they stand on `day`; `issued`: what had gone out about the case by then.
 
-    Each is answered by its own sheet alone: no source at hand says that an early 確報 is a 速報, too.
+    A 確報 that is the first report is the 速報 too: 「１回の報告で速報と確報を兼ねることができる」 (番号法ガイドライン
+    別添2 3E※1, and 通則編 in the same words).
     """
     sent: dict[StatementKind, date] = {}
     for statement in issued:
@@ -98,8 +102,10 @@ def deadlines(clock: Clock, known_on: date, issued: Iterable[Statement], day: da
     prompt, final = StatementKind.PROMPT, StatementKind.FINAL
     moved = clock.final_reason if clock.last_day != clock.final_by else ""
     within = f"{clock.days}日以内"
+    is_both = final_is_both and sent.get(final, date.max) < sent.get(prompt, date.max)
+    met_on = sent.get(final if is_both else prompt)
     return [
-        Deadline(clock.law, prompt, known_on, first, last, rule, "", sent.get(prompt), day),
+        Deadline(clock.law, prompt, known_on, first, last, rule, "", met_on, day, is_met_by_final=is_both),
         Deadline(clock.law, final, known_on, None, clock.final_by, within, moved, sent.get(final), day),
     ]
 

@@ -72,7 +72,7 @@ def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> S
         return Suggestion(DutyReply.NO, f"高度な暗号化等をしています（{ENCRYPTED_ARTICLES[head.law]}）。")
     if head.more_than is not None:
         return _by_number(head.more_than, persons_of(quantities))
-    if head.code == "rule43-1":
+    if "rule43-1" in (head.code, head.counterpart):
         return _by_care(incident)
     return Suggestion(DutyReply.UNKNOWN, "記録された事実だけでは決まりません。判断が必要です。")
 
@@ -90,12 +90,12 @@ def _by_number(limit: int, persons: Persons | None) -> Suggestion:
     if persons is None:
         return Suggestion(DutyReply.UNKNOWN, "本人の数（名分）が、まだ分かりません。")
     if persons.least > limit:
-        return Suggestion(DutyReply.YES, f"本人の数は{persons.words}です（{limit}人をこえます）。")
+        return Suggestion(DutyReply.YES, f"本人の数は{persons.words}です（{limit:,}人をこえます）。")
     if persons.beside:
         words = f"本人の数は{persons.words}ですが、ほかに{persons.beside}があります。"
-        return Suggestion(DutyReply.UNKNOWN, f"{words}あわせて{limit}人をこえるかどうかを確かめてください。")
+        return Suggestion(DutyReply.UNKNOWN, f"{words}あわせて{limit:,}人をこえるかどうかを確かめてください。")
     if persons.most is not None and persons.most <= limit:
-        return Suggestion(DutyReply.NO, f"本人の数は{persons.words}です（{limit}人以下）。")
+        return Suggestion(DutyReply.NO, f"本人の数は{persons.words}です（{limit:,}人以下）。")
     return Suggestion(
-        DutyReply.UNKNOWN, f"本人の数は{persons.words}です。{limit}人をこえるかどうかを確かめてください。"
+        DutyReply.UNKNOWN, f"本人の数は{persons.words}です。{limit:,}人をこえるかどうかを確かめてください。"
     )

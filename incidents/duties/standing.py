@@ -5,18 +5,22 @@ The facts themselves are those recorded now.
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
 
-from common.leaks import BY_CODE, HEADS, NOTICE_ARTICLES, Law, clocks
+from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Law, clocks
 from common.wareki import format_date
-from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, knowing, part_of
+from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
 from incidents.duties.facts import suggest
+from incidents.duties.scope import Scope, scope_of
+from incidents.duties.severity import Severity, severity_of
+from incidents.holders import holders_of
 from incidents.models import (
     DutyAnswer,
     DutyReply,
     Incident,
+    IncidentStatus,
     LeakPolicy,
     NoticeExemption,
     Quantity,
@@ -29,17 +33,29 @@ _FIRST_LAW = min(head.first for head in HEADS)
 
 @dataclass(frozen=True)
 class PersonsNotice:
-    """本人への通知: owed under `articles` (none: not owed); when it went out, or why and by what it is replaced."""
+    """本人への通知: owed under `articles` (none: not owed); when it went out, or why and by what it is replaced.
+
+    `unexcused`: those of `articles` that the exemption does not reach.
+    """
 
     articles: Sequence[str]
     issued_on: date | None
     exemption: str
     measure: str
+    unexcused: Sequence[str]
 
     @property
     def is_open(self) -> bool:
         """Owed, and neither issued nor exempted."""
-        return bool(self.articles) and self.issued_on is None and not self.exemption
+        return bool(self.unexcused) and self.issued_on is None
+
+
+@dataclass(frozen=True)
+class GuidelineReport:
+    """The report of a leak of 特定個人情報 to which no head applies. It has no deadline; 速報 or 確報 meets it."""
+
+    met_on: date | None
+    basis: str = GUIDELINE
 
 
 @dataclass(frozen=True)
@@ -53,6 +69,10 @@ class Duties:
     notice: PersonsNotice
     # Heads found to apply that are not asked: the day of knowing was changed or taken away after they were answered.
     strays: Sequence[Question]
+    scope: Scope
+    guideline_report: GuidelineReport | None
+    severity: Severity | None
+    warnings: Sequence[str]
 
     @property
     def is_known(self) -> bool:
@@ -86,8 +106,13 @@ class Duties:
 
     @property
     def is_free(self) -> bool:
-        """Whether every head was answered, and none applies."""
-        return bool(self.questions) and not self.unsettled and not self.deadlines
+        """Whether every head was answered, and no report is owed."""
+        return bool(self.questions) and not self.unsettled and not self.deadlines and not self.guideline_report
+
+    @property
+    def lacks_guideline_report(self) -> bool:
+        """Whether that report is owed and not out."""
+        return self.guideline_report is not None and self.guideline_report.met_on is None
 
     @property
     def contradictions(self) -> list[str]:
@@ -103,6 +128,8 @@ class Duties:
             if known
             else "知った日がないため、期限を数えられません。"
         )
+        if question.head.law not in self.scope.laws:
+            why = f"この所管には{question.head.law.label}が適用されません。判断を「あたらない」に改めてください。"
         return f"{question.head.article}は「あたる」と判断されていますが、{why}"
 
     @property
@@ -140,8 +167,10 @@ class Duties:
             articles = "、".join(question.head.article for question in self.unsettled)
             found.append(f"報告の義務の判断（{articles}）")
         found += [deadline.title for deadline in self.running]
+        if self.lacks_guideline_report:
+            found.append(f"特定個人情報の漏えい等報告（{GUIDELINE}）")
         if self.notice.is_open:
-            found.append(f"本人への通知、または通知しない場合とその措置（{'、'.join(self.notice.articles)}）")
+            found.append(f"本人への通知、または通知しない場合とその措置（{'、'.join(self.notice.unexcused)}）")
         return found
 
 
@@ -157,22 +186,20 @@ def owing(incidents: Sequence[Incident], day: date) -> list[tuple[Incident, Duti
 
 
 def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
-    """報告の義務 of each case on `day`, in four statements for all; one more where a notice was excused later."""
+    """報告の義務 of each case on `day`, in five queries for all; one more where a notice was excused later."""
     numbers = [incident.pk for incident in incidents]
     answers, excused = _answers(numbers, day), _excused(incidents, day)
     policies = list(LeakPolicy.objects.all())
     figures = _by_case(Quantity.objects.filter(incident__in=numbers, is_removed=False))
     issued = _by_case(Statement.objects.filter(incident__in=numbers).as_of(day))
-    return [
-        _judged(
-            incident,
-            Asked(figures.get(incident.pk, []), answers.get(incident.pk, {}), policies),
-            _notice(issued.get(incident.pk, []), *excused[incident.pk]),
-            issued.get(incident.pk, []),
-            day,
-        )
-        for incident in incidents
-    ]
+    holders = holders_of(numbers)
+    found = []
+    for incident in incidents:
+        answered = answers.get(incident.pk, {})
+        scope = scope_of(incident, holders[incident.pk], is_answered=bool(answered))
+        read = Asked(figures.get(incident.pk, []), answered, policies, scope)
+        found.append(_judged(incident, read, excused[incident.pk], issued.get(incident.pk, []), day))
+    return found
 
 
 def _answers(numbers: Collection[int], day: date) -> dict[int, dict[str, Answer]]:
@@ -204,26 +231,69 @@ def _excused(incidents: Sequence[Incident], day: date) -> dict[int, tuple[str, s
     return found
 
 
-def _judged(incident: Incident, read: Asked, notice: PersonsNotice, issued: Sequence[Statement], day: date) -> Duties:
-    known = knowing(incident)
+def _judged(incident: Incident, read: Asked, excuse: tuple[str, str], issued: Sequence[Statement], day: date) -> Duties:
+    known, scope = knowing(incident), read.scope
     laws: list[LawPart] = []
     running: list[Deadline] = []
     if known.day is not None and known.day <= day:
-        laws = [part_of(law, incident, known.day, read) for law in Law]
-        found = [head for part in laws for head in part.found]
-        running = [each for clock in clocks(known.day, found) for each in deadlines(clock, known.day, issued, day)]
+        # 法第68条 is always listed, to say why it is not asked.
+        laws = [part_of(law, incident, known.day, read) for law in Law if law in scope.laws or law == Law.ACT]
+        for clock in clocks(known.day, [head for part in laws for head in part.found]):
+            running += deadlines(clock, known.day, issued, day, final_is_both=not scope.is_legacy)
     asked = {question.head.code for part in laws for question in part.questions}
     strays = [
         Question(BY_CODE[code], suggest(BY_CODE[code], incident, read.quantities), answer)
         for code, answer in read.answers.items()
         if code not in asked and answer.reply == DutyReply.YES
     ]
-    articles = [NOTICE_ARTICLES[part.law] for part in laws if part.found]
-    return Duties(day, known, laws, running, replace(notice, articles=articles), strays)
+    report = _guideline_report(incident, laws, issued)
+    replies = {code: answer.reply for code, answer in read.answers.items()}
+    return Duties(
+        day=day,
+        knowing=known,
+        laws=laws,
+        deadlines=running,
+        notice=_notice([part.law for part in laws if part.found], issued, *excuse, is_legacy=scope.is_legacy),
+        strays=strays,
+        scope=scope,
+        guideline_report=None if scope.is_legacy else report,
+        severity=severity_of(incident, read.quantities, replies),
+        warnings=_warnings(incident, laws, is_report_waived=scope.is_legacy and report is not None),
+    )
 
 
-def _notice(issued: Sequence[Statement], ground: str, measure: str) -> PersonsNotice:
-    """What became of the notice, whether or not it is owed."""
+def _guideline_report(
+    incident: Incident, laws: Sequence[LawPart], issued: Sequence[Statement]
+) -> GuidelineReport | None:
+    if not is_my_number_leak(incident) or not any(part.law == Law.MY_NUMBER and not part.found for part in laws):
+        return None
+    days = [row.issued_on for row in issued if row.law == Law.MY_NUMBER and row.issued_on]
+    return GuidelineReport(min(days, default=None))
+
+
+def _warnings(incident: Incident, laws: Sequence[LawPart], *, is_report_waived: bool) -> list[str]:
+    if is_report_waived:
+        return [
+            f"終了した時点の判断を表示しています。特定個人情報の漏えい等は、号に該当しなくても報告します（{GUIDELINE}）。"
+            "未報告の場合は、終了を取り消して報告してください。"
+        ]
+    is_asked = any(part.law == Law.MY_NUMBER and part.questions and not part.found for part in laws)
+    is_open = incident.status != IncidentStatus.CLOSED
+    if is_asked and is_open and incident.has_my_number is None and not incident.is_encrypted:
+        return ["特定個人情報を含むかどうかが未入力です。含む場合は、1人分でも個人情報保護委員会に報告します。"]
+    return []
+
+
+def _notice(
+    laws: Sequence[Law], issued: Sequence[Statement], ground: str, measure: str, *, is_legacy: bool
+) -> PersonsNotice:
+    """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
     days = [statement.issued_on for statement in issued if statement.kind == StatementKind.NOTICE]
-    first = min((day for day in days if day), default=None)
-    return PersonsNotice([], first, str(NoticeExemption(ground).label) if ground else "", measure)
+    excuses_all = ground == NoticeExemption.DIFFICULT or is_legacy
+    return PersonsNotice(
+        articles=[NOTICE_ARTICLES[law] for law in laws],
+        issued_on=min((day for day in days if day), default=None),
+        exemption=str(NoticeExemption(ground).label) if ground else "",
+        measure=measure,
+        unexcused=[NOTICE_ARTICLES[law] for law in laws if not (ground and (excuses_all or law == Law.ACT))],
+    )

@@ -14,7 +14,7 @@ from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
 from web.forms import CaseForm, area
 
-_STRAY = "「あたる」とされていますが、知った日からは問わない号です。知った日か判断を改めないと、終了にできません。"
+_STRAY = "「あたる」とされていますが、この知った日と所管では問わない号です。事実か判断を改めないと、終了にできません。"
 
 
 class Part(NamedTuple):
@@ -111,8 +111,8 @@ class ExemptNoticeForm(CaseForm):
         choices=[("", "本人に通知する"), *NoticeExemption.choices],
         required=False,
         widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
-        help_text="個人情報の保護に関する法律第68条第2項ただし書の各号です。"
-        "番号法第29条の4第2項の通知に第2号を使えるかどうかは、条文を確かめてください。",
+        help_text="個人情報の保護に関する法律第68条第2項ただし書の各号です。番号法第29条の4第2項の通知と、"
+        "病院・診療所の通知（法第26条第2項）は、第2号では省略できません。",
     )
     measure = forms.CharField(
         label="本人への通知に代わる措置",
@@ -138,3 +138,27 @@ class ExemptNoticeForm(CaseForm):
         if self.cleaned_data.get("exemption") == NoticeExemption.DIFFICULT and not measure:
             raise forms.ValidationError("通知に代わる措置を入力してください。")
         return measure
+
+
+class SettleSeverityForm(CaseForm):
+    """重大事故の判断."""
+
+    is_serious = forms.TypedChoiceField(
+        label="特定個人情報に関する重大事故",
+        choices=[("yes", "該当する"), ("no", "該当しない")],
+        coerce=lambda reply: reply == "yes",
+        widget=forms.RadioSelect,
+    )
+    reason = forms.CharField(
+        label="理由",
+        widget=area(3),
+        validators=[reason_text],
+        help_text="特定個人情報保護評価指針の「重大事故」の定義に照らして入力します。",
+    )
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @staticmethod
+    def of(incident: Incident) -> dict[str, Any]:
+        """The initial values."""
+        reply = {True: "yes", False: "no", None: ""}[incident.is_serious]
+        return {"is_serious": reply, "reason": incident.serious_reason, "lock": incident.lock}

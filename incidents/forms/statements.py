@@ -8,13 +8,15 @@ from django import forms
 from django.utils import timezone
 
 from common.formfields import WholeDateField
-from common.leaks import Law
 from common.validators import long_text
 from common.wareki import format_date
-from incidents.duties import found_heads
+from incidents.duties import owed_laws
+from incidents.issuing import UNHEADED
 from incidents.joint_releases import candidates
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, StatementSection, Style
+from incidents.services.statement_checks import sections_to_edit
 from incidents.services.statements import Words
+from printing.letterhead import NO_SEAL, SEALS
 from printing.prose.cleaning import clean
 from web.forms import ECHO, CaseForm, area
 
@@ -22,7 +24,12 @@ _HINTS = {
     Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",
     Style.LIST: "1行に1つ。「・」や「（１）」も書きます。",
 }
-_UNHEADED = {"to": "あて名", "lead": "前文"}
+_HELP = {
+    "finder": "例：職員、委託先、本人、本人以外の住民。氏名は入力しません。",
+    "media": "例：紙、電子メール、USBメモリ",
+    "events": "時系列で、1行に1つ入力します。",
+}
+_SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
 _ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
 
 
@@ -47,8 +54,7 @@ class DraftStatementForm(CaseForm):
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        owed = {head.law for head in found_heads(incident)}
-        self.fields["law"].choices = [("", "（なし）"), *((law.value, law.label) for law in Law if law in owed)]
+        self.fields["law"].choices = [("", "（なし）"), *((law.value, law.label) for law in owed_laws(incident))]
         self.fields["paper_day"].initial = format_date(timezone.localdate())
         self.fields["token"].initial = uuid.uuid4
         others = self.fields["others"]
@@ -79,40 +85,47 @@ class StatementForm(CaseForm):
     title = forms.CharField(label="件名", max_length=200)
     issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
     paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO))
+    number = forms.CharField(label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。")
+    seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, sections: Iterable[StatementSection], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, sections: Iterable[StatementSection], has_letterhead: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if not has_letterhead:
+            del self.fields["number"], self.fields["seal"]
         self.keys = []
         for section in sections:
             self.keys.append(section.key)
-            name = section.heading or _UNHEADED.get(section.key, "本文")
+            name = section.heading or UNHEADED.get(section.key, "本文")
             self.fields[f"heading_{section.key}"] = forms.CharField(
                 label=f"見出し（{name}）", max_length=120, required=False
             )
             self.fields[f"text_{section.key}"] = forms.CharField(
                 label=name,
                 required=False,
-                widget=area(_ROWS[Style(section.style)]),
+                widget=area(2 if section.key in _SHORT else _ROWS[Style(section.style)]),
                 validators=[long_text],
-                help_text=_HINTS.get(Style(section.style), ""),
+                help_text=_HELP.get(section.key) or _HINTS.get(Style(section.style), ""),
             )
 
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:
         """What the boxes show."""
-        shown = {name: getattr(statement, name) for name in ("title", "issuer", "lock")}
+        shown = {name: getattr(statement, name) for name in ("title", "issuer", "number", "lock")}
+        shown["seal"] = statement.seal or NO_SEAL
         shown["paper_day"] = format_date(statement.paper_day)
-        for section in statement.sections.filter(is_removed=False):
+        for section in sections_to_edit(statement):
             shown[f"heading_{section.key}"] = section.heading
             shown[f"text_{section.key}"] = section.text
         return shown
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """The service's arguments; what was not sent at all stays as it is."""
         given = self.cleaned_data
-        words = {key: Words(given[f"heading_{key}"], clean(given[f"text_{key}"])) for key in self.keys}
-        return {name: given[name] for name in ("title", "issuer", "paper_day", "lock")} | {"words": words}
+        keys = [key for key in self.keys if f"text_{key}" in self.data]
+        words = {key: Words(given[f"heading_{key}"], clean(given[f"text_{key}"])) for key in keys}
+        sent = [name for name in ("number", "seal") if name in given and name in self.data]
+        return {name: given[name] for name in ("title", "issuer", "paper_day", "lock", *sent)} | {"words": words}
 
 
 class IssueForm(CaseForm):

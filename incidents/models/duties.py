@@ -101,6 +101,10 @@ class PublicationPolicy(Policy):
         """`at_once_heads` one by one."""
         return [code.strip() for code in self.at_once_heads.split(",") if code.strip()]
 
+    def names(self, head: leaks.Head) -> bool:
+        """Whether `head` has a case published at once; a clinic's head goes with the same head of 規則第43条."""
+        return not {head.code, head.counterpart}.isdisjoint(self.head_codes)
+
     def clean(self) -> None:
         """Only heads that there are (ValidationError)."""
         super().clean()

@@ -36,6 +36,8 @@ from organization.scoping import DepartmentScoped
 from records.models import Partner
 from records.models.proposals import ShownState
 
+MY_NUMBER_OR_SERIOUS = Q(has_my_number=True) | Q(is_serious=True)
+
 
 class IncidentQuerySet(TrackedQuerySet):
     """Reads of the cases."""
@@ -150,6 +152,12 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
     substitute_measure = models.TextField("本人への通知に代わる措置", blank=True, validators=[reason_text])
     # When that was decided or taken back: on a day before it, it is read from the trail.
     exemption_decided_on = models.DateField("通知の例外を判断した日", null=True, blank=True)
+    # The codes of the laws that were asked, with commas; empty unless it was closed here (incidents.duties.scope).
+    closed_under = models.CharField("終了時に適用した法律", max_length=40, blank=True, editable=False)
+    # The office's decision, with the ground that the facts gave then (incidents.duties.severity); null: none.
+    is_serious = models.BooleanField("重大事故の判断", null=True, blank=True)
+    serious_reason = models.TextField("重大事故の判断の理由", blank=True, validators=[reason_text])
+    serious_ground = models.CharField("重大事故の判断の対象", max_length=40, blank=True, editable=False)
     publication = models.CharField("公表の方法", max_length=8, choices=Publication, blank=True)
     publication_ground = models.TextField("公表の方法の理由", blank=True, validators=[reason_text])
     # Whom the public list names in the words of the ward; empty: `summary`.
@@ -172,6 +180,9 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
             models.Index(fields=["status"], name="incident_by_status"),
             models.Index("cause_code", StartTransform("occurred_on"), name="incident_by_cause"),
             models.Index("kind", StartTransform("occurred_on"), name="incident_by_kind"),
+            # What may be a 重大事故, however long ago it occurred (assessments.accidents).
+            models.Index(fields=["filed_on"], name="incident_by_filing"),
+            models.Index(fields=["id"], condition=MY_NUMBER_OR_SERIOUS, name="incident_of_my_number"),
         ]
         constraints = [
             models.CheckConstraint(

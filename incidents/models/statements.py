@@ -17,6 +17,7 @@ from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.incidents import Incident
+from printing.letterhead import SEALS
 
 
 class StatementKind(models.TextChoices):
@@ -70,6 +71,9 @@ class Statement(CountedSaves, FrozenOnceIssued):
     paper_day = models.DateField("書類の日付")
     title = models.CharField("件名", max_length=200)
     issuer = models.CharField("発出者", max_length=200, blank=True, help_text="連名は「／」で区切ります。")
+    # Of a paper whose layout has a letterhead.
+    number = models.CharField("文書番号", max_length=40, blank=True)
+    seal = models.CharField("公印", max_length=8, choices=SEALS, blank=True)
     issued_on = models.DateField("発出した日", null=True, blank=True)
     # The sheet as it went out.
     file = models.ForeignKey(

@@ -5,11 +5,13 @@ from datetime import date
 
 from django.db import transaction
 
-from history.errors import DomainError
+from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
+from incidents.duties.severity import by_the_facts
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, Incident
 from incidents.services.rows import locked
+from organization import rules
 
 
 class NotAsked(DomainError):
@@ -24,6 +26,15 @@ class NoticeNotOwed(DomainError):
 
     def __init__(self) -> None:
         super().__init__("報告の義務があるとされた号がないため、本人への通知の例外は記録できません。")
+
+
+class NoMyNumber(DomainError):
+    """A 重大事故 is one of 特定個人情報."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "特定個人情報を含まない事故は、重大事故に該当しません。含む場合は、先に事故の「特定個人情報」を修正してください。"
+        )
 
 
 @transaction.atomic
@@ -73,3 +84,20 @@ def exempt_notice(incident: Incident, *, exemption: str, measure: str, lock: int
     incident.exemption_decided_on = on
     incident.full_clean()
     return incident.save_as(actor, action="exempt_notice")
+
+
+@transaction.atomic
+def settle_severity(incident: Incident, *, is_serious: bool, reason: str, lock: int, actor: Actor) -> Incident:
+    """Record whether the incident is a 重大事故. Raises StaleEdit, ReasonRequired, NoMyNumber."""
+    incident = locked(incident, actor, "settle_severity")
+    incident.check_lock(lock)
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES["settle_severity"].label)
+    if is_serious and incident.has_my_number is False:
+        raise NoMyNumber
+    replies = dict(incident.duty_answers.values_list("head", "reply"))
+    found = by_the_facts(incident, incident.quantities.filter(is_removed=False), replies)
+    incident.is_serious, incident.serious_reason = is_serious, reason
+    incident.serious_ground = found.ground if found else ""
+    incident.full_clean()
+    return incident.save_as(actor, action="settle_severity", reason=reason)

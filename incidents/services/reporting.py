@@ -163,10 +163,11 @@ def close_incident(incident: Incident, *, on: date, actor: Actor) -> Incident:
         )
         if not is_there
     ]
-    missing += duties_of(incident, on).open_points
+    duties = duties_of(incident, on)
+    missing += duties.open_points
     if missing:
         raise StillOpen(missing)
-    incident.status = IncidentStatus.CLOSED
+    incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
     incident.full_clean()
     return incident.save_as(actor, action="close_incident")
 
@@ -175,7 +176,7 @@ def close_incident(incident: Incident, *, on: date, actor: Actor) -> Incident:
 def reopen_incident(incident: Incident, *, reason: str, actor: Actor) -> Incident:
     """終了の取消し: something more became known. Raises ReasonRequired."""
     incident = locked(incident, actor, "reopen_incident")
-    incident.status = IncidentStatus.OPEN
+    incident.status, incident.closed_under = IncidentStatus.OPEN, ""
     incident.full_clean()
     return incident.save_as(actor, action="reopen_incident", reason=reason)
 

@@ -1,12 +1,13 @@
 """書類の検査: whether a sheet about an incident is owed, of what day it is, and what keeps it from going out."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 
 from common.wareki import PartialDate, format_date
 from history.errors import DomainError
-from incidents import drafting, issuing, joint_releases
-from incidents.duties import found_heads
+from incidents import drafting, issuing, joint_releases, outgoing
+from incidents.duties import owed_laws
 from incidents.models import (
     LEAK_REPORTS,
     Incident,
@@ -19,7 +20,7 @@ from incidents.models import (
 )
 from incidents.sheets.statements import code_of
 from incidents.staff_names import require_no_staff_names
-from incidents.statement_facts import facts_of
+from incidents.statement_facts import Facts, facts_of
 from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
@@ -49,6 +50,13 @@ class Unfilled(DomainError):
 
     def __init__(self, headings: Sequence[str]) -> None:
         super().__init__(f"「{TO_FILL}」が残っています：{'、'.join(headings)}")
+
+
+class PartsMissing(DomainError):
+    """A part of the letterhead, or a section that the layout has gained since the paper was drafted."""
+
+    def __init__(self, labels: Sequence[str]) -> None:
+        super().__init__(f"つぎの項目がないため、発出できません：{'、'.join(labels)}。「編集」で入力してください。")
 
 
 class WrongIssueDay(DomainError):
@@ -105,20 +113,55 @@ def require_joinable(kind: str, others: Sequence[Incident]) -> None:
 
 
 def require_fit(statement: Statement) -> None:
-    """Raise what keeps the sheet from going out: Incomplete, Unfilled, NamesStaff."""
+    """Raise what keeps the sheet from going out: Incomplete, Unfilled, PartsMissing, NamesStaff."""
     sections = [row for row in statement.sections.all() if not row.is_removed]
     if missing := issuing.gaps(statement.kind, sections):
         raise Incomplete(missing, statement.kind)
     if left := issuing.unfilled(sections):
         raise Unfilled(left)
-    places = [("件名", statement.title), ("発出者", statement.issuer)]
-    places += [(f"「{row}」", f"{row.heading}\n{row.text}") for row in sections]
-    require_no_staff_names(places)
+    if parts := missing_parts(statement):
+        raise PartsMissing([part.label for part in parts])
+    # The head who signs is named, and the Commission asks for the name of its contact.
+    is_signed = has_letterhead(statement) and statement.issuer == outgoing.signer(statement)
+    places = [("件名", statement.title), ("発出者", "" if is_signed else statement.issuer)]
+    told = [row for row in sections if row.key != "contact" or statement.kind not in LEAK_REPORTS]
+    require_no_staff_names(places + [(f"「{row}」", f"{row.heading}\n{row.text}") for row in told])
+
+
+def missing_parts(statement: Statement) -> list[issuing.Missing]:
+    """What keeps a draft from being issued, each with its field."""
+    return issuing.missing_parts(statement, sections_to_edit(statement), has_letterhead=has_letterhead(statement))
+
+
+def has_letterhead(statement: Statement) -> bool:
+    """Whether its layout has 文書番号, issuer and seal."""
+    return bool(wording_of(statement).get("letterhead"))
+
+
+def sections_to_edit(statement: Statement) -> list[StatementSection]:
+    """The sections of a draft and, unsaved and each after its predecessor, those that its layout has gained since."""
+    stored = list(statement.sections.all())
+    rows = [row for row in stored if not row.is_removed]
+    if {spec["key"] for spec in wording_of(statement)["sections"]} <= {row.key for row in stored}:
+        return rows
+    place = 0
+    for one in drafted_now(statement):
+        if all(row.key != one.key for row in stored):
+            rows.insert(place, section_of(statement, one))
+        place = next((at + 1 for at, row in enumerate(rows) if row.key == one.key), place)
+    return rows
+
+
+def section_of(statement: Statement, one: drafting.Drafted) -> StatementSection:
+    """Unsaved."""
+    return StatementSection(
+        statement=statement, key=one.key, heading=one.heading, style=one.style, text=one.text, drafted=one.text
+    )
 
 
 def require_owed(incident: Incident, kind: str, law: str) -> None:
-    """Raise NotOwed for a report under a law of which no head was found to apply."""
-    if kind in LEAK_REPORTS and law not in {head.law for head in found_heads(incident)}:
+    """Raise NotOwed for a report under a law that asks for none."""
+    if kind in LEAK_REPORTS and law not in owed_laws(incident):
         raise NotOwed
 
 
@@ -140,7 +183,14 @@ def require_same_sections(statement: Statement, day: date) -> None:
 def drafted_now(statement: Statement) -> list[drafting.Drafted]:
     """What the facts give now, in the layout of the paper's day."""
     facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
-    return drafting.draft_jointly(facts, statement.kind, statement.law, wording_of(statement))
+    return drafted_from(facts, statement, wording_of(statement))
+
+
+def drafted_from(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[drafting.Drafted]:
+    """The sections that `facts`, one for each of its incidents, give the statement."""
+    if wording.get("letterhead"):
+        facts = [replace(one, details=outgoing.details_of(statement, one)) for one in facts]
+    return drafting.draft_jointly(facts, statement.kind, statement.law, wording)
 
 
 def behind_the_facts(statement: Statement) -> list[StatementSection]:

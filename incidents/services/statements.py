@@ -14,7 +14,7 @@ from files import services as files
 from history.errors import DomainError, ReasonRequired
 from history.once import AlreadySent, sent_before
 from history.writing import Actor
-from incidents import drafting
+from incidents import drafting, outgoing
 from incidents.joint_releases import incidents_of
 from incidents.models import (
     LEAK_REPORTS,
@@ -30,13 +30,17 @@ from incidents.services.statement_checks import (
     WrongIssueDay,
     WrongPaperDay,
     behind_the_facts,
+    drafted_from,
     drafted_now,
+    has_letterhead,
     known_day,
     require_fit,
     require_joinable,
     require_known,
     require_owed,
     require_same_sections,
+    section_of,
+    sections_to_edit,
     wording_of,
 )
 from incidents.sheets.statements import code_of
@@ -45,6 +49,7 @@ from incidents.statement_files import STATEMENT
 from organization import rules
 from organization.municipality import organ_name
 from printing import output, sheets
+from printing.letterhead import NO_SEAL
 
 
 class Words(NamedTuple):
@@ -106,7 +111,10 @@ def draft_statement(
     row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, token=token, title="-")
     wording, facts = wording_of(row), [facts_of(one, paper_day) for one in incidents]
     row.title = drafting.joint_title(len(facts), wording) if facts[1:] else drafting.title_of(facts[0], law, wording)
-    row.issuer = _issuer(incident, kind, drafting.issuer_of(*facts))
+    if wording.get("letterhead"):
+        row.issuer, row.seal = outgoing.signer(row), NO_SEAL
+    else:
+        row.issuer = _issuer(row, drafting.issuer_of(*facts))
     row.full_clean()
     try:
         with transaction.atomic():
@@ -115,22 +123,19 @@ def draft_statement(
         return Statement.objects.get(token=token)
     for other in incidents[1:]:
         JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
-    for place, one in enumerate(drafting.draft_jointly(facts, kind, law, wording)):
-        section = StatementSection(
-            statement=row, key=one.key, heading=one.heading, style=one.style, text=one.text, drafted=one.text,
-            position=place,
-        )  # fmt: skip
+    for place, one in enumerate(drafted_from(facts, row, wording)):
+        section = section_of(row, one)
+        section.position = place
         _check_section(section)
         section.save_as(actor, action="draft_statement")
     return row
 
 
-def _issuer(incident: Incident, kind: str, departments: str) -> str:
+def _issuer(statement: Statement, departments: str) -> str:
     """Outside the municipality a 課 alone names nobody: the 実施機関 reports, and a notice says whose 課 it is."""
-    if kind in LEAK_REPORTS:
-        share = incident.departments.filter(is_removed=False, department__isnull=False).first()
-        return organ_name(share.department if share else incident.department)
-    if kind == StatementKind.NOTICE:
+    if statement.kind in LEAK_REPORTS:
+        return organ_name(outgoing.sender(statement))
+    if statement.kind == StatementKind.NOTICE:
         return municipality.current().qualified(departments)[:200]
     return departments
 
@@ -145,9 +150,12 @@ def edit_statement(
     words: Mapping[str, Words],
     lock: int,
     actor: Actor,
+    number: str | None = None,
+    seal: str | None = None,
 ) -> Statement:
-    """書類の編集: title, issuers, day, and the sections named in `words`.
+    """書類の編集: title, issuers, day, 文書番号 and seal (None: as they are), and the sections named in `words`.
 
+    Sections that the layout has gained are added. An issuer that nobody has changed follows the day to its head.
     Raises NoLongerDraft, WrongPaperDay, OtherLayout (a day whose layout has other sections), StaleEdit.
     """
     row = _locked(statement, actor, "edit_statement")
@@ -156,13 +164,18 @@ def edit_statement(
         for incident in incidents_of(row):
             require_known(incident, paper_day)
         require_same_sections(row, paper_day)
-    row.title, row.issuer, row.paper_day = title, issuer, paper_day
+    follows_day = paper_day != row.paper_day and has_letterhead(row) and issuer == outgoing.signer(row)
+    row.title, row.paper_day = title, paper_day
+    row.issuer = outgoing.signer(row) if follows_day else issuer
+    row.number = row.number if number is None else number
+    row.seal = row.seal if seal is None else seal
     row.full_clean()
     row.save_as(actor, action="edit_statement")
-    for section in row.sections.filter(is_removed=False, key__in=words):
-        given = words[section.key]
-        if (section.heading, section.text) != given:
-            section.heading, section.text = given
+    for place, section in enumerate(sections_to_edit(row)):
+        stored = (section.heading, section.text)
+        given = words.get(section.key, stored)
+        if section.pk is None or (stored, section.position) != (given, place):
+            (section.heading, section.text), section.position = given, place
             section.full_clean()
             section.save_as(actor, action="edit_statement")
     return row
@@ -201,7 +214,8 @@ def issue_statement(
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
     `facts_checked`: somebody has seen that facts changed since it was drafted. Raises NoLongerDraft, StaleEdit,
-    WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, NamesStaff, FactsChanged, MissingGlyphs.
+    WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
+    MissingGlyphs.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)

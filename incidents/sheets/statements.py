@@ -6,6 +6,7 @@ the layouts; which layout it is follows from the day on the paper. What is typed
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from itertools import takewhile
 from typing import Any
 
 from django.db.models import QuerySet
@@ -13,6 +14,7 @@ from django.db.models import QuerySet
 from common.wareki import format_date
 from incidents import printed_rows
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementStatus, Style
+from printing.letterhead import NO_SEAL, Letterhead
 from printing.prose.cleaning import clean
 from printing.prose.setting import Piece, pieces
 from printing.sheets import Sheet, register
@@ -23,14 +25,16 @@ NUMBERS = {"half": "1234567890", "full": "１２３４５６７８９", "kanji":
 
 
 def values(statement: Statement) -> Mapping[str, Any]:
-    """mark (下書き, 取りやめ, none of what went out), day, title, issuers [line] and sections [{key, heading, style,
+    """mark (下書き, 取りやめ, none of what went out), day, title, number, seal, issuers [line] and sections [{key,
 
-    text}] in their order.
+    heading, style, text}] in their order.
     """
     return {
         "mark": "" if statement.status == StatementStatus.ISSUED else statement.get_status_display(),
         "day": statement.paper_day,
         "title": statement.title,
+        "number": statement.number,
+        "seal": statement.seal,
         "issuers": [line for line in statement.issuer.split("／") if line],
         "sections": [
             {name: getattr(row, name) for name in ("key", "heading", "style", "text")}
@@ -51,7 +55,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     given = [one for one in values.get("sections", ()) if one["text"].strip() or wording["keeps_empty"]]
     heads = [one for one in given if one["style"] == Style.HEAD]
     top = phrases["top"].replace("{date}", dated)
-    return {
+    found = {
         "sheet": {"code": layout["code"], "title": layout["title"], "form_label": layout["form_label"]},
         "mark": values.get("mark", ""),
         "arrangement": wording["arrangement"],
@@ -67,6 +71,25 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "end": phrases["end"],
         "anchor": values.get("anchor", ""),
     }
+    return found | _as_letter(found, values) if wording.get("letterhead") else found
+
+
+def _as_letter(plain: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
+    """With the letterhead: the leading sections without a heading stand before 記, and the contact at the end."""
+    contact = next((one["text"] for one in values.get("sections", ()) if one["key"] == "contact"), "")
+    sections = [one for one in plain["sections"] if one["key"] != "contact"]
+    leads = list(takewhile(lambda one: not one["heading"], sections))
+    head = Letterhead(
+        number=values.get("number", ""),
+        day=plain["dated"],
+        to_postcode="",
+        to_address="",
+        to_name="\n".join(plain["addressees"]),
+        issuer="　".join(plain["issuers"]),
+        seal=values.get("seal") or NO_SEAL,
+        contact=contact,
+    )
+    return {"head": head, "leads": [one for one in leads if one["pieces"]], "sections": sections[len(leads) :]}
 
 
 def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -122,6 +145,7 @@ def _sheet(code: str, title: str, *kinds: StatementKind) -> Sheet:
         context=context,
         form_date=lambda statement: statement.paper_day,
         label=str,
+        part_labels={"law": "根拠となる法令の条項"},
     )
 
 

@@ -29,7 +29,7 @@ from web.forms import ReasonForm
 
 _ACTIONS = [
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
-    "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread",
+    "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
 ]  # fmt: skip
 # What each panel of the page shows beside the case itself: its part of the template's context.
 Panel = Callable[[HttpRequest, Incident], dict[str, Any]]

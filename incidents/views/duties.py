@@ -8,7 +8,7 @@ from django.utils import timezone
 from common.views import as_of
 from common.wareki import format_date
 from incidents.duties.standing import duties_of
-from incidents.forms.duties import AnswerDutiesForm, ExemptNoticeForm
+from incidents.forms.duties import AnswerDutiesForm, ExemptNoticeForm, SettleSeverityForm
 from incidents.models import Incident, IncidentStatus
 from incidents.services import duties as services
 from incidents.views.answering import IncidentFormView
@@ -36,3 +36,13 @@ class ExemptNoticeView(IncidentFormView):
     form_class = ExemptNoticeForm
     service = services.exempt_notice
     heading = "本人に通知しない場合"
+
+
+class SettleSeverityView(IncidentFormView):
+    form_class = SettleSeverityForm
+    service = services.settle_severity
+    heading = "重大事故の判断"
+    explanation = (
+        "重大事故に該当すると、同じ実施機関のすべての事務で評価書の修正と提出が必要になり、"
+        "1年間はしきい値判断にも反映されます（特定個人情報保護評価に関する規則第6条第1項、第14条第1項）。"
+    )

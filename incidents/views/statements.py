@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_GET
 
@@ -11,12 +11,19 @@ from incidents import issuing
 from incidents.comparing import compare, told_figures
 from incidents.forms.statements import DraftStatementForm, IssueForm, StatementForm
 from incidents.joint_releases import incidents_of, readable
-from incidents.models import Incident, Statement, StatementStatus
+from incidents.models import LEAK_REPORTS, Incident, Statement, StatementStatus
 from incidents.services import statements as services
-from incidents.services.statement_checks import NotJoinable, behind_the_facts
+from incidents.services.statement_checks import (
+    NotJoinable,
+    behind_the_facts,
+    has_letterhead,
+    missing_parts,
+    sections_to_edit,
+)
 from incidents.sheets.statements import code_of
 from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from organization import rules
+from printing import sheets
 from web.editing import ActionView, ServiceFormView, ServiceView
 from web.forms import ReasonForm
 from web.sheets import sheet_html, sheet_pdf
@@ -30,11 +37,16 @@ def statements_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]
     issued = [row for row in rows if row.status == StatementStatus.ISSUED]
     drafts = {row.pk for row in rows if row.status == StatementStatus.DRAFT}
     return {
-        "statements": [(row, issuing.gaps(row.kind, row.sections.all()) if row.pk in drafts else []) for row in rows],
+        "statements": [(row, _lacking(row) if row.pk in drafts else []) for row in rows],
         "may_compare": len(issued) > 1,
         "may_draft": rules.may_on(request.user, "draft_statement", incident),
         "told_figures": told_figures(incident.counts, issued) if issued else [],
     }
+
+
+def _lacking(draft: Statement) -> list[issuing.Missing]:
+    """Without a query for its layout: a draft with a letterhead has a seal."""
+    return issuing.missing_parts(draft, list(draft.sections.all()), has_letterhead=bool(draft.seal))
 
 
 class DraftStatementView(IncidentFormView):
@@ -64,8 +76,8 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "statement": statement,
         "fragment": sheet_html(code_of(statement), statement),
         "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
-        "gaps": issuing.gaps(statement.kind, statement.sections.all()) if is_draft else [],
-        "unfilled": issuing.unfilled(statement.sections.all()) if is_draft else [],
+        "missing": missing_parts(statement) if is_draft else [],
+        "is_leak_report": statement.kind in LEAK_REPORTS,
         "behind": behind_the_facts(statement) if visible == incidents else [],
     }
     return render(request, "incidents/statement.html", context)
@@ -78,6 +90,23 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     if statement.file_id:
         return go_to(request, "download_file", pk=statement.file_id)
     return sheet_pdf(request, code_of(statement), statement, f"statement-{number}")
+
+
+@require_GET
+def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """Each item of a 速報 or 確報 as plain text, to be copied into the Commission's web form."""
+    statement = _find(request, "copy_statement", pk, number)
+    if statement.kind not in LEAK_REPORTS:
+        raise Http404
+    is_draft = statement.status == StatementStatus.DRAFT
+    context = {
+        "incident": statement.incident,
+        "statement": statement,
+        "items": [row for row in statement.sections.all() if row.heading and not row.is_removed],
+        "missing": missing_parts(statement) if is_draft else [],
+        "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
+    }
+    return render(request, "incidents/copy_statement.html", context)
 
 
 class StatementView(ServiceView):
@@ -95,7 +124,7 @@ class EditStatementView(StatementView, ServiceFormView):
     heading = "書類の編集"
 
     def form_options(self) -> dict[str, Any]:
-        return {"sections": self.object.sections.filter(is_removed=False)}
+        return {"sections": sections_to_edit(self.object), "has_letterhead": has_letterhead(self.object)}
 
 
 class RedraftSectionView(StatementView, ActionView):
@@ -111,9 +140,21 @@ class IssueStatementView(StatementView, ServiceFormView):
     service = services.issue_statement
     heading = "書類の発出"
     submit_label = "発出する"
+    template_name = "incidents/issue_statement.html"
 
     def form_options(self) -> dict[str, Any]:
         return {"behind": behind_the_facts(self.object)}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        """The page as it will go out, without the mark of a draft."""
+        statement, sheet = self.object, sheets.get(code_of(self.object))
+        layout = sheets.layout_for(sheet, statement, today=self.today)
+        return {
+            "statement": statement,
+            "fragment": sheets.render_fragment(sheet, {**sheet.values(statement), "mark": ""}, layout),
+            "missing": missing_parts(statement) if statement.status == StatementStatus.DRAFT else [],
+            "may": {"edit_statement"},
+        }
 
 
 class DropStatementView(StatementView, ServiceFormView):

@@ -47,6 +47,7 @@ INCIDENTS: dict[str, Rule] = {
         "報告の義務の判断", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}
     ),
     "exempt_notice": Rule("本人に通知しない場合", _office(OPEN)),
+    "settle_severity": Rule("重大事故の判断", _office(REPORTED, OPEN, CLOSED), needs_reason=True),
     "close_incident": Rule("事故の終了", _office(OPEN)),
     "reopen_incident": Rule("事故の終了の取消し", _office(CLOSED), needs_reason=True),
     "incident_figures": Rule("事故の件数", _SEE),
@@ -61,6 +62,7 @@ INCIDENTS: dict[str, Rule] = {
     "draft_statement": Rule("書類の作成", _office(OPEN)),
     "view_statement": Rule("書類を見る", _SEE),
     "print_statement": Rule("書類の印刷", _SEE),
+    "copy_statement": Rule("漏えい等報告の転記", _SEE),
     "compare_statements": Rule("書類の比較", _SEE),
     "edit_statement": Rule("書類の編集", _office(OPEN)),
     "redraft_section": Rule("節を事実から作りなおす", _office(OPEN)),

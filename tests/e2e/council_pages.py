@@ -97,6 +97,9 @@ def incidents():
     planned = {"text": "送付前に2人で確かめる", "by_whom": "健康推進課長", "due_on": today}
     measure = edit_measures(incident, values=planned, on=today, actor=SYSTEM)
     owed = answered(known("R6.5.10", figures="101名分", has_my_number=True), date(2024, 5, 10), rule43_4="yes")
+    report = draft_statement(
+        owed, kind="leak-report-prompt", law="act", paper_day=date(2024, 5, 13), token=uuid.uuid4(), actor=SYSTEM
+    )
     waits, published = Incident.objects.filter(publication=""), Incident.objects.get(publication="at_once")
     waits = waits.exclude(pk__in=[incident.pk, closed.pk]).last()
     decide_publication(
@@ -117,6 +120,8 @@ def incidents():
         Page("view_incident", "kokai-tanto", [owed.pk]),
         Page("answer_duties", "kokai-tanto", [owed.pk]),
         Page("exempt_notice", "kokai-tanto", [owed.pk]),
+        Page("settle_severity", "kokai-tanto", [owed.pk]),
+        *[Page(f"{name}_statement", "kokai-tanto", [owed.pk, report.pk]) for name in ("copy", "issue")],
         Page("cancel_incident", "kokai-tanto", [incident.pk]),
         Page("edit_timeline", "suishin-tanto", [incident.pk]),
         Page("edit_event", "suishin-tanto", [incident.pk, event.pk]),

@@ -96,6 +96,8 @@ def fill_gaps(page, words):
         text = box.input_value()
         if not text.strip() or "調査中" in text or "（記入してください）" in text:
             box.fill(words)
+    for number in page.locator("input[name=number]").all():
+        number.fill("見本第1号")
     page.get_by_role("button", name="保存").click()
     expect(page.locator(".chip", has_text="下書き").first).to_be_visible()
 

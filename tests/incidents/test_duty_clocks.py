@@ -52,12 +52,21 @@ def test_a_report_is_out_from_the_day_on_which_it_was_issued(day, is_met, is_lat
 def test_a_report_after_its_last_day_is_late_for_good_and_one_that_is_missing_is_late_meanwhile():
     known_on, sent = date(2023, 12, 1), [(PROMPT, date(2023, 12, 6)), (FINAL, date(2024, 1, 5))]
     assert [one.is_late for one in standing(known_on, date(2024, 1, 31), sent)] == [True, True]
+    assert not standing(known_on, date(2024, 1, 31), sent)[0].is_met_by_final
     assert [one.is_late for one in standing(known_on, date(2024, 1, 4))] == [True, False]
 
 
-def test_an_early_final_report_leaves_the_prompt_one_open():
-    prompt, final = standing(date(2023, 12, 1), date(2023, 12, 5), [(FINAL, date(2023, 12, 3))])
-    assert (prompt.is_met, final.is_met) == (False, True)
+@pytest.mark.parametrize(
+    ("known_on", "final_on", "is_late"),
+    [
+        (date(2026, 12, 1), date(2026, 12, 3), False),
+        (date(2024, 5, 10), date(2024, 5, 14), False),
+        (date(2024, 5, 10), date(2024, 5, 15), True),
+    ],
+)
+def test_row_37_a_final_report_that_comes_first_is_the_prompt_one_too(known_on, final_on, is_late):
+    prompt, final = standing(known_on, known_on + timedelta(days=24), [(FINAL, final_on)])
+    assert (prompt.met_on, prompt.is_met_by_final, prompt.is_late, final.is_met) == (final_on, True, is_late, True)
 
 
 @given(KNOWN, HEADS, GAPS)

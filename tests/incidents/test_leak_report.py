@@ -36,6 +36,8 @@ FINAL = [
     ("2026-11-02", ["rule43-3"], "2027-01-04"),
     ("2027-04-01", ["rule43-1", "rule43-4"], "2027-04-30"),
     ("2023-12-01", ["rule43-1", "rule43-3"], "2024-01-29"),  # one head with sixty days gives them to the report
+    ("2026-12-01", ["rule7-4"], "2027-01-04"),
+    ("2026-12-01", ["rule7-3"], "2027-01-29"),
     ("2023-12-01", ["mynumber-4"], "2024-01-04"),
     ("2023-12-01", ["mynumber-2"], "2024-01-29"),
     ("2022-04-01", ["mynumber-1"], "2022-05-02"),  # before the Act's own duty; Saturday April 30, Sunday May 1
@@ -85,6 +87,16 @@ def test_without_a_head_nothing_is_owed():
     assert run("--known-on", "令和5年12月1日") == "報告の義務はありません。\n"
 
 
+def test_a_leak_of_my_numbers_under_no_head_is_reported_without_a_deadline():
+    assert "別添2 3B" in run("--known-on", "2026-12-01", "--my-number")
+    told = json.loads(run("--known-on", "2024-05-10", "--my-number", "--heads", "rule43-1", "--format", "json"))
+    assert [(why["law"], why["final_by"]) for why in told["why"]] == [
+        (Law.ACT.label, "2024-06-10"),
+        (Law.MY_NUMBER.label, None),
+    ]
+    assert "3B" not in run("--known-on", "2026-12-01", "--my-number", "--heads", "mynumber-4")
+
+
 def test_the_days_are_told_in_words():
     words = run("--known-on", "2023-12-01", "--heads", "rule43-4")
     assert "規則第43条第4号" in words
@@ -98,6 +110,8 @@ def test_the_days_are_told_in_words():
         (["--known-on", "令和5年12月"], "日まで決まりません"),
         (["--known-on", "2023-12-01", "--heads", "rule43-9"], "「rule43-9」という号はありません"),
         (["--known-on", "2023-03-31", "--heads", "rule43-4"], "まだ適用されていません"),
+        (["--known-on", "2026-12-01", "--body", "medical", "--heads", "rule43-4"], "法第26条が適用.*rule7-4"),
+        (["--known-on", "2026-12-01", "--body", "assembly", "--heads", "rule43-4"], "議会には法第68条が適用されません"),
     ],
 )
 def test_a_wrong_call_is_told_in_words(arguments, words):
@@ -106,7 +120,7 @@ def test_a_wrong_call_is_told_in_words(arguments, words):
 
 
 def test_more_than_a_hundred_persons_are_a_hundred_and_one():
-    assert [head.more_than for head in leaks.HEADS if head.more_than] == [100, 100]
+    assert [head.more_than for head in leaks.HEADS if head.more_than] == [100, 1000, 100]
 
 
 DAYS = st.dates(min_value=date(2023, 4, 1), max_value=date(2040, 12, 31))

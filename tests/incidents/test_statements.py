@@ -16,6 +16,7 @@ from history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
 from history.once import AlreadySent
 from history.writing import SYSTEM
 from incidents.figures import parse
+from incidents.issuing import LEAK_ITEMS
 from incidents.models import (
     Counted,
     DutyAnswer,
@@ -92,6 +93,7 @@ def edited(statement, title="", **words):
         words={key: Words(headings[key], text) for key, text in words.items()},
         lock=statement.lock,
         actor=SYSTEM,
+        number="6練総情第12号",
     )
 
 
@@ -143,7 +145,7 @@ def test_a_second_click_makes_no_second_draft():
 @pytest.mark.both_engines
 def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_being_looked_into():
     statement = drafted(kind=StatementKind.PROMPT, law="act")
-    items = [row for row in statement.sections.all() if row.style != "head"]
+    items = [row for row in statement.sections.all() if row.key in LEAK_ITEMS]
     assert [row.heading for row in items] == [
         "概要",
         "保有個人情報の項目",
@@ -158,7 +160,7 @@ def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_be
     told = texts(statement)
     assert (told["persons"], told["cause"], told["publication"]) == ("101名分", "確認不足", "調査中")
     assert told["heads"] == "規則第43条第4号（本人の数が100人をこえる）"
-    printed = fold(text_of(content_of(issued(statement).file)))
+    printed = fold(text_of(content_of(issued(edited(statement, reporter="区長", contact="情報公開課")).file)))
     assert "個人情報保護委員会御中" in printed
     assert printed.index("一概要") < printed.index("五二次被害") < printed.index("九その他参考となる事項調査中")
 
@@ -230,7 +232,7 @@ def test_words_to_be_filled_in_are_found_in_other_spellings(words):
 def test_a_notice_has_five_items_an_apology_and_whom_it_is_to():
     statement = drafted(kind=StatementKind.NOTICE)
     keys = [row.key for row in statement.sections.all()]
-    assert keys == ["to", "lead", "overview", "data_items", "cause", "secondary_damage", "other", "contact"]
+    assert keys == ["to", "lead", "basis", "overview", "data_items", "cause", "secondary_damage", "other", "contact"]
     with pytest.raises(checks.Incomplete, match="二次被害"):
         issued(statement)
     said = fold(text_of(content_of(issued(complete(statement)).file)))
@@ -363,8 +365,8 @@ def test_the_office_drafts_edits_and_issues_on_the_pages():
     assert answer.headers["Location"] == statement.get_absolute_url()
     panel = client.get(incident.get_absolute_url()).content.decode()
     assert "漏えい等報告（速報）" in panel
-    assert "下書き" in panel
-    issue = {"issued_on": "R6.5.12", "lock": str(statement.lock)}
+    assert "不足 3" in panel  # 文書番号, and the blanks of 報告者 and 問合せ先
+    issue = {"issued_on": "R6.5.12", "lock": str(complete(statement).lock)}
     refused = client.post(page("issue_statement", statement), issue | {"issued_on": "R6.5.9"})
     assert (refused.status_code, "知った日" in refused.content.decode()) == (422, True)
     assert client.post(page("issue_statement", statement), issue).status_code == 303

@@ -9,9 +9,12 @@ from django.core.management.base import CommandError
 
 from common import leaks
 from common.commands import ProjectCommand
+from common.regime import Body
 from common.wareki import format_date, parse
 
 USAGE = 2
+_WITHOUT_HEAD = f"{leaks.GUIDELINE}：号に該当しない特定個人情報の漏えい等も報告します（日数の定めはありません）。"
+_REMINDER = "特定個人情報を含む場合は、号に該当しなくても報告が必要です（--my-number）。"
 
 
 class Command(ProjectCommand):
@@ -26,6 +29,12 @@ class Command(ProjectCommand):
         )
         parser.add_argument(
             "--heads", nargs="*", default=[], metavar="HEAD", help=f"あてはまる号：{'、'.join(leaks.BY_CODE)}"
+        )
+        parser.add_argument(
+            "--my-number", action="store_true", help="特定個人情報を含む（高度な暗号化等をしたものを除く）"
+        )
+        parser.add_argument(
+            "--body", choices=Body.values, help="所管の区別（medical：病院・診療所、assembly：議会）。号を検査します"
         )
         parser.add_argument("--format", choices=["text", "json"], default="text", help="書き出す形式（初期値: text）")
 
@@ -42,14 +51,38 @@ class Command(ProjectCommand):
             raise CommandError(
                 f"「{'、'.join(unknown)}」という号はありません。使えるもの：{known_codes}", returncode=USAGE
             )
+        heads = [leaks.BY_CODE[code] for code in options["heads"]]
+        if options["body"]:
+            _require_binding(heads, Body(options["body"]))
         try:
-            found = leaks.clocks(known.start, [leaks.BY_CODE[code] for code in options["heads"]])
+            found = leaks.clocks(known.start, heads)
         except leaks.NotYetLaw as refusal:
             raise CommandError(str(refusal), returncode=USAGE) from refusal
+        is_in_force = known.start >= leaks.first_day(leaks.Law.MY_NUMBER)
+        may_be_owed = is_in_force and all(clock.law != leaks.Law.MY_NUMBER for clock in found)
+        by_guideline = may_be_owed and options["my_number"]
         if options["format"] == "json":
-            self.stdout.write(json.dumps(_data(found), ensure_ascii=False, indent=2))
-        else:
-            self.stdout.write("\n".join(_lines(found)) or "報告の義務はありません。")
+            data = _data(found)
+            data["why"] += [_guideline_entry()] if by_guideline else []
+            self.stdout.write(json.dumps(data, ensure_ascii=False, indent=2))
+            return
+        lines = _lines(found) + ([_WITHOUT_HEAD] if by_guideline else [])
+        self.stdout.write("\n".join(lines) or "報告の義務はありません。")
+        if may_be_owed and not lines:
+            self.stderr.write(_REMINDER)
+
+
+def _require_binding(heads: Sequence[leaks.Head], body: Body) -> None:
+    laws = leaks.LAWS_OF[body]
+    if foreign := "、".join(head.code for head in heads if head.law not in laws):
+        usable = "、".join(head.code for head in leaks.HEADS if head.law in laws)
+        why = leaks.OUTSIDE_68.get(body, "")
+        raise CommandError(f"「{foreign}」は、この所管には使えません。{why}使えるもの：{usable}", returncode=USAGE)
+
+
+def _guideline_entry() -> dict[str, Any]:
+    law = leaks.Law.MY_NUMBER.label
+    return {"law": law, "heads": [], "prompt_by": None, "final_by": None, "basis": leaks.GUIDELINE}
 
 
 def _data(found: Sequence[leaks.Clock]) -> dict[str, Any]:

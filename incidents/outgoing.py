@@ -1,0 +1,151 @@
+"""What a 速報, 確報 or 本人通知 with a letterhead says besides the items of the law.
+
+Who sends it, on what basis, and the details that the Commission's form asks for.
+"""
+
+from collections.abc import Sequence
+
+from common import municipality
+from common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
+from common.wareki import format_date
+from incidents import printed_rows
+from incidents.duties.scope import read_scope
+from incidents.holders import holders_of
+from incidents.models import (
+    LEAK_REPORTS,
+    ActorKind,
+    Audience,
+    Channel,
+    DutyReply,
+    Incident,
+    Statement,
+    StatementKind,
+    Strand,
+)
+from incidents.statement_facts import Facts
+from organization.models import Department
+from organization.municipality import organ_name, signature
+from printing import letterhead
+from printing.prose.filling import TO_FILL
+
+LAW = "law"  # the key of what stands for {law} in a layout
+UNKNOWN_YET = "調査中"
+# No fact of the incident says these, or not all of them: a later report repeats what was typed into the last one.
+_CARRIED = ("finder", "media", "contact", "reporter", "contractor")
+_MEDIA = {
+    Channel.POST: "郵送物",
+    Channel.INTERNAL_POST: "交換便の送付物",
+    Channel.MAIL: "電子メール",
+    Channel.MAIL_CC: "電子メール",
+    Channel.MAIL_TO: "電子メール",
+    Channel.WEB: "ウェブサイト",
+    Channel.PHONE: "電話",
+    Channel.MEDIUM: "記録媒体・端末",
+    Channel.PAPER: "文書",
+}
+_NAMES = {StatementKind.PROMPT.value: "速報", StatementKind.FINAL.value: "確報"}
+
+
+def sender(statement: Statement) -> Department | None:
+    """The first department that holds the data and is bound by the statement's law."""
+    holders = [one for one in holders_of([statement.incident_id])[statement.incident_id] if one.department]
+    bound = [one for one in holders if statement.law in LAWS_OF[one.body]] or holders
+    departments = Department.objects.select_related("parent__parent__parent")
+    return departments.get(pk=bound[0].department or 0) if bound else None
+
+
+def signer(statement: Statement) -> str:
+    """The 実施機関 with its head on the day of the paper."""
+    return signature(sender(statement), statement.paper_day)
+
+
+def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
+    """Drafts by key of section."""
+    if statement.kind in LEAK_REPORTS:
+        return _report(statement, facts)
+    incident = facts.incident
+    laws = read_scope(incident, is_answered=True).laws
+    days = {"発生日": incident.occurred_words, "発覚日": incident.first_known_on.told()}
+    return {
+        LAW: "および".join(NOTICE_ARTICLES[law] for law in laws if any(head.law == law for head in facts.heads)),
+        "overview": "\n".join([incident.summary, *(f"{label}：{day}" for label, day in days.items() if day)]),
+        "contact": _contact(facts.departments[0] if facts.departments else ""),
+    }
+
+
+def _report(statement: Statement, facts: Facts) -> dict[str, str]:
+    incident, ours = facts.incident, municipality.current()
+    before = _issued_before(statement)
+    earlier = [row for row in before if row.law == statement.law]
+    has_head = any(head.law == statement.law for head in facts.heads)
+    by_guideline = statement.law == Law.MY_NUMBER and not has_head
+    found = {
+        LAW: GUIDELINE if by_guideline else str(Law(statement.law).label),
+        "report_type": _report_type(statement.kind, earlier),
+        "reporter": f"{organ_name(sender(statement))}\n所在地　{ours.address or TO_FILL}",
+        "occurred": incident.occurred_words,
+        "discovered": _discovered(incident),
+        "finder": "",
+        "contractor": _contractor(incident),
+        "media": _MEDIA[Channel(incident.channel)] if incident.channel in _MEDIA else "",
+        "events": _events(facts),
+        "contact": f"{_contact()}\n担当者　{TO_FILL}\nメール　{TO_FILL}",
+    }
+    if by_guideline:
+        found["heads"] = _no_head(incident)
+    notices = [row.issued_on for row in before if row.kind == StatementKind.NOTICE and row.issued_on]
+    if notices and not facts.told(Audience.PERSONS):
+        found["person_response"] = f"{format_date(notices[0])}　本人に文書で通知"
+    reports = earlier or [row for row in before if row.kind in LEAK_REPORTS]
+    for section in reports[-1].sections.filter(key__in=_CARRIED, is_removed=False) if reports else ():
+        if (not found[section.key] or TO_FILL in found[section.key]) and section.text != UNKNOWN_YET:
+            found[section.key] = section.text
+    return found
+
+
+def _issued_before(statement: Statement) -> list[Statement]:
+    """The other papers of the incident that had gone out by the day of this one, oldest first."""
+    rows = statement.incident.statements.as_of(statement.paper_day).order_by("issued_on", "pk")
+    others = rows.exclude(pk=statement.pk or 0)
+    if statement.issued_on:  # the order within its own day
+        others = others.exclude(issued_on=statement.issued_on, pk__gt=statement.pk)
+    return list(others)
+
+
+def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
+    if earlier and (day := earlier[-1].issued_on):
+        return f"続報・{_NAMES[kind]}（前回の報告：{format_date(day)}の{_NAMES[earlier[-1].kind]}）"
+    return "新規・確報（速報を兼ねる）" if kind == StatementKind.FINAL else "新規・速報"
+
+
+def _no_head(incident: Incident) -> str:
+    codes = [head.code for head in HEADS if head.law == Law.MY_NUMBER]
+    if incident.duty_answers.filter(head__in=codes, reply=DutyReply.NO).count() == len(codes):
+        return "報告対象事態（特定個人情報の規則第2条各号）に該当しない漏えい等事案"
+    return f"報告対象事態（特定個人情報の規則第2条各号）に該当するかどうかは{UNKNOWN_YET}"
+
+
+def _discovered(incident: Incident) -> str:
+    first, department = incident.first_known_on.told(), incident.department_knew_on.told()
+    return f"{first}\n所管課が知った日：{department}" if department and department != first else first
+
+
+def _contractor(incident: Incident) -> str:
+    if incident.actor in (ActorKind.WARD, ActorKind.RECIPIENT):
+        return "なし"
+    name = incident.partner.name if incident.partner else f"名称　{TO_FILL}"
+    return f"あり：{incident.actor_words}\n{name}"
+
+
+def _events(facts: Facts) -> str:
+    """All strands in the order of time, each line with its whole date, as a web form takes them."""
+    lines, day = [], ""
+    for entry in printed_rows.in_order(entry for strand in Strand.values for entry in facts.strands[strand]):
+        day = entry.day.told() or day
+        lines.append("・" + "　".join(filter(None, [day, entry.time, entry.text.replace("\n", "")])))
+    return "\n".join(lines)
+
+
+def _contact(office: str = "") -> str:
+    telephone = "" if municipality.current().telephone else f"\n電話　{TO_FILL}"
+    return letterhead.contact(office) + telephone

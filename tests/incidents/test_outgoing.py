@@ -1,0 +1,170 @@
+"""速報, 確報 and 本人通知 are complete papers: letterhead, the Commission's details, preview and copy page."""
+
+from datetime import date
+
+import pytest
+from django.utils.html import strip_tags
+
+from history.writing import SYSTEM
+from incidents.models import StatementKind
+from incidents.services import statement_checks as checks
+from incidents.services import statements as services
+from incidents.sheets.statements import code_of
+from organization.models import OrganHead, Role, Ward
+from organization.services import name_ward
+from printing.models import SheetLayout
+from tests.incidents.factories import answered, known
+from tests.incidents.test_laws_by_body import clinic
+from tests.incidents.test_statements import (
+    KNOWN,
+    boxes,
+    case,
+    complete,
+    drafted,
+    edited,
+    event,
+    issued,
+    office,
+    page,
+    texts,
+)
+from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.printing.papers import fold
+from tests.seeds import seed_layouts
+from web.sheets import sheet_html
+
+pytestmark = pytest.mark.django_db
+
+PROMPT, FINAL, NOTICE = StatementKind.PROMPT, StatementKind.FINAL, StatementKind.NOTICE
+
+
+@pytest.fixture(autouse=True)
+def city():
+    seed_layouts(SYSTEM)
+    name_ward("札幌市", actor=SYSTEM)
+    ward = Ward.objects.get()
+    ward.address, ward.telephone = "見本町1-1", "000-000-0000"
+    ward.save_as(SYSTEM, action="load_demo")
+
+
+def of_the_board():
+    board = OrganFactory(name="教育委員会")
+    for name, period in (("前任", {"valid_to": date(2024, 5, 15)}), ("後任", {"valid_from": date(2024, 5, 15)})):
+        OrganHead(organ=board, title="教育委員会教育長", name=f"見本 {name}", **period).save_as(
+            SYSTEM, action="load_demo"
+        )
+    return case(DepartmentFactory(name="学務課", parent=board), channel="mail_to")
+
+
+def printed(statement):
+    return fold(strip_tags(sheet_html(code_of(statement), statement)))
+
+
+def assert_in_order(text, *parts):
+    at = 0
+    for part in parts:
+        assert fold(part) in text[at:]
+        at = text.index(fold(part), at) + len(fold(part))
+
+
+def test_a_report_names_who_reports_and_what_the_commissions_form_asks():
+    incident = of_the_board()
+    event(incident, "令和6年5月10日", "全校に注意喚起", strand="response")
+    event(incident, "令和6年5月9日", "メールを送信")
+    said = printed(edited(drafted(incident, PROMPT, "act")))
+    assert_in_order(
+        said, "6練総情第12号", "令和6年5月10日", "個人情報保護委員会　御中", "札幌市教育委員会教育長　見本 前任",
+        "（公印省略）", "第68条第1項に基づき", "記", "新規・速報", "札幌市教育委員会所在地見本町1-1", "規則第43条第4号",
+        "発生日令和6年5月9日", "発覚日令和6年5月10日", "発見者調査中", "委託先なし", "媒体電子メール", "メールを送信",
+        "全校に注意喚起", "一概要", "九その他", "問合せ先", "000-000-0000", "担当者", "メール",
+    )  # fmt: skip
+    assert "仮" not in said
+
+
+def test_a_notice_cites_the_laws_that_ask_for_it_and_none_where_none_does():
+    said = printed(edited(drafted(of_the_board(), NOTICE)))
+    assert_in_order(
+        said, "6練総情第12号", "皆様", "教育長", "お詫び申し上げます", "第68条第2項に基づく", "記", "1概要",
+        "発生日：令和6年5月9日", "以上", "札幌市学務課", "000-000-0000",
+    )  # fmt: skip
+    assert "仮" not in said
+    assert "基づく" not in printed(drafted(answered(known(), KNOWN), NOTICE))
+
+
+def test_the_next_report_names_the_earlier_one_and_keeps_what_was_typed_there():
+    incident = of_the_board()
+    assert texts(drafted(incident, FINAL, "act"))["report_type"] == "新規・確報（速報を兼ねる）"
+    for name in ("見本 前任", "見本 担当者"):  # those who sign and answer are users, and may be named
+        person(Role.OFFICE, name=name)
+    prompt = issued(edited(drafted(incident, PROMPT, "act"), finder="本人", contact="担当者　見本 担当者"))
+    final = texts(drafted(incident, FINAL, "act", day=date(2024, 6, 3)))
+    assert final["report_type"] == "続報・確報（前回の報告：令和6年5月10日の速報）"
+    assert (final["finder"], final["contact"]) == ("本人", "担当者　見本 担当者")
+    assert checks.behind_the_facts(prompt) == []
+
+
+def test_a_report_under_no_head_and_that_of_a_clinic_cite_their_own_basis():
+    small = drafted(answered(known(has_my_number=True), KNOWN), FINAL, "mynumber")
+    assert_in_order(printed(small), "特定個人情報の漏えい等報告", "別添2 3Bに基づき", "該当しない漏えい等事案")
+    medical = drafted(answered(known(department=clinic()), KNOWN, rule7_1="yes"), PROMPT, "medical")
+    assert_in_order(printed(medical), "個人データの漏えい等報告", "第26条第1項に基づき", "規則第7条第1号")
+
+
+def test_the_issuer_follows_the_day_to_the_next_head():
+    row = drafted(of_the_board(), NOTICE)
+    given = {"title": row.title, "issuer": row.issuer, "words": {}, "lock": row.lock, "actor": SYSTEM}
+    assert services.edit_statement(row, paper_day=date(2024, 5, 15), **given).issuer.endswith("見本 後任")
+
+
+def test_issuing_shows_the_finished_page_and_is_refused_with_links_while_a_part_is_missing():
+    statement, client = complete(drafted(kind=FINAL, law="act")), office()
+    edit, issue = page("edit_statement", statement), page("issue_statement", statement)
+    whole = boxes(client, statement)
+    assert client.post(edit, whole | {"number": "", "text_finder": "調査中"}).status_code == 303
+    refused = client.post(issue, {"issued_on": "R6.5.10", "lock": statement.lock + 1})
+    said = refused.content.decode()
+    assert (refused.status_code, f'{edit}#id_number"' in said, f'{edit}#id_text_finder"' in said) == (422, True, True)
+    assert client.post(edit, whole | {"number": " ", "lock": statement.lock + 1}).status_code == 303
+    with pytest.raises(checks.PartsMissing, match="文書番号"):
+        issued(statement)
+    assert client.post(edit, whole | {"seal": "公印", "lock": statement.lock}).status_code == 303
+    said = client.get(issue).content.decode()
+    assert ("6練総情第12号" in said, "letterhead-seal" in said) == (True, True)
+    assert ("statement-mark" in said, "#id_" in said) == (False, False)
+
+
+def test_an_edit_that_sends_the_released_fields_alone_leaves_the_new_ones():
+    statement, client = complete(drafted(kind=PROMPT, law="act")), office()
+    new = ("number", "seal", "text_reporter", "heading_reporter")
+    old = {name: value for name, value in boxes(client, statement).items() if name not in new}
+    assert client.post(page("edit_statement", statement), old).status_code == 303
+    statement.refresh_from_db()
+    assert (statement.number, "札幌市" in texts(statement)["reporter"]) == ("6練総情第12号", True)
+
+
+def test_a_draft_of_the_earlier_layout_gains_the_new_sections_when_it_is_edited():
+    old, new = SheetLayout.objects.filter(code=PROMPT)
+    wording, new.wording = new.wording, old.wording
+    new.save_as(SYSTEM, action="load_demo")
+    statement = complete(drafted(kind=PROMPT, law="act"))
+    new.wording = wording
+    new.save_as(SYSTEM, action="load_demo")
+    with pytest.raises(checks.PartsMissing, match="報告種別"):
+        issued(statement)
+    client = office()
+    assert client.post(page("edit_statement", statement), boxes(client, statement)).status_code == 303
+    assert list(texts(statement)) == [spec["key"] for spec in wording["sections"]]
+
+
+def test_a_paper_dated_before_the_act_keeps_its_wording():
+    incident = answered(known("R5.3.1", has_my_number=True), KNOWN, mynumber_4="yes")
+    said = printed(drafted(incident, PROMPT, "mynumber", day=date(2023, 3, 31)))
+    assert (fold("（様式は仮）") in said, "報告種別" in said, "公印" in said) == (True, False, False)
+
+
+def test_each_item_of_a_report_is_offered_for_copying():
+    incident, client = case(summary="<b>誤送付</b>"), office()
+    said = client.get(page("copy_statement", drafted(incident, PROMPT, "act"))).content.decode()
+    assert said.count("data-copy=") == 19
+    assert "readonly>&lt;b&gt;誤送付&lt;/b&gt;</textarea>" in said
+    assert client.get(page("copy_statement", drafted(incident))).status_code == 404

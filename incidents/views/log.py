@@ -31,7 +31,7 @@ from web.lists import ListView
 _PAGES = ("incident_figures", "incident_year", "publish_batch")
 _SHARES = SHARES.values_list("incident_id", "name", named=True)
 _COUNTS = COUNTS.values_list("incident_id", *Figure._fields, named=True)
-_AT_ONCE = 500  # cases whose parts one statement reads
+_AT_ONCE = 2000  # cases whose parts one statement reads
 
 
 class IncidentListView(ListView):

@@ -30,6 +30,7 @@ ROUNDS = 3
 DOCUMENTS = "search"  # how search.apps is connected
 TO_INSERT = {"sqlite": 4.0, "postgresql": 4.3}  # 1,000 and 600 rows a second where a bulk insert took 4,013 and 2,582
 WITH_DOCUMENTS = 6.0
+TO_MEMORY = 4.0
 MOST_MEGABYTES = 200
 TO_LINEAR = 1.25  # a row of the whole file against a row of a tenth of it
 
@@ -44,12 +45,14 @@ def import_lines(ward: BenchWard, row_count: int) -> list[Line]:
     with _no_documents():
         alone = line(name, *in_turn(ours, floor, rounds), target=target)
     whole = line(f"{name}：検索文書もふくむ", *in_turn(ours, floor, rounds), target=WITH_DOCUMENTS)
-    memory = line(
-        f"取込み：メモリーの最大／{MOST_MEGABYTES}MB", [_peak(ours)], [MOST_MEGABYTES], target=1.0, unit=MEGABYTES
-    )
+    peak = [_peak(ours)]
+    memory = [
+        line(f"{name}：メモリーの最大", peak, [_peak(floor)], target=TO_MEMORY, unit=MEGABYTES),
+        line(f"取込み：メモリーの最大／{MOST_MEGABYTES}MB", peak, [MOST_MEGABYTES], target=1.0, unit=MEGABYTES),
+    ]
     small = _file(ward, max(count // 10, 1))
     tenths = [milliseconds(_rolled_back(lambda: _import(ward, small))) * 10 for _ in range(rounds)]
-    return [alone, whole, memory, line("取込み／10分の1の行数の10倍", [whole.value], tenths, target=TO_LINEAR)]
+    return [alone, whole, *memory, line("取込み／10分の1の行数の10倍", [whole.value], tenths, target=TO_LINEAR)]
 
 
 @contextmanager

@@ -5,7 +5,8 @@ vectors of words without positions (a vector keeps only 256 of them for a word);
 for again in the key. Both therefore find exactly what LIKE finds in the key.
 """
 
-from collections.abc import Sequence
+import json
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from django.db import connection, models
@@ -14,6 +15,7 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 from search.words import pairs, tokens
 
 TABLE, INDEX = "search_searchdocument", "search_words"
+_VECTOR = "array_to_tsvector(string_to_array(%s, ' '))"
 
 
 class Sql(NamedTuple):
@@ -42,7 +44,7 @@ class WordsField(models.Field):
 
     def get_placeholder(self, value: Any, compiler: Any, connection: BaseDatabaseWrapper) -> str:
         """PostgreSQL makes the vector from the words with blanks between: the driver quotes a list word by word."""
-        return "array_to_tsvector(string_to_array(%s, ' '))" if connection.vendor == "postgresql" else "%s"
+        return _VECTOR if connection.vendor == "postgresql" else "%s"
 
     def pre_save(self, model_instance: models.Model, add: bool) -> list[str]:
         """The words of the key."""
@@ -51,6 +53,25 @@ class WordsField(models.Field):
     def get_db_prep_value(self, value: Any, connection: BaseDatabaseWrapper, prepared: bool = False) -> Any:
         """As the placeholder wants it."""
         return " ".join(set(value) if connection.vendor == "postgresql" else value)
+
+
+def source_of(rows: Sequence[Mapping[str, Any]], plain: Sequence[Any], words: Sequence[WordsField]) -> Sql:
+    """What an INSERT takes `rows` from: the values of the fields `plain`, then the prepared `words`.
+
+    PostgreSQL gets one JSON parameter, because its driver parses and quotes thousands of parameters one by one.
+    """
+    fields = [*plain, *words]
+    if connection.vendor == "sqlite":
+        marks = f"({', '.join(['%s'] * len(fields))})"
+        values = (row[field.name] for row in rows for field in fields)
+        parameters = tuple(json.dumps(one, ensure_ascii=False) if isinstance(one, list) else one for one in values)
+        return Sql(f"VALUES {', '.join([marks] * len(rows))}", parameters)
+    types = [f'"{one.name}" {one.db_type(connection)}' for one in plain] + [f"{one.name} text" for one in words]
+    selected = [f'"{one.name}"' for one in plain] + [_VECTOR % one.name for one in words]
+    return Sql(
+        f"SELECT {', '.join(selected)} FROM json_to_recordset(%s) AS given({', '.join(types)})",  # noqa: S608  names of columns
+        (json.dumps(rows, ensure_ascii=False),),
+    )
 
 
 def order_is_free() -> bool:

@@ -1,6 +1,5 @@
 """検索文書を書く: with the rows that they come from, in the same transaction, many in few statements."""
 
-import json
 from collections import defaultdict
 from collections.abc import Callable, Collection, Sequence
 from datetime import date
@@ -116,25 +115,21 @@ def _upsert(rows: Sequence[dict[str, Any]]) -> None:
     """
     database = connections[DEFAULT_DB_ALIAS]
     fields: list[Any] = [SearchDocument._meta.get_field(name) for name in _WORDS]
-    marks = ", ".join(["%s"] * (len(_COMPARED) + 1) + [one.get_placeholder(None, None, database) for one in fields])
-    columns = [f'"{name}"' for name in (*_COMPARED, *_WORDS)]
     of_run = cache(tokens)  # a run comes again in `all_key`, in the public's document, and in other entries
     words = {
         text: fields[0].get_db_prep_value(chain.from_iterable(map(of_run, text.split())), database)
         for text in {row[one.of] for row in rows for one in fields}
     }
+    columns = ", ".join(f'"{name}"' for name in ("id", *_COMPARED, *_WORDS))
+    updates = ", ".join(f'"{name}" = excluded."{name}"' for name in (*_COMPARED, *_WORDS))
     for batch in batched(rows, BATCH):
-        statement = f"""
-            INSERT INTO "{SearchDocument._meta.db_table}" (id, {", ".join(columns)})
-            VALUES {", ".join([f"({marks})"] * len(batch))}
-            ON CONFLICT (id) DO UPDATE SET {", ".join(f"{column} = excluded.{column}" for column in columns)}
-        """  # noqa: S608  names of columns
-        values: list[Any] = []
-        for row in batch:
-            stored = row | {"passages": json.dumps(row["passages"], ensure_ascii=False)}
-            values += [row["id"], *(stored[name] for name in _COMPARED), *(words[row[one.of]] for one in fields)]
+        stored = [row | {one.name: words[row[one.of]] for one in fields} for row in batch]
+        source = engines.source_of(
+            stored, [SearchDocument._meta.get_field(name) for name in ("id", *_COMPARED)], fields
+        )
+        statement = f'INSERT INTO "{SearchDocument._meta.db_table}" ({columns}) {source.text}'
         with database.cursor() as cursor:
-            cursor.execute(statement.strip(), values)
+            cursor.execute(f"{statement} ON CONFLICT (id) DO UPDATE SET {updates}", source.parameters)
 
 
 def _iso(day: date | None) -> str:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import islice
 
 from common.tables.shapes import column_letter
 from common.tables.sheets import SheetRow
@@ -269,7 +270,8 @@ def _is_unticked(text: str) -> bool:
 def _is_total(texts: Sequence[str]) -> bool:
     if not any(word in text.lower() for text in texts[:3] for word in ("計", "件", "total")):
         return False
-    words = [key for key in map(name_key, texts) if _TOTAL.fullmatch(key) or not _FIGURE.fullmatch(key)]
+    keys = (key for key in map(name_key, texts) if _TOTAL.fullmatch(key) or not _FIGURE.fullmatch(key))
+    words = list(islice(keys, 2))
     return len(words) == 1 and bool(_TOTAL.fullmatch(words[0]))
 
 

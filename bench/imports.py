@@ -27,6 +27,7 @@ TODAY = date(2024, 4, 1)
 TIMES = 20  # rows of the file for each row that the bench adds to a register, as long as there are few
 MOST = 10_000
 ROUNDS = 3
+LONG = 60_000  # milliseconds: a single round of 10,000 rows is too uncertain
 DOCUMENTS = "search"  # how search.apps is connected
 TO_INSERT = {"sqlite": 4.0, "postgresql": 4.3}  # 1,000 and 600 rows a second where a bulk insert took 4,013 and 2,582
 WITH_DOCUMENTS = 6.0
@@ -44,7 +45,7 @@ def import_lines(ward: BenchWard, row_count: int) -> list[Line]:
     name = "取込み（確認と履歴）／表への一括登録"
     with _no_documents():
         alone = line(name, *in_turn(ours, floor, rounds), target=target)
-    whole = line(f"{name}：検索文書もふくむ", *in_turn(ours, floor, rounds), target=WITH_DOCUMENTS)
+    whole = line(f"{name}：検索文書もふくむ", *in_turn(ours, floor, rounds, LONG), target=WITH_DOCUMENTS)
     peak = [_peak(ours)]
     memory = [
         line(f"{name}：メモリーの最大", peak, [_peak(floor)], target=TO_MEMORY, unit=MEGABYTES),

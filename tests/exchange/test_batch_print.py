@@ -171,6 +171,7 @@ def at_once(monkeypatch):
     monkeypatch.setattr("exchange.batches.CHUNK", 3)
 
 
+@pytest.mark.sweep
 def test_more_than_fifty_are_printed_in_the_background_after_a_question(department, clerk, at_once):
     businesses(department, 7)
     client = signed_in(clerk)

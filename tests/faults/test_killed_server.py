@@ -66,6 +66,7 @@ def write(port, session, name):
     return name if answer.status else None
 
 
+@pytest.mark.sweep
 def test_a_server_killed_amid_the_writes_of_eight_clients(tmp_path):
     clerk = Client()
     clerk.force_login(person(Role.CLERK))

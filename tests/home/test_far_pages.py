@@ -18,6 +18,7 @@ LONG = [
 ]  # fmt: skip
 
 
+@pytest.mark.sweep
 def test_each_long_list_is_walked_from_row_to_row_both_ways(monkeypatch):
     copy_ward("nerima")
     rows.add(8)

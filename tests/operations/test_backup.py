@@ -92,6 +92,7 @@ def test_a_missing_folder_is_named(key, tmp_path):
 
 
 @pytest.mark.only_on("postgresql")
+@pytest.mark.sweep
 def test_files_in_a_bucket_are_backed_up_and_come_back_in_another(settings, key, elsewhere, tmp_path):
     private, public = key
     in_bucket = {"BACKEND": "files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}

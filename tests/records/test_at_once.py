@@ -130,6 +130,7 @@ def test_the_database_is_the_real_one_with_a_connection_for_each_thread():
     assert connection.settings_dict["NAME"] != ":memory:"
 
 
+@pytest.mark.sweep
 def test_of_sixteen_files_about_one_business_and_one_partner_one_is_decided():
     registered_activity(number_as_printed="1309-14")
     files = [accepted(OUTSOURCING, activity_number="1309-14").pk for _ in range(WRITERS)]

@@ -41,6 +41,7 @@ def test_sixteen_clicks_with_one_token_make_one_copy():
     assert len(Proposal.objects.latest("pk").records()) == 1
 
 
+@pytest.mark.sweep
 def test_sixteen_clerks_on_a_row_each_all_keep_what_they_wrote():
     department = section("収納課")
     for number in range(WRITERS):

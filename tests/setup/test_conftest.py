@@ -53,12 +53,14 @@ def test_hypothesis_runs_are_the_same_every_time():
     assert profile.deadline is None
 
 
+@pytest.mark.sweep
 def test_a_skipped_test_fails_in_ci(tmp_path):
     source = "import pytest\ndef test_one():\n    pytest.skip('no reason')\n"
     assert run_pytest(tmp_path, source, CI="true").returncode == 1
     assert run_pytest(tmp_path, source, CI="").returncode == 0
 
 
+@pytest.mark.sweep
 def test_a_missing_browser_fails_instead_of_skipping(tmp_path):
     source = "def test_one(page):\n    pass\n"
     done = run_pytest(tmp_path, source, CHROMIUM="/nowhere/chromium", CI="")
@@ -66,6 +68,7 @@ def test_a_missing_browser_fails_instead_of_skipping(tmp_path):
     assert "/nowhere/chromium がありません" in done.stdout
 
 
+@pytest.mark.sweep
 def test_on_postgresql_only_what_asks_the_database_is_tried_again(tmp_path):
     source = (
         "import pytest\ndef test_reckons():\n    assert 1 + 1 == 2\n"

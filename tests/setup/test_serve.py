@@ -161,6 +161,7 @@ def test_the_served_ward_does_a_job_to_its_end_and_is_still_read_when_no_file_ca
     assert [path for path in (folder / "files").rglob("*") if path.is_file()]
 
 
+@pytest.mark.sweep
 def test_the_worker_beside_the_server_is_started_again_when_it_dies_and_ends_with_the_server(first_start, folder):
     with served(folder):
         in_ward(folder, TELL.format(text="the first letter"))
@@ -171,6 +172,7 @@ def test_the_worker_beside_the_server_is_started_again_when_it_dies_and_ends_wit
     assert processes_of(folder) == []
 
 
+@pytest.mark.sweep
 def test_a_server_that_is_killed_leaves_no_worker_behind(first_start, folder):
     with served(folder, end=signal.SIGKILL):
         eventually(lambda: worker_of(folder))

@@ -89,12 +89,14 @@ def test_a_part_that_vanished_from_the_environment_is_noticed(ready):
     assert run(ready, "--check").returncode == 1
 
 
+@pytest.mark.sweep
 def test_an_environment_whose_python_is_gone_is_made_anew(ready):
     (ready / "var/venv/bin/python").unlink()
     assert run(ready).returncode == 0
     assert run(ready, "--check").returncode == 0
 
 
+@pytest.mark.sweep
 def test_serving_needs_no_browser_database_server_or_test_tool(project):
     packages = project / "bin/system-packages.txt"
     listed = packages.read_text().replace("/usr/lib/postgresql", "/nowhere").replace("/usr/bin/chromium", "/nowhere/x")

@@ -65,6 +65,7 @@ urlpatterns = [
         path("minutes/import/<int:pk>/", importing.ConfirmMinutesImportView.as_view(), name="confirm_minutes_import"),
         path("minutes/<int:pk>/", minutes.view_minutes, name="view_minutes"),
         path("minutes/<int:pk>/minutes.pdf", minutes.print_minutes, name="print_minutes"),
+        path("minutes/<int:pk>/minutes.docx", minutes.export_minutes, name="export_minutes"),
         path("minutes/<int:pk>/edit/", minutes.EditMinutesView.as_view(), name="edit_minutes"),
         path("minutes/<int:pk>/utterances/add/", minutes.AddUtteranceView.as_view(), name="add_utterance"),
         path("minutes/<int:pk>/send/", minutes.SendMinutesView.as_view(), name="send_minutes"),

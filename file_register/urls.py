@@ -24,6 +24,7 @@ urlpatterns = in_menu(
         name="correct_entry_days",
     ),
     path("versions/<int:pk>/print/", views.print_file_entry, name="print_file_entry"),
+    path("versions/<int:pk>/entry.docx", views.export_file_entry, name="export_file_entry"),
     path("versions/<int:pk>/scans/new/", scan_views.AttachFileScanView.as_view(), name="attach_file_scan"),
     path("scans/<int:pk>/remove/", scan_views.RemoveFileScanView.as_view(), name="remove_file_scan"),
     path("versions/<int:pk>/edit/", views.EditPersonalFileView.as_view(), name="edit_personal_file"),

@@ -37,6 +37,7 @@ from web.editing import ServiceFormView
 from web.filters import ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
 from web.versions import found_by_old, state_chips, state_text
+from web.word import sheet_word
 
 
 def _count_cell(row: listing.Row) -> SafeString:
@@ -205,6 +206,15 @@ def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
     if holds_overlong_text(version) and sheets.has_sheet(version):
         return print_as_job(request, sheets.BATCH, [pk], back=back)
     return answer_pdf(request, printed, name=f"{sheets.CODE}-{version.pk}", record=version, back=back)
+
+
+def export_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
+    """単票の出力（Word）: a file that the import reads again."""
+    version = rules.find(version_rows(), request.user, "export_file_entry", pk=pk)
+    if not sheets.has_sheet(version):
+        raise NoSheetYet
+    name = f"{sheets.TITLE}_{version.name[:60]}"
+    return sheet_word(sheets.CODE, version, name, title=f"{sheets.TITLE} {version.name}", author=version.organ_name)
 
 
 class NoSheetYet(DomainError):

@@ -27,6 +27,7 @@ urlpatterns = [
         path("figures/", counts.incident_figures, name="incident_figures"),
         path("years/", years.incident_year, name="incident_year"),
         path("years/<int:year>.pdf", years.print_incident_year, name="print_incident_year"),
+        path("years/<int:year>.docx", years.export_incident_year, name="export_incident_year"),
         path("years/<int:year>/edit/", years.EditYearlyTableView.as_view(), name="edit_yearly_table"),
         path("publish/", publication.publish_batch, name="publish_batch"),
         path("report/", case.ReportIncidentView.as_view(), name="report_incident"),

@@ -9,6 +9,7 @@ from printing.prose.setting import pieces
 from records.kinds import kind_of
 from records.models import ActGround, Ground, Proposal, RecordVersion
 from records.papers.composing import Composed, ComposedSection
+from records.papers.word import as_docx
 from records.presenting import facts
 from records.services.routes import offered_routes
 from records.states import Route
@@ -33,10 +34,8 @@ class Filing:
         blocks += ["\n".join([heading, *(f"　{line}" for line in lines)]) for heading, lines in self.parts]
         return "\n\n".join(blocks) + "\n"
 
-    def as_word(self) -> bytes:
+    def as_word(self, *, author: str = "", day: date | None = None) -> bytes:
         """The same as .docx, with the fonts and margins of the papers."""
-        from records.papers.word import as_docx
-
         parts = [("", self.head), *self.parts]
         return as_docx(
             Composed(
@@ -52,7 +51,9 @@ class Filing:
                     ComposedSection(str(at), [heading], pieces("\n".join(lines)), "", False)
                     for at, (heading, lines) in enumerate(parts)
                 ],
-            )
+            ),
+            author=author,
+            day=day,
         )
 
 

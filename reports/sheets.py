@@ -1,7 +1,7 @@
 """運用状況の紙: the report of a year for screen and paper (domain §6.10); sheet code `annual-report`.
 
 Of an issued report everything is frozen: figures, texts, and the wording of the layouts. Its 表6 is laid out as
-`incidents.sheets.yearly_table` says, twice, so that no 「同上」 looks back over the edge of a page.
+`incidents.sheets.yearly_table` says, so that no 「同上」 looks back over the edge of a page.
 """
 
 import re
@@ -214,7 +214,7 @@ def _named(url: str, name: str) -> str:
 
 
 def _incidents(values: Mapping[str, Any], caption: Any, unknown: Sequence[Any]) -> dict[str, Any]:
-    """The context of the printed tables of 表6, under its number in this report."""
+    """The context of 表6, under its number in this report."""
     told = values.get("incidents")
     if "incident_layout" not in values or told is None or (not told["rows"] and mark_in(values, "incidents")):
         return {"lead": "".join(piece.text for piece in unknown), "tables": []}
@@ -230,13 +230,9 @@ def _unfinished(report: AnnualReport, today: date) -> str:
     return f"（{label}の途中のものである。数は、{format_date(today)}の登録から分かるものを示す。）"
 
 
-def composed(report: AnnualReport, today: date) -> dict[str, Any]:
-    """The context of the whole report in one piece, for files that lay it out themselves."""
-    layouts = wording_of(report)
-    paging = {"in_full": True, "breaks": []}  # whoever opens the file makes its pages
-    given = {**values(report), "incident_layout": layouts[yearly_table.CODE], "paging": paging}
-    given["unfinished"] = _unfinished(report, today)
-    return context(given, layouts[CODE])
+def unpaged(report: AnnualReport, today: date) -> SafeString:
+    """The report for a file whose reader makes the pages, so with every cause in words."""
+    return fragment(report, values(report), paging={"in_full": True}, unfinished=_unfinished(report, today))
 
 
 def fragment(report: AnnualReport, told: Mapping[str, Any], **more: Any) -> SafeString:
@@ -253,12 +249,11 @@ def printed(report: AnnualReport, today: date, allow_missing: bool, told: Mappin
     """
     told, title = told or values(report), str(report)
     more = {"anchor": (report.printed or {}).get("anchor", ""), "unfinished": _unfinished(report, today)}
-    in_full = output.checked([fragment(report, told, paging={"in_full": True}, **more)], allow_missing=allow_missing)
-    starts = yearly_table.page_starts(pdf.lay_out(in_full, title=title).document.pages)
-    final = output.checked(
-        [fragment(report, told, paging={"page_starts": starts}, **more)], allow_missing=allow_missing
-    )
-    return pdf.render(final, title=title)
+
+    def paged(paging: Mapping[str, Any]) -> list[str]:
+        return output.checked([fragment(report, told, paging=paging, **more)], allow_missing=allow_missing)
+
+    return pdf.render(yearly_table.flowed(paged), title=title)
 
 
 def register_annual_report() -> None:

@@ -24,6 +24,7 @@ from councils.views.steps import (
 from organization import rules
 from web.editing import ActionView, ServiceView
 from web.sheets import sheet_html, sheet_pdf
+from web.word import sheet_word
 
 SECTION = "meeting_minutes"
 _MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from")
@@ -85,6 +86,13 @@ def print_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録の印刷."""
     minutes = rules.find(_MINUTES, request.user, "print_minutes", pk=pk)
     return sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
+
+
+@require_GET
+def export_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+    """会議要録の出力（Word）."""
+    minutes = rules.find(_MINUTES, request.user, "export_minutes", pk=pk)
+    return sheet_word(CODE, minutes, str(minutes)[:80])
 
 
 class MinutesFormView(MeetingFormView):

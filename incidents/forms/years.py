@@ -14,10 +14,10 @@ class YearlyTableForm(CaseForm):
     """年度の表の編集."""
 
     breaks = forms.CharField(
-        label="改ページ",
+        label="原因を略さない行",
         required=False,
         max_length=200,
-        help_text="新しい表が始まる行の番号。例：4,13,21,27,28。空欄のときは、紙の長さにあわせて自動で分けます。",
+        help_text="原因を「同上」と略さない行の番号。例：4,13,21,27,28。通常は空欄です。ページは自動で分かれます。",
     )
     issued_on = WholeDateField(
         label="公表した日",

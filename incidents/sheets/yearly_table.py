@@ -1,15 +1,15 @@
 """事務処理ミスの年度の表 (表6 of the 運用状況; domain §5.1), for screen and paper: sheet code `incident-table`.
 
-「同上」 stands exactly where the cause is that of the row above in the same printed table, across kinds too. Where the
-printed tables begin is data of an issued table (`YearlyTable.breaks`); a table that is longer than a page goes on in a
-new one. So a print is laid out twice: once with every cause in full, to see which row begins each page, and once with a
-new table there. The second is never the longer one, so no 「同上」 looks back over the edge of a page.
+It is one table that flows over the pages under a repeated header. 「同上」 stands where the cause is that of the row
+above, across kinds too, but not in the rows that the office named (`YearlyTable.breaks`) and never in the first row of
+a page (`flowed`).
 """
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import groupby
 from typing import Any
 
 from django.utils.safestring import SafeString
@@ -17,7 +17,7 @@ from django.utils.safestring import SafeString
 from common import fiscal_year
 from common.wareki import PartialDate, era_of, format_date
 from incidents import occurrence, yearly
-from incidents.ditto import contract
+from incidents.ditto import DITTO, contract
 from incidents.models import ActorKind, Incident, Publication, YearlyTable
 from incidents.publishing import public_words
 from printing import output, pdf, sheets
@@ -27,7 +27,9 @@ CODE = "incident-table"
 TEMPLATE = "incidents/_sheet_yearly_table.html"
 WITHHELD = "（内容は公表しない）"
 _UNDERSTOOD = "令和"  # the era that the table leaves out
-_ROW = "row-"  # with its number the name of a row, by which its page is found
+_ROW, _DITTO_ROW = "row-", "ditto-"  # with its number the name of a row, by which its page is found
+_MOST_HELD = 4
+_MOST_LAYOUTS = 6
 
 
 def values(table: YearlyTable) -> Mapping[str, Any]:
@@ -93,7 +95,7 @@ def actor_words(incident: Incident) -> str:
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
-    """The template's context: sheet, lead, corrections, caption, labels, tables [{starts_page, is_whole, rows}].
+    """The template's context: sheet, lead, corrections, caption, labels, tables [{rows}].
 
     Beside the keys of `values`: page_starts (rows that begin a page), in_full (every cause in words).
     """
@@ -118,28 +120,38 @@ def _correction_words(correction: Mapping[str, str]) -> str:
 
 
 def _tables(values: Mapping[str, Any], phrases: Mapping[str, str]) -> list[dict[str, Any]]:
-    rows, starts = values["rows"], set(values.get("page_starts", ()))
-    begins = {*values.get("breaks", ()), *starts}
+    """The groups of rows, each of which begins with a cause in words."""
+    rows, breaks = values["rows"], values.get("breaks", ())
+    begins = {*breaks, *values.get("page_starts", ())}
     counts, told = Counter(row["kind"] for row in rows), set()
     tables: list[dict[str, Any]] = []
     begun = [place for place, row in enumerate(rows) if values.get("in_full") or row["number"] in begins]
     causes = contract([row["cause"] for row in rows], begun)
-    for row, cause in zip(rows, causes, strict=True):
+    # Who named the breaks has fixed the words, so a few 「同上」 rather move to the next page with their cause.
+    held = _short_runs(causes) if breaks else [False] * len(rows)
+    for row, cause, is_held in zip(rows, causes, held, strict=True):
         if not tables or row["number"] in begins:
-            tables.append({"starts_page": row["number"] in starts, "is_whole": bool(values["breaks"]), "rows": []})
+            tables.append({"rows": []})
         is_first = row["kind"] not in told
         told.add(row["kind"])
         tables[-1]["rows"].append(
             {
                 **row,
-                "name": f"{_ROW}{row['number']}",
+                "name": f"{_DITTO_ROW if cause != row['cause'] else _ROW}{row['number']}",
                 "kind": phrases["counted"].format(kind=row["kind"], count=counts[row["kind"]]) if is_first else "",
                 "content": _content(row, phrases),
                 "figures": _figures(row["figures"], phrases),
                 "cause": cause,
+                "is_held": is_held,
             }
         )
     return tables
+
+
+def _short_runs(causes: Sequence[str]) -> list[bool]:
+    """For each cause, whether it is one of a few 「同上」 in a row."""
+    runs = [list(run) for _, run in groupby(causes)]
+    return [cause == DITTO and len(run) <= _MOST_HELD for run in runs for cause in run]
 
 
 def told_of(row: Mapping[str, Any]) -> str:
@@ -160,7 +172,7 @@ def _figures(figures: Sequence[str], phrases: Mapping[str, str]) -> str:
 
 
 def fragment(table: YearlyTable, told: Mapping[str, Any], today: date) -> SafeString:
-    """`told` (see `values`) as HTML; without `page_starts` one long page, for the screen."""
+    """`told` (see `values`) as HTML."""
     sheet = sheets.get(CODE)
     return sheets.render_fragment(sheet, told, sheets.layout_for(sheet, table, today=today))
 
@@ -168,16 +180,38 @@ def fragment(table: YearlyTable, told: Mapping[str, Any], today: date) -> SafeSt
 def printed(table: YearlyTable, today: date, allow_missing: bool) -> bytes:
     """The table as PDF. Raises MissingGlyphs unless `allow_missing`, NoLayout."""
     told = values(table)
-    in_full = output.checked([fragment(table, {**told, "in_full": True}, today)], allow_missing=allow_missing)
-    starts = page_starts(pdf.lay_out(in_full, title=str(table)).document.pages)
-    final = output.checked([fragment(table, {**told, "page_starts": starts}, today)], allow_missing=allow_missing)
-    return pdf.render(final, title=str(table))
+
+    def paged(paging: Mapping[str, Any]) -> list[str]:
+        return output.checked([fragment(table, {**told, **paging}, today)], allow_missing=allow_missing)
+
+    return pdf.render(flowed(paged), title=str(table))
 
 
-def page_starts(pages: Sequence[Any]) -> list[int]:
-    """The number of the first row that begins on each page after that of the first row of all."""
-    numbers = [[int(name.removeprefix(_ROW)) for name in page.anchors if name.startswith(_ROW)] for page in pages]
-    return [min(found) for found in numbers if found][1:]
+def flowed(paged: Callable[[Mapping[str, Any]], list[str]]) -> list[str]:
+    """The fragments that `paged` gives once no page begins with 「同上」; it takes more keys for `context`.
+
+    A cause that is put into words may push rows to the next page, so the pages are laid out again until they hold.
+    """
+    starts: list[int] = []
+    for _ in range(_MOST_LAYOUTS):
+        fragments = paged({"page_starts": starts})
+        if not any(f'id="{_DITTO_ROW}' in one for one in fragments):
+            return fragments
+        found = _dittos_on_top(pdf.lay_out(fragments, title=CODE).document.pages)
+        if not found:
+            return fragments
+        starts = [*starts, *found]
+    return paged({"in_full": True})
+
+
+def _dittos_on_top(pages: Sequence[Any]) -> list[int]:
+    """The numbers of the rows that begin a page with 「同上」."""
+    numbers = []
+    for page in pages:
+        rows = [(int(name.partition("-")[2]), name) for name in page.anchors if name.startswith((_ROW, _DITTO_ROW))]
+        if rows and min(rows)[1].startswith(_DITTO_ROW):
+            numbers.append(min(rows)[0])
+    return numbers
 
 
 def register_yearly_table() -> None:

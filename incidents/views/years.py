@@ -22,6 +22,7 @@ from incidents.sheets import yearly_table as sheet
 from organization import rules
 from printing.answering import answer_pdf
 from web.editing import ServiceFormView
+from web.word import word_response
 
 
 @require_GET
@@ -65,6 +66,14 @@ def print_incident_year(request: HttpRequest, year: int) -> HttpResponse:
     table = YearlyTable.objects.of_year(_real(year))
     printed = partial(sheet.printed, table, timezone.localdate())
     return answer_pdf(request, printed, name=f"incidents-{year}", record=str(table), back=_page(year))
+
+
+@require_GET
+def export_incident_year(request: HttpRequest, year: int) -> HttpResponse:
+    """年度の表の出力（Word）: every cause in words, since Word makes its own pages."""
+    table = YearlyTable.objects.of_year(_real(year))
+    fragment = sheet.fragment(table, {**sheet.values(table), "in_full": True}, timezone.localdate())
+    return word_response(fragment, str(table), title=str(table), day=table.issued_on)
 
 
 class EditYearlyTableView(ServiceFormView):

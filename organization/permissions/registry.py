@@ -74,6 +74,7 @@ FILES = {
     "view_personalfileversion": Rule("個人情報ファイルの登録を見る", _SEE_ACTIVITY),
     "personal_file_history": Rule("個人情報ファイルの履歴を見る", _SEE_ACTIVITY),
     "print_file_entry": Rule("単票の印刷", _SEE_ACTIVITY),
+    "export_file_entry": Rule("単票の出力（Word）", _SEE_ACTIVITY),
     "print_file_entries": page("単票のまとめた印刷"),
     "attach_file_scan": Rule("個人情報ファイルの写しの添付", {**_DRAFT_FILE, Role.OFFICE: ward(), Role.SYSTEM: ward()}),
     "remove_file_scan": Rule(

@@ -11,8 +11,7 @@ from records.forms import NumberForm
 from records.models import Proposal
 from records.services.documents import number_proposal as number
 from records.views.base import PROPOSALS, ProposalFormView
-
-WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+from web.word import WORD, default_author
 
 
 class NumberProposalView(ProposalFormView):
@@ -43,7 +42,8 @@ def export_filing_text(request: HttpRequest, pk: int) -> HttpResponse:
 def export_filing_word(request: HttpRequest, pk: int) -> HttpResponse:
     """起案文の書出し（Word）."""
     proposal = rules.find(PROPOSALS, request.user, "export_filing_word", pk=pk)
-    return download(_filing(proposal).as_word(), f"起案文_{proposal.title[:60]}.docx", WORD)
+    content = _filing(proposal).as_word(author=default_author(), day=proposal.form_date)
+    return download(content, f"起案文_{proposal.title[:60]}.docx", WORD)
 
 
 def _filing(proposal: Proposal) -> Filing:

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from common.views import answer_form, download, go_to
+from common.views import answer_form, go_to
 from history import changes, conflicts
 from history.conflicts import Difference
 from history.errors import StaleEdit
@@ -26,11 +26,11 @@ from records.forms import CorrectPaperForm, CreatePaperForm, PaperForm
 from records.forms.comments import answers_to, take_answers
 from records.forms.papers import paper_form
 from records.models import Paper, PaperAttachment
-from records.papers.composing import compose, heading_of
+from records.papers.composing import heading_of
 from records.papers.layouts import offered, with_headings
 from records.papers.packet import print_packet
 from records.papers.previewing import preview, typed_texts
-from records.papers.sheets import PAPER, paper_pictures, paper_values, printed_values
+from records.papers.sheets import PAPER, paper_values
 from records.services import papers as services
 from records.services.comments import answering_comments
 from records.services.paper_errata import correct_paper as correct
@@ -39,8 +39,8 @@ from records.states import SETTLED
 from records.views.base import ProposalFormView
 from records.views.closing import answer_closed
 from web.editing import ActionView, ServiceFormView
+from web.word import sheet_word
 
-WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 CLOSED = "この資料は、いまは編集できません。入力した内容は保存していませんが、この画面に残っています。"
 MAX_NUMBER = 20  # characters of a 資料番号
 
@@ -227,11 +227,8 @@ def print_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 def export_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料の書出し: the same paper as .docx."""
-    from records.papers.word import as_docx
-
     paper = rules.find(_papers(), request.user, "export_paper", pk=pk)
-    content = as_docx(compose(printed_values(paper), _layout(paper).as_mapping()), paper_pictures(paper))
-    return download(content, f"{str(paper)[:60]}.docx", WORD)
+    return sheet_word(PAPER, paper, str(paper)[:60])
 
 
 def _papers() -> Any:

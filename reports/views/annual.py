@@ -13,7 +13,6 @@ from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
-from common.views import download
 from incidents.models import IncidentKind
 from organization import rules
 from printing.answering import answer_pdf
@@ -32,8 +31,8 @@ from reports.services import annual as services
 from reports.texts import shown_text
 from reports.years import choose_year
 from web.editing import ServiceFormView
+from web.word import word_response
 
-WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 _STEPS = ("edit_annual_report", "issue_annual_report")
 _TABLE_6 = "incidents"  # `?table=`
 
@@ -114,10 +113,9 @@ def print_annual_report(request: HttpRequest, year: int) -> HttpResponse:
 @require_GET
 def export_annual_report(request: HttpRequest, year: int) -> HttpResponse:
     """運用状況の文の書出し: the same report as .docx."""
-    from reports.word import as_docx
-
     report = _find(year)
-    return download(as_docx(sheets.composed(report, timezone.localdate())), f"{report}.docx", WORD)
+    fragment = sheets.unpaged(report, timezone.localdate())
+    return word_response(fragment, str(report), title=str(report), day=report.issued_on)
 
 
 class ReportFormView(ServiceFormView):

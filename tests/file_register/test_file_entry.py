@@ -9,6 +9,8 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
+from exchange import importing, registers
+from exchange.reading.options import Options
 from file_register import sheets as file_entry
 from file_register.models import PersonalFileVersion
 from file_register.services import abolish_personal_file
@@ -129,6 +131,20 @@ def test_page_prints_it_for_all_staff_but_a_draft_for_its_department(layouts, de
     assert (answer["Content-Type"], answer.content[:4]) == ("application/pdf", b"%PDF")
     assert stranger.get(reverse("print_file_entry", args=[draft.pk])).status_code == 404
     assert sign_in(person(Role.CLERK, department)).get(reverse("print_file_entry", args=[draft.pk])).status_code == 200
+
+
+def test_the_word_file_is_imported_as_the_same_entry(layouts, department, sign_in):
+    items = "\n".join(f"{number}項目" for number in range(1, 41))
+    version = registered_file(department, items=items, has_sensitive=True, has_manual_twin=True)
+    stranger = sign_in(person(Role.CLERK))
+    answer = stranger.get(reverse("export_file_entry", args=[version.pk]))
+    register = registers.get("files")
+    found = importing.interpret(register, importing.read_all([("単票.docx", answer.content)]), Options())
+    exported = register.resource().export(PersonalFileVersion.objects.filter(pk=version.pk)).dict[0]
+    (record,) = found.records
+    assert (found.left_aside, len(record.cells)) == ([], len(HEADINGS) + 1)
+    assert record.cells == {heading: exported[heading] for heading in record.cells}
+    assert stranger.get(reverse("export_file_entry", args=[file_draft(department).pk])).status_code == 404
 
 
 def test_page_asks_first_when_a_character_has_no_shape(layouts, department, sign_in):

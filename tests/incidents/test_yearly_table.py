@@ -1,16 +1,21 @@
 """年度の表: the printed table of the real year against its source, and what 「同上」 may look back on."""
 
 from datetime import date
+from io import BytesIO
 
 import pytest
+from django.urls import reverse
+from docx import Document
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bench.visitors import Visitor
 from common import wareki
 from history.writing import SYSTEM
 from incidents import yearly
 from incidents.models import Incident, IncidentStatus, YearlyTable
 from incidents.sheets import yearly_table
+from organization.models import Role, User
 from printing.layouts import read_seeds
 from tests.printing.papers import fold, pages_of, source
 from tests.wards import standing_ward
@@ -63,19 +68,28 @@ def test_the_printed_table_says_what_its_source_says_but_for_the_known_differenc
     table = YearlyTable.objects.get()
     pages = [fold(page) for page in pages_of(yearly_table.printed(table, TODAY, False))]
     first, *others = "".join(pages).removeprefix("個人情報に係る事務処理ミス").split(HEAD)
-    assert len(others) == 6  # each printed table has its heading, the source only the first
+    assert [page.count(HEAD) for page in pages] == [1, 1]  # the source has the header only once
     assert first + HEAD + "".join(others) == expected()
 
 
-def test_without_the_breaks_of_the_source_a_page_never_begins_with_the_same_as_above(ward):
-    table = YearlyTable(fiscal_year=2021)
+@pytest.mark.parametrize("breaks", [[], [2]])
+def test_the_table_fills_its_pages_and_none_begins_with_the_same_as_above(ward, breaks):
+    row = {"kind": "紛失", "month": "", "actor": "", "figures": [], "departments": [], "cause": "確認不足"}
+    rows = [row | {"number": number, "summary": "書類を紛失した。" * 12} for number in range(1, 31)]
+    table = YearlyTable(fiscal_year=2022, printed={"year": "令和4年度", "breaks": breaks, "rows": rows})
     pages = [fold(page) for page in pages_of(yearly_table.printed(table, TODAY, False))]
-    assert len(pages) == 3
-    assert pages[1].startswith(f"{HEAD}13【3年12月】")
-    for page in pages:
-        first = page.split(HEAD)[1][:150]
-        assert "同上" not in first.split("不十分")[0]
-    assert "".join(pages).count(HEAD) == 3
+    assert [page.count(HEAD) for page in pages] == [1, 1, 1]
+    assert [page.count("確認不足") for page in pages] == [1 + len(breaks), 1, 1]
+    assert all(page.index("確認不足") < page.index("同上") for page in pages)
+
+
+def test_the_word_file_is_one_table_with_every_cause_in_words(ward):
+    office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
+    document = Document(BytesIO(office.get(reverse("export_incident_year", args=[2021])).content))
+    (table,) = document.tables
+    rows = yearly_table.values(YearlyTable.objects.get())["rows"]
+    assert [row.cells[3].text for row in table.rows] == ["原因", *(row["cause"] for row in rows)]
+    assert document.core_properties.author == "練馬区"
 
 
 def test_the_same_as_above_crosses_kinds_but_no_break_and_never_stands_for_nothing():

@@ -25,7 +25,7 @@ from tests.printing.papers import fold, source, text_of
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
-HEAD = "番号種別内容原因所管"  # of each printed part of 表6; the source has it once
+HEAD = "番号種別内容原因所管"  # on each page of 表6; the source has it once
 # What the paper prints otherwise than its source, each (in the source, on the paper, why).
 DIFFERENCES = [
     ("種別内容原因所管", HEAD, "the source gives the first column of 表6 no heading"),
@@ -103,7 +103,8 @@ def test_from_2023_the_report_speaks_of_the_act(ward):
     assert f"個人情報ファイル簿を公表しているものは{entries}件" in text
     assert entries > 0
     assert "個人情報保護委員会へ報告した漏えい等は不明" in text  # nobody has written a log of the year
-    assert "条例における" not in text
+    assert "個人情報の保護に関する法律" in text
+    assert [word for word in ("条例", "仮", "見本", "自己情報") if word in text] == []
 
 
 def test_the_words_of_a_year_are_printed_and_its_figures_stay_those_of_the_registers(ward):

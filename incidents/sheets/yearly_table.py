@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import groupby
+from itertools import pairwise
 from typing import Any
 
 from django.utils.safestring import SafeString
@@ -95,7 +95,7 @@ def actor_words(incident: Incident) -> str:
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
-    """The template's context: sheet, lead, corrections, caption, labels, tables [{rows}].
+    """The template's context: sheet, lead, corrections, caption, labels, tables [{rows, groups}].
 
     Beside the keys of `values`: page_starts (rows that begin a page), in_full (every cause in words).
     """
@@ -120,16 +120,14 @@ def _correction_words(correction: Mapping[str, str]) -> str:
 
 
 def _tables(values: Mapping[str, Any], phrases: Mapping[str, str]) -> list[dict[str, Any]]:
-    """The groups of rows, each of which begins with a cause in words."""
+    """The parts of the table, each of which begins with a cause in words."""
     rows, breaks = values["rows"], values.get("breaks", ())
     begins = {*breaks, *values.get("page_starts", ())}
     counts, told = Counter(row["kind"] for row in rows), set()
     tables: list[dict[str, Any]] = []
     begun = [place for place, row in enumerate(rows) if values.get("in_full") or row["number"] in begins]
     causes = contract([row["cause"] for row in rows], begun)
-    # Who named the breaks has fixed the words, so a few 「同上」 rather move to the next page with their cause.
-    held = _short_runs(causes) if breaks else [False] * len(rows)
-    for row, cause, is_held in zip(rows, causes, held, strict=True):
+    for row, cause in zip(rows, causes, strict=True):
         if not tables or row["number"] in begins:
             tables.append({"rows": []})
         is_first = row["kind"] not in told
@@ -142,16 +140,17 @@ def _tables(values: Mapping[str, Any], phrases: Mapping[str, str]) -> list[dict[
                 "content": _content(row, phrases),
                 "figures": _figures(row["figures"], phrases),
                 "cause": cause,
-                "is_held": is_held,
             }
         )
-    return tables
+    # Who named the breaks has fixed the words, so a few 「同上」 rather move to the next page with their cause.
+    return [table | {"groups": _groups(table["rows"], _MOST_HELD if breaks else 0)} for table in tables]
 
 
-def _short_runs(causes: Sequence[str]) -> list[bool]:
-    """For each cause, whether it is one of a few 「同上」 in a row."""
-    runs = [list(run) for _, run in groupby(causes)]
-    return [cause == DITTO and len(run) <= _MOST_HELD for run in runs for cause in run]
+def _groups(rows: Sequence[Mapping[str, Any]], most_held: int) -> list[dict[str, Any]]:
+    """Each cause with its 「同上」; with up to `most_held` of them it stays on one page."""
+    starts = [place for place, row in enumerate(rows) if not place or row["cause"] != DITTO]
+    runs = [rows[start:end] for start, end in pairwise([*starts, len(rows)])]
+    return [{"rows": run, "is_whole": 0 < len(run) - 1 <= most_held} for run in runs]
 
 
 def told_of(row: Mapping[str, Any]) -> str:

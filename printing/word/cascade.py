@@ -11,15 +11,17 @@ import cssselect2
 import tinycss2
 import tinyhtml5
 
-from printing.pdf import STYLESHEETS, static_root
+from printing.pdf import static_root
 
 BODY_SIZE = 10.5
 MM = 72 / 25.4
 SIDES = ("top", "right", "bottom", "left")
 
+_STYLESHEETS = ("css/sheet.css", "css/report.css")  # not page.css: it hides what the PDF prints in its margins
 _DEFAULTS = """
 article, section, header, footer, div, p, h1, h2, h3, ul, ol, li, dl, dt, dd, figure, figcaption, caption, table
   { display: block }
+article { break-before: page }
 p { margin: 1em 0 }
 b, strong, h1, h2, h3 { font-weight: bold }
 u, ins { text-decoration: underline }
@@ -120,7 +122,7 @@ def _node(element: Any, parent: Node) -> Node:
 @cache
 def _matchers() -> list[Any]:
     """A browser's defaults, then the sheets' rules, which win whatever their specificity."""
-    return [_matcher(_DEFAULTS), _matcher("\n".join((static_root() / name).read_text() for name in STYLESHEETS))]
+    return [_matcher(_DEFAULTS), _matcher("\n".join((static_root() / name).read_text() for name in _STYLESHEETS))]
 
 
 def _matcher(css: str) -> Any:

@@ -60,6 +60,8 @@ def _content(node: Node, room: Room) -> list[Block]:
                     blocks[-1].keeps_with_next = True
                 blocks += _block(child, room)
         elif (paragraph := paragraph_of(node, children)).runs:
+            if paragraph.level and sum(run.width for run in paragraph.runs) + paragraph.first_line > room.width:
+                _close_up(paragraph)  # a title is spaced out only while it fits on a line
             blocks.append(replace(paragraph, left=room.left, right=room.right))
     return blocks
 
@@ -190,8 +192,16 @@ def _cell(node: Node, width: float, padding: float) -> list[Block]:
     blocks = _content(node, room) or [Paragraph(font=font_of(node))]
     for block in blocks:
         block.keeps_with_next = False  # within a cell it would tie the whole row to the next
-        if isinstance(block, Paragraph) and node.tag == "th" and block.font.spacing:
-            # 均等割り付け is Word's own way to spread a label, and survives an edit of its words.
-            block.align, block.font = "distribute", replace(block.font, spacing=0)
-            block.runs = [Run(run.text, replace(run.font, spacing=0)) for run in block.runs]
+        if not isinstance(block, Paragraph) or node.tag != "th":
+            continue
+        if block.font.spacing:  # 均等割り付け is Word's own way to spread a label, and survives an edit of its words
+            block.align = "distribute"
+            _close_up(block)
+        elif block.align == "start":  # a label that just fills its column would wrap
+            block.right = 0
     return blocks
+
+
+def _close_up(paragraph: Paragraph) -> None:
+    paragraph.font = replace(paragraph.font, spacing=0)
+    paragraph.runs = [Run(run.text, replace(run.font, spacing=0)) for run in paragraph.runs]

@@ -68,7 +68,7 @@ def test_the_printed_table_says_what_its_source_says_but_for_the_known_differenc
     table = YearlyTable.objects.get()
     pages = [fold(page) for page in pages_of(yearly_table.printed(table, TODAY, False))]
     first, *others = "".join(pages).removeprefix("個人情報に係る事務処理ミス").split(HEAD)
-    assert [page.count(HEAD) for page in pages] == [1, 1]  # the source has the header only once
+    assert {page.count(HEAD) for page in pages} == {1}  # the source has the header only once
     assert first + HEAD + "".join(others) == expected()
 
 

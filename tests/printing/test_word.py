@@ -67,8 +67,8 @@ def test_a_table_has_the_columns_of_the_sheet_and_repeats_its_header():
     head = "".join(f'<th class="c-{name}">見出し</th>' for name in ("number", "kind", "content", "cause"))
     rows = "".join(f"<tr><th>1</th><td></td><td>{text}</td><td></td></tr>" for text in ("短い", "長い" * 2000))
     (table,) = opened(f'<table class="form yearly-table"><thead><tr>{head}</tr></thead>{rows}</table>').tables
-    assert millimetres(column.width for column in table.columns) == [12, 21, 96, 40]
-    assert millimetres(cell.width for cell in table.rows[1].cells) == [12, 21, 96, 40]
+    assert millimetres(column.width for column in table.columns) == [10, 20, 103, 37]
+    assert millimetres(cell.width for cell in table.rows[1].cells) == [10, 20, 103, 37]
     assert not table.autofit
     switches = [[one.tag.split("}")[1] for one in row._tr.trPr] for row in table.rows]
     assert switches == [["cantSplit", "tblHeader"], ["cantSplit"], []]  # Word would cut the long row off

@@ -72,13 +72,15 @@ def test_the_printed_table_says_what_its_source_says_but_for_the_known_differenc
     assert first + HEAD + "".join(others) == expected()
 
 
-@pytest.mark.parametrize("breaks", [[], [2]])
+@pytest.mark.parametrize("breaks", [[], [7]])
 def test_the_table_fills_its_pages_and_none_begins_with_the_same_as_above(ward, breaks):
     row = {"kind": "紛失", "month": "", "actor": "", "figures": [], "departments": [], "cause": "確認不足"}
-    rows = [row | {"number": number, "summary": "書類を紛失した。" * 12} for number in range(1, 31)]
+    rows = [row | {"number": number, "summary": "書類を紛失した。" * 12} for number in range(1, 26)]
     table = YearlyTable(fiscal_year=2022, printed={"year": "令和4年度", "breaks": breaks, "rows": rows})
     pages = [fold(page) for page in pages_of(yearly_table.printed(table, TODAY, False))]
     assert [page.count(HEAD) for page in pages] == [1, 1, 1]
+    first, second, _ = (page.count("書類を紛失した。" * 12) for page in pages)
+    assert 0 <= second - first <= 2  # the title takes the room of a row or two
     assert [page.count("確認不足") for page in pages] == [1 + len(breaks), 1, 1]
     assert all(page.index("確認不足") < page.index("同上") for page in pages)
 

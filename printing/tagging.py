@@ -6,6 +6,7 @@ It is done here and not in the templates, because users write lists, tables and 
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 import pydyf
@@ -37,6 +38,8 @@ _PARENTS = {
     **{group: {"/Table"} for group in _ROW_GROUPS},
 }
 _TAKES_STRAYS = {"/L": "/LI", "/LI": "/LBody"}
+# They say nothing, and are two thirds of the tree: a volume is joined much faster without them.
+_WRAPPERS = {"/Span", "/NonStruct"}
 
 
 def finish(document: Document, pdf: pydyf.PDF) -> None:
@@ -61,17 +64,18 @@ class _Tree:
 
     def __init__(self, pdf: pydyf.PDF) -> None:
         self._pdf = pdf
+        self._root = _object(pdf, pdf.catalog["StructTreeRoot"])
+        owners = _object(pdf, self._root["ParentTree"])["Nums"][1::2]  # those of links come after the pages'
+        self._owners = dict(zip(pdf.page_references, owners, strict=False))  # page → the element of each of its marks
         self._reached: set[int] = set()
         self._level = 0
         self._is_sound = True
 
     def mend(self) -> bool:
         """Answers whether the tree meets PDF/UA afterwards."""
-        root = _object(self._pdf, self._pdf.catalog["StructTreeRoot"])
-        self._visit(self._children(root)[0], "")
-        owners = _object(self._pdf, root["ParentTree"])["Nums"][1::2]
-        for reference, of_page in zip(self._pdf.page_references, owners, strict=False):  # links come after the pages
-            self._mark_margins(_object(self._pdf, reference), of_page)
+        self._visit(self._children(self._root)[0], "")
+        for page, owners in self._owners.items():
+            self._mark_margins(_object(self._pdf, page), owners)
         return self._is_sound
 
     def _children(self, element: Element) -> list[Element]:
@@ -88,11 +92,26 @@ class _Tree:
             self._take_in_strays(element)
         elif tag == "/Table":
             self._mend_table(element)
+        if tag not in _CHILDREN and parent:
+            element["K"] = pydyf.Array(list(self._unwrapped(element, element)))
         is_misplaced = tag not in _CHILDREN.get(parent, (tag,)) or parent not in _PARENTS.get(tag, (parent,))
         if is_misplaced or (tag == "/Figure" and "Alt" not in element):
             self._is_sound = False
         for child in self._children(element):
             self._visit(child, tag)
+
+    def _unwrapped(self, element: Element, owner: Element) -> Iterator[int | bytes]:
+        """The marks and elements in `element` and in its wrappers, which belong to `owner` from now on."""
+        for kid in element["K"]:
+            if isinstance(kid, int):
+                self._owners[element["Pg"]][kid] = owner.reference
+            elif (child := _object(self._pdf, kid)).get("S") in _WRAPPERS:
+                yield from self._unwrapped(child, owner)
+                child.clear()  # objects cannot be taken out
+                continue
+            elif "S" in child:
+                child["P"] = owner.reference
+            yield kid
 
     def _add(self, tag: str, parent: Element) -> Element:
         element = pydyf.Dictionary(

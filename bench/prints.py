@@ -3,6 +3,7 @@
 import multiprocessing
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
+from datetime import date
 from functools import partial
 from io import BytesIO
 from statistics import median
@@ -16,9 +17,19 @@ from weasyprint import CSS, HTML
 from weasyprint.css.counters import CounterStyle
 from weasyprint.text.fonts import FontConfiguration
 
+from bench.requests import TEXTS
 from bench.rows import BenchWard
 from bench.timing import Line, line, milliseconds, timed
 from bench.visitors import Visitor
+from disclosures.demo_samples import Sample, write_people, write_samples
+from disclosures.kinds import RequestKind
+from disclosures.letters.subjects import subjects_of
+from disclosures.models import Letter, LetterStatus, OutcomeKind
+from disclosures.services.letters import draft_letter
+from disclosures.sheets.letters import LETTER
+from files import issued
+from files.models import KeptPaper
+from history.writing import SYSTEM
 from printing import glyphs, imprint, output, pdf, sheets
 from printing.batch import Entry, Volume, chunks
 from records.kinds import LINKAGE
@@ -32,6 +43,8 @@ BARE_PRINTS = 5
 SHEETS, FEW_SHEETS, BATCH_ROUNDS = 50, 5, 5  # few: where each pair is measured once, in a test
 RECORDS, FEW_RECORDS = 500, 30
 TO_BARE, FIRST_TO_BARE, GLYPHS_TO_BARE, BATCH_TO_BARE = 1.3, 1.5, 0.02, 1.0
+SECOND_TO_FIRST = 0.1
+LETTER_DAY, LETTER_SERIAL = date(2024, 6, 3), 9000
 RECORDS_TO_BARE = 0.9  # printing.md §8: one process, in chunks of 25
 
 
@@ -50,6 +63,32 @@ def print_lines(ward: BenchWard) -> Iterator[Line]:
     yield timed("様式1枚の印刷／素のWeasyPrint", lambda: office.get(url), bare, target=TO_BARE, rounds=rounds)
     check = partial(glyphs.missing, fragment)
     yield timed("字形の点検／素のWeasyPrint", check, bare, target=GLYPHS_TO_BARE, rounds=rounds)
+
+
+def kept_line(ward: BenchWard) -> Line:
+    """A download of an issued letter from its kept PDF, against the download that has to print and keep it.
+
+    As a rule that is done with the issue; here each round owes the PDF anew, as after a store that was away.
+    """
+    office, letter = Visitor(ward.office), _issued_letter()
+    download = partial(office.get, reverse("print_letter", args=[letter.case_id, letter.pk]))
+    first, second = [], []
+    for _ in range(1 + min(ROUNDS, ward.most_rounds)):
+        owed = KeptPaper(sheet=LETTER, row=letter.pk, title=str(letter), key=letter.case.key)
+        owed.save_as(SYSTEM, action=issued.ACTION)
+        first.append(milliseconds(download))
+        second.append(milliseconds(download))
+    return line("発出した通知書の2回目の取得／1回目", second[1:], first[1:], target=SECOND_TO_FIRST)
+
+
+def _issued_letter() -> Letter:
+    """The decision on a request of its own."""
+    (person,) = write_people(1, "測定用")
+    sample = Sample(RequestKind.DISCLOSURE, person, True, LETTER_DAY, OutcomeKind.ABSENT, LETTER_DAY, TEXTS)
+    (outcome,) = write_samples([sample], "測定用", first_serial=LETTER_SERIAL)
+    letter = draft_letter(outcome.case, about=subjects_of(outcome.case)[0].key, paper_day=LETTER_DAY, actor=SYSTEM)
+    letter.number, letter.status, letter.issued_on = "測定用第1号", LetterStatus.ISSUED, LETTER_DAY
+    return letter.save_as(SYSTEM, action="issue_letter")
 
 
 def batch_line(ward: BenchWard) -> Line:

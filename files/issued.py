@@ -44,10 +44,14 @@ def register_keeping() -> None:
         purposes.register(purpose)
 
 
-def register(code: str, *, issued_on: Callable[[Any], date | None]) -> None:
-    """Rows of this sheet are issued through `keep`; `issued_on(row)` is None of one that is not issued now."""
+def register(code: str, *, issued_on: Callable[[Any], date | None], numbers_unkept: bool = False) -> None:
+    """Rows of this sheet are issued through `keep`; `issued_on(row)` is None of one that is not issued now.
+
+    An issued row without a kept PDF prints as it did, without page numbers. `numbers_unkept` gives it them: for sheets
+    whose rows are also taken over from paper, and never went out in our layout.
+    """
     _ISSUED_ON[code] = issued_on
-    output.serve_issued(code, partial(_serve, code))
+    output.serve_issued(code, partial(_serve, code, numbers_unkept))
 
 
 def register_stored(code: str, *, file: Callable[[Any], StoredFile | None]) -> None:
@@ -107,13 +111,13 @@ def print_owed() -> None:
             logger.exception("kept paper %s could not be printed", paper.pk)
 
 
-def _serve(code: str, row: Any, allow_missing: bool) -> bytes | None:
+def _serve(code: str, numbers_unkept: bool, row: Any, allow_missing: bool) -> bytes | None:
     day, sheet = _ISSUED_ON[code](row), sheets.get(code)
     if day is None:
         return None
     paper = _last(code, row.pk)
     if paper is None:  # issued before PDFs were kept, or on paper
-        with imprint.using(day=day, numbers_pages=False):
+        with imprint.using(day=day, numbers_pages=numbers_unkept):
             return output.print_anew(sheet, row, day, allow_missing)
     if paper.file is None:
         paper = _print(paper, row, day)

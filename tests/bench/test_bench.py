@@ -17,6 +17,7 @@ WANTED = [
     "様式1枚の印刷／素のWeasyPrint",
     "起動後の最初の印刷／素のWeasyPrint",
     "字形の点検／素のWeasyPrint",
+    "発出した通知書の2回目の取得／1回目",
     "まとめた印刷50枚／素のWeasyPrint50回",
     "記録票500枚を一つのPDFに（1枚あたり）／素のWeasyPrint",
     "中身のない応答／素のWSGI",

@@ -53,10 +53,13 @@ _FIXED: dict[str, Values] = {
 def _statement(layout: Layout) -> Values:
     wording = layout["wording"]
     sections = [{"style": "prose", **one, "text": one.get("text") or _TEXT} for one in wording["sections"]]
+    for one in sections:
+        one["text"] = one["text"].replace("{law}", "（見本）根拠となる条項")
     title = wording["phrases"].get("title", layout["title"])
     return {
         "day": date(2023, 4, 1),
         "title": title.replace("{title}", "見本の事故").replace("{data}", "保有個人情報"),
+        "number": "見本第1号",
         "issuers": [_SECTION],
         "sections": sections,
     }

@@ -57,6 +57,7 @@ urlpatterns = [
         path("<int:pk>/statements/compare/", statements.compare_statements, name="compare_statements"),
         path("<int:pk>/statements/<int:number>/", statements.view_statement, name="view_statement"),
         path("<int:pk>/statements/<int:number>/print/", statements.print_statement, name="print_statement"),
+        path("<int:pk>/statements/<int:number>.docx", statements.export_statement, name="export_statement"),
         path("<int:pk>/statements/<int:number>/copy/", statements.copy_statement, name="copy_statement"),
         path("<int:pk>/statements/<int:number>/edit/", statements.EditStatementView.as_view(), name="edit_statement"),
         path(

@@ -48,7 +48,7 @@ from incidents.statement_facts import facts_of
 from incidents.statement_files import STATEMENT
 from organization import rules
 from organization.municipality import organ_name
-from printing import output, sheets
+from printing import imprint, output, sheets
 from printing.letterhead import NO_SEAL
 
 
@@ -233,7 +233,8 @@ def issue_statement(
     if not facts_checked and (behind := behind_the_facts(row)):
         raise FactsChanged(behind)
     row.status, row.issued_on = StatementStatus.ISSUED, issued_on
-    pdf = output.print_rows(sheets.get(code_of(row)), [row], today=on, allow_missing=allow_missing)
+    with imprint.using(author=organ_name(outgoing.sender(row))):
+        pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
     row.file = files.store(f"{row.get_kind_display()}　{row.title}.pdf", pdf, actor=actor, purpose=STATEMENT)
     row.full_clean()
     if row.kind in LEAK_REPORTS:

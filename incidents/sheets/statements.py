@@ -12,6 +12,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from common.wareki import format_date
+from files import issued
 from incidents import printed_rows
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementStatus, Style
 from printing.letterhead import NO_SEAL, Letterhead
@@ -133,6 +134,8 @@ def register_statements() -> None:
         register(_sheet(kind.value, str(kind.label), kind))
     leak = _sheet(LEAK_REPORT, "漏えい等報告", *LEAK_REPORTS)
     register(replace(leak, family=LEAK_FAMILY, layout_code=lambda statement: statement.kind))
+    for code in {code_of(Statement(kind=kind)) for kind in StatementKind.values}:
+        issued.register_stored(code, file=lambda statement: statement.file)
 
 
 def _sheet(code: str, title: str, *kinds: StatementKind) -> Sheet:

@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
-from incidents import issuing
+from incidents import issuing, outgoing
 from incidents.comparing import compare, told_figures
 from incidents.forms.statements import DraftStatementForm, IssueForm, StatementForm
 from incidents.joint_releases import incidents_of, readable
@@ -23,10 +23,12 @@ from incidents.services.statement_checks import (
 from incidents.sheets.statements import code_of
 from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from organization import rules
+from organization.municipality import organ_name
 from printing import sheets
 from web.editing import ActionView, ServiceFormView, ServiceView
 from web.forms import ReasonForm
 from web.sheets import sheet_html, sheet_pdf
+from web.word import sheet_word
 
 _ACTIONS = ["edit_statement", "redraft_section", "issue_statement", "drop_statement"]
 
@@ -90,6 +92,14 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     if statement.file_id:
         return go_to(request, "download_file", pk=statement.file_id)
     return sheet_pdf(request, code_of(statement), statement, f"statement-{number}")
+
+
+@require_GET
+def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """The paper as a Word file."""
+    statement = _find(request, "export_statement", pk, number)
+    author = organ_name(outgoing.sender(statement))
+    return sheet_word(code_of(statement), statement, statement.get_kind_display(), author=author)
 
 
 @require_GET

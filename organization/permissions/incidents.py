@@ -63,6 +63,7 @@ INCIDENTS: dict[str, Rule] = {
     "draft_statement": Rule("書類の作成", _office(OPEN)),
     "view_statement": Rule("書類を見る", _SEE),
     "print_statement": Rule("書類の印刷", _SEE),
+    "export_statement": Rule("書類のWord出力", _SEE),
     "copy_statement": Rule("漏えい等報告の転記", _SEE),
     "compare_statements": Rule("書類の比較", _SEE),
     "edit_statement": Rule("書類の編集", _office(OPEN)),

@@ -127,6 +127,7 @@ EXCUSED = {
     "read_all_notices": "answers a POST and leads to the list",
     "print_survey_sheet": "a PDF",
     "print_statement": "a PDF",
+    "export_statement": "a file for Word",
     "print_annual_report": "a PDF",
     "change_evidence": "a zip",
     "record_evidence": "a zip",

@@ -1,10 +1,13 @@
 """速報, 確報 and 本人通知 are complete papers: letterhead, the Commission's details, preview and copy page."""
 
 from datetime import date
+from io import BytesIO
 
+import docx
 import pytest
 from django.utils.html import strip_tags
 
+from files.services import content_of
 from history.writing import SYSTEM
 from incidents.models import StatementKind
 from incidents.services import statement_checks as checks
@@ -12,6 +15,7 @@ from incidents.services import statements as services
 from incidents.sheets.statements import code_of
 from organization.models import OrganHead, Role, Ward
 from organization.services import name_ward
+from printing import output, sheets
 from printing.models import SheetLayout
 from tests.incidents.factories import answered, known
 from tests.incidents.test_laws_by_body import clinic
@@ -101,6 +105,8 @@ def test_the_next_report_names_the_earlier_one_and_keeps_what_was_typed_there():
     assert final["report_type"] == "続報・確報（前回の報告：令和6年5月10日の速報）"
     assert (final["finder"], final["contact"]) == ("本人", "担当者　見本 担当者")
     assert checks.behind_the_facts(prompt) == []
+    again = output.print_one(sheets.get("leak-report"), prompt, date(2026, 1, 5), allow_missing=False)
+    assert again == content_of(prompt.file)
 
 
 def test_a_report_under_no_head_and_that_of_a_clinic_cite_their_own_basis():
@@ -168,3 +174,10 @@ def test_each_item_of_a_report_is_offered_for_copying():
     assert said.count("data-copy=") == 19
     assert "readonly>&lt;b&gt;誤送付&lt;/b&gt;</textarea>" in said
     assert client.get(page("copy_statement", drafted(incident))).status_code == 404
+
+
+def test_a_notice_comes_as_a_word_file_by_its_organ():
+    response = office().get(page("export_statement", edited(drafted(of_the_board(), NOTICE))))
+    document = docx.Document(BytesIO(response.content))
+    assert document.core_properties.author == "札幌市教育委員会"
+    assert_in_order(fold("".join(one.text for one in document.paragraphs)), "6練総情第12号", "記", "1概要")

@@ -78,7 +78,7 @@ class Gatherer:
         )
         return out.getvalue()
 
-    def _take_tags(self, source: pikepdf.Pdf, pages: list[pikepdf.Object]) -> None:
+    def _take_tags(self, source: pikepdf.Pdf, pages: list[pikepdf.Dictionary]) -> None:
         """Its document becomes a part of ours. After its pages, so that the copied tags point at the copied pages."""
         import pikepdf
 

@@ -28,7 +28,7 @@ _BETWEEN_NOUNS = re.compile(
 
 def phrases(text: str) -> list[str]:
     """`text` in the pieces between which a line may break."""
-    found = []
+    found: list[str] = []
     for phrase in filter(None, _BETWEEN_PHRASES.split(text)):
         found += filter(None, _BETWEEN_NOUNS.split(phrase)) if len(phrase) > _COMPOUND else [phrase]
     return found

@@ -15,9 +15,9 @@ _QUOTED = 16  # characters of a text that name it
 
 
 def name_of(code: str, title: str) -> str:
-    """A layout in a list: ○○ for what each paper fills in, and what tells it from others of the same title."""
+    """A layout in a list: a general word for what each paper fills in, and what tells it from a namesake."""
     case = _names()["layouts"].get(code)
-    return PLACE.sub("○○", title) + (f"（{case}）" if case else "")
+    return PLACE.sub(lambda place: _names()["in_titles"].get(place[1], "○○"), title) + (f"（{case}）" if case else "")
 
 
 def group_of(path: Path) -> str:

@@ -147,7 +147,8 @@ class LayoutForm(StepForm):
     def _field(self, path: Path, text: str) -> PartField:
         lines = sum(len(line) // _LINE + 1 for line in text.split("\n"))
         is_long = path not in _LIMITS and (lines > 1 or path[-1] in {"text", "lead"})
-        places = "、".join(f"{{{name}}}" for name in faults.default_places(self.stored["code"], path))
+        usual = faults.default_places(self.stored["code"], path)
+        places = "、".join(_explained(name, meaning_of(self.sheet, self.stored, name)) for name in usual)
         notes = [_HELP.get(path, ""), places and f"差し込み：{places}"]
         return PartField(
             label=label_of(self.sheet, self.stored, path),
@@ -180,6 +181,10 @@ class LayoutForm(StepForm):
         """Cut at the field's limit, which refuses a longer one: a preview must stay quick."""
         field: Any = self.fields[name]
         return str(field.to_python(self[name].value())[: field.max_length])
+
+
+def _explained(place: str, meaning: str) -> str:
+    return f"{{{place}}}" if place == meaning else f"{{{place}}}（{meaning}）"
 
 
 def _tick(label: str) -> forms.BooleanField:

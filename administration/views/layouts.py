@@ -81,10 +81,10 @@ class LayoutListView(ListView):
     ]
 
     def get_queryset(self) -> list[_Row]:
-        """What must be mended comes first, what is out of use last."""
+        """What must be mended comes first, then the letters; what is out of use comes last."""
         rows = [_Row.of(layout, self.today) for layout in listed(self.today)]
         self.counts = {("state", state): sum(row.state == state for row in rows) for state in _STATES}
-        return sorted(rows, key=lambda row: (_RANKS.get(row.state, 0), not is_own_letter(row.layout.code)))
+        return sorted(rows, key=lambda row: (_RANKS.get(row.state, 0), not row.layout.code.startswith("letter-")))
 
     def filter_q(self, rows: list[_Row], words: str) -> list[_Row]:
         """Every word is in the name, the kind or the number."""

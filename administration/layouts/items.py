@@ -7,7 +7,7 @@ from typing import Any
 
 from printing import parts
 from printing.catalog import Layout, for_layout
-from printing.seeds import is_own_letter
+from printing.seeds import OWN_LETTER
 
 _ADDED = "added"
 
@@ -27,7 +27,7 @@ class Items:
         """The keys of those that may go: what the law or the program needs in a letter stays."""
         if self.name == "items":
             return parts.keys_of(self.of(layout))
-        is_own = is_own_letter(layout["code"])
+        is_own = layout["code"].startswith(OWN_LETTER)
         return [
             item["key"]
             for item in self.of(layout)

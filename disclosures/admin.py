@@ -16,8 +16,14 @@ class TermPolicyAdmin(ReferenceAdmin):
     """期限の方針."""
 
     form = TermPolicyForm
-    list_display = ["kind", "regime", "days", "extension_days", "valid_from", "valid_to"]
+    list_display = ["kind", "regime", "days", "extension_days", "valid_from", "valid_to", "is_confirmed", "warning"]
     list_filter = ["regime"]
+
+    @admin.display(description="警告")
+    def warning(self, policy: TermPolicy) -> str:
+        """Of a policy that was stored before the Act's limits were checked."""
+        beyond = policy.beyond_the_act()
+        return f"法の範囲を超えています。{''.join(beyond.values())}" if beyond else ""
 
     def get_changeform_initial_data(self, request: HttpRequest) -> dict[str, Any]:
         """What the Act says of the first kind of request that has no terms under it yet."""

@@ -8,6 +8,7 @@ class DisclosuresConfig(AppConfig):
     verbose_name = "開示等請求"
 
     def ready(self) -> None:
+        from django.db.models.signals import post_migrate
         from django.utils import timezone
 
         from disclosures.demo import load_terms
@@ -22,11 +23,13 @@ class DisclosuresConfig(AppConfig):
         from disclosures.sheets.erasure import register_erasure
         from disclosures.sheets.letters import register_letters
         from disclosures.sheets.request_form import register_request_form
+        from disclosures.upgrading import after_migrate
         from history.signals import rows_written
         from notices import housekeeping
         from records.demo import register_part
 
         rows_written.connect(recount_all, sender=TermPolicy)
+        post_migrate.connect(after_migrate, sender=self)
         register_part(load_terms)
         register_part(load_requests)
         register_documents()

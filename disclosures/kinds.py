@@ -7,6 +7,8 @@ from django.db.models import TextChoices
 from common import regime
 from common.regime import Regime
 
+ACT_BEGINS = min(rules.first for rules in regime.TABLE if rules.first and rules.regime == Regime.ACT)
+
 
 class RequestKind(TextChoices):
     """請求の種類."""

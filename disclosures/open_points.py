@@ -8,9 +8,11 @@ from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
-from disclosures.kinds import RequestKind
+from disclosures.appeal_rules import IN_THE_PROCEEDINGS
+from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
     Appeal,
+    AppealParty,
     DisclosureRequest,
     Document,
     Execution,
@@ -20,6 +22,7 @@ from disclosures.models import (
     Referral,
     RequestCorrection,
     RequestStatus,
+    Ruling,
 )
 from disclosures.outcomes import ACCEPTING
 
@@ -56,10 +59,21 @@ POINTS: Sequence[OpenPoint] = (
     OpenPoint("document", "文書の決定", "結果のない文書があります", Document, Q(outcome=None), _WITHDRAWN),
     OpenPoint(
         "notice", "決定の通知", "通知していない決定があります",
-        Outcome, Q(notified_on=None) & ~Q(kind=OutcomeKind.WITHDRAWN),
+        Outcome, Q(notified_on=None) & ~Q(kind=OutcomeKind.WITHDRAWN), Q(authority_lost_on__isnull=False),
     ),
     OpenPoint("fee", "費用", "受け取っていない費用があります", Execution, Q(fee__gt=0, paid_on=None)),
+    OpenPoint(
+        "consultation_notice", "諮問の通知", "諮問をした旨を通知していない関係人がいます", AppealParty,
+        Q(appeal__is_removed=False, appeal__consulted_on__isnull=False, consultation_told_on=None)
+        & ~Q(appeal__ruling=Ruling.WITHDRAWN),
+        Q(received_on__lt=ACT_BEGINS),
+    ),
     OpenPoint("appeal", "審査請求の裁決", "裁決のない審査請求があります", Appeal, Q(ruled_on=None)),
+    OpenPoint(
+        "ruling_notice", "裁決書の送付", "裁決書を送付していない関係人がいます", AppealParty,
+        Q(appeal__is_removed=False, appeal__ruled_on__isnull=False, role__in=IN_THE_PROCEEDINGS, ruling_told_on=None)
+        & ~Q(appeal__ruling=Ruling.WITHDRAWN),
+    ),
     OpenPoint(
         "recipients", "提供先の確認", "訂正した情報の提供先を確かめていません",
         Outcome, Q(kind__in=ACCEPTING, case__kind=RequestKind.CORRECTION) & ~Q(Exists(_LISTED)),

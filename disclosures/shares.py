@@ -5,7 +5,7 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from disclosures.models import Referral
+from disclosures.models import Appeal, Letter, Outcome, Referral
 from organization import reassignment
 from organization.reassignment import Share, Way
 
@@ -18,6 +18,8 @@ def register_shares() -> None:
         Share("department", "回答を待っている開示等請求の照会", Way.FOLLOWS, _asked, view, str, needs_successor=True),
         Share("department", "開示等請求の照会への回答", Way.FOLLOWS, _answered, view, str),
     )
+    for model in (Outcome, Appeal, Letter):
+        reassignment.exempt(model, "organ", "決定や通知をした実施機関は、そのときの名称のまま残ります")
 
 
 def _referrals(departments: Collection[int]) -> QuerySet:

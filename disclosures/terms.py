@@ -6,17 +6,24 @@ The days come from a `TermPolicy`. What the law leaves open is decided in one pl
 - 補正: the days after the one on which the ward asked, up to and including the one on which it was put right, are not
   counted; while it is open the clock stands still, and there is no day.
 - An extension, and the notice of 84条, count from the end of the days without it, 補正 included.
-- A last day on which the offices are closed moves only where the policy says so, and at the very end.
+- A last day on which the offices are closed moves only where the policy says so, and at the very end; what
+  must be done within the term may then be done up to the day that it moved to.
+- The person's own terms always move off such days (地方自治法第4条の2第4項).
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
+from common.regime import Regime
 from common.wareki import format_date, month_day
 from common.working_days import rolled
+from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
+from disclosures.models.policies import STATUTORY_WAIT
 from history.errors import DomainError
+
+STATUTORY_MAXIMUM = "法の上限"
 
 
 class WrongTerm(DomainError):
@@ -29,6 +36,10 @@ class CorrectionOutOfOrder(WrongTerm):
 
 class NoExtension(WrongTerm):
     """延長なし: nothing lets the ward take longer."""
+
+
+class WrongExtensionDays(WrongTerm):
+    """An extension of no day, or of more days than the policy allows."""
 
 
 class NoticeTooLate(WrongTerm):
@@ -71,6 +82,8 @@ class Deadline:
     day: date | None
     steps: Sequence[Step]
     part_by: date | None = None
+    is_statutory_maximum: bool = False
+    notes: Sequence[str] = ()  # what whoever relies on the day must know about its policy
 
     @property
     def why(self) -> str:
@@ -86,13 +99,29 @@ class Facts:
     corrections: Sequence[Correction] = ()
     extended_on: date | None = None
     mass: MassNotice | None = None
+    extension_days: int | None = None  # None: all that the policy allows
 
 
 def decision_deadline(policy: TermPolicy, facts: Facts) -> Deadline:
     """決定の期限 of a request under the policy of the day on which it was received.
 
-    Raises CorrectionOutOfOrder, NoExtension, NoticeTooLate.
+    Raises CorrectionOutOfOrder, NoExtension, WrongExtensionDays, NoticeTooLate.
     """
+    return replace(_count(policy, facts), is_statutory_maximum=policy.is_statutory_maximum, notes=_notes(policy))
+
+
+def _notes(policy: TermPolicy) -> list[str]:
+    if beyond := policy.beyond_the_act():
+        return [f"期限の方針が法の範囲を超えています。{''.join(beyond.values())}方針を修正してください。"]
+    if policy.is_statutory_maximum:
+        return [
+            f"この期限は{STATUTORY_MAXIMUM}（{policy.days}日）です。条例がこれより短い期限を定めていることがあります。"
+            "条例を確認し、期限の方針を「確認済み」にしてください。"
+        ]
+    return []
+
+
+def _count(policy: TermPolicy, facts: Facts) -> Deadline:
     first = facts.received_on + timedelta(days=0 if policy.counts_first_day else 1)
     last = first + timedelta(days=policy.days - 1)
     begun = "請求のあった日" if policy.counts_first_day else "請求のあった日の翌日"
@@ -103,13 +132,14 @@ def decision_deadline(policy: TermPolicy, facts: Facts) -> Deadline:
         if correction.corrected_on is None:
             asked = format_date(correction.asked_on)
             return Deadline(None, [*steps, Step(f"{asked}に求めた補正を待っています", policy.article, None)])
-        last += correction.corrected_on - correction.asked_on
+        last = _stopped(policy, facts, last, correction) + (correction.corrected_on - correction.asked_on)
         steps.append(_corrected(correction.asked_on, correction.corrected_on, policy, last))
     if facts.mass is not None:
         return _mass(policy, facts, facts.mass, last, steps)
     if facts.extended_on is not None:
-        last += _extension(policy, facts, facts.extended_on)
-        words = f"{policy.extension_days}日の延長で{format_date(last, 'weekday')}"
+        extension = _extension(policy, facts, facts.extended_on)
+        last += extension
+        words = f"{extension.days}日の延長で{format_date(last, 'weekday')}"
         steps.append(Step(words, policy.extension_article, last))
     return _settled(policy, last, steps)
 
@@ -117,20 +147,21 @@ def decision_deadline(policy: TermPolicy, facts: Facts) -> Deadline:
 def execution_earliest(policy: TermPolicy, decided_on: date) -> date:
     """開示の実施ができる日 where a third party objects: at least `objection_days` lie between it and the decision.
 
-    The day after the decision where nothing says how many.
+    Under the Act never fewer than its two weeks; before it, the next day where nothing says how many.
     """
-    return decided_on + timedelta(days=(policy.objection_days or 0) + 1)
+    least = STATUTORY_WAIT if (policy.regime, policy.kind) == (Regime.ACT, RequestKind.DISCLOSURE) else 0
+    return decided_on + timedelta(days=max(policy.objection_days or 0, least) + 1)
 
 
 def application_deadline(policy: TermPolicy, notified_on: date) -> date | None:
     """開示の実施の申出の期限: the days after the one of the notice; None where nothing limits it."""
-    return notified_on + timedelta(days=policy.application_days) if policy.application_days else None
+    return rolled(notified_on + timedelta(days=policy.application_days)) if policy.application_days else None
 
 
 def last_after_disclosure(policy: TermPolicy, disclosed_on: date) -> date | None:
     """The last day for a 訂正 or 利用停止 that follows a disclosure; None where nothing limits it."""
     days = policy.after_disclosure_days
-    return None if days is None else disclosed_on + timedelta(days=days)
+    return None if days is None else rolled(disclosed_on + timedelta(days=days))
 
 
 def require_soon_after_disclosure(policy: TermPolicy, disclosed_on: date, received_on: date) -> None:
@@ -149,9 +180,22 @@ def require_soon_after_disclosure(policy: TermPolicy, disclosed_on: date, receiv
 def _end_on(policy: TermPolicy, facts: Facts, day: date) -> date:
     """The end of the days without an extension, as it stood on `day`: with the 補正 that had been asked for by then."""
     first = facts.received_on + timedelta(days=0 if policy.counts_first_day else 1)
-    asked = [one for one in facts.corrections if one.asked_on <= day]
-    left_out = [min(one.corrected_on or day, day) - one.asked_on for one in asked]
-    return first + timedelta(days=policy.days - 1) + sum(left_out, timedelta())
+    last = first + timedelta(days=policy.days - 1)
+    for one in facts.corrections:
+        if one.asked_on <= day:
+            last = _stopped(policy, facts, last, one) + (min(one.corrected_on or day, day) - one.asked_on)
+    return _moved(policy, last)
+
+
+def _stopped(policy: TermPolicy, facts: Facts, last: date, correction: Correction) -> date:
+    """The last day as a 補正 finds it: asked for after a closed last day, the term still had that one day."""
+    prolonged_on = facts.mass.notified_on if facts.mass else facts.extended_on
+    is_prolonged = prolonged_on is not None and prolonged_on <= correction.asked_on
+    return correction.asked_on if not is_prolonged and last < correction.asked_on <= _moved(policy, last) else last
+
+
+def _moved(policy: TermPolicy, last: date) -> date:
+    return rolled(last) if policy.rolls else last
 
 
 def _check_corrections(policy: TermPolicy, facts: Facts, last: date) -> None:
@@ -164,13 +208,14 @@ def _check_corrections(policy: TermPolicy, facts: Facts, last: date) -> None:
             raise CorrectionOutOfOrder("補正された日が、補正を求めた日より前です。")
         longest = last
         if facts.extended_on is not None and facts.extended_on <= correction.asked_on:
-            longest += timedelta(days=policy.extension_days or 0)
+            longest += timedelta(days=facts.extension_days or policy.extension_days or 0)
+        longest = _moved(policy, longest)
         if facts.mass is not None and facts.mass.notified_on <= correction.asked_on:
             longest = facts.mass.rest_by
         if correction.asked_on > longest:
             raise CorrectionOutOfOrder(f"補正は、期限（{format_date(longest, 'weekday')}）までに求めます。")
         before = correction.corrected_on
-        last += (before or correction.asked_on) - correction.asked_on
+        last = _stopped(policy, facts, last, correction) + ((before or correction.asked_on) - correction.asked_on)
 
 
 def _corrected(asked_on: date, corrected_on: date, policy: TermPolicy, last: date) -> Step:
@@ -183,7 +228,12 @@ def _extension(policy: TermPolicy, facts: Facts, notified_on: date) -> timedelta
     if not policy.extension_days:
         raise NoExtension(f"「{policy}」には、延長の定めが登録されていません。")
     _require_in_time(f"延長（{policy.extension_article}）", policy, facts, notified_on)
-    return timedelta(days=policy.extension_days)
+    days = policy.extension_days if facts.extension_days is None else facts.extension_days
+    if not 1 <= days <= policy.extension_days:
+        raise WrongExtensionDays(
+            f"延長する日数は、1日から{policy.extension_days}日までです（{policy.extension_article}）。"
+        )
+    return timedelta(days=days)
 
 
 def _mass(policy: TermPolicy, facts: Facts, mass: MassNotice, last: date, steps: Sequence[Step]) -> Deadline:
@@ -213,7 +263,7 @@ def _require_in_time(what: str, policy: TermPolicy, facts: Facts, notified_on: d
 
 
 def _settled(policy: TermPolicy, last: date, steps: Sequence[Step]) -> Deadline:
-    day = rolled(last) if policy.rolls else last
+    day = _moved(policy, last)
     if day == last:
         return Deadline(day, steps)
     words = f"{month_day(last)}は閉庁日のため翌開庁日の{format_date(day, 'weekday')}"

@@ -12,6 +12,7 @@ from common.wareki import format_date
 from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.narrowing import KEPT_ENOUGH, by_urgency
 from disclosures.open_points import WAITS, with_waits
+from disclosures.terms import STATUTORY_MAXIMUM
 from home.waiting import SHOWN, Group, Row
 from organization import rules
 from organization.models import User
@@ -28,7 +29,9 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
         return []
     running, erasable = DisclosureRequest.objects.running(), DisclosureRequest.objects.kept_long_enough(today)
     found = {
-        RequestStatus.OPEN: _first(by_urgency(with_waits(running)), running) if "receive_request" in pending else [],
+        RequestStatus.OPEN: _first(by_urgency(with_waits(running.with_statutory_maximum())), running)
+        if "receive_request" in pending
+        else [],
         RequestStatus.CLOSED: _first(erasable.order_by("-fiscal_year", "-serial"), erasable),
     }
     return [_group(status, rows, today) for status, rows in found.items() if rows]
@@ -47,10 +50,13 @@ def _group(status: str, rows: Sequence[Any], today: date) -> Group:
 def _row(case: DisclosureRequest, today: date) -> Row:
     runs = case.status == RequestStatus.OPEN and case.due_on is not None
     waits = WAITS.get(case.waits_for, "") if case.status == RequestStatus.OPEN else ""
+    details = [f"待っていること：{waits}"] if waits else []
+    if runs and case.is_statutory_maximum:
+        details.append(f"期限は{STATUTORY_MAXIMUM}")
     return Row(
         title=str(case),
         url=case.get_absolute_url(),
-        detail=f"待っていること：{waits}" if waits else "",
+        detail="　".join(details),
         state=case.shown_state.code,
         state_words=case.shown_state.label,
         day=format_date(case.due_on, "short") if case.due_on else "",

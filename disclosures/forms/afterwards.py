@@ -1,4 +1,4 @@
-"""決定のあとの入力らん: third parties, the execution with its fee, complaints, and who is told of a correction."""
+"""決定のあとの入力らん: third parties, the execution with its fee, and who is told of a correction."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -11,7 +11,7 @@ from common.validators import long_text
 from disclosures.copies import FitCopy, UnfitCopy, fit_copy
 from disclosures.forms.parts import day_box, text_box
 from disclosures.forms.redaction import RedactionForm
-from disclosures.models import DisclosureRequest, Method, Outcome, Ruling
+from disclosures.models import DisclosureRequest, Method, Outcome, SpecialBasis
 from disclosures.recipients import Recipient, recipients_of
 from disclosures.services.documents import undecided
 from disclosures.services.executing import EXECUTION_FIELDS
@@ -39,6 +39,14 @@ class AskThirdPartyForm(CaseForm):
     address = forms.CharField(label="住所または所在地", max_length=400, required=False)
     asked_on = day_box("照会した日")
     due_on = day_box("意見書の提出期限")
+    basis = forms.ChoiceField(
+        label="開示しようとする根拠",
+        required=False,
+        choices=[("", "該当しない（任意の照会、法第86条第1項）"), *SpecialBasis.choices],
+        help_text="これらの根拠で開示するときは、意見照会が必須です（法第86条第2項）。",
+    )
+    basis_reason = text_box("その根拠に該当する理由", 2, required=False)
+    optional_notes = {"basis_reason": "根拠を選んだときは必須"}
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -128,27 +136,6 @@ class ExecuteDisclosureForm(RedactionForm, CaseForm):
         given = self.cleaned_data | {"fee": self.cleaned_data["fee"] or 0}
         values = {name: given[name] for name in EXECUTION_FIELDS}
         return {"values": values, "copy": given["file"], "is_late_excused": given["is_late_excused"]}
-
-
-class FileAppealForm(CaseForm):
-    """審査請求の受付."""
-
-    filed_on = day_box("審査請求のあった日")
-    claim = text_box("審査請求の趣旨", required=False)
-
-
-class ConsultAppealForm(CaseForm):
-    """審査会への諮問."""
-
-    consulted_on = day_box("諮問した日")
-    number = forms.CharField(label="諮問番号", max_length=20)
-
-
-class RuleAppealForm(CaseForm):
-    """裁決."""
-
-    ruled_on = day_box("裁決した日")
-    ruling = forms.ChoiceField(label="裁決", choices=Ruling, widget=forms.RadioSelect)
 
 
 class ListRecipientsForm(CaseForm):

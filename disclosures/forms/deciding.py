@@ -1,15 +1,20 @@
 """決定と取下げの入力らん."""
 
+from dataclasses import fields
 from datetime import date
 from typing import Any
 
 from django import forms
 
+from common.regime import Regime
+from common.wareki import format_date
 from disclosures.forms.parts import day_box, phrases_of, text_box
-from disclosures.models import DisclosureRequest, OutcomeKind
-from disclosures.outcomes import REASONED, outcomes_of
-from disclosures.services.deciding import Scope
-from disclosures.services.documents import undecided
+from disclosures.kinds import RequestKind
+from disclosures.models import DisclosureRequest, OutcomeKind, Phrase, SpecialBasis, Unheard
+from disclosures.outcomes import REASONED, SHOWING, outcomes_of
+from disclosures.services.deciding import Particulars, Scope
+from disclosures.services.documents import grounds_of, undecided
+from organization.models import Department, DepartmentKind
 from web.forms import CaseForm
 
 _PART_HELP = "文書ではなく言葉で分けるときに書きます。請求のすべてについてなら、文書も選ばず、空欄にします。"
@@ -43,10 +48,42 @@ class DecideRequestForm(ScopeForm):
 
     kind = forms.ChoiceField(label="決定", widget=forms.RadioSelect, choices=[])
     phrase = forms.ChoiceField(label="理由の文例", required=False, choices=[])
-    reason = text_box("理由", required=False, help_text="通知書に書く理由です。移送のときは、移送先も書きます。")
+    reason = text_box("理由", required=False, help_text="通知書に書く理由です。")
     decided_on = day_box("決定した日")
     leaves_rest = forms.BooleanField(label="請求の残りは、あとで決定する", required=False)
+    is_as_wished = forms.TypedChoiceField(
+        label="請求者の希望どおりの実施",
+        required=False,
+        choices=[("yes", "できる（申出は不要）"), ("no", "できない")],
+        coerce=lambda value: value == "yes",
+        empty_value=None,
+        widget=forms.RadioSelect,
+    )
+    organ = forms.ModelChoiceField(
+        label="実施機関",
+        required=False,
+        queryset=Department.objects.filter(kind=DepartmentKind.ORGAN),
+        empty_label="所管課の回答のとおり",
+        help_text="照会をせずに決定するときなど、保有する実施機関が回答から分からないときに選びます。",
+    )
+    basis = forms.ChoiceField(
+        label="開示の根拠",
+        required=False,
+        choices=[("", "該当しない"), *SpecialBasis.choices],
+        help_text="先に第三者への意見照会が必要です（法第86条第2項）。",
+    )
+    unheard = forms.ChoiceField(
+        label="意見照会をしない理由", required=False, choices=[("", "照会した"), *Unheard.choices]
+    )
+    transferred_to = forms.CharField(label="移送先", required=False, max_length=100, help_text="例：○○県知事")
+    conferred_on = day_box("移送の協議をした日", required=False)
     field_order = ("kind", "documents", "part", "leaves_rest", "phrase", "reason", "decided_on")
+
+    SECTIONS = (
+        ("実施機関を指定するとき", ("organ",)),
+        ("裁量的開示などのとき", ("basis", "unheard")),
+        ("移送のとき", ("transferred_to", "conferred_on")),
+    )
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
         super().__init__(*args, case=case, on=on, **kwargs)
@@ -55,12 +92,38 @@ class DecideRequestForm(ScopeForm):
         needing = "、".join(label for kind, label in words.items() if kind in REASONED)
         self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須", "phrase": "任意"}
         self.phrases = {str(phrase.pk): phrase for phrase in phrases_of(case)}
+        if case.kind != RequestKind.DISCLOSURE:  # these grounds are offered nowhere else
+            worded = {phrase.ground_id for phrase in self.phrases.values()}
+            for ground in grounds_of(case).exclude(pk__in=worded):
+                self.phrases[f"ground-{ground.pk}"] = Phrase(ground=ground, title=ground.words, text=ground.words)
         if self.phrases:
             rows = [(key, f"{one.ground.article}：{one.title}") for key, one in self.phrases.items()]
             self.fields["phrase"].choices = [("", "選ばない"), *rows]
         else:
             del self.fields["phrase"]
         self.fields["decided_on"].initial = on
+        self.wished_on = case.wished_on
+        if wish := "、".join(
+            filter(None, [case.get_wished_method_display(), case.wished_on and format_date(case.wished_on)])
+        ):
+            self.fields["is_as_wished"].help_text = f"希望：{wish}"
+            self.optional_notes["is_as_wished"] = "開示するときは必須"
+        else:
+            del self.fields["is_as_wished"]
+        if case.kind != RequestKind.DISCLOSURE or case.regime != Regime.ACT:
+            del self.fields["basis"], self.fields["unheard"]
+        if OutcomeKind.TRANSFERRED not in words:
+            del self.fields["transferred_to"], self.fields["conferred_on"]
+
+    def clean(self) -> dict[str, Any]:
+        """A decision that discloses answers the requester's wish (令第24条第2項)."""
+        given = self.cleaned_data
+        if "is_as_wished" in given and given.get("kind") in SHOWING:
+            if given["is_as_wished"] is None:
+                self.add_error("is_as_wished", "希望どおりに実施できるかどうかを選んでください。")
+            elif given["is_as_wished"] and (self.wished_on or date.max) < given.get("decided_on", date.min):
+                self.add_error("is_as_wished", "希望する日が、決定した日より前です。「できない」を選んでください。")
+        return given
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments; a phrase stands before what was typed."""
@@ -72,6 +135,9 @@ class DecideRequestForm(ScopeForm):
             "decided_on": given["decided_on"],
             "scope": Scope(self.chosen, given["part"], given["leaves_rest"]),
             "reason": "\n".join([*reasons, *filter(None, [given["reason"]])]),
+            "particulars": Particulars(
+                **{one.name: given[one.name] for one in fields(Particulars) if one.name in given}
+            ),
         }
 
 

@@ -7,8 +7,10 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
+from common.regime import Body
 from common.rows import Column, RowsFormField
 from disclosures.forms.parts import phrases_of, text_box
+from disclosures.holders import Holders
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
 from disclosures.services.documents import Found, Held, grounds_of, undecided
@@ -28,6 +30,7 @@ class DocumentsForm(CaseForm):
 
     def __init__(self, *args: Any, case: DisclosureRequest, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.has_assembly = Body.ASSEMBLY in Holders(case).bodies()
         self.grounds = {str(ground.pk): ground for ground in grounds_of(case)}
         self.phrases = {f"{phrase.ground_id}-{phrase.pk}": phrase for phrase in phrases_of(case)}
         self.fields["documents"] = RowsFormField(label="対象文書", columns=_DOCUMENTS, blank_rows=_BLANK_ROWS)
@@ -39,11 +42,14 @@ class DocumentsForm(CaseForm):
     def _columns(self) -> list[Column]:
         columns = [Column("document", "文書の行", is_short=True), Column("part", "開示しない部分", needed=True)]
         if self.grounds:
-            columns.append(Column("ground", "条文・文例", needed=True, choices=_choices(self.grounds, self.phrases)))
+            choices = _choices(self.grounds, self.phrases)
+            columns.append(Column("ground", "条文・文例", needed=not self.has_assembly, choices=choices))
         return [*columns, Column("reason", "理由", needed=not self.grounds)]
 
     def _help(self) -> str:
         words = "「文書の行」は、対象文書の何行目かです。文書が1件のときは空欄で構いません。"
+        if self.has_assembly:
+            words += "議会の文書は、条文を選ばず、理由だけを入力します。"
         return f"{words}文例を選ぶと、理由は空欄で構いません。" if self.phrases else words
 
     @staticmethod

@@ -13,6 +13,7 @@ from disclosures.letters.drafting import Words
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
 from disclosures.services.letters import HEAD, words_of
+from printing.letterhead import SEALS
 from printing.prose.cleaning import BAR, clean
 from web.forms import ECHO, CaseForm, area
 
@@ -35,24 +36,31 @@ class DraftLetterForm(CaseForm):
 class LetterForm(CaseForm):
     """通知書等の編集: number, day, addressee, and the text of each section."""
 
-    number = forms.CharField(label="文書番号", max_length=40, required=False, help_text="例：6練総情第123号")
+    number = forms.CharField(
+        label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。例：6総第123号"
+    )
     paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。")
     to_name = forms.CharField(label="あて名", max_length=200, help_text="敬称も書きます。")
     to_postcode = forms.CharField(label="郵便番号", max_length=10, required=False)
     to_address = forms.CharField(label="住所", required=False, max_length=400, widget=area(2))
     issuer = forms.CharField(label="発出者", max_length=100, help_text="決定をした実施機関です。")
+    seal = forms.ChoiceField(label="公印", required=False, choices=SEALS)
     lead = forms.CharField(label="前文", widget=area(3), validators=[long_text])
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, words: Words, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if words["seal"] not in dict(SEALS):  # the layout's own
+            self.fields["seal"].choices = [(words["seal"], words["seal"] or "表示しない"), *SEALS]
+        required = [f"text_{section['key']}" for section in words["sections"] if section["is_required"]]
+        self.needed = frozenset({"number", "seal", *required})
         self.keys = [section["key"] for section in words["sections"]]
         for section in words["sections"]:
             columns = section["columns"]
             self.fields[f"text_{section['key']}"] = forms.CharField(
                 label=section["heading"],
                 required=False,
-                widget=area(5 if columns or not section["is_numbered"] else 3),
+                widget=area(min(max(3, len(section["text"]) // 25 + section["text"].count("\n")), 14)),
                 validators=[long_text],
                 help_text=f"1行に1つ、「{BAR.join(columns)}」と書きます。" if columns else "",
             )
@@ -61,7 +69,7 @@ class LetterForm(CaseForm):
     def of(cls, letter: Letter) -> dict[str, Any]:
         """What the boxes show; whoever sees them has been written down."""
         words = words_of(letter)
-        shown = {name: words[name] for name in HEAD}
+        shown = {name: words[name] for name in (*HEAD, "seal")}
         shown |= {f"text_{section['key']}": section["text"] for section in words["sections"]}
         return shown | {
             "number": letter.number, "paper_day": format_date(letter.paper_day), "lock": letter.lock,
@@ -71,7 +79,7 @@ class LetterForm(CaseForm):
         """The service's arguments."""
         given = self.cleaned_data
         return {name: given[name] for name in ("number", "paper_day", "lock")} | {
-            "head": {name: given[name] for name in HEAD},
+            "head": {name: given[name] for name in HEAD} | ({"seal": given["seal"]} if given["seal"] else {}),
             "texts": {key: clean(given[f"text_{key}"]) for key in self.keys},
         }
 

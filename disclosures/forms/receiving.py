@@ -12,12 +12,12 @@ from django.utils import timezone
 from common.formfields import WholeDateField
 from common.municipality import localize_lazy
 from common.rows import Column, RowsFormField
-from common.validators import long_text
+from common.validators import long_text, reason_text
 from common.wareki import format_date
 from disclosures.forms.fields import EarlierRequestField
 from disclosures.forms.people import PersonFields
 from disclosures.kinds import RequestKind, kinds_on
-from disclosures.models import DisclosureRequest, Intake, ProofKind, RequesterKind
+from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, RequesterKind
 from disclosures.services.people import PERSON, Proof
 from disclosures.services.receiving import EDITABLE, Received
 from web.forms import ECHO, CaseForm, area
@@ -36,7 +36,9 @@ class RequestForm(CaseForm):
     """請求書 without who asks: what one may put right later too."""
 
     SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = (
-        ("訂正または利用停止の請求のとき", ("disclosed_on", "disclosure")),
+        ("訂正または利用停止の請求のとき", ("disclosed_on", "disclosure", "information")),
+        ("開示の実施の希望があるとき", ("wished_method", "wished_on")),
+        ("移送を受けた事案・情報提供等記録のとき", ("transferred_from", "transferred_on", "is_exchange_record")),
     )
 
     received_on = day_box("請求のあった日")
@@ -57,6 +59,25 @@ class RequestForm(CaseForm):
         among={"kind": RequestKind.DISCLOSURE},
         help_text=localize_lazy("この区で受けた開示のとき。例：R6-12"),
     )
+    information = forms.CharField(
+        label="開示を受けた保有個人情報",
+        required=False,
+        widget=area(2),
+        validators=[reason_text],
+        help_text="文書の件名など、情報を特定する事項です。",
+    )
+    wished_method = forms.ChoiceField(
+        label="求める開示の実施の方法", required=False, choices=[("", "記載なし"), *Method.choices]
+    )
+    wished_on = day_box("開示の実施を希望する日", required=False)
+    transferred_from = forms.CharField(
+        label="移送元",
+        required=False,
+        max_length=100,
+        help_text="期限は、移送元が受け付けた日から数えます。その日を「請求のあった日」に入力してください。",
+    )
+    transferred_on = day_box("移送を受けた日", required=False)
+    is_exchange_record = forms.BooleanField(label="情報提供等記録についての請求である", required=False)
     is_late_checked = forms.BooleanField(label="期限をすぎていることを確かめた", required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -75,7 +96,8 @@ class RequestForm(CaseForm):
         self.fields["proofs"] = RowsFormField(
             label="確認した書類",
             columns=columns,
-            help_text="写しはとりません。確認した日が空欄のときは、請求のあった日とします。作成日は、委任状、戸籍謄本などに要ります。",
+            help_text="写しはとりません。確認した日が空欄のときは、請求のあった日とします。作成日は、委任状、戸籍謄本などに要ります。"
+            "郵送の請求には、住民票の写し等も必要です。",
         )
 
     ASKED_LATER: tuple[str, ...] = ("is_late_checked",)
@@ -142,6 +164,7 @@ class ReceiveRequestForm(PersonFields, RequestForm):
             person={name: given[name] for name in PERSON},
             proofs=given["proofs"],
             same_as=self._same_as,
+            information=given["information"],
         )
         return {name: given[name] for name in ("token", "is_late_checked")} | {
             "received": received, "is_same": {"yes": True, "no": False}.get(given["is_same"]),
@@ -170,6 +193,7 @@ class EditRequestForm(RequestForm):
         return shown | {
             "is_resident": "yes" if case.is_resident else "no",
             "subject": case.opened("subject"),
+            "information": case.opened("information"),
             "disclosure": case.disclosure.number if case.disclosure else "",
             "proofs": proofs,
         }
@@ -178,7 +202,7 @@ class EditRequestForm(RequestForm):
         """The service's arguments."""
         given = self.cleaned_data
         return {"values": self.values()} | {
-            name: given[name] for name in ("subject", "proofs", "lock", "is_late_checked")
+            name: given[name] for name in ("subject", "information", "proofs", "lock", "is_late_checked")
         }
 
 

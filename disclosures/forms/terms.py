@@ -39,9 +39,24 @@ class ExtendForm(_LockedForm):
     """決定の期限の延長."""
 
     extended_on = day_box("延長を通知した日", help_text="期限までに通知します。")
+    extension_days = forms.IntegerField(
+        label="延長する日数",
+        required=False,
+        widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
+        help_text="期限の方針の日数を上限に、この請求に必要な日数にします。",
+    )
     extension_reason = forms.CharField(
         label="延長の理由", widget=area(3), validators=[reason_text], help_text="氏名は書きません。"
     )
+
+    needed = frozenset({"extension_days"})
+
+    def clean_extension_days(self) -> int | None:
+        """The page must say it; a program that does not know the field extends by the policy's days."""
+        days: int | None = self.cleaned_data["extension_days"]
+        if days is None and "extension_days" in self.data:
+            raise forms.ValidationError("延長する日数を入力してください。")
+        return days
 
 
 class MassForm(_LockedForm):

@@ -7,26 +7,77 @@ layout.
 
 import re
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
-from disclosures.letters.facts import Facts, facts_of
+from django.utils import timezone
+
+from common.regime import Regime
+from disclosures.holders import Holders, is_outside_the_act
+from disclosures.kinds import ACT_BEGINS
+from disclosures.letters.facts import Facts, facts_of, senders
+from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind
-from printing.errors import NoLayout
+from printing.catalog import Layout
+from printing.errors import BrokenLayout, NoLayout
+from printing.letterhead import SEAL
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 
 FAMILY = "letter-"
 SHARED = "letter-texts"
+OWN = "letter-own-"
+APPEAL, CONTACT = "appeal", "contact"
 Words = dict[str, Any]
+
+# A citation of the Act or its 施行令, however the layouts, grounds and policies spell it.
+ACT_CITATION = re.compile(
+    r"(?:個人情報の保護に関する法律(?:施行令)?(?:（以下「法」という。）)?|同法|(?<![一-龥])[法令])(?=第\d)"
+    r"(?:第\d+[条項号](?:の\d+)?|ただし書|[イロハニホヘト](?![ァ-ー])|において準用する同条)+"
+)
 _PLACE = re.compile(r"\{(\w+)\}")
+_ASSEMBLY_RULE = f"議会の条例{TO_FILL}"
+# These rest on no article of either regime, so they have today's layout for every request.
+_OF_ANY_REGIME = (LetterKind.RULING, LetterKind.OWN)
+_SHARED_TEXTS = {
+    "appeal": "共通の文（教示）",
+    "execution": "共通の文（開示の実施）",
+    "application": "共通の文（開示の実施の申出）",
+    "contact": "共通の文（問合せ先）",
+}
 
 
 def code_of(letter: Letter) -> str:
     """The layout of a letter: that of its kind, of a decision that of the outcome."""
+    if letter.layout_code:
+        return str(letter.layout_code)
     if letter.kind != LetterKind.DECISION:
         return f"{FAMILY}{letter.kind}"
     return f"{FAMILY}{letter.kind}-{OutcomeKind.ACCEPTED if _is_partly_accepted(letter) else letter.outcome.kind}"
+
+
+def choose_code(letter: Letter) -> str:
+    """As `code_of`, for a new letter: of two holders in a 部分開示, one may withhold nothing."""
+    if letter.kind == LetterKind.DECISION and letter.outcome.kind == OutcomeKind.PARTIAL:
+        withheld = letter.case.withholdings.standing().filter(document__outcome=letter.outcome)
+        own = Holders(letter.case).documents_held(letter.outcome, letter.organ)
+        if withheld.exists() and not withheld.filter(document__in=own).exists():
+            return f"{FAMILY}{letter.kind}-{OutcomeKind.FULL}"
+    return code_of(letter)
+
+
+def layout_day(letter: Letter) -> date:
+    """The day whose layout a letter has: its own, but never a day under another regime than its request's."""
+    if not letter.layout_code:  # drafted when layouts went by the day of the request
+        return letter.case.received_on
+    if letter.case.regime == Regime.ACT or letter.kind in _OF_ANY_REGIME:
+        return letter.paper_day
+    return min(letter.paper_day, ACT_BEGINS - timedelta(days=1))
+
+
+def layout_of(letter: Letter) -> SheetLayout:
+    """Raises NoLayout."""
+    return _layout(code_of(letter), layout_day(letter))
 
 
 def _is_partly_accepted(letter: Letter) -> bool:
@@ -35,34 +86,110 @@ def _is_partly_accepted(letter: Letter) -> bool:
 
 
 def draft(letter: Letter, person: Mapping[str, str]) -> Words:
-    """The words of a letter; `person`: PERSON of whoever asks. Raises NoLayout.
+    """The words of a letter; `person`: PERSON of whoever asks. Raises NoLayout, BrokenLayout.
 
     form_label, title, seal, to_postcode, to_address, to_name, issuer, lead, and `sections` [{key, heading, text,
-    columns (of a table), is_numbered, is_required}].
+    columns (of a table), is_numbered, is_required}]. A paper dated under the Act has the letterhead and `receipt` too.
     """
-    day = letter.case.received_on
-    layout = _layout(code_of(letter), day)
-    wording = layout.wording
-    facts = facts_of(letter, person) | wording.get("by_kind", {}).get(letter.case.kind, {})
+    layout = layout_of(letter).as_mapping()
+    shared = _layout(SHARED, layout_day(letter)).wording["texts"]
+    facts = facts_of(letter, person) | layout["wording"].get("by_kind", {}).get(letter.case.kind, {})
     if _is_partly_accepted(letter):
         facts["act"] = f"一部{facts['act']}"
-    facts |= {name: fill(text, facts) for name, text in _layout(SHARED, day).wording["texts"].items()}
-    facts["contact"] = _with_address(facts.get("contact", ""), facts)
-    return {
-        "form_label": layout.form_label,
-        "title": fill(layout.title, facts),
-        "seal": wording["seal"],
-        **_addressee(letter, wording["to"], facts),
-        "issuer": facts["signature"],
-        "lead": fill(wording["lead"], facts) or TO_FILL,
-        "sections": [_section(spec, facts) for spec in wording["sections"]],
+    words = _compose(layout, shared, facts, has_appeal=_has_appeal(letter))
+    if letter.kind in (LetterKind.CONSULTATION, LetterKind.TRANSFER):  # to another body, by its name alone
+        words |= {"to_postcode": "", "to_address": ""}
+    if is_outside_the_act(letter.case, letter.organ):
+        _cite_the_assembly(words, shared.get("assembly_rule") or _ASSEMBLY_RULE)
+    if letter.paper_day >= ACT_BEGINS:
+        label = "" if "仮" in words["form_label"] else words["form_label"]
+        words |= {"receipt": facts["receipt"], "form_label": label, "terms": terms_told(letter)}
+    return words
+
+
+def terms_told(letter: Letter) -> str:
+    """What a notice about the deadline was drafted from, to see whether that has changed since."""
+    case = letter.case
+    return f"{case.extension_days} {case.rest_by}" if letter.kind in (LetterKind.EXTENSION, LetterKind.MASS) else ""
+
+
+def sample(layout: Layout) -> Words:
+    """The words of a layout's preview; of the shared texts, each under its name."""
+    today, wording = timezone.localdate(), layout["wording"]
+    facts = {name: place.sample for name, place in PLACES.items()} | senders(None, today)
+    facts |= next(iter(wording.get("by_kind", {}).values()), {})
+    if layout["code"] == SHARED:
+        shared = wording["texts"]
+        sections = [
+            {"key": key, "heading": _SHARED_TEXTS.get(key, "議会の根拠"), "text": f"{{{key}}}"} for key in shared
+        ]
+        layout = {**layout, "wording": wording | {"to": "{name}　様", "seal": SEAL, "lead": "　", "sections": sections}}
+    else:
+        shared = _layout(SHARED, today).wording["texts"]
+    return _compose(layout, shared, facts) | {
+        "receipt": facts["receipt"],
+        "number": "○第○号",
+        "day": facts["received_on"],
     }
+
+
+def placeholders(layout: Layout) -> dict[str, str]:
+    """The names that `draft` can fill in this layout, with their meanings."""
+    names = {name: place.label for name, place in PLACES.items()}
+    return names if layout["code"] == SHARED else names | _SHARED_TEXTS
 
 
 def fill(phrase: str, facts: Mapping[str, str]) -> str:
     """`phrase` with its places filled, without the lines for which a fact is missing. KeyError: no such place."""
     lines = [line for line in phrase.split("\n") if all(facts[name] for name in _PLACE.findall(line))]
     return "\n".join(_PLACE.sub(lambda place: facts[place[1]], line) for line in lines)
+
+
+def _has_appeal(letter: Letter) -> bool | None:
+    """Whether the letter tells of a 処分 or 裁決 and so owes a 教示; None where its layout says."""
+    if letter.kind == LetterKind.DECISION:
+        return bool(letter.outcome.kind != OutcomeKind.TRANSFERRED)
+    return True if letter.kind in (LetterKind.THIRD_PARTY_TOLD, LetterKind.RULING) else None
+
+
+def _compose(layout: Layout, shared: Mapping[str, str], facts: Facts, has_appeal: bool | None = None) -> Words:
+    wording = layout["wording"]
+    try:
+        facts = facts | {name: fill(text, facts) for name, text in shared.items()}
+        facts[CONTACT] = _with_address(facts.get(CONTACT, ""), facts)
+        return {
+            "form_label": layout["form_label"],
+            "title": fill(layout["title"], facts),
+            "seal": wording["seal"],
+            "to_postcode": facts["postcode"],
+            "to_address": facts["address"],
+            "to_name": fill(wording["to"], facts) or TO_FILL,
+            "issuer": facts["signature"],
+            "lead": fill(wording["lead"], facts) or TO_FILL,
+            "sections": [_section(spec, facts) for spec in _specs(wording["sections"], has_appeal)],
+        }
+    except KeyError as unknown:
+        raise BrokenLayout(layout["title"], f"「{{{unknown.args[0]}}}」は使えない差込み項目です。") from None
+
+
+def _specs(given: list[dict[str, Any]], has_appeal: bool | None) -> list[dict[str, Any]]:
+    """The layout's sections; whatever the office has edited, a contact and an owed 教示 are there and required."""
+    specs = {spec["key"]: spec for spec in given}
+    owed = {APPEAL: "この決定に不服があるとき"} if has_appeal else {}
+    if has_appeal is False:
+        specs.pop(APPEAL, None)
+    for key, heading in (owed | {CONTACT: "問合せ"}).items():
+        default = {"key": key, "heading": heading, "text": f"{{{key}}}", "number": False}
+        specs[key] = specs.get(key, default) | {"required": True}
+    return list(specs.values())
+
+
+def _cite_the_assembly(words: Words, rule: str) -> None:
+    """Put the assembly's own rule wherever the Act is cited; what the requester wrote stays."""
+    words["lead"] = ACT_CITATION.sub(lambda _: rule, words["lead"])
+    for section in words["sections"]:
+        if section["key"] not in ("subject", "claim", "grounds"):
+            section["text"] = ACT_CITATION.sub(lambda _: rule, section["text"])
 
 
 def _with_address(contact: str, facts: Facts) -> str:
@@ -83,18 +210,7 @@ def _section(spec: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
     }
 
 
-def _addressee(letter: Letter, to: str, facts: Facts) -> dict[str, str]:
-    """Who gets the letter: the third party, the 審査会 (by its name alone), else whoever asks."""
-    if letter.kind == LetterKind.CONSULTATION:
-        return {"to_postcode": "", "to_address": "", "to_name": fill(to, facts)}
-    if (party := letter.third_party) is not None:
-        party.case = letter.case
-        facts = facts | {"name": party.opened("name"), "postcode": "", "address": party.opened("address")}
-    return {"to_postcode": facts["postcode"], "to_address": facts["address"], "to_name": fill(to, facts)}
-
-
 def _layout(code: str, day: date) -> SheetLayout:
-    """That of the regime under which the request was made. Raises NoLayout."""
     layout: SheetLayout | None = SheetLayout.objects.as_of(day).filter(code=code).first()
     if layout is None:
         raise NoLayout("通知書等", day)

@@ -4,45 +4,65 @@ Everything here may be personal: it goes into the sealed words of a letter and n
 """
 
 from collections.abc import Iterable, Mapping
-from copy import copy
 from datetime import date
 
+from django.db.models import Q
+
 from common import municipality
-from common.regime import Regime
+from common.regime import Body, Regime
 from common.wareki import format_date
+from disclosures.appeal_rules import objectors, parties_of
+from disclosures.holders import Holders, Organ, is_outside_the_act
 from disclosures.kinds import RequestKind
-from disclosures.models import DisclosureRequest, Letter, Withholding
-from disclosures.services.deadlines import deadline_of, policy_of
+from disclosures.letters.places import PLACES
+from disclosures.models import (
+    Appeal,
+    AppealParty,
+    DisclosureRequest,
+    Letter,
+    LetterKind,
+    LetterStatus,
+    Method,
+    PartyRole,
+    Ruling,
+    SpecialBasis,
+    Withholding,
+)
+from disclosures.outcomes import words_of
+from disclosures.services.deadlines import deadline_of, policy_of, unextended_deadline_of
 from disclosures.terms import application_deadline, execution_earliest
 from organization.models import Assignment, Department, Role
 from organization.municipality import organ_name, signature
 from printing.prose.cleaning import BAR
+from printing.prose.filling import TO_FILL
 
 Facts = dict[str, str]
 _ACT = "個人情報の保護に関する法律"
 _DATA = {Regime.ORDINANCE: "自己情報", Regime.ACT: "保有個人情報"}
+_HEARING_HEADS = {SpecialBasis.EXCEPTION: "法第86条第2項第1号", SpecialBasis.DISCRETION: "法第86条第2項第2号"}
+# What a ruling that upholds an appeal orders differs from case to case.
+_RULINGS = {
+    Ruling.REJECTED: "本件審査請求を棄却する。",
+    Ruling.INADMISSIBLE: "本件審査請求を却下する。",
+    Ruling.UPHELD: f"本件審査請求を認容する。{TO_FILL}",
+    Ruling.PARTLY_UPHELD: f"本件審査請求の一部を認容する。{TO_FILL}\nその余の審査請求を棄却する。",
+}
 
 
 def facts_of(letter: Letter, person: Mapping[str, str]) -> Facts:
-    """All that is known for a letter on the day of its paper; `person`: PERSON of whoever asks."""
-    case = letter.case
-    return {
-        "name": person.get("name", ""),
-        "postcode": person.get("postcode", ""),
-        "address": person.get("address", ""),
-        "principal": person.get("principal_name", ""),  # of whom a representative speaks
-        "received_on": format_date(case.received_on),
-        "kind": case.get_kind_display(),
-        "act": case.get_kind_display().removesuffix("請求"),
-        "data": _DATA[case.regime],
-        "subject": case.opened("subject"),
-        "article": "",  # the layouts have it, by kind of request
-        **_senders(case, letter.paper_day),
-        **_times(case, letter.paper_day),
-        **_decision(letter),
+    """Every one of PLACES for a letter on the day of its paper; `person`: PERSON of whoever asks."""
+    case, holders = letter.case, Holders(letter.case)
+    for row in (letter.outcome, letter.correction, letter.third_party, letter.appeal, letter.party):
+        if row is not None:
+            row.case = case
+    return dict.fromkeys(PLACES, "") | {
+        **_request(letter, person, holders),
+        **senders(letter.organ, letter.paper_day),
+        **_times(letter),
+        **_decision(letter, holders),
         **_request_to_correct(letter),
         **_third_party(letter),
-        **_complaint(letter),
+        **_appeal(letter, person, holders),
     }
 
 
@@ -53,33 +73,58 @@ def apply_by(case: DisclosureRequest, day: date) -> str:
     return _day(application_deadline(policy_of(case), day))
 
 
-def _senders(case: DisclosureRequest, day: date) -> Facts:
-    """The ward, who decides (the 実施機関 of the departments asked, else the mayor), and the office that answers."""
-    ours = municipality.current()
-    referrals = case.referrals.standing().select_related("department__parent__parent")
-    organs = {referral.department.lineage[-1] for referral in referrals}
-    organ = organs.pop() if len(organs) == 1 else None
+def senders(organ: Organ, day: date) -> Facts:
+    """The municipality, the 実施機関 that writes, and the office that answers questions."""
+    ours, signed = municipality.current(), signature(organ, day)
     offices = Assignment.objects.as_of(day).filter(role=Role.OFFICE, stands_in_for=None)
     office = Department.objects.filter(assignments__in=offices).select_related("parent").order_by("pk").first()
     return {
         "ward": ours.name,
+        "hall": ours.qualified(ours.hall),
         "issuer": organ_name(organ),
-        "signature": signature(organ, day),
+        "signature": signed,
         "ward_address": ours.address,
         "ward_telephone": ours.telephone,
-        "office": office.full_name if office else "",
+        "office": office.full_name if office else ours.office,
     }
 
 
-def _times(case: DisclosureRequest, day: date) -> Facts:
+def _request(letter: Letter, person: Mapping[str, str], holders: Holders) -> Facts:
+    case = letter.case
+    return {
+        "name": person.get("name", ""),
+        "postcode": person.get("postcode", ""),
+        "address": person.get("address", ""),
+        "requester": person.get("name", ""),
+        "requester_address": person.get("address", ""),
+        "requester_phone": person.get("phone", ""),
+        "principal": person.get("principal_name", ""),  # of whom a representative speaks
+        "receipt": case.number,
+        "received_on": format_date(case.received_on),
+        "kind": case.get_kind_display(),
+        "act": case.get_kind_display().removesuffix("請求"),
+        "data": _DATA[case.regime],
+        "subject": case.opened("subject"),
+        "request_article": _suspension_article(letter, holders) if case.kind == RequestKind.SUSPENSION else "",
+        "transferred_from": case.transferred_from,
+        "transferred_on": _day(case.transferred_on),
+    }
+
+
+def _suspension_article(letter: Letter, holders: Holders) -> str:
+    bodies = {one.body for one in holders.departments() if holders.organ_of(one) == letter.organ} or {Body.ORDINARY}
+    medical = f"{_ACT}第125条第3項の規定により読み替えて適用する同法第98条第1項"
+    return "\n".join(sorted({medical if body == Body.MEDICAL else f"{_ACT}第98条第1項" for body in bodies}))
+
+
+def _times(letter: Letter) -> Facts:
     """The deadline as it stands, as it was without an extension, and by when a disclosure is applied for."""
+    case = letter.case
     policy, deadline = policy_of(case), deadline_of(case)
-    before = copy(case)
-    before.extended_on = None
     return {
         "due": _day(deadline.day),
-        "first_due": _day(deadline_of(before).day),
-        "extension_days": str(policy.extension_days or ""),
+        "first_due": _day(unextended_deadline_of(case).day),
+        "extension_days": str(case.extension_days or policy.extension_days or ""),
         "extension_article": _in_full(policy.extension_article),
         "extension_reason": case.extension_reason,
         "mass_article": _in_full(policy.mass_article),
@@ -87,39 +132,55 @@ def _times(case: DisclosureRequest, day: date) -> Facts:
         "part_by": _day(deadline.part_by),
         "rest_by": _day(case.rest_by),
         "whole_by": "" if deadline.part_by else _day(case.rest_by),
-        "apply_by": apply_by(case, day),
         "apply_article": _in_full(policy.application_article),
+        **_execution(letter),
     }
 
 
-def _decision(letter: Letter) -> Facts:
-    """Which documents, what of them is withheld, on which ground and why; a decision without a reason has theirs."""
+def _execution(letter: Letter) -> Facts:
+    """令第24条第2項 and 第26条第2項: whether it can be done as the request wished; then no 申出 is needed."""
+    case = letter.case
+    wish = "、".join(filter(None, [case.get_wished_method_display(), _day(case.wished_on)]))
+    is_as_wished = letter.outcome.is_as_wished if wish and letter.outcome else None
+    last = TO_FILL if is_outside_the_act(case, letter.organ) else apply_by(case, letter.paper_day)
+    return {
+        {True: "wish_granted", False: "wish_refused", None: "wish_open"}[is_as_wished]: wish,
+        "apply_by": "" if is_as_wished else last,
+        "online": str(Method.ONLINE.label) if case.wished_method == Method.ONLINE else "",
+    }
+
+
+def _decision(letter: Letter, holders: Holders) -> Facts:
+    """The writer's documents, what of them is withheld and why; a decision without a reason has theirs."""
     outcome, case = letter.outcome, letter.case
     if outcome is None:
-        return dict.fromkeys(("decided_on", "part", "reason", "documents", "withheld"), "")
-    outcome.case = case
-    documents = list(case.documents.standing().filter(outcome=outcome))
+        return {}
+    documents = holders.documents_held(outcome, letter.organ)
     numbers = {document.pk: number for number, document in enumerate(documents, 1)}
     withheld = list(case.withholdings.standing().filter(document__in=documents).select_related("ground"))
     withheld.sort(key=lambda row: (numbers[row.document_id], row.position, row.pk))
-    for row in (*documents, *withheld):
-        row.case = case
+    no_article = TO_FILL if is_outside_the_act(case, letter.organ) else ""
     return {
         "decided_on": format_date(outcome.decided_on),
         "part": outcome.opened("part"),
-        "reason": outcome.opened("reason") or _reasons(withheld),
+        "reason": outcome.opened("reason") or _reasons(withheld, no_article),
         "documents": _table(
             (numbers[row.pk], row.opened("title"), f"{row.pages}枚" if row.pages else "") for row in documents
         ),
         "withheld": _table(
-            (numbers[row.document_id], row.opened("part"), _article(row), row.opened("reason")) for row in withheld
+            (numbers[row.document_id], row.opened("part"), _article(row) or no_article, row.opened("reason"))
+            for row in withheld
         ),
+        "special": outcome.get_basis_display(),
+        "special_reason": outcome.opened("reason") if outcome.basis else "",
+        "transferred_to": outcome.transferred_to,
+        "conferred_on": _day(outcome.conferred_on),
     }
 
 
-def _reasons(withheld: Iterable[Withholding]) -> str:
+def _reasons(withheld: Iterable[Withholding], no_article: str) -> str:
     """Each ground with its reason, once."""
-    said = (f"{_article(row)}　{row.opened('reason')}".strip() for row in withheld)
+    said = (f"{_article(row) or no_article}　{row.opened('reason')}".strip() for row in withheld)
     return "\n".join(dict.fromkeys(said))
 
 
@@ -129,33 +190,89 @@ def _article(row: Withholding) -> str:
 
 def _request_to_correct(letter: Letter) -> Facts:
     row = letter.correction
-    if row is None:
-        return {"correction": "", "correct_by": ""}
-    row.case = letter.case
-    return {"correction": row.opened("text"), "correct_by": _day(row.due_on)}
+    return {"correction": row.opened("text"), "correct_by": _day(row.due_on)} if row else {}
 
 
 def _third_party(letter: Letter) -> Facts:
     """What of somebody else stands in the document, and the days of the 意見書 and of the showing (法第86条)."""
-    party, case = letter.third_party, letter.case
+    party, case = letter.third_party or (letter.party.third_party if letter.party else None), letter.case
     if party is None:
-        return dict.fromkeys(("information", "answer_by", "execute_on"), "")
+        return {}
+    party.case = case
     if party.document is not None:
         party.document.case = case
     decided_on = letter.outcome.decided_on if letter.outcome else None
     return {
+        "name": party.opened("name"),
+        "postcode": "",
+        "address": party.opened("address"),
         "information": party.document.opened("title") if party.document else "",
+        "hearing_article": "第86条第2項" if party.basis else "第86条第1項",
+        "hearing_head": _HEARING_HEADS.get(party.basis, ""),
+        "hearing_reason": party.opened("basis_reason"),
         "answer_by": format_date(party.due_on),
         "execute_on": _day(execution_earliest(policy_of(case), decided_on) if decided_on else None),
     }
 
 
-def _complaint(letter: Letter) -> Facts:
-    appeal = letter.appeal
+def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Facts:
+    appeal, case = letter.appeal, letter.case
     if appeal is None:
-        return {"filed_on": "", "claim": ""}
-    appeal.case = letter.case
-    return {"filed_on": format_date(appeal.filed_on), "claim": appeal.opened("claim")}
+        return {}
+    parties = parties_of(appeal)
+    named = {role: "\n".join(_named(one, person) for one in parties if one.role == role) for role in PartyRole}
+    documents = holders.documents_held(letter.outcome, letter.organ) if letter.outcome else []
+    asked_for = case.opened("subject")
+    if letter.is_to_third_party:  # who learns only of the document that they were heard about
+        heard = letter.party.third_party
+        documents, asked_for = [one for one in documents if heard and heard.document_id == one.pk], ""
+    facts = {
+        "appellant": named[PartyRole.APPELLANT] or _named(AppealParty(case=case), person),
+        "participants": named[PartyRole.PARTICIPANT],
+        "appealed": _appealed(letter),
+        "appealed_information": "\n".join(row.opened("title") for row in documents) or asked_for,
+        "filed_on": format_date(appeal.filed_on),
+        "claim": appeal.opened("claim"),
+        "grounds": appeal.opened("grounds"),
+        "attachments": _attachments(appeal),
+        "consulted_on": _day(appeal.consulted_on),
+        "consultation_number": appeal.consultation_number,
+        "reported_on": _day(appeal.reported_on),
+        "ruled_on": _day(appeal.ruled_on),
+        "ruling": _RULINGS.get(appeal.ruling, ""),
+        "ruling_reason": appeal.opened("ruling_reason"),
+        "execute_on": _day(execution_earliest(policy_of(case), appeal.ruled_on) if appeal.ruled_on else None),
+    }
+    if letter.party is not None and letter.party.name:
+        facts |= {"name": letter.party.opened("name"), "postcode": "", "address": letter.party.opened("address")}
+    return facts
+
+
+def _named(party: AppealParty, person: Mapping[str, str]) -> str:
+    """「氏名（住所）」."""
+    row = party.third_party or party
+    name, address = (person[key] if party.is_requester else row.opened(key) for key in ("name", "address"))
+    return f"{name}（{address}）" if address else name
+
+
+def _appealed(letter: Letter) -> str:
+    """The decision with the number of its letter, or the 不作為."""
+    case, outcome = letter.case, letter.outcome
+    request = f"{format_date(case.received_on)}付けの{_DATA[case.regime]}の{case.get_kind_display()}"
+    if outcome is None:
+        return f"{request}に係る不作為"
+    sent = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
+    notice = sent.filter(Q(organ=letter.organ) | Q(organ=None)).last()
+    told = f"（{format_date(notice.paper_day)}付け{notice.number}で通知）" if notice else ""
+    result = words_of(outcome)
+    return f"{request}に対する{format_date(outcome.decided_on)}付けの「{result}」の決定{told}"
+
+
+def _attachments(appeal: Appeal) -> str:
+    papers = ["審査請求書", f"{appeal.case.get_kind_display()}書"]
+    papers += ["決定通知書"] if appeal.outcome_id else []
+    papers += ["反対意見書"] if objectors(appeal) else []
+    return "\n".join(f"・{paper}の写し" for paper in papers)
 
 
 def _day(day: date | None) -> str:

@@ -1,13 +1,18 @@
 """通知書等のもとになる事実: which letters a request can have; each tells of something that is already registered."""
 
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 
 from django.db.models import Model
+from django.utils import timezone
 
 from common.wareki import format_date
+from disclosures import appeal_rules
+from disclosures.holders import Holders, Organ
+from disclosures.letters.drafting import OWN
 from disclosures.models import (
     Appeal,
+    AppealParty,
     DisclosureRequest,
     Letter,
     LetterKind,
@@ -18,8 +23,16 @@ from disclosures.models import (
 )
 from disclosures.outcomes import words_of
 from disclosures.services.third_parties import opponents
+from organization.municipality import organ_name
+from printing.models import SheetLayout
 
-ABOUT = ("outcome", "correction", "third_party", "appeal")
+ABOUT = ("outcome", "correction", "third_party", "appeal", "party")
+# The letters to the parties of an appeal, by the field that holds the day of each.
+PARTY_LETTERS = {
+    LetterKind.CONSULTATION_TOLD: appeal_rules.CONSULTATION_TOLD,
+    LetterKind.RULING: appeal_rules.RULING_TOLD,
+    LetterKind.RULING_TOLD: appeal_rules.DISCLOSURE_TOLD,
+}
 
 
 @dataclass(frozen=True)
@@ -32,6 +45,10 @@ class Subject:
     correction: RequestCorrection | None = None
     third_party: ThirdParty | None = None
     appeal: Appeal | None = None
+    party: AppealParty | None = None
+    organ: Organ = None
+    is_one_of_several: bool = False  # other 実施機関 write about the same
+    layout_code: str = ""  # of a letter that the office added
 
     @property
     def rows(self) -> dict[str, Model | None]:
@@ -40,22 +57,41 @@ class Subject:
 
     @property
     def key(self) -> str:
-        """「decision-12」「third-party-told-12-7」: how a form names it."""
-        return "-".join([self.kind.value, *(str(row.pk) for row in self.rows.values() if row)])
+        """「decision-12」「third-party-told-12-7」「decision-12-by-3」: how a form names it."""
+        key = "-".join([self.layout_code or self.kind.value, *(str(row.pk) for row in self.rows.values() if row)])
+        return f"{key}-by-{self.organ.pk if self.organ else 0}" if self.is_one_of_several else key
 
     @property
     def label(self) -> str:
-        """「決定通知書（部分開示、令和6年7月1日決定）」."""
-        return f"{self.kind.label}（{self.words}）" if self.words else str(self.kind.label)
+        """「決定通知書（部分開示、令和6年7月1日決定）」, with its writer where there are several."""
+        label = f"{self.kind.label}（{self.words}）" if self.words else str(self.kind.label)
+        return f"{organ_name(self.organ)}の{label}" if self.is_one_of_several else label
 
     def letter(self, case: DisclosureRequest) -> Letter:
         """A new letter about it."""
-        return Letter(case=case, kind=self.kind, **self.rows)
+        return Letter(case=case, kind=self.kind, organ=self.organ, layout_code=self.layout_code, **self.rows)
+
+    def is_told_by(self, letter: Letter) -> bool:
+        """Whether `letter` is about the same, whoever writes it."""
+        is_same = letter.kind == self.kind and self.layout_code in ("", letter.layout_code)
+        return is_same and all(getattr(letter, f"{name}_id") == (row and row.pk) for name, row in self.rows.items())
 
 
 def subjects_of(case: DisclosureRequest) -> list[Subject]:
-    """What one can write about a request as it stands, in the order of its course."""
-    return [*_on_the_way(case), *_decided(case), *_complaints(case)]
+    """What one can write about a request as it stands, in the order of its course; once for each 実施機関."""
+    holders, found = Holders(case), []
+    for subject in (*_on_the_way(case), *_decided(case), *_complaints(case), *_own()):
+        organs = _writers(subject, holders)
+        found += [replace(subject, organ=organ, is_one_of_several=len(organs) > 1) for organ in organs]
+    return found
+
+
+def _writers(subject: Subject, holders: Holders) -> Sequence[Organ]:
+    if subject.appeal is not None:
+        return holders.of_appeal(subject.appeal)
+    if subject.third_party is not None and subject.third_party.document is not None:
+        return holders.of_document(subject.third_party.document, subject.outcome.organ if subject.outcome else None)
+    return holders.of_outcome(subject.outcome) if subject.outcome else holders.of_case()
 
 
 def _on_the_way(case: DisclosureRequest) -> Iterator[Subject]:
@@ -76,6 +112,8 @@ def _decided(case: DisclosureRequest) -> Iterator[Subject]:
     for outcome in case.outcomes.standing().exclude(kind=OutcomeKind.WITHDRAWN):
         decided = f"{format_date(outcome.decided_on)}決定"
         yield Subject(LetterKind.DECISION, f"{words_of(outcome)}、{decided}", outcome=outcome)
+        if outcome.kind == OutcomeKind.TRANSFERRED:
+            yield Subject(LetterKind.TRANSFER, decided, outcome=outcome)
         for party in opponents(outcome):
             words = f"{numbers[party.pk]}人目、{decided}"
             yield Subject(LetterKind.THIRD_PARTY_TOLD, words, outcome=outcome, third_party=party)
@@ -85,3 +123,13 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
     for number, appeal in enumerate(case.appeals.standing().select_related("outcome"), 1):
         words = f"{number}件目、{format_date(appeal.filed_on)}の審査請求"
         yield Subject(LetterKind.CONSULTATION, words, outcome=appeal.outcome, appeal=appeal)
+        for place, party in enumerate(appeal_rules.parties_of(appeal), 1):
+            to = f"{number}件目、関係人{place}：{party.get_role_display()}"
+            for kind, day in PARTY_LETTERS.items():
+                if day in appeal_rules.owed(party):
+                    yield Subject(kind, to, outcome=appeal.outcome, appeal=appeal, party=party)
+
+
+def _own() -> Iterator[Subject]:
+    for layout in SheetLayout.objects.as_of(timezone.localdate()).filter(code__startswith=OWN):
+        yield Subject(LetterKind.OWN, layout.title, layout_code=layout.code)

@@ -1,7 +1,16 @@
 """開示等請求の表."""
 
-from disclosures.models.afterwards import Appeal, Execution, RecipientNotice, ThirdParty
-from disclosures.models.choices import Intake, Method, OutcomeKind, RequestStatus, Ruling
+from disclosures.models.afterwards import Appeal, AppealParty, Execution, RecipientNotice, ThirdParty
+from disclosures.models.choices import (
+    Intake,
+    Method,
+    OutcomeKind,
+    PartyRole,
+    RequestStatus,
+    Ruling,
+    SpecialBasis,
+    Unheard,
+)
 from disclosures.models.ends import EndReminder, EndStep, Erasure
 from disclosures.models.handling import Document, Outcome, Referral, RequestCorrection, Withholding
 from disclosures.models.letters import Letter, LetterKind, LetterStatus
@@ -22,6 +31,7 @@ from disclosures.models.requests import DisclosureRequest, Requester
 
 __all__ = [
     "Appeal",
+    "AppealParty",
     "BandKind",
     "CountedBy",
     "CountingPolicy",
@@ -41,6 +51,7 @@ __all__ = [
     "Method",
     "Outcome",
     "OutcomeKind",
+    "PartyRole",
     "Phrase",
     "ProofKind",
     "Proves",
@@ -53,7 +64,9 @@ __all__ = [
     "RequesterKind",
     "Ruling",
     "SeenProof",
+    "SpecialBasis",
     "TermPolicy",
     "ThirdParty",
+    "Unheard",
     "Withholding",
 ]

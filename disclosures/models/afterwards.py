@@ -4,11 +4,12 @@ from django.db import models
 from django.db.models import F, Q
 
 from common.validators import MAX_REASON, reason_text
-from disclosures.models.choices import Method, Ruling
+from disclosures.models.choices import Method, PartyRole, Ruling, SpecialBasis
 from disclosures.models.handling import Document, Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
 from history.models import TrackedModel
 from history.sealed import SealedField
+from organization.models import Department
 
 
 class ThirdParty(AboutRequest, TrackedModel):
@@ -20,6 +21,9 @@ class ThirdParty(AboutRequest, TrackedModel):
     )
     name = SealedField("氏名または名称")
     address = SealedField("住所または所在地", blank=True, longest=400)
+    # Empty: heard at the office's discretion (法第86条第1項).
+    basis = models.CharField("開示しようとする根拠", max_length=12, choices=SpecialBasis, blank=True)
+    basis_reason = SealedField("その根拠に該当する理由", blank=True, longest=MAX_REASON)
     asked_on = models.DateField("照会した日")
     due_on = models.DateField("意見書の提出期限")
     answered_on = models.DateField("意見書の届いた日", null=True, blank=True)
@@ -82,14 +86,24 @@ class Appeal(AboutRequest, TrackedModel):
     """審査請求: a complaint about a decision, the 諮問 to the 審査会 and what was ruled (法第105条)."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="appeals", verbose_name="開示等請求")
-    outcome = models.ForeignKey(Outcome, models.PROTECT, related_name="appeals", verbose_name="不服のある決定")
+    # Null: against 不作為.
+    outcome = models.ForeignKey(
+        Outcome, models.PROTECT, null=True, blank=True, related_name="appeals", verbose_name="不服のある決定"
+    )
+    # Set where several 実施機関 hold the data.
+    organ = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="審査庁"
+    )
+    is_by_third_party = models.BooleanField("第三者による審査請求", default=False)
     filed_on = models.DateField("審査請求のあった日")
     claim = SealedField("審査請求の趣旨", blank=True, longest=MAX_REASON)
+    grounds = SealedField("審査請求の理由", blank=True, longest=MAX_REASON)
     consulted_on = models.DateField("審査会に諮問した日", null=True, blank=True)
     consultation_number = models.CharField("諮問番号", max_length=20, blank=True)
     reported_on = models.DateField("答申のあった日", null=True, blank=True)
     ruled_on = models.DateField("裁決した日", null=True, blank=True)
     ruling = models.CharField("裁決", max_length=16, choices=Ruling, blank=True)
+    ruling_reason = SealedField("裁決の理由", blank=True, longest=MAX_REASON)
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = StandingQuerySet.as_manager()
@@ -115,6 +129,45 @@ class Appeal(AboutRequest, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.case.number}の審査請求"
+
+
+class AppealParty(AboutRequest, TrackedModel):
+    """審査請求の関係人: someone who is owed notices about an appeal, and the days on which they were sent.
+
+    The person is a third party who was heard, or is named here; with neither, it is the requester.
+    """
+
+    case = models.ForeignKey(
+        DisclosureRequest, models.PROTECT, related_name="appeal_parties", verbose_name="開示等請求"
+    )
+    appeal = models.ForeignKey(Appeal, models.PROTECT, related_name="parties", verbose_name="審査請求")
+    role = models.CharField("立場", max_length=12, choices=PartyRole)
+    third_party = models.ForeignKey(
+        ThirdParty, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="第三者"
+    )
+    name = SealedField("氏名または名称", blank=True)
+    address = SealedField("住所または所在地", blank=True, longest=400)
+    joined_on = models.DateField("参加した日", null=True, blank=True)
+    opposes = models.BooleanField("開示に反対", default=False)
+    consultation_told_on = models.DateField("諮問をした旨を通知した日", null=True, blank=True)
+    ruling_told_on = models.DateField("裁決書を送付した日", null=True, blank=True)
+    disclosure_told_on = models.DateField("裁決により開示する旨を通知した日", null=True, blank=True)
+    is_removed = models.BooleanField("取消し", default=False)
+
+    objects = StandingQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "審査請求の関係人"
+        verbose_name_plural = "審査請求の関係人"
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.case.number}の{self.get_role_display()}"
+
+    @property
+    def is_requester(self) -> bool:
+        """Whether this is the person who made the request."""
+        return self.third_party_id is None and not self.name
 
 
 class RecipientNotice(AboutRequest, TrackedModel):

@@ -53,3 +53,26 @@ class Ruling(models.TextChoices):
     REJECTED = "rejected", "棄却"
     INADMISSIBLE = "inadmissible", "却下"
     WITHDRAWN = "withdrawn", "取下げ"
+
+
+class SpecialBasis(models.TextChoices):
+    """Grounds for disclosing what would be withheld; a third party must be heard first (法第86条第2項)."""
+
+    EXCEPTION = "exception", "法第78条第1項第2号ロまたは第3号ただし書（人の生命、健康、生活または財産の保護）"
+    DISCRETION = "discretion", "法第80条（裁量的開示）"
+
+
+class Unheard(models.TextChoices):
+    """Why nobody was heard before a disclosure on a `SpecialBasis`."""
+
+    NOT_FOUND = "not_found", "第三者の所在が判明しない"
+    NOBODY = "nobody", "第三者に関する情報を含まない（法第80条のときのみ）"
+
+
+class PartyRole(models.TextChoices):
+    """Who is notified of a 諮問 (法第105条第2項)."""
+
+    APPELLANT = "appellant", "審査請求人"
+    PARTICIPANT = "participant", "参加人"
+    REQUESTER = "requester", "請求者"
+    OBJECTOR = "objector", "反対意見書を提出した第三者"

@@ -7,7 +7,7 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common.validators import MAX_REASON
-from disclosures.models.choices import OutcomeKind
+from disclosures.models.choices import OutcomeKind, SpecialBasis, Unheard
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
 from history.locking import CountedSaves
@@ -115,6 +115,16 @@ class Outcome(AboutRequest, TrackedModel):
     # Which part of the request it is about, where there are several; and why, in the words of the notice.
     part = SealedField("対象", blank=True, longest=MAX_REASON)
     reason = SealedField("理由", blank=True, longest=MAX_REASON)
+    # Who decides where no department's answer tells it (disclosures.holders).
+    organ = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="決定する実施機関"
+    )
+    # 令第24条第2項; null where the request named no method or day, or nobody has said yet.
+    is_as_wished = models.BooleanField("希望どおりに実施できる", null=True, blank=True)
+    basis = models.CharField("開示の特別の根拠", max_length=12, choices=SpecialBasis, blank=True)
+    unheard = models.CharField("意見照会をしない理由", max_length=12, choices=Unheard, blank=True)
+    transferred_to = models.CharField("移送先", max_length=100, blank=True)
+    conferred_on = models.DateField("移送の協議をした日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = StandingQuerySet.as_manager()

@@ -4,12 +4,13 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
-from disclosures.models.afterwards import Appeal, ThirdParty
+from disclosures.models.afterwards import Appeal, AppealParty, ThirdParty
 from disclosures.models.handling import Outcome, RequestCorrection
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.sealed import SealedField
+from organization.models import Department
 
 
 class LetterKind(models.TextChoices):
@@ -22,6 +23,11 @@ class LetterKind(models.TextChoices):
     THIRD_PARTY = "third-party", "第三者への意見照会書"
     THIRD_PARTY_TOLD = "third-party-told", "開示決定をした旨の通知書"
     CONSULTATION = "consultation", "審査会への諮問書"
+    TRANSFER = "transfer", "移送書"
+    CONSULTATION_TOLD = "consultation-told", "諮問をした旨の通知書"
+    RULING = "ruling", "裁決書"
+    RULING_TOLD = "ruling-told", "裁決により開示する旨の通知書"
+    OWN = "own", "その他の通知書"
 
 
 class LetterStatus(models.TextChoices):
@@ -50,6 +56,15 @@ class Letter(CountedSaves, AboutRequest, FrozenOnceIssued):
     appeal = models.ForeignKey(
         Appeal, models.PROTECT, null=True, blank=True, related_name="letters", verbose_name="審査請求"
     )
+    party = models.ForeignKey(
+        AppealParty, models.PROTECT, null=True, blank=True, related_name="letters", verbose_name="審査請求の関係人"
+    )
+    # Null: the municipality's head, where no department was asked.
+    organ = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発信する実施機関"
+    )
+    # Of a letter that the office added itself.
+    layout_code = models.SlugField("様式", max_length=60, blank=True)
     status = models.CharField("状態", max_length=8, choices=LetterStatus, default=LetterStatus.DRAFT)
     number = models.CharField("文書番号", max_length=40, blank=True)
     paper_day = models.DateField("書類の日付")
@@ -72,6 +87,11 @@ class Letter(CountedSaves, AboutRequest, FrozenOnceIssued):
 
     def __str__(self) -> str:
         return f"{self.case.number}　{self.get_kind_display()}"
+
+    @property
+    def is_to_third_party(self) -> bool:
+        """Whether its reader must not learn who made the request."""
+        return self.third_party_id is not None or (self.party is not None and not self.party.is_requester)
 
     def get_absolute_url(self) -> str:
         """The letter's own page."""

@@ -10,7 +10,7 @@ from django.db.models import F, Q
 
 from common.municipality import localize_lazy
 from common.regime import Regime
-from disclosures.kinds import KINDS, RequestKind
+from disclosures.kinds import ACT_BEGINS, KINDS, RequestKind
 from history.errors import DomainError
 from history.models import TrackedModel, TrackedQuerySet
 
@@ -18,6 +18,21 @@ _REGIMES = [(regime.value, regime.label) for regime in KINDS]
 _DAYS = (
     "days", "extension_days", "mass_days", "objection_days", "application_days", "after_disclosure_days",
 )  # fmt: skip
+
+
+STATUTORY_DAYS = 30
+STATUTORY_WAIT = 14
+# An ordinance may only shorten the body's own terms, and not the person's (法第108条): field, limit, article.
+_AT_MOST = (
+    ("days", STATUTORY_DAYS, "法第83条第1項、第94条第1項、第102条第1項"),
+    ("extension_days", 30, "法第83条第2項、第94条第2項、第102条第2項"),
+    ("mass_days", 60, "法第84条"),
+)
+_AT_LEAST = (
+    ("objection_days", STATUTORY_WAIT, "法第86条第3項"),
+    ("application_days", 30, "法第87条第4項"),
+    ("after_disclosure_days", 90, "法第90条第3項、第98条第3項"),
+)
 
 
 class NoTermPolicy(DomainError):
@@ -32,9 +47,13 @@ class NoTermPolicy(DomainError):
 class TermPolicyQuerySet(TrackedQuerySet):
     """Reads of the policies."""
 
-    def as_of(self, day: date) -> Self:
+    def as_of(self, day: date | models.OuterRef) -> Self:
         """基準日: the policies in force on `day`; at most one of a kind, while the periods do not overlap."""
         return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
+
+    def at_statutory_maximum(self) -> Self:
+        """Those of which `TermPolicy.is_statutory_maximum` holds."""
+        return self.filter(regime=Regime.ACT, is_confirmed=False, days=STATUTORY_DAYS)
 
     def of(self, kind: RequestKind, day: date) -> "TermPolicy":
         """The policy for a request of `kind` received on `day`. Raises NoTermPolicy."""
@@ -69,6 +88,11 @@ class TermPolicy(TrackedModel):
     application_article = models.CharField("申出の根拠", max_length=80, blank=True)
     after_disclosure_days = models.PositiveSmallIntegerField("開示を受けた日からの日数", null=True, blank=True)
     after_disclosure_article = models.CharField("開示を受けてからの期限の根拠", max_length=80, blank=True)
+    is_confirmed = models.BooleanField(
+        "日数を条例で確認済み",
+        default=False,
+        help_text="条例は30日より短い期限を定めることができます。確認するまで、期限には「法の上限」と表示されます。",
+    )
     reminder_days = models.PositiveSmallIntegerField(
         "期限の何日前に知らせるか",
         default=7,
@@ -112,9 +136,34 @@ class TermPolicy(TrackedModel):
     def __str__(self) -> str:
         return f"{self.get_kind_display()}（{self.get_regime_display()}）"
 
+    @property
+    def is_statutory_maximum(self) -> bool:
+        """Whether these are the Act's days, which nobody has compared with the municipality's ordinance yet."""
+        return self.regime == Regime.ACT and not self.is_confirmed and self.days == STATUTORY_DAYS
+
+    def beyond_the_act(self) -> dict[str, str]:
+        """A message for each field whose days the Act does not allow, if the policy holds on any day under it."""
+        if self.regime != Regime.ACT and self.valid_to is not None and self.valid_to <= ACT_BEGINS:
+            return {}
+        limits = [(*limit, 1, "以内") for limit in _AT_MOST] + [(*limit, -1, "以上") for limit in _AT_LEAST]
+        return {
+            name: f"「{self._meta.get_field(name).verbose_name}」は{limit}日{side}です（{article}）。"
+            for name, limit, article, sign, side in limits
+            if (days := getattr(self, name)) and (days - limit) * sign > 0
+        }
+
+    def _only_ends_sooner(self) -> bool:
+        """A stored policy beyond the Act can still be ended, so that a lawful one can follow it."""
+        stored = TermPolicy.objects.filter(pk=self.pk).first() if self.pk else None
+        if stored is None or (self.valid_to or date.max) >= (stored.valid_to or date.max):
+            return False
+        return all(getattr(self, name) == getattr(stored, name) for name in (*_DAYS, "kind", "valid_from"))
+
     def clean(self) -> None:
         """A kind of the regime, days with their articles, and no two periods of a kind at once (ValidationError)."""
         wrong = {name: "日数は1以上です。" for name in _DAYS if getattr(self, name) == 0}
+        if (beyond := self.beyond_the_act()) and not self._only_ends_sooner():
+            wrong |= beyond
         if self.regime in KINDS and self.kind not in KINDS[Regime(self.regime)]:
             wrong["kind"] = f"{self.get_regime_display()}に、この請求はありません。"
         for name in ("extension", "objection", "application", "after_disclosure"):

@@ -28,6 +28,7 @@ class Proves(models.TextChoices):
 
     IDENTITY = "identity", "本人であること"
     AUTHORITY = "authority", "代理権"
+    RESIDENCE = "residence", "住所（郵送のときの住民票の写し等）"
 
 
 class ProofKind(Dated):

@@ -12,9 +12,10 @@ from common import fiscal_year, regime
 from common.expressions import FirstDayOfFiscalYear
 from common.municipality import localize_lazy
 from common.regime import Regime
-from common.validators import MAX_TEXT, reason_text
+from common.validators import MAX_REASON, MAX_TEXT, reason_text
 from disclosures.kinds import RequestKind
-from disclosures.models.choices import Intake, RequestStatus
+from disclosures.models.choices import Intake, Method, RequestStatus
+from disclosures.models.policies import TermPolicy
 from disclosures.models.reference import RequesterKind
 from disposal.models import DisposalItem
 from history.casekeys import CaseKey
@@ -65,6 +66,12 @@ class DisclosureRequestQuerySet(TrackedQuerySet):
         )
         return self.annotate(state=state)
 
+    def with_statutory_maximum(self) -> Self:
+        """`is_statutory_maximum`: as `TermPolicy.is_statutory_maximum` of the request's policy."""
+        day = models.OuterRef("received_on")
+        policies = TermPolicy.objects.at_statutory_maximum().as_of(day).filter(kind=models.OuterRef("kind"))
+        return self.annotate(is_statutory_maximum=models.Exists(policies))
+
     def running(self) -> Self:
         """決定を待っている請求."""
         return self.filter(status=RequestStatus.OPEN)
@@ -110,7 +117,19 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     disclosure = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="later_requests", verbose_name="もとの開示請求"
     )
+    information = SealedField("開示を受けた保有個人情報", blank=True, longest=MAX_REASON)
+    # 令第23条: what a request for disclosure may ask about its execution.
+    wished_method = models.CharField("求める開示の実施の方法", max_length=8, choices=Method, blank=True)
+    wished_on = models.DateField("開示の実施を希望する日", null=True, blank=True)
+    # 番号法第31条第1項: neither transferred nor suspended.
+    is_exchange_record = models.BooleanField("情報提供等記録", default=False)
+    # A case that another body transferred here; `received_on` stays the day of the original request.
+    transferred_from = models.CharField("移送元", max_length=100, blank=True)
+    transferred_on = models.DateField("移送を受けた日", null=True, blank=True)
+    authority_lost_on = models.DateField("代理人の資格喪失の届出があった日", null=True, blank=True)
     extended_on = models.DateField("延長を通知した日", null=True, blank=True)
+    # Null: all the days that the policy allows.
+    extension_days = models.PositiveSmallIntegerField("延長する日数", null=True, blank=True)
     extension_reason = models.TextField("延長の理由", blank=True, validators=[reason_text])
     mass_notified_on = models.DateField("期限の特例を通知した日", null=True, blank=True)
     rest_by = models.DateField("残りの期限", null=True, blank=True)

@@ -1,18 +1,20 @@
-"""審査請求: filed against a decision, put to the 審査会, answered by it and ruled upon, in this order (法第105条)."""
+"""審査請求: filed against a decision or 不作為, put to the 審査会, answered and then ruled upon (法第105条)."""
 
 from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
 
-from disclosures.models import Appeal, Outcome, OutcomeKind, Ruling
-from disclosures.services.entries import enter, write
-from disclosures.services.rows import locked_row, require_day
+from disclosures.appeal_rules import parties_of, why_consultation_is_needed
+from disclosures.holders import Holders, Organ
+from disclosures.models import Appeal, DisclosureRequest, Outcome, OutcomeKind, PartyRole, RequestStatus, Ruling
+from disclosures.outcomes import SHOWING
+from disclosures.services.appeal_parties import Person, add_party, list_parties
+from disclosures.services.entries import write
+from disclosures.services.rows import locked, locked_row, require_day
 from history.errors import DomainError
 from history.writing import Actor
-
-# 法第105条第1項: what needs no 諮問, since nobody is left with a complaint, or there was none to hear.
-_WITHOUT_CONSULTATION = frozenset({Ruling.INADMISSIBLE, Ruling.UPHELD, Ruling.WITHDRAWN})
 
 
 class OutOfTurn(DomainError):
@@ -20,17 +22,71 @@ class OutOfTurn(DomainError):
 
 
 @transaction.atomic
-def file_appeal(outcome: Outcome, *, filed_on: date, claim: str, on: date, actor: Actor) -> Appeal:
-    """審査請求の受付. Raises OutOfTurn, WrongDay, ValidationError."""
+def file_appeal(
+    outcome: Outcome,
+    *,
+    filed_on: date,
+    claim: str,
+    on: date,
+    actor: Actor,
+    grounds: str = "",
+    appellant: Person | None = None,
+    organ: Organ = None,
+) -> Appeal:
+    """審査請求の受付, by the requester unless `appellant` is another; `organ`: against which of several holders.
+
+    Raises OutOfTurn, WrongDay, ValidationError.
+    """
     outcome = locked_row(outcome, actor, "file_appeal")
     if outcome.kind == OutcomeKind.WITHDRAWN:
         raise OutOfTurn("取下げには、審査請求はできません。")
     require_day(outcome.case, "審査請求のあった日", filed_on, on)
     if filed_on < outcome.decided_on:
         raise ValidationError({"filed_on": "審査請求のあった日が、決定した日より前です。"})
-    values = {"outcome": outcome, "filed_on": filed_on}
-    row, _is_new = enter(Appeal(case=outcome.case), actor, "file_appeal", values, {"claim": claim})
-    return row
+    appellant = appellant or Person()
+    if not appellant.is_requester and outcome.kind not in SHOWING:
+        raise ValidationError({"who": "第三者の審査請求は、開示する決定について登録します。"})
+    appeal = Appeal(case=outcome.case, outcome=outcome, filed_on=filed_on, organ=organ)
+    return _file(appeal, appellant, {"claim": claim, "grounds": grounds}, actor, "file_appeal")
+
+
+@transaction.atomic
+def file_inaction_appeal(
+    case: DisclosureRequest,
+    *,
+    filed_on: date,
+    claim: str,
+    on: date,
+    actor: Actor,
+    grounds: str = "",
+    organ: Organ = None,
+) -> Appeal:
+    """不作為についての審査請求の受付 (行政不服審査法第3条). Raises OutOfTurn, WrongDay, ValidationError."""
+    case = locked(case, actor, "file_inaction_appeal")
+    require_day(case, "審査請求のあった日", filed_on, on)
+    later = Q(decided_on__gte=filed_on) | Q(notified_on__gte=filed_on)
+    if case.status != RequestStatus.OPEN and not case.outcomes.standing().filter(later).exists():
+        raise OutOfTurn("その日には決定済みです。決定についての審査請求として登録してください。")
+    appeal = Appeal(case=case, filed_on=filed_on, organ=organ)
+    return _file(appeal, Person(), {"claim": claim, "grounds": grounds}, actor, "file_inaction_appeal")
+
+
+def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor, action: str) -> Appeal:
+    """Save a new appeal with its parties; the same one by the same person again gives the first one back."""
+    case, holders = appeal.case, Holders(appeal.case)
+    organs = holders.of_outcome(appeal.outcome) if appeal.outcome else holders.of_case()
+    if appeal.organ not in organs and (appeal.organ is not None or len(organs) > 1):
+        raise ValidationError({"organ": "どの実施機関に対する審査請求かを選んでください。"})
+    appeal.is_by_third_party = not appellant.is_requester
+    same = {name: getattr(appeal, name) for name in ("outcome", "filed_on", "organ", "is_by_third_party")}
+    for there in case.appeals.standing().filter(**same):
+        is_theirs = appellant.is_requester or appellant.matches(parties_of(there)[0])
+        if is_theirs and all(there.opened(name) == text.strip() for name, text in texts.items()):
+            return there
+    write(appeal, actor, action, {}, texts)
+    add_party(appeal, PartyRole.APPELLANT, appellant, actor, action)
+    list_parties(appeal, actor, action)
+    return appeal
 
 
 @transaction.atomic
@@ -54,15 +110,27 @@ def report_appeal(appeal: Appeal, *, reported_on: date, on: date, actor: Actor) 
 
 
 @transaction.atomic
-def rule_appeal(appeal: Appeal, *, ruled_on: date, ruling: Ruling, on: date, actor: Actor) -> Appeal:
-    """裁決, after the 答申 where one is needed. Raises OutOfTurn, WrongDay, ValidationError."""
+def rule_appeal(
+    appeal: Appeal,
+    *,
+    ruled_on: date,
+    ruling: Ruling,
+    on: date,
+    actor: Actor,
+    reason: str = "",
+    grants_all: bool = False,
+) -> Appeal:
+    """裁決, after the 答申 where one is needed; `grants_all`: a ruling on 不作為 grants the whole request.
+
+    Raises OutOfTurn, WrongDay, ValidationError.
+    """
     row = _running(appeal, actor, "rule_appeal")
-    if row.reported_on is None and ruling not in _WITHOUT_CONSULTATION:
-        raise OutOfTurn("審査会の答申が、まだ記入されていません。裁決は答申のあとです。")
+    if row.reported_on is None and (why := why_consultation_is_needed(row, ruling, grants_all=grants_all)):
+        raise OutOfTurn(f"審査会の答申が、まだ記入されていません。{why}")
     require_day(row.case, "裁決した日", ruled_on, on)
     if row.reported_on is not None and ruled_on < row.reported_on:
         raise ValidationError({"ruled_on": "裁決した日が、答申のあった日より前です。"})
-    return write(row, actor, "rule_appeal", {"ruled_on": ruled_on, "ruling": ruling}, {})
+    return write(row, actor, "rule_appeal", {"ruled_on": ruled_on, "ruling": ruling}, {"ruling_reason": reason})
 
 
 def _running(appeal: Appeal, actor: Actor, action: str) -> Appeal:
@@ -70,4 +138,5 @@ def _running(appeal: Appeal, actor: Actor, action: str) -> Appeal:
     row = locked_row(appeal, actor, action)
     if row.ruled_on is not None:
         raise OutOfTurn("裁決ずみの審査請求です。")
+    list_parties(row, actor, action)
     return row

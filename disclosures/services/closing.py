@@ -51,7 +51,7 @@ def close_request(case: DisclosureRequest, *, retention_years: int, on: date, ac
 def unfinished(case: DisclosureRequest, on: date) -> list[str]:
     """What only the days tell: a disclosure that the person may still ask for, and letters that never went out."""
     found = []
-    shown = case.outcomes.standing().filter(kind__in=SHOWING, notified_on__isnull=False)
+    shown = case.outcomes.standing().filter(kind__in=SHOWING, notified_on__isnull=False, case__authority_lost_on=None)
     for outcome in shown.exclude(executions__in=case.executions.standing()):
         last = application_deadline(policy_of(case), outcome.notified_on)
         if last is not None and on <= last:

@@ -24,7 +24,17 @@ def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None) -> De
         for row in (case.corrections.standing().order_by("asked_on", "pk") if case.pk else [])
     ]
     mass = MassNotice(case.mass_notified_on, case.rest_by) if case.mass_notified_on and case.rest_by else None
-    return decision_deadline(policy or policy_of(case), Facts(case.received_on, corrections, case.extended_on, mass))
+    facts = Facts(case.received_on, corrections, case.extended_on, mass, case.extension_days)
+    return decision_deadline(policy or policy_of(case), facts)
+
+
+def unextended_deadline_of(case: DisclosureRequest) -> Deadline:
+    """The deadline as it stood before the extension, without a 補正 that was asked for after it."""
+    if case.extended_on is None:
+        return deadline_of(case)
+    rows = case.corrections.standing().filter(asked_on__lt=case.extended_on).order_by("asked_on", "pk")
+    corrections = [Correction(row.asked_on, row.corrected_on) for row in rows]
+    return decision_deadline(policy_of(case), Facts(case.received_on, corrections))
 
 
 def received_under(policy: TermPolicy) -> Iterator[DisclosureRequest]:

@@ -1,21 +1,26 @@
 """決定: what becomes of a request or a part of it, when that was told, and how it is taken back."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, fields
 from datetime import date
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
 
 from common.wareki import format_date
-from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus
-from disclosures.outcomes import ACCEPTING, REASONED, WITHOUT_DOCUMENTS, outcomes_of
+from disclosures.holders import Holders, Organ
+from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, SpecialBasis, Unheard
+from disclosures.outcomes import ACCEPTING, REASONED, SHOWING, WITHOUT_DOCUMENTS, outcomes_of
 from disclosures.services.deadlines import save_recounted
 from disclosures.services.documents import undecided
 from disclosures.services.entries import enter, take_back, write
+from disclosures.services.names import refuse_names
 from disclosures.services.people import unproven
 from disclosures.services.referring import spare_departments
 from disclosures.services.rows import locked, locked_row, require_day
+from disclosures.special_rules import EXCHANGE_RECORD_NOTE, is_barred
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -53,6 +58,18 @@ class Scope:
     leaves_rest: bool = False
 
 
+@dataclass(frozen=True)
+class Particulars:
+    """What only some decisions have; each is the `Outcome` field of its name."""
+
+    organ: Organ = None
+    is_as_wished: bool | None = None
+    basis: str = ""
+    unheard: str = ""
+    transferred_to: str = ""
+    conferred_on: date | None = None
+
+
 def waits(case: DisclosureRequest, on: date) -> list[str]:
     """決定できない理由, a sentence each: 補正, proof of the person, departments and third parties still to answer."""
     found = []
@@ -71,7 +88,15 @@ def waits(case: DisclosureRequest, on: date) -> list[str]:
 
 @transaction.atomic
 def decide_request(
-    case: DisclosureRequest, *, kind: OutcomeKind, decided_on: date, scope: Scope, reason: str, on: date, actor: Actor
+    case: DisclosureRequest,
+    *,
+    kind: OutcomeKind,
+    decided_on: date,
+    scope: Scope,
+    reason: str,
+    on: date,
+    actor: Actor,
+    particulars: Particulars | None = None,
 ) -> Outcome:
     """開示決定等: one result for what `scope` names; the request is decided once nothing of it is left.
 
@@ -85,7 +110,12 @@ def decide_request(
     _check_kind(case, kind, reason)
     documents = _concerned(case, scope)
     _check_documents(kind, documents)
-    outcome = _record(case, kind, decided_on, scope, documents, reason, actor, "decide_request")
+    given = particulars or Particulars()
+    _check_holder(case, documents, given.organ)
+    _check_basis(case, kind, documents, reason, given)
+    _check_transfer(case, kind, decided_on, given)
+    values = {"kind": kind, "decided_on": decided_on} | {one.name: getattr(given, one.name) for one in fields(given)}
+    outcome = _record(case, values, scope, documents, reason, actor, "decide_request")
     _spare_if_over(case, on)
     return outcome
 
@@ -108,7 +138,8 @@ def withdraw_request(
     require_day(case, "取り下げた日", withdrawn_on, on)
     scope = Scope(documents, part, leaves_rest=bool(part.strip()))
     concerned = _concerned(case, scope)
-    outcome = _record(case, OutcomeKind.WITHDRAWN, withdrawn_on, scope, concerned, "", actor, "withdraw_request")
+    values = {"kind": OutcomeKind.WITHDRAWN, "decided_on": withdrawn_on}
+    outcome = _record(case, values, scope, concerned, "", actor, "withdraw_request")
     _spare_if_over(case, on)
     return outcome
 
@@ -135,6 +166,8 @@ def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
     outcome = locked_row(outcome, actor, "remove_outcome")
     _refuse_used(outcome, executions="実施の記録", appeals="審査請求")
     case = outcome.case
+    if case.authority_lost_on is not None:
+        raise OutcomeInUse("代理人の資格喪失の届出")
     if outcome.kind in ACCEPTING and case.recipient_notices.standing().exists():
         raise OutcomeInUse("提供先への通知の記録")
     take_back(outcome, actor, "remove_outcome", reason)
@@ -151,8 +184,7 @@ def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
 
 def _record(
     case: DisclosureRequest,
-    kind: OutcomeKind,
-    day: date,
+    values: Mapping[str, Any],
     scope: Scope,
     documents: Sequence[Document],
     reason: str,
@@ -161,7 +193,7 @@ def _record(
 ) -> Outcome:
     """Write the result, tie its documents to it, and let the state of the locked request follow."""
     outcome = Outcome(case=case)
-    values, texts = {"kind": kind, "decided_on": day}, {"part": scope.part, "reason": reason}
+    texts = {"part": scope.part, "reason": reason}
     if documents:  # one that is decided cannot come a second time
         write(outcome, actor, action, values, texts)
     else:
@@ -176,9 +208,10 @@ def _record(
 
 
 def _settle(case: DisclosureRequest, actor: Actor, action: str) -> None:
-    """決定ずみ; withdrawn where nothing else became of the request."""
+    """決定ずみ; withdrawn where nothing else became of the request, and no appeal against 不作為 needs its steps."""
     kinds = set(case.outcomes.standing().values_list("kind", flat=True))
-    case.status = RequestStatus.WITHDRAWN if kinds == {OutcomeKind.WITHDRAWN} else RequestStatus.DECIDED
+    is_withdrawn = kinds == {OutcomeKind.WITHDRAWN} and not case.appeals.standing().exists()
+    case.status = RequestStatus.WITHDRAWN if is_withdrawn else RequestStatus.DECIDED
     case.full_clean()
     case.save_as(actor, action=action)
 
@@ -192,8 +225,53 @@ def _check_kind(case: DisclosureRequest, kind: OutcomeKind, reason: str) -> None
     words = outcomes_of(case)
     if kind not in words or kind == OutcomeKind.WITHDRAWN:
         raise ValidationError({"kind": f"{case.get_kind_display()}を、このようには決定できません。"})
+    if is_barred(case, kind):
+        raise ValidationError({"kind": EXCHANGE_RECORD_NOTE})
     if kind in REASONED and not reason.strip():
         raise ValidationError({"reason": f"「{words[kind]}」には、理由が必要です。"})
+
+
+def _check_holder(case: DisclosureRequest, documents: Sequence[Document], chosen: Organ) -> None:
+    """Each document has one holder, and `chosen` decides nothing that only others hold. Raises ValidationError."""
+    holders = Holders(case)
+    organs = [holders.of_document(document, chosen) for document in documents]
+    if any(len(some) > 1 for some in organs):
+        message = "所管課の回答にない文書があります。その文書を保有する実施機関を選んでください。"
+        raise ValidationError({"organ": message})
+    if chosen is not None and organs and [holders.organ_of(chosen)] not in organs:
+        raise ValidationError({"organ": "決定するのは、対象の文書を保有する実施機関です。選択を外してください。"})
+
+
+def _check_basis(
+    case: DisclosureRequest, kind: OutcomeKind, documents: Sequence[Document], reason: str, given: Particulars
+) -> None:
+    """法第86条第2項: a disclosure on a special basis follows the hearing of the third party. Raises ValidationError."""
+    if not given.basis:
+        if given.unheard:
+            raise ValidationError({"basis": "意見照会をしない理由を選んだときは、開示の根拠も選んでください。"})
+        return
+    if kind not in SHOWING:
+        raise ValidationError({"basis": "この根拠は、開示する決定のときだけ選びます。"})
+    if not reason.strip():
+        raise ValidationError({"reason": "この根拠により開示する理由を入力してください。"})
+    if given.unheard == Unheard.NOBODY and given.basis != SpecialBasis.DISCRETION:
+        raise ValidationError({"unheard": "この根拠で開示するのは第三者に関する情報です。意見照会が必要です。"})
+    heard = case.third_parties.standing().filter(Q(document=None) | Q(document__in=documents), basis=given.basis)
+    if not given.unheard and not heard.exists():
+        message = (
+            "この根拠で開示する前に、同じ根拠を示して第三者に意見照会をしてください（法第86条第2項）。"
+            "第三者の所在が判明しないときなどは、「意見照会をしない理由」を選んでください。"
+        )
+        raise ValidationError({"basis": message})
+
+
+def _check_transfer(case: DisclosureRequest, kind: OutcomeKind, decided_on: date, given: Particulars) -> None:
+    """法第85条第1項, 第96条第1項: the 協議 comes first. Raises ValidationError."""
+    if kind != OutcomeKind.TRANSFERRED and (given.transferred_to or given.conferred_on):
+        raise ValidationError({"transferred_to": "移送先と協議をした日は、移送のときだけ入力します。"})
+    if given.conferred_on is not None and not case.received_on <= given.conferred_on <= decided_on:
+        raise ValidationError({"conferred_on": "協議をした日は、請求のあった日から移送を決定した日までの日です。"})
+    refuse_names(case, transferred_to=given.transferred_to)
 
 
 def _concerned(case: DisclosureRequest, scope: Scope) -> list[Document]:

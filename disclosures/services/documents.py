@@ -2,12 +2,13 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
-from itertools import chain, zip_longest
+from itertools import zip_longest
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max, QuerySet
 
+from disclosures.holders import is_outside_the_act
 from disclosures.models import DisclosureRequest, Document, Ground, OutcomeKind, Referral, RequestStatus, Withholding
 from disclosures.services.entries import write
 from disclosures.services.rows import locked
@@ -81,11 +82,16 @@ def write_documents(
     A document keeps its row by its title, else by its place. Raises NoSuchGround, ValidationError.
     """
     known = set(grounds_of(case))
-    for one in chain.from_iterable(document.withheld for document in found):
-        _check_ground(one, known)
+    pairs = _paired(list(among), found)
+    for row, one in pairs:
+        answer = referral if row is None else row.referral
+        is_outside = answer is not None and is_outside_the_act(case, answer.department)
+        for held in one.withheld if one else ():
+            if held.ground is not None or not is_outside:  # the assembly's grounds are those of its own ordinance
+                _check_ground(held, known)
     last = case.documents.standing().aggregate(last=Max("position"))["last"]
     following = 0 if last is None else last + 1
-    for row, one in _paired(list(among), found):
+    for row, one in pairs:
         if one is None:
             _drop(row, actor, action)
             continue

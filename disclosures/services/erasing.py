@@ -1,5 +1,6 @@
 """請求の消去: after its retention period the key is destroyed; numbers, days, outcomes and the trail stay."""
 
+from collections import Counter
 from collections.abc import Iterator
 from datetime import date
 from hashlib import sha256
@@ -16,6 +17,7 @@ from disclosures.open_points import refusals
 from disclosures.services.closing import AlreadyErased, NotFinished
 from disclosures.services.rows import locked
 from disposal.models import DisposalItem
+from files import issued
 from history.errors import DomainError
 from history.sealed import SealedField
 from history.writing import Actor
@@ -56,9 +58,13 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
         raise StillKept(first)
     if points := refusals(case):
         raise NotFinished(points, "消去")
-    tokens = list(_sealed(case))
+    rows = list(_sealed(case))
+    tokens = [token for _, texts in rows for token in texts]
+    items = [f"{name}　{count}件" for name, count in Counter(name for name, _ in rows).items()]
+    if kept := issued.discard_under(case.key, action=action, actor=actor, at=timezone.now()):
+        items.append(f"発出した通知書等のPDF　{len(kept)}件")
     digest = sha256("\n".join(tokens).encode()).hexdigest()
-    erasure = Erasure(case=case, texts=len(tokens), digest=digest)
+    erasure = Erasure(case=case, texts=len(tokens), items="\n".join(items), digest=digest)
     erasure.full_clean()
     erasure.save_as(actor, action=action)
     case.key.erase(timezone.now())
@@ -68,12 +74,13 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
     return case.save_as(actor, action=action)
 
 
-def _sealed(case: DisclosureRequest) -> Iterator[str]:
-    """Every encrypted text of the request, table by table, in the order of its rows."""
+def _sealed(case: DisclosureRequest) -> Iterator[tuple[str, list[str]]]:
+    """Every row of the request that has encrypted texts, table by table: what it is called, and these texts."""
     for model in apps.get_models():
         names = [field.name for field in model._meta.get_fields() if isinstance(field, SealedField)]
         if not names or not issubclass(model, DisclosureRequest | AboutRequest):
             continue
         about = {"pk": case.pk} if model is DisclosureRequest else {"case": case}
         for row in model._default_manager.filter(**about).order_by("pk").values_list(*names):
-            yield from filter(None, row)
+            if texts := list(filter(None, row)):
+                yield "請求の内容" if model is DisclosureRequest else str(model._meta.verbose_name), texts

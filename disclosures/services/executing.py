@@ -8,8 +8,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
+from disclosures.appeal_rules import discloses_more, holds_back, parties_of, rulings_on
 from disclosures.copies import FitCopy
-from disclosures.models import Execution, Method, Outcome
+from disclosures.models import AppealParty, Execution, Method, Outcome
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
 from disclosures.services.entries import enter, write
@@ -71,12 +72,28 @@ def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> E
 
 
 def earliest(outcome: Outcome) -> date | None:
-    """実施できる最初の日 where a third party objects (法第86条第3項); None where nobody does."""
-    return execution_earliest(policy_of(outcome.case), outcome.decided_on) if opponents(outcome) else None
+    """実施できる最初の日 where a third party objects (法第86条第3項, 第107条第1項); None where nobody does."""
+    days = [party.appeal.ruled_on for party in _overruled(outcome)]
+    if opponents(outcome):
+        days.append(outcome.decided_on)
+    return execution_earliest(policy_of(outcome.case), max(days)) if days else None
+
+
+def _overruled(outcome: Outcome) -> list[AppealParty]:
+    """The third parties against whom a ruling on this decision discloses."""
+    return [party for appeal in rulings_on(outcome) for party in parties_of(appeal) if holds_back(party)]
+
+
+def _granted_on(outcome: Outcome) -> date | None:
+    """The day of the last ruling that discloses more than the decision did."""
+    return max((appeal.ruled_on for appeal in rulings_on(outcome) if discloses_more(appeal)), default=None)
 
 
 def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
-    if outcome.kind not in SHOWING:
+    lost_on = outcome.case.authority_lost_on
+    if lost_on is not None and executed_on >= lost_on:
+        raise NotExecutable("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
+    if outcome.kind not in SHOWING and executed_on < (_granted_on(outcome) or date.max):
         raise NotExecutable("開示しない決定には、実施はありません。")
     if outcome.notified_on is None:
         raise NotExecutable("決定を通知した日が、まだ記入されていません。通知のあとに実施します。")
@@ -85,11 +102,19 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
         raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
     if not all(is_told(row, outcome) for row in opponents(outcome)):
         raise NotExecutable("反対した第三者に、まだ開示決定を知らせていません（法第86条第3項）。")
-    first = earliest(outcome)
-    if first is not None and executed_on < first:
-        raise NotExecutable(
-            f"第三者が反対しているため、実施は{format_date(first, 'weekday')}からです（法第86条第3項）。"
-        )
+    if opponents(outcome):
+        _require_wait(outcome, outcome.decided_on, executed_on, "法第86条第3項")
+    for party in _overruled(outcome):
+        if party.appeal.ruled_on <= executed_on:
+            _require_wait(outcome, party.appeal.ruled_on, executed_on, "法第107条第1項")
+            if party.disclosure_told_on is None or party.disclosure_told_on > executed_on:
+                raise NotExecutable("裁決により開示する旨を、第三者にまだ通知していません（法第107条第1項）。")
+
+
+def _require_wait(outcome: Outcome, since: date, executed_on: date, article: str) -> None:
+    first = execution_earliest(policy_of(outcome.case), since)
+    if executed_on < first:
+        raise NotExecutable(f"第三者が反対しているため、実施は{format_date(first, 'weekday')}からです（{article}）。")
 
 
 def _check_application(outcome: Outcome, applied_on: date | None, executed_on: date, *, is_late_excused: bool) -> None:
@@ -97,7 +122,7 @@ def _check_application(outcome: Outcome, applied_on: date | None, executed_on: d
         return
     if applied_on > executed_on:
         raise ValidationError({"applied_on": "申出のあった日が、実施した日より後です。"})
-    last = application_deadline(policy_of(outcome.case), outcome.notified_on)
+    last = application_deadline(policy_of(outcome.case), _granted_on(outcome) or outcome.notified_on)
     if last is not None and applied_on > last and not is_late_excused:
         raise LateApplication(last)
 

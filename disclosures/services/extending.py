@@ -21,16 +21,26 @@ class NothingExtended(DomainError):
 
 @transaction.atomic
 def extend_request(
-    case: DisclosureRequest, *, extended_on: date, extension_reason: str, lock: int, on: date, actor: Actor
+    case: DisclosureRequest,
+    *,
+    extended_on: date,
+    extension_reason: str,
+    lock: int,
+    on: date,
+    actor: Actor,
+    extension_days: int | None = None,
 ) -> DisclosureRequest:
     """決定の期限の延長: told on `extended_on`, before the end; a second time mends it.
 
-    Raises StaleEdit, WrongDay, NoExtension, NoticeTooLate.
+    Without `extension_days` those entered before hold, else all that the policy allows. Raises StaleEdit, WrongDay,
+    NoExtension, WrongExtensionDays, NoticeTooLate.
     """
     case = locked(case, actor, "extend_request")
     case.check_lock(lock)
     require_day(case, "延長を通知した日", extended_on, on)
     case.extended_on, case.extension_reason = extended_on, extension_reason
+    if extension_days is not None:
+        case.extension_days = extension_days
     return _saved(case, actor, "extend_request")
 
 
@@ -59,7 +69,7 @@ def take_back_extension(case: DisclosureRequest, *, reason: str, actor: Actor) -
     case = locked(case, actor, "take_back_extension")
     if case.extended_on is None and case.mass_notified_on is None:
         raise NothingExtended
-    case.extended_on = case.mass_notified_on = case.rest_by = None
+    case.extended_on = case.mass_notified_on = case.rest_by = case.extension_days = None
     case.extension_reason = case.mass_reason = ""
     case.lock += 1
     return _saved(case, actor, "take_back_extension", reason)

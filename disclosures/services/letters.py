@@ -1,7 +1,7 @@
 """通知書等: drafted from what is registered, edited, issued or dropped; what was issued never changes again.
 
-The words stand sealed with the request's key. No PDF is kept: a letter prints anew, word for word, from them; whoever
-opens one is written down, since it bears name and address.
+The words stand sealed with the request's key. So does the PDF of an issued letter, which is kept as it went out;
+whoever opens one is written down, since it bears name and address.
 """
 
 import json
@@ -13,21 +13,27 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
+from disclosures.holders import Holders, Organ
 from disclosures.letters import drafting
 from disclosures.letters.drafting import Words
 from disclosures.letters.facts import apply_by
+from disclosures.letters.gaps import gaps_of, unfilled, why_outdated
 from disclosures.letters.naming import Telling, telling
-from disclosures.letters.subjects import ABOUT, Subject, subjects_of
+from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, Subject, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus
+from disclosures.services.appeal_parties import notify_party
 from disclosures.services.appeals import consult_appeal
 from disclosures.services.deciding import notify_outcome
 from disclosures.services.people import look_at_requester
 from disclosures.services.rows import locked, require_day
 from disclosures.services.third_parties import is_told, tell_third_party
+from files import issued
 from history.errors import DomainError
 from history.writing import Actor
-from printing.prose.filling import is_unfilled
+from organization.municipality import signature
+from printing.prose.filling import TO_FILL
 
+SHEET = "letter"
 # What one may rewrite in a letter besides the texts of its sections.
 HEAD = ("to_postcode", "to_address", "to_name", "issuer", "lead")
 
@@ -51,6 +57,13 @@ class Incomplete(DomainError):
 
     def __init__(self, headings: list[str]) -> None:
         super().__init__(f"つぎの項目が書かれていないため、発出できません：{'、'.join(headings)}")
+
+
+class Outdated(DomainError):
+    """A draft that no longer fits its request or today's layouts."""
+
+    def __init__(self, why: str) -> None:
+        super().__init__(f"{why}「下書きを再作成」を押してください。")
 
 
 class OtherDay(DomainError):
@@ -86,12 +99,44 @@ def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor:
         return there
     if paper_day < case.received_on:
         require_day(case, "書類の日付", paper_day, paper_day)
-    letter = subject.letter(case)
-    letter.paper_day = paper_day
-    person = look_at_requester(case, purpose=f"{letter.get_kind_display()}の作成", actor=actor)
-    _seal(letter, drafting.draft(letter, person))
+    letter, words = _new_letter(case, subject, paper_day, actor)
+    _seal(letter, words)
     letter.full_clean()
     return letter.save_as(actor, action="draft_letter")
+
+
+@transaction.atomic
+def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
+    """通知書等の再作成 from today's facts and layout. The old draft is dropped, and stays readable.
+
+    Number and day are taken over, and so are the texts of sections about which the facts say nothing. Raises
+    NoLongerDraft, NothingToTell, NoLayout.
+    """
+    old = _draft(letter, actor, "redraft_letter")
+    subjects = [one for one in subjects_of(old.case) if one.is_told_by(old)]
+    if not subjects:
+        raise NothingToTell
+    subject = next((one for one in subjects if one.organ == old.organ), subjects[0])
+    old.status = LetterStatus.DROPPED
+    old.save_as(actor, action="redraft_letter")
+    if (there := _standing_draft(old.case, subject)) is not None:
+        return there
+    new, words = _new_letter(old.case, subject, old.paper_day, actor)
+    typed = {section["key"]: section["text"] for section in words_of(old)["sections"]}
+    for section in words["sections"]:
+        if section["text"] == TO_FILL:
+            section["text"] = typed.get(section["key"]) or TO_FILL
+    new.number = old.number
+    _seal(new, words)
+    new.full_clean()
+    return new.save_as(actor, action="redraft_letter")
+
+
+def _new_letter(case: DisclosureRequest, subject: Subject, paper_day: date, actor: Actor) -> tuple[Letter, Words]:
+    letter = subject.letter(case)
+    letter.paper_day, letter.layout_code = paper_day, drafting.choose_code(letter)
+    person = look_at_requester(case, purpose=f"{letter.get_kind_display()}の作成", actor=actor)
+    return letter, drafting.draft(letter, person)
 
 
 @transaction.atomic
@@ -105,23 +150,26 @@ def edit_letter(
     lock: int,
     actor: Actor,
 ) -> Letter:
-    """通知書等の編集: number, day, HEAD by name, and the texts of the sections by their keys.
+    """通知書等の編集: number, day, HEAD and `seal` by name, and the texts of the sections by their keys.
 
-    The day until which a disclosure is applied for follows the day on the paper. Raises NoLongerDraft, StaleEdit,
-    WrongDay, ValidationError.
+    The day until which a disclosure is applied for and the name of the issuer's head follow the day on the paper.
+    Raises NoLongerDraft, StaleEdit, WrongDay, NoLayout, ValidationError.
     """
     row = _draft(letter, actor, "edit_letter")
     row.check_lock(lock)
     if paper_day < row.case.received_on:
         require_day(row.case, "書類の日付", paper_day, paper_day)
     words = words_of(row)
-    words |= {name: head[name] for name in HEAD if name in head}
+    words |= {name: head[name] for name in (*HEAD, "seal") if name in head}
+    if paper_day != row.paper_day and words["issuer"] == signature(row.organ, row.paper_day):
+        words["issuer"] = signature(row.organ, paper_day)
     before, after = (apply_by(row.case, day) for day in (row.paper_day, paper_day))
     for section in words["sections"]:
         section["text"] = texts.get(section["key"], section["text"])
         if section["key"] == "application" and before:
             section["text"] = section["text"].replace(before, after)
     row.number, row.paper_day = number, paper_day
+    drafting.layout_of(row)  # a day without a layout could not be printed
     _seal(row, words)
     row.full_clean()
     return row.save_as(actor, action="edit_letter")
@@ -132,18 +180,23 @@ def issue_letter(letter: Letter, *, lock: int, on: date, actor: Actor, harmless:
     """通知書等の発出 on the day that the paper bears; `on` is today. What it tells counts as told from that day.
 
     `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
-    StaleEdit, WrongDay, OtherDay, Incomplete, TellsWhoAsks, ValidationError, and what the step raises that is told.
+    StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, TellsWhoAsks, ValidationError, and what the told step raises.
     """
     row = _draft(letter, actor, "issue_letter")
     row.check_lock(lock)
     require_day(row.case, "書類の日付", row.paper_day, on)
-    if missing := gaps(words_of(row)):
-        raise Incomplete(missing)
+    words = words_of(row)
+    if why := why_outdated(row, words):
+        raise Outdated(why)
+    if missing := gaps_of(row, words):
+        raise Incomplete([gap.label for gap in missing])
     reason = _checked(row, harmless, actor)
     _settle_day(row, on, actor)
     row.status, row.issued_on = LetterStatus.ISSUED, row.paper_day
     row.full_clean()
-    return row.save_as(actor, action="issue_letter", reason=reason)
+    row.save_as(actor, action="issue_letter", reason=reason)
+    issued.keep(SHEET, row, actor=actor, key=row.case.key)
+    return row
 
 
 @transaction.atomic
@@ -164,7 +217,7 @@ def check_letter(letter: Letter, *, purpose: str, actor: Actor) -> tuple[Words, 
     """通知書等の確認: the same, with what of them tells a third party who asks. Raises CaseKeyErased."""
     person = look_at_requester(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
     words = words_of(letter)
-    return words, telling(_texts(words), person) if letter.third_party else []
+    return words, telling(_texts(words), person) if letter.is_to_third_party else []
 
 
 def words_of(letter: Letter) -> Words:
@@ -175,10 +228,7 @@ def words_of(letter: Letter) -> Words:
 
 def gaps(words: Words) -> list[str]:
     """The headings under which an answer is missing or words are left to be filled in."""
-    head = {"あて名": words["to_name"], "発出者": words["issuer"], "前文": words["lead"]}
-    texts = [(heading, text, True) for heading, text in head.items()]
-    texts += [(one["heading"], one["text"], one["is_required"]) for one in words["sections"]]
-    return [heading for heading, text, is_required in texts if is_unfilled(text) or (is_required and not text.strip())]
+    return [gap.label for gap in unfilled(words)]
 
 
 def _seal(letter: Letter, words: Words) -> None:
@@ -187,13 +237,14 @@ def _seal(letter: Letter, words: Words) -> None:
 
 def _standing_draft(case: DisclosureRequest, subject: Subject) -> Letter | None:
     """The draft about the same, so that two clicks make one letter."""
-    return case.letters.filter(status=LetterStatus.DRAFT, kind=subject.kind, **subject.rows).first()
+    drafts = case.letters.filter(status=LetterStatus.DRAFT, organ=subject.organ)
+    return next(filter(subject.is_told_by, drafts), None)
 
 
 def _draft(letter: Letter, actor: Actor, action: str) -> Letter:
     """The draft as it stands, its request under lock."""
     case = locked(letter.case, actor, action)
-    row = Letter.objects.select_related(*ABOUT).get(pk=letter.pk, case=case)
+    row = Letter.objects.select_related(*ABOUT, "organ").get(pk=letter.pk, case=case)
     if row.status != LetterStatus.DRAFT:
         raise NoLongerDraft(row)
     row.case = case
@@ -205,7 +256,7 @@ def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
 
     Raises TellsWhoAsks, ValidationError (the reason itself does).
     """
-    if letter.third_party is None:
+    if not letter.is_to_third_party:
         return ""
     person = look_at_requester(letter.case, purpose=f"{letter.get_kind_display()}の発出", actor=actor)
     found = telling(_texts(words_of(letter)), person)
@@ -226,6 +277,19 @@ def _settle_day(letter: Letter, on: date, actor: Actor) -> None:
 
     So a letter is refused whatever the page of that step refuses.
     """
+    if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
+        raise NothingToTell
+    if letter.kind == LetterKind.OWN:
+        return
+    if letter.kind == LetterKind.TRANSFER:
+        _require_after_decision(letter)
+    elif letter.kind == LetterKind.DECISION and len(writers := Holders(letter.case).of_outcome(letter.outcome)) > 1:
+        _settle_shared_decision(letter, writers, on, actor)
+    else:
+        _settle_step(letter, on, actor)
+
+
+def _settle_step(letter: Letter, on: date, actor: Actor) -> None:
     row, name = _told(letter)
     day = getattr(row, name)
     if letter.kind == LetterKind.THIRD_PARTY_TOLD and not is_told(row, letter.outcome):
@@ -238,13 +302,30 @@ def _settle_day(letter: Letter, on: date, actor: Actor) -> None:
     elif letter.kind == LetterKind.CONSULTATION:
         number = row.consultation_number
         consult_appeal(row, consulted_on=letter.paper_day, number=number, on=on, actor=actor)
+    elif letter.kind in PARTY_LETTERS:
+        notify_party(row, days={name: letter.paper_day}, on=on, actor=actor)
     else:  # an extension that was taken back
         raise NothingToTell
 
 
+def _settle_shared_decision(letter: Letter, writers: Sequence[Organ], on: date, actor: Actor) -> None:
+    """A decision of several 実施機関 counts as told when the last of their letters has gone out."""
+    _require_after_decision(letter)
+    outcome = letter.outcome
+    sent = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED).select_related("organ")
+    days = {one.organ: one.paper_day for one in (*sent, letter)}
+    if outcome.notified_on is None and set(writers) <= set(days):
+        notify_outcome(outcome, notified_on=max(days.values()), on=on, actor=actor)
+
+
+def _require_after_decision(letter: Letter) -> None:
+    if letter.paper_day < letter.outcome.decided_on:
+        raise ValidationError(f"書類の日付が、決定した日（{format_date(letter.outcome.decided_on)}）より前です。")
+
+
 def _told(letter: Letter) -> tuple[Any, str]:
-    """The row that says on which day this was told, and the name of that day. Raises NothingToTell."""
-    row, name = {
+    """The row that says on which day this was told, and the name of that day."""
+    return {
         LetterKind.DECISION: (letter.outcome, "notified_on"),
         LetterKind.EXTENSION: (letter.case, "extended_on"),
         LetterKind.MASS: (letter.case, "mass_notified_on"),
@@ -252,8 +333,5 @@ def _told(letter: Letter) -> tuple[Any, str]:
         LetterKind.THIRD_PARTY: (letter.third_party, "asked_on"),
         LetterKind.THIRD_PARTY_TOLD: (letter.third_party, "told_on"),
         LetterKind.CONSULTATION: (letter.appeal, "consulted_on"),
+        **{kind: (letter.party, name) for kind, name in PARTY_LETTERS.items()},
     }[LetterKind(letter.kind)]
-    about = filter(None, (getattr(letter, name) for name in ABOUT))
-    if row is None or any(one.is_removed for one in about):
-        raise NothingToTell
-    return row, name

@@ -8,7 +8,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from disclosures.models import DisclosureRequest, Look, ProofKind, Proves, RequesterIdentity, SeenProof
+from common.regime import Regime
+from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
 from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked
 from history.errors import DomainError
@@ -90,9 +91,22 @@ def _read(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reas
 
 
 def unproven(case: DisclosureRequest) -> list[str]:
-    """足りない確認: what no paper has shown yet, 「本人であること」 or 「代理権」."""
-    seen = set(case.proofs.standing().values_list("kind__proves", flat=True))
-    needed = [Proves.IDENTITY, *([Proves.AUTHORITY] if case.requester_kind.is_representative else [])]
+    """足りない確認: what no paper has shown yet, 「本人であること」, 「代理権」, or by post the address.
+
+    What the body that transferred a case has checked counts as checked (法第85条第2項, 第96条第2項).
+    """
+    if case.transferred_on is not None:
+        return []
+    papers = set(case.proofs.standing().values_list("kind__proves", "kind__fresh_days"))
+    seen = {proves for proves, _ in papers}
+    # A proof of identity that must be recent is the set of 令第22条第2項: a copy with a 住民票の写し.
+    if any(proves == Proves.IDENTITY and fresh_days is not None for proves, fresh_days in papers):
+        seen.add(Proves.RESIDENCE)
+    needed = [Proves.IDENTITY]
+    if case.intake == Intake.POST and case.regime == Regime.ACT:
+        needed.append(Proves.RESIDENCE)
+    if case.requester_kind.is_representative:
+        needed.append(Proves.AUTHORITY)
     return [str(one.label) for one in needed if one not in seen]
 
 

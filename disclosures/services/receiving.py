@@ -16,12 +16,15 @@ from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import (
     DisclosureRequest,
     Intake,
+    OutcomeKind,
     Requester,
     RequesterKind,
 )
+from disclosures.outcomes import OUTCOMES
 from disclosures.services.deadlines import policy_of, recount
 from disclosures.services.people import NotProven, Proof, unproven, write_person, write_proofs
 from disclosures.services.rows import first_step, locked
+from disclosures.special_rules import EXCHANGE_RECORD_NOTE
 from disclosures.terms import require_soon_after_disclosure
 from history.casekeys import CaseKey
 from history.errors import DomainError
@@ -31,7 +34,10 @@ from organization import rules
 TRIES = 5  # for a number that somebody else takes at the same moment
 
 # What one may still put right while the request runs.
-EDITABLE = ("requester_kind", "is_resident", "received_on", "intake", "disclosed_on", "disclosure")
+EDITABLE = (
+    "requester_kind", "is_resident", "received_on", "intake", "disclosed_on", "disclosure", "wished_method",
+    "wished_on", "is_exchange_record", "transferred_from", "transferred_on",
+)  # fmt: skip
 
 
 class NumberTaken(DomainError):
@@ -55,6 +61,7 @@ class Received:
     proofs: Sequence[Proof] = field(default_factory=tuple)
     same_as: DisclosureRequest | None = None
     source_note: str = ""
+    information: str = ""  # of a 訂正 or 利用停止: which disclosed data it is about
 
 
 @transaction.atomic
@@ -76,7 +83,7 @@ def receive_request(
         **received.values,
     )  # fmt: skip
     _check_facts(case, on, is_late_checked=is_late_checked)
-    case.seal(subject=received.subject)
+    case.seal(subject=received.subject, information=received.information)
     recount(case)
     if not _numbered(case, actor):
         return DisclosureRequest.objects.get(token=token)
@@ -99,6 +106,7 @@ def edit_request(
     on: date,
     actor: Actor,
     is_late_checked: bool = False,
+    information: str | None = None,
 ) -> DisclosureRequest:
     """受付票の編集; `person` and `proofs` None: as they are. Raises as `receive_request`, and StaleEdit, WrongTerm."""
     case = locked(case, actor, "edit_request")
@@ -108,6 +116,8 @@ def edit_request(
             setattr(case, name, values[name])
     _check_facts(case, on, is_late_checked=is_late_checked)
     case.seal(subject=subject)
+    if information is not None:
+        case.seal(information=information)
     recount(case)
     case.full_clean()
     case.save_as(actor, action="edit_request")
@@ -137,6 +147,7 @@ def _check_facts(case: DisclosureRequest, on: date, *, is_late_checked: bool) ->
         wrong["received_on"] = (
             f"{format_date(done)}に、この請求について決定または照会をしています。それまでの日にしてください。"
         )
+    wrong |= _wrong_wishes(case) | _wrong_transfer(case, on)
     if wrong:
         raise ValidationError(wrong)
     policy = policy_of(case)
@@ -145,6 +156,30 @@ def _check_facts(case: DisclosureRequest, on: date, *, is_late_checked: bool) ->
     _check_disclosure(case)
     if case.disclosed_on is not None and not is_late_checked:
         require_soon_after_disclosure(policy, case.disclosed_on, case.received_on)
+
+
+def _wrong_wishes(case: DisclosureRequest) -> dict[str, str]:
+    if case.kind != RequestKind.DISCLOSURE:
+        given = [name for name in ("wished_method", "wished_on") if getattr(case, name)]
+        return dict.fromkeys(given, "開示の実施の希望は、開示請求のときだけ入力します。")
+    if case.wished_on is not None and case.wished_on < case.received_on:
+        return {"wished_on": "希望する日が、請求のあった日より前です。"}
+    return {}
+
+
+def _wrong_transfer(case: DisclosureRequest, on: date) -> dict[str, str]:
+    """What cannot be of a case that another body transferred here (法第85条, 第96条)."""
+    if not case.transferred_from and case.transferred_on is None:
+        return {}
+    if OutcomeKind.TRANSFERRED not in OUTCOMES[case.regime].get(case.kind, {}):
+        return {"transferred_from": "移送があるのは、法による開示請求と訂正請求だけです（法第85条、第96条）。"}
+    if case.is_exchange_record:
+        return {"transferred_from": EXCHANGE_RECORD_NOTE}
+    if not case.transferred_from:
+        return {"transferred_from": "移送元の行政機関の長等を入力してください。"}
+    if case.transferred_on is None or not case.received_on <= case.transferred_on <= on:
+        return {"transferred_on": "移送を受けた日は、請求のあった日（移送元が受け付けた日）から本日までの日です。"}
+    return {}
 
 
 def _check_disclosure(case: DisclosureRequest) -> None:

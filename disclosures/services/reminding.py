@@ -9,6 +9,7 @@ from common.wareki import format_date
 from disclosures.models import DisclosureRequest, EndReminder, EndStep, RequestStatus, TermPolicy
 from disclosures.services.deadlines import deadline_of, policy_of
 from disclosures.services.rows import locked
+from disclosures.terms import STATUTORY_MAXIMUM
 from history.writing import SYSTEM, Actor
 from notices.services import tell
 from organization import rules
@@ -34,12 +35,13 @@ def _remind(case: DisclosureRequest, day: date, actor: Actor) -> bool:
     if case.status != RequestStatus.OPEN or not people:
         return False
     due = [(ends_on, step) for ends_on in _ends(case) if (step := _step(case, ends_on, day))]
+    note = f"（{STATUTORY_MAXIMUM}）" if due and policy_of(case).is_statutory_maximum else ""
     for ends_on, step in due:
         reminder = EndReminder(case=case, ends_on=ends_on, step=step, told_on=day)
         reminder.full_clean()
         reminder.save_as(actor, action="remind_request_ends")
         for user in people:
-            tell(user, _words(case, ends_on, step), case.get_absolute_url())
+            tell(user, _words(case, ends_on, step, note), case.get_absolute_url())
     return bool(due)
 
 
@@ -59,7 +61,7 @@ def _step(case: DisclosureRequest, ends_on: date, day: date) -> EndStep | None:
     return None if case.reminders.filter(ends_on=ends_on, step=step).exists() else step
 
 
-def _words(case: DisclosureRequest, ends_on: date, step: EndStep) -> str:
+def _words(case: DisclosureRequest, ends_on: date, step: EndStep, note: str) -> str:
     if step == EndStep.OVER:
-        return f"開示等請求{case.number}の決定の期限（{format_date(ends_on)}）をすぎました。"
-    return f"開示等請求{case.number}の決定の期限は、{format_date(ends_on, 'weekday')}です。"
+        return f"開示等請求{case.number}の決定の期限（{format_date(ends_on)}）をすぎました{note}。"
+    return f"開示等請求{case.number}の決定の期限は、{format_date(ends_on, 'weekday')}です{note}。"

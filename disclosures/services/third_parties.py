@@ -7,6 +7,7 @@ from django.db import transaction
 
 from disclosures.models import DisclosureRequest, Document, Outcome, ThirdParty
 from disclosures.outcomes import SHOWING
+from disclosures.services.appeal_parties import list_parties
 from disclosures.services.entries import enter, write
 from disclosures.services.rows import locked, locked_row, require_day
 from history.errors import DomainError
@@ -31,12 +32,22 @@ def ask_third_party(
     due_on: date,
     on: date,
     actor: Actor,
+    basis: str = "",
+    basis_reason: str = "",
 ) -> ThirdParty:
-    """第三者への意見照会 about one document, or all of them. Raises WrongDay, ValidationError."""
+    """第三者への意見照会 about one document, or all of them; with a `basis` the mandatory one of 法第86条第2項.
+
+    Raises WrongDay, ValidationError.
+    """
     case = locked(case, actor, "ask_third_party")
     require_day(case, "照会した日", asked_on, on)
-    values = {"document": document, "asked_on": asked_on, "due_on": due_on}
-    row, _is_new = enter(ThirdParty(case=case), actor, "ask_third_party", values, {"name": name, "address": address})
+    if basis and not basis_reason.strip():
+        raise ValidationError({"basis_reason": "照会書に記載するため、理由を入力してください（令第25条第3項第2号）。"})
+    if basis_reason.strip() and not basis:
+        raise ValidationError({"basis": "理由を入力したときは、開示しようとする根拠を選んでください。"})
+    values = {"document": document, "asked_on": asked_on, "due_on": due_on, "basis": basis}
+    texts = {"name": name, "address": address, "basis_reason": basis_reason}
+    row, _is_new = enter(ThirdParty(case=case), actor, "ask_third_party", values, texts)
     return row
 
 
@@ -48,7 +59,10 @@ def answer_third_party(
     row = locked_row(third_party, actor, "answer_third_party")
     require_day(row.case, "意見書の届いた日", answered_on, on)
     values = {"answered_on": answered_on, "opposes": opposes}
-    return write(row, actor, "answer_third_party", values, {"opinion": opinion})
+    write(row, actor, "answer_third_party", values, {"opinion": opinion})
+    for appeal in row.case.appeals.standing().filter(ruled_on=None):
+        list_parties(appeal, actor, "answer_third_party")
+    return row
 
 
 @transaction.atomic

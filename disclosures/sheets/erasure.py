@@ -1,6 +1,6 @@
 """消去証明 as a sheet (print_sheet code `erasure`): what was destroyed, when, by whom and why it had to be.
 
-No such paper is among the sources: wording and legal basis are a row (`SheetLayout`) that says it is provisional.
+No such paper is among the sources: wording and legal basis are a row (`SheetLayout`).
 """
 
 from collections.abc import Mapping
@@ -24,7 +24,7 @@ def values(erasure: Erasure) -> Mapping[str, Any]:
         "years": f"{case.retention_years}年",
         "erased": format_date(case.erased_on),
         "by": "　".join(filter(None, (written.actor_department, written.actor_name))),
-        "texts": f"{erasure.texts}項目",
+        "texts": "、".join(erasure.items.splitlines()) or f"{erasure.texts}項目",
         "digest": erasure.digest,
     }
 

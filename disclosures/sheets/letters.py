@@ -12,16 +12,21 @@ from typing import Any
 from django.db.models import QuerySet
 
 from common.wareki import format_date
-from disclosures.letters.drafting import FAMILY, code_of
+from disclosures.letters import drafting
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Letter, LetterStatus
-from disclosures.services.letters import open_letter
+from disclosures.services.letters import SHEET, open_letter
+from files import issued
 from history.writing import SYSTEM
 from printing.prose.cleaning import clean
 from printing.prose.setting import pieces
 from printing.sheets import Sheet, register
 
-LETTER, ADDRESS = "letter", "address-page"
+LETTER, ADDRESS = SHEET, "address-page"
+_PART_LABELS = {
+    "appeal": "教示", "execution": "開示の実施", "application": "開示の実施の申出", "contact": "問合せ先",
+    "assembly_rule": "議会の通知書の根拠（条例の名称と条項）",
+}  # fmt: skip
 
 
 def values(letter: Letter) -> Mapping[str, Any]:
@@ -46,11 +51,18 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "sections": [{"is_numbered": one.get("number", True), "columns": (), **one} for one in wording["sections"]],
     }
     words = empty | dict(values)
+    sections = [one for one in words["sections"] if one["text"].strip()]
+    head = None
+    if "receipt" in words:  # earlier letters print as they did, without the letterhead
+        contact = [one["text"] for one in sections if one["key"] == drafting.CONTACT]
+        head = words | {"contact": "\n".join([*contact, f"受付番号　{words['receipt']}"])}
+        sections = [one for one in sections if one["key"] != drafting.CONTACT]
     return {
         **words,
         "code": layout["code"],
+        "head": head,
         "to_lines": [line for line in words.get("to_address", "").splitlines() if line],
-        "sections": _sections(one for one in words["sections"] if one["text"].strip()),
+        "sections": _sections(sections),
     }
 
 
@@ -102,10 +114,12 @@ def register_letters() -> None:
     shared = {
         "queryset": _rows,
         "values": values,
-        "form_date": lambda letter: letter.case.received_on,
+        "form_date": drafting.layout_day,
         "label": str,
         "complete": _open_unopened,
     }
     letter = Sheet(LETTER, "通知書等", "disclosures/_sheet_letter.html", context=context, **shared)
-    register(replace(letter, family=FAMILY, layout_code=code_of))
+    editing = {"sample": drafting.sample, "placeholders": drafting.placeholders, "part_labels": _PART_LABELS}
+    register(replace(letter, family=drafting.FAMILY, layout_code=drafting.code_of, **editing))
+    issued.register(LETTER, issued_on=lambda row: row.issued_on)
     register(Sheet(ADDRESS, "宛名", "disclosures/_sheet_address.html", context=address_context, **shared))

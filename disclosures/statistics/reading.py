@@ -103,6 +103,10 @@ def _appeals(years: Collection[int]) -> Mapping[int, Mapping[str, int]]:
     facts = rows.values_list("filed_on", "case__received_on", "case__kind", "outcome__kind")
     found: Mapping[int, Counter[str]] = defaultdict(Counter)
     for filed_on, received_on, kind, outcome in sorted(facts, key=lambda row: RequestKind.values.index(row[2])):
-        words = appeal_words(OutcomeKind(outcome), RequestKind(kind), regime.on(received_on).regime)
+        words = (
+            appeal_words(OutcomeKind(outcome), RequestKind(kind), regime.on(received_on).regime)
+            if outcome
+            else "不作為"
+        )
         found[fiscal_year.of(filed_on)][words] += 1
     return found

@@ -1,9 +1,9 @@
-"""決定の前後のページ: third parties, the execution with its fee, complaints, and who is told of a correction."""
+"""決定の前後のページ: third parties, the execution with its fee, and who is told of a correction."""
 
 from typing import Any
 
 from disclosures.forms import afterwards as forms
-from disclosures.services import appeals, executing, recipients, third_parties
+from disclosures.services import executing, recipients, third_parties
 from disclosures.views.answering import RequestFormView
 from disclosures.views.rows import DayFormView, RemovalView, RowFormView
 
@@ -58,39 +58,6 @@ class PayFeeView(DayFormView):
 class RemoveExecutionView(RemovalView):
     heading = "開示の実施の取消し"
     rows = "executions"
-
-
-class FileAppealView(RowFormView):
-    form_class = forms.FileAppealForm
-    service = appeals.file_appeal
-    heading = "審査請求の受付"
-    rows = "outcomes"
-
-
-class ConsultAppealView(RowFormView):
-    form_class = forms.ConsultAppealForm
-    service = appeals.consult_appeal
-    heading = "審査会への諮問"
-    rows = "appeals"
-
-
-class ReportAppealView(DayFormView):
-    service = appeals.report_appeal
-    heading = "審査会の答申"
-    rows = "appeals"
-    day_field = ("reported_on", "答申のあった日")
-
-
-class RuleAppealView(RowFormView):
-    form_class = forms.RuleAppealForm
-    service = appeals.rule_appeal
-    heading = "裁決"
-    rows = "appeals"
-
-
-class RemoveAppealView(RemovalView):
-    heading = "審査請求の取消し"
-    rows = "appeals"
 
 
 class ListRecipientsView(RequestFormView):

@@ -22,7 +22,7 @@ _ACTIONS = [
     "edit_request", "look_at_requester", "unlock_requester", "repeat_request", "read_request_subject",
     "ask_request_correction", "settle_request_correction", "take_back_request_correction", "extend_request",
     "notify_mass", "take_back_extension", "close_request", "reopen_request", "erase_request", "print_erasure",
-    *COURSE_ACTIONS,
+    "report_authority_loss", "revoke_authority_loss", *COURSE_ACTIONS,
 ]  # fmt: skip
 # What a panel of the page shows beside the request itself: its part of the template's context.
 Panel = Callable[[HttpRequest, DisclosureRequest], dict[str, Any]]

@@ -12,12 +12,14 @@ from django.db.models import Count, Q
 from django.http import HttpRequest
 from django.utils import timezone
 
+from disclosures.appeal_rules import discloses_more
 from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, ThirdParty
 from disclosures.outcomes import SHOWING, words_of
 from disclosures.recipients import correction_of
 from disclosures.services.deadlines import deadline_of, policy_of
 from disclosures.services.third_parties import concerns, is_told
 from disclosures.terms import execution_earliest
+from disclosures.views.appeals import appeals_shown
 from disclosures.views.reading import documents_shown, opened
 from organization import rules
 
@@ -26,7 +28,8 @@ COURSE_ACTIONS = [
     "refer_request", "edit_documents", "decide_request", "withdraw_request", "notify_outcome", "remove_outcome",
     "ask_third_party", "answer_third_party", "tell_third_party", "remove_third_party", "execute_disclosure", "pay_fee",
     "remove_execution", "file_appeal", "consult_appeal", "report_appeal", "rule_appeal", "remove_appeal",
-    "list_recipients", "tell_recipient", "remove_recipient",
+    "list_recipients", "tell_recipient", "remove_recipient", "file_inaction_appeal", "join_appeal",
+    "remove_participant", "notify_party",
 ]  # fmt: skip
 
 
@@ -41,6 +44,7 @@ class ShownOutcome:
     days: int
     is_late: bool
     documents: list[int]
+    is_granted_on_appeal: bool = False
 
     @property
     def is_told(self) -> bool:
@@ -50,7 +54,8 @@ class ShownOutcome:
     @property
     def is_shown(self) -> bool:
         """Whether an execution follows."""
-        return self.row.kind in SHOWING and self.row.notified_on is not None
+        discloses = self.row.kind in SHOWING or self.is_granted_on_appeal
+        return discloses and self.row.notified_on is not None and self.row.case.authority_lost_on is None
 
     @property
     def may_be_appealed(self) -> bool:
@@ -83,7 +88,9 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
         return {"sees_course": False}
     reads = rules.may(request.user, "decide_request")
     documents = documents_shown(case, case.documents.standing(), reads=reads)
-    outcomes = _outcomes(case, documents, reads=reads)
+    appeals = appeals_shown(case, reads=reads)
+    granted = {one.row.outcome_id for one in appeals if discloses_more(one.row)}
+    outcomes = _outcomes(case, documents, granted, reads=reads)
     third_parties = _third_parties(case, outcomes, reads=reads)
     correction = correction_of(case)
     return {
@@ -93,7 +100,7 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
         "third_parties": third_parties,
         "executions": list(case.executions.standing().select_related("outcome")),
         "earliest": _earliest(case, outcomes, third_parties),
-        "appeals": [(row, opened(row, "claim", reads=reads)) for row in case.appeals.standing()],
+        "appeals": appeals,
         "correction": correction,
         "recipients": list(case.recipient_notices.standing()) if correction else [],
     }
@@ -104,7 +111,9 @@ def kept_outcomes_panel(request: HttpRequest, case: DisclosureRequest) -> dict[s
     return {"outcomes": [(row, words_of(row)) for row in case.outcomes.standing()]}
 
 
-def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool) -> list[ShownOutcome]:
+def _outcomes(
+    case: DisclosureRequest, documents: Iterable[Any], granted: set[int], *, reads: bool
+) -> list[ShownOutcome]:
     numbers: dict[int, list[int]] = {}
     for one in documents:
         if one.outcome is not None:
@@ -120,6 +129,7 @@ def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool)
             days=(row.decided_on - case.received_on).days,
             is_late=_is_late(row, ends.part_by if row == first else None, ends.day),
             documents=numbers.get(row.pk, []),
+            is_granted_on_appeal=row.pk in granted,
         )
         for row in rows
     ]

@@ -5,11 +5,13 @@ from typing import Any
 from django.contrib import messages
 
 from common.wareki import format_date
+from disclosures import special_rules
 from disclosures.forms.deciding import DecideRequestForm, WithdrawRequestForm
 from disclosures.forms.documents import EditDocumentsForm
-from disclosures.forms.parts import RemovalForm
+from disclosures.forms.parts import DayForm, RemovalForm
+from disclosures.holders import Holders
 from disclosures.services import deciding as services
-from disclosures.services import documents
+from disclosures.services import documents, representation
 from disclosures.views.answering import RequestFormView
 from disclosures.views.reading import documents_shown
 from disclosures.views.rows import DayFormView, RowFormView
@@ -42,6 +44,7 @@ class DecideRequestView(RequestFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         return {
             "waits": services.waits(self.object, self.today),
+            "special_notes": special_rules.notes(self.object, Holders(self.object).bodies()),
             "documents": documents_shown(self.object, documents.undecided(self.object), reads=True),
         }
 
@@ -52,6 +55,26 @@ class WithdrawRequestView(RequestFormView):
     service = services.withdraw_request
     heading = "取下げ"
     submit_label = "取下げにする"
+
+
+class ReportAuthorityLossView(RequestFormView):
+    form_class = DayForm
+    service = representation.report_authority_loss
+    heading = "代理人の資格喪失の届出"
+    explanation = (
+        "開示を受ける前に書面で届出があると、開示請求は取り下げられたものとみなされます（令第22条第4項、第5項）。"
+    )
+    submit_label = "登録"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"name": "reported_on", "label": "届出のあった日", "on": self.today}
+
+
+class RevokeAuthorityLossView(RequestFormView):
+    form_class = RemovalForm
+    service = representation.revoke_authority_loss
+    heading = "代理人の資格喪失の届出の取消し"
+    submit_label = "取り消す"
 
 
 class NotifyOutcomeView(DayFormView):

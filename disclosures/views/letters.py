@@ -2,35 +2,45 @@
 
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
 from disclosures.forms.letters import DraftLetterForm, IssueLetterForm, LetterForm
-from disclosures.kinds import kinds_on
+from disclosures.holders import is_outside_the_act
+from disclosures.letters.drafting import Words
+from disclosures.letters.gaps import gaps_of, why_outdated
 from disclosures.letters.naming import Telling
 from disclosures.letters.subjects import ABOUT, subjects_of
-from disclosures.models import DisclosureRequest, Letter, LetterStatus
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus
 from disclosures.services import letters as services
+from disclosures.services.deadlines import deadline_of
+from disclosures.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.sheets.letters import ADDRESS, LETTER
+from disclosures.sheets.request_form import OTHER_FORMS, blank_forms
+from disclosures.special_rules import ASSEMBLY_NOTE
 from disclosures.views.answering import RequestFormView, find_request
 from disclosures.views.guarding import ConfidentialMixin, confidential
 from organization import rules
+from organization.municipality import organ_name
+from printing import glyphs, output, pdf, sheets
+from printing.answering import answer_pdf
 from web.editing import ActionView
 from web.sheets import sheet_html, sheet_pdf
+from web.word import word_response
 
-_ACTIONS = ["edit_letter", "issue_letter", "drop_letter"]
+_ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
 
 
 def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """通知書等: each by its kind, its day and its state; what it says is on a page of its own."""
     may = rules.allowed(request.user, ["view_letter", "draft_letter", "print_request_form"], case)
     return {
-        "letters": case.letters.order_by("paper_day", "pk"),
+        "letters": case.letters.select_related("organ").order_by("paper_day", "pk"),
         "letters_may": may,
-        "blank_forms": kinds_on(timezone.localdate()) if "print_request_form" in may else (),
+        "blank_forms": blank_forms(timezone.localdate()).items() if "print_request_form" in may else (),
     }
 
 
@@ -57,10 +67,22 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "letter": letter,
         "fragment": sheet_html(LETTER, letter),
         "may": rules.allowed(request.user, _ACTIONS, letter.case) if is_draft else set(),
-        "gaps": services.gaps(letter.opened_words) if is_draft else [],
-        "telling": telling if is_draft else [],
+        "enclosure": OTHER_FORMS.get(enclosure_of(letter), ""),
+        **(_before_issuing(letter, letter.opened_words, telling) if is_draft else {}),
     }
     return render(request, "disclosures/letter.html", context)
+
+
+def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dict[str, Any]:
+    """What keeps a draft from going out, and what its signer should know."""
+    notes = []
+    if is_outside_the_act(letter.case, letter.organ):
+        notes.append(ASSEMBLY_NOTE)
+    elif letter.kind in (LetterKind.EXTENSION, LetterKind.MASS):
+        notes += deadline_of(letter.case).notes
+    if words["issuer"] == organ_name(letter.organ):
+        notes.append("発出者に長の氏名がありません。基礎データの「実施機関の長」に登録すると、下書きに入ります。")
+    return {"gaps": gaps_of(letter, words), "outdated": why_outdated(letter, words), "telling": telling, "notes": notes}
 
 
 @confidential
@@ -75,6 +97,33 @@ def print_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 def print_address(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """宛名の印刷 for a window envelope."""
     return _print(request, _find(request, "print_address", pk, number), ADDRESS, "宛名の印刷")
+
+
+@confidential
+@require_GET
+def export_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """通知書等 as a Word file."""
+    letter = _find(request, "export_letter", pk, number)
+    letter.opened_words = services.open_letter(letter, purpose="Word出力", actor=request.user)
+    about = {"author": organ_name(letter.organ), "day": letter.paper_day, "number": letter.number}
+    return word_response(sheet_html(LETTER, letter), _file_name(letter), **about)
+
+
+@confidential
+@require_GET
+def print_enclosure(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """The 申出書 or 意見書 that goes out with a letter."""
+    letter = _find(request, "print_enclosure", pk, number)
+    if not (kind := enclosure_of(letter)):
+        raise Http404
+    words = services.open_letter(letter, purpose="同封する用紙の印刷", actor=request.user)
+
+    def printed(allow_missing: bool) -> bytes:
+        fragments = output.checked([enclosure_html(letter, words)], allow_missing=allow_missing)
+        return pdf.render(fragments, title=OTHER_FORMS[kind])
+
+    name = f"{_file_name(letter)}-{kind}"
+    return answer_pdf(request, printed, name=name, record=letter, back=letter.get_absolute_url())
 
 
 class LetterFormView(RequestFormView):
@@ -108,18 +157,35 @@ class IssueLetterView(LetterFormView):
     template_name = "disclosures/issue_letter.html"
 
     @cached_property
-    def telling(self) -> list[Telling]:
-        """The words that may tell a third party who asks; finding them is one look."""
-        return services.check_letter(self.object, purpose="発出", actor=self.user)[1] if self.object.third_party else []
+    def checked(self) -> tuple[Words, list[Telling]]:
+        """The words, and those that may tell a third party who asks; reading them is one look."""
+        return services.check_letter(self.object, purpose="発出", actor=self.user)
 
     def form_options(self) -> dict[str, Any]:
-        return {"asks": bool(self.telling)}
+        return {"asks": self.object.is_to_third_party and bool(self.checked[1])}
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"telling": self.telling}
+        letter, sheet = self.object, sheets.get(LETTER)
+        letter.opened_words, telling = self.checked
+        finished = {**sheet.values(letter), "mark": ""}
+        fragment = sheets.render_fragment(sheet, finished, sheets.layout_for(sheet, letter, today=self.today))
+        context = _before_issuing(letter, letter.opened_words, telling)
+        if missing := glyphs.blocking(glyphs.missing(fragment)):
+            names = "、".join(one.name for one in missing)
+            context["notes"].append(f"外字・未対応文字があります（{names}）。このまま発出すると、PDFでは〓になります。")
+        return context | {"fragment": fragment}
 
     def get_back_url(self) -> str:
         return self.object.get_absolute_url()
+
+
+class RedraftLetterView(ConfidentialMixin, ActionView):
+    service = services.redraft_letter
+    success_message = "下書きを再作成しました。前の下書きは「取りやめ」として残っています。"
+    opens_result = True
+
+    def get_object(self) -> Any:
+        return _find(self.request, self.url_name, **self.kwargs)
 
 
 class DropLetterView(ConfidentialMixin, ActionView):
@@ -132,13 +198,17 @@ class DropLetterView(ConfidentialMixin, ActionView):
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
     case = find_request(request, action, pk)
-    rows = Letter.objects.select_related(*ABOUT)
+    rows = Letter.objects.select_related(*ABOUT, "organ")
     letter = get_object_or_404(rows, pk=number, case=case)
     letter.case = case
     return letter
 
 
 def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:
-    """A PDF whose name says the request's number alone."""
     letter.opened_words = services.open_letter(letter, purpose=purpose, actor=request.user)
-    return sheet_pdf(request, code, letter, f"{letter.case.fiscal_year}-{letter.case.serial}")
+    return sheet_pdf(request, code, letter, _file_name(letter))
+
+
+def _file_name(letter: Letter) -> str:
+    """The request's number alone."""
+    return f"{letter.case.fiscal_year}-{letter.case.serial}"

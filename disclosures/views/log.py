@@ -14,6 +14,7 @@ from disclosures.models import DisclosureRequest, Referral, RequestStatus
 from disclosures.numbers import read
 from disclosures.open_points import WAITS, with_waits
 from disclosures.statistics.behind import Figure, requests_behind
+from disclosures.terms import STATUTORY_MAXIMUM
 from organization import rules
 from organization.models import Department
 from web.columns import Column, days_left_column, state_column
@@ -60,6 +61,7 @@ class RequestListView(ListView):
             Column("待っていること", lambda row: WAITS.get(row.waits_for, ""), "nowrap"),
             Column("決定の期限", "due_on", "nowrap"),
             days_left_column("残り", self.days_left),
+            Column("期限の根拠", lambda row: STATUTORY_MAXIMUM if row.is_statutory_maximum else "", "nowrap"),
         ]
 
     def days_left(self, row: Any) -> int | None:
@@ -77,8 +79,9 @@ class RequestListView(ListView):
     def export(self, rows: Any) -> HttpResponse:
         return super().export(self._with_waits(rows))
 
-    def _with_waits(self, rows: QuerySet) -> QuerySet:
+    def _with_waits(self, rows: Any) -> QuerySet:
         """What a request waits for is known of today alone."""
+        rows = rows.with_statutory_maximum()
         return with_waits(rows) if self.day == self.today else rows.annotate(waits_for=Value(""))
 
     def is_filtered(self) -> bool:

@@ -5,9 +5,12 @@ from typing import Any
 
 from django.http import HttpRequest
 
-from disclosures.models import DisclosureRequest
+from disclosures import special_rules
+from disclosures.holders import Holders
+from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.services.deadlines import policy_of
 from disclosures.services.erasing import erasable_from
+from disclosures.services.representation import may_lose_authority
 from disclosures.terms import last_after_disclosure
 from organization import rules
 
@@ -15,8 +18,12 @@ from organization import rules
 def receipt_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """受付票: its papers, and what is asked for where the person works on it and it can still be read."""
     reads = case.erased_on is None and rules.may_on(request.user, "read_request_subject", case)
+    decides = case.status == RequestStatus.OPEN and rules.may(request.user, "decide_request")
     return {
         "subject": case.opened("subject") if reads else "",
+        "information": case.opened("information") if reads else "",
+        "special_notes": special_rules.notes(case, Holders(case).bodies()) if decides else [],
+        "may_lose_authority": may_lose_authority(case),
         "proofs": case.proofs.standing().select_related("kind"),
         "late_after": _late_after(case),
         "erasable_from": erasable_from(case),

@@ -4,12 +4,12 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from disclosures.kinds import RequestKind, kinds_on
-from disclosures.sheets.request_form import REQUEST_FORM, blank_form, open_person
+from disclosures.sheets.request_form import REQUEST_FORM, blank_form, blank_forms, open_person, title_of
 from disclosures.views.answering import find_request
 from disclosures.views.guarding import confidential
 from printing import pdf
 from web.sheets import sheet_pdf
+from web.word import word_response
 
 
 @confidential
@@ -23,11 +23,20 @@ def print_request_form(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_GET
 def blank_request_form(request: HttpRequest, kind: str) -> HttpResponse:
-    """請求書の用紙 of a kind that one may ask today."""
-    today = timezone.localdate()
-    if kind not in kinds_on(today):
-        raise Http404
-    asked = RequestKind(kind)
-    response = HttpResponse(pdf.render([blank_form(asked, today)], title=f"{asked.label}書"), "application/pdf")
+    """請求書の用紙 of a kind that one may ask today, or another form to fill in."""
+    response = HttpResponse(pdf.render([_blank(kind)], title=title_of(kind)), "application/pdf")
     response.headers["Content-Disposition"] = f'inline; filename="{REQUEST_FORM}-{kind}.pdf"'
     return response
+
+
+@require_GET
+def export_blank_request_form(request: HttpRequest, kind: str) -> HttpResponse:
+    """The same as a Word file, to be filled in on a computer."""
+    return word_response(_blank(kind), f"{REQUEST_FORM}-{kind}")
+
+
+def _blank(kind: str) -> str:
+    today = timezone.localdate()
+    if kind not in blank_forms(today):
+        raise Http404
+    return blank_form(kind, today)

@@ -9,7 +9,8 @@ from django.utils import timezone
 from disclosures.forms.terms import AskCorrectionForm, ExtendForm, MassForm, SettleCorrectionForm
 from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.services import corrections, extending
-from disclosures.services.deadlines import deadline_of
+from disclosures.services.deadlines import deadline_of, policy_of
+from disclosures.terms import WrongExtensionDays
 from disclosures.views.answering import RequestFormView
 from disclosures.views.rows import RowFormView
 from organization import rules
@@ -71,10 +72,12 @@ class ExtendRequestView(RequestFormView):
     service = extending.extend_request
     heading = "決定の期限の延長"
     submit_label = "延長する"
+    error_fields = {WrongExtensionDays: "extension_days"}
     is_confidential = False
 
     def get_initial(self) -> dict[str, Any]:
-        return super().get_initial() | {"extended_on": self.object.extended_on or self.today}
+        days = self.object.extension_days or policy_of(self.object).extension_days
+        return super().get_initial() | {"extended_on": self.object.extended_on or self.today, "extension_days": days}
 
 
 class NotifyMassView(RequestFormView):

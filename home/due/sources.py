@@ -11,6 +11,7 @@ from assessments.standing import standings
 from audits.models import Audit, AuditFinding, AuditStatus, FindingStatus
 from councils.models import FollowUp, FollowUpStatus, Meeting, MeetingStatus
 from disclosures.models import DisclosureRequest, Referral
+from disclosures.terms import STATUTORY_MAXIMUM
 from home.due.items import SORTS, Due
 from incidents.duties.standing import owing
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
@@ -56,9 +57,10 @@ def _requests(user: User, today: date) -> Iterator[Due]:
         return
     rows = rules.permitted(DisclosureRequest.objects.running(), user, "view_disclosurerequest")
     asked = Prefetch("referrals", Referral.objects.standing().select_related("department__parent"), to_attr="asked")
-    for case in rows.exclude(due_on=None).prefetch_related(asked):
+    for case in rows.exclude(due_on=None).with_statutory_maximum().prefetch_related(asked):
         departments = sorted({one.department.full_name for one in case.asked})
-        yield Due(case.due_on, "requests", str(case), case.get_absolute_url(), departments)
+        title = f"{case}（{STATUTORY_MAXIMUM}）" if case.is_statutory_maximum else str(case)
+        yield Due(case.due_on, "requests", title, case.get_absolute_url(), departments)
 
 
 def _matters(user: User, today: date) -> Iterator[Due]:

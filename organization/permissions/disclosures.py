@@ -39,11 +39,15 @@ DISCLOSURES: dict[str, Rule] = {
     "view_letter": Rule("通知書等を見る", _office()),
     "draft_letter": Rule("通知書等の作成", _office(OPEN, DECIDED, CLOSED)),
     "edit_letter": Rule("通知書等の編集", _office(OPEN, DECIDED, CLOSED)),
+    "redraft_letter": Rule("通知書等の再作成", _office(OPEN, DECIDED, CLOSED)),
     "issue_letter": Rule("通知書等の発出", _office(OPEN, DECIDED, CLOSED)),
     "drop_letter": Rule("通知書等の取りやめ", _office()),
     "print_letter": Rule("通知書等の印刷", _office()),
+    "export_letter": Rule("通知書等のWord出力", _office()),
+    "print_enclosure": Rule("通知書等に同封する用紙の印刷", _office()),
     "print_address": Rule("宛名の印刷", _office()),
     "print_request_form": Rule("請求書の印刷", _office()),
+    "export_blank_request_form": page("請求書の用紙のWord出力", Role.CLERK, Role.HEAD, Role.OFFICE),
     "blank_request_form": page("請求書の用紙", Role.CLERK, Role.HEAD, Role.OFFICE),
 }
 
@@ -65,6 +69,10 @@ DISCLOSURES |= {
     "withdraw_request": Rule("開示等請求の取下げ", _office(OPEN)),
     "notify_outcome": Rule("決定の通知", _RUNNING),
     "remove_outcome": Rule("決定の取消し", _office(OPEN, DECIDED, WITHDRAWN), needs_reason=True),
+    "report_authority_loss": Rule("代理人の資格喪失の届出の登録", _RUNNING),
+    "revoke_authority_loss": Rule(
+        "代理人の資格喪失の届出の取消し", _office(OPEN, DECIDED, WITHDRAWN), needs_reason=True
+    ),
     "ask_third_party": Rule("第三者への意見照会", _office(OPEN)),
     "answer_third_party": Rule("第三者の意見の記入", _RUNNING),
     "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING),
@@ -73,6 +81,10 @@ DISCLOSURES |= {
     "pay_fee": Rule("費用の受取り", _AFTERWARDS),
     "remove_execution": Rule("開示の実施の取消し", _RUNNING, needs_reason=True),
     "file_appeal": Rule("審査請求の受付", _AFTERWARDS),
+    "file_inaction_appeal": Rule("不作為についての審査請求の受付", _AFTERWARDS),
+    "join_appeal": Rule("審査請求の参加人の登録", _AFTERWARDS),
+    "remove_participant": Rule("審査請求の参加人の取消し", _AFTERWARDS, needs_reason=True),
+    "notify_party": Rule("審査請求の関係人への通知", _AFTERWARDS),
     "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS),
     "report_appeal": Rule("審査請求の答申", _AFTERWARDS),
     "rule_appeal": Rule("審査請求の裁決", _AFTERWARDS),

@@ -4,23 +4,26 @@ import uuid
 from datetime import date, timedelta
 
 from disclosures.kinds import RequestKind
-from disclosures.letters.subjects import subjects_of
+from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
 from disclosures.models import (
     Appeal,
     Document,
     LetterKind,
     Outcome,
     OutcomeKind,
+    PartyRole,
     Referral,
     RequestCorrection,
     ThirdParty,
     Withholding,
 )
+from disclosures.services.appeal_parties import Person, add_party
 from disclosures.services.deadlines import recount
 from disclosures.services.letters import HEAD, draft_letter, edit_letter, issue_letter, words_of
 from disclosures.services.receiving import receive_request
 from history.writing import SYSTEM
 from organization.models import Department, Role, Ward
+from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, ground, terms, ticket
 from tests.organization.factories import DepartmentFactory, person
@@ -102,6 +105,15 @@ def on_the_way(kind, day=RECEIVED_ON):
     elif kind == LetterKind.CONSULTATION:
         claim = {"claim": "部分開示決定を取り消し、全部を開示するよう求める。（見本）"}
         row(Appeal, case, claim, outcome=decided(case=case), filed_on=later + timedelta(days=30))
+    elif kind == LetterKind.TRANSFER:
+        decided(OutcomeKind.TRANSFERRED, case)
+    elif kind == LetterKind.OWN:
+        own_layout()
+    elif kind in PARTY_LETTERS:
+        texts = {"claim": "開示決定の取消しを求める。（見本）", "ruling_reason": "見本の理由です。"}
+        days = dict.fromkeys(("filed_on", "consulted_on", "reported_on", "ruled_on"), later)
+        appeal = row(Appeal, case, texts, outcome=decided(case=case), is_by_third_party=True, ruling="rejected", **days)
+        add_party(appeal, PartyRole.APPELLANT, Person(name="見本法人　みほん"), SYSTEM, "load_demo")
     else:
         outcome = decided(case=case)
         told = {"name": "見本法人　みほん", "address": "練馬区豊玉北八丁目88番88号"}
@@ -113,6 +125,13 @@ def on_the_way(kind, day=RECEIVED_ON):
         case.full_clean()
         case.save_as(SYSTEM, action="load_demo")
     return case
+
+
+def own_layout():
+    """A letter that the office has added, as the pattern says it."""
+    layout = SheetLayout.objects.get(code="letter-own")
+    layout.pk, layout.code = None, "letter-own-1"
+    return SheetLayout.objects.filter(code=layout.code).first() or layout.save_as(SYSTEM, action="load_demo")
 
 
 def ward():
@@ -130,7 +149,7 @@ def drafted(case, kind=LetterKind.DECISION, paper_day=None, actor=SYSTEM, **rows
     return draft_letter(case, about=about, paper_day=paper_day or case.received_on + timedelta(days=22), actor=actor)
 
 
-def edited(letter, paper_day=None, number="", **texts):
+def edited(letter, paper_day=None, number="6総第1号", **texts):
     """The letter with these texts, and all that was to be filled in filled."""
     letter.refresh_from_db()
     words = words_of(letter)

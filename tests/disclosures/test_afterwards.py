@@ -100,8 +100,8 @@ def test_nothing_is_shown_before_the_notice_or_of_a_refusal():
 
 
 def test_an_application_after_thirty_days_needs_a_good_reason():
-    outcome, later = notified(), ON + 31 * DAY
-    assert executed(outcome, on=later, applied_on=ON + 30 * DAY)
+    outcome, later = notified(), ON + 34 * DAY
+    assert executed(outcome, on=later, applied_on=ON + 33 * DAY)  # the thirtieth begins a long weekend
     with pytest.raises(LateApplication, match="正当な理由"):
         executed(outcome, on=later, applied_on=later)
     assert executed(outcome, on=later, applied_on=later, is_late_excused=True)

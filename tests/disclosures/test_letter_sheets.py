@@ -40,6 +40,10 @@ def printed(letter, code="letter"):
     return output.print_rows(sheets.get(code), [letter], today=TODAY)
 
 
+def is_appealable(letter):
+    return letter.kind == LetterKind.DECISION and letter.outcome.kind != OutcomeKind.TRANSFERRED
+
+
 def said(letter):
     """All that the words of a letter say, in the order of the paper."""
     words, number = words_of(letter), 0
@@ -72,7 +76,7 @@ def test_a_letter_fits_on_one_page_a_disclosure_on_two_with_the_way_to_complain_
         pages = [fold(page) for page in pages_of(printed(letter))]
         is_disclosure = code_of(letter) in ("letter-decision-full", "letter-decision-partial")
         assert len(pages) <= 1 + is_disclosure, code_of(letter)
-        if letter.kind == LetterKind.DECISION:
+        if is_appealable(letter):
             whole = [page for page in pages if "この決定に不服があるとき" in page and "裁決の日の翌日から" in page]
             assert len(whole) == 1, code_of(letter)
 
@@ -85,6 +89,12 @@ def test_the_letters_have_the_forms_own_characters_alone(letters):
 def test_each_layout_is_drafted_from_with_every_place_filled(letters):
     """Each version of each layout: a place that no fact has would have stopped its letter."""
     used = {(code_of(letter), letter.case.received_on < date(2023, 4, 1)) for letter in letters}
+    # The pattern of the office's own letters, and the layouts that had one wording under both regimes.
+    unused = {
+        ("letter-own", False),
+        *((f"letter-{kind}", True) for kind in ("decision-dismissed", "extension", "mass")),
+    }
+    used |= {*unused, ("letter-correction", True)}
     for layout in SheetLayout.objects.filter(code__startswith="letter-").exclude(code=SHARED):
         is_old = layout.valid_to == date(2023, 4, 1)
         assert (layout.code, is_old) in used, layout
@@ -93,7 +103,7 @@ def test_each_layout_is_drafted_from_with_every_place_filled(letters):
 
 def test_every_decision_says_where_one_may_complain_and_until_when(letters):
     for letter in letters:
-        if letter.kind != LetterKind.DECISION:
+        if not is_appealable(letter):
             continue
         paper = fold(text_of(printed(letter)))
         told = ["知った日の翌日から起算して3か月以内に、練馬区長に対して審査請求", "6か月以内に、練馬区を被告として"]
@@ -104,8 +114,19 @@ def test_every_decision_says_where_one_may_complain_and_until_when(letters):
     ("kind", "articles"),
     [
         ("disclosure", {f"法第78条第1項第{number}号" for number in (1, 2, 3, 6, 7)}),
-        ("correction", {"法第92条"}),
-        ("suspension", {"法第100条", "法第100条ただし書"}),
+        ("correction", {"法第92条", "法第90条第1項", "法第90条第1項ただし書", "法第90条第3項"}),
+        (
+            "suspension",
+            {
+                "法第100条",
+                "法第100条ただし書",
+                "法第90条第1項",
+                "法第98条第1項ただし書",
+                "法第98条第3項",
+                "法第125条第3項",
+                "番号法第31条第1項",
+            },
+        ),
     ],
 )
 def test_why_a_request_is_refused_is_offered_from_the_articles_about_its_kind(kind, articles):

@@ -63,7 +63,7 @@ def test_no_letter_is_dated_before_the_request():
 def test_the_last_day_to_apply_follows_the_day_on_the_paper():
     letter = drafted(decided().case)
     assert "令和6年7月25日までに" in text(letter, "application")
-    assert "令和6年7月27日までに" in text(edited(letter, paper_day=TOLD_ON + timedelta(days=2)), "application")
+    assert "令和6年7月29日までに" in text(edited(letter, paper_day=TOLD_ON + timedelta(days=2)), "application")
 
 
 def test_of_two_who_edit_the_second_is_told():

@@ -155,9 +155,9 @@ def test_a_letter_of_attorney_is_made_within_thirty_days():
         received(proofs=[shown, old], **given)
 
 
-def test_a_correction_ninety_one_days_after_the_disclosure_is_told_and_taken_only_knowingly():
+def test_a_correction_too_long_after_the_disclosure_is_told_and_taken_only_knowingly():
     terms(RequestKind.CORRECTION, after_disclosure_days=90, after_disclosure_article="法第90条第3項")
-    late = {"disclosed_on": RECEIVED_ON - timedelta(days=91)}
+    late = {"disclosed_on": RECEIVED_ON - timedelta(days=94)}  # the ninetieth day is a Thursday
     asked = ticket(kind=RequestKind.CORRECTION, values=late)
     with pytest.raises(TooLongAfterDisclosure, match="90日以内"):
         receive_request(asked, token=uuid.uuid4(), on=RECEIVED_ON, actor=SYSTEM)

@@ -183,9 +183,9 @@ def test_an_extension_in_time_only_because_of_a_later_correction_is_too_late():
 
 
 def test_a_correction_is_asked_for_within_ninety_days_of_the_disclosure():
-    require_soon_after_disclosure(CORRECTION, d("2024-04-01"), d("2024-06-30"))
-    with pytest.raises(TooLongAfterDisclosure, match="90日以内（令和6年6月30日（日）まで）です（法第90条第3項）"):
-        require_soon_after_disclosure(CORRECTION, d("2024-04-01"), d("2024-07-01"))
+    require_soon_after_disclosure(CORRECTION, d("2024-04-01"), d("2024-07-01"))  # the ninetieth is a Sunday
+    with pytest.raises(TooLongAfterDisclosure, match="90日以内（令和6年7月1日（月）まで）です（法第90条第3項）"):
+        require_soon_after_disclosure(CORRECTION, d("2024-04-01"), d("2024-07-02"))
     require_soon_after_disclosure(ACT, d("2020-04-01"), d("2024-07-01"))  # a disclosure follows nothing
 
 

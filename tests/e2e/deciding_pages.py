@@ -2,6 +2,7 @@
 
 from disclosures.models import OutcomeKind
 from disclosures.recipients import Recipient
+from disclosures.services.appeal_parties import Person, join_appeal
 from disclosures.services.appeals import consult_appeal, file_appeal
 from disclosures.services.documents import Found
 from disclosures.services.recipients import list_recipients
@@ -40,6 +41,7 @@ def _asked():
     answered(done, Found(TITLE, 3, [name_withheld()]), opinion="開示してよい。")
     third = heard(case, answers=False)
     of_the_case = ["refer_request", "edit_documents", "decide_request", "withdraw_request", "ask_third_party"]
+    of_the_case += ["file_inaction_appeal", "report_authority_loss", "revoke_authority_loss"]
     return [
         *[Page("view_disclosurerequest", name, [case.pk]) for name in ("kokai-tanto", "kansa", "suishin-tanto")],
         *[Page(name, "kokai-tanto", [case.pk]) for name in of_the_case],
@@ -59,11 +61,13 @@ def _carried_out():
     execution = executed(outcome)
     appeal = file_appeal(refused, filed_on=ON, claim="開示を求める。", on=ON, actor=SYSTEM)
     consult_appeal(appeal, consulted_on=ON, number="第1号", on=ON, actor=SYSTEM)
+    joined = join_appeal(appeal, person=Person(third), joined_on=ON, opposes=False, on=ON, actor=SYSTEM)
     rows = {
+        joined: ("notify_party", "remove_participant"),
         outcome: ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"),
         third: ("tell_third_party", "remove_third_party"),
         execution: ("pay_fee", "remove_execution"),
-        appeal: ("consult_appeal", "report_appeal", "rule_appeal", "remove_appeal"),
+        appeal: ("consult_appeal", "report_appeal", "rule_appeal", "remove_appeal", "join_appeal"),
     }
     return [
         Page("view_disclosurerequest", "kokai-tanto", [case.pk]),

@@ -82,6 +82,7 @@ def notify(page):
     page.get_by_role("button", name="下書きを作る").click()
     expect(page.get_by_role("link", name="発出する")).to_be_visible()
     page.get_by_role("link", name="編集", exact=True).click()
+    field(page, "文書番号").fill("8総第1号")
     for box in page.locator("main textarea").all():
         text = box.input_value()
         if "（記入してください）" in text:
@@ -150,6 +151,7 @@ def test_a_request_is_extended_and_then_withdrawn(ward):
     deadline = office.get_by_role("region", name="決定の期限")
     before = deadline.locator("strong").first.inner_text()
     deadline.get_by_role("link", name="延長する").click()
+    field(office, "延長する日数").fill("20")
     field(office, "延長の理由").fill("対象となる文書が多く、確認に時間がかかるため。")
     office.get_by_role("button", name="延長する").click()
     expect(deadline.locator("strong").first).not_to_have_text(before)

@@ -45,7 +45,7 @@ def test_who_decides_sees_a_request_until_it_is_decided_and_who_is_asked_sees_th
     section = DepartmentFactory()
     case, _ = received(days_ago(3)), decided(received(days_ago(4)))
     asked_about(case, section)
-    assert told(Role.OFFICE) == {("requests", str(case))}
+    assert told(Role.OFFICE) == {("requests", f"{case}（法の上限）")}
     assert told(Role.CLERK, section) == {("referrals", str(case))}
     assert told(Role.CLERK) == set()
 
@@ -115,7 +115,7 @@ def test_the_file_holds_what_is_overdue_and_what_is_to_come():
     coming, late = received(days_ago(1)), received(days_ago(40))
     calendar = Calendar.from_ical(Visitor(person(Role.OFFICE)).get(reverse(FILE)).content)
     events = [(event["dtstart"].dt, str(event["summary"])) for event in calendar.walk("VEVENT")]
-    assert events == [(case.due_on, f"【{SORTS['requests']}】{case}") for case in (late, coming)]
+    assert events == [(case.due_on, f"【{SORTS['requests']}】{case}（法の上限）") for case in (late, coming)]
 
 
 def test_an_event_keeps_its_uid_when_title_and_day_change():

@@ -1,0 +1,84 @@
+"""What an appeal requires: when a 諮問 is needed, who is owed which notice, and the wait of 法第107条."""
+
+from datetime import date
+
+from common.regime import Regime
+from disclosures.kinds import RequestKind
+from disclosures.models import Appeal, AppealParty, Outcome, OutcomeKind, PartyRole, Ruling, ThirdParty
+
+CONSULTATION_TOLD, RULING_TOLD, DISCLOSURE_TOLD = "consultation_told_on", "ruling_told_on", "disclosure_told_on"
+NOTICES = {
+    CONSULTATION_TOLD: "諮問をした旨の通知",
+    RULING_TOLD: "裁決書の送付",
+    DISCLOSURE_TOLD: "裁決により開示する旨の通知",
+}
+IN_THE_PROCEEDINGS = (PartyRole.APPELLANT, PartyRole.PARTICIPANT)
+_UPHELD = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
+_NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
+
+
+def objectors(appeal: Appeal) -> list[ThirdParty]:
+    """Who sent a 反対意見書 about the data of the appeal, whether or not the decision discloses it."""
+    rows = appeal.case.third_parties.standing().filter(opposes=True).select_related("document")
+    return [row for row in rows if row.document is None or appeal.outcome_id in (None, row.document.outcome_id)]
+
+
+def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bool) -> str:
+    """A sentence; empty in the cases of 法第105条第1項各号, and for an appeal that was withdrawn."""
+    if ruling in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
+        return ""
+    if ruling != Ruling.UPHELD:
+        return "裁決は答申のあとです。"
+    if objectors(appeal):
+        return "反対意見書が提出されているため、全部を認容するときも諮問が必要です（法第105条第1項第2号）。"
+    if appeal.is_by_third_party or (appeal.outcome_id is None and not grants_all):
+        return "諮問を省略できるのは、請求の全部に応じる裁決をするときだけです（法第105条第1項）。"
+    return ""
+
+
+def discloses_more(appeal: Appeal) -> bool:
+    """Whether the ruling changes a decision so that the requester gets what was withheld."""
+    if appeal.outcome is None or appeal.case.kind != RequestKind.DISCLOSURE:
+        return False
+    return appeal.ruling in _UPHELD and not appeal.is_by_third_party and appeal.outcome.kind != OutcomeKind.TRANSFERRED
+
+
+def holds_back(party: AppealParty) -> bool:
+    """法第107条第1項: whether the ruling discloses against this third party, who gets two weeks and a notice again."""
+    appeal = party.appeal
+    if party.is_requester or appeal.case.kind != RequestKind.DISCLOSURE or appeal.case.regime != Regime.ACT:
+        return False
+    if party.role == PartyRole.APPELLANT:
+        return appeal.ruling in _NOT_UPHELD
+    return party.role == PartyRole.PARTICIPANT and party.opposes and discloses_more(appeal)
+
+
+def owed(party: AppealParty) -> dict[str, date]:
+    """The notices that this party is owed, sent or not: the field of each, with the first day on which it can go."""
+    appeal, found = party.appeal, {}
+    if appeal.consulted_on is not None and appeal.case.regime == Regime.ACT:
+        found[CONSULTATION_TOLD] = appeal.consulted_on
+    if appeal.ruled_on is not None and appeal.ruling != Ruling.WITHDRAWN:
+        if party.role in IN_THE_PROCEEDINGS:
+            found[RULING_TOLD] = appeal.ruled_on
+        if holds_back(party):
+            found[DISCLOSURE_TOLD] = appeal.ruled_on
+    return found
+
+
+def parties_of(appeal: Appeal) -> list[AppealParty]:
+    """Its parties, the appellant first, each with the appeal and the request at hand."""
+    rows = list(appeal.parties.standing().select_related("third_party"))
+    for row in rows:
+        row.case = appeal.case
+        if row.third_party is not None:
+            row.third_party.case = appeal.case
+    return sorted(rows, key=lambda row: PartyRole.values.index(row.role))
+
+
+def rulings_on(outcome: Outcome) -> list[Appeal]:
+    """The appeals against a decision that were ruled upon."""
+    rows = list(outcome.appeals.standing().exclude(ruled_on=None))
+    for row in rows:
+        row.case = outcome.case
+    return rows

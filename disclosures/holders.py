@@ -1,0 +1,92 @@
+"""Which 実施機関 decides, writes and hears an appeal: the one that holds the data (法第76条第1項, 第82条)."""
+
+from collections.abc import Iterable
+
+from django.utils.functional import cached_property
+
+from common.regime import Body, Regime
+from disclosures.models import Appeal, DisclosureRequest, Document, Outcome, OutcomeKind, Referral
+from organization.models import Department
+
+# None is the municipality's head, where no department was asked.
+Organ = Department | None
+
+
+class Holders:
+    """The 実施機関 of one request, read from the departments' answers."""
+
+    def __init__(self, case: DisclosureRequest) -> None:
+        self.case = case
+
+    @cached_property
+    def _referrals(self) -> dict[int, Referral]:
+        """Revoked ones too: their documents stay with the request."""
+        return {row.pk: row for row in self.case.referrals.select_related("department__parent__parent__parent")}
+
+    @cached_property
+    def _documents(self) -> list[Document]:
+        return list(self.case.documents.standing())
+
+    def organ_of(self, department: Department) -> Department:
+        """Its 実施機関. Rows of the chart that write under one name, as 区長 and 区長部局 do, count as one."""
+        organ = department.lineage[-1]
+        asked = (row.department.lineage[-1] for row in self._referrals.values())
+        return next((one for one in asked if _name(one) == _name(organ)), organ)
+
+    def _organs(self, departments: Iterable[Department]) -> list[Organ]:
+        organs: list[Organ] = [*dict.fromkeys(map(self.organ_of, departments))]
+        return organs or [None]
+
+    def departments(self, *, absent: bool = False) -> list[Department]:
+        """Those that hold the data or have yet to answer (`absent`: that do not hold it); failing that, all asked."""
+        asked = [row for row in self._referrals.values() if not row.is_removed]
+        return [row.department for row in [row for row in asked if (row.is_held is False) == absent] or asked]
+
+    def of_case(self) -> list[Organ]:
+        """Who writes before a decision."""
+        return self._organs(self.departments())
+
+    def of_document(self, document: Document, chosen: Organ = None) -> list[Organ]:
+        """Its holder. For one that the office entered: `chosen`, else whoever holds anything."""
+        if document.referral_id is not None:
+            return self._organs([self._referrals[document.referral_id].department])
+        return self._organs([chosen]) if chosen else self.of_case()
+
+    def of_outcome(self, outcome: Outcome) -> list[Organ]:
+        """Who made this decision; each sends a letter of its own."""
+        if documents := self.documents(outcome):
+            return list(dict.fromkeys(organ for one in documents for organ in self.of_document(one, outcome.organ)))
+        return (
+            self._organs([outcome.organ])
+            if outcome.organ
+            else self._organs(self.departments(absent=outcome.kind == OutcomeKind.ABSENT))
+        )
+
+    def of_appeal(self, appeal: Appeal) -> list[Organ]:
+        """審査庁: the body that decided, or failed to (行政不服審査法第4条第1号)."""
+        if appeal.organ:
+            return self._organs([appeal.organ])
+        return self.of_outcome(appeal.outcome) if appeal.outcome else self.of_case()
+
+    def documents(self, outcome: Outcome) -> list[Document]:
+        """The documents of a decision."""
+        return [one for one in self._documents if one.outcome_id == outcome.pk]
+
+    def documents_held(self, outcome: Outcome, organ: Organ) -> list[Document]:
+        """Those of them that `organ` holds."""
+        return [one for one in self.documents(outcome) if organ in self.of_document(one, outcome.organ)]
+
+    def bodies(self) -> set[Body]:
+        """What the Act takes the holders for; empty for a request under the former ordinance."""
+        if self.case.regime != Regime.ACT:
+            return set()
+        return {department.body for department in self.departments()} or {Body.ORDINARY}
+
+
+def is_outside_the_act(case: DisclosureRequest, department: Department | None) -> bool:
+    """The assembly is no 行政機関等 (法第2条第11項第2号): it decides under its own ordinance."""
+    return case.regime == Regime.ACT and department is not None and department.body == Body.ASSEMBLY
+
+
+def _name(organ: Department) -> str:
+    return str(organ.name).removesuffix("部局")

@@ -1,0 +1,56 @@
+"""What keeps a draft from being issued, each with the field of the editor in which it is mended."""
+
+from typing import NamedTuple
+
+from disclosures.holders import is_outside_the_act
+from disclosures.kinds import ACT_BEGINS
+from disclosures.letters.drafting import ACT_CITATION, Words, terms_told
+from disclosures.letters.subjects import subjects_of
+from disclosures.models import Letter
+from printing.prose.filling import is_unfilled, letters
+
+_HEAD = {"to_name": "あて名", "issuer": "発出者", "lead": "前文"}
+
+
+class Gap(NamedTuple):
+    """A part of a letter that is missing or wrong."""
+
+    field: str
+    label: str
+    problem: str = "未記入です"
+
+
+def unfilled(words: Words) -> list[Gap]:
+    """The parts that must say something and do not, or in which a blank is left to fill."""
+    parts = [(name, label, words[name], True) for name, label in _HEAD.items()]
+    parts.append(("to_address", "住所", words["to_address"], False))
+    parts += [(f"text_{one['key']}", one["heading"], one["text"], one["is_required"]) for one in words["sections"]]
+    return [
+        Gap(field, label, "記入していない箇所があります")
+        for field, label, text, is_required in parts
+        if _has_blank(text) or (is_required and not letters(text))
+    ]
+
+
+def gaps_of(letter: Letter, words: Words) -> list[Gap]:
+    """All that the editor must mend."""
+    found = [Gap("number", "文書番号")] if not letters(letter.number) or _has_blank(letter.number) else []
+    if is_outside_the_act(letter.case, letter.organ) and ACT_CITATION.search(words["lead"]):
+        found.append(Gap("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください"))
+    return found + unfilled(words)
+
+
+def why_outdated(letter: Letter, words: Words) -> str:
+    """A sentence where editing cannot mend a draft, and it has to be drafted again; else empty."""
+    if letter.paper_day >= ACT_BEGINS and "receipt" not in words:
+        return "この下書きは、以前の様式で作成されています。"
+    writers = [subject.organ for subject in subjects_of(letter.case) if subject.is_told_by(letter)]
+    if letter.layout_code and writers and letter.organ not in writers:
+        return "下書きの作成後に、情報を保有する実施機関が変わりました。"
+    if writers and words.get("terms", terms_told(letter)) != terms_told(letter):
+        return "下書きの作成後に、決定の期限が変わりました。"
+    return ""
+
+
+def _has_blank(text: str) -> bool:
+    return is_unfilled(text) or "（記入）" in text

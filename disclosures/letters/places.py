@@ -1,0 +1,87 @@
+"""The placeholders of the letters' layouts: what each stands for, and a sample for the preview of a layout."""
+
+from typing import NamedTuple
+
+
+class Place(NamedTuple):
+    """An empty sample leaves the lines with this placeholder out of the preview, as in most letters."""
+
+    label: str
+    sample: str = ""
+
+
+_DAY, _LATER = "令和○年○月○日", "令和○年○月○○日"
+
+PLACES = {
+    "name": Place("宛先の氏名", "見本　花子"),
+    "postcode": Place("宛先の郵便番号", "000-0000"),
+    "address": Place("宛先の住所", "見本町1-2-3"),
+    "requester": Place("請求者の氏名", "見本　花子"),
+    "requester_address": Place("請求者の住所", "見本町1-2-3"),
+    "requester_phone": Place("請求者の電話番号", "00-0000-0000"),
+    "principal": Place("本人の氏名（代理人の請求のとき）"),
+    "receipt": Place("受付番号", "令和○年度第○号"),
+    "received_on": Place("請求のあった日", _DAY),
+    "kind": Place("請求の種類", "開示請求"),
+    "act": Place("開示、訂正または利用停止", "開示"),
+    "data": Place("保有個人情報（旧条例では自己情報）", "保有個人情報"),
+    "subject": Place("請求の内容", "相談の記録（見本）"),
+    "article": Place("請求の種類ごとの根拠条文"),
+    "request_article": Place("利用停止請求の根拠条文"),
+    "transferred_from": Place("移送元（移送を受けた事案のとき）"),
+    "transferred_on": Place("移送を受けた日"),
+    "ward": Place("自治体の名称"),
+    "hall": Place("庁舎の名称"),
+    "issuer": Place("実施機関の名称"),
+    "signature": Place("実施機関の長の職名と氏名"),
+    "ward_address": Place("自治体の所在地"),
+    "ward_telephone": Place("担当課の電話番号"),
+    "office": Place("担当課の名称"),
+    "due": Place("決定の期限", _LATER),
+    "first_due": Place("延長する前の期限", _DAY),
+    "extension_days": Place("延長する日数", "○"),
+    "extension_article": Place("延長の根拠条文", "個人情報の保護に関する法律第83条第2項"),
+    "extension_reason": Place("延長の理由", "文書の確認に時間を要するため。（見本）"),
+    "mass_article": Place("期限の特例の根拠条文", "個人情報の保護に関する法律第84条"),
+    "mass_reason": Place("期限の特例の理由", "文書が著しく大量であるため。（見本）"),
+    "part_by": Place("相当の部分の期限", _DAY),
+    "rest_by": Place("残りの期限", _LATER),
+    "whole_by": Place("期限の特例による期限（相当の部分がないとき）"),
+    "apply_by": Place("開示の実施の申出の期限（申出が必要なとき）", _LATER),
+    "apply_article": Place("申出の根拠条文", "個人情報の保護に関する法律第87条第4項"),
+    "wish_granted": Place("請求者の希望（そのとおり実施できるとき）"),
+    "wish_refused": Place("請求者の希望（そのとおり実施できないとき）"),
+    "wish_open": Place("請求者の希望（実施できるか未定のとき）"),
+    "online": Place("電子データの提供（請求者が希望したとき）"),
+    "decided_on": Place("決定した日", _DAY),
+    "part": Place("決定の対象の部分"),
+    "reason": Place("決定の理由", "見本の理由です。"),
+    "documents": Place("対象文書の表", "1｜相談の記録（見本）｜3枚"),
+    "withheld": Place("開示しない部分の表", "1｜他の個人の氏名（見本）｜法第78条第1項第2号｜見本の理由です。"),
+    "special": Place("開示の特別の根拠（法第80条など）"),
+    "special_reason": Place("特別の根拠により開示する理由"),
+    "transferred_to": Place("移送先", "見本市長"),
+    "conferred_on": Place("移送の協議をした日", _DAY),
+    "correction": Place("補正を求める内容", "記録の年度を記載してください。（見本）"),
+    "correct_by": Place("補正の期限", _LATER),
+    "information": Place("第三者に関する情報が記録された文書", "相談の記録（見本）"),
+    "hearing_article": Place("意見照会の根拠条文", "第86条第1項"),
+    "hearing_head": Place("法第86条第2項の該当する号"),
+    "hearing_reason": Place("その号に該当する理由"),
+    "answer_by": Place("意見書の提出期限", _LATER),
+    "execute_on": Place("開示を実施できる最初の日", _LATER),
+    "appellant": Place("審査請求人の氏名と住所", "見本　花子（見本町1-2-3）"),
+    "participants": Place("参加人の氏名と住所"),
+    "appealed": Place("審査請求に係る決定または不作為", "開示請求に対する部分開示の決定（見本）"),
+    "appealed_information": Place("審査請求に係る保有個人情報", "相談の記録（見本）"),
+    "filed_on": Place("審査請求のあった日", _DAY),
+    "claim": Place("審査請求の趣旨", "全部の開示を求める。（見本）"),
+    "grounds": Place("審査請求の理由", "見本の理由です。"),
+    "attachments": Place("諮問書に添付する書類", "・審査請求書の写し"),
+    "consulted_on": Place("諮問した日", _DAY),
+    "consultation_number": Place("諮問番号", "諮問第○号"),
+    "reported_on": Place("答申のあった日", _DAY),
+    "ruled_on": Place("裁決した日", _LATER),
+    "ruling": Place("裁決の主文", "本件審査請求を棄却する。（見本）"),
+    "ruling_reason": Place("裁決の理由", "見本の理由です。"),
+}

@@ -1,0 +1,93 @@
+"""Brings the reference data of a database in use up to date, through the audit trail; what the office edited stays.
+
+It runs after `migrate`, because a migration cannot write tracked rows. A second run changes nothing.
+"""
+
+import sys
+from collections.abc import Iterator
+from typing import Any
+
+from django.db import DEFAULT_DB_ALIAS, transaction
+
+from common import newer
+from common.municipality import current
+from disclosures.demo import read
+from disclosures.kinds import ACT_BEGINS
+from disclosures.models import Appeal, Ground, Phrase, ProofKind, TermPolicy
+from disclosures.services.appeal_parties import list_parties
+from history.keys import WrongKeys
+from history.writing import SYSTEM
+
+ACTION, REASON = "edit_reference", "法令の条文に合わせた更新"
+# Model, field, the text as it was seeded, and today's.
+_CORRECTIONS: list[tuple[Any, str, str, str]] = [
+    (ProofKind, "source_note", "見本（令第22条）", "令第22条第1項第1号"),
+    (Phrase, "source_note", "見本（法第92条の文言）", "法第92条"),
+    (Phrase, "source_note", "見本（法第100条の文言）", "法第100条"),
+    (Phrase, "source_note", "見本（法第100条ただし書の文言）", "法第100条ただし書"),
+    (
+        Ground,
+        "words",
+        "事務の適正な遂行に著しい支障を及ぼすおそれがある利用停止",
+        "事務または事業の適正な遂行に著しい支障を及ぼすおそれがある利用停止",
+    ),
+    (
+        Phrase,
+        "text",
+        "利用停止をすることにより、保有個人情報の利用目的に係る事務の性質上、その事務の適正な遂行に著しい支障を及ぼすおそれがあると認められるため。",
+        "利用停止をすることにより、保有個人情報の利用目的に係る事務または事業の性質上、その事務または事業の適正な遂行に著しい支障を及ぼすおそれがあると認められるため。",
+    ),
+    (
+        Phrase,
+        "text",
+        "区の事務に関する情報であり、開示することにより、事務の適正な遂行に支障を及ぼすおそれがあるため。",
+        "区の事務または事業に関する情報であり、開示することにより、事務または事業の適正な遂行に支障を及ぼすおそれがあるため。",
+    ),
+]
+# How many of the seeds earlier releases had; a municipality that left those out did so on purpose.
+_RELEASED = {"proof_kinds": 5, "grounds": 10}
+
+
+def after_migrate(using: str, **kwargs: Any) -> None:
+    """`post_migrate`. Today's models fit only a database that has all migrations."""
+    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+        return
+    try:
+        update_reference_data()
+    except WrongKeys:  # a restore is rehearsed without the municipality's keys
+        sys.stderr.write(
+            "鍵が合わないため、開示等請求の基礎データは更新していません。鍵を設定して migrate を実行してください。\n"
+        )
+    for warning in policy_warnings():
+        sys.stderr.write(f"{warning}\n")
+
+
+def policy_warnings() -> Iterator[str]:
+    """A sentence for each stored policy that goes beyond the Act."""
+    for policy in TermPolicy.objects.all():
+        if beyond := policy.beyond_the_act():
+            limits = "".join(beyond.values())
+            yield f"警告：期限の方針「{policy}」が法の範囲を超えています。{limits}基礎データで修正してください。"
+
+
+@transaction.atomic
+def update_reference_data() -> None:
+    """Correct seeded texts, add the grounds and proofs that were missing, and list the parties of running appeals."""
+    if not (ProofKind.objects.exists() or Ground.objects.exists()):
+        return  # an empty database stays empty, so that a backup can be restored into it
+    localize = current().localize
+    for model, field, old, new in _CORRECTIONS:
+        for row in model.objects.filter(**{f"{field}__in": [old, localize(old)]}):
+            setattr(row, field, localize(new))
+            row.save_as(SYSTEM, action=ACTION, reason=REASON)
+    seeds = read("disclosures")
+    for model, name, key in ((ProofKind, "proof_kinds", "name"), (Ground, "grounds", "code")):
+        ever = set(model.history.values_list(key, flat=True))  # a row that the office renamed is not added again
+        for values in seeds[name][_RELEASED[name] :] if ever else ():
+            if values[key] not in ever:
+                row = model(**values)
+                row.full_clean()
+                row.save_as(SYSTEM, action=ACTION, reason=REASON)
+    running = Appeal.objects.standing().filter(ruled_on=None, parties=None, case__received_on__gte=ACT_BEGINS)
+    for appeal in running.select_related("case__key"):
+        list_parties(appeal, SYSTEM, "file_appeal")

@@ -98,9 +98,14 @@ def _of_parts(sheet: Sheet, layout: Layout) -> dict[Path, str]:
     if unusual:
         # Each placeholder is tried where no other part can be the cause of a failure.
         plain = without_braces(layout, unusual)
-        known = places_of(plain)
+        known = {*places_of(plain), *_sample_names(sheet, plain)}
         found |= {path: fault for path, text in unusual.items() if (fault := _fault(sheet, plain, path, text, known))}
     return found
+
+
+def _sample_names(sheet: Sheet, layout: Layout) -> Collection[str]:
+    """A sheet may fill in more than today's defaults use, such as what an earlier release's used."""
+    return () if sheet.placeholders or not sheet.sample else sheet.sample(layout).keys()
 
 
 def _fault(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection[str]) -> str:

@@ -1,6 +1,6 @@
 """When the paper of each sheet has gone out, and so keeps its wording (printing.as_issued).
 
-A letter and the 運用状況 keep a copy of their words by themselves.
+A letter keeps a copy of its words by itself.
 """
 
 from dataclasses import replace
@@ -19,6 +19,7 @@ from printing.sheets import Issued
 from records.kinds import KINDS
 from records.models import Proposal, SurveySheet
 from registry.models import ActivityVersion
+from reports.models import AnnualReport
 
 _ISSUED, _REGISTERED = Q(status="issued"), Q(status="registered")
 _CONVENED = ~Q(status="preparing")
@@ -29,6 +30,7 @@ _SHEETS = {
     ("erasure",): Issued(Erasure, Q()),
     ("press-release", "incident-report", "incident-notice", "leak-report"): Issued(Statement, _ISSUED),
     ("incident-table",): Issued(YearlyTable, Q(issued_on__isnull=False)),
+    ("annual-report",): Issued(AnnualReport, _ISSUED),
     ("audit-paper",): Issued(AuditPaper, _ISSUED),
     ("disposal",): Issued(Disposal, Q(status="decided")),
     ("convocation", "agenda"): Issued(Meeting, _CONVENED, again="convene_meeting"),

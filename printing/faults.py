@@ -115,7 +115,7 @@ def _fault(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection
         if name not in usual and name not in known:
             return f"「{braced}」という差し込みはありません。{_way_out(sheet, usual)}"
         if name not in usual and not _is_filled(sheet, plain, path, name):
-            return f"「{braced}」は、このらんでは使えません。{_way_out(sheet, usual, is_listed=True)}"
+            return f"「{braced}」は、この欄では使えません。{_way_out(sheet, usual, is_listed=True)}"
         if braced != f"{{{name}}}":
             return f"「{braced}」は、半角のかっこ一組で、空白を入れずに「{{{name}}}」と書いてください。"
     if lone := _BRACE.search(_BRACED.sub("", text)):
@@ -136,9 +136,9 @@ def _way_out(sheet: Sheet, usual: Collection[str], *, is_listed: bool = False) -
     if sheet.placeholders and not is_listed:
         return "「差し込みの一覧」にあるものに直すか、かっこを消して文字をそのまま書いてください。"
     if not usual:
-        return "このらんには、かっこを消して文字をそのまま書いてください。"
+        return "この欄には、かっこを消して文字をそのまま書いてください。"
     names = "、".join(f"{{{name}}}" for name in usual)
-    return f"このらんで使える{names}に直すか、かっこを消して文字をそのまま書いてください。"
+    return f"この欄で使える{names}に直すか、かっこを消して文字をそのまま書いてください。"
 
 
 def _problem_with_sample(layout: Layout) -> str:

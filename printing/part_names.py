@@ -37,6 +37,8 @@ def label_of(sheet: Sheet, layout: Layout, path: Path) -> str:
         return f"{_names()['kinds'].get(path[2], '請求')}のときの{meaning_of(sheet, layout, key)}"
     if group in {"sections", "items"} and len(path) > 3:
         return _of_item(sheet, layout, path)
+    if len(path) > 3 and key == "text":
+        return f"{group_of(path)}{_position(layout, path[:-1])}"
     if group in {"labels", "columns", "headings", "tables", "answers"} or key.isdecimal():
         return f"{_names()['members'].get(group, '見出し')}「{_quoted(at(layout, path))}」"
     return _name(sheet, key) or f"文「{_quoted(at(layout, path))}」"
@@ -62,7 +64,7 @@ def _name(sheet: Sheet, key: str) -> str:
 
 
 def _box(sheet: Sheet, layout: Layout, key: str) -> str:
-    return _label(layout, key) or _names()["places"].get(key) or _name(sheet, key) or "その他のらん"
+    return _label(layout, key) or _names()["places"].get(key) or _name(sheet, key) or "その他の欄"
 
 
 def _label(layout: Layout, key: str) -> str:

@@ -1,4 +1,4 @@
-"""様式の入力らん: one field for each text of a layout."""
+"""様式の入力欄: one field for each text of a layout."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -7,7 +7,7 @@ from typing import Any
 
 from django import forms
 from django.forms.boundfield import BoundField
-from django.utils.html import format_html_join
+from django.utils.html import format_html, format_html_join
 
 from administration.layouts.items import items_of
 from common.formfields import WholeDateField
@@ -22,7 +22,7 @@ from web.forms import ECHO, StepForm, area
 
 _LIMITS: dict[Path, int] = {("form_label",): 60, ("title",): 120}
 _LIMIT = 3000
-_LINE = 26  # characters that a field shows in one line
+_LINE = 20  # characters that a field shows in one line
 _NEW_ITEMS = 3
 _TITLE, _FORM_LABEL, _DRAFT_MARK = ("title",), ("form_label",), ("draft_mark",)
 _ADDING = "項目の追加"
@@ -148,15 +148,14 @@ class LayoutForm(StepForm):
         lines = sum(len(line) // _LINE + 1 for line in text.split("\n"))
         is_long = path not in _LIMITS and (lines > 1 or path[-1] in {"text", "lead"})
         usual = faults.default_places(self.stored["code"], path)
-        places = "、".join(_explained(name, meaning_of(self.sheet, self.stored, name)) for name in usual)
-        notes = [_HELP.get(path, ""), places and f"差し込み：{places}"]
+        places = [_explained(name, meaning_of(self.sheet, self.stored, name)) for name in usual]
         return PartField(
             label=label_of(self.sheet, self.stored, path),
             required=path == _TITLE or (bool(text.strip()) and path[1:2] in {("labels",), ("options",), ("items",)}),
             strip=path in _LIMITS,
             max_length=_LIMITS.get(path, max(_LIMIT, len(text))),
             widget=area(min(max(lines, 2), 12)) if is_long else None,
-            help_text=format_html_join("", "{}", ((note,) for note in notes)),
+            help_text=format_html("{}{}", _HELP.get(path, ""), format_html_join("、", "<code>{{{}}}</code>{}", places)),
         )
 
     def _offers_draft_mark(self) -> bool:
@@ -183,8 +182,8 @@ class LayoutForm(StepForm):
         return str(field.to_python(self[name].value())[: field.max_length])
 
 
-def _explained(place: str, meaning: str) -> str:
-    return f"{{{place}}}" if place == meaning else f"{{{place}}}（{meaning}）"
+def _explained(place: str, meaning: str) -> tuple[str, str]:
+    return place, "" if place == meaning else f"：{meaning}"
 
 
 def _tick(label: str) -> forms.BooleanField:

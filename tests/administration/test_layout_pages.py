@@ -78,7 +78,7 @@ def test_a_wrong_placeholder_is_named_with_the_way_out(office, code, path):
 
 def test_a_placeholder_of_another_part_is_taken_only_where_it_is_filled_in(office):
     layout = current("incident-table").as_mapping()
-    assert "このらんでは使えません" in str(
+    assert "この欄では使えません" in str(
         faults.faults_of(parts.with_texts(layout, {("wording", "phrases", "month"): "{year}"}))
     )
     layout = current("annual-report").as_mapping()

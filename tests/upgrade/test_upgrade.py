@@ -82,6 +82,7 @@ def check_papers(place, database):
     # That release wrote the header of 表6 out for each page; now the pages repeat one.
     texts = printed.stdout, (HERE / "b92490c0-papers-texts.json").read_text()
     now, then = (json.loads(re.sub("(?<!事務処理ミス)番号種別内容原因所管", "", text)) for text in texts)
+    then = {paper: text for paper, text in then.items() if not paper.startswith("request-form")}  # of open requests
     assert {paper: now[paper] for paper in then} == then
     with sqlite3.connect(database) as ward:
         labels = dict(ward.execute("SELECT code, form_label FROM printing_sheetlayout WHERE valid_to IS NULL"))

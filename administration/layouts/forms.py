@@ -26,7 +26,9 @@ _LINE = 20  # characters that a field shows in one line
 _NEW_ITEMS = 3
 _TITLE, _FORM_LABEL, _DRAFT_MARK = ("title",), ("form_label",), ("draft_mark",)
 _ADDING = "項目の追加"
-_HELP = {_FORM_LABEL: "規則などで様式番号を定めているときだけ入力します（例：第１号様式（第３条関係））。"}
+_HELP: dict[Path, str] = {
+    _FORM_LABEL: "規則などで様式番号を定めているときだけ入力します（例：第１号様式（第３条関係））。"
+}
 
 
 class PartField(forms.CharField):

@@ -1,11 +1,12 @@
 """Which version stands for a layout on a day, and which layouts the office is shown."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 from itertools import groupby
 from operator import attrgetter
 
 from common import municipality
+from printing.faults import faults_of_parts
 from printing.models import SheetLayout
 from printing.seeds import OWN_LETTER
 
@@ -21,6 +22,11 @@ def listed(day: date) -> list[SheetLayout]:
     ours = municipality.current().name
     layouts = [in_use_or_next(list(versions), day) for _, versions in by_code]
     return [one for one in layouts if not ours or _ward_of(one) in {None, ours}]
+
+
+def wrong_versions(versions: Iterable[SheetLayout]) -> list[SheetLayout]:
+    """Those with a part that cannot be filled."""
+    return [one for one in versions if faults_of_parts(one.as_mapping())]
 
 
 def _ward_of(layout: SheetLayout) -> str | None:

@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 
 from administration.layouts import services
 from administration.layouts.forms import LayoutForm
-from administration.layouts.versions import in_use_or_next, listed
+from administration.layouts.versions import in_use_or_next, listed, wrong_versions
 from common.templatetags.ui import chip
 from printing import faults
 from printing.catalog import for_layout
@@ -40,12 +40,12 @@ class _Row:
     state: str
 
     @classmethod
-    def of(cls, layout: SheetLayout, today: date) -> "_Row":
+    def of(cls, layout: SheetLayout, today: date, *, is_wrong: bool) -> "_Row":
         try:
             kind = for_layout(layout.code).title
         except UnknownSheet:
             kind = ""
-        if faults.faults_of_parts(layout.as_mapping()):
+        if is_wrong:
             return cls(layout, kind, "wrong")
         if layout.valid_to and layout.valid_to <= today:
             return cls(layout, kind, "ended")
@@ -82,7 +82,8 @@ class LayoutListView(ListView):
 
     def get_queryset(self) -> list[_Row]:
         """What must be mended comes first, then the letters; what is out of use comes last."""
-        rows = [_Row.of(layout, self.today) for layout in listed(self.today)]
+        wrong = {one.code for one in wrong_versions(SheetLayout.objects.all())}
+        rows = [_Row.of(layout, self.today, is_wrong=layout.code in wrong) for layout in listed(self.today)]
         self.counts = {("state", state): sum(row.state == state for row in rows) for state in _STATES}
         return sorted(rows, key=lambda row: (_RANKS.get(row.state, 0), not row.layout.code.startswith("letter-")))
 
@@ -152,11 +153,11 @@ class EditLayoutView(_OfLayout, ServiceFormView):
 
     def page_context(self, form: LayoutForm) -> dict[str, Any]:
         """The sheet, the versions and the state."""
-        layout = self.object
+        layout, wrong = self.object, wrong_versions(self.versions)
         return _preview(form) | {
             "is_new": layout.code == OWN_LETTER,
-            "row": _Row.of(layout, self.today),
-            "versions": [(one, one.holds_on(self.today)) for one in reversed(self.versions)],
+            "row": _Row.of(layout, self.today, is_wrong=layout in wrong),
+            "versions": [(one, one.holds_on(self.today), one in wrong) for one in reversed(self.versions)],
             "may_end": is_own_letter(layout.code) and self.versions[-1].valid_to is None,
         }
 

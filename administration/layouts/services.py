@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from administration.layouts.versions import in_use_or_next, listed
+from administration.layouts.versions import listed, own_letter_pattern
 from common.wareki import format_date
 from history.errors import DomainError, StaleEdit
 from history.writing import Actor
@@ -63,7 +63,8 @@ def adopt_all_layouts(*, actor: Actor, on: date) -> int:
 def create_own_letter(*, texts: Layout, valid_from: date, reason: str = "", actor: Actor, on: date) -> SheetLayout:
     """独自の通知書の追加, which every request offers from `valid_from`. Raises ValidationError."""
     rules.require_action(actor, "create_own_letter")
-    pattern = in_use_or_next(_locked(OWN_LETTER), on)  # locked, so that two letters do not get one number
+    _locked(OWN_LETTER)  # so that two letters do not get one number
+    pattern = own_letter_pattern(on)
     if pattern.valid_from and valid_from < pattern.valid_from:
         raise ValidationError(
             {"valid_from": f"使用開始日は、{format_date(pattern.valid_from)}以後の日にしてください。"}

@@ -8,7 +8,7 @@ from operator import attrgetter
 from common import municipality
 from printing.faults import faults_of_parts
 from printing.models import SheetLayout
-from printing.seeds import OWN_LETTER
+from printing.seeds import OWN_LETTER, seeds_of
 
 
 def in_use_or_next(versions: Sequence[SheetLayout], day: date) -> SheetLayout:
@@ -22,6 +22,12 @@ def listed(day: date) -> list[SheetLayout]:
     ours = municipality.current().name
     layouts = [in_use_or_next(list(versions), day) for _, versions in by_code]
     return [one for one in layouts if not ours or _ward_of(one) in {None, ours}]
+
+
+def own_letter_pattern(day: date) -> SheetLayout:
+    """What a new letter of the office begins as; the seed, where the layouts are not stored yet."""
+    versions = list(SheetLayout.objects.filter(code=OWN_LETTER))
+    return in_use_or_next(versions, day) if versions else SheetLayout(**seeds_of(OWN_LETTER)[0])
 
 
 def wrong_versions(versions: Iterable[SheetLayout]) -> list[SheetLayout]:

@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 
 from administration.layouts import services
 from administration.layouts.forms import LayoutForm
-from administration.layouts.versions import in_use_or_next, listed, wrong_versions
+from administration.layouts.versions import in_use_or_next, listed, own_letter_pattern, wrong_versions
 from common.templatetags.ui import chip
 from printing import faults
 from printing.catalog import for_layout
@@ -109,8 +109,8 @@ class _OfLayout(ServiceView):
     versions: list[SheetLayout]
 
     def get_object(self) -> SheetLayout:
-        self.versions = list(SheetLayout.objects.filter(code=self.kwargs.get("code", OWN_LETTER)))
-        if not self.versions or self.kwargs.get("code") == OWN_LETTER:
+        self.versions = list(SheetLayout.objects.filter(code=self.kwargs["code"]).exclude(code=OWN_LETTER))
+        if not self.versions:
             raise Http404
         asked = (one for one in self.versions if str(one.pk) == self.request.GET.get("version"))
         return next(asked, None) or in_use_or_next(self.versions, self.today)
@@ -174,6 +174,11 @@ class CreateOwnLetterView(EditLayoutView):
         """The new layout."""
         layout: SheetLayout = self.call_service(**form.arguments())
         return layout
+
+    def get_object(self) -> SheetLayout:
+        """The pattern, which has no versions to show."""
+        self.versions = []
+        return own_letter_pattern(self.today)
 
     def get_service_row(self) -> None:
         """The pattern stays as it is."""

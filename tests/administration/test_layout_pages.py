@@ -1,19 +1,23 @@
 """様式の編集: every part has a field, a wrong text is refused with the way out, and a change is a new version."""
 
 import json
+import re
 from datetime import timedelta
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from administration.layouts.forms import LayoutForm
 from councils.services.convening import convene_meeting
 from history.writing import SYSTEM
 from organization.models import Role
 from printing import faults, parts, sheets
 from printing.errors import BrokenLayout
 from printing.models import SheetLayout
+from printing.seeds import OWN_LETTER, read_seeds
 from tests.councils.factories import TermFactory, meeting_of
+from tests.disclosures.factories import received
 from tests.organization.factories import person
 from tests.records.factories import accepted_under_the_act, draft, the_record
 from tests.seeds import seed_layouts
@@ -179,3 +183,26 @@ def test_a_checklist_gets_and_loses_items(office):
     office.post(url, sent | {"new-2-text": "加えた項目"})
     items = current("checklist-linkage").wording["items"]
     assert (items[0]["key"], items[-1]["text"]) == ("i2", "加えた項目")
+
+
+def test_the_office_adds_a_letter_which_a_request_offers_until_its_use_ends(office):
+    url, today = reverse("create_own_letter"), timezone.localdate()
+    sent = fields(office, url) | {"title": "来庁のお願い", "remove-body": "on", "new-1-text": "{office}の窓口"}
+    assert list(office.post(url, sent).context["form"].errors) == ["new-1-heading"]
+    assert [office.post(url, sent | {"new-1-heading": "場所"}).status_code for _ in range(2)] == [303, 422]
+    layout = current("letter-own-1")
+    assert [one["heading"] for one in layout.wording["sections"]] == ["請求の内容", "場所", "問合せ"]
+    assert "来庁のお願い" in office.get(reverse("draft_letter", args=[received().pk])).text
+    office.post(reverse("end_own_letter", args=[layout.code]))
+    assert current("letter-own-1").valid_to == today + timedelta(days=1)
+
+
+def test_every_default_prints_and_its_parts_have_japanese_labels_and_come_back_unchanged(office):
+    for seed in read_seeds():
+        layout = SheetLayout(**seed)
+        form = LayoutForm(layout=layout, today=timezone.localdate())
+        assert form.stored_faults == {}, seed["code"]
+        names = [*(field.label for field in form.visible_fields()), *(meaning for _, meaning in form.places())]
+        assert [name for name in names if re.search("[a-z]{3}", name)] == [], seed["code"]
+        shown = seed | ({"title": ""} if seed["code"] == OWN_LETTER else {})
+        assert [form.typed()[name] for name in parts.PRINTED] == [shown[name] for name in parts.PRINTED]

@@ -21,6 +21,7 @@ from common.municipality import current
 from common.wareki import format_date
 from disclosures.statistics import comparing
 from disclosures.statistics import printed as words
+from files import issued
 from incidents.models import YearlyTable
 from incidents.sheets import yearly_table
 from printing import output, pdf, sheets
@@ -271,3 +272,4 @@ def register_annual_report() -> None:
             bound=printed,
         )
     )
+    issued.register(CODE, issued_on=lambda report: report.issued_on)

@@ -1,4 +1,4 @@
-"""年度の表の編集: where its printed tables begin and when it was issued; what was issued stays as it was."""
+"""年度の表の編集: which causes it writes out and when it was issued; what was issued stays as it was."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
@@ -9,12 +9,13 @@ from django.db import transaction
 
 from common import fiscal_year
 from common.wareki import format_date
+from files import issued
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from incidents import yearly
 from incidents.models import IncidentStatus, Publication, YearlyTable
 from incidents.publishing import names_told, public_texts
-from incidents.sheets.yearly_table import as_it_stands
+from incidents.sheets.yearly_table import CODE, as_it_stands
 from incidents.staff_names import require_no_staff_names
 from organization import rules
 
@@ -59,7 +60,10 @@ def edit_yearly_table(
         require_no_staff_names([*typed, *_texts(told["rows"])])
         told["corrections"] = _corrections(table, told, public_reason, on)
     table.printed = told if issued_on else None
-    return table.save_as(actor, action="edit_yearly_table", reason=reason)
+    table.save_as(actor, action="edit_yearly_table", reason=reason)
+    if issued_on:
+        issued.keep(CODE, table, actor=actor)
+    return table
 
 
 def _corrections(table: YearlyTable, told: Mapping[str, Any], reason: str, on: date) -> list[dict[str, str]]:

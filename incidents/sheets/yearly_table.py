@@ -16,6 +16,7 @@ from django.utils.safestring import SafeString
 
 from common import fiscal_year
 from common.wareki import PartialDate, era_of, format_date
+from files import issued
 from incidents import occurrence, yearly
 from incidents.ditto import DITTO, contract
 from incidents.models import ActorKind, Incident, Publication, YearlyTable
@@ -228,3 +229,4 @@ def register_yearly_table() -> None:
             bound=printed,
         )
     )
+    issued.register(CODE, issued_on=lambda table: table.issued_on)

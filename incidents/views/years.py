@@ -1,7 +1,6 @@
-"""事故の年度の表: the table of a year as paper, what it counts, and where its printed tables begin."""
+"""事故の年度の表: the table of a year as paper, what it counts, and its publication."""
 
 from datetime import date
-from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
@@ -20,8 +19,8 @@ from incidents.models import YearlyTable
 from incidents.services import yearly_tables as services
 from incidents.sheets import yearly_table as sheet
 from organization import rules
-from printing.answering import answer_pdf
 from web.editing import ServiceFormView
+from web.sheets import sheet_pdf
 from web.word import word_response
 
 
@@ -64,8 +63,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
 def print_incident_year(request: HttpRequest, year: int) -> HttpResponse:
     """年度の表の印刷."""
     table = YearlyTable.objects.of_year(_real(year))
-    printed = partial(sheet.printed, table, timezone.localdate())
-    return answer_pdf(request, printed, name=f"incidents-{year}", record=str(table), back=_page(year))
+    return sheet_pdf(request, sheet.CODE, table, f"incidents-{year}", back=_page(year))
 
 
 @require_GET

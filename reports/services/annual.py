@@ -10,6 +10,7 @@ from django.utils import timezone
 from common import fiscal_year
 from common.validators import MAX_TEXT
 from common.wareki import format_date
+from files import issued
 from history.anchors import Anchor
 from history.errors import DomainError
 from history.writing import Actor
@@ -82,7 +83,7 @@ def _faults(texts: Mapping[str, str]) -> dict[str, str]:
 
 @transaction.atomic
 def issue_annual_report(year: int, *, issued_on: date, remark: str, lock: int, on: date, actor: Actor) -> AnnualReport:
-    """運用状況の発行: frozen with its figures, its words and the wording of the day; `on` is today.
+    """運用状況の発行: frozen with its figures, its words and the wording of the day, and kept as PDF; `on` is today.
 
     Raises AlreadyIssued, StaleEdit, TableNotIssued, DoesNotAddUp, and ValidationError for a day before the year's end
     or in the future.
@@ -103,7 +104,9 @@ def issue_annual_report(year: int, *, issued_on: date, remark: str, lock: int, o
     report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
     report.status, report.issued_on = ReportStatus.ISSUED, issued_on
     report.full_clean()
-    return report.save_as(actor, action="issue_annual_report", reason=report.remark)
+    report.save_as(actor, action="issue_annual_report", reason=report.remark)
+    issued.keep(sheets.CODE, report, actor=actor)
+    return report
 
 
 def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Mapping
-from functools import partial
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -15,7 +14,6 @@ from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
 from incidents.models import IncidentKind
 from organization import rules
-from printing.answering import answer_pdf
 from printing.errors import NoLayout
 from registry import statistics
 from reports import sheets, trends
@@ -31,6 +29,7 @@ from reports.services import annual as services
 from reports.texts import shown_text
 from reports.years import choose_year
 from web.editing import ServiceFormView
+from web.sheets import sheet_pdf
 from web.word import word_response
 
 _STEPS = ("edit_annual_report", "issue_annual_report")
@@ -104,10 +103,7 @@ def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, yea
 @require_GET
 def print_annual_report(request: HttpRequest, year: int) -> HttpResponse:
     """運用状況の印刷."""
-    report = _find(year)
-    printed = partial(sheets.printed, report, timezone.localdate())
-    name = f"annual-report-{year}"
-    return answer_pdf(request, printed, name=name, record=str(report), back=report.get_absolute_url())
+    return sheet_pdf(request, sheets.CODE, _find(year), f"annual-report-{year}")
 
 
 @require_GET

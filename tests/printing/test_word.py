@@ -5,6 +5,7 @@ from datetime import UTC, date, datetime
 from io import BytesIO
 
 import pytest
+from django.template.loader import render_to_string
 from docx import Document
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.shared import RGBColor
@@ -94,6 +95,14 @@ def test_a_label_and_its_text_are_one_hanging_paragraph():
     assert (first.text, second.text) == ("（会長）\t開会します。", "諮問です。")
     assert -first.paragraph_format.first_line_indent == first.paragraph_format.left_indent > 0
     assert second.paragraph_format.left_indent == first.paragraph_format.left_indent
+
+
+@pytest.mark.parametrize(("seal", "words"), [("公印", "見本市長　　公印　"), ("公印省略", "（公印省略）")])
+def test_a_letterhead_has_its_issuer_and_seal_at_the_right(seal, words):
+    head = {"number": "8見情第12号", "day": "令和8年12月1日", "to_name": "見本　様", "issuer": "見本市長", "seal": seal}
+    paragraphs = opened(render_to_string("printing/_letterhead.html", {"head": head})).paragraphs
+    assert paragraphs[-1].text == words
+    assert [one.text for one in paragraphs if one.alignment != WD_ALIGN_PARAGRAPH.RIGHT] == ["見本　様"]
 
 
 def test_each_further_sheet_begins_a_page():

@@ -1,9 +1,11 @@
 """運用状況の発行: when it may go out, and that it stays as it went out whatever the registers say later."""
 
 from datetime import date, timedelta
+from io import StringIO
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.core.management import call_command
 from django.db import transaction
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
@@ -11,6 +13,8 @@ from hypothesis import strategies as st
 from common import fiscal_year
 from common.fields import typed_date
 from disclosures.models import DisclosureRequest, RequestStatus
+from files.issued import content_of
+from files.models import KeptPaper
 from history.errors import IssuedIsFrozen, StaleEdit
 from history.writing import SYSTEM
 from incidents.services.reporting import accept_incident, cancel_incident
@@ -55,6 +59,16 @@ def test_is_frozen_with_its_figures_its_words_and_the_wording_of_the_day(wording
     report.remark = "あとから"
     with pytest.raises(IssuedIsFrozen):
         report.save_as(SYSTEM, action="edit_annual_report")
+
+
+def test_report_and_table_are_kept_as_the_very_pdf_that_page_and_command_give(wording, tmp_path):
+    table_issued()
+    issued()
+    office, out = signed_in(Role.OFFICE), tmp_path / "report.pdf"
+    table, report = (office.get(url).content for url in ("/incidents/years/2024.pdf", "/reports/2024.pdf"))
+    call_command("annual_report", "2024", format="pdf", out=str(out), stdout=StringIO())
+    assert [content_of(paper) for paper in KeptPaper.objects.order_by("pk")] == [table, report]
+    assert out.read_bytes() == report
 
 
 def test_waits_for_the_end_of_the_year_and_for_the_table_of_incidents(wording):

@@ -11,7 +11,7 @@ from django.utils import timezone
 from common import fiscal_year
 from common.commands import ProjectCommand
 from common.tables.writing import csv_bytes
-from printing import checks
+from printing import catalog, checks, output
 from printing.errors import MissingGlyphs
 from registry import statistics
 from reports import incident_table, sheets
@@ -60,8 +60,9 @@ class Command(ProjectCommand):
 
     def _print(self, year: int, options: dict[str, Any]) -> None:
         """The whole report on paper; without `--out` to the standard output, as bytes."""
+        report = AnnualReport.objects.of_year(year)
         try:
-            pdf = sheets.printed(AnnualReport.objects.of_year(year), timezone.localdate(), options["allow_missing"])
+            pdf = output.print_one(catalog.get(sheets.CODE), report, timezone.localdate(), options["allow_missing"])
         except MissingGlyphs as refusal:
             raise CommandError(str(refusal), returncode=MISSING) from refusal
         if options["out"]:

@@ -11,6 +11,7 @@ from django.utils import timezone
 from common import fiscal_year
 from common.commands import ProjectCommand
 from common.tables.writing import csv_bytes
+from history.errors import DomainError
 from printing import catalog, checks, output
 from printing.errors import MissingGlyphs
 from registry import statistics
@@ -23,7 +24,7 @@ MISSING = 3
 
 
 class Command(ProjectCommand):
-    """運用状況を書き出す。 Exit codes: 0 done, 2 wrong call, 3 characters without a shape."""
+    """運用状況を書き出す。 Exit codes: 0 done, 1 refused, 2 wrong call, 3 characters without a shape."""
 
     help = "年度の個人情報保護制度の運用状況を示します（docs/annual-report.md）。まだ登録されていない数は null です。"
     requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
@@ -65,6 +66,8 @@ class Command(ProjectCommand):
             pdf = output.print_one(catalog.get(sheets.CODE), report, timezone.localdate(), options["allow_missing"])
         except MissingGlyphs as refusal:
             raise CommandError(str(refusal), returncode=MISSING) from refusal
+        except DomainError as refusal:  # no layout, or the kept PDF is damaged
+            raise CommandError(str(refusal)) from refusal
         if options["out"]:
             Path(options["out"]).write_bytes(pdf)
             self.stdout.write(f"{options['out']} に書き出しました。")

@@ -28,7 +28,7 @@ CODE = "incident-table"
 TEMPLATE = "incidents/_sheet_yearly_table.html"
 WITHHELD = "（内容は公表しない）"
 _UNDERSTOOD = "令和"  # the era that the table leaves out
-_ROW, _DITTO_ROW = "row-", "ditto-"  # with its number the name of a row, by which its page is found
+_ROW, _DITTO = "row-", "ditto-"  # with its number the name of a row and of its 「同上」, by which their page is found
 _MOST_HELD = 4
 _MOST_LAYOUTS = 6
 
@@ -136,7 +136,8 @@ def _tables(values: Mapping[str, Any], phrases: Mapping[str, str]) -> list[dict[
         tables[-1]["rows"].append(
             {
                 **row,
-                "name": f"{_DITTO_ROW if cause != row['cause'] else _ROW}{row['number']}",
+                "name": f"{_ROW}{row['number']}",
+                "ditto_name": f"{_DITTO}{row['number']}" if cause != row["cause"] else "",
                 "kind": phrases["counted"].format(kind=row["kind"], count=counts[row["kind"]]) if is_first else "",
                 "content": _content(row, phrases),
                 "figures": _figures(row["figures"], phrases),
@@ -195,7 +196,7 @@ def flowed(paged: Callable[[Mapping[str, Any]], list[str]]) -> list[str]:
     starts: list[int] = []
     for _ in range(_MOST_LAYOUTS):
         fragments = paged({"page_starts": starts})
-        if not any(f'id="{_DITTO_ROW}' in one for one in fragments):
+        if not any(f'id="{_DITTO}' in one for one in fragments):
             return fragments
         found = _dittos_on_top(pdf.lay_out(fragments, title=CODE).document.pages)
         if not found:
@@ -208,9 +209,9 @@ def _dittos_on_top(pages: Sequence[Any]) -> list[int]:
     """The numbers of the rows that begin a page with 「同上」."""
     numbers = []
     for page in pages:
-        rows = [(int(name.partition("-")[2]), name) for name in page.anchors if name.startswith((_ROW, _DITTO_ROW))]
-        if rows and min(rows)[1].startswith(_DITTO_ROW):
-            numbers.append(min(rows)[0])
+        rows = [int(name.removeprefix(_ROW)) for name in page.anchors if name.startswith(_ROW)]
+        if rows and f"{_DITTO}{min(rows)}" in page.anchors:
+            numbers.append(min(rows))
     return numbers
 
 

@@ -17,7 +17,7 @@ from incidents.models import Incident, IncidentStatus, YearlyTable
 from incidents.sheets import yearly_table
 from organization.models import Role, User
 from printing.layouts import read_seeds
-from tests.printing.papers import fold, pages_of, source
+from tests.printing.papers import fold, pages_of, source, text_of
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
@@ -66,7 +66,7 @@ def causes(rows, **more):
 
 def test_the_printed_table_says_what_its_source_says_but_for_the_known_differences(ward):
     table = YearlyTable.objects.get()
-    pages = [fold(page) for page in pages_of(yearly_table.printed(table, TODAY, False))]
+    pages = [fold(page) for page in text_of(yearly_table.printed(table, TODAY, False)).split("\f")[:-1]]
     first, *others = "".join(pages).removeprefix("個人情報に係る事務処理ミス").split(HEAD)
     assert {page.count(HEAD) for page in pages} == {1}  # the source has the header only once
     assert first + HEAD + "".join(others) == expected()

@@ -52,7 +52,7 @@ def _runs(content: Node | str, parent: Node, paragraph: Paragraph) -> Iterator[R
         yield Run(_GAP, font)
     if content.border("top"):  # the place of a seal, with room to stamp it
         paragraph.before = paragraph.after = content.length("padding-top")
-        yield Run(f"{_GAP}{content.text.strip()}{_GAP}", replace(font_of(content), is_boxed=True))
+        yield Run(content.text.strip(), replace(font_of(content), is_boxed=True))
     elif width := content.length("width"):  # a label in a column of its own
         paragraph.tab = width
         yield from (*runs, Run("\t", font))

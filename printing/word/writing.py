@@ -169,7 +169,7 @@ def _run(paragraph: Any, run: Run, usual: Font) -> None:
     if font.spacing:
         made.element.get_or_add_rPr().append(element("spacing", val=Pt(font.spacing).twips))
     if font.is_boxed:
-        made.element.get_or_add_rPr().append(_line("bdr", _RULE))
+        made.element.get_or_add_rPr().append(_line("bdr", _RULE, space=4))
     if font.size != usual.size:
         made.font.size = Pt(font.size)
     if font.is_bold != usual.is_bold:

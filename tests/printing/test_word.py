@@ -97,7 +97,7 @@ def test_a_label_and_its_text_are_one_hanging_paragraph():
     assert second.paragraph_format.left_indent == first.paragraph_format.left_indent
 
 
-@pytest.mark.parametrize(("seal", "words"), [("公印", "見本市長　　公印　"), ("公印省略", "（公印省略）")])
+@pytest.mark.parametrize(("seal", "words"), [("公印", "見本市長　公印"), ("公印省略", "（公印省略）")])
 def test_a_letterhead_has_its_issuer_and_seal_at_the_right(seal, words):
     head = {"number": "8見情第12号", "day": "令和8年12月1日", "to_name": "見本　様", "issuer": "見本市長", "seal": seal}
     paragraphs = opened(render_to_string("printing/_letterhead.html", {"head": head})).paragraphs

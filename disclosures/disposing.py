@@ -9,6 +9,7 @@ from disclosures.open_points import anything_open
 from disclosures.services import erasing
 from disposal import kinds
 from disposal.kinds import Finished
+from files import issued
 from history.writing import Actor
 
 
@@ -22,6 +23,7 @@ def register_requests() -> None:
             finished=_finished,
             has_own_years=True,
             erase=_erase,
+            erased_files=lambda pk: issued.files_under(DisclosureRequest.objects.get(pk=pk).key),
         )
     )
 

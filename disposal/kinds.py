@@ -7,8 +7,9 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import Model
+from django.db.models import Model, QuerySet
 
+from files.models import StoredFile
 from history.writing import Actor
 
 
@@ -46,6 +47,7 @@ class Kind:
     has_own_years  whether each document says its 保存年限; else the ward's rule for the kind does (KindRetention)
     holdings       where its documents keep files
     erase          (document, day, actor) → how many encrypted texts became unreadable; None where there are none
+    erased_files   (document) → the files that `erase` is going to destroy with them
     """
 
     code: str
@@ -55,6 +57,7 @@ class Kind:
     has_own_years: bool = False
     holdings: tuple[Holding, ...] = ()
     erase: Callable[[int, date, Actor], int] | None = None
+    erased_files: Callable[[int], QuerySet[StoredFile]] | None = None
 
     @property
     def page(self) -> str:

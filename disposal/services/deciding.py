@@ -14,6 +14,8 @@ from disposal import kinds
 from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
 from disposal.running_out import run_out
 from disposal.services.drawing_up import locked
+from disposal.sheets import CODE
+from files import issued, purposes
 from files.models import StoredFile
 from files.services import discard
 from files.using import in_use
@@ -72,15 +74,19 @@ def decide_disposal(disposal: Disposal, *, seen: str, on: date, actor: Actor) ->
     if again := [item for item in items if (item.kind, item.document) not in still]:
         raise InUseAgain(again)
     for item in items:
-        erase = kinds.get(item.kind).erase
-        item.texts = erase(item.document, on, actor) if erase else 0
+        kind = kinds.get(item.kind)
+        for stored in kind.erased_files(item.document) if kind.erased_files else ():
+            _count_destroyed(item, stored)
+        item.texts = kind.erase(item.document, on, actor) if kind.erase else 0
         item.status = ItemStatus.DISPOSED
     _discard_files(items, actor)
     save_all_as(items, actor, action=ACTION)
     transaction.on_commit(caches[PRINTS].clear)  # what was printed before may show what is destroyed
     disposal.status, disposal.decided_on = DisposalStatus.DECIDED, on
     disposal.full_clean()
-    return disposal.save_as(actor, action=ACTION)
+    disposal.save_as(actor, action=ACTION)
+    issued.keep(CODE, disposal, actor=actor)
+    return disposal
 
 
 def _discard_files(items: Sequence[DisposalItem], actor: Actor) -> None:
@@ -98,6 +104,19 @@ def _discard_files(items: Sequence[DisposalItem], actor: Actor) -> None:
                 owners[file].add(lines[kind.code, document])
             given_up[named.model, holding.file] = of_now | named.filter(**{f"{holding.path}__in": earlier})
     gone = StoredFile.objects.filter(pk__in=owners.keys() - in_use(owners, given_up), discarded_at=None)
-    for stored in discard(gone, action=ACTION, actor=actor, at=timezone.now()):
+    discarded = discard(gone, action=ACTION, actor=actor, at=timezone.now())
+    # Files are stored by their content, which stays while another row has the same.
+    living = StoredFile.objects.filter(discarded_at=None)
+    shared = set(living.filter(digest__in=[stored.digest for stored in discarded]).values_list("digest", flat=True))
+    for stored in [*discarded, *living.filter(pk__in=owners)]:
         for item in owners[stored.pk]:
-            item.files += 1
+            if stored.discarded_at is None or stored.digest in shared:
+                item.kept_files += 1
+            else:
+                _count_destroyed(item, stored)
+
+
+def _count_destroyed(item: DisposalItem, stored: StoredFile) -> None:
+    label = purposes.get(stored.purpose).label
+    item.files += 1
+    item.destroyed_files[label] = item.destroyed_files.get(label, 0) + 1

@@ -240,13 +240,29 @@ def test_the_record_lists_each_document_on_the_page_and_on_paper(client, clerk, 
         "税務課",
         "令和8年3月31日",
         "5年",
-        "ファイル1件",
+        "ファイル1件（資料の添付1件）",
+        "1件の文書について",
+        "資料の本文",
         "なし（記録は残る）",
         head.name,
         "令和13年5月1日",
     ):
         assert words in page
         assert fold(words) in paper
+
+
+def test_the_record_claims_no_destruction_of_a_file_that_another_document_still_uses(client, clerk, head, five):
+    seed_layouts(SYSTEM)
+    filed(five, CONTENTS[0])
+    filed(None, CONTENTS[0])
+    disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
+    client.force_login(clerk)
+    sheet = client.get(reverse("disposal_record", args=[disposal.pk])).context["fragment"]
+    assert ("廃棄したものはありません" in sheet, "ファイル1件は残る" in sheet, "廃棄しました" in sheet) == (
+        True,
+        True,
+        False,
+    )
 
 
 def test_the_lists_take_the_same_statements_for_any_number_of_rows(client, clerk, five):

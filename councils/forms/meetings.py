@@ -127,6 +127,16 @@ class EditMeetingForm(OpennessForm):
 class ConveneForm(WardForm):
     """開催通知."""
 
+    document_number = forms.CharField(
+        label="文書番号",
+        required=False,
+        max_length=60,
+        help_text="文書管理の番号を入力します。空欄のときは、この審議体の通知の年度内の連番を付けます。",
+    )
+    issuer = forms.CharField(
+        label="発信者", required=False, max_length=200, help_text="会長が招集するときは、会長の職名と氏名に改めます。"
+    )
+    has_seal = forms.BooleanField(label="公印を押す（選ばないときは公印省略）", required=False)
     reply_by = day_field("出欠の回答期限", required=False)
     text = forms.CharField(label="添える文", required=False, widget=area(4), validators=[long_text])
     allow_missing = forms.BooleanField(label="字体にない文字は〓で印刷する", required=False)

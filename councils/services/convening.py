@@ -1,18 +1,26 @@
 """招集: the notice goes out, and what was sent stays as it was."""
 
 from datetime import date
+from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
+from django.utils.safestring import SafeString
 
+from common import fiscal_year
 from councils.keeping import CONVOCATION
-from councils.models import Convocation, Meeting, MeetingStatus
-from councils.sheets.convocation import CODE
+from councils.models import Body, Convocation, Meeting, MeetingStatus
+from councils.sheets.convocation import CODE, notice_values
 from files import services as files
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
+from organization.municipality import signature
 from printing import output, sheets
+from printing.errors import NoLayout
+from printing.models import SheetLayout
+from printing.prose.filling import is_unfilled
 
 
 class TooLateToReply(DomainError):
@@ -24,26 +32,66 @@ class TooLateToReply(DomainError):
 
 @transaction.atomic
 def convene_meeting(
-    meeting: Meeting, *, actor: Actor, text: str = "", reply_by: date | None = None, allow_missing: bool = False
+    meeting: Meeting,
+    *,
+    actor: Actor,
+    text: str = "",
+    reply_by: date | None = None,
+    allow_missing: bool = False,
+    document_number: str = "",
+    issuer: str = "",
+    has_seal: bool = False,
 ) -> Meeting:
     """会議の招集: the 開催通知 of today is kept as the PDF that goes out; a second one replaces the first.
 
-    Raises TooLateToReply, MissingGlyphs.
+    Without a `document_number` it gets the body's next one, without an `issuer` the municipality's head sends it.
+    Raises TooLateToReply, MissingGlyphs, ValidationError for a blank left to fill.
     """
     meeting = Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
     rules.require(actor, "convene_meeting", meeting)
+    Body.objects.select_for_update().get(pk=meeting.body_id)  # two notices at once get two numbers
     today = timezone.localdate()
-    if reply_by is not None and not min(today, meeting.held_on) <= reply_by <= meeting.held_on:
-        raise TooLateToReply
+    notice = _notice(
+        meeting, today, text=text, reply_by=reply_by, document_number=document_number, issuer=issuer, has_seal=has_seal
+    )
     meeting.status, meeting.convened_on = MeetingStatus.CONVENED, today
     meeting.full_clean()
     meeting.save_as(actor, action="convene_meeting")
-    notice = Convocation.objects.filter(meeting=meeting).first() or Convocation(meeting=meeting)
-    notice.text, notice.reply_by, notice.file = text, reply_by, None
-    notice.told_day, notice.told_time, notice.told_place = meeting.held_on, meeting.starts_at, meeting.place
-    notice.full_clean()
     notice.save_as(actor, action="convene_meeting")
     pdf = output.print_rows(sheets.get(CODE), [meeting], today=today, allow_missing=allow_missing)
     notice.file = files.store(f"{meeting}開催通知.pdf", pdf, actor=actor, purpose=CONVOCATION)
     notice.save_as(actor, action="convene_meeting")
     return meeting
+
+
+def preview_convocation(meeting: Meeting, **fields: Any) -> SafeString:
+    """The notice as `convene_meeting` would send it today; refuses as that does, and writes nothing."""
+    today, sheet = timezone.localdate(), sheets.get(CODE)
+    values = notice_values(_notice(meeting, today, **fields), meeting, today)
+    layout = SheetLayout.objects.as_of(today).filter(code=CODE).first()
+    if layout is None:
+        raise NoLayout(sheet.title, today)
+    return sheets.render_fragment(sheet, values, layout)
+
+
+def _notice(meeting: Meeting, today: date, **fields: Any) -> Convocation:
+    notice = Convocation.objects.filter(meeting=meeting).first() or Convocation(meeting=meeting)
+    for name, value in fields.items():
+        setattr(notice, name, value)
+    if notice.reply_by is not None and not min(today, meeting.held_on) <= notice.reply_by <= meeting.held_on:
+        raise TooLateToReply
+    if blanks := [name for name in ("document_number", "issuer", "text") if is_unfilled(getattr(notice, name))]:
+        raise ValidationError(dict.fromkeys(blanks, "記入していない箇所が残っています。記入してから発出してください。"))
+    notice.document_number = notice.document_number or _next_number(meeting.body, today)
+    notice.issuer, notice.file = notice.issuer or signature(None, today), None
+    notice.told_day, notice.told_time, notice.told_place = meeting.held_on, meeting.starts_at, meeting.place
+    notice.full_clean()
+    return notice
+
+
+def _next_number(body: Body, day: date) -> str:
+    """「令和8年度審議会通知第3号」. The trail has the numbers of replaced notices too, so none is given twice."""
+    series = f"{fiscal_year.label(fiscal_year.of(day))}{body.short_name}通知第"
+    used = Convocation.history.filter(document_number__startswith=series).values_list("document_number", flat=True)
+    figures = (number.removeprefix(series).removesuffix("号") for number in used)
+    return f"{series}{max((int(one) for one in figures if one.isdecimal()), default=0) + 1}号"

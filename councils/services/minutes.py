@@ -9,6 +9,8 @@ from django.utils import timezone
 from councils.drafting import headings_of, skeleton_of
 from councils.marks import unresolved
 from councils.models import Meeting, Minutes, MinutesStatus, Utterance
+from councils.sheets.minutes import CODE
+from files import issued
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -106,7 +108,9 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minut
     if (count := beside_closed(minutes)) and not reason:
         raise BesideClosed(count)
     minutes.settled_on = timezone.localdate()
-    return _move(minutes, MinutesStatus.SETTLED, "settle_minutes", actor, reason)
+    minutes = _move(minutes, MinutesStatus.SETTLED, "settle_minutes", actor, reason)
+    issued.keep(CODE, minutes, actor=actor)
+    return minutes
 
 
 @transaction.atomic

@@ -1,14 +1,21 @@
 """開催通知 as a sheet (print_sheet code `convocation`).
 
-No notice is among the papers at hand, so its wording is a row (`SheetLayout`) and says that it is provisional.
+No notice is among the papers at hand, so its wording is a row (`SheetLayout`).
 """
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any
+
+from django.utils import timezone
 
 from common.wareki import format_date
 from councils.models import Convocation, Meeting
 from councils.sheets import agenda
+from files import issued
+from files.models import StoredFile
+from organization.municipality import signature
+from printing.letterhead import NO_SEAL, SEAL, letterhead
 from printing.sheets import Sheet, register
 
 CODE = "convocation"
@@ -17,17 +24,32 @@ _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 
 def values(meeting: Meeting) -> Mapping[str, Any]:
     """meeting, body, office, convened (its day), day, starts, place, reply_by, text, and parts as the 次第 has them."""
-    notice = Convocation.objects.filter(meeting=meeting).first()
+    notice = Convocation.objects.filter(meeting=meeting).first() or Convocation(meeting=meeting)
+    return notice_values(notice, meeting, meeting.convened_on)
+
+
+def notice_values(notice: Convocation, meeting: Meeting, sent_on: date | None) -> Mapping[str, Any]:
+    """The same for a notice that need not be saved. One that was not sent yet is dated today."""
+    day = sent_on or timezone.localdate()
+    head = letterhead(
+        number=notice.document_number,
+        day=day,
+        to_name="",  # the layout words it
+        issuer=notice.issuer or signature(None, day),
+        seal=SEAL if notice.has_seal else NO_SEAL,
+        office=meeting.body.office,
+    )
     return {
+        "head": head,
         "meeting": f"{meeting.numbering.translate(_FULL)}{meeting.body.name}",
         "body": meeting.body.name,
         "office": meeting.body.office,
-        "convened": format_date(meeting.convened_on) if meeting.convened_on else "",
+        "convened": format_date(sent_on) if sent_on else "",
         "day": format_date(meeting.held_on, "weekday"),
         "starts": agenda.clock(meeting.starts_at),
         "place": meeting.place,
-        "reply_by": format_date(notice.reply_by, "weekday") if notice and notice.reply_by else "",
-        "text": notice.text if notice else "",
+        "reply_by": format_date(notice.reply_by, "weekday") if notice.reply_by else "",
+        "text": notice.text,
         "parts": agenda.values(meeting)["parts"],
     }
 
@@ -36,6 +58,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     """The template's context (keys of `values`: see above)."""
     labels, phrases = layout["wording"]["labels"], layout["wording"]["phrases"]
     given = {name: values.get(name, "") for name in ("meeting", "body", "office", "day", "starts", "place")}
+    has_letterhead = layout["wording"].get("letterhead")
     reply_by = values.get("reply_by", "")
     rows = [
         (labels["when"], phrases["from"].format(**given) if given["starts"] else given["day"]),
@@ -45,6 +68,8 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         rows.append((labels["reply"], phrases["reply_by"].format(day=reply_by, office=given["office"])))
     return {
         "sheet": {"code": layout["code"], "form_label": layout["form_label"], "title": layout["title"]},
+        "head": {**values.get("head", {}), "to_name": phrases["to"].format(**given)} if has_letterhead else None,
+        "notes": phrases["notes"] if has_letterhead else "",
         "day": values.get("convened", ""),
         "to": phrases["to"].format(**given),
         "office": given["office"],
@@ -76,7 +101,14 @@ def register_convocation() -> None:
             queryset=Meeting.objects.select_related("body", "term").order_by("pk").all,
             values=values,
             context=context,
-            form_date=lambda meeting: meeting.held_on,
+            form_date=lambda meeting: meeting.convened_on or min(meeting.held_on, timezone.localdate()),
             label=str,
+            part_labels={"notes": "記書きの見出し"},
         )
     )
+    issued.register_stored(CODE, file=_sent)
+
+
+def _sent(meeting: Meeting) -> StoredFile | None:
+    notice = Convocation.objects.filter(meeting=meeting).select_related("file").first()
+    return notice.file if notice else None

@@ -5,6 +5,7 @@ from typing import Any
 
 from councils.models import Minutes, Utterance
 from councils.sheets import agenda
+from files import issued
 from printing.sheets import Sheet, register
 
 CODE = "minutes"
@@ -77,3 +78,4 @@ def register_minutes() -> None:
             label=str,
         )
     )
+    issued.register(CODE, issued_on=lambda minutes: minutes.settled_on)

@@ -33,7 +33,7 @@ from councils.quorum import members_present, quorum_shown
 from councils.readiness import UNDER_WAY, remarks
 from councils.sections import meeting_frame
 from councils.services import meetings as services
-from councils.services.convening import convene_meeting
+from councils.services.convening import TooLateToReply, convene_meeting, preview_convocation
 from councils.sheets.convocation import CODE
 from councils.views.steps import (
     MeetingActionView,
@@ -41,10 +41,12 @@ from councils.views.steps import (
     find_meeting,
 )
 from organization import rules
+from organization.municipality import signature
 from web.columns import DATE, Column, state_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter, SelectFilter
 from web.lists import ListView
+from web.refusals import refusals_in
 from web.routes import link_to
 from web.sheets import sheet_pdf
 
@@ -149,17 +151,29 @@ class ConveneMeetingView(MeetingFormView):
     form_class = ConveneForm
     service = convene_meeting
     heading = "会議の招集"
-    submit_label = "開催通知をつくる"
-    explanation = "開催通知のPDFをつくり、そのまま保管します。送りなおすと、新しい通知に置きかわります。"
+    submit_label = "この内容で発出"
+    explanation = "印刷プレビューで確認してから発出します。再度発出すると、新しい通知に置き換わります。"
+    template_name = "councils/convene_meeting.html"
+    error_fields = {TooLateToReply: "reply_by"}
 
     def get_initial(self) -> dict[str, Any]:
         notice = Convocation.objects.filter(meeting=self.object).first()
-        return {"text": notice.text, "reply_by": notice.reply_by} if notice else {}
+        kept = {name: getattr(notice, name) for name in ("text", "reply_by", "has_seal")} if notice else {}
+        return kept | {"issuer": notice.issuer if notice and notice.issuer else signature(None, self.today)}
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        if "preview" not in self.request.POST:
+            return super().form_valid(form)
+        fields = {name: value for name, value in form.cleaned_data.items() if name != "allow_missing"}
+        with refusals_in(form):
+            context = self.get_context_data(form=form, fragment=preview_convocation(self.object, **fields))
+            return render(self.request, self.template_name, context)
+        return self.form_invalid(form)
 
 
 @require_GET
 def print_convocation(request: HttpRequest, pk: int) -> HttpResponse:
-    """開催通知の印刷, as it would go out now."""
+    """開催通知の印刷: the one that was sent, else a draft without a number."""
     meeting = find_meeting(request, "print_convocation", pk)
     return sheet_pdf(request, CODE, meeting, f"convocation-{pk}")
 

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from common.wareki import format_date
 from councils.models import Convocation, Meeting, MeetingStatus, Restart
 from councils.services.agenda import add_block, add_item
 from councils.services.attendance import name_ward_side
@@ -102,6 +103,35 @@ def test_the_notice_that_was_sent_stays_as_it_was(secretary):
     secretary.post(page("convene_meeting", meeting), {"reply_by": "", "text": "駐車場はありません。"})
     assert told_again not in secretary.get(page("view_meeting", meeting)).content.decode()
     assert "第二委員会室" in text_of(content_of(Convocation.objects.get().file))
+
+
+def test_the_notice_is_previewed_whole_and_numbered_on(secretary):
+    seed_layouts(SYSTEM)
+    meeting = planned()
+    url = page("convene_meeting", meeting)
+    assert "この内容で発出" not in secretary.get(url).text
+    shown = secretary.post(url, {"preview": "1"})
+    for words in (
+        "審議会通知第1号",
+        format_date(timezone.localdate()),
+        "委員　各位",
+        "区長",
+        "（公印省略）",
+        ">記<",
+        "問合せ先",
+    ):
+        assert words in shown.context["fragment"]
+    assert ("この内容で発出" in shown.text, "仮" in shown.context["fragment"]) == (True, False)
+    assert secretary.post(url, {"text": "（記入してください）"}).status_code == 422
+    assert not Convocation.objects.exists()
+    secretary.post(url, {"issuer": "審議会会長"})
+    notice = Convocation.objects.get()
+    assert (notice.document_number.endswith("通知第1号"), notice.issuer) == (True, "審議会会長")
+    assert secretary.get(page("print_convocation", meeting)).content == content_of(notice.file)
+    assert "通知第2号" in secretary.post(url, {"preview": "1"}).context["fragment"]
+    assert (
+        "8練総情第12号" in secretary.post(url, {"preview": "1", "document_number": "8練総情第12号"}).context["fragment"]
+    )
 
 
 def test_the_notice_asks_for_the_answer_on_a_slip(secretary):

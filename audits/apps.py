@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.db.models.signals import post_migrate
 
 
 class AuditsConfig(AppConfig):
@@ -16,6 +17,7 @@ class AuditsConfig(AppConfig):
         from audits.shares import register_shares
         from audits.sheets import register_paper
         from audits.trail.indexing import complete
+        from audits.upgrading import after_migrate
         from notices import housekeeping, jobs, nightly
         from records.demo import register_part
 
@@ -26,5 +28,6 @@ class AuditsConfig(AppConfig):
         register_shares()
         register_paper()
         register_audits()
+        post_migrate.connect(after_migrate, sender=self)
         jobs.register(trail_checks.KIND, trail_checks.work, name="履歴の検証", repeatable=True)
         nightly.register(trail_checks.check_nightly)

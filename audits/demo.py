@@ -14,6 +14,7 @@ from typing import Any
 from django.conf import settings
 
 from audits.models import Audit, AuditItem, Auditor, AuditPaper, AuditStatus, PaperStatus, TrainingKind, WatchPolicy
+from audits.standard_items import standard_items
 from history.writing import SYSTEM
 from organization import rules
 from records.demo import DemoWard
@@ -30,6 +31,8 @@ def load_audits(ward: DemoWard) -> None:
     data = json.loads(path.read_text(encoding="utf-8"))
     for place, item in enumerate(data["items"]):
         _write(AuditItem(position=place, **_fields(item)))
+    for fields in standard_items() if data.get("has_standard_items") else ():
+        _write(AuditItem(**fields))
     for place, name in enumerate(data["training_kinds"]):
         _write(TrainingKind(name=name, position=place, source_note=data["training_note"]))
     _write(WatchPolicy(**_fields(data["watch"])))

@@ -25,9 +25,11 @@ from history.writing import Actor
 from incidents.models import ActorKind, Incident
 from organization import rules
 from organization.models import Department
+from records.inspections import overdue_inspections
 from records.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
 from records.models import LinkageVersion, OutsourcingVersion, ProvisionVersion, SheetStatus, SurveyRow, SurveySheet
 from records.models.outsourcings import Renewal
+from records.regimes import is_under_act
 from records.services.endings import run_out
 from records.states import WAITING, Status
 from registry.models import ActivityVersion
@@ -71,7 +73,15 @@ def precheck(department: Department, day: date, reader: Actor) -> list[Checked]:
     """The items of the day, each with what its register says; an item without a register has nothing said."""
     about = About(department, frozenset(same_work(department, day)), day, reader)
     items = AuditItem.objects.as_of(day)
-    return [Checked(item, list(_QUESTIONS[item.register](about)) if item.register else []) for item in items]
+    return [Checked(item, list(_faults(item, about))) for item in items]
+
+
+def _faults(item: AuditItem, about: About) -> Iterator[Fault]:
+    if item.register:
+        yield from _QUESTIONS[item.register](about)
+    # An item worded under the ordinance asks about the procedure alone, not about supervision.
+    if item.register == Register.OUTSOURCINGS and item.valid_from and is_under_act(item.valid_from):
+        yield from _inspections(about)
 
 
 def records_of_abolished_activities(kind: RecordKind, departments: Iterable[int], day: date) -> QuerySet:
@@ -167,6 +177,15 @@ def _outsourcings(about: About) -> Iterator[Fault]:
     for case in cases:
         words = "事故の記録に委託事業者としてありますが、外部委託記録票がありません。"
         yield Fault(str(case.partner), words, case.get_absolute_url() if case.pk in open_to_reader else "")
+
+
+def _inspections(about: About) -> Iterator[Fault]:
+    for one in overdue_inspections(_owned(OutsourcingVersion.objects.all(), about.departments), about.day):
+        yield Fault(
+            one.title,
+            f"年1回の実地検査の期限（{format_date(one.due_on)}）を過ぎていますが、記録がありません。",
+            one.url,
+        )
 
 
 def _uses(about: About) -> Iterator[Fault]:

@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from audits.models import AuditPaper, PaperStatus
+from files import issued
 from incidents.models import Style
 from incidents.sheets import statements
 from printing.sheets import Sheet, register
@@ -52,6 +53,7 @@ def register_paper() -> None:
             label=str,
         )
     )
+    issued.register_stored(CODE, file=lambda paper: paper.file)
 
 
 def _rows() -> QuerySet[AuditPaper]:

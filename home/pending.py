@@ -14,7 +14,16 @@ from file_register.models import PersonalFileVersion
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
 from organization import rules
 from organization.models import User
-from records.models import Confirmation, Inquiry, OutOfPurposeUseVersion, Proposal, Survey, SurveySheet, SurveyStatus
+from records.models import (
+    Confirmation,
+    Inquiry,
+    OutOfPurposeUseVersion,
+    OutsourcingVersion,
+    Proposal,
+    Survey,
+    SurveySheet,
+    SurveyStatus,
+)
 from registry.models import ActivityVersion
 from reports.models import CommissionMatter
 
@@ -33,6 +42,7 @@ _ROWS: dict[str, Any] = {
     "submit_proposal": Proposal.objects.all(),
     "submit_papers": Proposal.objects.all(),
     "complete_record": Proposal.objects.all(),
+    "add_supervision": OutsourcingVersion.objects.all(),
     "register_activity": ActivityVersion.objects.all(),
     "submit_activity": ActivityVersion.objects.all(),
     "view_assessedwork": AssessedWork.objects.all(),

@@ -11,6 +11,8 @@ from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from audits.models import AuditItem
+from audits.standard_items import standard_items
 from common.municipality import localize
 from common.views import go_to
 from disclosures.demo import read
@@ -34,6 +36,7 @@ def lacking() -> dict[Any, list[Mapping[str, Any]]]:
         IncidentKind: _in_order(incidents["kinds"]),
         CauseCode: _in_order(incidents["cause_codes"]),
         RetentionPeriod: [item | EXAMPLE for item in read("nerima")["retention"]],
+        AuditItem: standard_items(),
     }
     return {model: values for model, values in rows.items() if not model.objects.exists()}
 
@@ -61,7 +64,7 @@ def starting_choices(request: HttpRequest) -> HttpResponse:
         messages.success(request, "はじめの区分を入れました。「基礎データ」で改められます。")
         return go_to(request, "first_steps")
     tables = [
-        (model._meta.verbose_name, [values.get("name") or values["article"] for values in items])
+        (model._meta.verbose_name, [values.get("name") or values.get("article") or values["text"] for values in items])
         for model, items in lacking().items()
     ]
     return render(request, "home/starting_choices.html", {"tables": tables})

@@ -17,6 +17,7 @@ from home import (
     first_steps,
     in_force,
     incident_waiting,
+    inspections,
     matter_waiting,
     migration_waiting,
     pending,
@@ -47,6 +48,7 @@ def home(request: HttpRequest) -> HttpResponse:
         *survey_waiting.groups(user, today, found),
         *spread_waiting.groups(user, today, found),
         *audit_waiting.groups(user, today, found),
+        *inspections.groups(user, today, found),
         *migration_waiting.groups(user, today, found),
     ]
     lacks_meeting = Role.SECRETARIAT in user.roles_today and all(group.code != "meetings" for group in groups)

@@ -7,7 +7,7 @@ from datetime import date
 from common.wareki import format_date
 from printing.prose.setting import pieces
 from records.kinds import kind_of
-from records.models import ActGround, Ground, Proposal, RecordVersion
+from records.models import Proposal, RecordVersion
 from records.papers.composing import Composed, ComposedSection
 from records.papers.word import as_docx
 from records.presenting import facts
@@ -91,7 +91,7 @@ def _grounds(records: Iterable[RecordVersion]) -> Iterator[str]:
     seen: dict[str, None] = {}
     for record in records:
         if kind_of(record).has_grounds:
-            words = {**dict(Ground.choices), **dict(ActGround.choices)}
+            words = record.CODE_LISTS["grounds"]
             seen |= dict.fromkeys(f"・{words[code]}" for code in record.grounds if code in words)
             more = (("根拠法令等", record.ground_law), ("理由", record.ground_reason))
             seen |= dict.fromkeys(f"・{label}：{' '.join(text.split())}" for label, text in more if text.strip())

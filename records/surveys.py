@@ -21,10 +21,11 @@ from records.models import (
     SurveySheet,
     SurveyStatus,
 )
+from records.models.grounds import MedicalGround
 
 # The kinds that the survey asks about, each with the row's foreign key to its identity.
 KINDS_ASKED = (OUT_OF_PURPOSE, PROVISION)
-CONSENT = {Ground.CONSENT, ActGround.CONSENT}
+CONSENT = {Ground.CONSENT, ActGround.CONSENT, MedicalGround.USE_CONSENT, MedicalGround.CONSENT}
 DAY = timedelta(days=1)
 # What no source says; on the page, in the files and on the sheet.
 CONSENT_IS_OPEN = (

@@ -137,6 +137,7 @@ urlpatterns = [
             supervision.AddSupervisionView.as_view(),
             name="add_supervision",
         ),
+        path("supervision/inspections/", supervision.InspectionListView.as_view(), name="inspection_list"),
         path("supervision/", supervision.SupervisionListView.as_view(), name="supervision_list"),
         path(
             "supervision/<int:pk>/correct/",

@@ -115,6 +115,15 @@ BATCH = Batch(
 )
 
 
+def _form_date(version: ActivityVersion) -> date | None:
+    """The latest day that the sheet speaks of: a move or an abolition makes a new paper of an old registration."""
+    if version.registered_on is None:
+        return None
+    return max(
+        filter(None, (version.registered_on, version.abolished_on, version.valid_from if version.moved else None))
+    )
+
+
 def register_sheets() -> None:
     """Called once, while the application starts."""
     batches.register(BATCH)
@@ -126,7 +135,7 @@ def register_sheets() -> None:
             queryset=printable,
             values=values,
             context=context,
-            form_date=lambda version: version.registered_on,
+            form_date=_form_date,
             label=lambda version: f"{version.activity.number or ''} {version.name}".strip(),
             complete=complete,
         )

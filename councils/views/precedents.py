@@ -16,7 +16,8 @@ from councils.precedents import similar_to
 from councils.search import KIND
 from organization import rules
 from records.kinds import KINDS
-from records.models import ActGround, Ground, Proposal
+from records.models import Ground, Proposal
+from records.models.grounds import CURRENT_GROUNDS
 from records.models.parts import WithPartner
 from search import marking
 from search.queries import documents_of, matches
@@ -27,7 +28,7 @@ from web.lists import ListView
 from web.routes import link_to
 
 # The boxes of the ordinance's form and those of the Act, each with its article where it has one.
-GROUNDS = [*Ground.choices, *ActGround.choices]
+GROUNDS = [*Ground.choices, *((code, ground.label) for code, ground in CURRENT_GROUNDS.items())]
 _WITH_PARTNER = [kind.model for kind in KINDS.values() if issubclass(kind.model, WithPartner)]
 _MEETING_URL = link_to("view_meeting", "meeting_id")
 _FIRST_YEAR, _NO_YEAR = 1873, 9999  # what a calendar and the eras know

@@ -18,6 +18,7 @@ SORTS = {
     "findings": "監査の指摘事項",
     "audits": "監査",
     "assessments": "特定個人情報保護評価",
+    "inspections": "委託先の実地検査",
     "endings": "期間の終わる記録",
 }
 

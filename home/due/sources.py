@@ -17,8 +17,9 @@ from incidents.duties.standing import owing
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
 from organization import rules
 from organization.models import Role, User
+from records.inspections import next_inspections
 from records.kinds import KINDS
-from records.models import Proposal, Survey, SurveySheet, SurveyStatus
+from records.models import OutsourcingVersion, Proposal, Survey, SurveySheet, SurveyStatus
 from records.services.endings import ending
 from reports.models import CommissionMatter
 
@@ -150,6 +151,14 @@ def _assessments(user: User, today: date) -> Iterator[Due]:
                 )
 
 
+def _inspections(user: User, today: date) -> Iterator[Due]:
+    """Of a department its own, of the office all."""
+    if not rules.may(user, "add_supervision"):
+        return
+    for one in next_inspections(rules.permitted(OutsourcingVersion.objects.all(), user, "add_supervision"), today):
+        yield Due(one.due_on, "inspections", f"実地検査：{one.title}（{one.partner}）", one.url, [one.department])
+
+
 def _endings(user: User, today: date) -> Iterator[Due]:
     """Of a department its own, of the office all: as the first page tells them, but for a year."""
     action = "correct_record" if rules.may(user, "correct_record") else "revise_record"
@@ -168,5 +177,5 @@ def _of(row: Any) -> list[str]:
 
 _SOURCES: list[Callable[[User, date], Iterator[Due]]] = [
     _incidents, _requests, _matters, _meetings, _papers, _follow_ups, _referrals, _surveys, _spreads, _findings,
-    _audits, _assessments, _endings,
+    _audits, _assessments, _inspections, _endings,
 ]  # fmt: skip

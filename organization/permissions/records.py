@@ -247,6 +247,7 @@ SUPERVISION = {
     "correct_supervision": Rule(
         "監督の記録の訂正", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward()}, needs_reason=True
     ),
+    "inspection_list": page("外部委託の実地検査の一覧", Role.CLERK, Role.HEAD, Role.OFFICE, Role.AUDITOR),
     "supervision_list": page("検証がまだの委託・結合", Role.OFFICE, Role.AUDITOR),
 }
 RECORDS |= SUPERVISION

@@ -38,6 +38,7 @@ THIRD_PERSONS = (
 # 公の機関: a partner that nobody selects and that signs no 誓約書 (資料1: 法務省). Told by the end of its name.
 _PUBLIC_BODY = re.compile(
     r"(?:省|庁|法務局|労働局|税務署|裁判所|警察署|保健所|都|道|府|[^\s]県|区|市|町|村|教育委員会|公安委員会|広域連合)$"
+    r"|(?:^|[都道府県区市町村])議会(?:事務局)?$"  # no 行政機関等, yet a recipient under 法第69条第2項第3号
 )
 _COMPANY = re.compile(r"会社|法人|組合|協会|協議会|機構|財団|事業者")
 

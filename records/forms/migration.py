@@ -80,6 +80,13 @@ class MigrateRecordForm(_PartialRecordForm):
         }
         if kind is OUT_OF_PURPOSE:
             self.fields["providing_business"] = self._business_field("目的外利用させる業務")
+        if kind is OUTSOURCING:
+            self.fields["last_inspected_on"] = WholeDateField(
+                label="前回の実地検査日",
+                required=False,
+                help_text="空欄のときは、次回の実地検査の期限を本日から数えます。",
+                widget=forms.TextInput(attrs=ECHO),
+            )
         content, other = content_fields(kind), migrating.other_side_field(kind)
         self.needed = frozenset([other] if kind is OUTSOURCING else [other, *content])
         self.optional_notes = self.optional_notes | dict.fromkeys(content, "件名、委託内容、委託理由のどれかは必須")

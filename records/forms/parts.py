@@ -7,8 +7,10 @@ from django import forms
 from django.db.models import Q
 
 from common.wareki import format_date
+from records.grounds import TO_THE_ASSEMBLY, families_by_body, families_of_kind, number_family
 from records.kinds import is_judged_by_act, kind_of
 from records.models import Criterion, Ground, Outsourcing, OutsourcingVersion, UseForm
+from records.models.grounds import NumberData
 from records.regimes import CRITERIA_CLOSED
 from registry.kinds import ItemKind
 from web.forms import area
@@ -131,12 +133,29 @@ class GroundsForm(forms.ModelForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         kind = kind_of(self.instance)
-        groups = [
-            (f"{format_date(CRITERIA_CLOSED)}からの根拠（法第69条）", _choices(kind.act_grounds)),
-            (f"{format_date(CRITERIA_CLOSED)}より前の根拠（旧条例）", _choices(Ground)),
-        ]
-        self.fields["grounds"].choices = groups if is_judged_by_act(self.instance) else groups[::-1]
+        current = self._current_grounds()
+        former = [(f"{format_date(CRITERIA_CLOSED)}より前の根拠（旧条例）", _choices(Ground))]
+        self.fields["grounds"].choices = current + former if is_judged_by_act(self.instance) else former + current
+        self.fields["number_data"].choices = [("", "含まない"), *NumberData.choices]
         self.fields["criterion"].queryset = Criterion.objects.filter(scope=kind.criterion_scope)
+
+    def _current_grounds(self) -> list[tuple[str, list[tuple[str, str]]]]:
+        """Those that apply first. 法第69条 and what is ticked stay, so that a draft can always be saved and mended."""
+        record, groups = self.instance, []
+        everything, ticked = families_of_kind(record), {*record.grounds}
+        if self.is_bound:
+            ticked |= {*self.fields["grounds"].widget.value_from_datadict(self.data, self.files, "grounds")}
+        applying = families_by_body(record) if record.proposal.department_id else everything
+        kept = [family for family in [*everything, TO_THE_ASSEMBLY] if ticked & {*family.grounds}]
+        offered: set[str] = set()
+        for family in [*applying, everything[0], number_family(record), *kept]:
+            if grounds := [ground for ground in family.grounds if ground not in offered]:
+                title = (
+                    f"{format_date(CRITERIA_CLOSED)}からの根拠（法第69条）" if family == everything[0] else family.title
+                )
+                groups.append((title, _choices(grounds)))
+                offered |= {*grounds}
+        return groups
 
     def values(self) -> dict[str, Any]:
         """The service's `values`: the figures of the 類型 chosen, as the sheet prints them."""
@@ -162,10 +181,11 @@ def _figures(criterion: Criterion | None) -> dict[str, int | None]:
 GROUND_NOTES = {
     "applied_on": "事前一括承認基準のとき",
     "criterion": "事前一括承認基準のとき",
-    "ground_law": "法令等のとき",
+    "ground_law": "法令等、番号法第19条、議会の定めのとき",
     "ground_reason": "法第69条第2項第2号から第4号までのとき",
 }
 GROUND_HELP = {
+    "number_data": "個人番号を含む情報は、番号法の根拠でなければ利用・提供できません。",
     "applied_on": "この日から効力をもちます。審議会には後で報告します。",
     "ground_reason": "なぜ相当の理由、特別の理由があるといえるのかを書きます。",
 }

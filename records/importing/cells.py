@@ -7,6 +7,7 @@ from contextlib import suppress
 from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.db.models import TextChoices
 
 from common.fields import typed_date
 from common.rows import Column, checked
@@ -17,7 +18,7 @@ from exchange.cells import SEPARATOR, Choices, Lines, Name, PartialDay, Text, Un
 from exchange.departments import DepartmentName
 from records.businesses import Business, BusinessBook
 from records.hits import read_number
-from records.models import ActGround, Ground
+from records.models import Ground
 from records.partner_names import partner_key
 from records.services.migrating import bare_consultation_number
 
@@ -253,7 +254,7 @@ def _quoted(labels: list[str]) -> str:
 class Grounds(Choices):
     """根拠: the boxes of the form, those of the Act also by their article alone (法第69条第2項第2号)."""
 
-    def __init__(self, of_the_act: tuple[ActGround, ...]) -> None:
+    def __init__(self, of_the_act: Sequence[TextChoices]) -> None:
         labels = {ground.value: str(ground.label) for ground in (*Ground, *of_the_act)}
         also = {words: ground.value for ground in of_the_act for words in _citations(str(ground.label))}
         also |= {"本人同意": Ground.CONSENT.value, "法令等": Ground.LAW.value, "審議会": Ground.COUNCIL.value}
@@ -267,9 +268,10 @@ class Grounds(Choices):
 
 
 def _citations(label: str) -> Iterator[str]:
-    article = label.rpartition("（法")[2].removesuffix("）")
-    for law in ("法", "個人情報保護法", "個人情報の保護に関する法律", ""):
-        yield from (f"{law}{article}", f"{law}{article.replace('第', '')}")
+    if cited := re.search(r"（(法|番号法)(第[^（]+)）$", label):
+        laws = ("法", "個人情報保護法", "個人情報の保護に関する法律", "") if cited[1] == "法" else ("番号法",)
+        for law in laws:
+            yield from (f"{law}{cited[2]}", f"{law}{cited[2].replace('第', '')}")
 
 
 class Rows(Lines):

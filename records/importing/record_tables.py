@@ -15,6 +15,7 @@ from records.importing import cells
 from records.importing.record_resource import RecordResource
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.models import UseForm
+from records.models.grounds import NumberData
 from records.models.parts import SUBCONTRACTS
 from registry.kinds import ItemKind
 
@@ -105,7 +106,7 @@ def _grounds(kind: RecordKind) -> list[Column]:
         Column(
             "grounds",
             "根拠",
-            cells.Grounds(kind.act_grounds),
+            cells.Grounds((*kind.act_grounds, *kind.other_grounds)),
             note="様式の選択肢、または条項（例：法第69条第2項第2号）。個別の法令名は「根拠法令等」に記入します。",
             also=(f"{kind.short}の根拠",),
         ),
@@ -123,6 +124,12 @@ def _grounds(kind: RecordKind) -> list[Column]:
         ),
         field_column(kind.model, "use_forms_other"),
     ]
+
+
+def _number_data() -> Column:
+    words = dict.fromkeys(("有", "あり", "含む", "該当", "○"), NumberData.SPECIFIC.value)
+    words |= dict.fromkeys(("無", "なし", "含まない", "非該当", "×"), "")
+    return Column("number_data", "特定個人情報", Choice(dict(NumberData.choices), words), note="例：有、無")
 
 
 def _plain(kind: RecordKind, *names: str) -> list[Column]:
@@ -173,6 +180,13 @@ OutsourcingResource = _resource(
         "contract_to", "contract_renewal", "contract_method", "clauses_signed_on", "return_certificate_on",
     ),
     *_ending(OUTSOURCING),
+    Column(
+        "last_inspected_on",
+        "前回の実地検査日",
+        Day(),
+        note="次回の期限は、この日の1年後です。空欄のときは、移行した日の1年後です。",
+        also=("前回実地検査日", "最終実地検査日", "実地検査日", "実地検査年月日", "立入調査日"),
+    ),
 )  # fmt: skip
 LinkageResource = _resource(
     "LinkageResource",
@@ -218,6 +232,7 @@ OutOfPurposeUseResource = _resource(
     *_period("利用", "目的外利用の期間", "目的外利用期間"),
     *_grounds(OUT_OF_PURPOSE),
     *_ending(OUT_OF_PURPOSE),
+    _number_data(),
 )  # fmt: skip
 ProvisionResource = _resource(
     "ProvisionResource",
@@ -235,4 +250,6 @@ ProvisionResource = _resource(
     *_grounds(PROVISION),
     *_plain(PROVISION, "volume", "onward_partners", "flow_steps"),
     *_ending(PROVISION),
+    _number_data(),
+    *_plain(PROVISION, "foreign_country", "foreign_basis", "foreign_information"),
 )  # fmt: skip

@@ -11,7 +11,7 @@ from common import business_number
 from common.text import name_key
 from common.wareki import PartialDate
 from records.models import ActGround, Ground, Partner, RecordVersion
-from records.models.grounds import NEED_REASON
+from records.models.grounds import NEED_LAW, NEED_REASON
 from records.models.parts import WithGrounds, WithPeriod
 from records.partner_names import partner_key
 from registry.models import Activity
@@ -61,6 +61,8 @@ class RecordKind:
     long_texts: tuple[str, ...] = ()
     # The boxes of the Act that this kind may tick; empty for a kind without 根拠.
     act_grounds: tuple[ActGround, ...] = ()
+    # Those of clinics, of the assembly and for 特定個人情報; records.grounds says which apply.
+    other_grounds: tuple[models.TextChoices, ...] = ()
     # The boxes that only identify: a wrong word there is an obvious slip (decision 0011). Everything else was asked.
     slips: frozenset[str] = frozenset()
     # Which criteria it may cite.
@@ -156,7 +158,7 @@ def missing_grounds(record: WithGrounds) -> Iterator[str]:
     for codes, other in OTHERS:
         if "other" in getattr(record, codes) and is_empty(getattr(record, other)):
             yield other
-    if {Ground.LAW, ActGround.LAW} & set(record.grounds) and not record.ground_law.strip():
+    if {Ground.LAW, *NEED_LAW} & set(record.grounds) and not record.ground_law.strip():
         yield "ground_law"
     if set(NEED_REASON) & set(record.grounds) and not record.ground_reason.strip():
         yield "ground_reason"

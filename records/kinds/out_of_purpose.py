@@ -17,6 +17,7 @@ from records.kinds.base import (
     own_activity,
 )
 from records.models import ActGround, CriterionScope, OutOfPurposeUse, OutOfPurposeUseVersion
+from records.models.grounds import MEDICAL_USE, AssemblyGround, NumberGround
 from records.regimes import derive_criterion, provisional_route
 from registry.models import ActivityVersion
 
@@ -92,6 +93,7 @@ OUT_OF_PURPOSE = RecordKind(
         "continues_from",
         "kinds",
         "kinds_other",
+        "number_data",
         "grounds",
         "ground_law",
         "ground_reason",
@@ -128,5 +130,6 @@ OUT_OF_PURPOSE = RecordKind(
         "ground_documents",
     ),
     act_grounds=(ActGround.LAW, ActGround.CONSENT, ActGround.INTERNAL, ActGround.SPECIAL),
+    other_grounds=(ActGround.PUBLIC_BODY, *MEDICAL_USE, NumberGround.USE, AssemblyGround.RULE),
     criterion_scope=CriterionScope.USE,
 )  # fmt: skip

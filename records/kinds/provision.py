@@ -17,6 +17,7 @@ from records.kinds.base import (
     same_partner,
 )
 from records.models import ActGround, CriterionScope, Provision, ProvisionVersion
+from records.models.grounds import MEDICAL_PROVISION, AssemblyGround, NumberGround
 from records.regimes import derive_criterion, provisional_route
 
 
@@ -69,11 +70,15 @@ PROVISION = RecordKind(
         "kinds",
         "kinds_other",
         "volume",
+        "number_data",
         "grounds",
         "ground_law",
         "ground_reason",
         "criterion_article",
         "criterion_type",
+        "foreign_country",
+        "foreign_basis",
+        "foreign_information",
         "use_forms",
         "use_forms_other",
         "applied_on",
@@ -104,8 +109,9 @@ PROVISION = RecordKind(
     related=("activity", "replaces", "partner"),
     long_texts=(
         "items", "kinds", "grounds", "use_forms", "applied_on", "council_date", "ground_reason", "demanded_measures",
-        "partner_address", "onward_partners", "flow_steps", "ground_documents",
+        "partner_address", "onward_partners", "flow_steps", "ground_documents", "foreign_information",
     ),
     act_grounds=(ActGround.LAW, ActGround.CONSENT, ActGround.PUBLIC_BODY, ActGround.SPECIAL),
+    other_grounds=(*MEDICAL_PROVISION, NumberGround.PROVISION, AssemblyGround.RULE),
     criterion_scope=CriterionScope.PROVISION,
 )  # fmt: skip

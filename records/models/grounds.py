@@ -105,6 +105,8 @@ class ForeignBasis(models.TextChoices):
     CONFORMING = "conforming", "提供先が基準に適合する体制を整備している"
 
 
+MEDICAL_USE = tuple(ground for ground in MedicalGround if ground.value.startswith("m18"))
+MEDICAL_PROVISION = tuple(ground for ground in MedicalGround if ground not in MEDICAL_USE)
 # The grounds that hold from 2023-04-01, by code.
 CURRENT_GROUNDS: dict[str, models.TextChoices] = {
     ground.value: ground for family in (ActGround, MedicalGround, NumberGround, AssemblyGround) for ground in family

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from common.regime import Body
 from printing.prose.cleaning import clean
 from printing.prose.setting import Piece, is_changed, pieces
 
@@ -57,7 +58,7 @@ def compose(values: Values, layout: Mapping[str, Any], baseline: Values | None =
         number=values.get("number") or "",
         subject=wording["subject"],
         title=title.split("\n"),
-        subtitle=wording["subtitle"],
+        subtitle=_subtitle(wording, values.get("body")),
         note=_note(wording["change_note"], values.get("baseline_name") or "", old),
         underlined_only=wording["marks"] == "underline",
         numbering=wording["numbering"],
@@ -75,6 +76,14 @@ def heading_of(section: Mapping[str, Any], choices: Mapping[str, Any]) -> str:
 def number_of(position: int, style: str) -> str:
     """「1 」, 「１　」 or nothing, in front of a heading."""
     return {"half": f"{position} ", "full": f"{str(position).translate(_WIDE)}　"}.get(style, "")
+
+
+def _subtitle(wording: Mapping[str, Any], body: str | None) -> str:
+    """The article that the paper falls under. A layout under the Act has another for clinics; the assembly has none."""
+    subtitle: str = wording["subtitle"]
+    if "clinic_subtitle" not in wording:
+        return subtitle
+    return {Body.MEDICAL.value: wording["clinic_subtitle"], Body.ASSEMBLY.value: ""}.get(body or "", subtitle)
 
 
 def _note(template: str, name: str, old: Mapping[str, str] | None) -> str:

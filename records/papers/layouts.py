@@ -1,5 +1,6 @@
 """資料の様式の版: what the layouts offer to a ward on a day, and what they say about a paper's sections."""
 
+import re
 from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
@@ -12,8 +13,10 @@ from printing.models import SheetLayout
 from printing.prose.cleaning import clean
 from records.models import Checklist, Proposal, Side
 from records.papers.sheets import PAPER_FAMILY
+from records.regimes import is_under_act
 
 Wording = Mapping[str, Any]
+_REPEALED = re.compile(r"(?:^|。)[^旧。\n]*個人情報保護条例", re.MULTILINE)
 
 
 def offered(day: date) -> list[SheetLayout]:
@@ -66,6 +69,14 @@ def with_current_defaults(texts: Mapping[str, str], earlier: Wording, current: W
             reworded = dict(zip(old, new, strict=True)) if len(old) == len(new) and all([*old, *new]) else {}
             found[key] = "\n".join(reworded.get(line, line) for line in texts[key].split("\n"))
     return found
+
+
+def citing_repealed(layout: SheetLayout, texts: Mapping[str, str]) -> list[str]:
+    """The headings under which a paper of the Act's time cites the ordinance as if it still held."""
+    if layout.valid_from is None or not is_under_act(layout.valid_from):
+        return []
+    sections = [one for one in layout.wording["sections"] if _REPEALED.search(texts.get(one["key"], ""))]
+    return [one["heading"].replace("\n", "") or "本文" for one in sections]
 
 
 def unfinished(wording: Wording, texts: Mapping[str, str]) -> list[str]:

@@ -36,6 +36,7 @@ def _values(paper: Paper) -> dict[str, Any]:
     return {
         "title": paper.title,
         "number": paper.printed_number,
+        "body": paper.proposal.department.body.value,
         "choices": paper.heading_choices,
         "sections": {section.key: section.text for section in sections},
         "baseline": {section.key: section.baseline_text for section in sections} if paper.marks_changes else None,
@@ -105,13 +106,18 @@ def register_papers() -> None:
             code=PAPER,
             title="資料",
             template="records/_sheet_paper.html",
-            queryset=lambda: Paper.objects.in_use().select_related("proposal").prefetch_related("sections"),
+            queryset=lambda: (
+                Paper.objects.in_use()
+                .select_related("proposal__department__parent__parent")
+                .prefetch_related("sections")
+            ),
             values=printed_values,
             pictures=paper_pictures,
             context=paper_context,
             form_date=_form_date,
             label=str,
             family=PAPER_FAMILY,
+            part_labels={"clinic_subtitle": "副題（病院・診療所の案件）"},
             layout_code=lambda paper: paper.layout_code,
         )
     )

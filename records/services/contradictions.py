@@ -2,14 +2,17 @@
 
 from collections.abc import Iterator
 from datetime import date, timedelta
+from typing import Any
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from common.wareki import format_date
+from records.grounds import foreign_problems, ground_problems, open_families
 from records.kinds import is_judged_by_act, kind_of
 from records.kinds.base import OTHERS
-from records.models import ActGround, CriterionScope, Ground, OutOfPurposeUseVersion, RecordVersion
+from records.models import CriterionScope, Ground, OutOfPurposeUseVersion, RecordVersion
+from records.models.grounds import CURRENT_GROUNDS
 from records.services.errors import ChangeTooEarly, SamePairInForce
 from records.services.validity import end_problems, require_later, require_only_one, starts_on
 from records.states import UNDECIDED
@@ -82,11 +85,16 @@ def _abolished_on(versions: QuerySet[ActivityVersion]) -> date | None:
 def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     """Grounds of the regime that holds, a 類型 that the criteria know, and no words behind an empty box."""
     under_act = is_judged_by_act(record)
-    foreign = [code for code in record.grounds if (code in ActGround.values) != under_act]
+    foreign = [code for code in record.grounds if (code in CURRENT_GROUNDS) != under_act]
     if foreign and under_act:
-        yield "令和5年4月1日からの根拠は、法第69条の中から選んでください。旧条例の根拠は使えません。"
+        article = open_families(record)[0].title
+        yield f"令和5年4月1日からの根拠は、{article}の中から選んでください。旧条例の根拠は使えません。"
     elif foreign:
         yield "令和5年3月31日までの根拠は、旧条例の中から選んでください。法第69条は、まだ適用されていません。"
+    if under_act and not _grounds_are_settled(record):
+        yield from ground_problems(record)
+    if under_act:
+        yield from foreign_problems(record)
     for codes, other in OTHERS:
         if "other" not in getattr(record, codes) and getattr(record, other).strip():
             field = record._meta.get_field(codes).verbose_name
@@ -94,3 +102,11 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     if Ground.PREAPPROVED in record.grounds and record.criterion_id is None:
         scope = CriterionScope(kind_of(record).criterion_scope).label
         yield f"{scope}の事前一括承認基準に、適用日に使える類型{record.criterion_type}がありません。"
+
+
+def _grounds_are_settled(record: Any) -> bool:
+    """A correction that leaves the grounds of a record in force alone does not reopen them."""
+    if record.valid_from is None:
+        return False
+    stored = type(record).objects.values("grounds", "number_data").get(pk=record.pk)
+    return bool(sorted(stored["grounds"]) == sorted(record.grounds) and stored["number_data"] == record.number_data)

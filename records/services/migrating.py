@@ -169,7 +169,12 @@ def _date_faults(record: Any, today: date) -> Faults:
         faults["end"] = [BACKWARDS_WORDS]
     elif record.valid_to is not None and record.valid_to <= record.valid_from:
         faults["applied_on"] = ["適用日は、終了年月日までの日にしてください。"]
-    for name, day in (("registered_on", record.proposal.form_date), ("council_date", record.council_date.start)):
+    past = {
+        "registered_on": record.proposal.form_date,
+        "council_date": record.council_date.start,
+        "last_inspected_on": getattr(record, "last_inspected_on", None),
+    }
+    for name, day in past.items():
         if day is not None and day > today:
             faults[name] = ["本日より後の日です。すでに行われた日を記入してください。"]
     return faults

@@ -5,16 +5,17 @@ from collections.abc import Iterator
 from common import regime
 from common.rows import date_in
 from common.wareki import format_date
+from records.grounds import foreign_problems, ground_problems, open_families, seems_number_data
 from records.kinds import is_judged_by_act, kind_of
 from records.models import RecordVersion
 from records.models.parts import WithPartner
-from records.regimes import CRITERIA_CLOSED, Successor, rules_day, successors
+from records.regimes import CRITERIA_CLOSED, Successor, successors
 from records.states import Status
 
 
 def remarks(record: RecordVersion) -> list[str]:
     """Sentences to be shown beside the sheet."""
-    found = [*_late_documents(record), *_of_another_body(record)]
+    found = [*_late_documents(record), *_of_the_grounds(record)]
     if isinstance(record, WithPartner) and record.partner_is_open:
         found.append("相手方が未定です。決まったら、変更の案件をつくってください。")
     return found
@@ -25,24 +26,36 @@ def successor_grounds(record: RecordVersion) -> list[Successor]:
     kind = kind_of(record)
     if not kind.has_grounds or not is_judged_by_act(record):
         return []
-    return successors(record.grounds, kind.act_grounds)
+    found = successors(record.grounds, kind.act_grounds)
+    # They are all of 法第69条, which does not hold for every record.
+    return found if found and open_families(record)[0].grounds == kind.act_grounds else []
+
+
+def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
+    """A draft is told what would be refused; a migrated record, which nothing refuses, what the law bars."""
+    if not kind_of(record).has_grounds or record.is_end or not is_judged_by_act(record):
+        return
+    if record.status == Status.DRAFT:
+        yield from _of_another_body(record)
+        if seems_number_data(record):
+            yield "個人番号を含むときは、「特定個人情報」の欄で選んでください。選べる根拠が限られます。"
+    if record.status == Status.DRAFT or record.is_migrated:
+        if record.status == Status.DRAFT or record.number_data:
+            yield from ground_problems(record)
+        yield from foreign_problems(record)
 
 
 def _of_another_body(record: RecordVersion) -> Iterator[str]:
-    """The boxes of 法第69条 are not those of the assembly and of hospitals; a sheet being written says so."""
-    if not kind_of(record).has_grounds or record.status != Status.DRAFT or not is_judged_by_act(record):
-        return
-    first_day, _ = kind_of(record).period(record)
-    rules = record.proposal.department.rules_on(rules_day(record.proposal.form_date, first_day) or CRITERIA_CLOSED)
+    rules = record.proposal.department.rules_on(CRITERIA_CLOSED)
     if rules.regime is regime.Regime.ASSEMBLY:
         yield (
-            f"議会には、法第69条の根拠があてはまりません（{rules.outside_citation}）。"
-            "議会の定めを「根拠法令等」に書いてください。"
+            f"議会が保有する情報には、法第69条の根拠があてはまりません（{rules.outside_citation}）。"
+            "ほかの実施機関の情報を議会が利用するときは、その実施機関からの提供として同条によります。"
         )
     elif rules.regime is regime.Regime.MEDICAL:
         yield (
-            f"病院・診療所の目的外の利用と提供には、法第69条でなく{rules.use_provision}によるものがあります。"
-            "あてはまる条を「根拠法令等」に書いてください。"
+            f"病院・診療所が保有する情報の目的外利用は{rules.use_provision}、提供は同法第27条によります。"
+            "ほかの課の情報を利用するときは、その課の側の根拠（法第69条）を選んでください。"
         )
 
 

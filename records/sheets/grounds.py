@@ -3,13 +3,20 @@
 from collections.abc import Mapping
 from typing import Any
 
+from django.db.models import TextChoices
+
 from printing.cells import Values
+from records.grounds import open_families, ticked_families
 from records.models import ActGround
-from records.models.grounds import NEED_REASON
+from records.models.grounds import CURRENT_GROUNDS, NEED_LAW, NEED_REASON
+from records.sheets.brackets import shows_bracket
+from records.states import Status
 
 GROUND_PLACES = (
     "ground_law", "ground_reason", "council_date", "consultation_number", "criterion_article", "criterion_type",
 )  # fmt: skip
+# Rows that print only where something is entered, so that sheets from before they existed stay as they were.
+_LABELS = {"number_data": "特定個人情報", "foreign_country": "外国にある第三者\nへの提供"}
 _LAW_PLACE = "（根拠法令等　{ground_law}）"
 _REASON_PLACE = "（理由　{ground_reason}）"
 _BLANKS = {"ground_law": "　　　　　", "ground_reason": "　　　　　"}
@@ -22,12 +29,18 @@ def with_boxes(layout: Mapping[str, Any], values: Values) -> Mapping[str, Any]:
     is still ticked of the ordinance's, so that nothing ticked vanishes from the paper.
     """
     codes = values.get("act_grounds")
-    wording = layout["wording"]
     ticked = set(values.get("grounds") or ())
-    if not codes and not ticked & set(ActGround.values):
+    wording = layout["wording"] | {"labels": _LABELS | layout["wording"]["labels"]}
+    if not shows_bracket(values, layout):
+        plain = [
+            box | {"text": box["text"].partition("（")[0]} if "{consultation_number}" in box["text"] else box
+            for box in wording["options"]["grounds"]
+        ]
+        wording |= {"options": wording["options"] | {"grounds": plain}}
+    if not codes and not ticked & set(CURRENT_GROUNDS):
         return layout | {"wording": wording | {"blanks": _BLANKS | wording["blanks"]}}
-    shown = codes or [code for code in ActGround.values if code in ticked]
-    of_the_act = [_box(ActGround(code), code in ticked) for code in shown]
+    shown = dict.fromkeys([*(codes or ()), *(code for code in CURRENT_GROUNDS if code in ticked)])
+    of_the_act = [_box(CURRENT_GROUNDS[code], code in ticked) for code in shown]
     of_the_ordinance = wording["options"]["grounds"]
     boxes = [*of_the_act, *(box for box in of_the_ordinance if box["code"] in ticked)]
     if not codes:
@@ -36,9 +49,9 @@ def with_boxes(layout: Mapping[str, Any], values: Values) -> Mapping[str, Any]:
     return layout | {"wording": wording | {"options": options, "blanks": _BLANKS | wording["blanks"]}}
 
 
-def _box(ground: ActGround, is_ticked: bool) -> dict[str, str]:
+def _box(ground: TextChoices, is_ticked: bool) -> dict[str, str]:
     """A box with its bracket; the one reason of a sheet is written only where it belongs."""
-    places = {ActGround.LAW: _LAW_PLACE, **dict.fromkeys(NEED_REASON, _REASON_PLACE)}
+    places = {**dict.fromkeys(NEED_LAW, _LAW_PLACE), **dict.fromkeys(NEED_REASON, _REASON_PLACE)}
     place = places.get(ground, "")
     if not is_ticked:
         for name, blank in _BLANKS.items():
@@ -46,10 +59,17 @@ def _box(ground: ActGround, is_ticked: bool) -> dict[str, str]:
     return {"code": ground.value, "text": f"{ground.label}{place}"}
 
 
+def _boxes(record: Any, act_grounds: tuple[ActGround, ...]) -> list[TextChoices]:
+    """The article of what is ticked: a sheet does not change when its department does. Only a draft asks that."""
+    families = ticked_families(record) or (open_families(record)[:1] if record.status == Status.DRAFT else [])
+    return [ground for family in families for ground in family.grounds] or [*act_grounds]
+
+
 def ground_texts(record: Any, act_grounds: tuple[ActGround, ...], under_act: bool) -> dict[str, Any]:
     """The values of 根拠, 種別 and 形態 that a record version prints."""
     return {
-        "act_grounds": [ground.value for ground in act_grounds] if under_act else [],
+        "act_grounds": [ground.value for ground in _boxes(record, act_grounds)] if under_act else [],
+        "number_data": record.get_number_data_display(),
         "kinds": record.kinds,
         "kinds_other": record.kinds_other,
         "grounds": record.grounds,

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from printing.cells import Filler, Values
+from records.sheets.brackets import shows_bracket
 
 CODE = "linkage-record"
 TEMPLATE = "records/_sheet_linkage_record.html"
@@ -17,6 +18,10 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     provided_items, received_items, responsible. With `baseline` (the same keys) what differs from it is marked.
     """
     form = Filler(values, layout, baseline)
+
+    def lines(day: str, bracket: str) -> list[str]:
+        return [day, bracket] if shows_bracket(values, layout, bracket) else [day]
+
     return {
         "sheet": form.heading(),
         "end": values.get("end", ""),
@@ -25,11 +30,11 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
         "activity_name": form.text_row("activity_name"),
         "purpose": form.text_row("purpose"),
         "linked_on": form.phrase_row(
-            "linked_on", ["linked_on", "council"], ["linked_on", "council_date", "consultation_number"]
+            "linked_on", lines("linked_on", "council"), ["linked_on", "council_date", "consultation_number"]
         ),
         "changed_on": form.phrase_row(
             "changed_on",
-            ["changed_on", "change_council"],
+            lines("changed_on", "change_council"),
             ["changed_on", "change_council_date", "change_consultation_number"],
         ),
         "partner": form.text_row("partner"),

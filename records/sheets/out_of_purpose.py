@@ -41,6 +41,9 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
             "period_from", ["period", "continues"], ["period_from", "period_to", "continues_from"]
         ),
         "kinds": form.option_row("kinds", ["kinds_other"]),
+        "number_data": form.text_row("number_data")
+        if values.get("number_data") or form.changed("number_data")
+        else None,
         "grounds": form.option_row("grounds", GROUND_PLACES),
         "forms": form.option_row("forms", ["forms_other"], inline=True),
     }

@@ -1,9 +1,10 @@
-"""外部委託記録票（様式番号は仮）: the fields of the ward's papers on outsourcing (domain.md §1.8, §6.4)."""
+"""外部委託記録票: the fields of the ward's papers on outsourcing (domain.md §1.8, §6.4)."""
 
 from collections.abc import Mapping
 from typing import Any
 
 from printing.cells import Filler, Values
+from records.sheets.brackets import shows_bracket
 
 CODE = "outsourcing-record"
 TEMPLATE = "records/_sheet_outsourcing_record.html"
@@ -22,6 +23,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     """
     form = Filler(values, layout, baseline)
     lines = ["period", "continues", *(["clause"] if values.get("continuing_clause") else [])]
+    council = form.phrase_row("council_date", ["council"], ["council_date", "consultation_number"])
     return {name: form.text_row(name) for name in _TEXTS} | {
         "sheet": form.heading(),
         "end": values.get("end", ""),
@@ -29,5 +31,5 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
         "period": form.phrase_row(
             "period_from", lines, ["period_from", "period_to", "continues_from", "continuing_clause"]
         ),
-        "council": form.phrase_row("council_date", ["council"], ["council_date", "consultation_number"]),
+        "council": council if shows_bracket(values, layout) else None,
     }

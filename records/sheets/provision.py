@@ -1,4 +1,4 @@
-"""外部提供記録票（様式番号は仮）: mirrors 第3号様式, since no source shows the form (domain.md §1.6)."""
+"""外部提供記録票: mirrors 第3号様式, since no source shows the form (domain.md §1.6)."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -29,6 +29,11 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
             "period_from", lines, ["period_from", "period_to", "continues_from", "continuing_clause"]
         ),
         "kinds": form.option_row("kinds", ["kinds_other"]),
+        **{
+            name: form.text_row(name)
+            for name in ("number_data", "foreign_country")
+            if values.get(name) or form.changed(name)
+        },
         "grounds": form.option_row("grounds", GROUND_PLACES),
         "forms": form.option_row("forms", ["forms_other"], inline=True),
     }

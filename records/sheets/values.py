@@ -6,9 +6,11 @@ from typing import Any
 
 from common.rows import Column, date_in
 from common.wareki import PartialDate, format_date
+from records.grounds import foreign_article
 from records.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, ProvisionVersion, RecordVersion
 from records.models.parts import WithPartner, WithPeriod
+from records.sheets.brackets import bracket_values
 from records.sheets.grounds import ground_texts
 
 OPEN_END = "以降継続"
@@ -45,6 +47,7 @@ def linkage_values(record: LinkageVersion) -> Mapping[str, Any]:
         "provided_items": record.provided_items,
         "received_items": record.received_items,
         "responsible": record.responsible,
+        **bracket_values(record),
         **_end(record),
     }
 
@@ -67,6 +70,7 @@ def out_of_purpose_values(record: OutOfPurposeUseVersion) -> Mapping[str, Any]:
         "consultation_number": record.consultation_number,
         **ground_texts(record, OUT_OF_PURPOSE.act_grounds, is_judged_by_act(record)),
         "responsible": record.responsible,
+        **bracket_values(record),
         **_end(record),
     }
 
@@ -91,6 +95,7 @@ def outsourcing_values(record: OutsourcingVersion) -> Mapping[str, Any]:
         "council_date": on_paper(record.council_date),
         "consultation_number": record.consultation_number,
         "responsible": record.responsible,
+        **bracket_values(record),
         **_end(record),
     }
 
@@ -108,10 +113,19 @@ def provision_values(record: ProvisionVersion) -> Mapping[str, Any]:
         "council_date": on_paper(record.council_date),
         "consultation_number": record.consultation_number,
         **ground_texts(record, PROVISION.act_grounds, is_judged_by_act(record)),
+        "foreign_country": _abroad(record),
         "demanded_measures": record.demanded_measures,
         "responsible": record.responsible,
+        **bracket_values(record),
         **_end(record),
     }
+
+
+def _abroad(record: ProvisionVersion) -> str:
+    """The country, and what allows the provision there."""
+    basis = f"{record.get_foreign_basis_display()}（{foreign_article(record)}第1項）" if record.foreign_basis else ""
+    told = f"本人に提供した情報　{record.foreign_information}" if record.foreign_information else ""
+    return "\n".join(filter(None, (record.foreign_country, basis, told)))
 
 
 def _partner(record: WithPartner) -> str:

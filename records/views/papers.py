@@ -27,7 +27,7 @@ from records.forms.comments import answers_to, take_answers
 from records.forms.papers import paper_form
 from records.models import Paper, PaperAttachment
 from records.papers.composing import heading_of
-from records.papers.layouts import offered, with_headings
+from records.papers.layouts import citing_repealed, offered, with_headings
 from records.papers.packet import print_packet
 from records.papers.previewing import preview, typed_texts
 from records.papers.sheets import PAPER, paper_values
@@ -232,7 +232,7 @@ def export_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _papers() -> Any:
-    return Paper.objects.in_use().select_related("proposal__department__parent").prefetch_related("sections")
+    return Paper.objects.in_use().select_related("proposal__department__parent__parent").prefetch_related("sections")
 
 
 def _layout(paper: Paper) -> SheetLayout:
@@ -252,6 +252,7 @@ def _context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, An
         "rows": [(row, row.key in missing or row.text.errors, answers_to(form, row.text.name)) for row in rows],
         "attachments": (lines := _lines(paper)),
         "shared": {line.pk for line in lines if line.is_shared},
+        "repealed": citing_repealed(layout, {row.key: str(row.text.value() or "") for row in rows}),
         "takes_policies": takes_policies(layout),
         **context,
     }

@@ -15,8 +15,9 @@ from history.errors import DomainError
 from history.once import AlreadySent
 from organization import rules
 from records.forms import CorrectSupervisionForm, SupervisionForm
-from records.kinds import RecordKind, kind_of
-from records.models import SupervisionEntry
+from records.inspections import next_inspections
+from records.kinds import OUTSOURCING, RecordKind, kind_of
+from records.models import OutsourcingVersion, SupervisionEntry
 from records.services import supervision as services
 from records.supervising import waiting_row, without_review
 from records.views.base import RecordFormView, records_of
@@ -49,8 +50,14 @@ class SupervisionView(ListView):
             "record": self.record,
             "kind": self.kwargs["kind"],
             "since": services.last_decision(self.record),
+            "inspections": self._inspections(),
             "may_add": rules.may_on(self.user, "add_supervision", self.record),
         }
+
+    def _inspections(self) -> Any:
+        if self.kwargs["kind"] is not OUTSOURCING:
+            return []
+        return next_inspections(OutsourcingVersion.objects.filter(outsourcing=self.record.outsourcing_id), self.day)
 
 
 class AddSupervisionView(RecordFormView):
@@ -63,6 +70,10 @@ class AddSupervisionView(RecordFormView):
 
     def get_object(self) -> Any:
         return self.find(_records(self.kwargs["kind"]))
+
+    def get_initial(self) -> dict[str, Any]:
+        asked = self.request.GET.get("kind")
+        return {"kind": asked} if asked else {}
 
     def get_back_url(self) -> str:
         return reverse("supervision", kwargs=self.kwargs)
@@ -120,6 +131,28 @@ class SupervisionListView(ListView):
 
     def present(self, rows: Iterable[Any]) -> Iterable[Any]:
         return map(waiting_row, rows)
+
+
+class InspectionListView(ListView):
+    """The next inspection of each outsourcing in force, the overdue ones first."""
+
+    template_name = "records/inspection_list.html"
+    title = "外部委託の実地検査"
+    caption = "{day}に効力のある外部委託の実地検査。期限の順。"
+    has_as_of = True
+
+    def get_columns(self) -> list[Column]:
+        return [
+            Column("件名", "title", link="url"),
+            Column("所管課", "department"),
+            Column("委託先", "partner"),
+            Column("前回の実地検査", "last_on", DATE),
+            Column("期限", "due_on", DATE),
+            Column("状態", lambda one: "期限超過" if one.due_on < self.day else "期限内", "nowrap"),
+        ]
+
+    def get_rows(self) -> Any:
+        return next_inspections(rules.permitted(OutsourcingVersion.objects.all(), self.user, "supervision"), self.day)
 
 
 def _records(kind: RecordKind) -> Any:

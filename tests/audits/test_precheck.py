@@ -14,7 +14,7 @@ from records.models import Partner
 from records.models.record_versions import GROUND_DOCUMENTS
 from records.services import answering, endings, settling, surveying
 from records.states import Route
-from tests.audits.factories import eight_items, trained
+from tests.audits.factories import AuditItemFactory, eight_items, trained
 from tests.file_register.factories import counted, published, registered_file
 from tests.incidents.factories import reported
 from tests.organization.factories import DepartmentFactory, person
@@ -184,6 +184,12 @@ def test_a_contract_that_is_over_is_found_while_its_record_goes_on(department):
     record = in_force(OUTSOURCING, department, subject="契約の終わった委託", **over)
     in_force(OUTSOURCING, department, subject="年度ごとの委託", contract_renewal="yearly", **over)
     assert faults(department) == [("ウ", address(record))]
+
+
+def test_an_item_of_the_act_asks_for_the_yearly_inspection(department):
+    AuditItemFactory(mark="ケ", register="outsourcings", valid_from=date(2023, 4, 1))
+    (fault,) = next(one.faults for one in precheck(department, DAY, SYSTEM) if one.item.mark == "ケ")
+    assert (fault.title, "令和6年4月3日" in fault.words) == ("続いている委託", True)
 
 
 def test_a_contractor_whom_only_an_incident_knows_is_found(department):

@@ -94,7 +94,7 @@ def outsourcing_change():
 def paper_of_a_change():
     """The paper of that draft: it begins with the words of the last change, and shows what differs from them."""
     clerk, old = person("zeimu-tanto"), Paper.objects.get(layout_code="paper-outsourcing-change")
-    layout = SheetLayout.objects.get(code=old.layout_code)
+    layout = SheetLayout.objects.get(code=old.layout_code, valid_to=None)
     return papers.create_paper(outsourcing_change(), layout=layout, copy_of=old, token=uuid.uuid4(), actor=clerk)
 
 

@@ -479,6 +479,7 @@ def supervised(record):
         Page("add_supervision", "hoiku-tanto", [LINKAGE, record.pk]),
         Page("correct_supervision", "hoiku-tanto", [entry.pk]),
         Page("supervision_list", "kokai-tanto"),
+        Page("inspection_list", "kokai-tanto"),
     ]
 
 

@@ -62,7 +62,12 @@ def test_from_the_first_page_to_three_decided_papers(ward):
     clerk.reload()
     for business, name in COLLECTION_SHEETS.items():
         assert printed(clerk, business) == paper(
-            name, ("(審議会令和年月日諮問第号)", f"(審議会{format_date(timezone.localdate())}諮問第26号)")
+            name,
+            ("(審議会令和年月日諮問第号)", f"(審議会{format_date(timezone.localdate())}諮問第26号)"),
+            # Filed today, it is printed in the layout of the Act.
+            ("第5号様式(第11条関係)", ""),
+            ("(審議会年月日諮問第号)", ""),
+            ("管理個人情報", "保有個人情報"),
         )
 
 

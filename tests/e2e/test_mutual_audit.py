@@ -49,12 +49,12 @@ def write_up(page):
     page.get_by_role("main").get_by_role("link", name=AUDIT).first.click()
     page.get_by_role("link", name="結果を書く").click()
     field(page, "監査実施日").fill(format_date(timezone.localdate()))
-    for mark in "アイウエオカキク":
-        field(page, f"{mark}の結果").select_option("行っていない" if mark == "ク" else "行っている")
+    for mark in "アイウエオカキクケコサシスセソタ":
+        field(page, f"{mark}の結果").select_option("行っていない" if mark == "セ" else "行っている")
         field(page, f"{mark}で確認したもの").fill("登録票と決裁文書")
     press(page, "保存")
     page.get_by_role("link", name="加える").click()
-    field(page, "監査項目").select_option(index=8)
+    field(page, "監査項目").select_option(index=14)
     field(page, "指摘事項").fill(FINDING)
     press(page, "加える")
     expect(page.get_by_role("link", name=FINDING)).to_be_visible()

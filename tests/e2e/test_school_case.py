@@ -32,9 +32,12 @@ BUSINESS = "児童生徒指導上の課題対応に関する業務"
 # As tests/printing lists them: the label reads alike on every sheet, and the leftover of an older sheet is not copied.
 # The case is that of the year after: two in force for the same pair are refused, and the ward has the paper's own.
 CORRECTIONS = [
-    ("管理個人情報記録の種類", "管理個人情報の記録の種別"),
+    ("管理個人情報記録の種類", "保有個人情報の記録の種別"),
     ("平成12年4月日以降継続", "年月日以降継続"),
     ("令和3年11月30日から令和4年3月31日まで", "令和4年4月1日から令和5年3月31日まで"),
+    # Filed today, it is printed in the layout of the Act.
+    ("第3号様式(第8条関係)", ""),
+    ("審議会事項(年月日諮問第号)", "審議会事項"),
 ]
 
 
@@ -83,7 +86,6 @@ def test_from_the_draft_to_the_reported_paper(ward):
     clerk.reload()
     text = printed(clerk, BUSINESS)
     assert BOXES.sub("", text) == paper("out-of-purpose-school", *CORRECTIONS)
-    assert "審議会事項(年月日諮問第号)" in text
 
 
 def test_the_list_of_uses_shows_it_on_a_day_of_its_period(ward):

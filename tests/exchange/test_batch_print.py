@@ -257,7 +257,8 @@ def test_a_job_without_any_sheet_fails_with_words(clerk):
 def test_without_a_layout_the_sheets_are_named_with_the_reason(department, clerk):
     businesses(department, 1)
     for layout in SheetLayout.objects.filter(code="activity"):
-        layout.valid_from, layout.valid_to = TODAY.replace(year=2050), None
+        year = 2050 if layout.valid_to else 2051
+        layout.valid_from, layout.valid_to = TODAY.replace(year=year), TODAY.replace(year=year + 1)
         layout.save_as(SYSTEM, action="edit_reference")
     answer = signed_in(clerk).post(PRINT, {"all": "1"})
     assert answer.status_code == 422

@@ -96,7 +96,8 @@ MODULES = {
     activity.CODE: activity,
     file_entry.CODE: file_entry,
 }
-LAYOUTS = {seed["code"]: seed for seed in layouts.read_seeds() if seed["code"] in MODULES}
+# The first version of each, which the ward's sources show; without its end, as if it were the only one.
+LAYOUTS = {seed["code"]: seed | {"valid_to": None} for seed in layouts.read_seeds()[::-1] if seed["code"] in MODULES}
 
 
 def no_rows():

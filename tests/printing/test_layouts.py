@@ -47,7 +47,7 @@ def test_seeds_are_written_once_with_a_history_row_each():
 
 def test_a_stored_layout_prints_the_same_sheet_as_its_seed():
     layouts.seed_layouts(SYSTEM)
-    stored = SheetLayout.objects.get(code=CODE)
+    stored = SheetLayout.objects.get(code=CODE, valid_from=None)
     assert sheets.render_fragment(sheet_of(CODE), COLLECTION, stored) == fragment(CODE, COLLECTION)
 
 
@@ -130,10 +130,10 @@ def test_a_database_in_use_gets_the_layouts_that_are_new_and_keeps_the_others(mo
     with monkeypatch.context() as before:
         before.setattr(layouts, "read_seeds", lambda: seeds)
         layouts.seed_layouts(SYSTEM)
-    kept = SheetLayout.objects.get(code="agenda").pk
+    kept = SheetLayout.objects.get(code="agenda", valid_from=None).pk
     out = StringIO()
     call_command("seed_layouts", stdout=out)
     assert out.getvalue() == "会議要録（minutes）の版を登録しました。\n"
-    assert SheetLayout.objects.get(code="agenda").pk == kept
+    assert SheetLayout.objects.get(code="agenda", valid_from=None).pk == kept
     call_command("seed_layouts", stdout=out)
     assert out.getvalue().count("\n") == 1

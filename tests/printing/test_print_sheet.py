@@ -41,7 +41,7 @@ def run(*arguments):
 
 
 def row_id():
-    return SheetLayout.objects.get(code=CODE).pk
+    return SheetLayout.objects.get(code=CODE, valid_to=None).pk
 
 
 def refusal(*arguments):
@@ -99,8 +99,8 @@ def test_names_characters_that_the_fonts_lack_and_prints_them_when_allowed(forms
 
 
 def test_says_when_no_layout_was_in_use(tmp_path):
-    row = SheetLayout.objects.get(code=CODE)
-    row.valid_to = date(2000, 4, 1)
+    row = SheetLayout.objects.get(code=CODE, valid_to=None)
+    row.valid_to = date(2023, 5, 1)
     row.save_as(SYSTEM, action=layouts.SEED)
     assert refusal(CODE, row.pk, "--out", tmp_path / "x.pdf")[0] == 4
 

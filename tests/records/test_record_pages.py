@@ -200,7 +200,7 @@ def test_a_record_without_a_decision_is_in_no_list(client):
 
 def test_a_missing_layout_is_said_in_words(client):
     record = the_record(decided())
-    for layout in SheetLayout.objects.filter(code=LINKAGE.sheet_code):
+    for layout in SheetLayout.objects.filter(code=LINKAGE.sheet_code, valid_from=None):
         layout.valid_to = date(2010, 1, 1)
         layout.save_as(SYSTEM, action="edit_reference")
     client.force_login(person(Role.OFFICE))

@@ -175,7 +175,7 @@ def test_rows_by_consent_stand_apart_and_the_open_question_is_told_on_page_list_
     )
     assert exported.count("公表した合計にふくまれるかは不明") == 2
     pdf = clerk.get(reverse("print_survey_sheet", args=[sheet.pk])).content
-    assert "本人の同意による利用・提供がふくまれるかどうか" in text_of(pdf).replace("\n", "")
+    assert "計に含めていません" in text_of(pdf).replace("\n", "")
 
 
 def test_the_sheet_prints_each_row_its_sums_and_that_its_number_is_provisional():
@@ -184,7 +184,7 @@ def test_the_sheet_prints_each_row_its_sums_and_that_its_number_is_provisional()
     answer = signed_in(person(Role.CLERK, sheet.department)).get(reverse("print_survey_sheet", args=[sheet.pk]))
     assert answer.headers["Content-Type"] == "application/pdf"
     text = text_of(answer.content).replace("\n", "")
-    for words in ("様式番号・項目は仮", "令和4年度", "目的外利用の業務", "1,234", "令和5年5月8日", "窓口"):
+    for words in ("状況調査票", "令和4年度", "目的外利用の業務", "1,234", "令和5年5月8日", "窓口"):
         assert words in text
 
 

@@ -9,7 +9,6 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from printing import output, sheets
-from printing.layouts import read_seeds
 from printing.models import SheetLayout
 from records.kinds import LINKAGE
 from registry.collecting import FormEntry, edit_collecting_forms
@@ -66,7 +65,7 @@ def full(department):
 def test_prints_every_box_in_the_order_of_the_form(full):
     kinds = "".join(f"☑{kind.label}" for kind in ItemKind)
     expected = (
-        "(様式番号は仮)業務登録票"
+        "業務登録票"
         "業務登録番号130914業務の名称児童生徒指導上の課題対応に関する業務"
         "業務の目的児童生徒の指導上の課題に対応する。所管課名区民部学校教育支援センター"
         "個人情報保護管理責任者学校教育支援センター所長対象者(個人の範囲)区立小中学校の児童生徒"
@@ -104,7 +103,7 @@ def test_says_which_links_the_business_has_on_its_day(department):
 
 
 def test_prints_without_the_links_where_the_layout_has_no_rows_for_them(department):
-    (layout,) = SheetLayout.objects.filter(code="activity")
+    (layout,) = SheetLayout.objects.filter(code="activity", valid_from=None)
     for box in BOXES:
         del layout.wording["labels"][box]
     layout.save_as(SYSTEM, action="edit_reference")
@@ -149,9 +148,11 @@ def test_many_sheets_ask_no_more_statements_than_one(department, django_assert_n
         assert len([sheet.values(row) for row in sheet.queryset()]) == 3
 
 
-def test_the_layout_says_that_its_number_is_not_certain():
-    (seed,) = [seed for seed in read_seeds() if seed["code"] == "activity"]
-    assert "仮" in seed["form_label"]
+def test_an_old_registration_that_is_abolished_under_the_act_prints_in_the_layout_of_that_day(department):
+    version = registered_activity(department)
+    assert "仮" in text(version)
+    abolish_activity(version, on=date(2024, 4, 1), reason="事業の終了のため", actor=SYSTEM)
+    assert "仮" not in text(version)
 
 
 @pytest.mark.parametrize(

@@ -70,6 +70,7 @@ ELSEWHERE = {
     "tests/notices/test_notices.py": {"notice_list"},
     "tests/organization/test_organization_pages.py": {"department_list", "people_list"},
     "tests/public/test_annual_reports.py": {"public_report_list"},
+    "tests/records/test_inspections.py": {"inspection_list"},
     "tests/records/test_migrated_records.py": {"incomplete_record_list"},
     "tests/records/test_supervision.py": {"supervision_list"},
     "tests/records/test_survey_pages.py": {"survey_list", "survey_row_list", "survey_sheet_list"},

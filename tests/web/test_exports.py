@@ -35,13 +35,22 @@ LISTS = [
     "department_list",
     "people_list",
     "supervision_list",
+    "inspection_list",
     "audit_list",
     "finding_list",
     "training_list",
     "disposal_list",
 ]
 # Lists that the administrator does not open.
-OFFICE_ONLY = {"proposal_list", "survey_list", "supervision_list", "audit_list", "finding_list", "disposal_list"}
+OFFICE_ONLY = {
+    "proposal_list",
+    "survey_list",
+    "supervision_list",
+    "inspection_list",
+    "audit_list",
+    "finding_list",
+    "disposal_list",
+}
 # Columns with links to take a step, and the boxes that choose a row: nothing to read.
 STEPS = {"操作", ""}
 STATEMENTS = 7

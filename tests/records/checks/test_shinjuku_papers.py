@@ -46,5 +46,5 @@ def test_an_item_of_the_checklist_counts_once_it_is_answered_with_yes():
 
 def answer(item, given):
     checklist = Checklist.objects.get(layout_code="checklist-linkage")
-    layout = SheetLayout.objects.get(code="checklist-linkage")
+    layout = SheetLayout.objects.get(code="checklist-linkage", valid_to=None)
     edit_checklist(checklist, layout=layout, answers={item: given}, lock=checklist.lock, actor=SYSTEM)

@@ -1,0 +1,84 @@
+"""The yearly inspection of each outsourcing: when it is due, and where an overdue one shows."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from django.utils import timezone
+
+from common.fields import typed_date
+from history.writing import SYSTEM
+from organization.models import Role
+from records.inspections import next_inspections, overdue_inspections
+from records.kinds import OUTSOURCING
+from records.models import OutsourcingVersion
+from records.services.supervision import add_supervision
+from tests.organization.factories import person
+from tests.records.factories import carry_on, change_of, decided, migrated, the_record, token
+
+pytestmark = pytest.mark.django_db
+ALL = OutsourcingVersion.objects.all()
+
+
+def due(day=None):
+    return [one.due_on for one in next_inspections(ALL, day or timezone.localdate())]
+
+
+def visit(record, on, kind="inspection"):
+    values = {"kind": kind, "on": on, "by_whom": "係長", "text": "問題なし"}
+    add_supervision(record, values=values, token=token(), actor=SYSTEM)
+
+
+@pytest.mark.both_engines
+def test_it_is_due_a_year_after_the_start_and_then_after_the_last_visit_whatever_changes():
+    record = the_record(decided(OUTSOURCING))
+    visit(record, date(2024, 1, 10), kind="review")
+    assert (due(date(2023, 3, 31)), due()) == ([], [date(2023, 4, 1)])
+    visit(record, date(2024, 2, 29))
+    assert due() == [date(2025, 2, 28)]
+    assert [len(overdue_inspections(ALL, day)) for day in (date(2025, 2, 28), date(2025, 3, 1))] == [0, 1]
+    carry_on(change_of(record, continues_from="令和4年10月"), "decided")
+    visit(record, date(2025, 6, 10))
+    assert due() == [date(2026, 6, 10)]
+
+
+def test_a_contract_of_one_fiscal_year_is_inspected_while_it_runs():
+    decided(OUTSOURCING, continues_from="", period_from="令和5年4月1日", period_to="令和6年3月31日")
+    assert (due(date(2023, 5, 1)), due(date(2024, 4, 1))) == ([date(2024, 3, 31)], [])
+
+
+def test_a_migrated_record_counts_from_its_imported_visit_else_from_the_move():
+    today = timezone.localdate()
+    migrated(OUTSOURCING, start=typed_date("H20.4.1"))
+    record = the_record(migrated(OUTSOURCING, last_inspected_on=date(2023, 7, 3)))
+    first, second = due()
+    assert (first, (second - today).days in {365, 366}) == (date(2024, 7, 3), True)
+    visit(record, date(2024, 9, 2))
+    assert due()[0] == date(2025, 9, 2)
+    with pytest.raises(ValidationError, match="本日より後"):
+        migrated(OUTSOURCING, last_inspected_on=today + timedelta(days=1))
+
+
+def test_an_overdue_one_is_shown_to_its_department_and_the_office_in_constant_queries(client):
+    record = the_record(decided(OUTSOURCING))
+    urls = [reverse(name) for name in ("home", "due_calendar", "inspection_list")]
+
+    def pages():
+        with CaptureQueriesContext(connection) as queries:
+            return [record.subject in client.get(url).text for url in urls], len(queries)
+
+    client.force_login(person(Role.CLERK))
+    assert pages()[0] == [False, False, False]
+    client.force_login(person(Role.CLERK, record.proposal.department))
+    assert pages()[0] == [True, True, True]
+    client.force_login(person(Role.OFFICE))
+    shown = pages()
+    assert shown[0] == [True, True, True]
+    decided(OUTSOURCING)
+    assert pages() == shown
+    for one in ALL.all():
+        visit(one, timezone.localdate())
+    assert pages()[0] == [False, False, True]

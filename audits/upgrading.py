@@ -1,22 +1,24 @@
 """What a database of an earlier release needs beyond its migrations. A migration cannot write to the audit trail."""
 
+import logging
 from typing import Any
 
-from django.db import DEFAULT_DB_ALIAS, connection
-from django.db.migrations.executor import MigrationExecutor
+from django.db import DEFAULT_DB_ALIAS
 from django.utils import timezone
 
-from audits.models import AuditItem
-from audits.services.items import SAMPLE_NOTE, replace_sample_items
+from audits.services.items import replace_sample_items
+from common import newer
+from history.keys import WrongKeys
 from history.writing import SYSTEM
+
+logger = logging.getLogger(__name__)
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:
     """Receiver of `post_migrate`; does nothing before the last migration is applied."""
-    if using != DEFAULT_DB_ALIAS or AuditItem._meta.db_table not in connection.introspection.table_names():
+    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
         return
-    if not AuditItem.objects.filter(source_note=SAMPLE_NOTE, valid_to=None).exists():
-        return
-    executor = MigrationExecutor(connection)
-    if not executor.migration_plan(executor.loader.graph.leaf_nodes()):
+    try:
         replace_sample_items(actor=SYSTEM, on=timezone.localdate())
+    except WrongKeys:  # a restore is rehearsed without the ward's keys
+        logger.warning("鍵が合わないため、見本の監査項目は更新していません。鍵を設定して migrate を実行してください。")

@@ -1,4 +1,4 @@
-from django.apps import AppConfig
+from django.apps import AppConfig, apps
 from django.db.models.signals import post_migrate
 
 
@@ -25,6 +25,7 @@ class HomeConfig(AppConfig):
         housekeeping.register(services.tidy)
         housekeeping.register(caching.tidy)
         rows_written.connect(follow_ward, sender=Ward)
-        post_migrate.connect(follow_release, sender=self)
+        # The signal is sent only for applications with models.
+        post_migrate.connect(follow_release, sender=apps.get_app_config("printing"))
         issued_sheets.register()
         sheet_samples.register()

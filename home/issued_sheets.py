@@ -37,11 +37,15 @@ _SHEETS = {
     ("meeting-paper",): Issued(Meeting, _CONVENED, attrgetter("meeting_id")),
     ("minutes",): Issued(Minutes, Q(status__in=["settled", "published"])),
     ("amendment",): Issued(Amendment, Q(enacted_on__isnull=False)),
-    ("activity",): Issued(ActivityVersion, _REGISTERED),
+    ("activity",): Issued(ActivityVersion, _REGISTERED, again="abolish_activity"),
     ("file-entry",): Issued(PersonalFileVersion, _REGISTERED),
     ("survey-sheet",): Issued(SurveySheet, Q(status="submitted")),
-    ("paper", *(kind.sheet_code for kind in KINDS.values())): Issued(Proposal, _SUBMITTED, attrgetter("proposal_id")),
-    ("checklist",): Issued(Proposal, _SUBMITTED, attrgetter("paper.proposal_id")),
+    tuple(kind.sheet_code for kind in KINDS.values()): Issued(Proposal, _SUBMITTED, attrgetter("proposal_id")),
+    # A supplement is younger than its proposal's submission, and follows its own date.
+    ("paper",): Issued(Proposal, _SUBMITTED, lambda paper: None if paper.is_supplement else paper.proposal_id),
+    ("checklist",): Issued(
+        Proposal, _SUBMITTED, lambda row: None if row.paper.is_supplement else row.paper.proposal_id
+    ),
 }
 
 

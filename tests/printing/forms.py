@@ -97,7 +97,10 @@ MODULES = {
     file_entry.CODE: file_entry,
 }
 # The first version of each, which the ward's sources show; without its end, as if it were the only one.
-LAYOUTS = {seed["code"]: seed | {"valid_to": None} for seed in layouts.read_seeds()[::-1] if seed["code"] in MODULES}
+LAYOUTS = {
+    code: next(seed for seed in layouts.read_seeds() if seed["code"] == code) | {"valid_to": None}
+    for code in sorted(MODULES)
+}
 
 
 def no_rows():

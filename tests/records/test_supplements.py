@@ -16,6 +16,7 @@ from records.states import Status
 from tests.organization.factories import person
 from tests.records.factories import accepted, carry_on, token
 from tests.records.paper_factories import TEXTS, layout, paper_draft
+from web.sheets import sheet_html
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
 
@@ -51,6 +52,14 @@ def test_a_department_writes_a_paper_from_the_request_until_it_submits(client):
     assert client.post(reverse("submit_papers", args=[proposal.pk])).status_code == 303
     assert "提出されました" in Notice.objects.filter(user=secretary).get().text
     assert not rules.may_on(clerk, "edit_paper", paper)
+
+
+def test_a_supplement_takes_a_wording_that_is_newer_than_the_submission():
+    proposal, current = accepted(), layout()
+    current.wording["subtitle"], current.revised_at = "（改めた副題）", timezone.now()
+    current.save_as(SYSTEM, action="edit_reference", reason="試験のため")
+    paper = supplements.supplement_paper(proposal, layout=current, token=token(), actor=SYSTEM)
+    assert "（改めた副題）" in sheet_html("paper", paper)
 
 
 def test_only_what_was_added_after_the_acceptance_is_edited_and_only_until_the_decision():

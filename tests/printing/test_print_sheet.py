@@ -26,7 +26,7 @@ def forms(monkeypatch):
     monkeypatch.setattr("printing.catalog._SHEETS", {})
     for code in LAYOUTS:
         fields = {
-            "queryset": lambda code=code: SheetLayout.objects.filter(code=code, valid_to=None),
+            "queryset": lambda code=code: SheetLayout.objects.filter(code=code, valid_from=None),
             "values": lambda row: filled,
             "label": lambda row: f"見本 {row.title}",
         }
@@ -41,7 +41,7 @@ def run(*arguments):
 
 
 def row_id():
-    return SheetLayout.objects.get(code=CODE, valid_to=None).pk
+    return SheetLayout.objects.get(code=CODE, valid_from=None).pk
 
 
 def refusal(*arguments):
@@ -99,9 +99,10 @@ def test_names_characters_that_the_fonts_lack_and_prints_them_when_allowed(forms
 
 
 def test_says_when_no_layout_was_in_use(tmp_path):
-    row = SheetLayout.objects.get(code=CODE, valid_to=None)
-    row.valid_to = date(2023, 5, 1)
-    row.save_as(SYSTEM, action=layouts.SEED)
+    row = SheetLayout.objects.get(code=CODE, valid_from=None)
+    current = SheetLayout.objects.get(code=CODE, valid_to=None)
+    current.valid_to = date(2023, 5, 1)
+    current.save_as(SYSTEM, action=layouts.SEED)
     assert refusal(CODE, row.pk, "--out", tmp_path / "x.pdf")[0] == 4
 
 

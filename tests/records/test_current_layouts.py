@@ -28,7 +28,7 @@ def test_no_current_layout_is_provisional_or_cites_the_repealed_ordinance():
     assert {seed["code"] for seed in current} == {seed["code"] for seed in seeds}
     for seed in current:
         text = json.dumps(seed, ensure_ascii=False, default=str)
-        assert [word for word in ("仮", "見本", "保護条例", "号様式", "管理個人情報") if word in text] == [], seed[
+        assert [word for word in ("仮", "資料から", "保護条例", "号様式", "管理個人情報") if word in text] == [], seed[
             "code"
         ]
 

@@ -87,9 +87,7 @@ def check_papers(place, database):
     with sqlite3.connect(database) as ward:
         labels = dict(ward.execute("SELECT code, form_label FROM printing_sheetlayout WHERE valid_to IS NULL"))
         items = [text for (text,) in ward.execute("SELECT text FROM audits_audititem WHERE valid_to IS NULL")]
-    assert (any("法第71条" in text for text in items), any("法令に定める手続" in text for text in items)) == (
-        True,
-        False,
-    )
+    assert "法第71条" in "".join(items)
+    assert "法令に定める手続" not in "".join(items)
     seeded = {seed["code"]: seed["form_label"] for seed in read_seeds() if seed["valid_to"] is None}
     assert labels == seeded | {"letter-mass": "第９号様式（見本）"}

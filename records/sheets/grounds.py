@@ -8,7 +8,7 @@ from django.db.models import TextChoices
 from printing.cells import Values
 from records.grounds import open_families, ticked_families
 from records.models import ActGround
-from records.models.grounds import CURRENT_GROUNDS, NEED_LAW, NEED_REASON
+from records.models.grounds import CURRENT_GROUNDS, NEED_LAW, NEED_REASON, MedicalGround
 from records.sheets.brackets import shows_bracket
 from records.states import Status
 
@@ -62,7 +62,9 @@ def _box(ground: TextChoices, is_ticked: bool) -> dict[str, str]:
 def _boxes(record: Any, act_grounds: tuple[ActGround, ...]) -> list[TextChoices]:
     """The article of what is ticked: a sheet does not change when its department does. Only a draft asks that."""
     families = ticked_families(record) or (open_families(record)[:1] if record.status == Status.DRAFT else [])
-    return [ground for family in families for ground in family.grounds] or [*act_grounds]
+    boxes = [ground for family in families for ground in family.grounds] or [*act_grounds]
+    # All seven of a clinic's would take the sheet onto a second page.
+    return [box for box in boxes if box in record.grounds or not isinstance(box, MedicalGround)] or boxes
 
 
 def ground_texts(record: Any, act_grounds: tuple[ActGround, ...], under_act: bool) -> dict[str, Any]:

@@ -26,7 +26,7 @@ def forms(monkeypatch):
     monkeypatch.setattr("printing.catalog._SHEETS", {})
     for code in LAYOUTS:
         fields = {
-            "queryset": lambda code=code: SheetLayout.objects.filter(code=code, valid_from=None),
+            "queryset": lambda code=code: SheetLayout.objects.filter(code=code).exclude(code=CODE, valid_to=None),
             "values": lambda row: filled,
             "label": lambda row: f"見本 {row.title}",
         }

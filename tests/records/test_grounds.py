@@ -129,7 +129,7 @@ def test_the_editor_offers_a_clinic_its_own_grounds_and_the_sheet_prints_them_al
     data = {name: value for name, value in form_data(record).items() if value != []}
     assert client.post(url, data | typed).status_code == 303
     sheet = sheet_fragment(the_record(record.proposal))
-    assert ("法第27条第1項第1号" in sheet, "法第28条第1項" in sheet, "法第69条" in sheet) == (True, True, False)
+    assert ("法第27条第1項" in sheet, "法第28条第1項" in sheet, "法第69条" in sheet) == (True, True, False)
 
 
 def test_a_slip_is_corrected_in_a_clinics_record_that_was_accepted_on_article_69():

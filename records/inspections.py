@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import F, OuterRef, QuerySet, Subquery
+from django.db.models import F, OuterRef, Subquery
 from django.urls import reverse
 
 from organization.models.departments import NAMED_WITH_SECTION
@@ -41,8 +41,8 @@ class Inspection:
         return f"{reverse('add_supervision', args=[OUTSOURCING, self.record])}?kind={INSPECTION}"
 
 
-def next_inspections(records: QuerySet[OutsourcingVersion], day: date) -> list[Inspection]:
-    """Of those of `records` in force on `day`, the most pressing first; one query."""
+def next_inspections(records: Any, day: date) -> list[Inspection]:
+    """Of the versions in the queryset `records` that are in force on `day`, the most pressing first; one query."""
     if not is_under_act(day):
         return []
     same = {"outsourcing": OuterRef("outsourcing")}
@@ -50,9 +50,7 @@ def next_inspections(records: QuerySet[OutsourcingVersion], day: date) -> list[I
     begun = OutsourcingVersion.objects.filter(valid_from__isnull=False, **same)
     # Only the first version can be a migrated one.
     first, last = begun.order_by("valid_from")[:1], begun.order_by("-valid_from")[:1]
-    rows = records.as_of(
-        day
-    ).values(  # type: ignore[attr-defined]
+    rows = records.as_of(day).values(
         *("pk", "subject", "activity_name", "partner_name"),
         section=F("proposal__department__name"),
         parent=F("proposal__department__parent__name"),
@@ -66,7 +64,7 @@ def next_inspections(records: QuerySet[OutsourcingVersion], day: date) -> list[I
     return sorted((_inspection(row, day) for row in rows.order_by()), key=lambda one: (one.due_on, one.record))
 
 
-def overdue_inspections(records: QuerySet[OutsourcingVersion], day: date) -> list[Inspection]:
+def overdue_inspections(records: Any, day: date) -> list[Inspection]:
     """Those whose last day lies before `day`."""
     return [one for one in next_inspections(records, day) if one.due_on < day]
 

@@ -197,9 +197,10 @@ def test_a_day_that_is_none_is_told_on_the_page_and_no_file_is_made(ward):
 def test_a_list_offers_its_files_with_its_filters_and_without_the_page(ward):
     officer = visitor_of(Role.OFFICE)
     for name in LISTS:
-        page = officer.get(f"{reverse(name)}?as_of=R4.6.1&page=2").content.decode()
+        day = "R6.6.1" if name == "inspection_list" else "R4.6.1"  # none was owed before the Act
+        page = officer.get(f"{reverse(name)}?as_of={day}&page=2").content.decode()
         for kind in exporting.FORMATS:
-            assert f'href="?as_of=R4.6.1&amp;export={kind}"' in page
+            assert f'href="?as_of={day}&amp;export={kind}"' in page
 
 
 def test_a_file_is_asked_for_in_the_same_statements_however_many_rows(ward):

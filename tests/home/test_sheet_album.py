@@ -29,7 +29,7 @@ ROWS = {
     ("nerima", "outsourcing-record"): (0, 2),
     ("nerima", "linkage-record"): (0, 3),
     ("nerima", "incident-report"): range(3),
-    ("nerima", "letter"): range(25),
+    ("nerima", "letter"): range(30),
     ("shinjuku", "paper"): range(4),
     ("shinjuku", "checklist"): range(3),
 }

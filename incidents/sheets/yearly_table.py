@@ -230,4 +230,4 @@ def register_yearly_table() -> None:
             bound=printed,
         )
     )
-    issued.register(CODE, issued_on=lambda table: table.issued_on)
+    issued.register(CODE, issued_on=lambda table: table.issued_on, numbers_unkept=True)

@@ -30,6 +30,8 @@ from disclosures.sheets.letters import LETTER
 from files import issued
 from files.models import KeptPaper
 from history.writing import SYSTEM
+from incidents.models import YearlyTable
+from incidents.sheets import yearly_table
 from printing import glyphs, imprint, output, pdf, sheets
 from printing.batch import Entry, Volume, chunks
 from records.kinds import LINKAGE
@@ -43,7 +45,7 @@ BARE_PRINTS = 5
 SHEETS, FEW_SHEETS, BATCH_ROUNDS = 50, 5, 5  # few: where each pair is measured once, in a test
 RECORDS, FEW_RECORDS = 500, 30
 TO_BARE, FIRST_TO_BARE, GLYPHS_TO_BARE, BATCH_TO_BARE = 1.3, 1.5, 0.02, 1.0
-SECOND_TO_FIRST = 0.1
+SECOND_TO_FIRST, KEPT_ROUNDS = 0.1, 7
 LETTER_DAY, LETTER_SERIAL = date(2024, 6, 3), 9000
 RECORDS_TO_BARE = 0.9  # printing.md §8: one process, in chunks of 25
 
@@ -65,20 +67,24 @@ def print_lines(ward: BenchWard) -> Iterator[Line]:
     yield timed("字形の点検／素のWeasyPrint", check, bare, target=GLYPHS_TO_BARE, rounds=rounds)
 
 
-def kept_line(ward: BenchWard) -> Line:
-    """A download of an issued letter from its kept PDF, against the download that has to print and keep it.
+def kept_lines(ward: BenchWard) -> Iterator[Line]:
+    """A download of an issued paper from its kept PDF, against the download that has to print and keep it."""
+    table, letter = YearlyTable.objects.exclude(issued_on=None).earliest("pk"), _issued_letter()
+    url = reverse("print_incident_year", args=[table.fiscal_year])
+    yield _kept_line("公表した年度の表", ward, url, sheet=yearly_table.CODE, row=table.pk)
+    url = reverse("print_letter", args=[letter.case_id, letter.pk])
+    yield _kept_line("発出した通知書", ward, url, sheet=LETTER, row=letter.pk, key=letter.case.key)
 
-    As a rule that is done with the issue; here each round owes the PDF anew, as after a store that was away.
-    """
-    office, letter = Visitor(ward.office), _issued_letter()
-    download = partial(office.get, reverse("print_letter", args=[letter.case_id, letter.pk]))
+
+def _kept_line(name: str, ward: BenchWard, url: str, **owed: Any) -> Line:
+    """As a rule the PDF is made with the issue; here each round owes it anew, as after a store that was away."""
+    download = partial(Visitor(ward.office).get, url)
     first, second = [], []
-    for _ in range(1 + min(ROUNDS, ward.most_rounds)):
-        owed = KeptPaper(sheet=LETTER, row=letter.pk, title=str(letter), key=letter.case.key)
-        owed.save_as(SYSTEM, action=issued.ACTION)
+    for _ in range(1 + min(KEPT_ROUNDS, ward.most_rounds)):
+        KeptPaper(title=name, **owed).save_as(SYSTEM, action=issued.ACTION)
         first.append(milliseconds(download))
         second.append(milliseconds(download))
-    return line("発出した通知書の2回目の取得／1回目", second[1:], first[1:], target=SECOND_TO_FIRST)
+    return line(f"{name}：2回目の取得／1回目", second[1:], first[1:], target=SECOND_TO_FIRST)
 
 
 def _issued_letter() -> Letter:

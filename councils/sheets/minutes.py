@@ -78,4 +78,4 @@ def register_minutes() -> None:
             label=str,
         )
     )
-    issued.register(CODE, issued_on=lambda minutes: minutes.settled_on)
+    issued.register(CODE, issued_on=lambda minutes: minutes.settled_on, numbers_unkept=True)

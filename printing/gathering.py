@@ -67,6 +67,7 @@ class Gatherer:
         pdf.Root.ViewerPreferences = pikepdf.Dictionary(DisplayDocTitle=True)
         pdf.Root.PageMode = pikepdf.Name.UseOutlines
         pdf.docinfo["/Title"], pdf.docinfo["/Author"] = title, about.author
+        pdf.docinfo["/Creator"] = imprint.PROGRAM
         pdf.docinfo["/CreationDate"] = f"D:{about.day:%Y%m%d}000000+09'00'"
         out = BytesIO()
         pdf.save(

@@ -14,6 +14,8 @@ from django.utils import timezone
 
 from common import municipality
 
+PROGRAM = "nerima-privacy"  # a PDF's Creator
+
 
 @dataclass(frozen=True)
 class Imprint:

@@ -123,6 +123,7 @@ def written(pages: "Document") -> bytes:
     """Laid-out pages as a tagged PDF that claims the standards it meets."""
     from printing import tagging
 
+    pages.metadata.generator = imprint.PROGRAM
     # An identifier has every object written twice. A part needs none, since the whole gets its own.
     is_whole = pages.metadata.created is not None
     return pages.write_pdf(pdf_variant=VARIANT, pdf_identifier=is_whole, finisher=tagging.finish)

@@ -9,11 +9,13 @@ import os
 import subprocess
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from functools import partial
 from io import BytesIO
 from pathlib import Path
 
 import pikepdf
+from django.db import DatabaseError
 from PIL import UnidentifiedImageError
 
 from files.errors import BrokenFile, LockedFile, TooIntricate, TooManyPages
@@ -26,6 +28,7 @@ from files.redaction.painting import pages_of
 from files.redaction.parts import in_document
 from files.redaction.telling import unshown
 from files.redaction.translucency import see_through_pages
+from printing import imprint
 
 _SECONDS = 50  # the server takes a request for a dead one soon after
 _IN_MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None  # noqa: S108  no unredacted text on a disk
@@ -60,10 +63,9 @@ def examine(
         if seconds and len(pdf.pages) > seconds * _MOST_PAGES_A_SECOND:
             raise TooIntricate(name)  # trying would only keep a web process from the pages
         limit = max(_SECONDS, len(pdf.pages) // _PAGES_A_SECOND) * (_JOB_FACTOR if progress else 1)
+        work = partial(findings_in, pdf, content, folder=folder, publisher=_publisher(pdf))
         try:
-            found = apart(
-                lambda report: findings_in(pdf, content, report, folder), min(seconds or limit, limit), progress
-            )
+            found = apart(work, min(seconds or limit, limit), progress)
         except Ended:
             raise TooIntricate(name) from None
     if found is None:
@@ -89,7 +91,21 @@ def opened(name: str, source: BytesIO | Path, most_pages: int) -> Iterator[pikep
         raise BrokenFile(name) from None
 
 
-def findings_in(pdf: pikepdf.Pdf, content: bytes, report: Report, folder: str | None = None) -> list[Finding] | None:
+def _publisher(pdf: pikepdf.Pdf) -> str:
+    """The municipality, which our own PDFs name as their author, and which is no person.
+
+    Read before the fork, and for a PDF of this program alone: the command checks other files without a database.
+    """
+    info = pdf.trailer.get("/Info")
+    if isinstance(info, pikepdf.Dictionary) and str(info.get("/Creator", "")) == imprint.PROGRAM:
+        with suppress(DatabaseError):
+            return imprint.current().author
+    return ""
+
+
+def findings_in(
+    pdf: pikepdf.Pdf, content: bytes, report: Report, folder: str | None = None, publisher: str = ""
+) -> list[Finding] | None:
     """All that is found, in this process and without limits; None when something cannot be read."""
     found: list[Finding] = []
     words = []
@@ -101,7 +117,7 @@ def findings_in(pdf: pikepdf.Pdf, content: bytes, report: Report, folder: str | 
             report(number, len(pdf.pages))
         shown = "".join(words)
         found = sorted([*found, *_see_through(content, folder)], key=lambda finding: finding.page or 0)
-        return [*found, *unshown(pdf, shown), *in_document(pdf, content, shown), *unaccounted(pdf, shown)]
+        return [*found, *unshown(pdf, shown), *in_document(pdf, content, shown, publisher), *unaccounted(pdf, shown)]
     except UNREADABLE:
         return None
 

@@ -25,12 +25,12 @@ _RDF = "{http://www.w3.org/1999/02/22-rdf-syntax-ns#}"
 _XMP_PREFIXES = {"purl.org/dc": "dc:", "ns.adobe.com/pdf/": "pdf:", "/xap/1.0/mm/": "xmpMM:"}
 
 
-def in_document(pdf: pikepdf.Pdf, content: bytes, shown: str) -> Iterator[Finding]:
-    """What the document holds beside its pages, on which everybody reads `shown`."""
+def in_document(pdf: pikepdf.Pdf, content: bytes, shown: str, publisher: str = "") -> Iterator[Finding]:
+    """What the document holds beside its pages, on which everybody reads `shown`; `publisher` may be its author."""
     root = pdf.Root
     if "/OCProperties" in root:
         yield Finding(Hidden.LAYER, "表示を切りかえる層（レイヤー）があります。隠した層に文字が残ります")
-    if names := _metadata(pdf, folded(shown)):
+    if names := _metadata(pdf, folded(shown), publisher):
         yield Finding(Hidden.METADATA, f"文書の情報が残っています（{'、'.join(names)}）")
     if len(pdf.attachments):
         yield Finding(Hidden.ATTACHMENT, f"添付ファイルがあります（{len(pdf.attachments)}件）")
@@ -46,13 +46,14 @@ def in_document(pdf: pikepdf.Pdf, content: bytes, shown: str) -> Iterator[Findin
         yield Finding(Hidden.PRIVATE, "作成したソフトウェアの編集用のデータが残っています")
 
 
-def _metadata(pdf: pikepdf.Pdf, read: str) -> list[str]:
+def _metadata(pdf: pikepdf.Pdf, read: str, publisher: str) -> list[str]:
     """The names of what tells of people or matters."""
     info = pdf.trailer.get("/Info", {})
     told = [(name, str(value)) for name, value in info.items() if name not in _UNTOLD and str(value).strip()]
     for item in pdf.objects:  # pages and images have their own
         if isinstance(item, pikepdf.Stream) and item.get("/Type") == "/Metadata":
             told += _xmp_properties(item.read_bytes())
+    told = [one for one in told if one not in {("/Author", publisher), ("dc:creator", publisher)}]
     return sorted({name.removeprefix("/") for name, value in told if not _is_harmless_title(name, value, read)})
 
 

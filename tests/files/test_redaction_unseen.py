@@ -9,6 +9,7 @@ from PIL import Image, ImageDraw
 from files.errors import TooIntricate
 from files.redaction import examine
 from files.redaction.findings import Hidden
+from printing import imprint
 from printing import pdf as printing
 from tests.files.test_redaction import BLACK, NAME, WORDS, annotated, changed, kinds, pdf, picture, written
 from tests.printing.test_pdf import two_forms
@@ -188,6 +189,12 @@ def test_unusual_words_that_one_can_read_are_no_finding(body):
 
 def test_the_wards_own_sheets_hide_nothing():
     assert kinds(printing.render(two_forms(), title="記録票")) == []
+
+
+def test_a_person_as_the_author_of_an_own_sheet_is_found():
+    with imprint.using(author="見本　花子"):
+        content = printing.render(two_forms()[:1], title="記録票")
+    assert kinds(content) == [Hidden.METADATA]
 
 
 def _nested(opened):

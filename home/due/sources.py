@@ -12,6 +12,7 @@ from audits.models import Audit, AuditFinding, AuditStatus, FindingStatus
 from councils.models import FollowUp, FollowUpStatus, Meeting, MeetingStatus
 from disclosures.models import DisclosureRequest, Referral
 from disclosures.terms import STATUTORY_MAXIMUM
+from history.memo import Memo
 from home.due.items import SORTS, Due
 from incidents.duties.standing import owing
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
@@ -24,6 +25,8 @@ from records.services.endings import ending
 from reports.models import CommissionMatter
 
 AHEAD = 366  # days to come in which the end of a record's period is told
+# Every outsourcing in force has one, and they seldom change.
+_INSPECTIONS: Memo[list[Due]] = Memo()
 
 
 def dues(user: User, today: date) -> list[Due]:
@@ -153,8 +156,11 @@ def _assessments(user: User, today: date) -> Iterator[Due]:
 
 def _inspections(user: User, today: date) -> Iterator[Due]:
     """Of a department its own, of the office all."""
-    if not rules.may(user, "add_supervision"):
-        return
+    if rules.may(user, "add_supervision"):
+        yield from _INSPECTIONS.get((today, rules.reach(user)), lambda: list(_next_inspections(user, today)))
+
+
+def _next_inspections(user: User, today: date) -> Iterator[Due]:
     for one in next_inspections(rules.permitted(OutsourcingVersion.objects.all(), user, "add_supervision"), today):
         yield Due(one.due_on, "inspections", f"実地検査：{one.title}（{one.partner}）", one.url, [one.department])
 

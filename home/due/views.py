@@ -1,6 +1,6 @@
 """期限の暦のページ: a month with its days, one day with all that is due, and the same as a file for calendars."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from datetime import date
 from typing import Any
 
@@ -20,6 +20,7 @@ from home.due.sources import dues
 from web.filters import select_box
 
 IN_A_BOX = 4  # what a day of the month names; all of it stands on the day's own page
+LATE_OF_A_SORT = 50  # overdue rows of one sort, until the calendar is filtered by that sort
 
 
 @require_GET
@@ -33,6 +34,7 @@ def due_calendar(request: HttpRequest) -> HttpResponse:
     for due in found:
         by_day[due.day].append(due)
     late = [due for due in found if due.is_late(today)]
+    shown, more = _shortened(late, get)
     day = _day(get.get("day", ""))
     context = {
         "month": months.words(first),
@@ -45,8 +47,10 @@ def due_calendar(request: HttpRequest) -> HttpResponse:
         "file": _address(get, month=None),
         "lists": [
             *([(f"{format_date(day, 'weekday')}の期限", by_day.get(day, []))] if day else []),
-            *([("期限をすぎたもの", late)] if late else []),
+            *([("期限をすぎたもの", shown)] if late else []),
         ],
+        "late_count": len(late),
+        "more_late": more,
     }
     return render(request, "home/due_calendar.html", context)
 
@@ -64,6 +68,20 @@ def due_calendar_file(request: HttpRequest) -> HttpResponse:
 def _narrowed(found: list[Due], asked: QueryDict) -> list[Due]:
     sort, department = asked.get("sort", ""), asked.get("department", "")
     return [due for due in found if sort in ("", due.sort) and department in ("", *due.departments)]
+
+
+def _shortened(late: list[Due], asked: QueryDict) -> tuple[list[Due], list[tuple[str, int, str]]]:
+    """The rows to show; and for each sort that has more, its label, their number and the URL that lists all."""
+    if asked.get("sort"):
+        return late, []
+    counts: Counter[str] = Counter()
+    shown = []
+    for due in late:
+        counts[due.sort] += 1
+        if counts[due.sort] <= LATE_OF_A_SORT:
+            shown.append(due)
+    hidden = {sort: count - LATE_OF_A_SORT for sort, count in counts.items() if count > LATE_OF_A_SORT}
+    return shown, [(SORTS[sort], count, _address(asked, sort=sort)) for sort, count in hidden.items()]
 
 
 def _boxes(every: list[Due], asked: QueryDict) -> list[dict[str, Any]]:

@@ -148,3 +148,15 @@ def test_many_ask_for_no_more_than_one_does():
         more()
     assert counted() == few
     assert max(few) <= 40
+
+
+def test_many_overdue_of_one_sort_are_counted_and_listed_whole_under_its_filter(monkeypatch):
+    monkeypatch.setattr("home.due.views.LATE_OF_A_SORT", 2)
+    for _ in range(3):
+        received(days_ago(90))
+    office = Visitor(person(Role.OFFICE))
+    page = office.get(reverse(PAGE))
+    assert "3件のうち2件" in page.text
+    assert '<a href="?sort=requests">開示等請求の決定：ほか1件を表示</a>' in page.text
+    [(_, rows)] = office.get(f"{reverse(PAGE)}?sort=requests").context["lists"]
+    assert len(rows) == 3

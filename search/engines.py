@@ -6,7 +6,8 @@ for again in the key. Both therefore find exactly what LIKE finds in the key.
 """
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any, NamedTuple
 
 from django.db import connection, models
@@ -16,6 +17,8 @@ from search.words import pairs, tokens
 
 TABLE, INDEX = "search_searchdocument", "search_words"
 _VECTOR = "array_to_tsvector(string_to_array(%s, ' '))"
+_AUTOMERGE = 4  # FTS5's default
+_to_json = json.JSONEncoder(ensure_ascii=False).encode
 
 
 class Sql(NamedTuple):
@@ -64,13 +67,13 @@ def source_of(rows: Sequence[Mapping[str, Any]], plain: Sequence[Any], words: Se
     if connection.vendor == "sqlite":
         marks = f"({', '.join(['%s'] * len(fields))})"
         values = (row[field.name] for row in rows for field in fields)
-        parameters = tuple(json.dumps(one, ensure_ascii=False) if isinstance(one, list) else one for one in values)
+        parameters = tuple(_to_json(one) if isinstance(one, list) else one for one in values)
         return Sql(f"VALUES {', '.join([marks] * len(rows))}", parameters)
     types = [f'"{one.name}" {one.db_type(connection)}' for one in plain] + [f"{one.name} text" for one in words]
     selected = [f'"{one.name}"' for one in plain] + [_VECTOR % one.name for one in words]
     return Sql(
         f"SELECT {', '.join(selected)} FROM json_to_recordset(%s) AS given({', '.join(types)})",  # noqa: S608  names of columns
-        (json.dumps(rows, ensure_ascii=False),),
+        (_to_json(rows),),
     )
 
 
@@ -112,6 +115,19 @@ def unguessed(condition: str) -> str:
     Of a common word it would else expect a handful, and read and sort the whole table instead of walking along the key.
     """
     return f"CASE WHEN id >= 0 THEN {condition} END"
+
+
+@contextmanager
+def merging_later() -> Iterator[None]:
+    """Around a large write, inside its transaction: SQLite leaves merging the index's segments to later writes."""
+    if connection.vendor != "sqlite":
+        yield
+        return
+    statement = "INSERT INTO search_words (search_words, rank) VALUES ('automerge', %s)"
+    with connection.cursor() as cursor:
+        cursor.execute(statement, [0])
+        yield  # after an error, the rollback restores the setting
+        cursor.execute(statement, [_AUTOMERGE])
 
 
 def tidy() -> None:

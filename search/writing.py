@@ -2,9 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Sequence
+from contextlib import nullcontext
 from datetime import date
 from functools import cache
 from itertools import chain
+from operator import itemgetter
 from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, connection, connections, models, transaction
@@ -45,8 +47,9 @@ def _renew_touched(written: Sequence[tuple[type[models.Model], Sequence[Any]]]) 
 
 
 def _renew_all(kind: DocumentKind, identities: Collection[int]) -> None:
-    for batch in batched(sorted(identities), BATCH):
-        renew(kind, batch)
+    with engines.merging_later() if len(identities) > BATCH else nullcontext():
+        for batch in batched(sorted(identities), BATCH):
+            renew(kind, batch)
 
 
 @transaction.atomic(savepoint=False)  # one for each kind would be for nothing: a fault here undoes the whole write
@@ -60,7 +63,7 @@ def renew(kind: DocumentKind, identities: Collection[int], *, everything: bool =
     if gone := found.keys() - wanted.keys():
         SearchDocument.objects.filter(pk__in=gone).delete()
     changed = [row for pk, row in wanted.items() if everything or pk not in found or _differs(row, found[pk])]
-    _upsert(changed)
+    _upsert(sorted(changed, key=itemgetter("id")))  # SQLite's index writes itself out whenever the key goes down
     return len(changed)
 
 

@@ -18,7 +18,8 @@ def sqlite(path: Path) -> dict:
             "timeout": 30,
             "cached_statements": 512,  # preparing a wide join costs more than running it, and 128 are soon used up
             # What was confirmed outlasts a power cut; what was erased is overwritten.
-            "init_command": "PRAGMA journal_mode=WAL;PRAGMA synchronous=FULL;PRAGMA secure_delete=ON;",
+            "init_command": "PRAGMA journal_mode=WAL;PRAGMA synchronous=FULL;PRAGMA secure_delete=ON;"
+            "PRAGMA cache_size=-16000;",  # kB; the default 2 MB are less than one batch of an import
         },
     }
 

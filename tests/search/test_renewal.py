@@ -208,3 +208,13 @@ def test_after_steps_that_failed_the_next_one_writes_its_own_documents():
         register_and_fail()
     version = registered_activity(DepartmentFactory(), name="児童手当の業務")
     assert found("業務") == {("activity", version.activity_id)}
+
+
+@pytest.mark.only_on("sqlite")
+def test_a_write_of_several_batches_is_found_and_leaves_the_index_merging_as_before(monkeypatch):
+    monkeypatch.setattr(writing, "BATCH", 2)
+    versions = [registered_activity(name=f"一括の業務{at}") for at in range(3)]
+    assert found("一括の業務") == {("activity", version.activity_id) for version in versions}
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT v FROM search_words_config WHERE k = 'automerge'")
+        assert cursor.fetchall() == [(4,)]

@@ -1,6 +1,7 @@
 """次第を読む: the agenda of a meeting with the numbers that follow from its order."""
 
 from dataclasses import dataclass, field
+from typing import Any
 
 from django.db.models import Exists, OuterRef
 
@@ -50,11 +51,7 @@ def read(meeting: Meeting) -> list[Part]:
         papers.setdefault(paper.item_id, []).append(paper)
     items: dict[int, list[AgendaItem]] = {}
     rows = meeting.items.filter(is_removed=False).select_related("consultation", "proposal", "outcome__vote")
-    # A paper that was taken off the meeting had its number: leaving it out was a decision.
-    numbered = MeetingPaper.objects.filter(meeting=meeting, paper__isnull=False).values("paper")
-    unnumbered = Paper.objects.in_use().filter(proposal=OuterRef("proposal")).exclude(pk__in=numbered)
-    rows = rows.annotate(has_unnumbered_paper=Exists(unnumbered))
-    for item in rows.order_by("position", "pk"):
+    for item in with_unnumbered_papers(rows, meeting).order_by("position", "pk"):
         items.setdefault(item.block_id, []).append(item)
     parts: list[Part] = []
     reports = 0
@@ -74,3 +71,10 @@ def read(meeting: Meeting) -> list[Part]:
 def fullwidth(number: int) -> str:
     """１２: as the agenda prints numbers."""
     return str(number).translate(str.maketrans("0123456789", "０１２３４５６７８９"))
+
+
+def with_unnumbered_papers(items: Any, meeting: Meeting) -> Any:
+    """`items` with `has_unnumbered_paper`. A paper that was taken off the meeting had its number, on purpose."""
+    numbered = MeetingPaper.objects.filter(meeting=meeting, paper__isnull=False).values("paper")
+    unnumbered = Paper.objects.in_use().filter(proposal=OuterRef("proposal")).exclude(pk__in=numbered)
+    return items.annotate(has_unnumbered_paper=Exists(unnumbered))

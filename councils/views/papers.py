@@ -12,6 +12,7 @@ from django.views.decorators.http import require_GET
 from common.text import row_number
 from common.views import go_to
 from councils import distributing
+from councils.agenda import with_unnumbered_papers
 from councils.forms.papers import AddPaperForm, AttachForm, DistributeForm, PaperForm, uploaded
 from councils.models import Meeting, MeetingAttachment, MeetingPaper
 from councils.packet import print_packet as bind_packet
@@ -170,13 +171,14 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
         .select_related("item", "paper__proposal", "file")
         .prefetch_related("attachments__file", "attachments__same_as__paper", "attachments__same_as__file")
     )
+    bare = meeting.items.filter(is_removed=False).exclude(papers__is_removed=False).select_related("proposal")
     drafts = {row.pk for row in papers if any(unfinished_papers([row]))}
     return {
         **meeting_frame(meeting, request.user, SECTION),
         "rows": [
             (row, [one for one in row.attachments.all() if not one.is_removed], row.pk in drafts) for row in papers
         ],
-        "bare": meeting.items.filter(is_removed=False).exclude(papers__is_removed=False).select_related("proposal"),
+        "bare": with_unnumbered_papers(bare, meeting),
         "may": rules.allowed(request.user, _ACTIONS, meeting),
         "form": form,
         "distributions": meeting.distributions.select_related("file", "paper"),

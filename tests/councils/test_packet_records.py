@@ -1,16 +1,19 @@
 """The packet holds the 記録票 of every proposal on the agenda, with or without a 資料."""
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from councils.packet import papers_of, print_packet
 from councils.packet_records import remaining_records
 from councils.services.papers import NotDistributable, add_paper, number_file_papers, require_distributable
 from history.writing import SYSTEM
+from organization.models import Role
 from records.kinds import OUTSOURCING
 from records.services import supplements
 from records.states import Status
 from tests.councils.sittings import consulted, sitting
+from tests.organization.factories import person
 from tests.printing.papers import pages_of
 from tests.records.factories import accepted, add_sheet, carry_on, token
 from tests.records.paper_factories import layout, paper_draft
@@ -57,3 +60,12 @@ def test_records_alone_are_distributed_but_not_while_a_paper_is_awaited_or_has_n
         require_distributable(meeting)
     number_file_papers(meeting, actor=SYSTEM)
     require_distributable(meeting)
+
+
+def test_the_papers_page_says_that_a_paper_only_lacks_its_number(meeting, client):
+    consulted(meeting, carry_on(paper_draft().proposal, Status.ACCEPTED))
+    client.force_login(person(Role.OFFICE))
+    url, warning = reverse("meeting_papers", args=[meeting.pk]), "案件の資料に資料番号がありません"
+    assert warning in client.get(url).text
+    number_file_papers(meeting, actor=SYSTEM)
+    assert warning not in client.get(url).text

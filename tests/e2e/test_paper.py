@@ -75,7 +75,9 @@ def test_a_change_of_an_earlier_paper_is_marked_on_screen_and_paper(ward):
     place = page.locator("#id_text_start")
     place.fill("平成２５年５月")
     expect(box(page, "start").locator(".chg")).to_have_text("平成２５年５月")
-    expect(page.locator(".sheet .chg")).to_have_count(1)
+    # The set phrase now cites the Act, which is a change too.
+    expect(box(page, "protection").locator(".chg")).to_contain_text("個人情報の保護に関する法律")
+    expect(page.locator(".sheet .chg")).to_have_count(2)
     expect(page.locator(".paper-note")).to_contain_text("平成25年1月17日審議会承認済の内容からの変更箇所")
     save(page)
     ward.settle()

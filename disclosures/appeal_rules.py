@@ -2,9 +2,24 @@
 
 from datetime import date
 
+from django.db.models import Exists, F, OuterRef, Q
+
 from common.regime import Regime
 from disclosures.kinds import RequestKind
-from disclosures.models import Appeal, AppealParty, Outcome, OutcomeKind, PartyRole, Ruling, ThirdParty
+from disclosures.models import (
+    Appeal,
+    AppealParty,
+    Execution,
+    Letter,
+    LetterKind,
+    LetterStatus,
+    Outcome,
+    OutcomeKind,
+    PartyRole,
+    Ruling,
+    ThirdParty,
+)
+from disclosures.outcomes import SHOWING, WITHOUT_DOCUMENTS
 
 CONSULTATION_TOLD, RULING_TOLD, DISCLOSURE_TOLD = "consultation_told_on", "ruling_told_on", "disclosure_told_on"
 NOTICES = {
@@ -36,11 +51,42 @@ def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bo
     return ""
 
 
+def is_won(appeal: Appeal) -> bool:
+    """Whether the ruling overturns a decision, or a part of it, for the requester."""
+    if appeal.ruling not in _UPHELD or appeal.is_by_third_party:
+        return False
+    return appeal.outcome is not None and appeal.outcome.kind != OutcomeKind.TRANSFERRED
+
+
 def discloses_more(appeal: Appeal) -> bool:
     """Whether the ruling changes a decision so that the requester gets what was withheld."""
-    if appeal.outcome is None or appeal.case.kind != RequestKind.DISCLOSURE:
-        return False
-    return appeal.ruling in _UPHELD and not appeal.is_by_third_party and appeal.outcome.kind != OutcomeKind.TRANSFERRED
+    return is_won(appeal) and appeal.case.kind == RequestKind.DISCLOSURE
+
+
+def results_after(appeal: Appeal) -> list[OutcomeKind]:
+    """What the requester may be told after winning. Data that was never examined may still be refused."""
+    if appeal.outcome is None or not is_won(appeal):
+        return []
+    is_unexamined = OutcomeKind(appeal.outcome.kind) in {*WITHOUT_DOCUMENTS, OutcomeKind.DISMISSED}
+    if appeal.case.kind != RequestKind.DISCLOSURE:
+        return [OutcomeKind.ACCEPTED, OutcomeKind.DECLINED] if is_unexamined else [OutcomeKind.ACCEPTED]
+    shown = [OutcomeKind.FULL, OutcomeKind.PARTIAL] if appeal.ruling == Ruling.UPHELD else [OutcomeKind.PARTIAL]
+    return [*shown, OutcomeKind.REFUSED] if is_unexamined else shown
+
+
+def not_carried_out() -> Q:
+    """The appeals that were won and that neither a new notice nor an execution has followed.
+
+    A request that was closed after the ruling stays as it is.
+    """
+    told = Letter.objects.filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
+    # On the day of the ruling itself, an execution may still be that of the first decision.
+    same_day = Q(executed_on=OuterRef("ruled_on")) & ~Q(outcome__kind__in=SHOWING)
+    since = Q(executed_on__gt=OuterRef("ruled_on")) | same_day
+    shown = Execution.objects.standing().filter(since, outcome=OuterRef("outcome"))
+    won = Q(ruling__in=_UPHELD, is_by_third_party=False, outcome__isnull=False)
+    runs = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on"))
+    return won & ~Q(outcome__kind=OutcomeKind.TRANSFERRED) & runs & ~Q(Exists(told)) & ~Q(Exists(shown))
 
 
 def holds_back(party: AppealParty) -> bool:

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
-from disclosures.appeal_rules import IN_THE_PROCEEDINGS
+from disclosures.appeal_rules import IN_THE_PROCEEDINGS, not_carried_out
 from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
     Appeal,
@@ -73,6 +73,11 @@ POINTS: Sequence[OpenPoint] = (
         "ruling_notice", "裁決書の送付", "裁決書を送付していない関係人がいます", AppealParty,
         Q(appeal__is_removed=False, appeal__ruled_on__isnull=False, role__in=IN_THE_PROCEEDINGS, ruling_told_on=None)
         & ~Q(appeal__ruling=Ruling.WITHDRAWN),
+    ),
+    OpenPoint(
+        "granted", "裁決に基づく決定",
+        "認容の裁決に基づく決定を通知していません（「通知書等」の「作る」で作成してください）",
+        Appeal, not_carried_out(), Q(authority_lost_on__isnull=False),
     ),
     OpenPoint(
         "recipients", "提供先の確認", "訂正した情報の提供先を確かめていません",

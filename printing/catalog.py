@@ -1,6 +1,6 @@
 """The registry of printable sheets. It imports no model, so `SheetLayout.clean` can check a wording against it."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from operator import attrgetter
@@ -43,7 +43,8 @@ class Sheet:
 
     For the page on which the office edits a layout: `sample(layout)` gives the values of its preview, `part_labels` the
     Japanese names of the wording's keys, and `placeholders(layout)` names with their meanings that all its texts may
-    use; without it a text may use those that the defaults have in the same part.
+    use; without it a text may use those that the defaults have in the same part. `essentials` are the
+    placeholders and words that the law asks for: an edit must not drop them.
     """
 
     code: str
@@ -63,6 +64,7 @@ class Sheet:
     sample: Callable[[Layout], Values] | None = None
     part_labels: Mapping[str, str] = field(default_factory=dict, hash=False)
     placeholders: Callable[[Layout], Mapping[str, str]] | None = None
+    essentials: Collection[str] = ()
 
 
 _SHEETS: dict[str, Sheet] = {}

@@ -72,6 +72,18 @@ def faults_of_parts(layout: Layout) -> dict[Path, str]:
         return {WHOLE: _MISFIT}
 
 
+def dropped(stored: Layout, edited: Layout) -> dict[Path, str]:
+    """The parts from which an edit takes what the law asks for, without putting it in another."""
+    defaults, kept = parts.default_leaves(stored["code"]), "\n".join(parts.texts_of(edited).values())
+    gone = [words for words in for_layout(stored["code"]).essentials if words not in kept]
+    found = {}
+    for path, text in parts.texts_of(stored).items():
+        lost = [words for words in gone if words in text and any(words in str(one) for one in defaults.get(path, ()))]
+        if lost:
+            found[path] = f"「{'」「'.join(lost)}」は、通知に必要な事項のため削除できません。文の中に残してください。"
+    return found
+
+
 def without_braces(layout: Layout, paths: Collection[Path]) -> Layout:
     """`layout` with the placeholders of these parts as plain words."""
     texts = parts.texts_of(layout)

@@ -107,7 +107,7 @@ class LayoutForm(StepForm):
         for row in self._filled_rows():
             if not self._text(first := next(iter(row.values()))).strip():
                 self.add_error(first, f"{self.fields[first].label}を入力してください。")
-        for path, fault in faults.faults_of(layout).items():
+        for path, fault in (faults.dropped(self.stored, layout) | faults.faults_of(layout)).items():
             self.add_error(names.get(path), fault)
         for name in set(names.values()).intersection(self.changed_data):
             if missing := glyphs.blocking(glyphs.missing(self._text(name))):

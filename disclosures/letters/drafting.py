@@ -17,7 +17,8 @@ from disclosures.holders import Holders, is_outside_the_act
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
-from disclosures.models import Letter, LetterKind, OutcomeKind
+from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
+from disclosures.outcomes import SHOWING
 from printing.catalog import Layout
 from printing.errors import BrokenLayout, NoLayout
 from printing.letterhead import SEAL
@@ -53,16 +54,26 @@ def code_of(letter: Letter) -> str:
         return str(letter.layout_code)
     if letter.kind != LetterKind.DECISION:
         return f"{FAMILY}{letter.kind}"
-    return f"{FAMILY}{letter.kind}-{OutcomeKind.ACCEPTED if _is_partly_accepted(letter) else letter.outcome.kind}"
+    return decision_code(OutcomeKind.ACCEPTED if _is_partly_accepted(letter) else letter.outcome.kind)
+
+
+def decision_code(result: str) -> str:
+    """The layout of a decision with this result."""
+    return f"{FAMILY}{LetterKind.DECISION}-{result}"
+
+
+def tells_disclosure(letter: Letter) -> bool:
+    """Whether it is the notice of a decision that shows something."""
+    return letter.kind == LetterKind.DECISION and code_of(letter) in map(decision_code, SHOWING)
 
 
 def choose_code(letter: Letter) -> str:
     """As `code_of`, for a new letter: of two holders in a 部分開示, one may withhold nothing."""
-    if letter.kind == LetterKind.DECISION and letter.outcome.kind == OutcomeKind.PARTIAL:
+    if letter.kind == LetterKind.DECISION and not letter.follows_ruling and letter.outcome.kind == OutcomeKind.PARTIAL:
         withheld = letter.case.withholdings.standing().filter(document__outcome=letter.outcome)
         own = Holders(letter.case).documents_held(letter.outcome, letter.organ)
         if withheld.exists() and not withheld.filter(document__in=own).exists():
-            return f"{FAMILY}{letter.kind}-{OutcomeKind.FULL}"
+            return decision_code(OutcomeKind.FULL)
     return code_of(letter)
 
 
@@ -82,6 +93,9 @@ def layout_of(letter: Letter) -> SheetLayout:
 
 def _is_partly_accepted(letter: Letter) -> bool:
     """一部訂正 and 一部利用停止 use the layout of the full decision, which names the act."""
+    if letter.follows_ruling:
+        is_accepted = letter.layout_code == decision_code(OutcomeKind.ACCEPTED)
+        return is_accepted and letter.appeal.ruling == Ruling.PARTLY_UPHELD
     return letter.kind == LetterKind.DECISION and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED
 
 
@@ -96,7 +110,9 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     facts = facts_of(letter, person) | layout["wording"].get("by_kind", {}).get(letter.case.kind, {})
     if _is_partly_accepted(letter):
         facts["act"] = f"一部{facts['act']}"
-    words = _compose(layout, shared, facts, has_appeal=_has_appeal(letter))
+    words = _compose(layout, shared, facts, has_appeal=owes_advice(letter))
+    if letter.follows_ruling:
+        words["lead"] = f"{facts['ruled_on']}付けの裁決に基づき、{words['lead']}"
     if letter.kind in (LetterKind.CONSULTATION, LetterKind.TRANSFER):  # to another body, by its name alone
         words |= {"to_postcode": "", "to_address": ""}
     if is_outside_the_act(letter.case, letter.organ):
@@ -145,7 +161,7 @@ def fill(phrase: str, facts: Mapping[str, str]) -> str:
     return "\n".join(_PLACE.sub(lambda place: facts[place[1]], line) for line in lines)
 
 
-def _has_appeal(letter: Letter) -> bool | None:
+def owes_advice(letter: Letter) -> bool | None:
     """Whether the letter tells of a 処分 or 裁決 and so owes a 教示; None where its layout says."""
     if letter.kind == LetterKind.DECISION:
         return bool(letter.outcome.kind != OutcomeKind.TRANSFERRED)

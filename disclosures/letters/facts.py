@@ -47,6 +47,8 @@ _RULINGS = {
     Ruling.UPHELD: f"本件審査請求を認容する。{TO_FILL}",
     Ruling.PARTLY_UPHELD: f"本件審査請求の一部を認容する。{TO_FILL}\nその余の審査請求を棄却する。",
 }
+# What the overturned decision said does not hold for the one that follows the ruling.
+_OVERTURNED = dict.fromkeys(("reason", "withheld", "special", "special_reason", "decided_on"), "")
 
 
 def facts_of(letter: Letter, person: Mapping[str, str]) -> Facts:
@@ -63,6 +65,7 @@ def facts_of(letter: Letter, person: Mapping[str, str]) -> Facts:
         **_request_to_correct(letter),
         **_third_party(letter),
         **_appeal(letter, person, holders),
+        **(_OVERTURNED if letter.follows_ruling else {}),
     }
 
 
@@ -141,7 +144,7 @@ def _execution(letter: Letter) -> Facts:
     """令第24条第2項 and 第26条第2項: whether it can be done as the request wished; then no 申出 is needed."""
     case = letter.case
     wish = "、".join(filter(None, [case.get_wished_method_display(), _day(case.wished_on)]))
-    is_as_wished = letter.outcome.is_as_wished if wish and letter.outcome else None
+    is_as_wished = letter.outcome.is_as_wished if wish and letter.outcome and not letter.follows_ruling else None
     last = TO_FILL if is_outside_the_act(case, letter.organ) else apply_by(case, letter.paper_day)
     return {
         {True: "wish_granted", False: "wish_refused", None: "wish_open"}[is_as_wished]: wish,
@@ -261,7 +264,7 @@ def _appealed(letter: Letter) -> str:
     request = f"{format_date(case.received_on)}付けの{_DATA[case.regime]}の{case.get_kind_display()}"
     if outcome is None:
         return f"{request}に係る不作為"
-    sent = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
+    sent = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal=None)
     notice = sent.filter(Q(organ=letter.organ) | Q(organ=None)).last()
     told = f"（{format_date(notice.paper_day)}付け{notice.number}で通知）" if notice else ""
     result = words_of(outcome)

@@ -1,12 +1,14 @@
 """What keeps a draft from being issued, each with the field of the editor in which it is mended."""
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from disclosures.holders import is_outside_the_act
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters.drafting import ACT_CITATION, Words, terms_told
+from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, terms_told
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Letter
+from disclosures.models import Letter, LetterKind
+from organization.municipality import organ_name, signature
 from printing.prose.filling import is_unfilled, letters
 
 _HEAD = {"to_name": "あて名", "issuer": "発出者", "lead": "前文"}
@@ -37,7 +39,28 @@ def gaps_of(letter: Letter, words: Words) -> list[Gap]:
     found = [Gap("number", "文書番号")] if not letters(letter.number) or _has_blank(letter.number) else []
     if is_outside_the_act(letter.case, letter.organ) and ACT_CITATION.search(words["lead"]):
         found.append(Gap("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください"))
-    return found + unfilled(words)
+    blank = unfilled(words)
+    wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words)]
+    return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
+
+
+def _wrong_issuer(letter: Letter, words: Words) -> Iterator[Gap]:
+    """The issuer names the 実施機関, or the registered title of its head. Earlier drafts know no 実施機関."""
+    name, written = organ_name(letter.organ), letters(words["issuer"])
+    if not letter.layout_code or letters(name) in written:
+        return
+    if letters(signature(letter.organ, letter.paper_day).split("　")[0]) not in written:
+        yield Gap("issuer", f"発出者の実施機関名（{name}）", f"この書類は、{name}の名で発出します")
+
+
+def _wrong_advice(letter: Letter, words: Words) -> Iterator[Gap]:
+    """Against a 裁決 there is no further 審査請求, only an action."""
+    remedy = "訴え" if letter.kind == LetterKind.RULING else "審査請求"
+    for one in words["sections"]:
+        if one["key"] == APPEAL and owes_advice(letter) and remedy not in letters(one["text"]):
+            yield Gap(
+                f"text_{APPEAL}", f"{one['heading']}（教示）", f"{remedy}ができる旨、相手方と期間を記入してください"
+            )
 
 
 def why_outdated(letter: Letter, words: Words) -> str:

@@ -9,7 +9,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from disclosures import appeal_rules
 from disclosures.holders import Holders, Organ
-from disclosures.letters.drafting import OWN
+from disclosures.letters.drafting import OWN, decision_code
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -21,7 +21,7 @@ from disclosures.models import (
     RequestCorrection,
     ThirdParty,
 )
-from disclosures.outcomes import words_of
+from disclosures.outcomes import outcomes_of, words_of
 from disclosures.services.third_parties import opponents
 from organization.municipality import organ_name
 from printing.models import SheetLayout
@@ -48,7 +48,7 @@ class Subject:
     party: AppealParty | None = None
     organ: Organ = None
     is_one_of_several: bool = False  # other 実施機関 write about the same
-    layout_code: str = ""  # of a letter that the office added
+    layout_code: str = ""  # of a letter that the office added, and of a decision after a ruling
 
     @property
     def rows(self) -> dict[str, Model | None]:
@@ -128,6 +128,10 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
             for kind, day in PARTY_LETTERS.items():
                 if day in appeal_rules.owed(party):
                     yield Subject(kind, to, outcome=appeal.outcome, appeal=appeal, party=party)
+        for result in appeal_rules.results_after(appeal):
+            words = f"{number}件目の審査請求の裁決に基づく決定：{outcomes_of(case)[result]}"
+            code = decision_code(result)
+            yield Subject(LetterKind.DECISION, words, outcome=appeal.outcome, appeal=appeal, layout_code=code)
 
 
 def _own() -> Iterator[Subject]:

@@ -93,6 +93,11 @@ class Letter(CountedSaves, AboutRequest, FrozenOnceIssued):
         """Whether its reader must not learn who made the request."""
         return self.third_party_id is not None or (self.party is not None and not self.party.is_requester)
 
+    @property
+    def follows_ruling(self) -> bool:
+        """Whether it tells the decision that takes the place of one that a 裁決 overturned."""
+        return self.kind == LetterKind.DECISION and self.appeal_id is not None
+
     def get_absolute_url(self) -> str:
         """The letter's own page."""
         return reverse("view_letter", args=[self.case_id, self.pk])

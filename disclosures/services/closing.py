@@ -1,13 +1,14 @@
 """請求の終了: when nothing is left to do, with the years for which the ward keeps it."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.models import DisclosureRequest, LetterStatus, OutcomeKind, RequestStatus
+from disclosures.letters.drafting import tells_disclosure
+from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, RequestStatus
 from disclosures.open_points import refusals
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
@@ -56,9 +57,19 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
         last = application_deadline(policy_of(case), outcome.notified_on)
         if last is not None and on <= last:
             found.append(f"開示の実施がまだです（申出は{format_date(last)}まで）")
+    found += _awaited_after_rulings(case, on)
     if case.letters.filter(status=LetterStatus.DRAFT).exists():
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
     return found
+
+
+def _awaited_after_rulings(case: DisclosureRequest, on: date) -> Iterator[str]:
+    told = case.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal__is_removed=False)
+    for letter in filter(tells_disclosure, told.filter(case__authority_lost_on=None)):
+        last = application_deadline(policy_of(case), letter.paper_day)
+        shown = case.executions.standing().filter(outcome=letter.outcome_id, executed_on__gte=letter.paper_day)
+        if last is not None and on <= last and not shown.exists():
+            yield f"裁決に基づく開示の実施がまだです（申出は{format_date(last)}まで）"
 
 
 @transaction.atomic

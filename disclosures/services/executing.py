@@ -10,7 +10,7 @@ from django.db import transaction
 from common.wareki import format_date
 from disclosures.appeal_rules import discloses_more, holds_back, parties_of, rulings_on
 from disclosures.copies import FitCopy
-from disclosures.models import AppealParty, Execution, Method, Outcome
+from disclosures.models import AppealParty, Execution, LetterKind, LetterStatus, Method, Outcome
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
 from disclosures.services.entries import enter, write
@@ -122,7 +122,9 @@ def _check_application(outcome: Outcome, applied_on: date | None, executed_on: d
         return
     if applied_on > executed_on:
         raise ValidationError({"applied_on": "申出のあった日が、実施した日より後です。"})
-    last = application_deadline(policy_of(outcome.case), _granted_on(outcome) or outcome.notified_on)
+    anew = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal__is_removed=False).last()
+    told_on = anew.paper_day if anew else _granted_on(outcome) or outcome.notified_on
+    last = application_deadline(policy_of(outcome.case), told_on)
     if last is not None and applied_on > last and not is_late_excused:
         raise LateApplication(last)
 

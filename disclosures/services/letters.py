@@ -11,6 +11,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import QuerySet
 
 from common.wareki import format_date
 from disclosures.holders import Holders, Organ
@@ -49,7 +50,8 @@ class NoLongerDraft(DomainError):
     """発出または取りやめのあと: such a letter stays as it is."""
 
     def __init__(self, letter: Letter) -> None:
-        super().__init__(f"この通知書は「{letter.get_status_display()}」です。下書きのときだけできる操作です。")
+        state = "発出済" if letter.status == LetterStatus.ISSUED else letter.get_status_display()
+        super().__init__(f"この通知書は「{state}」です。下書きのときだけできる操作です。")
 
 
 class Incomplete(DomainError):
@@ -283,6 +285,9 @@ def _settle_day(letter: Letter, on: date, actor: Actor) -> None:
         return
     if letter.kind == LetterKind.TRANSFER:
         _require_after_decision(letter)
+    elif letter.follows_ruling:
+        _require_after_ruling(letter)
+        _require_day_of_first(letter)
     elif letter.kind == LetterKind.DECISION and len(writers := Holders(letter.case).of_outcome(letter.outcome)) > 1:
         _settle_shared_decision(letter, writers, on, actor)
     else:
@@ -311,11 +316,32 @@ def _settle_step(letter: Letter, on: date, actor: Actor) -> None:
 def _settle_shared_decision(letter: Letter, writers: Sequence[Organ], on: date, actor: Actor) -> None:
     """A decision of several 実施機関 counts as told when the last of their letters has gone out."""
     _require_after_decision(letter)
+    _require_day_of_first(letter)
     outcome = letter.outcome
-    sent = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED).select_related("organ")
-    days = {one.organ: one.paper_day for one in (*sent, letter)}
+    if outcome.notified_on is not None and letter.paper_day > outcome.notified_on:
+        raise OtherDay(outcome.notified_on)
+    days = {one.organ: one.paper_day for one in (*_sent(letter).select_related("organ"), letter)}
     if outcome.notified_on is None and set(writers) <= set(days):
         notify_outcome(outcome, notified_on=max(days.values()), on=on, actor=actor)
+
+
+def _sent(letter: Letter) -> QuerySet[Letter]:
+    """The issued notices of the same decision, whoever wrote them."""
+    same = {"kind": letter.kind, "outcome": letter.outcome, "appeal": letter.appeal}
+    return Letter.objects.filter(status=LetterStatus.ISSUED, **same)
+
+
+def _require_day_of_first(letter: Letter) -> None:
+    """The periods of an appeal and of a 申出 run from a notice, so its writer repeats it under no other day."""
+    first = _sent(letter).filter(organ=letter.organ).first()
+    if first is not None and first.paper_day != letter.paper_day:
+        told = format_date(first.paper_day)
+        raise ValidationError(f"この決定は、{told}付けで発出済みです。再度発出するときは、同じ日付にしてください。")
+
+
+def _require_after_ruling(letter: Letter) -> None:
+    if letter.paper_day < letter.appeal.ruled_on:
+        raise ValidationError(f"書類の日付が、裁決した日（{format_date(letter.appeal.ruled_on)}）より前です。")
 
 
 def _require_after_decision(letter: Letter) -> None:

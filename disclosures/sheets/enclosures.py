@@ -3,7 +3,7 @@
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.holders import is_outside_the_act
-from disclosures.letters.drafting import CONTACT, Words
+from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
 from disclosures.letters.facts import apply_by
 from disclosures.models import Letter, LetterKind, OutcomeKind
 from disclosures.outcomes import SHOWING
@@ -18,6 +18,8 @@ def enclosure_of(letter: Letter) -> str:
         return ""
     if letter.kind == LetterKind.THIRD_PARTY:
         return OPINION
+    if letter.follows_ruling:
+        return APPLICATION if tells_disclosure(letter) else ""
     if letter.kind != LetterKind.DECISION or letter.outcome is None:
         return ""
     return APPLICATION if OutcomeKind(letter.outcome.kind) in SHOWING and not letter.outcome.is_as_wished else ""

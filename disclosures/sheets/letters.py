@@ -27,6 +27,11 @@ _PART_LABELS = {
     "appeal": "教示", "execution": "開示の実施", "application": "開示の実施の申出", "contact": "問合せ先",
     "assembly_rule": "議会の通知書の根拠（条例の名称と条項）",
 }  # fmt: skip
+_ESSENTIALS = (
+    "{appeal}", "審査請求", "訴え", "{reason}", "{withheld}", "{execution}", "{application}", "{apply_by}",
+    "{due}", "{extension_days}", "{extension_reason}", "{mass_reason}", "{part_by}", "{rest_by}", "{whole_by}",
+    "{information}", "{answer_by}", "{execute_on}", "{transferred_to}", "{ruling}", "{ruling_reason}",
+)  # fmt: skip
 
 
 def values(letter: Letter) -> Mapping[str, Any]:
@@ -120,6 +125,6 @@ def register_letters() -> None:
     }
     letter = Sheet(LETTER, "通知書等", "disclosures/_sheet_letter.html", context=context, **shared)
     editing = {"sample": drafting.sample, "placeholders": drafting.placeholders, "part_labels": _PART_LABELS}
-    register(replace(letter, family=drafting.FAMILY, layout_code=drafting.code_of, **editing))
+    register(replace(letter, family=drafting.FAMILY, layout_code=drafting.code_of, essentials=_ESSENTIALS, **editing))
     issued.register(LETTER, issued_on=lambda row: row.issued_on)
     register(Sheet(ADDRESS, "宛名", "disclosures/_sheet_address.html", context=address_context, **shared))

@@ -10,11 +10,12 @@ from django.views.decorators.http import require_GET
 
 from disclosures.forms.letters import DraftLetterForm, IssueLetterForm, LetterForm
 from disclosures.holders import is_outside_the_act
+from disclosures.letters import cautions
 from disclosures.letters.drafting import Words
 from disclosures.letters.gaps import gaps_of, why_outdated
 from disclosures.letters.naming import Telling
 from disclosures.letters.subjects import ABOUT, subjects_of
-from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from disclosures.services import letters as services
 from disclosures.services.deadlines import deadline_of
 from disclosures.sheets.enclosures import enclosure_html, enclosure_of
@@ -37,8 +38,11 @@ _ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
 def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """通知書等: each by its kind, its day and its state; what it says is on a page of its own."""
     may = rules.allowed(request.user, ["view_letter", "draft_letter", "print_request_form"], case)
+    letters = list(case.letters.select_related("organ").order_by("paper_day", "pk"))
+    is_running = "draft_letter" in may and case.status != RequestStatus.CLOSED
     return {
-        "letters": case.letters.select_related("organ").order_by("paper_day", "pk"),
+        "letters": letters,
+        "letters_unsent": list(cautions.unsent(case, letters)) if is_running else [],
         "letters_may": may,
         "blank_forms": blank_forms(timezone.localdate()).items() if "print_request_form" in may else (),
     }
@@ -82,7 +86,14 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
         notes += deadline_of(letter.case).notes
     if words["issuer"] == organ_name(letter.organ):
         notes.append("発出者に長の氏名がありません。基礎データの「実施機関の長」に登録すると、下書きに入ります。")
-    return {"gaps": gaps_of(letter, words), "outdated": why_outdated(letter, words), "telling": telling, "notes": notes}
+    return {
+        "gaps": gaps_of(letter, words),
+        "outdated": why_outdated(letter, words),
+        "telling": telling,
+        "notes": notes,
+        "warnings": list(cautions.warnings_of(letter, words)),
+        "unset": cautions.unset_contact(),
+    }
 
 
 @confidential

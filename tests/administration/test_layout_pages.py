@@ -104,6 +104,19 @@ def test_the_page_and_the_admin_refuse_and_keep_what_was_typed(office):
     assert SheetLayout.history.count() == written
 
 
+@pytest.mark.parametrize(
+    ("code", "name", "lost"),
+    [
+        ("letter-decision-refused", "part-sections-appeal-text", "{appeal}"),
+        ("letter-texts", "part-texts-appeal", "審査請求"),
+        ("letter-extension", "part-sections-due-text", "{due}"),
+    ],
+)
+def test_what_the_law_asks_of_a_letter_is_not_dropped_from_its_layout(office, code, name, lost):
+    answer = office.post(page(code), fields(office, page(code)) | {name: "なし"})
+    assert lost in answer.context["form"].errors[name][0]
+
+
 def test_a_stored_fault_gives_a_message_and_is_mended_on_its_page(office):
     layout = current("agenda")
     layout.wording["phrases"]["from"] = "{phone}から"

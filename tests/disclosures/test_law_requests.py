@@ -10,13 +10,13 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from disclosures.kinds import RequestKind
-from disclosures.letters import drafting
+from disclosures.letters import cautions, drafting
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Intake, LetterKind, LetterStatus, OutcomeKind, Proves, Ruling
 from disclosures.open_points import refusals
 from disclosures.services import appeals, letters
-from disclosures.services.appeal_parties import Person, join_appeal, remove_participant
-from disclosures.services.closing import close_request
+from disclosures.services.appeal_parties import Person, join_appeal, notify_party, remove_participant
+from disclosures.services.closing import NotFinished, close_request
 from disclosures.services.deciding import NotYetDecidable, Particulars
 from disclosures.services.documents import Found, Held
 from disclosures.services.erasing import erase_request
@@ -40,7 +40,7 @@ from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.letters import LATER, drafted, edited, issued, own_layout, text, ward
 from tests.disclosures.standing import again
-from tests.disclosures.steps import ON, asked, decided, documented, executed, heard, name_withheld, notified
+from tests.disclosures.steps import ON, asked, correction, decided, documented, executed, heard, name_withheld, notified
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
@@ -125,6 +125,9 @@ def test_two_holders_send_two_letters_and_each_hears_its_own_appeal(units):
     assert "通知していない決定があります" in refusals(case)
     issued(edited(second, paper_day=ON + DAY))
     assert refusals(case) == []
+    for day in (ON + DAY, LATER):
+        with pytest.raises(ValidationError, match="付けで発出済み"):
+            issued(edited(decision_letters(case)[0], paper_day=day))
     with pytest.raises(ValidationError, match="どの実施機関"):
         appeals.file_appeal(outcome, filed_on=ON, claim="", **BY)
     appeals.file_appeal(outcome, filed_on=ON, claim="", organ=units["school"].parent, **BY)
@@ -302,6 +305,84 @@ def test_after_a_ruling_against_a_third_party_two_weeks_and_a_notice_come_again(
             executed(outcome, on=day + after * DAY)
     assert text(issued(drafted(case, LetterKind.RULING_TOLD, day)), "execute_on") == "令和6年10月16日以後"
     assert executed(outcome, on=day + 15 * DAY).pk
+
+
+def won(outcome, ruling=Ruling.UPHELD):
+    """The requester's appeal, ruled upon, with the notices about it sent."""
+    appeal = ruled(appeals.file_appeal(outcome, filed_on=ON, claim="", **BY), ruling, ON + DAY)
+    days = {"consultation_told_on": ON, "ruling_told_on": ON + DAY}
+    notify_party(appeal.parties.get(), days=days, **BY)
+    return appeal
+
+
+@pytest.mark.parametrize(("ruling", "title"), [(Ruling.UPHELD, "開示"), (Ruling.PARTLY_UPHELD, "部分開示")])
+def test_who_wins_an_appeal_is_told_and_shown_before_the_request_is_closed(ruling, title):
+    outcome = notified(documented(received(), Found("相談票")), kind=OutcomeKind.REFUSED, reason="元の理由")
+    case, appeal, day = outcome.case, won(outcome, ruling), ON + 20 * DAY
+    closing = {"retention_years": 1, "on": day, "actor": SYSTEM}
+    with pytest.raises(NotFinished, match="裁決に基づく決定を通知していません"):
+        close_request(case, **closing)
+    assert "裁決に基づく決定の通知" in signed_in(Role.OFFICE).get(case.get_absolute_url()).text
+    letter = drafted(case, paper_day=ON, appeal=appeal)
+    with pytest.raises(ValidationError, match="裁決した日"):
+        issued(letter)
+    paper = page(letter := issued(edited(letter, paper_day=day)))
+    said = (
+        f"保有個人情報{title}決定通知書",
+        "付けの裁決に基づき",
+        "相談票",
+        "利用目的",
+        "送付に要する費用",
+        "申し出て",
+    )
+    assert [words for words in said if words not in paper] == []
+    assert ("元の理由" in paper, bool(enclosure_of(letter))) == (False, True)
+    with pytest.raises(NotFinished, match="裁決に基づく開示の実施がまだ"):
+        close_request(case, **closing)
+    executed(outcome, on=day + 30 * DAY, applied_on=day + 30 * DAY, fee=0)
+    assert close_request(case, **closing | {"on": day + 30 * DAY}).status == "closed"
+
+
+def test_a_correction_that_a_ruling_grants_in_part_is_told_as_such():
+    outcome = notified(correction(), kind=OutcomeKind.DECLINED, reason="理由")
+    letter = drafted(outcome.case, appeal=won(outcome, Ruling.PARTLY_UPHELD))
+    assert letters.words_of(letter)["title"] == "保有個人情報一部訂正決定通知書"
+
+
+def test_an_earlier_execution_does_not_carry_out_a_ruling_and_a_closed_request_stays():
+    outcome = notified()
+    executed(outcome, fee=0)
+    won(outcome)
+    case = again(outcome.case)
+    assert len(refusals(case)) == 1
+    case.status, case.closed_on = "closed", LATER
+    assert refusals(case.save_as(SYSTEM, action="close_request")) == []
+
+
+def test_no_letter_goes_out_without_advice_or_under_the_name_of_another_body(units):
+    case = decided(held(received(), (units["school"], [Found("指導の記録")]))).case
+    letter = edited(drafted(case), appeal="なし")
+    given = {"number": "1", "paper_day": ON, "texts": {}, "lock": letter.lock, "actor": SYSTEM}
+    letter = letters.edit_letter(letter, head={"issuer": "練馬区長"}, **given)
+    with pytest.raises(letters.Incomplete, match=r"実施機関名（練馬区教育委員会）.*教示"):
+        issued(letter)
+
+
+def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_pointed_out(units):
+    case = held(received(), (units["tax"], [Found("甲")]), (units["school"], [Found("乙")]))
+    case = extend_request(case, extended_on=ON, extension_reason="確認のため。", lock=case.lock, **BY)
+    first, second = (
+        edited(letters.draft_letter(case, about=one.key, paper_day=ON, actor=SYSTEM)) for one in subjects_of(case)
+    )
+    issued(first)
+    office = signed_in(Role.OFFICE)
+    assert "練馬区教育委員会の決定期間延長通知書が未発出" in office.get(case.get_absolute_url()).text
+    assert list(cautions.warnings_of(second, letters.words_of(second))) == []
+    other = edited(drafted(decided(received()).case), number="６総第１号")
+    shown = office.get(reverse("issue_letter", args=[other.case_id, other.pk])).text
+    settings = reverse("admin:organization_ward_changelist")
+    assert [words for words in ("同じ文書番号", "電話番号が未設定", settings) if words not in shown] == []
+    assert office.get(settings, follow=True).status_code == 200
 
 
 def test_issuing_shows_the_finished_page_and_links_to_what_is_missing():

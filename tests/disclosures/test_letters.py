@@ -196,7 +196,7 @@ def test_on_screen_from_the_request_to_the_letter_that_went_out():
     letter.refresh_from_db()
     assert (letter.status, letter.number) == (LetterStatus.ISSUED, "6練総情第999号")
     page = office.get(case.get_absolute_url()).content.decode()
-    assert "発出ずみ" in page
+    assert "発出済" in page
     assert PERSON["name"] not in page
 
 

@@ -90,7 +90,7 @@ def notify(page):
     page.get_by_role("button", name="保存").click()
     page.get_by_role("link", name="発出する").click()
     page.get_by_role("button", name="発出する").click()
-    expect(page.locator(".chip", has_text="発出ずみ").first).to_be_visible()
+    expect(page.locator(".chip", has_text="発出済").first).to_be_visible()
     return fold(text_of(downloaded(page, page.get_by_role("link", name="PDF"))))
 
 

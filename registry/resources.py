@@ -293,7 +293,7 @@ def _canonical(row: Any) -> str:
     return _number(plain(row.get(NUMBER)), municipality.last_read().number_format)
 
 
-@lru_cache(maxsize=1024)  # each row asks some times in a row
+@lru_cache(maxsize=16_384)  # a file's rows are gone through several times
 def _number(text: str, number_format: str) -> str:
     try:
         return parse_as(text, number_format).number if text else ""

@@ -4,9 +4,9 @@ Nothing is found that is not registered, and nothing by the public unless `regis
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.db.models import Model, QuerySet
 
@@ -15,8 +15,7 @@ from organization.models import User
 from search.places import Audience
 
 
-@dataclass(frozen=True, slots=True)
-class Line:
+class Line(NamedTuple):
     """本文の一行: a labelled text, from `since` on (None: always) and until the day before `until` (None: on)."""
 
     label: str
@@ -157,7 +156,7 @@ def _runs(label: str, states: Sequence[tuple[date | None, str]]) -> list[Line]:
     until = None
     for since, text in states:
         if lines and (lines[-1].text, lines[-1].since) == (text.strip(), until):
-            lines[-1] = replace(lines[-1], since=since)
+            lines[-1] = lines[-1]._replace(since=since)
         elif text.strip():
             lines.append(Line(label, text.strip(), since, until))
         until = since

@@ -6,8 +6,9 @@ for again in the key. Both therefore find exactly what LIKE finds in the key.
 """
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from functools import cache
 from typing import Any, NamedTuple
 
 from django.db import connection, models
@@ -56,6 +57,15 @@ class WordsField(models.Field):
     def get_db_prep_value(self, value: Any, connection: BaseDatabaseWrapper, prepared: bool = False) -> Any:
         """As the placeholder wants it."""
         return " ".join(set(value) if connection.vendor == "postgresql" else value)
+
+
+def prepared_words(keys: Iterable[str]) -> dict[str, str]:
+    """By key what `WordsField` would store. A run comes again in many keys, so it is cut into words once."""
+    if connection.vendor == "sqlite":
+        joined = cache(lambda run: " ".join(tokens(run)))
+        return {key: " ".join(map(joined, key.split())) for key in keys}
+    distinct = cache(lambda run: frozenset(tokens(run)))
+    return {key: " ".join(frozenset().union(*map(distinct, set(key.split())))) for key in keys}
 
 
 def source_of(rows: Sequence[Mapping[str, Any]], plain: Sequence[Any], words: Sequence[WordsField]) -> Sql:

@@ -5,18 +5,17 @@ from collections.abc import Callable, Collection, Sequence
 from contextlib import nullcontext
 from datetime import date
 from functools import cache
-from itertools import chain
 from operator import itemgetter
 from typing import Any
 
-from django.db import DEFAULT_DB_ALIAS, connection, connections, models, transaction
+from django.db import connection, models, transaction
 
 from common.batches import batched
 from search import documents, engines, places
 from search.documents import Document, DocumentKind
 from search.models import SearchDocument
 from search.places import Audience, Place
-from search.words import LONGEST_KEY, key, tokens
+from search.words import LONGEST_KEY, key
 
 BATCH = 500
 _COMPARED = [
@@ -116,13 +115,8 @@ def _upsert(rows: Sequence[dict[str, Any]]) -> None:
 
     Many rows a statement: SQLite's index writes itself out after each.
     """
-    database = connections[DEFAULT_DB_ALIAS]
     fields: list[Any] = [SearchDocument._meta.get_field(name) for name in _WORDS]
-    of_run = cache(tokens)  # a run comes again in `all_key`, in the public's document, and in other entries
-    words = {
-        text: fields[0].get_db_prep_value(chain.from_iterable(map(of_run, text.split())), database)
-        for text in {row[one.of] for row in rows for one in fields}
-    }
+    words = engines.prepared_words({row[one.of] for row in rows for one in fields})
     columns = ", ".join(f'"{name}"' for name in ("id", *_COMPARED, *_WORDS))
     updates = ", ".join(f'"{name}" = excluded."{name}"' for name in (*_COMPARED, *_WORDS))
     for batch in batched(rows, BATCH):
@@ -131,7 +125,7 @@ def _upsert(rows: Sequence[dict[str, Any]]) -> None:
             stored, [SearchDocument._meta.get_field(name) for name in ("id", *_COMPARED)], fields
         )
         statement = f'INSERT INTO "{SearchDocument._meta.db_table}" ({columns}) {source.text}'
-        with database.cursor() as cursor:
+        with connection.cursor() as cursor:
             cursor.execute(f"{statement} ON CONFLICT (id) DO UPDATE SET {updates}", source.parameters)
 
 

@@ -82,6 +82,11 @@ class LayoutForm(StepForm):
         """The parts' fields."""
         return [Group(heading, [self[name] for name in names]) for heading, names in self._groups.items()]
 
+    @property
+    def new_items(self) -> list[list[BoundField]]:
+        """The fields of the last group, item by item."""
+        return [[self[name] for name in row.values()] for row in self._new_rows() if row]
+
     def places(self) -> list[tuple[str, str]]:
         """差し込みの一覧: each as it is typed, with its meaning."""
         if faults.WHOLE in self.stored_faults:

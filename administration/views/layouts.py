@@ -215,7 +215,8 @@ class AdoptAllLayoutsView(ServiceFormView):
 
 def _preview(form: LayoutForm) -> dict[str, Any]:
     """The sheet as typed; a wrong part is named, and shown as plain words."""
-    layout = form.typed()
+    layout = {**form.typed()}
+    layout["title"] = layout["title"] or "（標題）"
     found = faults.faults_of(layout)
     return {
         "problems": faults.in_words(layout, found),

@@ -93,9 +93,9 @@ def _by_number(limit: int, persons: Persons | None) -> Suggestion:
         return Suggestion(DutyReply.YES, f"本人の数は{persons.words}です（{limit:,}人をこえます）。")
     if persons.beside:
         words = f"本人の数は{persons.words}ですが、ほかに{persons.beside}があります。"
-        return Suggestion(DutyReply.UNKNOWN, f"{words}あわせて{limit:,}人をこえるかどうかを確かめてください。")
+        return Suggestion(DutyReply.UNKNOWN, f"{words}あわせて{limit:,}人を超えるかどうかを確かめてください。")
     if persons.most is not None and persons.most <= limit:
         return Suggestion(DutyReply.NO, f"本人の数は{persons.words}です（{limit:,}人以下）。")
     return Suggestion(
-        DutyReply.UNKNOWN, f"本人の数は{persons.words}です。{limit:,}人をこえるかどうかを確かめてください。"
+        DutyReply.UNKNOWN, f"本人の数は{persons.words}です。{limit:,}人を超えるかどうかを確かめてください。"
     )

@@ -65,7 +65,7 @@ def _by_number(incident: Incident, quantities: Iterable[Quantity], reply: str) -
     if persons and persons.least > limit:
         if incident.has_my_number:
             return Severity(True, f"本人の数は{persons.words}です。", _BY_NUMBER.code)
-        return Severity(None, "特定個人情報をふくむかどうかを、確かめてください。", UNKNOWN_DATA)
+        return Severity(None, "特定個人情報を含むかどうかを、確かめてください。", UNKNOWN_DATA)
     if incident.has_my_number:
-        return Severity(None, f"本人の数が{limit}人をこえるかどうかを、確かめてください。", "unknown-number")
+        return Severity(None, f"本人の数が{limit}人を超えるかどうかを、確かめてください。", "unknown-number")
     return None

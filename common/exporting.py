@@ -43,6 +43,7 @@ class Column:
     label: str
     value: Callable[[Any], str]
     is_main: bool = False
+    export_label: str = ""  # the file's heading, where the page's has changed since its release
 
 
 @dataclass(frozen=True)
@@ -76,7 +77,7 @@ def offer_all_items(list_url: str, whole: Whole) -> None:
 def of(title: str, columns: Sequence[Column], rows: Iterable[Any], day: date) -> Export:
     """The list `title` on `day` by its columns; `rows` are asked one by one."""
     texts = ([column.value(row) for column in columns] for row in rows)
-    return Export(title, [column.label for column in columns], texts, day, main=_main(columns))
+    return Export(title, [column.export_label or column.label for column in columns], texts, day, main=_main(columns))
 
 
 def _main(columns: Sequence[Column]) -> int:

@@ -34,6 +34,7 @@ class Column:
     tooltip  the cell's title
     is_main  the column that says what a row is; the first unless told
     heading  more attributes of the heading
+    export_label, export_value  the released heading and cell of an exported file, where the page says otherwise
     """
 
     label: str
@@ -45,6 +46,8 @@ class Column:
     tooltip: Getter | None = None
     is_main: bool = False
     heading: Mapping[str, str] = field(default_factory=dict)
+    export_label: str = ""
+    export_value: Getter | None = None
 
     def text(self, row: Any) -> str:
         """The cell as text."""
@@ -52,7 +55,8 @@ class Column:
 
     def for_export(self) -> exporting.Column:
         """The same column in a file."""
-        return exporting.Column(self.label, self.text, self.is_main)
+        value = self.export_value or self.value
+        return exporting.Column(self.label, lambda row: _as_text(_read(value, row)), self.is_main, self.export_label)
 
     def heading_cell(self) -> str:
         """Its <th>."""

@@ -1,11 +1,16 @@
 """The template components, and the menu entry of a page."""
 
+import re
+from datetime import timedelta
+
 from django.template import Context, Template
+from django.utils import timezone
 
 from organization.models import Role
 from organization.permissions import RULES
 from tests.organization.factories import person
 from web.menu import SECTIONS, entries_of
+from web.steps import Button, Link, Step
 
 
 def drawn(source, **context):
@@ -38,3 +43,27 @@ def test_a_page_marks_the_menu_entries_that_its_route_names():
     assert entries_of("edit_training") & entries == {"training_list"}
     assert entries_of("answer_survey") & entries == {"survey_list", "survey_sheet_list"}
     assert {name for page in RULES for name in entries_of(page) - {page}} <= entries
+
+
+def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button():
+    tomorrow = timezone.localdate() + timedelta(days=1)
+    listed = [
+        Step("受付", done=True, button=Button("編集", "/edit/"), due=tomorrow),
+        Step("照会", optional=True, button=Button("照会を作成", "/ask/")),
+        Step("延長", unneeded=True),
+        Step("確報", note="<原因>の入力が必要です。", links=[Link("原因を入力", "/cause/")]),
+        Step("判定", button=Button("確定", "/confirm/", post=True, fields={"lock": 1200}), due=tomorrow),
+        Step("公表", button=Button("公表文を作成", "/publish/")),
+    ]
+    page = drawn('{% steps listed "手順" %}', listed=listed)
+    assert re.findall(r'<li class="is-(\w+)"', page) == ["done", "open", "later", "later", "now", "open"]
+    assert re.findall(r"btn-p[^>]*>([^<]*)", page) == ["確定"]
+    assert page.count("あと<b>1</b>日") == 1
+    for part in ("4件中1件完了", "&lt;原因&gt;", '<a href="/cause/">', 'name="lock" value="1200"'):
+        assert part in page
+
+
+def test_a_menu_of_actions_is_left_out_when_nothing_is_allowed():
+    template = "{% more_actions %} {{ links }} {% endmore_actions %}"
+    assert drawn(template, links="") == ""
+    assert "その他の操作" in drawn(template, links="取下げ")

@@ -10,12 +10,14 @@ from django.template import Context
 from django.template.defaulttags import CsrfTokenNode
 from django.template.loader import render_to_string
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
 
 from common.templatetags import ui
 from organization import rules
 from web.columns import Column
+from web.steps import Step, current
 
 register = template.Library()
 
@@ -89,6 +91,37 @@ def panel(content: str, key: str, heading: Any, css: str = "") -> SafeString:
     """`{% panel "answers" "回答" %}…{% endpanel %}`: a section under its heading, whose id is `key`."""
     section = '<section class="{}" aria-labelledby="{}"><header><h2 id="{}">{}</h2></header>{}</section>'
     return format_html(section, f"panel {css}".strip(), key, key, heading, content)
+
+
+@register.inclusion_tag("web/_steps.html")
+def steps(listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str, Any]:
+    """`{% steps steps "対応の手順" %}`: the steps of a case, with the next one as the primary button."""
+    now, today = current(listed), timezone.localdate()
+    rows = [
+        (
+            step,
+            "now" if step is now else "done" if step.done else "open" if step.is_open and step.button else "later",
+            "btn-p" if step is now else "btn-s" if step.is_open else "btn-s btn-n",
+            (step.due - today).days if step.due and step.is_open else None,
+        )
+        for step in listed
+    ]
+    counted = [step.done for step in listed if step.done or not (step.unneeded or step.optional)]
+    return {"key": key, "heading": heading, "rows": rows, "done": sum(counted), "total": len(counted)}
+
+
+@register.simple_block_tag
+def more_actions(content: str, label: str = "その他の操作") -> SafeString:
+    """`{% more_actions %}{% action_link … %}{% endmore_actions %}`: rare actions in a menu; nothing without any."""
+    if not content.strip():
+        return SafeString()
+    return format_html(
+        '<details class="menu" data-menu><summary class="btn btn-n">{}{}</summary>'
+        '<div class="menu-box menu-actions">{}</div></details>',
+        label,
+        ui.icon("chevd"),
+        content,
+    )
 
 
 @register.simple_block_tag

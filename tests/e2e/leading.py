@@ -1,0 +1,40 @@
+"""A walk from a role's home by primary buttons alone, with its page loads counted."""
+
+from playwright.sync_api import expect
+
+from tests.e2e import keyboard
+
+
+class Walk:
+    """Opens the home page, which is the first load. A redirect is one load; a download or a fragment is none."""
+
+    def __init__(self, page):
+        self.page = page
+        self.visited = []
+        page.on("domcontentloaded", lambda: self.visited.append(page.url))
+        page.goto("/")
+
+    @property
+    def loads(self):
+        keyboard.arrived(self.page)
+        keyboard.loaded(self.page)
+        return len(self.visited)
+
+    def start(self, name):
+        """Follow the link of this name on the home page."""
+        self._press(self.page.get_by_role("main").get_by_role("link", name=name).first)
+
+    def next(self, label):
+        """Press the page's only primary button, which must read `label`, and wait for the page that it leads to."""
+        self._press(self.primary(label))
+
+    def primary(self, label):
+        """The page's only primary button, which must read `label`."""
+        button = self.page.locator("main .btn-p:visible")
+        expect(button).to_have_text([label])
+        return button
+
+    def _press(self, target):
+        with self.page.expect_event("domcontentloaded"):
+            target.click()
+        keyboard.loaded(self.page)

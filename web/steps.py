@@ -1,0 +1,51 @@
+"""The steps of a case (手順). An app lists them from its services' rules; `{% steps %}` draws them."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+
+
+@dataclass(frozen=True)
+class Link:
+    """Where to see more of a step, or to supply what it waits for."""
+
+    label: str
+    url: str
+
+
+@dataclass(frozen=True)
+class Button:
+    """What takes a step: a link, or with `post` a one-click form with hidden `fields`."""
+
+    label: str
+    url: str
+    post: bool = False
+    fields: Mapping[str, object] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Step:
+    """One step. Without a button it waits, and `note` and `links` say for what or for whom.
+
+    unneeded  this case does not need it, and it is not counted
+    optional  it may be taken, but never holds up the steps after it
+    """
+
+    title: str
+    done: bool = False
+    unneeded: bool = False
+    optional: bool = False
+    note: str = ""
+    links: Sequence[Link] = ()
+    button: Button | None = None
+    due: date | None = None
+
+    @property
+    def is_open(self) -> bool:
+        """Whether it is still to be taken."""
+        return not (self.done or self.unneeded)
+
+
+def current(steps: Iterable[Step]) -> Step | None:
+    """The step whose button is the page's primary one."""
+    return next((step for step in steps if step.is_open and step.button and not step.optional), None)

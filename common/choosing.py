@@ -25,11 +25,13 @@ class Choice:
     main: int
     shown: Sequence[int]
     filters: Sequence[tuple[str, str]]
+    titles: Sequence[str] = ()  # on the page; `labels` are the released names, which URLs and saved lists hold
 
     @property
-    def options(self) -> list[tuple[str, bool, bool]]:
-        """Each column: its label, whether it is shown, whether it is the main one, which always is."""
-        return [(label, place in self.shown, place == self.main) for place, label in enumerate(self.labels)]
+    def options(self) -> list[tuple[str, str, bool, bool]]:
+        """Each column: its name, its title, whether it is shown, whether it is the main one, which always is."""
+        columns = enumerate(zip(self.labels, self.titles or self.labels, strict=True))
+        return [(label, title, place in self.shown, place == self.main) for place, (label, title) in columns]
 
     @property
     def named(self) -> list[str]:
@@ -53,7 +55,7 @@ class Choice:
         return f"?{query.urlencode()}"
 
 
-def choice(request: HttpRequest, labels: Sequence[str], main: int) -> Choice:
+def choice(request: HttpRequest, labels: Sequence[str], main: int, titles: Sequence[str] = ()) -> Choice:
     """What the list of `request` shows of its columns, with the filters that the choice leaves as they are."""
     filters = [(name, text) for name, texts in request.GET.lists() if name not in _PASSING for text in texts]
-    return Choice(labels, main, shown(labels, main, request.GET), filters)
+    return Choice(labels, main, shown(labels, main, request.GET), filters, titles)

@@ -95,8 +95,9 @@ def asked(request: HttpRequest) -> str:
 
 def offer(request: HttpRequest, columns: Sequence[Column]) -> dict[str, Any]:
     """For the frame of a list: the columns to choose from, and the files to take it away as."""
-    labels = [column.label for column in columns]
-    return {"columns": choosing.choice(request, labels, _main(columns)), "exports": menu(request)}
+    titles = [column.label for column in columns]
+    labels = [column.export_label or column.label for column in columns]
+    return {"columns": choosing.choice(request, labels, _main(columns), titles), "exports": menu(request)}
 
 
 def menu(request: HttpRequest) -> list[dict[str, Any]]:

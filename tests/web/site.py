@@ -22,7 +22,7 @@ class TrialListView(ListView):
     columns = [
         Column("番号", lambda row: 1234, NUMBER),
         Column("名称", "name", link=True, is_main=True, tooltip="address"),
-        Column("日", lambda row: date(2022, 4, 1) if row.address == "北" else None),
+        Column("登録日", lambda row: date(2022, 4, 1) if row.address == "北" else None, export_label="日"),
     ]
     filters = [
         SearchFilter(label="探す", fields=("name", "address")),

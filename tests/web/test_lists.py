@@ -51,4 +51,4 @@ def test_the_button_that_adds_a_row_is_for_those_who_may(client, office):
 def test_a_renamed_column_keeps_its_released_name_in_urls_and_files(client, office, partners):
     (box,) = page_of(client, "columns=日").xpath("//label[input[@name='columns'][@value='日'][@checked]]")
     assert box.text_content().strip() == "登録日"
-    assert client.get("/trial/?columns=日&export=csv-utf8").content.decode("utf-8-sig").startswith("名称,日\r\n")
+    assert client.get("/trial/?columns=日&export=csv-utf8").content.decode("utf-8-sig").startswith('"名称","日"\r\n')

@@ -96,7 +96,8 @@ window.addEventListener("submit", async (event) => {
 
 window.addEventListener("submit", (event) => {
   const form = event.target;
-  if (form.method !== "post" || event.defaultPrevented) return;
+  // Not form.method, which a field named "method" would hide.
+  if (form.getAttribute("method")?.toLowerCase() !== "post" || event.defaultPrevented) return;
   rest(form);
   unsaved.delete(form);
   setTimeout(wake, REST_MS, form);

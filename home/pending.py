@@ -6,9 +6,11 @@ Most groups are empty most of the time, and building a group's query costs ten t
 from typing import Any
 
 from django.db.models import Exists
+from django.utils import timezone
 
 from assessments.models import AssessedWork
 from audits.models import Audit, AuditFinding, AuditStatus
+from common import fiscal_year
 from disclosures.models import DisclosureRequest, Referral
 from file_register.models import PersonalFileVersion
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
@@ -25,7 +27,7 @@ from records.models import (
     SurveyStatus,
 )
 from registry.models import ActivityVersion
-from reports.models import CommissionMatter
+from reports.models import AnnualReport, CommissionMatter
 
 # Every row that the action's group can show is among these; the permission table narrows them further.
 _ROWS: dict[str, Any] = {
@@ -64,5 +66,9 @@ def actions(user: User) -> set[str]:
     asked = {
         action: Exists(rules.permitted(rows, user, action)) for action, rows in _ROWS.items() if rules.may(user, action)
     }
+    if rules.may(user, "issue_annual_report"):
+        last_year = fiscal_year.of(timezone.localdate()) - 1
+        issued = AnnualReport.objects.exclude(issued_on=None).filter(fiscal_year=last_year)
+        asked["issue_annual_report"] = ~Exists(issued)
     found = User.objects.values(**asked).get(pk=user.pk) if asked else {}
     return {action for action, exists in found.items() if exists}

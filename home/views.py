@@ -5,6 +5,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
+from common import fiscal_year
 from common.fields import PartialDateFormField
 from common.wareki import PartialDate, Precision, era_of, readings_without_era
 from home import (
@@ -64,6 +65,8 @@ def home(request: HttpRequest) -> HttpResponse:
         "lacks_meeting": lacks_meeting,
         "ending": in_force.ending(user, today) if has_tasks else None,
         "newest": [] if has_tasks else in_force.newest(user),
+        "report_year": fiscal_year.of(today) - 1 if "issue_annual_report" in found else None,
+        "is_secretariat": Role.SECRETARIAT in user.roles_today,
         "may_see_year": rules.may(user, "year_so_far"),
         "may_see_meeting": rules.may(user, "next_meeting") and not lacks_meeting,
         "may_search_changes": rules.may(user, "change_list"),

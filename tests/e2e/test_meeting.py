@@ -34,7 +34,7 @@ def test_from_two_accepted_files_to_the_published_minutes(ward):
     other.save_as(SYSTEM, action="edit_proposal")
     page = ward.window("shingikai")
     page.goto("/council/meetings/")
-    press(page, "link", "会議を登録する")
+    press(page, "link", "会議を登録")
     page.locator("#id_body").select_option(label="練馬区情報公開および個人情報保護運営審議会")
     page.locator("#id_term").select_option(label="審議会　第7期")
     page.get_by_label("開催日").fill("R4.12.1")

@@ -305,7 +305,7 @@ def carry_an_incident(city, clerk, office):
 
 def hold_a_meeting(city, page):
     page.goto("/council/meetings/")
-    press(page, "link", "会議を登録する")
+    press(page, "link", "会議を登録")
     page.locator("#id_body").select_option(label="札幌市個人情報保護審議会（見本）")
     fill(page, {"開催日": today(), "開会の時刻": "午前10時", "場所": "本庁舎 会議室"})
     press(page, "button", "登録する")

@@ -29,6 +29,7 @@ urlpatterns = [
         path("years/<int:year>.pdf", years.print_incident_year, name="print_incident_year"),
         path("years/<int:year>.docx", years.export_incident_year, name="export_incident_year"),
         path("years/<int:year>/edit/", years.EditYearlyTableView.as_view(), name="edit_yearly_table"),
+        path("years/<int:year>/publish/", years.PublishYearlyTableView.as_view(), name="publish_yearly_table"),
         path("publish/", publication.publish_batch, name="publish_batch"),
         path("report/", case.ReportIncidentView.as_view(), name="report_incident"),
         path("<int:pk>/", case.view_incident, name="view_incident"),

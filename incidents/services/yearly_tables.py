@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.urls import reverse
 
 from common import fiscal_year
 from common.wareki import format_date
@@ -15,16 +16,25 @@ from history.writing import Actor
 from incidents import yearly
 from incidents.models import IncidentStatus, Publication, YearlyTable
 from incidents.publishing import names_told, public_texts
-from incidents.sheets.yearly_table import CODE, as_it_stands
-from incidents.staff_names import require_no_staff_names
+from incidents.sheets.yearly_table import CODE, as_it_stands, row_of
+from incidents.staff_names import NamesStaff, persons, require_no_staff_names, staff_names
 from organization import rules
+
+_TOO_EARLY = "年度が終わる前に、その年度の表は公表できません。"
+
+
+class Obstacle(NamedTuple):
+    """What keeps a table from being published, and the page on which it is mended ("" for none)."""
+
+    words: str
+    url: str = ""
 
 
 class NotReady(DomainError):
     """公表できない行: cases that the office has not taken over, without a cause, or with what may be a name."""
 
     def __init__(self, faults: Sequence[str]) -> None:
-        super().__init__(f"この表は、まだ公表できません：{'、'.join(faults)}")
+        super().__init__(f"この表は公表できません：{'、'.join(faults)}")
 
 
 @transaction.atomic
@@ -66,6 +76,33 @@ def edit_yearly_table(
     return table
 
 
+@transaction.atomic
+def publish_yearly_table(year: int, *, on: date, actor: Actor) -> YearlyTable:
+    """Publish the table on the day `on`; one that is published stays as it is. Raises NotReady, NamesStaff."""
+    rules.require_action(actor, "publish_yearly_table")
+    table = YearlyTable.objects.select_for_update().of_year(year)
+    if table.issued_on is not None:
+        return table
+    if on <= fiscal_year.last_day(year):
+        raise NotReady([_TOO_EARLY])
+    kept = {"breaks": table.breaks, "note": table.note, "lock": table.lock}
+    return edit_yearly_table(year, issued_on=on, reason="", on=on, actor=actor, **kept)
+
+
+def obstacles(year: int, on: date, lines: Sequence[yearly.Line] | None = None) -> list[Obstacle]:
+    """What `publish_yearly_table` would refuse first on the day `on`; `lines`: the year's, if read already."""
+    if on <= fiscal_year.last_day(year):
+        return [Obstacle(_TOO_EARLY)]
+    lines = yearly.lines(year) if lines is None else lines
+    if found := _unready(lines):
+        return found
+    known = persons()
+    for line in lines:
+        if names := staff_names(_texts([row_of(line)]), known):
+            found.append(Obstacle(str(NamesStaff(names)), line.incident.get_absolute_url()))
+    return found
+
+
 def _corrections(table: YearlyTable, told: Mapping[str, Any], reason: str, on: date) -> list[dict[str, str]]:
     """訂正 of the table so far, and this one where it now says something else than what had gone out."""
     if table.printed is None:
@@ -76,22 +113,24 @@ def _corrections(table: YearlyTable, told: Mapping[str, Any], reason: str, on: d
 
 def _require_ready(year: int) -> None:
     """Raise NotReady: what goes out in a table is looked at as what goes out by itself is."""
+    if faults := _unready(yearly.lines(year)):
+        raise NotReady([fault.words for fault in faults])
+
+
+def _unready(lines: Iterable[yearly.Line]) -> list[Obstacle]:
     faults = []
-    for line in yearly.lines(year):
-        case = line.incident
+    for line in lines:
+        case, url = line.incident, line.incident.get_absolute_url()
         if case.status == IncidentStatus.REPORTED:
-            faults.append(f"{line.number}番は、まだ受け付けていません")
+            faults.append(Obstacle(f"{line.number}番は、受付前です", url))
         elif not case.cause and case.publication != Publication.WITHHELD:
-            faults.append(f"{line.number}番に原因がありません")
+            faults.append(Obstacle(f"{line.number}番に原因がありません", url))
         elif not case.publication and (
             names := names_told(public_texts(case, map(str, line.quantities), line.departments))
         ):
-            words = "、".join(names)
-            faults.append(
-                f"{line.number}番に名前に見える言葉（{words}）があります（公表の方法を決めるときに確かめます）"
-            )
-    if faults:
-        raise NotReady(faults)
+            words = f"{line.number}番に名前と思われる語（{'、'.join(names)}）があります（公表方法の決定で確認します）"
+            faults.append(Obstacle(words, reverse("decide_publication", args=[case.pk])))
+    return faults
 
 
 def _texts(rows: Iterable[Mapping[str, Any]]) -> list[tuple[str, str]]:
@@ -108,7 +147,7 @@ def _check(table: YearlyTable, rows: int, on: date) -> None:
     if table.break_numbers and not 1 < table.break_numbers[0] <= table.break_numbers[-1] <= rows:
         wrong["breaks"] = f"この年度の表は{rows}行です。2から{rows}までの番号を入力してください。"
     if table.issued_on and table.issued_on <= fiscal_year.last_day(table.fiscal_year):
-        wrong["issued_on"] = "年度が終わる前に、その年度の表は公表できません。"
+        wrong["issued_on"] = _TOO_EARLY
     elif table.issued_on and table.issued_on > on:
         wrong["issued_on"] = f"公表した日は、きょう（{format_date(on)}）までの日にしてください。"
     if wrong:

@@ -8,6 +8,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_GET
 
 from common import fiscal_year
@@ -19,7 +20,7 @@ from incidents.models import YearlyTable
 from incidents.services import yearly_tables as services
 from incidents.sheets import yearly_table as sheet
 from organization import rules
-from web.editing import ServiceFormView
+from web.editing import ActionView, ServiceFormView, ServiceView
 from web.sheets import sheet_pdf
 from web.word import word_response
 
@@ -33,7 +34,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
     table = YearlyTable.objects.of_year(year)
     lines = yearly.lines(year)
     now = sheet.as_it_stands(table, lines)
-    may = {name for name in ("edit_yearly_table",) if rules.may(request.user, name)}
+    may = {name for name in ("edit_yearly_table", "publish_yearly_table") if rules.may(request.user, name)}
     # A table may have been corrected because of what it told: only the office reads the former ones.
     issues = yearly.issues(year) if may and table.pk else []
     formers = issues[1:] if table.printed else issues
@@ -55,6 +56,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
         ],
         "total": {"cases": len(lines), "url": _log(year=year), "figures": _all_figures(lines, units)},
         "may": may,
+        "obstacles": services.obstacles(year, today, lines) if may and not table.issued_on else [],
     }
     return render(request, "incidents/incident_year.html", context)
 
@@ -74,11 +76,8 @@ def export_incident_year(request: HttpRequest, year: int) -> HttpResponse:
     return word_response(fragment, str(table), title=str(table), day=table.issued_on)
 
 
-class EditYearlyTableView(ServiceFormView):
-    form_class = YearlyTableForm
-    service = services.edit_yearly_table
-    heading = "年度の表の編集"
-    template_name = "incidents/edit_yearly_table.html"
+class YearlyTableView(ServiceView):
+    """About the table of the URL's year, which need not be saved yet."""
 
     def get_object(self) -> YearlyTable:
         return YearlyTable.objects.of_year(_real(self.kwargs["year"]))
@@ -88,6 +87,24 @@ class EditYearlyTableView(ServiceFormView):
 
     def get_back_url(self) -> str:
         return _page(self.object.fiscal_year)
+
+
+class EditYearlyTableView(YearlyTableView, ServiceFormView):
+    form_class = YearlyTableForm
+    service = services.edit_yearly_table
+    heading = "年度の表の編集"
+    template_name = "incidents/edit_yearly_table.html"
+
+
+class PublishYearlyTableView(YearlyTableView, ActionView):
+    service = services.publish_yearly_table
+    success_message = "{result}を公表しました。"
+
+    def get_back_url(self) -> str:
+        """The page of this site that `next` names: the yearly report has this step too."""
+        asked = self.request.POST.get("next", "")
+        is_local = asked.startswith("/") and asked.isprintable() and url_has_allowed_host_and_scheme(asked, None)
+        return asked if is_local else super().get_back_url()
 
 
 def year_choices(asked: str, on: date) -> list[tuple[int, str, bool]]:

@@ -56,6 +56,7 @@ INCIDENTS: dict[str, Rule] = {
     "print_incident_year": Rule("事故の年度の表の印刷", _SEE_ALL),
     "export_incident_year": Rule("事故の年度の表の出力（Word）", _SEE_ALL),
     "edit_yearly_table": Rule("事故の年度の表の編集", _office()),
+    "publish_yearly_table": Rule("事故の年度別一覧の公表", _office()),
     "decide_publication": Rule("事故の公表の方法の決定", _office(OPEN, CLOSED)),
     "publish_incident": Rule("事故の公表", _office(OPEN, CLOSED)),
     "publish_batch": Rule("事故のまとめた公表", _office(OPEN, CLOSED)),

@@ -172,7 +172,7 @@ def test_the_log_says_what_it_is_narrowed_by_and_a_chip_takes_it_off(cases):
 
 
 def test_a_table_is_frozen_when_it_is_issued_and_corrected_only_with_a_reason(cases):
-    with pytest.raises(NotReady, match="1番は、まだ受け付けていません"):
+    with pytest.raises(NotReady, match="1番は、受付前です"):
         edit_yearly_table(2024, **CALL | {"issued_on": ON})
     cases = [accept_incident(case, actor=SYSTEM) for case in cases]
     table = edit_yearly_table(2024, **CALL | {"issued_on": ON})
@@ -180,7 +180,7 @@ def test_a_table_is_frozen_when_it_is_issued_and_corrected_only_with_a_reason(ca
     cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
     office = signed_in(Role.OFFICE)
     page = office.get(f"{reverse('incident_year')}?year=2024")
-    assert (page.context["differs"], "いまの記録とちがいます" in page.content.decode()) == (True, True)
+    assert (page.context["differs"], "現在の記録と異なります" in page.content.decode()) == (True, True)
     again = CALL | {"issued_on": ON, "lock": 1}
     with pytest.raises(ReasonRequired):
         edit_yearly_table(2024, **again)
@@ -297,9 +297,9 @@ def test_a_table_with_a_name_of_staff_is_not_issued():
     ("facts", "words"),
     [
         ({"cause": ""}, "1番に原因がありません"),
-        ({"summary": "石神井東中学校の山田さんの書類を紛失"}, "名前に見える言葉（石神井東中学校"),
-        ({"figures": "豊玉中学校の山田花子ほか3名分"}, "名前に見える言葉（豊玉中学校、山田花子"),
-        ({"department": "山田花子"}, "名前に見える言葉（山田花子"),
+        ({"summary": "石神井東中学校の山田さんの書類を紛失"}, "名前と思われる語（石神井東中学校"),
+        ({"figures": "豊玉中学校の山田花子ほか3名分"}, "名前と思われる語（豊玉中学校、山田花子"),
+        ({"department": "山田花子"}, "名前と思われる語（山田花子"),
     ],
 )
 def test_a_table_goes_out_only_when_each_row_was_looked_at(facts, words):
@@ -309,3 +309,19 @@ def test_a_table_goes_out_only_when_each_row_was_looked_at(facts, words):
     with pytest.raises(NotReady, match=words):
         edit_yearly_table(2021, issued_on=date(2022, 5, 1), **given)
     assert edit_yearly_table(2021, issued_on=None, **given).printed is None
+
+
+def test_a_table_names_what_it_waits_for_and_is_then_published_by_one_button_with_todays_date(cases):
+    office, page = signed_in(Role.OFFICE), f"{reverse('incident_year')}?year=2024"
+    publish = reverse("publish_yearly_table", args=[2024])
+    said = office.get(page).content.decode()
+    assert (f'"{cases[0].get_absolute_url()}">1番は、受付前です' in said, publish in said) == (True, False)
+    office.post(publish)
+    office.post(reverse("publish_yearly_table", args=[fiscal_year.of(timezone.localdate())]))
+    assert not YearlyTable.objects.exists()
+    for case in cases:
+        accept_incident(case, actor=SYSTEM)
+    assert publish in office.get(page).content.decode()
+    for asked, led in (("/reports/", "/reports/"), ("//example.invalid/", page)):
+        assert office.post(publish, {"next": asked}).headers["Location"] == led
+    assert [row.issued_on for row in YearlyTable.history.all()] == [timezone.localdate()]

@@ -71,6 +71,7 @@ RECORDS = {
     "print_record": Rule("記録票の印刷", _SEE_RECORD),
     "print_records": page("記録票のまとめた印刷"),
     "create_proposal": Rule("案件の起案", {Role.CLERK: own(), Role.HEAD: own(), Role.SYSTEM: ward()}),
+    "find_procedures": page("必要な手続を調べる", Role.CLERK, Role.HEAD),
     "edit_proposal": Rule("案件の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
     # The number comes from the ward's document system, before or after the decision.
     "number_proposal": Rule(

@@ -99,13 +99,19 @@ def add_records(
         existing = kind.model.objects.filter(**{f"{kind.identity}__token": own_token}).first()
         if existing is not None and existing.status == Status.WITHDRAWN:
             raise AlreadyRemoved
-        added.append(existing or _add_record(proposal, kind, activity, own_token, actor))
+        added.append(existing or begin_record(proposal, kind, activity, own_token, actor))
     return added
 
 
-def _add_record(
-    proposal: Proposal, kind: RecordKind, activity: ActivityVersion | None, token: UUID, actor: Actor
+def begin_record(
+    proposal: Proposal,
+    kind: RecordKind,
+    activity: ActivityVersion | None,
+    token: UUID,
+    actor: Actor,
+    known: Mapping[str, Any] | None = None,
 ) -> RecordVersion:
+    """One more sheet, with the values `known`, in a draft that the caller has locked and may write."""
     identity = kind.identity_model(token=token)
     identity.save_as(actor, action="add_record")
     siblings = proposal.records()
@@ -125,7 +131,9 @@ def _add_record(
             "activity_name": activity.name,
         }
     position = siblings[-1].position + 1 if siblings else 1
-    record = kind.model(proposal=proposal, position=position, **values)
+    record = kind.model(proposal=proposal, position=position, **values | dict(known or {}))
+    if known:
+        kind.derive(record)
     record.full_clean()
     return record.save_as(actor, action="add_record")
 

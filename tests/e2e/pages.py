@@ -343,6 +343,7 @@ def drafts():
     return [
         Page("home", "shuno-tanto"),
         Page("create_proposal", "shuno-tanto"),
+        Page("find_procedures", "shuno-tanto"),
         *[Page(name, "shuno-tanto", [draft.proposal_id]) for name in of_the_file],
         Page("submit_proposal", "shuno-kacho", [draft.proposal_id]),
         Page("edit_record", "shuno-tanto", [LINKAGE, draft.pk]),

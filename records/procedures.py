@@ -1,0 +1,136 @@
+"""必要な手続: what a planned activity needs beside its 記録票, by the rules of the registers concerned."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+
+from django.urls import reverse
+
+from common import protection
+from file_register import publication
+from file_register.models import FilePolicy
+from organization.models import Department
+from records.kinds import RecordKind
+from registry.models import ActivityVersion
+
+
+class Persons(NamedTuple):
+    """対象人数 as a band, both ends included; None where there is no bound."""
+
+    lowest: int | None
+    highest: int | None
+
+    @property
+    def label(self) -> str:
+        """「1,000人以上10,000人未満」."""
+        since = f"{self.lowest:,}人以上" if self.lowest else ""
+        return since + (f"{self.highest + 1:,}人未満" if self.highest else "") or "未定"
+
+
+def _bands() -> dict[str, Persons]:
+    starts = sorted(band.persons for band in protection.BANDS)
+    ends = [*(start - 1 for start in starts[1:]), None]
+    return {str(start): Persons(start, end) for start, end in zip(starts, ends, strict=True)}
+
+
+UNKNOWN = Persons(None, None)
+PERSONS = _bands() | {"unknown": UNKNOWN}
+
+
+@dataclass(frozen=True)
+class Plan:
+    """A department's answers. `activity` is None for a business that is not registered; it has only its name."""
+
+    department: Department
+    kinds: list[RecordKind]
+    activity: ActivityVersion | None
+    activity_name: str
+    partner_name: str = ""
+    providing_activity: ActivityVersion | None = None
+    makes_file: bool = False
+    uses_numbers: bool = False
+    persons: Persons = UNKNOWN
+
+    @property
+    def title(self) -> str:
+        """A suggestion for the 件名."""
+        return f"{self.activity_name[:150]}に係る{'・'.join(kind.short for kind in self.kinds)}"
+
+
+@dataclass(frozen=True)
+class Procedure:
+    """Another register's procedure, and why. `is_needed` is None where the answers do not tell."""
+
+    code: str
+    name: str
+    is_needed: bool | None
+    reason: str
+    link: str = ""
+    url: str = ""
+
+
+# By code: the procedure's name, and the label and the route of the page where it starts.
+STARTS = {
+    "activity": ("業務登録", "業務登録を作成", "create_activity"),
+    "file": ("個人情報ファイルの登録", "個人情報ファイルを登録", "create_personal_file"),
+    "assessment": ("特定個人情報保護評価", "評価対象の事務を登録", "register_assessed_work"),
+}
+
+
+def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
+    """With the link to its first page, unless it is not needed."""
+    name, link, route = STARTS[code]
+    if is_needed is False:
+        return Procedure(code, name, is_needed, reason)
+    return Procedure(code, name, is_needed, reason, link, reverse(route))
+
+
+def further_procedures(plan: Plan, day: date) -> list[Procedure]:
+    """業務登録, 個人情報ファイル and 特定個人情報保護評価, each with its verdict."""
+    return [_registration(plan), _file(plan, day), _assessment(plan)]
+
+
+def _registration(plan: Plan) -> Procedure:
+    if plan.activity is None:
+        return procedure("activity", True, "未登録の業務です。業務登録番号は、記録票の効力が生じるまでに必要です。")
+    reason = "登録済みの業務です。目的や記録項目が変わる場合は、業務登録を変更してください。"
+    url = reverse("view_activity", args=[plan.activity.activity_id])
+    return Procedure("activity", STARTS["activity"][0], False, reason, "登録内容を確認", url)
+
+
+def _file(plan: Plan, day: date) -> Procedure:
+    if not plan.makes_file:
+        reason = (
+            "新たなファイルは作成しません。既存のファイルの記録項目や提供先が変わる場合は、登録を変更してください。"
+        )
+        return procedure("file", False, reason)
+    facts = publication.Facts(
+        day=day,
+        lowest=plan.persons.lowest,
+        highest=plan.persons.highest,
+        publishes_small=FilePolicy.objects.as_of(day).values_list("publishes_small", flat=True).first(),
+        body=plan.department.body,
+    )
+    decision = publication.decide(facts)
+    if decision.outcome is publication.Outcome.UNDECIDED:
+        return procedure("file", None, "個人情報ファイル簿への掲載の要否は、本人の数によって決まります。")
+    reasons = "、".join(f"{one.words.removesuffix('。')}（{one.citation}）" for one in decision.reasons)
+    if decision.is_public:
+        reason = (
+            f"{decision.outcome.label}する対象です。{reasons}。適用除外に該当するかどうかは、登録の際に確認します。"
+        )
+        return procedure("file", True, reason)
+    return procedure("file", False, f"個人情報ファイル簿への掲載は不要です。{reasons}。")
+
+
+def _assessment(plan: Plan) -> Procedure:
+    if not plan.uses_numbers:
+        return procedure("assessment", False, "個人番号（マイナンバー）を取り扱いません。")
+    if plan.persons.lowest is None:
+        return procedure("assessment", None, "評価の要否は、事務の対象人数によって決まります。")
+    least = protection.duty(plan.persons.lowest, 0, had_accident=False)
+    source = f"対象人数が{plan.persons.label}（特定個人情報保護評価に関する{least.article}）"
+    if least.level is protection.Level.NONE:
+        return procedure("assessment", False, f"{source}のため、評価の義務はありません。人数は事務全体で数えます。")
+    reason = f"{source}のため、少なくとも{least.level.label}が必要です。評価の種類は、しきい値判断で確定します。"
+    return procedure("assessment", True, f"{reason}評価済みの事務は、評価書の変更の要否を確認してください。")

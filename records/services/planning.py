@@ -1,0 +1,66 @@
+"""A proposal from a department's answers to 必要な手続を調べる."""
+
+from typing import Any
+from uuid import UUID, uuid5
+
+from django.db import transaction
+
+from history.errors import DomainError
+from history.writing import Actor
+from records.kinds import RecordKind
+from records.kinds.base import partner_named
+from records.models import OutsourcingVersion, Proposal
+from records.procedures import Plan
+from records.services import drafting
+from records.services.partners import create_partner
+
+
+class NoRecordNeeded(DomainError):
+    """The answers call for no 記録票."""
+
+    def __init__(self) -> None:
+        super().__init__("記録票が必要な予定が選択されていないため、案件は作成しません。回答を修正してください。")
+
+
+def has_new_partner(plan: Plan) -> bool:
+    """Whether the plan names a partner that the register lacks; 未定 is no name."""
+    is_named = bool(plan.partner_name) and not OutsourcingVersion(partner_name=plan.partner_name).partner_is_open
+    return is_named and partner_named(plan.partner_name) is None
+
+
+@transaction.atomic
+def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registers_partner: bool = False) -> Proposal:
+    """One draft with a sheet of each kind, filled in with what the answers and the registers say.
+
+    The same `token` again gives the first one back. Raises NoRecordNeeded, AlreadySent.
+    """
+    if not plan.kinds:
+        raise NoRecordNeeded
+    proposal = drafting.create_proposal(title=title, department=plan.department, token=token, actor=actor)
+    if proposal.records():
+        return proposal
+    if registers_partner and has_new_partner(plan):
+        create_partner(values={"name": plan.partner_name}, token=uuid5(token, "partner"), actor=actor)
+    known = _known(plan) | {"subject": title}
+    for kind in plan.kinds:
+        drafting.begin_record(proposal, kind, plan.activity, uuid5(token, kind.code), actor, _of_kind(kind, known))
+    return proposal
+
+
+def _of_kind(kind: RecordKind, values: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in values.items() if name in kind.editable}
+
+
+def _known(plan: Plan) -> dict[str, Any]:
+    values: dict[str, Any] = {"activity_name": plan.activity_name, "partner_name": plan.partner_name}
+    if (partner := partner_named(plan.partner_name)) is not None:
+        values |= {"partner_name": partner.name, "partner_address": partner.address}
+    if (provider := plan.providing_activity) is not None:
+        values |= {
+            "providing_activity": provider.activity,
+            "providing_number": provider.activity.number or "",
+            "providing_activity_name": provider.name,
+            "providing_department": provider.department,
+            "providing_department_name": provider.department.full_name.replace(" ", drafting.SHEET_SPACE),
+        }
+    return values

@@ -1,0 +1,55 @@
+"""必要な手続を調べる: questions, then the procedures that follow, and the proposal for them."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods
+
+from common.views import answer_form, go_to
+from records.forms.procedures import INTENTIONS, QuestionsForm, StartProposalForm
+from records.kinds import kind_of
+from records.models import Partner
+from records.procedures import Plan, further_procedures
+from records.services import planning
+from web.refusals import refusals_in
+
+ANSWERED = "answered"  # in the query of the result; without it the query only presets the answers
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def find_procedures(request: HttpRequest) -> HttpResponse:
+    """The answers travel in the query, so that Back and 回答を修正 keep them; only the POST writes."""
+    options: dict[str, Any] = {"actor": request.user, "day": timezone.localdate()}
+    if ANSWERED in request.GET or request.method == "POST":
+        form = QuestionsForm(request.GET, **options)
+        if form.is_valid():
+            return _result(request, form.plan())
+    else:
+        form = QuestionsForm(initial=request.GET.dict() | {"kind": request.GET.getlist("kind")}, **options)
+    context = {"form": form, "partners": Partner.objects.values_list("name", flat=True)}
+    return answer_form(request, "records/find_procedures.html", context, invalid=form.is_bound)
+
+
+def _result(request: HttpRequest, plan: Plan) -> HttpResponse:
+    data = request.POST if request.method == "POST" else None
+    form = StartProposalForm(data, initial={"title": plan.title}, has_new_partner=planning.has_new_partner(plan))
+    if form.is_valid():
+        with refusals_in(form):
+            proposal = planning.start_proposal(plan, actor=request.user, **form.cleaned_data)
+            first = proposal.records()[0]
+            messages.success(request, "案件を作成しました。記録票を入力してください。")
+            return go_to(request, "edit_record", kind=kind_of(first), pk=first.pk)
+    answers = request.GET.copy()
+    answers.pop(ANSWERED, None)
+    procedures = further_procedures(plan, timezone.localdate())
+    context = {
+        "plan": plan,
+        "form": form,
+        "sheets": [(kind.label, INTENTIONS[kind.code]) for kind in plan.kinds],
+        "procedures": procedures,
+        "first_needed": None if plan.kinds else next((one for one in procedures if one.is_needed), None),
+        "answers": answers.urlencode(),
+    }
+    return answer_form(request, "records/found_procedures.html", context, invalid=form.is_bound)

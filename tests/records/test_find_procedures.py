@@ -1,0 +1,89 @@
+"""必要な手続を調べる: from a few answers to one proposal, and to the other registers' procedures."""
+
+import uuid
+from urllib.parse import urlencode
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from history.writing import SYSTEM
+from organization.models import Role
+from records.models import Partner, Proposal
+from records.procedures import PERSONS, Plan, further_procedures
+from records.services.partners import create_partner
+from tests.organization.factories import person
+from tests.records.factories import section
+from tests.registry.factories import registered_activity
+
+pytestmark = pytest.mark.django_db
+NEW = {"activity": "new", "activity_name": "納付案内に関する業務", "makes_file": "no", "uses_numbers": "no"}
+START = {"title": "納付案内の委託", "token": uuid.UUID(int=1)}
+
+
+@pytest.fixture
+def department(client):
+    department = section("収納課")
+    client.force_login(person(Role.CLERK, department))
+    return department
+
+
+def result(**answers):
+    return f"{reverse('find_procedures')}?{urlencode(answers | {'answered': 1}, doseq=True)}"
+
+
+def test_the_answers_make_one_proposal_with_what_the_registers_know(client, department):
+    own = registered_activity(department=department, name="収納に関する業務")
+    other = registered_activity(department=section("税務課"), name="課税に関する業務")
+    create_partner(values={"name": "見本株式会社", "address": "見本町1"}, token=uuid.uuid4(), actor=SYSTEM)
+    answers = {"activity": own.pk, "providing_activity": other.pk, "partner_name": "見本㈱"}
+    url = result(**NEW | answers, kind=["out-of-purpose", "linkage", "outsourcing"])
+    assert "外部委託記録票" in client.get(url).text
+    assert not Proposal.objects.exists()
+    first, second = (client.post(url, START) for _ in range(2))
+    outsourcing, linkage, use = Proposal.objects.get().records()
+    assert first["Location"] == second["Location"] == f"/records/outsourcing/{outsourcing.pk}/edit/"
+    assert {one.activity for one in (outsourcing, linkage, use)} == {own.activity}
+    assert (linkage.partner_name, linkage.partner_address) == ("見本株式会社", "見本町1")
+    assert (outsourcing.partner, outsourcing.subject) == (Partner.objects.get(), START["title"])
+    assert (use.providing_activity, use.providing_department) == (other.activity, other.department)
+
+
+def test_a_business_and_a_partner_may_both_be_new(client, department):
+    preset = client.get(reverse("find_procedures"), {"kind": "provision"})
+    assert (preset.status_code, preset.context["form"]["kind"].value()) == (200, ["provision"])
+    url = result(**NEW, kind="provision", partner_name="見本協会")
+    assert reverse("create_activity") in client.get(url).text
+    client.post(url, START | {"registers_partner": "on"})
+    (record,) = Proposal.objects.get().records()
+    assert (record.activity, record.activity_name, record.partner.name) == (None, NEW["activity_name"], "見本協会")
+
+
+def test_answers_that_lead_nowhere_are_refused_by_name_and_write_nothing(client, department):
+    own = registered_activity(department=department).pk
+    foreign = registered_activity(department=section("税務課")).pk
+    for answers, words in [
+        ({"activity": ""}, "業務を選択してください。"),
+        ({"activity": foreign}, "示された中から"),
+        ({"activity_name": ""}, "新しい業務の名称を入力してください。"),
+        ({"makes_file": ""}, "「はい」か「いいえ」"),
+        ({"uses_numbers": "yes"}, "人数の見込みを選択してください。"),
+        ({"kind": "provision", "partner_name": "未定"}, "「未定」にできません"),
+        ({"kind": "out-of-purpose", "activity": own, "providing_activity": own}, "同じ業務の中での利用"),
+        ({"kind": []}, "案件は作成しません"),
+    ]:
+        answer = client.post(result(**NEW | {"kind": "linkage"} | answers), START)
+        assert (answer.status_code, words in answer.text) == (422, True), words
+    assert not Proposal.objects.exists()
+
+
+def test_a_file_and_an_assessment_are_needed_from_a_thousand_persons(department):
+    def verdicts(persons, **answers):
+        plan = Plan(department, [], None, "業務", persons=PERSONS[persons], **answers)
+        return further_procedures(plan, timezone.localdate())[1:]
+
+    both = {"makes_file": True, "uses_numbers": True}
+    for persons, is_needed in {"0": False, "1000": True, "unknown": None}.items():
+        assert [one.is_needed for one in verdicts(persons, **both)] == [is_needed, is_needed]
+    assert [one.is_needed for one in verdicts("300000")] == [False, False]
+    assert "全項目評価" in verdicts("300000", **both)[1].reason

@@ -25,20 +25,20 @@ def _team(state: str) -> dict[Role, Grant]:
 
 AUDITS: dict[str, Rule] = {
     "audit_list": page("監査の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
-    "view_audit": Rule("監査を見る", _SEE),
+    "view_audit": Rule("監査の閲覧", _SEE),
     "audit_precheck": Rule("監査の事前点検", _SEE),
     "plan_audit": Rule("監査の計画", _desk()),
     "edit_audit": Rule("監査の計画の編集", _desk(PLANNED)),
     "name_auditor": Rule("監査員の指名", _desk(PLANNED)),
     "remove_auditor": Rule("監査員の取消し", _desk(PLANNED)),
     "answer_audit": Rule("監査の結果の記入", _team(PLANNED)),
-    "attach_audit_evidence": Rule("確認したものの写しの添付", _team(PLANNED)),
+    "attach_audit_evidence": Rule("確認資料の写しの添付", _team(PLANNED)),
     "add_finding": Rule("指摘事項の記入", _team(PLANNED)),
     "settle_audit": Rule("監査の結果の確定", _desk(PLANNED)),
     "reopen_audit": Rule("監査の結果の確定の取消し", _desk(SETTLED), needs_reason=True),
     "drop_audit": Rule("監査の取りやめ", _desk(PLANNED), needs_reason=True),
     "finding_list": page("指摘事項の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
-    "view_auditfinding": Rule("指摘事項を見る", _SEE),
+    "view_auditfinding": Rule("指摘事項の閲覧", _SEE),
     "edit_finding": Rule("指摘事項の編集", _team(OPEN)),
     "withdraw_finding": Rule("指摘事項の取消し", _desk(OPEN, REPORTED), needs_reason=True),
     "move_finding_due": Rule("改善の期限の変更", _desk(OPEN), needs_reason=True),
@@ -51,7 +51,7 @@ _READ_PAPERS = {role: ward() for role in (Role.OFFICE, Role.SECRETARIAT, Role.AU
 _WRITE_PAPERS = {Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)}
 AUDITS |= {
     "draft_audit_paper": Rule("監査の資料の作成", {Role.OFFICE: ward(), Role.SYSTEM: ward()}),
-    "view_auditpaper": Rule("監査の資料を見る", _READ_PAPERS),
+    "view_auditpaper": Rule("監査の資料の閲覧", _READ_PAPERS),
     "print_audit_paper": Rule("監査の資料の印刷", _READ_PAPERS),
     "edit_audit_paper": Rule("監査の資料の編集", _WRITE_PAPERS),
     "issue_audit_paper": Rule("監査の資料の発出", _WRITE_PAPERS),
@@ -62,7 +62,7 @@ _RECORD_TRAINING = {**{role: own() for role in DEPARTMENT}, Role.OFFICE: ward(),
 # What one department has done, another may do too.
 AUDITS |= {
     "training_list": page("研修の一覧"),
-    "view_training": Rule("研修を見る", {role: ward() for role in [*STAFF, Role.SYSTEM]}),
+    "view_training": Rule("研修の閲覧", {role: ward() for role in [*STAFF, Role.SYSTEM]}),
     "record_training": Rule("研修の記録", _RECORD_TRAINING),
     "edit_training": Rule("研修の記録の編集", _RECORD_TRAINING),
     "cancel_training": Rule("研修の記録の取消し", _RECORD_TRAINING, needs_reason=True),
@@ -72,13 +72,13 @@ AUDITS |= {
 _TRAIL = {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}
 AUDITS |= {
     "trail_check_list": page("履歴の検証の一覧", Role.OFFICE, Role.AUDITOR),
-    "view_trailcheck": Rule("履歴の検証の結果を見る", _TRAIL),
+    "view_trailcheck": Rule("履歴の検証の結果の閲覧", _TRAIL),
     "check_trail": Rule("履歴の検証", _TRAIL),
     # 変更の記録: the whole trail, for whoever audits and for nobody else.
-    "change_list": page("変更の記録", Role.AUDITOR),
-    "trail_state": page("はじめの画面の履歴のようす", Role.AUDITOR),
-    "recorded_changes": page("記録の変遷を見る", Role.AUDITOR),
-    "unusual_changes": page("ふだんと違う操作", Role.AUDITOR),
-    "change_evidence": page("変更の記録の証拠ファイル", Role.AUDITOR),
+    "change_list": page("変更履歴", Role.AUDITOR),
+    "trail_state": page("ホームの履歴の状況", Role.AUDITOR),
+    "recorded_changes": page("記録の変遷の閲覧", Role.AUDITOR),
+    "unusual_changes": page("要確認操作", Role.AUDITOR),
+    "change_evidence": page("変更履歴の証拠ファイル", Role.AUDITOR),
     "record_evidence": page("記録の変遷の証拠ファイル", Role.AUDITOR),
 }

@@ -21,7 +21,7 @@ def keepers(*states: str) -> dict[Role, Grant]:
 _READ = {role: Grant() for role in [*STAFF, Role.SYSTEM]}
 
 MEETINGS = {
-    "view_meeting": Rule("会議を見る", _READ),
+    "view_meeting": Rule("会議の閲覧", _READ),
     "meeting_list": Rule("会議の一覧", _READ),
     "create_meeting": Rule("会議の登録", keepers()),
     "edit_meeting": Rule("会議の編集", keepers(*BEFORE, OPEN, CLOSED)),
@@ -40,7 +40,7 @@ MEMBERS = {
     "appoint_member": Rule("委員の委嘱", keepers()),
     "appoint_members": Rule("名簿による委嘱", keepers()),
     "edit_appointment": Rule("委嘱の編集", keepers()),
-    "view_member": Rule("委員を見る", _READ),
+    "view_member": Rule("委員の閲覧", _READ),
     "hold_office": Rule("役職の就任", keepers()),
     "edit_office": Rule("役職の編集", keepers()),
     "remove_office": Rule("役職の取消し", keepers()),
@@ -48,7 +48,7 @@ MEMBERS = {
 
 # 出欠: before and during the meeting; afterwards what was wrong is put right in the same place.
 ATTENDANCE = {
-    "meeting_attendance": Rule("出欠を見る", _READ),
+    "meeting_attendance": Rule("出欠の閲覧", _READ),
     "call_members": Rule("名簿の読込み", keepers(*BEFORE, OPEN)),
     "record_presence": Rule("出席の記入", keepers(*BEFORE, OPEN, CLOSED)),
     "take_chair": Rule("議長の記入", keepers(*BEFORE, OPEN, CLOSED)),
@@ -66,7 +66,7 @@ AGENDA = {
     "remove_agenda_item": Rule("議題の取りやめ", keepers(*BEFORE, OPEN)),
     "number_consultation": Rule("諮問番号の付番", keepers(*BEFORE, OPEN)),
     "correct_consultation_number": Rule("諮問番号の訂正", keepers(*BEFORE, OPEN), needs_reason=True),
-    "view_agenda": Rule("次第を見る", _READ),
+    "view_agenda": Rule("次第の閲覧", _READ),
     "print_agenda": Rule("次第の印刷", _READ),
 }
 
@@ -88,7 +88,7 @@ RUNNING = {
     "run_meeting": Rule("会議の進行", {**keepers(), Role.AUDITOR: ward()}),
     "begin_items": Rule("審議中の議題の記入", keepers(OPEN)),
     "record_outcome": Rule("採決・結果の記入", keepers(OPEN, CLOSED)),
-    "view_outcome": Rule("結果を見る", _READ),
+    "view_outcome": Rule("結果の閲覧", _READ),
     "undo_outcome": Rule("結果の訂正", keepers(OPEN, CLOSED), needs_reason=True),
 }
 
@@ -108,43 +108,43 @@ MINUTES = {
     "begin_minutes": Rule("会議要録の作成", keepers(OPEN, CLOSED)),
     "import_minutes": Rule("会議要録の取込み", keepers()),
     "confirm_minutes_import": Rule("会議要録の取込みの確認", keepers()),
-    "view_minutes": Rule("会議要録を見る", _READ_MINUTES),
+    "view_minutes": Rule("会議要録の閲覧", _READ_MINUTES),
     "print_minutes": Rule("会議要録の印刷", _READ_MINUTES),
-    "export_minutes": Rule("会議要録の出力（Word）", _READ_MINUTES),
-    "view_utterance": Rule("発言を見る", _READ_MINUTES),
+    "export_minutes": Rule("会議要録のWord出力", _READ_MINUTES),
+    "view_utterance": Rule("発言の閲覧", _READ_MINUTES),
     "edit_minutes": Rule("会議要録の見出しの編集", keepers(DRAFT, CHECKING)),
     "add_utterance": Rule("発言の追加", keepers(DRAFT, CHECKING)),
     "edit_utterance": Rule("発言の編集", keepers(DRAFT, CHECKING)),
-    "move_utterance": Rule("発言の並べかえ", keepers(DRAFT, CHECKING)),
+    "move_utterance": Rule("発言の並べ替え", keepers(DRAFT, CHECKING)),
     "remove_utterance": Rule("発言の削除", keepers(DRAFT, CHECKING)),
-    "send_minutes": Rule("会議要録を確認に回す", keepers(DRAFT)),
+    "send_minutes": Rule("会議要録の確認依頼", keepers(DRAFT)),
     "settle_minutes": Rule("会議要録の確定", keepers(CHECKING)),
     "publish_minutes": Rule("会議要録の公開", keepers(SETTLED)),
-    "return_minutes": Rule("会議要録を案にもどす", keepers(CHECKING, SETTLED, PUBLISHED), needs_reason=True),
+    "return_minutes": Rule("会議要録の差戻し", keepers(CHECKING, SETTLED, PUBLISHED), needs_reason=True),
 }
 
 # The department that owes the answer writes it; the secretariat may in its place.
 FOLLOW_UPS = {
-    "view_followup": Rule("要望・宿題を見る", _READ),
-    "followup_list": Rule("要望・宿題の一覧", _READ),
-    "create_followup": Rule("要望・宿題の登録", keepers(OPEN, CLOSED)),
-    "edit_followup": Rule("要望・宿題の編集", keepers("open")),
+    "view_followup": Rule("要対応事項の閲覧", _READ),
+    "followup_list": Rule("要対応事項の一覧", _READ),
+    "create_followup": Rule("要対応事項の登録", keepers(OPEN, CLOSED)),
+    "edit_followup": Rule("要対応事項の編集", keepers("open")),
     "answer_followup": Rule(
-        "要望・宿題への回答",
+        "要対応事項への回答",
         {Role.CLERK: own("open", "answered"), Role.HEAD: own("open", "answered"), **keepers("open", "answered")},
     ),
-    "report_followup": Rule("要望・宿題の報告", keepers("answered")),
-    "drop_followup": Rule("要望・宿題に対応しない", keepers("open", "answered"), needs_reason=True),
+    "report_followup": Rule("要対応事項の報告", keepers("answered")),
+    "drop_followup": Rule("要対応事項の対応不要の登録", keepers("open", "answered"), needs_reason=True),
 }
 
 PRECEDENTS = {
     "precedent_list": Rule("審議会の先例", _READ),
-    "similar_consultations": Rule("似た諮問", _READ),
+    "similar_consultations": Rule("類似の諮問", _READ),
 }
 
 AMENDMENTS = {
     "amendment_list": Rule("条例改正の一覧", _READ),
-    "view_amendment": Rule("条例改正を見る", _READ),
+    "view_amendment": Rule("条例改正の閲覧", _READ),
     "print_amendment": Rule("条例改正の印刷", _READ),
     "create_amendment": Rule("条例改正の登録", keepers()),
     "edit_amendment": Rule("条例改正の編集", keepers("draft")),

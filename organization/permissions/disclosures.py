@@ -29,14 +29,14 @@ DISCLOSURES: dict[str, Rule] = {
     "flatten_copy": page("交付用の写しの作成", Role.CLERK, Role.HEAD, Role.OFFICE),
     "copy_page": page("交付用の写しのページ", Role.CLERK, Role.HEAD, Role.OFFICE),
     "request_figures": page("開示等請求の状況", Role.OFFICE, Role.AUDITOR),
-    "view_disclosurerequest": Rule("開示等請求を見る", _SEE),
-    "view_referral": Rule("開示等請求の照会を見る", _SEE),
+    "view_disclosurerequest": Rule("開示等請求の閲覧", _SEE),
+    "view_referral": Rule("開示等請求の照会の閲覧", _SEE),
     "receive_request": Rule("開示等請求の受付", _office()),
     "edit_request": Rule("開示等請求の編集", _office(OPEN)),
     "look_at_requester": Rule("請求者の閲覧", _office()),
     "unlock_requester": Rule("請求者の閲覧（監査）", {Role.AUDITOR: ward()}, needs_reason=True),
     # Letters bear name and address: they are read by whoever works on the request alone.
-    "view_letter": Rule("通知書等を見る", _office()),
+    "view_letter": Rule("通知書等の閲覧", _office()),
     "draft_letter": Rule("通知書等の作成", _office(OPEN, DECIDED, CLOSED)),
     "edit_letter": Rule("通知書等の編集", _office(OPEN, DECIDED, CLOSED)),
     "redraft_letter": Rule("通知書等の再作成", _office(OPEN, DECIDED, CLOSED)),
@@ -57,7 +57,7 @@ _AFTERWARDS = _office(OPEN, DECIDED, CLOSED)
 DISCLOSURES |= {
     # Departments see what they were asked; the course of a request is the office's, and an auditor's without its texts.
     "view_request_outcome": Rule(
-        "開示等請求の決定を見る", {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}
+        "開示等請求の決定の閲覧", {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}
     ),
     "referral_list": page("自課への開示等請求の照会の一覧", Role.CLERK, Role.HEAD),
     "refer_request": Rule("所管課への照会", _office(OPEN)),
@@ -78,7 +78,7 @@ DISCLOSURES |= {
     "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING),
     "remove_third_party": Rule("第三者への意見照会の取消し", _RUNNING, needs_reason=True),
     "execute_disclosure": Rule("開示の実施", _RUNNING),
-    "pay_fee": Rule("費用の受取り", _AFTERWARDS),
+    "pay_fee": Rule("費用の受領", _AFTERWARDS),
     "remove_execution": Rule("開示の実施の取消し", _RUNNING, needs_reason=True),
     "file_appeal": Rule("審査請求の受付", _AFTERWARDS),
     "file_inaction_appeal": Rule("不作為についての審査請求の受付", _AFTERWARDS),
@@ -98,8 +98,8 @@ DISCLOSURES |= {
 _NOT_CLOSED = _office(OPEN, DECIDED, WITHDRAWN)
 DISCLOSURES |= {
     "request_list": Rule("開示等請求の一覧", _SEE),
-    "look_list": page("閲覧の記録", Role.AUDITOR),
-    "repeat_request": Rule("同じ人の別の請求の受付", _office()),
+    "look_list": page("閲覧履歴", Role.AUDITOR),
+    "repeat_request": Rule("同一請求者の別の請求の受付", _office()),
     "read_request_subject": Rule(
         "請求の内容の閲覧", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
     ),

@@ -14,16 +14,16 @@ _RECORD = {Role.HEAD: own(DECIDED), **{role: ward(DECIDED) for role in (Role.OFF
 
 DISPOSALS: dict[str, Rule] = {
     "disposal_list": Rule("廃棄予定一覧の年度", _READERS),
-    "view_disposal": Rule("廃棄予定一覧を見る", _READERS),
+    "view_disposal": Rule("廃棄予定一覧の閲覧", _READERS),
     "view_disposalitem": Rule(
-        "廃棄予定の文書を見る",
+        "廃棄予定の文書の閲覧",
         {
             **{role: Grant(Scope.OWN_OR_SHARED) for role in (Role.CLERK, Role.HEAD)},
             **{role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)},
         },
     ),
     "draw_up_disposal": Rule("廃棄予定一覧の作成", {Role.OFFICE: ward()}),
-    "refresh_disposal": Rule("廃棄予定一覧の読み直し", {Role.OFFICE: ward(OPEN)}),
+    "refresh_disposal": Rule("廃棄予定一覧の更新", {Role.OFFICE: ward(OPEN)}),
     "extend_retention": Rule(
         "保存の延長",
         {Role.CLERK: own(DUE, EXTENDED), Role.HEAD: own(DUE, EXTENDED), Role.OFFICE: ward(DUE, EXTENDED)},
@@ -35,6 +35,6 @@ DISPOSALS: dict[str, Rule] = {
         needs_reason=True,
     ),
     "decide_disposal": Rule("廃棄の決定", {Role.HEAD: own(OPEN)}),
-    "disposal_record": Rule("廃棄の記録を見る", _RECORD),
+    "disposal_record": Rule("廃棄の記録の閲覧", _RECORD),
     "print_disposal": Rule("廃棄の記録の印刷", _RECORD),
 }

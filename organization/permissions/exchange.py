@@ -11,8 +11,8 @@ _MATCH = {role: ward("uploaded", "ready", "wrong", "refused") for role in (Role.
 EXCHANGE = {
     "import_list": page("取込みの一覧", Role.OFFICE, Role.ADMIN),
     "import_register": Rule("台帳の取込み", _IMPORT, needs_reason=True),
-    "blank_table": Rule("取込みのひな型", _IMPORT),
-    "view_importrun": Rule("取込みの内容を見る", _IMPORT),
+    "blank_table": Rule("取込みのひな形", _IMPORT),
+    "view_importrun": Rule("取込みの内容の閲覧", _IMPORT),
     "view_import": Rule("取込みの内容", _IMPORT),
     "import_errors": Rule("取込みの誤りの一覧", _IMPORT),
     "check_import": Rule("取込みの確認", _LOOK),

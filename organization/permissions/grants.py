@@ -11,10 +11,10 @@ class Scope(Enum):
 
     WARD = "区全体"
     OWN = "自課"
-    OWN_OR_SHARED = "自課と、他課に見えるもの"
+    OWN_OR_SHARED = "自課および他課に公開された記録"
     MINE = "本人"
     PROVIDER = "提供する側の課"
-    ONCE_SUBMITTED = "区全体の、いちどは提出されたもの"
+    ONCE_SUBMITTED = "区全体の提出済みの記録"
     ADDRESSED = "自課に照会されたもの"
     TECHNICAL = "技術確認の照会"
     SUPPLEMENT = "受理後に追加した資料"

@@ -6,7 +6,7 @@ from organization.roles import Role
 # Departments and people through time: the administrator changes them, the office reads.
 ORGANIZATION = {
     "department_list": page("組織の一覧", Role.ADMIN, Role.OFFICE),
-    "view_department": page("組織を見る", Role.ADMIN, Role.OFFICE),
+    "view_department": page("組織の閲覧", Role.ADMIN, Role.OFFICE),
     "people_list": page("担当の一覧", Role.ADMIN, Role.OFFICE),
     "reorganize": Rule("組織改正", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
     "hand_over": Rule("異動・引継ぎ", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
@@ -17,7 +17,7 @@ _LAYOUTS = {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
 
 # Reference data, edited in the admin; the command that seeds them runs as the system.
 REFERENCE = {
-    "edit_reference": Rule("基礎データの編集", {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}),
+    "edit_reference": Rule("マスタの編集", {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}),
     "edit_organization": Rule("組織・利用者の編集", {Role.ADMIN: ward(), Role.SYSTEM: ward()}),
     "seed_sheet_layout": Rule("様式の版の初期登録", {Role.SYSTEM: ward()}),
     "layout_list": page("様式の一覧", Role.ADMIN, Role.OFFICE),
@@ -28,6 +28,6 @@ REFERENCE = {
     "end_own_letter": Rule("独自の通知書の使用の終了", _LAYOUTS),
     "store_file": Rule("ファイルの保管", {role: Grant() for role in [*STAFF, Role.SYSTEM]}),
     "send_reminders": Rule("継続の確認の通知", {Role.SYSTEM: ward()}),
-    "discard_file": Rule("期限の過ぎたファイルの廃棄", {Role.SYSTEM: ward()}),
+    "discard_file": Rule("期限を経過したファイルの廃棄", {Role.SYSTEM: ward()}),
     "load_demo": Rule("見本データの取込み", {Role.SYSTEM: ward()}),
 }

@@ -22,17 +22,17 @@ _WITHDRAW = {
 }
 REGISTRY = {
     "activity_list": page("業務登録の一覧"),
-    "view_activity": Rule("業務登録を見る", _SEE_ACTIVITY),
-    "view_activityversion": Rule("業務登録票を見る", _SEE_ACTIVITY),
-    "activity_history": Rule("業務登録の履歴を見る", _SEE_ACTIVITY),
+    "view_activity": Rule("業務登録の閲覧", _SEE_ACTIVITY),
+    "view_activityversion": Rule("業務登録票の閲覧", _SEE_ACTIVITY),
+    "activity_history": Rule("業務登録の履歴の閲覧", _SEE_ACTIVITY),
     "print_activity": Rule("業務登録票の印刷", _SEE_ACTIVITY),
-    "print_activities": page("業務登録票のまとめた印刷"),
+    "print_activities": page("業務登録票の一括印刷"),
     "attach_activity_scan": Rule(
         "業務登録の写しの添付",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(), Role.SYSTEM: ward()},
     ),
     "remove_activity_scan": Rule(
-        "業務登録の写しの取りはずし",
+        "業務登録の写しの削除",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward()},
         needs_reason=True,
     ),
@@ -70,15 +70,15 @@ _PUBLISH_FILE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 # 個人情報ファイル is seen as 業務登録: registered ones by all staff.
 FILES = {
     "personal_file_list": page("個人情報ファイルの一覧"),
-    "view_personalfile": Rule("個人情報ファイルを見る", _SEE_ACTIVITY),
-    "view_personalfileversion": Rule("個人情報ファイルの登録を見る", _SEE_ACTIVITY),
-    "personal_file_history": Rule("個人情報ファイルの履歴を見る", _SEE_ACTIVITY),
+    "view_personalfile": Rule("個人情報ファイルの閲覧", _SEE_ACTIVITY),
+    "view_personalfileversion": Rule("個人情報ファイルの登録の閲覧", _SEE_ACTIVITY),
+    "personal_file_history": Rule("個人情報ファイルの履歴の閲覧", _SEE_ACTIVITY),
     "print_file_entry": Rule("単票の印刷", _SEE_ACTIVITY),
-    "export_file_entry": Rule("単票の出力（Word）", _SEE_ACTIVITY),
-    "print_file_entries": page("単票のまとめた印刷"),
+    "export_file_entry": Rule("単票のWord出力", _SEE_ACTIVITY),
+    "print_file_entries": page("単票の一括印刷"),
     "attach_file_scan": Rule("個人情報ファイルの写しの添付", {**_DRAFT_FILE, Role.OFFICE: ward(), Role.SYSTEM: ward()}),
     "remove_file_scan": Rule(
-        "個人情報ファイルの写しの取りはずし",
+        "個人情報ファイルの写しの削除",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward()},
         needs_reason=True,
     ),
@@ -97,7 +97,7 @@ FILES = {
     ),
     # The department that took over knows best which files are its own; nothing but the names can change.
     "rename_file_section": Rule(
-        "所管課の名称の改め",
+        "所管課の名称の変更",
         {
             Role.CLERK: own("registered"),
             Role.HEAD: own("registered"),

@@ -6,19 +6,19 @@ from organization.roles import Role
 # One's own sign-in; the names that begin with mfa_ are those by which django-allauth leads to its pages.
 SIGN_IN = {
     "mfa_index": page("ログインの設定"),
-    "end_sessions": page("ほかの端末のログアウト"),
+    "end_sessions": page("他の端末のログアウト"),
     "mfa_activate_totp": page("認証アプリの登録"),
-    "mfa_deactivate_totp": page("認証アプリの取りはずし"),
+    "mfa_deactivate_totp": page("認証アプリの登録解除"),
     "mfa_view_recovery_codes": page("回復コード"),
-    "mfa_generate_recovery_codes": page("回復コードの作りなおし"),
+    "mfa_generate_recovery_codes": page("回復コードの再発行"),
     "mfa_add_webauthn": page("パスキーの登録"),
-    "mfa_remove_webauthn": page("パスキーの取りはずし"),
+    "mfa_remove_webauthn": page("パスキーの登録解除"),
     "restore_sign_in": Rule("ログインの回復", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
 }
 
 ACCESS_CHANGES = {
     "access_change_list": page("権限の変更の一覧", Role.ADMIN, Role.OFFICE, Role.AUDITOR),
-    "view_accesschange": page("権限の変更を見る", Role.ADMIN, Role.OFFICE, Role.AUDITOR),
+    "view_accesschange": page("権限の変更の閲覧", Role.ADMIN, Role.OFFICE, Role.AUDITOR),
     "change_credentials": Rule(
         "他人のパスワード・二段階認証の変更", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True
     ),

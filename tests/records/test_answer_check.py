@@ -191,7 +191,7 @@ def test_an_answer_is_printed_on_no_sheet_and_stands_in_the_history(client):
         assert WHY not in text_of(output.print_one(sheets.get(code), row, SUBMITTED_ON, True))
     client.force_login(person(Role.OFFICE))
     page = client.get(reverse("proposal_history", args=[proposal.pk])).text
-    assert "点検への答え（該当なし）" in page
+    assert "点検への回答（該当なし）" in page
     assert "点検「人数・件数」への答え" in page
 
 

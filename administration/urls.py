@@ -1,8 +1,17 @@
-"""Departments and people, access changes, saved lists, jobs and notices, imports."""
+"""Departments and people, masters, access changes, saved lists, jobs and notices, imports."""
 
 from django.urls import path
 
-from administration.views import access_changes, first_passwords, imports, layouts, notices, organization, saved_lists
+from administration.views import (
+    access_changes,
+    first_passwords,
+    imports,
+    layouts,
+    masters,
+    notices,
+    organization,
+    saved_lists,
+)
 from web.menu import in_menu
 
 urlpatterns = [
@@ -11,6 +20,15 @@ urlpatterns = [
         path("departments/", organization.DepartmentListView.as_view(), name="department_list"),
         path("departments/reorganize/", organization.reorganize, name="reorganize"),
         path("departments/<int:pk>/", organization.view_department, name="view_department"),
+    ),
+    *in_menu(
+        "master_list",
+        path("masters/", masters.MasterIndexView.as_view(), name="master_list"),
+        path("masters/<slug:code>/", masters.MasterRowsView.as_view(), name="master_rows"),
+        path("masters/<slug:code>/new/", masters.CreateMasterView.as_view(), name="create_master"),
+        path("masters/<slug:code>/<int:pk>/", masters.MasterDetailView.as_view(), name="view_master"),
+        path("masters/<slug:code>/<int:pk>/edit/", masters.EditMasterView.as_view(), name="edit_master"),
+        path("masters/<slug:code>/<int:pk>/end/", masters.EndMasterView.as_view(), name="end_master"),
     ),
     path("saved-lists/save/", saved_lists.save_list, name="save_list"),
     path("saved-lists/<int:pk>/remove/", saved_lists.remove_saved_list, name="remove_saved_list"),

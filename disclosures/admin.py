@@ -11,6 +11,19 @@ from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKin
 from organization.admin_base import ReferenceAdmin
 
 
+def excess_warning(policy: TermPolicy) -> str:
+    """Empty for a policy within the Act's limits."""
+    beyond = policy.beyond_the_act()
+    return f"法の範囲を超えています。{''.join(beyond.values())}" if beyond else ""
+
+
+def lacking_terms() -> dict[str, Any]:
+    """The initial values of a new policy, here and on the master page."""
+    known = set(TermPolicy.objects.values_list("regime", "kind"))
+    lacking = (terms for terms in read("disclosures")["act_terms"] if (terms["regime"], terms["kind"]) not in known)
+    return next(lacking, {}) | {"source_note": ""}
+
+
 @admin.register(TermPolicy)
 class TermPolicyAdmin(ReferenceAdmin):
     """期限の方針."""
@@ -22,14 +35,11 @@ class TermPolicyAdmin(ReferenceAdmin):
     @admin.display(description="警告")
     def warning(self, policy: TermPolicy) -> str:
         """Of a policy that was stored before the Act's limits were checked."""
-        beyond = policy.beyond_the_act()
-        return f"法の範囲を超えています。{''.join(beyond.values())}" if beyond else ""
+        return excess_warning(policy)
 
     def get_changeform_initial_data(self, request: HttpRequest) -> dict[str, Any]:
         """What the Act says of the first kind of request that has no terms under it yet."""
-        known = set(TermPolicy.objects.values_list("regime", "kind"))
-        lacking = (terms for terms in read("disclosures")["act_terms"] if (terms["regime"], terms["kind"]) not in known)
-        return next(lacking, {}) | {"source_note": ""}
+        return lacking_terms()
 
 
 @admin.register(RequesterKind)

@@ -2,7 +2,9 @@
 
 from typing import Any
 
+from django import forms
 from django.contrib import admin
+from django.core.exceptions import ValidationError
 from django.http import HttpRequest
 from django.utils import timezone
 
@@ -10,10 +12,24 @@ from organization.admin_base import ReferenceAdmin
 from printing.models import SheetLayout
 
 
+class SheetLayoutForm(forms.ModelForm):
+    """様式の版, checked as on the layout's own page."""
+
+    def full_clean(self) -> None:
+        """A wording that prints must also keep what the law asks for."""
+        super().full_clean()
+        if self.is_bound and not self.errors:
+            try:
+                self.instance.require_essentials()
+            except ValidationError as refusal:
+                self.add_error("wording", refusal)
+
+
 @admin.register(SheetLayout)
 class SheetLayoutAdmin(ReferenceAdmin):
     """様式の版."""
 
+    form = SheetLayoutForm
     list_display = ["code", "form_label", "title", "draft_mark", "valid_from", "valid_to"]
     list_filter = ["code"]
 

@@ -13,11 +13,10 @@ from django_tasks_db.models import DBTaskResult
 
 from common.municipality import KINDS, localize_lazy
 from history import actions
-from organization import access_changes, services
+from organization import access_changes, accounts, services
 from organization.admin_base import ReferenceAdmin
 from organization.models import (
     AccessChange,
-    AccessChangeStatus,
     Assignment,
     Department,
     OrganHead,
@@ -102,7 +101,7 @@ class UserForm(forms.ModelForm):
     new_password = forms.CharField(
         label="新しいパスワード",
         required=False,
-        widget=forms.PasswordInput,
+        widget=forms.PasswordInput({"autocomplete": "new-password"}),
         help_text="変えないときは空欄のままにします。本人は、これでログインしたときに、自分のパスワードに変えます。",
     )
 
@@ -129,26 +128,14 @@ class UserAdmin(OrganizationAdmin):
     def save_model(self, request: HttpRequest, obj: User, form: Any, change: bool) -> None:
         """A new user without a password cannot sign in. That somebody else's password was set stands in the trail."""
         password, reason = form.cleaned_data["new_password"], form.cleaned_data.get("change_reason", "")
-        if password and change and obj != request.user:
-            is_pending = _is_pending(
-                request, access_changes.set_password(obj, password, actor=request.user, reason=reason)
-            )
-            form.cleaned_data["change_reason"] = f"{reason}（パスワードの設定{'の申請' if is_pending else ''}）"
-        elif password:
-            obj.set_password(password)
-            obj.has_first_password = obj != request.user
-            form.cleaned_data["change_reason"] = f"{reason}（パスワードの設定）"
-        elif not change:
-            obj.set_unusable_password()
-        super().save_model(request, obj, form, change)
+        _is_pending(request, accounts.save_user(obj, password=password, actor=request.user, reason=reason))
 
 
-def _is_pending(request: HttpRequest, change: AccessChange) -> bool:
+def _is_pending(request: HttpRequest, change: AccessChange | None) -> bool:
     """Whether `change` waits for an approval, which the administrator is told."""
-    if change.status != AccessChangeStatus.PENDING:
-        return False
-    messages.warning(request, f"{change.summary}を申請しました。ほかの管理者が承認すると有効になります。")
-    return True
+    if change is not None:
+        messages.warning(request, change.pending_message)
+    return change is not None
 
 
 class AssignmentForm(forms.ModelForm):
@@ -186,12 +173,8 @@ class AssignmentAdmin(OrganizationAdmin):
 
     def save_model(self, request: HttpRequest, obj: Assignment, form: Any, change: bool) -> None:
         """More access for oneself becomes a request, where another administrator can approve it."""
-        before, actor = Assignment.objects.filter(pk=obj.pk).first(), request.user
-        if access_changes.is_self_grant(obj, before, actor) and access_changes.approvers(actor):
-            reason = form.cleaned_data["change_reason"]
-            obj.is_requested = _is_pending(request, access_changes.request_assignment(obj, actor=actor, reason=reason))
-        else:
-            super().save_model(request, obj, form, change)
+        change = accounts.save_assignment(obj, actor=request.user, reason=form.cleaned_data["change_reason"])
+        obj.is_requested = _is_pending(request, change)
 
     def log_addition(self, request: HttpRequest, obj: Assignment, message: Any) -> Any:
         """A request has added nothing."""

@@ -10,7 +10,7 @@ from django.db.models import F, Max, Q
 
 from common.wareki import format_date
 from history.models import TrackedModel, TrackedQuerySet
-from printing.faults import faults_of, in_words
+from printing.faults import dropped, faults_of, in_words
 from printing.part_names import name_of
 
 
@@ -81,6 +81,15 @@ class SheetLayout(TrackedModel):
         layout = self.as_mapping()
         if problems := in_words(layout, faults_of(layout)):
             raise ValidationError({"wording": problems})
+
+    def require_essentials(self) -> None:
+        """ValidationError where this wording drops what the law asks for from the version it replaces or follows."""
+        versions = list(SheetLayout.objects.filter(code=self.code))
+        earlier = [one for one in versions if (one.valid_from or date.min) <= (self.valid_from or date.min)]
+        candidates = [one for one in versions if one.pk == self.pk] or earlier[-1:] or versions[:1]
+        for stored in (one.as_mapping() for one in candidates):
+            if lost := dropped(stored, self.as_mapping()):
+                raise ValidationError(in_words(stored, lost))
 
     @property
     def name(self) -> str:

@@ -13,7 +13,7 @@ from history.errors import DomainError, StaleEdit
 from history.writing import Actor
 from organization import rules
 from printing.catalog import Layout
-from printing.faults import dropped, faults_of_parts, in_words
+from printing.faults import faults_of_parts
 from printing.models import SheetLayout
 from printing.parts import PRINTED
 from printing.seeds import OWN_LETTER, is_own_letter
@@ -34,9 +34,6 @@ def edit_layout(
         raise StaleEdit(layout)
     if not layout.holds_on(valid_from or date.min):
         raise ValidationError({"valid_from": _outside(layout)})
-    stored = layout.as_mapping()
-    if lost := dropped(stored, {**stored, **texts}):
-        raise ValidationError(in_words(stored, lost))
     _adopt(versions, actor, on)
     if all(getattr(layout, name) == texts[name] for name in PRINTED):
         return layout
@@ -111,6 +108,7 @@ def _write(layout: SheetLayout, texts: Layout, actor: Actor, action: str, reason
         setattr(layout, name, texts[name])
     layout.revised_at = timezone.now()
     layout.full_clean()
+    layout.require_essentials()
     _refuse_namesake(layout)
     return layout.save_as(actor, action=action, reason=reason)
 

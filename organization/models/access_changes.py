@@ -55,3 +55,8 @@ class AccessChange(TrackedWrites):
     def actor_label(self) -> str:
         """Who did it, or asks for it."""
         return self.actor.name if self.actor else "システム（サーバーのコマンド）"
+
+    @property
+    def pending_message(self) -> str:
+        """What the administrator who asked for it is told."""
+        return f"{self.summary}を申請しました。他の管理者が承認すると有効になります。"

@@ -15,8 +15,15 @@ ORGANIZATION = {
 
 _LAYOUTS = {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
 
-# Reference data, edited in the admin; the command that seeds them runs as the system.
+# Reference data; the command that seeds them runs as the system. Beside the rule of its page, a write asks the
+# master's own: edit_reference or edit_organization.
 REFERENCE = {
+    "master_list": page("マスタ管理", Role.ADMIN, Role.OFFICE),
+    "master_rows": page("マスタの一覧", Role.ADMIN, Role.OFFICE),
+    "view_master": page("マスタの閲覧", Role.ADMIN, Role.OFFICE),
+    "create_master": page("マスタの登録画面", Role.ADMIN, Role.OFFICE),
+    "edit_master": page("マスタの編集画面", Role.ADMIN, Role.OFFICE),
+    "end_master": page("マスタの終了画面", Role.ADMIN, Role.OFFICE),
     "edit_reference": Rule("マスタの編集", {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}),
     "edit_organization": Rule("組織・利用者の編集", {Role.ADMIN: ward(), Role.SYSTEM: ward()}),
     "seed_sheet_layout": Rule("様式の版の初期登録", {Role.SYSTEM: ward()}),

@@ -2,7 +2,7 @@
 
 import json
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -115,6 +115,18 @@ def test_the_page_and_the_admin_refuse_and_keep_what_was_typed(office):
 def test_what_the_law_asks_of_a_letter_is_not_dropped_from_its_layout(office, code, name, lost):
     answer = office.post(page(code), fields(office, page(code)) | {name: "なし"})
     assert lost in answer.context["form"].errors[name][0]
+
+
+def test_the_admin_keeps_what_the_law_asks_of_a_letter_in_a_stored_version_and_in_a_new_one(office):
+    layout = current("letter-extension")
+    layout.valid_to = date(2099, 4, 1)
+    layout.save_as(SYSTEM, action="edit_reference")
+    wording = parts.with_texts(layout.as_mapping(), {("wording", "sections", "due", "text"): "なし"})["wording"]
+    sent = {"code": layout.code, "title": layout.title, "wording": json.dumps(wording), "change_reason": "見本"}
+    stored = {"valid_from": layout.valid_from or "", "valid_to": layout.valid_to}
+    for route, key, period in (("change", [layout.pk], stored), ("add", [], {"valid_from": layout.valid_to})):
+        answer = office.post(reverse(f"admin:printing_sheetlayout_{route}", args=key), sent | period)
+        assert "{due}" in answer.context["adminform"].form.errors["wording"][0]
 
 
 def test_a_stored_fault_gives_a_message_and_is_mended_on_its_page(office):

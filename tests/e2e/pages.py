@@ -12,6 +12,7 @@ from django.urls import URLPattern, get_resolver, reverse
 from django.utils import timezone
 from PIL import Image
 
+from administration.master_data.registry import all_masters
 from exchange import registers
 from exchange.applying import check_run
 from exchange.services import begin_import
@@ -560,6 +561,17 @@ def notices():
     ]
 
 
+def masters():
+    """The index, and all pages of the masters whose forms differ in kind; tests/administration opens every master."""
+    found = [Page("master_list", "kanri")]
+    for code in ("municipality", "users", "assignments", "term-policies", "publication-policies"):
+        master = all_masters()[code]
+        of_a_row = ["view_master", "edit_master", *(["end_master"] if master.is_endable else [])]
+        found += [Page(name, "kanri", [code]) for name in ("master_rows", "create_master")]
+        found += [Page(name, "kanri", [code, master.model.objects.last().pk]) for name in of_a_row]
+    return found
+
+
 def of_the_admin():
     """The admin's first page, and list, entry form and history of each table that it shows."""
     found = [Page("admin:index", "kanri")]
@@ -599,6 +611,7 @@ def published_registers():
 PARTS = [
     frame,
     organization,
+    masters,
     activities,
     files,
     drafts,

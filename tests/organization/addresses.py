@@ -2,6 +2,7 @@
 
 from django.apps import apps
 
+from administration.master_data.registry import all_masters
 from exchange import registers
 from exchange.models import ImportRun
 from files.models import StoredFile
@@ -84,6 +85,7 @@ OF_THE_WARD = {
     "council/papers/#",
     "impact/department/#",
     "incidents/years/#",
+    "masters",
     "people/#",
     "public",
     "reports/#",
@@ -112,6 +114,8 @@ def status_for(user, page, address, row):
         return 200
     if not rules.may(user, page):
         return 403
+    if page in {"create_master", "edit_master", "end_master"}:
+        return 200 if rules.may(user, all_masters()[address.split("/")[2]].action) else 403
     if row is None:
         is_of_register = page in {"import_register", "blank_table"}
         return 200 if not is_of_register or _may_import(user, address.strip("/").split("/")[2]) else 403

@@ -1,0 +1,1 @@
+"""マスタ管理: the declared pages on which the office maintains reference data."""

@@ -1,0 +1,94 @@
+"""The forms of the master pages, made from a master's model and form."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
+from django.db import models
+from django.utils import timezone
+
+from administration.master_data.registry import Master
+from administration.master_data.services import lock_of
+from common.formfields import WholeDateField
+from common.forms import WardFormMixin
+from web.forms import ECHO, area
+
+REASON = "change_reason"  # as in the admin, whose forms ask for it under this name
+_LAST = ("position", "valid_from", "valid_to", "source_note", REASON)
+
+
+class MasterForm(WardFormMixin, forms.ModelForm):
+    """A row with its lock, and with the reason where it is stored already."""
+
+    SECTIONS = ()  # two columns, as a CaseForm
+    shown: Sequence[str] = ()  # where the page asks for some fields only
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if self.shown:
+            self.fields = {name: self.fields[name] for name in (*self.shown, "lock")}
+            self.fields["valid_to"].required = True
+            self.fields["valid_to"].help_text = "この日から適用されなくなります。前日までの記録には影響しません。"
+        if not self.is_bound:
+            self.initial["lock"] = lock_of(self.instance)
+        if self.instance.pk is not None:
+            self.fields[REASON] = forms.CharField(label="変更の理由", help_text="変更履歴に記録されます。")
+        for name, field in self.fields.items():
+            if isinstance(field, forms.ChoiceField) and isinstance(field.widget, forms.Select):
+                self._prepare_select(name, field)
+        self.order_fields([*(name for name in self.fields if name not in _LAST), *_LAST])
+
+    @property
+    def first_fields(self) -> list[forms.BoundField]:
+        """For web/_sections.html."""
+        return self.visible_fields()
+
+    def add_error(self, field: str | None, error: Any) -> None:
+        """What the model says of a field that is not on this page stands above the form."""
+        if isinstance(error, ValidationError) and hasattr(error, "error_dict"):
+            for name, errors in error.error_dict.items():
+                self.add_error(None if name == NON_FIELD_ERRORS else name, errors)
+        else:
+            super().add_error(field if field in self.fields else None, error)
+
+    def _prepare_select(self, name: str, field: Any) -> None:
+        """Words for the empty choice; the only choice of a required field is chosen."""
+        empty = "選択してください" if field.required else "指定しない"
+        if isinstance(field, forms.ModelChoiceField):
+            keys = [key.name for key in field.queryset.model._meta.fields if key.is_relation]
+            field.queryset, field.empty_label = field.queryset.select_related(*keys), empty
+            field.label_from_instance = _choice_label  # type: ignore[method-assign,assignment]
+            offered = list(field.queryset.values_list("pk", flat=True)[:2]) if field.required else []
+        else:
+            field.choices = [(key, empty if set(str(label)) == {"-"} else label) for key, label in field.choices]
+            offered = [key for key, _ in field.choices if key != ""]
+        if field.required and len(offered) == 1 and not self.initial.get(name):
+            self.initial[name] = offered[0]
+
+
+def form_for(master: Master, *, shown: Sequence[str] = ()) -> type[forms.ModelForm]:
+    """The master's own form, with its checks, in the application's look."""
+    own = getattr(master.form, "Meta", None)
+    fields = master.fields or getattr(own, "fields", "__all__")
+    meta = type("Meta", (own,) if own else (), {"model": master.model, "fields": fields, "formfield_callback": _field})
+    bases = (MasterForm,) if master.form is forms.ModelForm else (MasterForm, master.form)
+    return type(f"{master.model.__name__}Form", bases, {"Meta": meta, "shown": shown})
+
+
+def _field(column: models.Field, **kwargs: Any) -> forms.Field | None:
+    if isinstance(column, models.DateField):
+        kwargs |= {"form_class": WholeDateField, "widget": forms.TextInput(attrs=ECHO)}
+    elif isinstance(column, models.TextField):
+        kwargs.setdefault("widget", area(4))
+    elif isinstance(column, models.IntegerField) and not column.choices:
+        kwargs.setdefault("widget", forms.TextInput(attrs={"inputmode": "numeric", "class": "w-date"}))
+    return column.formfield(**kwargs)
+
+
+def _choice_label(row: Any) -> str:
+    """A department and its predecessor may bear one name."""
+    end = getattr(row, "valid_to", None)
+    return f"{row}（終了）" if end and end <= timezone.localdate() else str(row)

@@ -1,0 +1,117 @@
+"""The declaration of a master table, and the registry that each app fills from its `masters.py`."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass
+from enum import Enum
+from functools import cache
+from typing import Any
+
+from django import forms
+from django.urls import reverse
+from django.utils.module_loading import autodiscover_modules
+
+from organization.models import AccessChange, User
+from web.columns import Column
+
+
+class Group(Enum):
+    """The headings of the index, in its order."""
+
+    ORGANIZATION = "組織・利用者"
+    REGISTERS = "台帳・記録票"
+    DISCLOSURES = "開示等請求"
+    INCIDENTS = "事故"
+    COUNCILS = "審議会"
+    AUDITS = "評価・監査"
+    PUBLICATION = "公表・様式"
+
+
+# (row, the form's cleaned data, actor, reason) → the request that waits for a second administrator, if any
+Save = Callable[[Any, Mapping[str, Any], User, str], AccessChange | None]
+
+
+@dataclass(frozen=True)
+class Master:
+    """A tracked table with pages for its list, a row, a new row, an edit and the end of a row's validity.
+
+    code         in the URLs
+    description  one sentence on the index and above the form
+    columns      fields' names or columns; the period is added where the model has `valid_to`
+    form         a model form with further fields or checks; the admin's, where that has one
+    fields       those of the form, where neither it names them nor all editable ones are meant
+    action       the rule that allows writing, and the name of the write in the trail
+    search       the fields of the search box
+    filters      fields with choices, each a drop-down
+    initial      what the form of a new row opens with
+    save         in place of `save_as`
+    note         a caution above the form of a stored row
+    is_single    at most one row, which `create_url` opens once it exists
+    can_create   whether rows are added here
+    can_end      False where another procedure ends a row
+    create_page  a route that creates more than the bare row, for those who may open it
+    after_create where a new row leads, in place of the list
+    links        labels and URLs on a row's page
+    """
+
+    code: str
+    model: Any
+    group: Group
+    description: str
+    columns: Sequence[str | Column]
+    _: KW_ONLY
+    form: type[forms.ModelForm] = forms.ModelForm
+    fields: Sequence[str] = ()
+    action: str = "edit_reference"
+    search: tuple[str, ...] = ()
+    filters: Sequence[str] = ()
+    initial: Callable[[], dict[str, Any]] = dict
+    save: Save | None = None
+    note: str = ""
+    is_single: bool = False
+    can_create: bool = True
+    can_end: bool = True
+    create_page: str = ""
+    after_create: Callable[[Any], str] | None = None
+    links: Callable[[Any], Sequence[tuple[str, str]]] | None = None
+
+    @property
+    def title(self) -> str:
+        """The model's name."""
+        return str(self.model._meta.verbose_name)
+
+    @property
+    def has_period(self) -> bool:
+        """Whether a row holds from `valid_from` until before `valid_to`."""
+        return {"valid_from", "valid_to"} <= {field.name for field in self.model._meta.fields}
+
+    @property
+    def is_endable(self) -> bool:
+        """Whether it has the page that ends a row's validity."""
+        return self.can_end and self.has_period
+
+    @property
+    def list_url(self) -> str:
+        """Of its rows."""
+        return reverse("master_rows", args=[self.code])
+
+    @property
+    def create_url(self) -> str:
+        """Of the form for a new row."""
+        return reverse("create_master", args=[self.code])
+
+
+_MASTERS: dict[str, Master] = {}
+
+
+def register(*masters: Master) -> None:
+    """Called by an app's `masters.py`."""
+    for master in masters:
+        if _MASTERS.setdefault(master.code, master) is not master:
+            raise ValueError(f"two masters have the code {master.code!r}")
+
+
+@cache
+def all_masters() -> Mapping[str, Master]:
+    """By code. Loaded on first use: declarations share forms with the admin, which is the last app to be ready."""
+    autodiscover_modules("masters")
+    return _MASTERS

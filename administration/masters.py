@@ -1,0 +1,126 @@
+"""The masters of the apps below `web`: the organisation, its people, and the periods of the layouts."""
+
+from collections.abc import Mapping
+from typing import Any
+from urllib.parse import urlencode
+
+from django.urls import reverse
+from django.utils import timezone
+
+from administration.master_data.registry import Group, Master, register
+from organization import accounts, services
+from organization.admin import AssignmentForm, UserForm, WardForm
+from organization.models import Assignment, Department, OrganHead, Succession, User, Ward
+from printing.models import SheetLayout
+from signin.models import SecondFactorRule
+from web.columns import Column
+
+_ADMINISTRATOR = "edit_organization"
+
+
+def _save_ward(ward: Ward, values: Mapping[str, Any], actor: User, reason: str) -> None:
+    services.save_ward(ward, actor=actor, reason=reason)
+
+
+def _save_layout(layout: SheetLayout, values: Mapping[str, Any], actor: User, reason: str) -> None:
+    """Issued papers keep the version that they went out with."""
+    layout.revised_at = timezone.now()
+    layout.save_as(actor, action="edit_reference", reason=reason)
+
+
+def _assignments_of(user: User) -> list[tuple[str, str]]:
+    return [("担当の一覧", f"{reverse('master_rows', args=['assignments'])}?{urlencode({'q': user.username})}")]
+
+
+register(
+    Master(
+        "municipality",
+        Ward,
+        Group.ORGANIZATION,
+        "名称、所在地、電話番号、担当課の名称です。画面と通知書に使用します。",
+        ["name", "address", "telephone", "office"],
+        form=WardForm,
+        action=_ADMINISTRATOR,
+        save=_save_ward,
+        is_single=True,
+    ),
+    Master(
+        "departments",
+        Department,
+        Group.ORGANIZATION,
+        "実施機関、局、部、課です。",
+        ["name", "kind", "parent", "head_title"],
+        action=_ADMINISTRATOR,
+        search=("name", "parent__name"),
+        filters=["kind"],
+        note="この画面は誤記の訂正に使用します。名称の変更、統合、分割、廃止は「組織改正」で行ってください。",
+        can_end=False,
+        links=lambda department: [("組織の詳細・改正", reverse("view_department", args=[department.pk]))],
+    ),
+    Master(
+        "users",
+        User,
+        Group.ORGANIZATION,
+        "ログインする職員です。操作できる範囲は「担当」で決まります。",
+        ["name", "username", "email", "is_active"],
+        form=UserForm,
+        action=_ADMINISTRATOR,
+        search=("username", "name"),
+        save=lambda user, values, actor, reason: accounts.save_user(
+            user, password=values["new_password"], actor=actor, reason=reason
+        ),
+        after_create=lambda user: f"{reverse('create_master', args=['assignments'])}?user={user.pk}",
+        links=_assignments_of,
+    ),
+    Master(
+        "assignments",
+        Assignment,
+        Group.ORGANIZATION,
+        "利用者の所属、役割と、その期間です。",
+        ["user", "department", "role", "stands_in_for"],
+        form=AssignmentForm,
+        action=_ADMINISTRATOR,
+        search=("user__name", "user__username", "department__name"),
+        filters=["role"],
+        initial=lambda: {"valid_from": timezone.localdate()},
+        save=lambda row, values, actor, reason: accounts.save_assignment(row, actor=actor, reason=reason),
+        note="人事異動で後任に引き継ぐ場合は、「担当と異動」の「異動・引継ぎ」で行ってください。",
+    ),
+    Master(
+        "organ-heads",
+        OrganHead,
+        Group.ORGANIZATION,
+        "通知書の発出者として記載する職名と氏名です。",
+        ["title", "name", "organ"],
+        action=_ADMINISTRATOR,
+    ),
+    Master(
+        "successions",
+        Succession,
+        Group.ORGANIZATION,
+        "事務を引き継いだ組織です。「組織改正」を行うと自動で登録されます。",
+        ["before", "after", "on"],
+        action=_ADMINISTRATOR,
+        search=("before__name", "after__name"),
+    ),
+    Master(
+        "second-factor-rules",
+        SecondFactorRule,
+        Group.ORGANIZATION,
+        "二段階認証を必須とする役割です。",
+        ["role", "basis"],
+        action=_ADMINISTRATOR,
+    ),
+    Master(
+        "layout-periods",
+        SheetLayout,
+        Group.PUBLICATION,
+        "様式の各版を使用する期間です。文言は「様式」で編集します。",
+        [Column("様式", "name"), "form_label"],
+        fields=["valid_from", "valid_to"],
+        search=("title", "form_label"),
+        save=_save_layout,
+        can_create=False,
+        can_end=False,
+    ),
+)

@@ -1,0 +1,36 @@
+"""The masters of the councils."""
+
+from administration.master_data.registry import Group, Master, register
+from councils.models import Body, BodyRule, OutcomePhrase, Term
+
+register(
+    Master(
+        "bodies",
+        Body,
+        Group.COUNCILS,
+        "審議会、審査会などの名称と事務局です。",
+        ["name", "short_name", "kind", "office"],
+        create_page="create_body",
+    ),
+    Master(
+        "body-rules",
+        BodyRule,
+        Group.COUNCILS,
+        "定足数と、会議の回数・諮問番号の付け方です。",
+        ["body", "quorum", "session_restart", "consultation_restart"],
+    ),
+    Master(
+        "council-terms",
+        Term,
+        Group.COUNCILS,
+        "委員の任期ごとの期と、その期間です。",
+        ["body", "number", "starts_on", "ends_on"],
+    ),
+    Master(
+        "outcome-phrases",
+        OutcomePhrase,
+        Group.COUNCILS,
+        "審議の結果を記録するときに選択する文言です。",
+        ["words", "result", "body", "position"],
+    ),
+)

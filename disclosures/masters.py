@@ -1,0 +1,65 @@
+"""The masters of disclosure requests."""
+
+from administration.master_data.registry import Group, Master, register
+from disclosures.admin import excess_warning, lacking_terms
+from disclosures.forms.policies import TermPolicyForm
+from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKind, RequesterKind, TermPolicy
+from web.columns import Column
+
+register(
+    Master(
+        "term-policies",
+        TermPolicy,
+        Group.DISCLOSURES,
+        "請求の種類ごとの決定期限、延長できる日数と、その根拠です。",
+        ["kind", "regime", "days", "extension_days", "is_confirmed", Column("警告", excess_warning)],
+        form=TermPolicyForm,
+        filters=["regime"],
+        initial=lacking_terms,
+    ),
+    Master(
+        "requester-kinds",
+        RequesterKind,
+        Group.DISCLOSURES,
+        "受付で選択する、本人、代理人などの区分です。",
+        ["name", "is_representative"],
+    ),
+    Master(
+        "proof-kinds",
+        ProofKind,
+        Group.DISCLOSURES,
+        "本人確認と代理権の確認に使用する書類です。",
+        ["name", "proves", "fresh_days"],
+    ),
+    Master(
+        "grounds",
+        Ground,
+        Group.DISCLOSURES,
+        "不開示などの決定で選択する条文です。",
+        ["article", "words", "kind", "regime"],
+        search=("article", "words"),
+        filters=["regime", "kind"],
+    ),
+    Master(
+        "reason-phrases",
+        Phrase,
+        Group.DISCLOSURES,
+        "決定の理由を入力するときに選択する文例です。",
+        ["title", "ground"],
+        search=("title", "text"),
+    ),
+    Master(
+        "counting-policies",
+        CountingPolicy,
+        Group.DISCLOSURES,
+        "運用状況で請求の件数を集計する単位です。",
+        ["counted_by"],
+    ),
+    Master(
+        "day-bands",
+        DayBand,
+        Group.DISCLOSURES,
+        "運用状況で決定までの日数を集計する区分です。",
+        ["label", "kind", "up_to"],
+    ),
+)

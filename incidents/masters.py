@@ -1,0 +1,25 @@
+"""The masters of incidents."""
+
+from administration.master_data.registry import Group, Master, register
+from incidents.admin import PublicationPolicyForm
+from incidents.models import CauseCode, IncidentKind, LeakPolicy, PublicationPolicy
+
+register(
+    Master("incident-kinds", IncidentKind, Group.INCIDENTS, "事故の報告で選択する種別です。", ["name", "position"]),
+    Master("causes", CauseCode, Group.INCIDENTS, "事故の原因として選択する分類です。", ["name", "position"]),
+    Master(
+        "leak-policies",
+        LeakPolicy,
+        Group.INCIDENTS,
+        "条例要配慮個人情報の定めの有無です。報告義務の判定に使用します。",
+        ["basis", "names_ordinance_care"],
+    ),
+    Master(
+        "publication-policies",
+        PublicationPolicy,
+        Group.INCIDENTS,
+        "直ちに公表する事故と、一括して公表する間隔です。",
+        ["basis", "batch_months", "by_decision"],
+        form=PublicationPolicyForm,
+    ),
+)

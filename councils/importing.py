@@ -127,7 +127,7 @@ def _find_term(plan: Plan) -> None:
     if text.term:
         plan.term = next((term for term in terms if term.number == text.term), None)
         if plan.term is None:
-            plan.refusals.append(f"第{text.term}期が登録されていません。基礎データで登録してください。")
+            plan.refusals.append(f"第{text.term}期が登録されていません。マスタ管理で登録してください。")
             return
     elif Restart.TERM in (rule.session_restart, rule.consultation_restart):
         current = [term for term in terms if term.holds(text.held_on)]

@@ -67,7 +67,7 @@ def policy_warnings() -> Iterator[str]:
     for policy in TermPolicy.objects.all():
         if beyond := policy.beyond_the_act():
             limits = "".join(beyond.values())
-            yield f"警告：期限の方針「{policy}」が法の範囲を超えています。{limits}基礎データで修正してください。"
+            yield f"警告：期限の方針「{policy}」が法の範囲を超えています。{limits}マスタ管理で修正してください。"
 
 
 @transaction.atomic

@@ -21,6 +21,8 @@ from public.models import PublicPolicy
 from records.models import OutsourcingVersion
 from registry.models import ActivityVersion
 
+_MASTER = "create_master"
+
 
 @dataclass(frozen=True)
 class Step:
@@ -35,12 +37,17 @@ class Step:
     arguments: tuple[str, ...]
     action: str
     whose: str = "管理者"
-    review_page: str = ""  # of a step that a command can do in part
 
     @property
     def url(self) -> str:
-        """Where it is done."""
-        return reverse(self.page, args=self.arguments)
+        """Where it is done; a master's form leads back here."""
+        back = f"?next={reverse('first_steps')}" if self.page == _MASTER else ""
+        return reverse(self.page, args=self.arguments) + back
+
+    @property
+    def review_url(self) -> str:
+        """Where a master that has been entered is seen."""
+        return reverse("master_rows", args=self.arguments) if self.page == _MASTER else ""
 
 
 def _terms_of_every_kind() -> QuerySet:
@@ -56,10 +63,9 @@ _ORGANIZATION, _REFERENCE = "edit_organization", "edit_reference"
 STEPS = [
     Step(
         "ward", "自治体",
-        "名称、所在地、担当課の名称、業務登録番号の形式です。画面と様式の言葉が、これに合わせて変わります。",
+        "名称、所在地、電話番号、担当課の名称を登録します。所在地と電話番号は、通知書の問合せ先になります。",
         "自治体を登録する",
-        Ward.objects.all, "admin:organization_ward_add", (), _ORGANIZATION,
-        review_page="admin:organization_ward_changelist",
+        lambda: Ward.objects.exclude(address="").exclude(telephone=""), _MASTER, ("municipality",), _ORGANIZATION,
     ),
     Step(
         "departments", "組織", "局、部、課の表（CSV、Excel）を取り込みます。", "組織を取り込む",
@@ -92,21 +98,21 @@ STEPS = [
     ),
     Step(
         "council_rules", "審議会の定め", "定足数と回の数えかたを決めます。", "審議会の定めを登録する",
-        BodyRule.objects.all, "admin:councils_bodyrule_add", (), _REFERENCE,
+        BodyRule.objects.all, _MASTER, ("body-rules",), _REFERENCE,
     ),
     Step(
         "terms", "開示等請求の期限", "開示、訂正、利用停止の三つです。法律の日数が入っているので、条例と見くらべます。",
         "期限の方針を登録する",
-        _terms_of_every_kind, "admin:disclosures_termpolicy_add", (), _REFERENCE,
+        _terms_of_every_kind, _MASTER, ("term-policies",), _REFERENCE,
     ),
     Step(
         "publication", "事故の公表の基準", "すぐに公表する事故と、まとめて公表する間隔を決めます。",
         "公表の基準を登録する",
-        PublicationPolicy.objects.all, "admin:incidents_publicationpolicy_add", (), _REFERENCE,
+        PublicationPolicy.objects.all, _MASTER, ("publication-policies",), _REFERENCE,
     ),
     Step(
         "public", "公表の方針", "だれでも見られるものを決めます。それまで業務登録は出ません。", "公表の方針を登録する",
-        PublicPolicy.objects.all, "admin:public_publicpolicy_add", (), _REFERENCE,
+        PublicPolicy.objects.all, _MASTER, ("public-policies",), _REFERENCE,
     ),
 ]  # fmt: skip
 # Not every municipality needs these, so the dashboard does not ask for them.
@@ -126,17 +132,17 @@ FURTHER_STEPS = [
     Step(
         "heads", "実施機関の長", "通知書に氏名を載せるとき、職務代理者を置くときに登録します。",
         "実施機関の長を登録する",
-        OrganHead.objects.all, "admin:organization_organhead_add", (), _ORGANIZATION,
+        OrganHead.objects.all, _MASTER, ("organ-heads",), _ORGANIZATION,
     ),
     Step(
         "file_policy", "個人情報ファイルの方針", "単票に載せる請求の窓口と、小さいファイルを公表するかを決めます。",
         "ファイルの方針を登録する",
-        FilePolicy.objects.all, "admin:file_register_filepolicy_add", (), _REFERENCE,
+        FilePolicy.objects.all, _MASTER, ("file-policies",), _REFERENCE,
     ),
     Step(
         "leak_policy", "漏えい等報告の方針", "条例要配慮個人情報を条例で定めているかどうかです。",
         "報告の方針を登録する",
-        LeakPolicy.objects.all, "admin:incidents_leakpolicy_add", (), _REFERENCE,
+        LeakPolicy.objects.all, _MASTER, ("leak-policies",), _REFERENCE,
     ),
 ]  # fmt: skip
 

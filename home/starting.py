@@ -61,7 +61,7 @@ def starting_choices(request: HttpRequest) -> HttpResponse:
     """はじめの区分: what would be entered, and the button that enters it."""
     if request.method == "POST":
         enter_choices(request.user)
-        messages.success(request, "はじめの区分を入れました。「基礎データ」で改められます。")
+        messages.success(request, "はじめの区分を入れました。「マスタ管理」で改められます。")
         return go_to(request, "first_steps")
     tables = [
         (model._meta.verbose_name, [values.get("name") or values.get("article") or values["text"] for values in items])

@@ -1,4 +1,4 @@
-"""基礎データの管理: Django's admin with the permission table in front of it."""
+"""管理サイト: Django's admin with the permission table in front of it."""
 
 from typing import Any
 
@@ -16,8 +16,8 @@ class WardAdminSite(admin.AdminSite):
     """Reference data for administrators and the office; registers are read-only here."""
 
     site_header = "個人情報保護 台帳と審議"
-    site_title = "基礎データの管理"
-    index_title = "基礎データの管理"
+    site_title = "管理サイト"
+    index_title = "管理サイト"
     enable_nav_sidebar = False
 
     def has_permission(self, request: HttpRequest) -> bool:

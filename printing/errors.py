@@ -24,7 +24,7 @@ class NoLayout(DomainError):
 
     def __init__(self, title: str, day: date) -> None:
         super().__init__(
-            f"{title}には、{format_date(day)}に使う様式の版がありません。基礎データの「様式の版」に登録してください。"
+            f"{title}には、{format_date(day)}に使う様式の版がありません。マスタ管理の「様式の版」で使用する期間を確認してください。"
         )
 
 

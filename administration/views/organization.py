@@ -63,6 +63,9 @@ class DepartmentListView(OnADayListView):
     ]
     filters = [SearchFilter(label="組織または上位の組織の名称で探す", fields=("name", "parent__name"))]
 
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return {"may_edit_organization": rules.may(self.user, "edit_organization")}
+
 
 def view_department(request: HttpRequest, pk: int) -> HttpResponse:
     """組織: its days, who was before and after, and what is there on a day."""
@@ -76,6 +79,7 @@ def view_department(request: HttpRequest, pk: int) -> HttpResponse:
         "before": department.predecessions.select_related("before__parent").order_by("on", "pk"),
         "after": department.successions.select_related("after__parent").order_by("on", "pk"),
         "touched": presenting.on_department(request.user, department, asked.day),
+        "may_edit_organization": rules.may(request.user, "edit_organization"),
         "may_reorganize": department.valid_to is None and rules.may(request.user, "reorganize"),
     }
     return render(request, "organization/department.html", context)

@@ -40,7 +40,7 @@ class NoTermPolicy(DomainError):
 
     def __init__(self, kind: RequestKind, day: date) -> None:
         super().__init__(
-            f"{day.isoformat()}の「{kind.label}」の期限の方針がありません。基礎データの管理で、日数と根拠を登録してください。"
+            f"{day.isoformat()}の「{kind.label}」の期限の方針がありません。マスタ管理で、日数と根拠を登録してください。"
         )
 
 

@@ -85,7 +85,7 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
     elif letter.kind in (LetterKind.EXTENSION, LetterKind.MASS):
         notes += deadline_of(letter.case).notes
     if words["issuer"] == organ_name(letter.organ):
-        notes.append("発出者に長の氏名がありません。基礎データの「実施機関の長」に登録すると、下書きに入ります。")
+        notes.append("発出者に長の氏名がありません。マスタ管理の「実施機関の長」に登録すると、下書きに入ります。")
     return {
         "gaps": gaps_of(letter, words),
         "outdated": why_outdated(letter, words),

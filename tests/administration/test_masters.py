@@ -15,6 +15,7 @@ from history.models import Link
 from incidents.models import IncidentKind
 from organization.admin_base import ReferenceAdmin
 from organization.models import AccessChange, Assignment, OrganHead, Role, User, Ward
+from records.models import ReminderDay
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.wards import standing_ward
 
@@ -68,7 +69,6 @@ def test_a_choice_is_added_edited_ended_and_copied_with_its_trail(office):
     new = url("create_master", "incident-kinds")
     sent = opened(office, new) | {"name": "誤送信", "valid_from": "R5.4.1"}
     assert office.post(f"{new}?next=//example.org/", sent)["Location"] == url("master_rows", "incident-kinds")
-    assert "すでに登録されています" in office.post(new, sent).text
     kind = IncidentKind.objects.get()
     edit, end = (url(route, "incident-kinds", kind) for route in ("edit_master", "end_master"))
     assert 'value="令和5年4月1日"' in office.get(edit).text
@@ -171,6 +171,13 @@ def test_an_end_that_overlaps_the_next_period_is_refused_above_the_form(admin):
     assert "期間が重なっています" in form.non_field_errors()[0]
 
 
+def test_a_form_that_is_sent_twice_makes_one_row(office):
+    typed = {"days": 60, "lock": 0}
+    first, second = (office.post(url("create_master", "reminder-days"), typed) for _click in range(2))
+    assert (first.status_code, second.status_code, ReminderDay.objects.count()) == (303, 422, 1)
+    assert "同じ内容の" in second.text
+
+
 def test_a_new_term_policy_opens_with_the_act_and_is_held_to_it(office):
     new = url("create_master", "term-policies")
     assert "days" in send(office, new, days="99").context["form"].errors
@@ -185,7 +192,8 @@ class TestOnTheDemoWard:
         with standing_ward("nerima", django_db_blocker):
             yield
 
-    def test_every_master_opens_in_few_queries_and_saves_a_row_unchanged(self, _ward):
+    @pytest.mark.usefixtures("_ward")
+    def test_every_master_opens_in_few_queries_and_saves_a_row_unchanged(self):
         client = browser(User.objects.get(username="kanri"))
         index = client.get(reverse("master_list")).text
         for code, master in all_masters().items():

@@ -205,7 +205,7 @@ def test_a_session_that_is_here_already_and_a_number_in_use_are_refused():
 def test_a_term_that_is_not_registered_is_named():
     seventh_term()
     plan = plan_of(SOURCE.replace("第７期第７回練馬区", "第８期第１回練馬区").encode())
-    assert plan.refusals[0] == "第8期が登録されていません。基礎データで登録してください。"
+    assert plan.refusals[0] == "第8期が登録されていません。マスタ管理で登録してください。"
 
 
 def test_a_weekday_that_does_not_fit_and_an_attendance_that_does_not_add_up_are_asked_about():

@@ -380,7 +380,7 @@ def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_p
     assert list(cautions.warnings_of(second, letters.words_of(second))) == []
     other = edited(drafted(decided(received()).case), number="６総第１号")
     shown = office.get(reverse("issue_letter", args=[other.case_id, other.pk])).text
-    settings = reverse("admin:organization_ward_changelist")
+    settings = reverse("master_rows", args=["municipality"])
     assert [words for words in ("同じ文書番号", "電話番号が未設定", settings) if words not in shown] == []
     assert office.get(settings, follow=True).status_code == 200
 

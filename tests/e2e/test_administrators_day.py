@@ -28,19 +28,17 @@ def add_person(page):
     """A name that may sign in, and what it is there for: a person without 担当 sees nothing."""
     page.goto("/")
     page.get_by_role("main").get_by_role("link", name="担当と異動").click()
-    page.get_by_role("link", name="利用者を加える").click()
+    page.get_by_role("link", name="利用者を追加").click()
     page.get_by_label("利用者名").fill(NAME)
     page.get_by_label("氏名・表示名").fill("収納課 新人")
     page.get_by_label("新しいパスワード").fill(PASSWORD)
-    page.get_by_role("button", name="保存", exact=True).click()
-    page.get_by_role("link", name="組織と利用者").first.click()
-    page.get_by_role("row", name="担当").get_by_role("link", name="追加").click()
-    page.get_by_label("利用者").select_option("収納課 新人")
+    page.get_by_role("button", name="登録", exact=True).click()
+    expect(heading(page)).to_have_text("担当の登録")
     page.get_by_label("所属").select_option("区民部 収納課")
     page.get_by_label("役割").select_option("所管課 担当")
     page.get_by_label("理由").fill("新規採用")
-    page.get_by_role("button", name="保存", exact=True).click()
-    expect(page.locator(".messagelist")).to_be_visible()
+    page.get_by_role("button", name="登録", exact=True).click()
+    expect(page.get_by_text("担当「収納課 新人：区民部 収納課 所管課 担当」を登録しました。")).to_be_visible()
 
 
 def test_a_new_person_is_added_locked_out_and_let_in_again(ward):

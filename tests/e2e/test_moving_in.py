@@ -137,11 +137,12 @@ def first_step(page, link):
 
 
 def save_reference(page, texts):
-    """A form of 基礎データ."""
+    """A form of マスタ管理, which leads back to the first steps."""
     for label, text in texts.items():
         page.get_by_label(label).first.fill(text)
-    press(page, "button", "保存")
-    expect(page.locator(".messagelist .success")).to_be_visible()
+    with page.expect_navigation():
+        page.locator("#page-form .btn-p").click()
+    assert page.url.endswith("/first-steps/")
 
 
 def upload(page, files):
@@ -156,8 +157,7 @@ def confirm(page, new):
 
 def set_up(city, page):
     """The administrator's steps; gives back the issued passwords by user name."""
-    first_step(page, "自治体の設定を確認する")
-    press(page, "link", "札幌市")
+    first_step(page, "自治体を登録する")
     facts = {"所在地": ADDRESS, "電話番号": "011-000-0000", "個人情報保護の担当課": "行政情報課"}
     save_reference(page, facts | {"業務登録番号の形式": "999", "理由": "移行"})
     first_step(page, "組織を取り込む")

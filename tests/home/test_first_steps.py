@@ -9,6 +9,7 @@ from disclosures.models import Ground, TermPolicy
 from home.first_steps import STEPS, left_for, states
 from incidents.models import CauseCode, IncidentKind
 from organization.models import DepartmentKind, Role, Ward
+from organization.services import save_ward
 from tests.incidents.factories import IncidentKindFactory
 from tests.organization.factories import OrganFactory, person
 from tests.registry.factories import registered_activity
@@ -56,6 +57,14 @@ def test_one_button_gives_the_forms_their_choices_once_and_leaves_the_wards_own(
     assert Ground.objects.filter(code="78-1-2").count() == 1
     assert CauseCode.objects.first().source_note.startswith("見本")
     assert "個人番号カード" in client.get(reverse("receive_request")).text
+
+
+def test_the_municipality_is_asked_for_until_it_has_an_address_and_a_telephone():
+    admin, ward = person(Role.ADMIN), Ward(name="見本市")
+    for name, done in (("address", False), ("telephone", True)):
+        setattr(ward, name, "見本")
+        save_ward(ward, actor=admin)
+        assert is_done(admin, "ward") is done
 
 
 def test_the_acts_terms_are_offered_kind_by_kind_and_a_day_is_typed_as_everywhere(client):

@@ -6,6 +6,7 @@ is never stale, on any host, and nobody has to invalidate it.
 
 import re
 from collections.abc import Callable, Hashable
+from contextvars import ContextVar
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from django.db import connection
@@ -17,6 +18,8 @@ T = TypeVar("T")
 _TABLE = re.compile(r'(?:FROM|JOIN) "(\w+)"')
 _MOST_KEYS = 128
 _MOST_LINKS = 1000  # after more changes than these, computing again is as cheap as reading them
+# The tables read for the innermost result that is being looked up.
+_READ: ContextVar[set[str]] = ContextVar("memo_read")
 
 
 class _Position(NamedTuple):
@@ -29,12 +32,14 @@ class _Kept(NamedTuple):
     position: _Position | None  # None: not to be kept
     tables: set[str]  # as links name them
     result: Any
+    read: set[str]  # as the database names them
 
 
 class Memo(Generic[T]):
     """Results by key. Callers must not modify them.
 
     The tables of a result are those that its queries name. One that read an untracked table is not kept.
+    A result that is computed from other kept results has their tables too.
     """
 
     def __init__(self) -> None:
@@ -44,8 +49,13 @@ class Memo(Generic[T]):
         """The kept result after one query, or else that of `compute`."""
         if connection.unlinked:  # type: ignore[attr-defined]  # this transaction's writes have no links yet
             return compute()
-        kept, last = _advanced(self._kept.pop(key, None))
-        kept = kept or _computed(compute, last)
+        token = _READ.set(set())
+        try:
+            kept, last = _advanced(self._kept.pop(key, None))
+            kept = kept or _computed(compute, last)
+        finally:
+            _READ.reset(token)
+        _READ.get(set()).update(kept.read)
         if len(self._kept) >= _MOST_KEYS:
             self._kept.clear()
         if kept.position is not None:
@@ -66,14 +76,15 @@ def _advanced(kept: _Kept | None) -> tuple[_Kept | None, _Position | None]:
 
 def _computed(compute: Callable[[], Any], last: _Position | None) -> _Kept:
     """`last` was read before: a write in between costs one more computation, never a stale result."""
-    read: set[str] = set()
+    read = _READ.get()
+    read.clear()  # of the trail, which an enclosing computation has noted
 
     def note_tables(execute: Callable[..., Any], sql: str, *rest: Any) -> Any:
-        read.update(_TABLE.findall(sql))
+        _READ.get().update(_TABLE.findall(sql))
         return execute(sql, *rest)
 
     with connection.execute_wrapper(note_tables):
         result = compute()
     trails = {model.instance_type._meta.db_table: table for table, model in chain.tables().items()}
     position = last if read <= trails.keys() else None
-    return _Kept(position, {trails.get(table, "") for table in read}, result)
+    return _Kept(position, {trails.get(table, "") for table in read}, result, read)

@@ -2,8 +2,9 @@
 
 from datetime import datetime, timedelta
 
-from django.db.models import QuerySet
+from django.urls import reverse
 
+from home.waiting import Group, Row
 from organization import rules
 from organization.models import AccessChange, AccessChangeStatus, Role, User
 
@@ -13,15 +14,18 @@ RECENT = timedelta(days=30)
 
 def recent(now: datetime) -> list[AccessChange]:
     """For 監査, beside the state of the audit trail."""
-    return _newest(AccessChange.objects.filter(created_at__gte=now - RECENT))
+    return list(AccessChange.objects.filter(created_at__gte=now - RECENT).select_related("user", "actor")[:SHOWN])
 
 
-def pending(user: User) -> list[AccessChange]:
+def groups(user: User) -> list[Group]:
     """Those that wait for an administrator; no query for anybody else. 監査 finds them among the recent ones."""
     if Role.AUDITOR in user.roles_today or not rules.may(user, "approve_access_change"):
         return []
-    return _newest(AccessChange.objects.filter(status=AccessChangeStatus.PENDING))
-
-
-def _newest(rows: QuerySet[AccessChange]) -> list[AccessChange]:
-    return list(rows.select_related("user", "actor")[:SHOWN])
+    url = reverse("access_change_list")
+    changes = list(AccessChange.objects.filter(status=AccessChangeStatus.PENDING).select_related("user", "actor"))
+    rows = [
+        # The fragment tells the rows apart, which all lead to the one list.
+        Row(str(one), f"{url}#{one.pk}", f"{one.actor_label}　{one.reason}", "submitted", one.get_status_display())
+        for one in changes[:SHOWN]
+    ]
+    return [Group("access_changes", "権限の変更", "", "確認", rows, len(changes), url)] if rows else []

@@ -30,7 +30,7 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
         return []
     rows = [_row(standing, today) for standing in found[:SHOWN]]
     url = f"{reverse('assessed_work_list')}?state=pressing"
-    return [Group("assessments", "特定個人情報保護評価", "期限", "開く", rows, len(found), url)]
+    return [Group("assessments", "特定個人情報保護評価", "期限", "確認", rows, len(found), url)]
 
 
 def _pressing(today: date) -> list[Standing]:

@@ -33,7 +33,7 @@ def _findings(user: User, today: date) -> Group:
     found = list(mine.annotate(total=Window(Count("pk"))).order_by(F("due_on").asc(nulls_last=True), "pk")[:SHOWN])
     shown = [_finding(one, today) for one in found]
     return Group(
-        "audit_findings", "監査の指摘事項", "改善の期限", "開く", shown, _total(found), reverse("finding_list")
+        "audit_findings", "監査の指摘事項", "改善の期限", "確認", shown, _total(found), reverse("finding_list")
     )
 
 

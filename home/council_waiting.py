@@ -15,10 +15,10 @@ from organization.models import Role, User
 _AHEAD = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]
 # What comes next for a 要録 in each state; "": it was not begun.
 _NEXT = {
-    "": "要録を作る",
-    MinutesStatus.DRAFT: "発言を書き、確認にまわす",
-    MinutesStatus.CHECKING: "確認し、確定する",
-    MinutesStatus.SETTLED: "公開する",
+    "": "会議要録を作成してください",
+    MinutesStatus.DRAFT: "発言を入力し、確認を依頼してください",
+    MinutesStatus.CHECKING: "内容を確認し、確定してください",
+    MinutesStatus.SETTLED: "公開してください",
 }
 
 
@@ -45,7 +45,7 @@ def _meetings(user: User, today: date) -> Group:
     )
     meetings = list(rows)
     found = [_meeting(meeting, today) for meeting in meetings[:SHOWN]]
-    return Group("meetings", "これからの会議", "開催日", "次第を開く", found, len(meetings))
+    return Group("meetings", "開催予定の会議", "開催日", "準備", found, len(meetings))
 
 
 def _meeting(meeting: Meeting, today: date) -> Row:
@@ -58,6 +58,8 @@ def _meeting(meeting: Meeting, today: date) -> Row:
         state=meeting.shown_state.code,
         state_words=meeting.shown_state.label,
         day=format_date(meeting.held_on, "short"),
+        days_left=(meeting.held_on - today).days,
+        step_url=meeting.get_absolute_url(),
     )
 
 
@@ -65,7 +67,7 @@ def _candidates(user: User) -> Group:
     """付議を待つ案件: those that stand on no agenda yet."""
     rows = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
     seen = rules.permitted(rows, user, "view_proposal")
-    return group_of("candidates", "会議の次第を待っている案件", "提出日", "案件を見る", seen, proposal_row)
+    return group_of("candidates", "付議待ちの案件", "提出日", "確認", seen, proposal_row)
 
 
 def _minutes(user: User) -> Group:
@@ -79,7 +81,7 @@ def _minutes(user: User) -> Group:
     )
     meetings = list(rows)
     found = [_of_minutes(meeting) for meeting in meetings[:SHOWN]]
-    return Group("minutes", "会議要録", "開催日", "要録を開く", found, len(meetings))
+    return Group("minutes", "会議要録", "開催日", "編集", found, len(meetings))
 
 
 def _of_minutes(meeting: Meeting) -> Row:

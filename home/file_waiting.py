@@ -12,16 +12,16 @@ from file_register import duties
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
 from history.memo import Memo
-from home.waiting import SHOWN, Group, Row
+from home.waiting import SHOWN, Group, Row, with_return_reason
 from organization import rules
 from organization.models import Role, User
 
 DUTIES, TO_REGISTER, DRAFTS = "file_duties", "files_to_register", "file_drafts"
 BY_STATUS = {FileStatus.REGISTERED: DUTIES, FileStatus.SUBMITTED: TO_REGISTER, FileStatus.DRAFT: DRAFTS}
 TITLES = {
-    DUTIES: ("個人情報ファイルについて、するべきこと", "開く", "duty=1"),
-    TO_REGISTER: ("登録を待っている個人情報ファイル", "審査する", "state=submitted"),
-    DRAFTS: ("下書きと差し戻された個人情報ファイル", "続ける", "state=draft"),
+    DUTIES: ("対応が必要な個人情報ファイル", "確認", "duty=1"),
+    TO_REGISTER: ("審査待ちの個人情報ファイル", "審査", "state=submitted"),
+    DRAFTS: ("作成中の個人情報ファイル", "編集", "state=draft"),
 }
 # The duties of files follow from a long query, and seldom change.
 _FIRST: Memo[list[Any]] = Memo()
@@ -73,13 +73,14 @@ def _group(code: str, rows: Sequence[Any], user: User, today: date) -> Group:
 def _row(version: PersonalFileVersion, today: date) -> Row:
     returned = version.status == FileStatus.DRAFT and version.return_reason
     kind = "変更" if version.replaces_id else "新規"
-    return Row(
+    row = Row(
         title=version.name,
         url=reverse("view_personalfile", args=[version.file_id]),
         detail=f"{kind}　{version.department.full_name}",
         state="returned" if returned else version.status,
         state_words="差戻し" if returned else version.get_status_display(),
     )
+    return with_return_reason(row, version.return_reason if returned else "")
 
 
 def _duty_row(version: PersonalFileVersion, today: date) -> Row:

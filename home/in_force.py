@@ -31,8 +31,10 @@ def ending(user: User, today: date) -> Group | None:
     parts = [_ending_of(kind, user, action, today, within) for kind in _kinds_that_end(today, within)]
     found = list(parts[0].union(*parts[1:], all=True).order_by("valid_to", "pk")) if parts else []
     asks = rules.may(user, "answer_ending")
-    rows = [_ending_row(each, today, asks=asks) for each in found[:SHOWN]]
-    return Group("ending", f"期間が終わる記録（{within}日以内）", "期限まで", "開く", rows, len(found))
+    # A department answers each of its own, and no list has them all.
+    listed = found[:SHOWN] if Role.OFFICE in user.roles_today else found
+    rows = [_ending_row(each, today, asks=asks) for each in listed]
+    return Group("ending", f"期間が満了する記録票（{within}日以内）", "期限まで", "回答", rows, len(found))
 
 
 def _kinds_that_end(today: date, within: int) -> list[RecordKind]:
@@ -84,7 +86,8 @@ def _ending_row(found: Mapping[str, Any], today: date, *, asks: bool) -> Row:
         state=found["status"],
         state_words=str(Status(found["status"]).label),
         days_left=(last_day - today).days,
-        ask_url=reverse("answer_ending", args=[kind, found["pk"]]) if asks else "",
+        step_url=reverse("answer_ending", args=[kind, found["pk"]]) if asks else "",
+        list_page=kind.list_page,
     )
 
 

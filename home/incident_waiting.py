@@ -68,7 +68,7 @@ def _owed_words(duties: Duties) -> list[str]:
     if not duties.is_known:
         return [duties.knowing.words]
     words = ["知った日が未確定"] if duties.lacks_the_day else []
-    words += ["判断を改める号"] if duties.strays else []
+    words += ["再判定が必要な号"] if duties.strays else []
     words += [f"未判断の号 {len(duties.unsettled)}"] if duties.unsettled else []
     if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
         words.append(reports)
@@ -79,16 +79,16 @@ def _owed_words(duties: Duties) -> list[str]:
 def _to_accept(cases: list[Incident]) -> Group:
     rows = [_row(case) for case in cases if case.status == IncidentStatus.REPORTED]
     url = f"{reverse('incident_list')}?status={IncidentStatus.REPORTED}"
-    return Group("incidents_to_accept", "受付を待っている事故", "", "開く", rows[:SHOWN], len(rows), url)
+    return Group("incidents_to_accept", "受付待ちの事故", "", "確認", rows[:SHOWN], len(rows), url)
 
 
 def _own(cases: list[Incident]) -> Group:
     rows = [_row(case) for case in cases]
     return Group(
         "own_incidents",
-        "自課の事故（終了していないもの）",
+        "対応中の事故",
         "",
-        "開く",
+        "確認",
         rows[:SHOWN],
         len(rows),
         f"{reverse('incident_list')}?todo={TO_FINISH}",

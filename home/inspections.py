@@ -24,7 +24,7 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     found = _OVERDUE.get((today, rules.reach(user)), lambda: _overdue(user, today))
     rows, url = [_row(one, today) for one in found[:SHOWN]], reverse("inspection_list")
     title = "実地検査の期限を過ぎた外部委託"
-    return [Group("inspections", title, "期限", "記録する", rows, len(found), url)] if found else []
+    return [Group("inspections", title, "期限", "記録", rows, len(found), url)] if found else []
 
 
 def _overdue(user: User, today: date) -> list[Inspection]:

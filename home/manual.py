@@ -18,7 +18,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.http import require_GET
 
 from common.municipality import localize
-from web.menu import SECTIONS, entries_of
+from web.menu import PAGES, entries_of
 
 _TASK = re.compile(r"^## (?P<title>[^\n]+)\n<!-- (?P<pages>[a-z_ ]+) -->\n(?P<text>.*?)(?=^## |\Z)", re.M | re.S)
 # A line of the file ends where it is full; a blank in its place would stand in the midst of a Japanese sentence.
@@ -91,7 +91,7 @@ def _address_of(anchor: str) -> str:
 
 def task_of(page: str) -> Task | None:
     """The task of a page: that which names it, else that of its line in the navigation."""
-    lines = [entry.action for _, entries in SECTIONS for entry in entries if entry.action in entries_of(page)]
+    lines = [action for action in PAGES if action in entries_of(page)]
     named = {name: task for task in tasks().values() for name in task.pages}
     return next((named[name] for name in [page, *lines] if name in named), None)
 

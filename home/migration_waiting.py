@@ -16,7 +16,7 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
         return []
     rows = incomplete_proposals(user, today).filter(department__in=user.department_ids_today).order_by("pk")
     url = reverse("incomplete_record_list")
-    group = group_of("incomplete_records", "未記入の項目がある記録票（移行）", "", "補記へ", rows, _row, url)
+    group = group_of("incomplete_records", "未記入の項目がある記録票（移行）", "", "補記", rows, _row, url)
     return [group] if group.total else []
 
 

@@ -23,7 +23,7 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
         return []
     rows = [_row(referral, today) for referral in referrals]
     url = reverse("referral_list")
-    return [Group("referrals", "回答待ちの開示等請求の照会", "回答期限", "回答する", rows, referrals[0].total, url)]
+    return [Group("referrals", "回答待ちの開示等請求の照会", "回答期限", "回答", rows, referrals[0].total, url)]
 
 
 def _row(referral: Referral, today: date) -> Row:
@@ -31,7 +31,7 @@ def _row(referral: Referral, today: date) -> Row:
     return Row(
         title=str(referral.case),
         url=referral.get_absolute_url(),
-        detail=f"{referral.department.name}{late}",
+        detail=f"{referral.department.name}　対象文書の有無を回答してください。{late}",
         state="returned" if referral.return_reason else "submitted",
         state_words="差戻し" if referral.return_reason else "回答待ち",
         day=format_date(referral.due_on, "short"),

@@ -18,8 +18,8 @@ from organization import rules
 from organization.models import User
 
 _GROUPS = {
-    RequestStatus.OPEN: ("requests", "決定を待っている開示等請求", "開く", RequestStatus.OPEN),
-    RequestStatus.CLOSED: ("requests_to_erase", "保存年限のすぎた開示等請求", "消去へ", KEPT_ENOUGH),
+    RequestStatus.OPEN: ("requests", "処理中の開示等請求", "開く", RequestStatus.OPEN),
+    RequestStatus.CLOSED: ("requests_to_erase", "保存年限が経過した開示等請求", "消去", KEPT_ENOUGH),
 }
 
 
@@ -50,7 +50,7 @@ def _group(status: str, rows: Sequence[Any], today: date) -> Group:
 def _row(case: DisclosureRequest, today: date) -> Row:
     runs = case.status == RequestStatus.OPEN and case.due_on is not None
     waits = WAITS.get(case.waits_for, "") if case.status == RequestStatus.OPEN else ""
-    details = [f"待っていること：{waits}"] if waits else []
+    details = [f"次の処理：{waits}"] if waits else []
     if runs and case.is_statutory_maximum:
         details.append(f"期限は{STATUTORY_MAXIMUM}")
     return Row(

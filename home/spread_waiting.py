@@ -33,12 +33,13 @@ def _to_answer(user: User, today: date) -> Group:
             state=answer.shown_state.code,
             state_words=answer.shown_state.label,
             day=format_date(answer.spread.due_on, "short"),
+            days_left=(answer.spread.due_on - today).days,
         )
         for answer in answers
     ]
     total = answers[0].total if answers else 0
     return Group(
-        "spreads", "回答待ちの横展開の照会", "回答期限", "回答する", rows, total, reverse("spread_answer_list")
+        "spreads", "回答待ちの横展開の照会", "回答期限", "回答", rows, total, reverse("spread_answer_list")
     )
 
 
@@ -59,7 +60,7 @@ def _under_way(user: User, today: date) -> Group:
         for spread in opened[:SHOWN]
     ]
     url = f"{reverse('spread_list')}?status={SpreadStatus.OPEN}"
-    return Group("spreads_under_way", "回答を待っている横展開", "回答期限", "開く", rows, len(opened), url)
+    return Group("spreads_under_way", "実施中の横展開", "回答期限", "開く", rows, len(opened), url)
 
 
 def _late(spread: Spread, today: date) -> str:

@@ -30,15 +30,16 @@ def _to_answer(user: User, today: date) -> Group:
         Row(
             title=f"{sheet.survey.year_label}の状況調査",
             url=sheet.get_absolute_url(),
-            detail=f"{sheet.department.full_name}　記入 {sheet.answered}／{sheet.asked}行{_late(sheet, today)}",
+            detail=f"{sheet.department.full_name}　{sheet.asked}件中{sheet.answered}件入力済み{_late(sheet, today)}",
             state=sheet.shown_state.code,
             state_words=sheet.shown_state.label,
             day=format_date(sheet.survey.due_on, "short"),
+            days_left=(sheet.survey.due_on - today).days,
         )
         for sheet in sheets.order_by("survey__due_on", "pk")
     ]
     url = reverse("survey_sheet_list")
-    return Group("surveys", "回答待ちの状況調査", "回答期限", "回答する", rows[:SHOWN], len(rows), url)
+    return Group("surveys", "回答待ちの状況調査", "回答期限", "入力", rows[:SHOWN], len(rows), url)
 
 
 def _late(sheet: SurveySheet, today: date) -> str:

@@ -8,6 +8,7 @@ from web.menu import in_menu
 
 urlpatterns = [
     path("", views.home, name="home"),
+    path("menu-counts/", views.menu_counts, name="menu_counts"),
     path("date-echo/", views.date_echo, name="date_echo"),
     path("trail-state/", trail.trail_state, name="trail_state"),
     path("stopped-parts/", administration.stopped_parts, name="stopped_parts"),

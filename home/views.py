@@ -1,78 +1,54 @@
-"""はじめの画面 and what every page's date boxes ask."""
+"""The dashboard (ホーム), and what every page fetches: the menu's counts and the reading of a date."""
 
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.utils import timezone
+from django.views.decorators.http import require_GET
 
-from common import fiscal_year
 from common.fields import PartialDateFormField
 from common.wareki import PartialDate, Precision, era_of, readings_without_era
-from home import (
-    access_changes,
-    administration,
-    assessment_waiting,
-    audit_waiting,
-    council_waiting,
-    file_waiting,
-    first_steps,
-    in_force,
-    incident_waiting,
-    inspections,
-    matter_waiting,
-    migration_waiting,
-    pending,
-    referral_waiting,
-    request_waiting,
-    spread_waiting,
-    survey_waiting,
-    waiting,
-)
+from home import administration, first_steps, in_force, pending, shortcuts, tasks, waiting
 from organization import rules
 from organization.models import Role
 
 
 def home(request: HttpRequest) -> HttpResponse:
-    """はじめの画面: what waits for this person, by role (ux §1)."""
+    """ホーム: what waits for this person, and the ways to start, by role."""
     user = request.user
     has_tasks, today = waiting.has_tasks(user), timezone.localdate()
     found = pending.actions(user)
-    groups = [
-        *incident_waiting.groups(user, today, found),
-        *request_waiting.groups(user, today, found),
-        *matter_waiting.groups(user, today, found),
-        *referral_waiting.groups(user, today, found),
-        *council_waiting.groups(user, today),
-        *waiting.groups(user, today, found),
-        *assessment_waiting.groups(user, today, found),
-        *file_waiting.groups(user, today, found),
-        *survey_waiting.groups(user, today, found),
-        *spread_waiting.groups(user, today, found),
-        *audit_waiting.groups(user, today, found),
-        *inspections.groups(user, today, found),
-        *migration_waiting.groups(user, today, found),
-    ]
+    groups, ending = tasks.groups(user, today, found), in_force.ending(user, today)
+    answers_endings = tasks.answers_endings(user)
+    to_do = [*filter(tasks.is_task, groups), *([ending] if ending and answers_endings else [])]
     lacks_meeting = Role.SECRETARIAT in user.roles_today and all(group.code != "meetings" for group in groups)
-    request.waiting = waiting.by_list(groups)  # for the menu
+    request.waiting = tasks.by_list(to_do)  # for the menu
     context = {
+        "buttons": shortcuts.buttons(user, today, found),
+        "tiles": shortcuts.tiles(user),
         "groups": [group for group in groups if not group.is_clock],
+        "to_do": tasks.table([group for group in to_do if not group.is_clock], room=7),
+        "under_way": tasks.table([group for group in groups if not tasks.is_task(group)], room=4),
         "clocks": [group for group in groups if group.is_clock],
         # Only where nothing waits: a ward that works needs no guide, and no statement for it.
         "first_steps": 0 if groups else first_steps.left_for(user),
         "has_tasks": has_tasks,
         "administration": administration.figures(user, today),
-        "access_changes": access_changes.pending(user),
         "lacks_meeting": lacks_meeting,
-        "ending": in_force.ending(user, today) if has_tasks else None,
+        "ending": ending,
+        "watches_endings": not answers_endings,
         "newest": [] if has_tasks else in_force.newest(user),
-        "report_year": fiscal_year.of(today) - 1 if "issue_annual_report" in found else None,
-        "is_secretariat": Role.SECRETARIAT in user.roles_today,
         "may_see_year": rules.may(user, "year_so_far"),
         "may_see_meeting": rules.may(user, "next_meeting") and not lacks_meeting,
         "may_search_changes": rules.may(user, "change_list"),
-        "may_edit_organization": rules.may(user, "edit_organization"),
     }
     return render(request, "home/home.html", context)
+
+
+@require_GET
+def menu_counts(request: HttpRequest) -> HttpResponse:
+    """The numbers of the menu, by list, for every page but the dashboard (static/js/counts.js)."""
+    return JsonResponse(tasks.counts(request.user, timezone.localdate()))
 
 
 def date_echo(request: HttpRequest) -> HttpResponse:

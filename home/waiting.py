@@ -3,7 +3,6 @@
 Each group is one statement, with the number of all rows beside the first of them.
 """
 
-from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
@@ -39,8 +38,9 @@ class Row:
     state_words: str
     day: str = ""
     days_left: int | None = None
-    ask_url: str = ""  # where a question about it is answered
     step_url: str = ""  # where its button leads, if not to the thing itself
+    action: str = ""  # its button, if not that of its group
+    list_page: str = ""  # the menu's list that counts it, if not that of its group
 
 
 @dataclass(frozen=True)
@@ -88,17 +88,6 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     return sorted((group for group in found if group.total), key=lambda group: group.code in _LAST)
 
 
-def by_list(found: Iterable[Group]) -> Counter[str]:
-    """{path of a list: how many things wait in it}; a case that stands in two groups is one."""
-    shown: dict[str, str] = {}
-    counts: Counter[str] = Counter()
-    for group in found:
-        path = group.url.partition("?")[0]
-        shown |= {row.url: path for row in group.rows}
-        counts[path] += group.total - len(group.rows)
-    return counts + Counter(shown.values())
-
-
 def has_tasks(user: User) -> bool:
     """Whether anything can ever wait for `user`: 所管課 and 情報公開課."""
     return bool(user.roles_today & {Role.CLERK, Role.HEAD, Role.OFFICE})
@@ -108,13 +97,13 @@ def _confirmations(user: User) -> Group:
     uses = OutOfPurposeUseVersion.objects.filter(confirmation=Confirmation.PENDING, ends_on__isnull=True)
     rows = rules.permitted(uses, user, "confirm_provision").order_by("proposal__form_date", "pk")
     return group_of(
-        "confirmations", "提供課として確認を求められているもの", "提出日", "確認する", rows, _confirmation_row
+        "confirmations", "提供課としての確認", "提出日", "確認", rows, _confirmation_row
     )
 
 
 def _inquiries(user: User) -> Group:
     """照会への回答待ち: what the person's side is asked."""
-    return group_of("inquiries", "照会への回答待ち", "照会日", "回答する", waiting_for(user), _inquiry_row)
+    return group_of("inquiries", "照会への回答待ち", "照会日", "回答", waiting_for(user), _inquiry_row)
 
 
 def _requested_papers(user: User, today: date) -> Group:
@@ -123,21 +112,21 @@ def _requested_papers(user: User, today: date) -> Group:
         return replace(proposal_row(proposal), day=format_date(due, "short"), days_left=(due - today).days)
 
     rows = rules.permitted(Proposal.objects.all(), user, "submit_papers").order_by("paper_due_on", "pk")
-    return group_of("requested_papers", "資料の提出を依頼されている案件", "提出期限", "開く", rows, row)
+    return group_of("requested_papers", "資料の提出を依頼されている案件", "提出期限", "提出", rows, row)
 
 
 def _to_approve(user: User) -> Group:
     rows = rules.permitted(Proposal.objects.all(), user, "approve_proposal").order_by("pk")
     url = f"{reverse('proposal_list')}?status={Status.AWAITING_HEAD}"
-    return group_of("to_approve", "課長の承認を待っている案件", "", "承認へ", rows, _approval_row, url)
+    return group_of("to_approve", "承認待ちの案件", "", "確認", rows, _approval_row, url)
 
 
 def _at_the_office(user: User, today: date) -> list[Group]:
     """Files to be accepted and files to be decided; one statement for both."""
     kinds = {
-        Status.SUBMITTED: ("to_accept", "受付を待っている案件", "審査する", "accept_proposal"),
-        Status.SCHEDULED: ("scheduled", "付議した案件（会議の結果を待っているもの）", "開く", "decide_proposal"),
-        Status.ACCEPTED: ("to_decide", "審議会の決定または報告を待っている案件", "開く", "decide_proposal"),
+        Status.SUBMITTED: ("to_accept", "審査待ちの案件", "審査", "accept_proposal"),
+        Status.SCHEDULED: ("scheduled", "付議済みの案件", "開く", "decide_proposal"),
+        Status.ACCEPTED: ("to_decide", "審議会の決定・報告待ちの案件", "開く", "decide_proposal"),
     }
     asked = Q(pk__in=[])
     for *_, action in kinds.values():
@@ -162,25 +151,25 @@ def _drafts(user: User) -> Group:
     """Drafts of the department, returned ones first."""
     rows = rules.permitted(Proposal.objects.all(), user, "request_approval")
     url = f"{reverse('proposal_list')}?status={Status.DRAFT}"
-    return group_of("drafts", "下書きと差し戻された案件", "", "続ける", _returned_first(rows), proposal_row, url)
+    return group_of("drafts", "作成中の案件", "", "編集", _returned_first(rows), _draft_row, url)
 
 
 def _own_drafts(user: User) -> Group:
     """A head's own: the clerks' drafts are no business of the head yet."""
     rows = rules.permitted(Proposal.objects.filter(written_by__in=user.writer_ids_today), user, "submit_proposal")
-    return group_of("own_drafts", "自分で起案した下書き", "", "続ける", _returned_first(rows), proposal_row)
+    return group_of("own_drafts", "作成中の案件", "", "編集", _returned_first(rows), _draft_row)
 
 
 def _to_register(user: User) -> Group:
     rows = rules.permitted(ActivityVersion.objects.all(), user, "register_activity").order_by("pk")
-    return _activities("to_register", "登録を待っている業務登録", "審査する", rows, ActivityStatus.SUBMITTED)
+    return _activities("to_register", "審査待ちの業務登録", "審査", rows, ActivityStatus.SUBMITTED)
 
 
 def _activity_drafts(user: User) -> Group:
     """Drafts of one's own departments; the office may edit those of others, but they do not wait for it."""
     own = ActivityVersion.objects.filter(ActivityVersion.owned_by(user.department_ids_today))
     rows = _returned_first(rules.permitted(own, user, "submit_activity"))
-    return _activities("activity_drafts", "下書きと差し戻された業務登録", "続ける", rows, ActivityStatus.DRAFT)
+    return _activities("activity_drafts", "作成中の業務登録", "編集", rows, ActivityStatus.DRAFT)
 
 
 def _returned_first(rows: QuerySet) -> QuerySet:
@@ -222,6 +211,15 @@ def proposal_row(proposal: Proposal) -> Row:
     )
 
 
+def _draft_row(proposal: Proposal) -> Row:
+    return with_return_reason(proposal_row(proposal), proposal.return_reason)
+
+
+def with_return_reason(row: Row, reason: str) -> Row:
+    """What came back says what to correct, in place of its details."""
+    return replace(row, detail=f"差戻し：{Truncator(reason).chars(60)}", action="修正") if reason else row
+
+
 def _approval_row(proposal: Proposal) -> Row:
     return replace(proposal_row(proposal), step_url=reverse("approve_proposal", args=[proposal.pk]))
 
@@ -231,7 +229,7 @@ def _review_row(proposal: Proposal, today: date) -> Row:
     row = replace(proposal_row(proposal), step_url=reverse("accept_proposal", args=[proposal.pk]))
     if (due := proposal.papers_due_on) is None:
         return row
-    detail = f"{row.detail}　次回の会議の資料は{format_date(due, 'short')}まで"
+    detail = f"{row.detail}　会議資料の期限 {format_date(due, 'short')}"
     return replace(row, detail=detail, days_left=(due - today).days)
 
 
@@ -239,13 +237,14 @@ def _activity_row(version: ActivityVersion) -> Row:
     returned = version.status == ActivityStatus.DRAFT and version.return_reason
     kind = "変更" if version.replaces_id else "新規"
     number = version.activity.number or version.number_as_printed
-    return Row(
+    row = Row(
         title=version.name,
         url=reverse("view_activity", args=[version.activity_id]),
         detail="　".join(part for part in (kind, version.department.full_name, number) if part),
         state="returned" if returned else version.status,
         state_words="差戻し" if returned else version.get_status_display(),
     )
+    return with_return_reason(row, version.return_reason if returned else "")
 
 
 def _inquiry_row(inquiry: Inquiry) -> Row:

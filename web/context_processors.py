@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass
 from datetime import date
-from functools import cache
 
 from django.db import connection
 from django.http import HttpRequest
@@ -10,14 +9,14 @@ from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
 
 from organization import rules, saved_lists
-from organization.permissions import PUBLISHED, RULES
-from web.menu import SECTIONS, Entry, entries_of
+from organization.permissions import PUBLISHED
+from web.menu import PAGES, Entry, current_page, menu_of
 from web.routes import url_of
 
 
 @dataclass(frozen=True)
 class Item:
-    """One line of the navigation."""
+    """One line of the navigation, or one tab under it."""
 
     label: str
     short: str
@@ -25,6 +24,7 @@ class Item:
     icon: str
     current: bool
     count: int | None = None  # of what waits there, on a page that has counted it (`request.waiting`)
+    pages: str = ""  # the lists whose counts it shows, separated by spaces
 
 
 @dataclass(frozen=True)
@@ -53,6 +53,8 @@ class Shell:
     nav: tuple[Section, ...] = ()
     may_search: bool = False
     is_read_only: bool = False
+    tabs: tuple[Item, ...] = ()
+    counts_url: str = ""  # where a page that has not counted gets the counts
 
 
 def shell(request: HttpRequest) -> dict:
@@ -75,23 +77,22 @@ def _shell(request: HttpRequest) -> Shell:
     actor = request.user.acting_as()
     who = Who(actor.name, actor.department, actor.role)
     may_search = rules.may(request.user, "search")
-    return Shell(timezone.localdate(), who, _sections(request), may_search, connection.is_read_only)
+    nav, tabs = _navigation(request)
+    counts_url = "" if hasattr(request, "waiting") else url_of("menu_counts")
+    return Shell(timezone.localdate(), who, nav, may_search, connection.is_read_only, tabs, counts_url)
 
 
-def _sections(request: HttpRequest) -> tuple[Section, ...]:
-    current = entries_of(request.resolver_match.url_name or "") if request.resolver_match else set()
-    waiting = getattr(request, "waiting", {})
+def _navigation(request: HttpRequest) -> tuple[tuple[Section, ...], tuple[Item, ...]]:
+    """The menu, and the tabs of its current entry. Only the lists themselves have tabs: a case has its own."""
+    menu = menu_of(frozenset(request.user.roles_today))
+    route = request.resolver_match.url_name or "" if request.resolver_match else ""
+    current, waiting = current_page(menu, route), getattr(request, "waiting", {})
 
     def item(entry: Entry) -> Item:
-        url = url_of(entry.route or entry.action)
-        return Item(entry.label, entry.short, url, entry.icon, entry.action in current, waiting.get(url))
+        pages = entry.pages
+        url, count = url_of(PAGES[pages[0]].route or pages[0]), sum(waiting.get(page, 0) for page in pages)
+        return Item(entry.label, entry.short, url, entry.icon, current in pages, count, " ".join(pages))
 
-    menu = _menu_of(frozenset(request.user.roles_today))
-    return tuple(Section(title, tuple(map(item, entries))) for title, entries in menu)
-
-
-@cache
-def _menu_of(roles: frozenset[str]) -> list[tuple[str, list[Entry]]]:
-    """The permission table is code, so the entries of these roles never change."""
-    shown = [(title, [one for one in every if roles & RULES[one.action].grants.keys()]) for title, every in SECTIONS]
-    return [(title, entries) for title, entries in shown if entries]
+    beside = next((entry.pages for _, entries in menu for entry in entries if route in entry.pages), ())
+    tabs = tuple(item(Entry("", (page,), PAGES[page].label)) for page in beside) if len(beside) > 1 else ()
+    return tuple(Section(title, tuple(map(item, entries))) for title, entries in menu), tabs

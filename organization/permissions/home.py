@@ -5,6 +5,7 @@ from organization.roles import Role
 
 PAGES = {
     "home": page("ホーム"),
+    "menu_counts": page("メニューの件数"),
     "date_echo": page("日付の読み取り"),
     "due_calendar": page("期限カレンダー"),
     "due_calendar_file": page("期限カレンダーの出力"),

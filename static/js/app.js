@@ -2,6 +2,7 @@
 import "./enter.js";
 import "./search.js";
 import "./menu.js";
+import "./counts.js";
 import "./upload.js";
 import "./guard.js";
 import "./retry.js";

@@ -15,7 +15,7 @@ document.addEventListener("click", (event) => {
   for (const menu of open()) if (!menu.contains(event.target) || event.target.closest("a")) close(menu);
 });
 
-// The main menu is longer than the window: where one is stands in sight. Not by scrollIntoView, which moves where Tab begins.
+// In a low window the main menu scrolls: where one is stands in sight. Not by scrollIntoView, which moves where Tab begins.
 const here = document.querySelector(".nav [aria-current]");
 const nav = here?.closest(".nav");
 if (nav && here.offsetTop + here.offsetHeight > nav.clientHeight) nav.scrollTop = here.offsetTop - nav.clientHeight / 2;

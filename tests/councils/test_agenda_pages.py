@@ -285,7 +285,7 @@ def test_the_first_page_of_the_secretariat_shows_the_meeting_ahead(secretariat):
     page = secretariat.get(reverse("home")).content.decode()
     assert "諮問 1件　報告 1件　資料のない議題 1件" in page
     assert reverse("view_agenda", args=[meeting.pk]) in page
-    assert "これからの会議" not in signed_in(Role.CLERK).get(reverse("home")).content.decode()
+    assert "開催予定の会議" not in signed_in(Role.CLERK).get(reverse("home")).content.decode()
 
 
 def test_the_board_asks_as_much_for_many_items_as_for_few(meeting, secretariat, django_assert_max_num_queries):

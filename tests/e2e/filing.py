@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 from organization.demo import DEMO_PASSWORD
 from tests.councils.factories import internal_meeting
 from tests.printing.papers import fold, source, text_of
+from web.menu import PAGES
 
 COLLECTION_TITLE = "特別区民税・都民税、軽自動車税および国民健康保険料に関する業務に係る電子計算組織の結合について"
 COLLECTION_SHEETS = {  # business: name of its sheet's text in tests/sources
@@ -51,7 +52,7 @@ def sign_in(page: Page, username: str) -> None:
     page.get_by_label("利用者名").fill(username)
     page.get_by_label("パスワード").fill(DEMO_PASSWORD)
     page.get_by_role("button", name="ログイン").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("はじめの画面")
+    expect(page.get_by_role("heading", level=1)).to_have_text("ホーム")
 
 
 def sign_out(page: Page) -> None:
@@ -61,15 +62,22 @@ def sign_out(page: Page) -> None:
 
 
 def open_from_the_menu(page: Page, label: str) -> None:
-    """To the page of that line, which the menu then says is the present one."""
-    line = page.get_by_role("navigation", name="主なメニュー").get_by_role("link", name=label, exact=True)
-    line.click()
+    """To the entry of that name, or through its entry to the tab; either then says that it is the present one."""
+    menu = page.get_by_role("navigation", name="主なメニュー")
+    line = menu.get_by_role("link", name=label, exact=True)
+    if not line.count():
+        action = next(action for action, one in PAGES.items() if one.label == label)
+        with page.expect_event("domcontentloaded"):
+            menu.locator(f"[data-pages~={action}]").click()
+        line = page.get_by_role("navigation", name="関連する一覧").get_by_role("link", name=label, exact=True)
+    with page.expect_event("domcontentloaded"):
+        line.click()
     expect(line).to_have_attribute("aria-current", "page")
 
 
 def create_proposal(page: Page, title: str) -> None:
-    """From the first page to an empty file."""
-    page.goto("/")
+    """From the list to an empty file."""
+    page.goto("/proposals/")
     page.get_by_role("link", name="案件をつくる").click()
     field(page, "件名").fill(title)
     page.get_by_role("button", name="つくって記録票へ").click()

@@ -89,6 +89,7 @@ EXCUSED = {
     "occurrence_echo": "a fragment beside the date of an incident",
     "date_echo": "a fragment beside a field; the pages with dates are opened with theirs",
     "trail_state": "a fragment of the auditor's first page, which is opened with it",
+    "menu_counts": "data for a script; what it makes of them: test_menu",
     "form_buffer": "data for a script; what it makes of them: test_buffers",
     "year_so_far": "a fragment of the office's first page, which is opened with it",
     "next_meeting": "a fragment of the first pages of office and secretariat, which are opened with it",

@@ -21,7 +21,7 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     complete()
     page = ward.window(accept_downloads=True)
     sign_in(page, "kansa")
-    page.get_by_role("main").get_by_role("link", name="変更の記録").click()
+    page.get_by_role("main").get_by_role("link", name="変更履歴", exact=True).first.click()
     field(page, "対象の名称・変更の前と後の文").fill("直した目的")
     field(page, "理由・取込みのファイル").fill("誤記")
     page.get_by_role("button", name="この条件で探す").click()
@@ -37,7 +37,7 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
 
     open_from_the_menu(page, "履歴の検証")
     plan(page)
-    open_from_the_menu(page, "はじめの画面")
+    open_from_the_menu(page, "ホーム")
     expect(page.get_by_role("region", name="監査の予定")).to_contain_text("区民部 収納課")
     ward.picture(page, "auditor-home")
     sign_out(page)

@@ -6,6 +6,8 @@ anybody's: test_public.
 
 from datetime import timedelta
 
+import re
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -60,18 +62,16 @@ def test_the_clerk_mends_a_returned_file_answers_for_a_period_reports_an_inciden
     page.get_by_role("button", name="案件へ進む").click()
     take_step(page, "課長の確認に出す")
 
-    open_from_the_menu(page, "はじめの画面")
-    page.get_by_role("link", name="事業は継続しますか").click()
+    open_from_the_menu(page, "ホーム")
+    page.get_by_role("row", name="期間が満了する記録票").get_by_role("link", name=re.compile("^回答")).click()
     with page.expect_navigation():
         page.get_by_role("button", name="終了する").click()
     incident.report(page, "2名分")
     create_proposal(page, "あすつづきを書く案件")
 
-    open_from_the_menu(page, "はじめの画面")
-    expect(page.get_by_role("region", name="下書きと差し戻された案件").get_by_role("row")).to_contain_text(
-        ["あすつづき"]
-    )
-    expect(page.get_by_text("期間が終わる記録（90日以内）はありません")).to_be_visible()
+    open_from_the_menu(page, "ホーム")
+    expect(page.get_by_role("region", name="要対応")).to_contain_text("あすつづき")
+    expect(page.get_by_text("期間が満了する記録票")).to_have_count(0)
     sign_out(page)
 
 
@@ -82,8 +82,8 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
     page = ward.window()
     sign_in(page, "shuno-kacho")
     ward.picture(page, "head-home")
-    waiting = page.get_by_role("table", name="課長の承認を待っている案件")
-    expect(waiting.get_by_role("link").last).to_have_accessible_name(f"承認へ ：{COLLECTION_TITLE}")
+    waiting = page.get_by_role("row", name=COLLECTION_TITLE).filter(has_text="承認待ちの案件")
+    expect(waiting.get_by_role("link").last).to_have_accessible_name(f"確認 ：{COLLECTION_TITLE}")
 
     open_waiting(page, COLLECTION_TITLE)
     page.get_by_role("link", name="軽自動車税に関する業務", exact=True).click()
@@ -93,15 +93,15 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
     ward.settle()
     steps.request_approval(proposal, actor=person("shuno-tanto"))
 
-    open_from_the_menu(page, "はじめの画面")
+    open_from_the_menu(page, "ホーム")
     waiting.get_by_role("link").last.click()
     expect(page.get_by_role("link", name="担当へ差し戻す")).to_be_visible()
     ward.picture(page, "head-approve")
     page.get_by_role("button", name="承認して提出する").click()
     expect(state(page)).to_have_text("提出済")
-    open_from_the_menu(page, "期限の暦")
-    open_from_the_menu(page, "はじめの画面")
-    expect(page.get_by_role("region", name="課長の承認を待っている案件")).to_have_count(0)
+    open_from_the_menu(page, "期限カレンダー")
+    open_from_the_menu(page, "ホーム")
+    expect(waiting).to_have_count(0)
     sign_out(page)
 
 
@@ -117,9 +117,9 @@ def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calend
     incident.answer(page, "101")
     _, title = request.receive(page)
     request.refer(page)
-    open_from_the_menu(page, "はじめの画面")
+    open_from_the_menu(page, "ホーム")
     expect(page.get_by_role("region", name="報告の期限がある事故")).to_contain_text(incident.TITLE)
-    expect(page.get_by_role("region", name="決定を待っている開示等請求")).to_contain_text(title)
+    expect(page.get_by_role("region", name="処理中の開示等請求")).to_contain_text(title)
     expect(page.get_by_role("region", name="次回の審議会")).to_contain_text("1件のうち 0件")
     ward.picture(page, "office-home")
 
@@ -128,9 +128,9 @@ def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calend
     accept_for_the_council(page)
     expect(state(page)).to_have_text("受理")
 
-    open_from_the_menu(page, "期限の暦")
+    open_from_the_menu(page, "期限カレンダー")
     ward.picture(page, "calendar")
-    open_from_the_menu(page, "はじめの画面")
+    open_from_the_menu(page, "ホーム")
     page.get_by_role("region", name="の動き").get_by_role("link", name="開示等請求").click()
     expect(heading(page)).to_contain_text("開示等請求")
     open_from_the_menu(page, "運用状況")

@@ -87,7 +87,9 @@ def test_an_empty_city_moves_in_and_no_page_or_paper_speaks_of_a_ward(city):
     hold_a_meeting(city, secretary)
     read_the_public_pages(city)
     for page in (admin, office):
-        open_each(page, page.get_by_role("navigation", name="主なメニュー"), at="/")
+        page.goto("/")
+        for entry in page.locator("#menu a").evaluate_all("links => links.map((link) => link.pathname)"):
+            open_each(page, page.get_by_role("navigation", name="関連する一覧"), at=entry)
 
     assert len({place for place, _text in city.texts}) > 100
     assert sorted({(words, place) for place, text in city.texts for words in FOREIGN.findall(text)}) == []

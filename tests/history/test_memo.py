@@ -29,6 +29,12 @@ def test_it_is_computed_again_after_a_change_of_its_own_tables_alone(django_asse
         assert count() == before + 2
         transaction.set_rollback(True)
     assert count() == before + 1
+    outer = Memo()
+    assert outer.get("twice", lambda: 2 * count()) == 2 * (before + 1)
+    with django_assert_num_queries(1):
+        outer.get("twice", lambda: 2 * count())
+    DepartmentFactory(parent=department.parent, name="戸籍課")
+    assert outer.get("twice", lambda: 2 * count()) == 2 * (before + 2)
     assert memo.get("notices", Notice.objects.count) == 0
     tell(User.objects.get(), "お知らせ", "")  # no link says so
     assert memo.get("notices", Notice.objects.count) == 1

@@ -169,7 +169,7 @@ def test_tells_the_administrator_of_people_departments_and_then_what_stands_stil
 
 
 def test_says_when_nothing_waits(department):
-    assert "いま処理を待っているものはありません" in opened(person(Role.HEAD, department)).content.decode()
+    assert "現在、対応が必要な事項はありません" in opened(person(Role.HEAD, department)).content.decode()
 
 
 def test_counts_all_rows_shows_the_first_ten_and_leads_to_the_list_of_all(department):
@@ -182,7 +182,7 @@ def test_counts_all_rows_shows_the_first_ten_and_leads_to_the_list_of_all(depart
     client = Client()
     client.force_login(clerk)
     assert client.get(group.url).context["list"]["count"] == "下書き 12件"
-    assert "残りをふくめてすべて見る（12件）" in page.content.decode()
+    assert "作成中の業務登録（全12件）" in page.content.decode()
 
 
 MOST = {Role.CLERK: 18, Role.HEAD: 17, Role.OFFICE: 20, Role.AUDITOR: 6}

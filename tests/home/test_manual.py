@@ -10,9 +10,7 @@ from home.manual import task_of, tasks
 from organization.models import Role
 from organization.permissions import RULES
 from tests.organization.factories import person
-from web.menu import SECTIONS
-
-ENTRIES = [entry.action for _, entries in SECTIONS for entry in entries]
+from web.menu import PAGES
 
 
 def test_every_heading_of_the_file_is_a_task_and_names_pages_that_there_are():
@@ -24,7 +22,7 @@ def test_every_heading_of_the_file_is_a_task_and_names_pages_that_there_are():
     assert set(pages) <= set(RULES) | days | {"terms"}
 
 
-@pytest.mark.parametrize("page", ENTRIES)
+@pytest.mark.parametrize("page", PAGES)
 def test_every_line_of_the_navigation_has_its_task(page):
     assert task_of(page) is not None
 

@@ -7,7 +7,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import PartialDate
-from home.waiting import Group, Row, by_list
 from organization.models import Role
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import sitting, told
@@ -47,18 +46,6 @@ def test_the_next_meeting_is_the_nearest_ahead_with_what_it_lacks(office):
     assert [page.context[name] for name in ("meeting", "days_left", "days_for_papers")] == [nearest, 12, 5]
     assert "1件のうち 0件" in page.text
     assert "資料一式を印刷" not in page.text
-
-
-def test_the_menu_says_how_many_files_wait(office):
-    for make in (files.draft, files.submitted, files.accepted):
-        make()
-    assert "案件（処理待ち 2件）" in office.get(reverse("home")).text
-
-
-def test_a_case_that_waits_in_two_ways_is_one_and_rows_that_are_not_shown_count():
-    case = Row("誤送付", "/incidents/1/", "", "", "")
-    groups = [Group("", "", "", "", [case], total, f"/incidents/?status={total}") for total in (1, 4)]
-    assert by_list(groups) == {"/incidents/": 4}
 
 
 def test_a_submitted_file_has_the_days_left_until_the_papers_of_the_next_meeting_are_due(office):

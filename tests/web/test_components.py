@@ -1,4 +1,4 @@
-"""The template components, and the menu entry of a page."""
+"""The template components."""
 
 import re
 from datetime import timedelta
@@ -7,9 +7,7 @@ from django.template import Context, Template
 from django.utils import timezone
 
 from organization.models import Role
-from organization.permissions import RULES
 from tests.organization.factories import person
-from web.menu import SECTIONS, entries_of
 from web.steps import Button, Link, Step
 
 
@@ -36,13 +34,6 @@ def test_panels_tables_and_terms_escape_what_users_wrote():
     page = drawn(source, text="<b>")
     assert ("<b>" in page, page.count("&lt;b&gt;")) == (False, 3)
     assert '<th scope="col" class="r">件数</th>' in page
-
-
-def test_a_page_marks_the_menu_entries_that_its_route_names():
-    entries = {entry.action for _, every in SECTIONS for entry in every}
-    assert entries_of("edit_training") & entries == {"training_list"}
-    assert entries_of("answer_survey") & entries == {"survey_list", "survey_sheet_list"}
-    assert {name for page in RULES for name in entries_of(page) - {page}} <= entries
 
 
 def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button():

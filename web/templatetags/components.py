@@ -158,9 +158,9 @@ def tabs(context: Context, label: str, key: int, *pages: str) -> SafeString:
 
 @register.simple_tag
 @lru_cache(maxsize=512)
-def menu(sections: tuple[Any, ...]) -> SafeString:
-    """`{% menu shell.nav %}`: drawn once for the same entries, current page and counts."""
-    return render_to_string("ui/_nav.html", {"sections": sections})
+def menu(sections: tuple[Any, ...], tabs: tuple[Any, ...], counts_url: str) -> SafeString:
+    """`{% menu shell.nav shell.tabs shell.counts_url %}`: drawn once for the same entries, current page and counts."""
+    return render_to_string("ui/_nav.html", {"sections": sections, "tabs": tabs, "counts_url": counts_url})
 
 
 @register.simple_tag

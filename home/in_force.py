@@ -78,11 +78,12 @@ def _ending_row(found: Mapping[str, Any], today: date, *, asks: bool) -> Row:
     kind = KINDS[found["kind_code"]]
     last_day = found["valid_to"] - timedelta(days=1)
     division = found["parent"] if found["parent_kind"] in NAMED_WITH_SECTION else ""
+    question = "事業は継続しますか　" if asks else ""
     department = " ".join(filter(None, (division, found["section"])))
     return Row(
         title=found["activity_name"],
         url=reverse(kind.view_page, args=[found["pk"]]),
-        detail=f"{kind.short}　{format_date(last_day)}まで　{department}",
+        detail=f"{kind.short}　{format_date(last_day)}まで　{question}{department}",
         state=found["status"],
         state_words=str(Status(found["status"]).label),
         days_left=(last_day - today).days,

@@ -35,7 +35,7 @@ def buttons(user: User, today: date, pending: set[str]) -> list[Shortcut]:
     audits, administers = rules.may(user, "change_list"), rules.may(user, "edit_organization")
     others = [
         (audits, Shortcut("履歴の検証", url_of("trail_check_list"), "shield")),
-        (administers, Shortcut("組織", url_of("department_list"), "db")),
+        (administers, Shortcut("マスタ管理", url_of("master_list"), "db")),
         ("issue_annual_report" in pending, Shortcut("運用状況を作成", report, "chart")),
         (rules.may(user, "report_incident"), Shortcut("事故を報告", url_of("report_incident"), "alert", css="btn-d")),
     ]
@@ -55,9 +55,14 @@ def tiles(user: User) -> list[Shortcut]:
     """Named by what the department intends, with the form that it takes; none for other roles."""
     if not rules.may(user, "find_procedures"):
         return []
-    guide = url_of("find_procedures")
+    guide, activities = url_of("find_procedures"), url_of("activity_list")
+    if len(user.department_ids_today) == 1:
+        activities += f"?department={min(user.department_ids_today)}"
     return [
-        Shortcut("個人情報を扱う業務を始める・変更する", url_of("activity_list"), "docs", "業務登録"),
-        *(Shortcut(localize(label), f"{guide}?kind={kind.code}", icon, kind.label) for kind, label, icon in _INTENTIONS),
+        Shortcut("個人情報を扱う業務を始める・変更する", activities, "docs", "業務登録"),
+        *(
+            Shortcut(localize(label), f"{guide}?kind={kind.code}", icon, kind.label)
+            for kind, label, icon in _INTENTIONS
+        ),
         Shortcut("必要な手続を調べる", guide, "info", "質問に答えると、必要な様式を案内します"),
     ]

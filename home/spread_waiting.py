@@ -38,9 +38,7 @@ def _to_answer(user: User, today: date) -> Group:
         for answer in answers
     ]
     total = answers[0].total if answers else 0
-    return Group(
-        "spreads", "回答待ちの横展開の照会", "回答期限", "回答", rows, total, reverse("spread_answer_list")
-    )
+    return Group("spreads", "回答待ちの横展開の照会", "回答期限", "回答", rows, total, reverse("spread_answer_list"))
 
 
 def _under_way(user: User, today: date) -> Group:

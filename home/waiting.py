@@ -96,9 +96,7 @@ def has_tasks(user: User) -> bool:
 def _confirmations(user: User) -> Group:
     uses = OutOfPurposeUseVersion.objects.filter(confirmation=Confirmation.PENDING, ends_on__isnull=True)
     rows = rules.permitted(uses, user, "confirm_provision").order_by("proposal__form_date", "pk")
-    return group_of(
-        "confirmations", "提供課としての確認", "提出日", "確認", rows, _confirmation_row
-    )
+    return group_of("confirmations", "提供課としての確認", "提出日", "確認", rows, _confirmation_row)
 
 
 def _inquiries(user: User) -> Group:

@@ -90,6 +90,7 @@ PAGES = {
     "change_list": Page("変更履歴", "履歴"),
     "trail_check_list": Page("履歴の検証", "検証"),
     "look_list": Page("閲覧履歴", "閲覧"),
+    "master_list": Page("マスタ管理", "マスタ"),
     "department_list": Page("組織", "組織"),
     "people_list": Page("担当と異動", "担当"),
     "access_change_list": Page("権限の変更", "権限"),
@@ -137,7 +138,7 @@ _OF_THE_WARD: Menu = [
             Entry("history", _TRAIL, "変更履歴", "履歴", needs="change_list"),
         ],
     ),
-    ("管理", [Entry("cols", (*_SETTINGS, "admin"), "設定・取込み", "設定")]),
+    ("管理", [Entry("cols", ("master_list", *_SETTINGS, "admin"), "設定・取込み", "設定")]),
 ]
 # By what a department does: it files, it answers, it reports an incident.
 _OF_A_DEPARTMENT: Menu = [
@@ -152,7 +153,11 @@ _OF_A_DEPARTMENT: Menu = [
     ),
     (
         "台帳",
-        [_ACTIVITIES, Entry("db", ("personal_file_list", "assessed_work_list"), "個人情報ファイル", "ファイル"), _RECORDS],
+        [
+            _ACTIVITIES,
+            Entry("db", ("personal_file_list", "assessed_work_list"), "個人情報ファイル", "ファイル"),
+            _RECORDS,
+        ],
     ),
     ("参考", [Entry("info", ("due_calendar", *_COUNCIL, "training_list", "job_list"), "期限・審議会など", "参考")]),
 ]

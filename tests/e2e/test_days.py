@@ -4,9 +4,8 @@ The secretariat's: test_meeting; the auditor's: test_auditors_desk; the administ
 anybody's: test_public.
 """
 
-from datetime import timedelta
-
 import re
+from datetime import timedelta
 
 import pytest
 from django.urls import reverse

@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.e2e.drafts import FILLED, collection_draft, send_to_the_office
 from tests.e2e.filing import open_from_the_menu
 
 PLACES = "links => links.map((link) => JSON.stringify(link.getBoundingClientRect()))"

@@ -41,7 +41,12 @@ def test_each_step_of_the_minutes_waits_for_the_secretariat_until_they_are_out(s
     for step in (send_minutes, settle_minutes):
         minutes = step(minutes, actor=SYSTEM)
         shown.append(waiting(secretary)["minutes"])
-    assert shown == [["会議要録を作成してください"], ["発言を入力し、確認を依頼してください"], ["内容を確認し、確定してください"], ["公開してください"]]
+    assert shown == [
+        ["会議要録を作成してください"],
+        ["発言を入力し、確認を依頼してください"],
+        ["内容を確認し、確定してください"],
+        ["公開してください"],
+    ]
     publish_minutes(minutes, actor=SYSTEM)
     assert waiting(secretary) == {}
 

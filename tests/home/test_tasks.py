@@ -2,10 +2,7 @@
 
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 
-from common import fiscal_year
-from history.writing import SYSTEM
 from home import shortcuts
 from home.tasks import by_list, table
 from home.waiting import Group, Row
@@ -65,7 +62,10 @@ def test_each_role_finds_its_ways_to_start_and_at_most_one_primary_button(client
     clerk, office = person(Role.CLERK), person(Role.OFFICE)
     assert buttons(clerk) == {"事故を報告": "btn-d"}
     assert [tile.url for tile in shortcuts.tiles(clerk)][1:] == [
-        *(f"{reverse('find_procedures')}?kind={code}" for code in ("outsourcing", "linkage", "out-of-purpose", "provision")),
+        *(
+            f"{reverse('find_procedures')}?kind={code}"
+            for code in ("outsourcing", "linkage", "out-of-purpose", "provision")
+        ),
         reverse("find_procedures"),
     ]
     assert shortcuts.tiles(office) == []

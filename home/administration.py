@@ -42,6 +42,6 @@ def figures(user: User, today: date) -> list[Figure]:
 def stopped_parts(request: HttpRequest) -> HttpResponse:
     """止まっているもの: how many parts do not work now, and which."""
     faults = [part.name for part in parts() if part.fault]
-    words = "、".join(faults) or "すべて動いています"
-    figure = Figure("止まっているもの", len(faults), "件", words, reverse("system_state"))
+    words = "、".join(faults) or "すべて正常です"
+    figure = Figure("停止中の機能", len(faults), "件", words, reverse("system_state"))
     return render(request, "home/_figure.html", {"figure": figure})

@@ -6,7 +6,7 @@ class HomeConfig(AppConfig):
     """はじめの画面: each role's first page."""
 
     name = "home"
-    verbose_name = "はじめの画面"
+    verbose_name = "ホーム"
 
     def ready(self) -> None:
         from files import private

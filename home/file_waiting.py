@@ -19,7 +19,7 @@ from organization.models import Role, User
 DUTIES, TO_REGISTER, DRAFTS = "file_duties", "files_to_register", "file_drafts"
 BY_STATUS = {FileStatus.REGISTERED: DUTIES, FileStatus.SUBMITTED: TO_REGISTER, FileStatus.DRAFT: DRAFTS}
 TITLES = {
-    DUTIES: ("対応が必要な個人情報ファイル", "確認", "duty=1"),
+    DUTIES: ("個人情報ファイル", "確認", "duty=1"),
     TO_REGISTER: ("審査待ちの個人情報ファイル", "審査", "state=submitted"),
     DRAFTS: ("作成中の個人情報ファイル", "編集", "state=draft"),
 }

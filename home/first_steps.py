@@ -64,7 +64,7 @@ STEPS = [
     Step(
         "ward", "自治体",
         "名称、所在地、電話番号、担当課の名称を登録します。所在地と電話番号は、通知書の問合せ先になります。",
-        "自治体を登録する",
+        "自治体を登録",
         lambda: Ward.objects.exclude(address="").exclude(telephone=""), _MASTER, ("municipality",), _ORGANIZATION,
     ),
     Step(
@@ -74,74 +74,77 @@ STEPS = [
     ),
     Step(
         "users", "利用者と担当",
-        "だれが、どの課で、何をするかの表です。取り込んだら、下の「初期パスワード」を発行します。",
+        "利用者の所属と役割の一覧を取り込みます。取込みの後、「初期パスワード」を発行します。",
         "利用者を取り込む",
         lambda: Assignment.objects.filter(role=Role.OFFICE), "import_register", ("users",), _ORGANIZATION,
     ),
     Step(
-        "activities", "業務登録", "いまの台帳を、登録年月日のとおりに移します。", "業務登録を取り込む",
+        "activities", "業務登録", "現行の台帳を、登録年月日を保ったまま移行します。", "業務登録を取り込む",
         ActivityVersion.objects.all, "import_register", ("registry",), "import_register",
     ),
     Step(
-        "files", "個人情報ファイル", "ファイルの登録を移します。公表は、そのあと情報公開課が確かめて行います。",
+        "files", "個人情報ファイル", "ファイルの登録を移行します。公表は、移行後に情報公開課が確認して行います。",
         "個人情報ファイルを取り込む",
         PersonalFileVersion.objects.all, "import_register", ("files",), "import_register",
     ),
     Step(
-        "choices", "はじめの区分", "請求者の区分、不開示の条文、事故の種別、保存年限などを、まとめて入れます。",
-        "はじめの区分を入れる",
+        "choices", "標準の区分", "請求者の区分、不開示の条文、事故の種別、保存年限などを一括して登録します。",
+        "標準の区分を登録",
         lambda: IncidentKind.objects.filter(Exists(RequesterKind.objects.all())), "starting_choices", (), _REFERENCE,
     ),
     Step(
-        "council", "審議会", "審議会や審査会の名称、定足数、回の数え方を登録します。", "審議会を登録する",
+        "council", "審議会", "審議会や審査会の名称、定足数、開催回の数え方を登録します。", "審議会を登録",
         Body.objects.all, "create_body", (), _REFERENCE,
     ),
     Step(
-        "council_rules", "審議会の定め", "定足数と回の数えかたを決めます。", "審議会の定めを登録する",
+        "council_rules", "審議会の定め", "定足数と開催回の数え方を設定します。", "審議会の定めを登録",
         BodyRule.objects.all, _MASTER, ("body-rules",), _REFERENCE,
     ),
     Step(
-        "terms", "開示等請求の期限", "開示、訂正、利用停止の三つです。法律の日数が入っているので、条例と見くらべます。",
-        "期限の方針を登録する",
+        "terms", "開示等請求の期限",
+        "開示、訂正、利用停止の3種類です。初期値は法定の日数のため、条例と照合してください。",
+        "期限の方針を登録",
         _terms_of_every_kind, _MASTER, ("term-policies",), _REFERENCE,
     ),
     Step(
-        "publication", "事故の公表の基準", "すぐに公表する事故と、まとめて公表する間隔を決めます。",
-        "公表の基準を登録する",
+        "publication", "事故の公表の基準", "直ちに公表する事故の基準と、一括公表の間隔を設定します。",
+        "公表の基準を登録",
         PublicationPolicy.objects.all, _MASTER, ("publication-policies",), _REFERENCE,
     ),
     Step(
-        "public", "公表の方針", "だれでも見られるものを決めます。それまで業務登録は出ません。", "公表の方針を登録する",
+        "public", "公表の方針", "一般に公表する範囲を設定します。設定するまで、業務登録は公表されません。",
+        "公表の方針を登録",
         PublicPolicy.objects.all, _MASTER, ("public-policies",), _REFERENCE,
     ),
 ]  # fmt: skip
 # Not every municipality needs these, so the dashboard does not ask for them.
 FURTHER_STEPS = [
     Step(
-        "passwords", "初期パスワード", "取り込んだ利用者の全員に、まとめて発行します。", "初期パスワードを発行する",
+        "passwords", "初期パスワード", "取り込んだ利用者の全員に一括して発行します。", "初期パスワードを発行",
         _everybody_has_a_password, "issue_first_passwords", (), "issue_first_passwords",
     ),
     Step(
-        "records", "記録票", "外部委託、電算結合、目的外利用、外部提供の、いまの台帳を移します。", "記録票を取り込む",
+        "records", "記録票", "外部委託、電算結合、目的外利用、外部提供の現行の台帳を移行します。", "記録票を取り込む",
         OutsourcingVersion.objects.all, "import_list", (), "import_register",
     ),
     Step(
-        "members", "審議会の委員", "会議を開く前に、委員と委嘱の期間を登録します。", "委員を登録する",
+        "members", "審議会の委員", "会議を開く前に、委員と委嘱の期間を登録します。", "委員を登録",
         Appointment.objects.all, "member_list", (), "appoint_member", "審議会事務局",
     ),
     Step(
-        "heads", "実施機関の長", "通知書に氏名を載せるとき、職務代理者を置くときに登録します。",
-        "実施機関の長を登録する",
+        "heads", "実施機関の長", "通知書に氏名を記載する場合や、職務代理者を置く場合に登録します。",
+        "実施機関の長を登録",
         OrganHead.objects.all, _MASTER, ("organ-heads",), _ORGANIZATION,
     ),
     Step(
-        "file_policy", "個人情報ファイルの方針", "単票に載せる請求の窓口と、小さいファイルを公表するかを決めます。",
-        "ファイルの方針を登録する",
+        "file_policy", "個人情報ファイルの方針",
+        "単票に記載する請求の窓口と、本人の数が少ないファイルを公表するかどうかを設定します。",
+        "ファイルの方針を登録",
         FilePolicy.objects.all, _MASTER, ("file-policies",), _REFERENCE,
     ),
     Step(
-        "leak_policy", "漏えい等報告の方針", "条例要配慮個人情報を条例で定めているかどうかです。",
-        "報告の方針を登録する",
+        "leak_policy", "漏えい等報告の方針", "条例要配慮個人情報を条例で定めているかどうかを設定します。",
+        "報告の方針を登録",
         LeakPolicy.objects.all, _MASTER, ("leak-policies",), _REFERENCE,
     ),
 ]  # fmt: skip

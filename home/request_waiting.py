@@ -50,7 +50,7 @@ def _group(status: str, rows: Sequence[Any], today: date) -> Group:
 def _row(case: DisclosureRequest, today: date) -> Row:
     runs = case.status == RequestStatus.OPEN and case.due_on is not None
     waits = WAITS.get(case.waits_for, "") if case.status == RequestStatus.OPEN else ""
-    details = [f"次の処理：{waits}"] if waits else []
+    details = [f"つぎの処理：{waits}"] if waits else []
     if runs and case.is_statutory_maximum:
         details.append(f"期限は{STATUTORY_MAXIMUM}")
     return Row(

@@ -23,7 +23,7 @@ from organization.models import User
 from records.models import RetentionPeriod
 
 ACTION = "starting_choices"
-EXAMPLE = {"source_note": "見本：はじめの区分として入れた例"}
+EXAMPLE = {"source_note": "見本：標準の区分として登録した例"}
 
 
 def lacking() -> dict[Any, list[Mapping[str, Any]]]:
@@ -61,7 +61,7 @@ def starting_choices(request: HttpRequest) -> HttpResponse:
     """はじめの区分: what would be entered, and the button that enters it."""
     if request.method == "POST":
         enter_choices(request.user)
-        messages.success(request, "はじめの区分を入れました。「マスタ管理」で改められます。")
+        messages.success(request, "標準の区分を登録しました。「マスタ管理」で変更できます。")
         return go_to(request, "first_steps")
     tables = [
         (model._meta.verbose_name, [values.get("name") or values.get("article") or values["text"] for values in items])

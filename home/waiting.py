@@ -228,7 +228,7 @@ def _review_row(proposal: Proposal, today: date) -> Row:
     if (due := proposal.papers_due_on) is None:
         return row
     detail = f"{row.detail}　会議資料の期限 {format_date(due, 'short')}"
-    return replace(row, detail=detail, days_left=(due - today).days)
+    return replace(row, detail=detail, day="", days_left=(due - today).days)
 
 
 def _activity_row(version: ActivityVersion) -> Row:

@@ -10,5 +10,5 @@ class ChooseMailForm(WardForm):
     """メールの届き方 of one's own notices."""
 
     timing = forms.ChoiceField(
-        label="メールの届き方", choices=MailTiming, widget=forms.RadioSelect(attrs={"class": "boxes-v"})
+        label="メールの受信設定", choices=MailTiming, widget=forms.RadioSelect(attrs={"class": "boxes-v"})
     )

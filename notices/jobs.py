@@ -38,10 +38,12 @@ Work = Callable[..., None]  # work(job, progress, **arguments)
 PAUSES = tuple(timedelta(minutes=minutes) for minutes in (0, 1, 5, 20))
 _PASSING = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EIO, errno.ENOMEM, errno.EAGAIN})
 
-OTHER = "ほかの処理"
-AGAIN = "途中で止まりました。{time}ごろに、はじめから自動でもう一度行います。"
-INTERRUPTED = "処理の途中で、処理するプログラムが止まりました。"
-UNEXPECTED = "予期しない誤りがあり、処理を中止しました。情報システムの担当に、この処理の番号（{pk}）を伝えてください。"
+OTHER = "その他の処理"
+AGAIN = "処理が中断しました。{time}頃に、最初から自動で再実行します。"
+INTERRUPTED = "処理の途中で、一括処理のプログラムが停止しました。"
+UNEXPECTED = (
+    "予期しないエラーが発生したため、処理を中止しました。情報システムの担当に、この処理の番号（{pk}）を伝えてください。"
+)
 
 
 @dataclass(frozen=True)
@@ -270,10 +272,10 @@ def _write_end(job: Job, progress: Progress, state: JobState, message: str) -> N
 
 def _tell_owner(job: Job) -> None:
     words = {
-        JobState.DONE: f"「{job.title}」が終わりました。",
-        JobState.FAILED: f"「{job.title}」はできませんでした。{job.message}",
+        JobState.DONE: f"「{job.title}」が完了しました。",
+        JobState.FAILED: f"「{job.title}」に失敗しました。{job.message}",
         JobState.INTERRUPTED: f"「{job.title}」が中断しました。",
     }[JobState(job.state)]
     if job.state == JobState.DONE and job.failures:
-        words += f"できなかったものが{len(job.failures):,}件あります。"
+        words += f"処理できなかった項目が{len(job.failures):,}件あります。"
     tell(job.owner, words, reverse("view_job", args=[job.pk]))

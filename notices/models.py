@@ -40,17 +40,17 @@ class Job(PersonScoped, models.Model):
     On SQLite `done` and `total` stand in a file while it runs (notices.life.files), and here once it has ended.
     """
 
-    owner = models.ForeignKey("organization.User", models.PROTECT, related_name="jobs", verbose_name="依頼した人")
+    owner = models.ForeignKey("organization.User", models.PROTECT, related_name="jobs", verbose_name="依頼者")
     kind = models.CharField("種類", max_length=60)
     title = models.CharField("処理の内容", max_length=200)
     arguments = models.JSONField("引数", default=dict, blank=True, encoder=DjangoJSONEncoder)
     state = models.CharField("状態", max_length=12, choices=JobState, default=JobState.WAITING)
-    tries = models.PositiveSmallIntegerField("始めた回数", default=0)
-    done = models.PositiveIntegerField("済んだ件数", default=0)
-    total = models.PositiveIntegerField("全部の件数", default=0)
+    tries = models.PositiveSmallIntegerField("実行回数", default=0)
+    done = models.PositiveIntegerField("処理済みの件数", default=0)
+    total = models.PositiveIntegerField("総件数", default=0)
     message = models.TextField("結果", blank=True)
     # [{"item": …, "reason": …}]: what could not be done although the rest went on.
-    failures = models.JSONField("できなかったもの", default=list, blank=True)
+    failures = models.JSONField("処理できなかった項目", default=list, blank=True)
     result_url = models.CharField("結果の場所", max_length=500, blank=True)
     created_at = models.DateTimeField("依頼日時", auto_now_add=True)
     started_at = models.DateTimeField("開始日時", null=True, blank=True)
@@ -59,8 +59,8 @@ class Job(PersonScoped, models.Model):
     objects = JobQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "背景処理"
-        verbose_name_plural = "背景処理"
+        verbose_name = "一括処理"
+        verbose_name_plural = "一括処理"
         ordering = ["-pk"]
         constraints = [
             models.CheckConstraint(
@@ -92,7 +92,7 @@ class Notice(PersonScoped, models.Model):
     url = models.CharField("場所", max_length=500, blank=True)
     created_at = models.DateTimeField("日時", auto_now_add=True)
     read_at = models.DateTimeField("確認日時", null=True, blank=True)
-    awaits_digest = models.BooleanField("つぎのまとめメールを待つ", default=False)
+    awaits_digest = models.BooleanField("まとめメールの送信待ち", default=False)
 
     class Meta:
         verbose_name = "お知らせ"

@@ -30,8 +30,8 @@ LOST = timedelta(hours=1)  # no mail and no night's work takes as long
 NAMES = {
     "send_notice": "お知らせのメール",
     "send_digest": "まとめメール",
-    "send_text": "そのほかのメール",
-    "run_nightly": "毎晩の仕事",
+    "send_text": "その他のメール",
+    "run_nightly": "夜間処理",
 }
 
 

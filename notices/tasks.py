@@ -54,11 +54,11 @@ def send_digest(person: int, notices: list[int]) -> None:
     unread = list(Notice.objects.filter(pk__in=notices, read_at__isnull=True).order_by("pk"))
     if not unread:
         return
-    lines = [f"まだ確認していないお知らせが{len(unread):,}件あります。", ""]
+    lines = [f"未確認のお知らせが{len(unread):,}件あります。", ""]
     for notice in unread:
         lines += [f"・{notice.text}", *filter(None, [_address(notice.url)]), ""]
     lines.append(
-        "このメールは、1日1回まとめてお送りしています。届き方は、「お知らせ」の「メールの届き方」で変えられます。"
+        "このメールは、1日1回まとめてお送りしています。受信方法は、「お知らせ」の「メールの受信設定」で変更できます。"
     )
     lines += filter(None, [_address(reverse("choose_mail"))])
     _send(User.objects.get(pk=person), f"お知らせが{len(unread):,}件あります", lines, f"the digest of user {person}")

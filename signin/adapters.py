@@ -13,7 +13,7 @@ from history import casekeys
 from organization.models import User
 from signin import keeping, services, visits
 
-LATER = "まちがいが続いたため、しばらく受け付けません。15分ほど待って、やりなおしてください。"
+LATER = "入力の誤りが続いたため、受付を一時停止しています。15分ほど待ってから、やり直してください。"
 FRESH = 10 * 60  # seconds after signing in within which nobody is asked for the password once more
 
 
@@ -22,7 +22,7 @@ class AccountAdapter(DefaultAccountAdapter):
 
     error_messages = {
         **DefaultAccountAdapter.error_messages,
-        "incorrect_password": "パスワードがちがいます。",
+        "incorrect_password": "パスワードが正しくありません。",
         "too_many_login_attempts": LATER,
         "rate_limited": LATER,
     }
@@ -42,7 +42,7 @@ class AccountAdapter(DefaultAccountAdapter):
         services.note_second_factor(request, user)
         if last is not None:
             messages.info(
-                request, f"前回のログインは、{moment_text(last)}です。覚えがないときは、管理者に知らせてください。"
+                request, f"前回のログインは、{moment_text(last)}です。覚えがないときは、管理者に連絡してください。"
             )
 
     def post_login(self, request: HttpRequest, user: User, **kwargs: Any) -> HttpResponse:
@@ -56,7 +56,7 @@ class MFAAdapter(DefaultMFAAdapter):
 
     error_messages = {
         **DefaultMFAAdapter.error_messages,
-        "incorrect_code": "確認できませんでした。コードは30秒で変わります。いま出ているコードを入力してください。",
+        "incorrect_code": "確認できませんでした。コードは30秒で変わります。表示中のコードを入力してください。",
         "cannot_generate_recovery_codes": "先に、認証アプリまたはパスキーを登録してください。",
     }
 

@@ -28,13 +28,13 @@ def _code(help_text: str) -> forms.CharField:
 class CodeForm(WardFormMixin, AuthenticateForm):
     """二段階認証: the code of the application, or a recovery code."""
 
-    code = _code("認証アプリに出ている6けたの数字です。端末が手元にないときは、回復コードを入力します。")
+    code = _code("認証アプリに表示されている6桁の数字です。端末が手元にないときは、回復コードを入力します。")
 
 
 class ActivateForm(WardFormMixin, ActivateTOTPForm):
     """認証アプリの登録: the first code proves that the application has the secret."""
 
-    code = _code("読み取ったあと、認証アプリに出る6けたの数字です。")
+    code = _code("読み取った後、認証アプリに表示される6桁の数字です。")
 
 
 class _Decoder(json.JSONDecoder):
@@ -64,9 +64,9 @@ class RestoreForm(WardForm):
     """ログインの回復: the reason, and whether the second factor is lost."""
 
     forget_factors = forms.BooleanField(
-        label="二段階認証の登録を消す",
+        label="二段階認証の登録を削除する",
         required=False,
-        help_text="認証アプリの端末やパスキーをなくしたときに印を付けます。ログイン中の端末も、すべてログアウトします。",
+        help_text="認証アプリの端末やパスキーを紛失した場合に選択します。ログイン中の端末も、すべてログアウトします。",
     )
     reason = forms.CharField(
         label="理由", widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}), help_text="例：本人が窓口で申し出た"

@@ -38,8 +38,8 @@ class SharedNote(models.Model):
     ends_at = models.DateTimeField("期限", db_index=True)
 
     class Meta:
-        verbose_name = "短い控え"
-        verbose_name_plural = "短い控え"
+        verbose_name = "一時データ"
+        verbose_name_plural = "一時データ"
 
     def __str__(self) -> str:
         return self.key
@@ -50,13 +50,13 @@ class FormBuffer(models.Model):
 
     user = models.ForeignKey(User, models.CASCADE, related_name="+", verbose_name="利用者")
     form = models.CharField("画面", max_length=64)
-    opening = models.CharField("画面を開いた回", max_length=20)  # two tabs, or today and yesterday, each have their own
+    opening = models.CharField("画面の識別子", max_length=20)  # two tabs, or today and yesterday, each have their own
     sealed = models.TextField("入力中の内容（暗号文）")
     saved_at = models.DateTimeField("自動保存の時刻")
 
     class Meta:
-        verbose_name = "画面の書きかけ"
-        verbose_name_plural = "画面の書きかけ"
+        verbose_name = "入力画面の一時保存"
+        verbose_name_plural = "入力画面の一時保存"
         constraints = [models.UniqueConstraint(name="formbuffer_one_an_opening", fields=["user", "opening"])]
 
     def __str__(self) -> str:
@@ -80,7 +80,7 @@ class SecondFactorRule(TrackedModel):
     """二段階認証の方針: from a day on, who holds this role signs in with a second factor too."""
 
     role = models.CharField("役割", max_length=12, choices=STAFF_ROLE_CHOICES)
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     basis = models.CharField("根拠", max_length=200, help_text="例：情報セキュリティ対策基準 第○条")
 

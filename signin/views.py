@@ -59,7 +59,9 @@ class ChangePasswordView(auth.RedirectURLMixin, auth.PasswordChangeView):
     def form_valid(self, form: PasswordForm) -> HttpResponse:
         """Everything is open now."""
         if services.lacks_own_password(self.request):
-            messages.success(self.request, "パスワードを変えました。つぎから、新しいパスワードでログインしてください。")
+            messages.success(
+                self.request, "パスワードを変更しました。次回から、新しいパスワードでログインしてください。"
+            )
         return super().form_valid(form)
 
 
@@ -68,7 +70,7 @@ def continue_form(request: HttpRequest) -> HttpResponse:
     """書きかけの送信: what was typed when the session ended, to be sent again or thrown away."""
     if request.method == "POST":
         keeping.discard(request)
-        messages.info(request, "書きかけの入力を捨てました。")
+        messages.info(request, "未送信の入力を破棄しました。")
         return go_to(request, "home")
     return render(request, "signin/continue_form.html", {"kept": keeping.kept(request)})
 
@@ -112,7 +114,7 @@ def end_sessions(request: HttpRequest) -> HttpResponse:
     if request.method != "POST":
         return sign_in_settings(request)
     count = services.end_other_sessions(request)
-    messages.success(request, f"ほかの端末{count}台からログアウトしました。" if count else "ほかの端末はありません。")
+    messages.success(request, f"他の端末{count}台からログアウトしました。" if count else "他の端末はありません。")
     return go_to(request, "mfa_index")
 
 
@@ -122,8 +124,8 @@ def restore_sign_in(request: HttpRequest, pk: int) -> HttpResponse:
     form = RestoreForm(request.POST if request.method == "POST" else None)
     if form.is_valid():
         if requested := services.restore_sign_in(user, actor=request.user, **form.cleaned_data):
-            messages.warning(request, f"停止を解除しました。{requested.summary}は、ほかの管理者の承認後に行われます。")
+            messages.warning(request, f"停止を解除しました。{requested.summary}は、他の管理者の承認後に行われます。")
         else:
-            messages.success(request, f"{user.name}さんが、またログインできるようにしました。")
+            messages.success(request, f"{user.name}さんのログインの停止を解除しました。")
         return go_to(request, "people_list")
     return answer_form(request, "signin/restore.html", {"form": form, "person": user}, invalid=form.is_bound)

@@ -52,7 +52,7 @@ def print_selected(request: HttpRequest, batch: Batch, rows: QuerySet, *, list_p
     pks = _chosen(request, rows)
     back = f"{reverse(list_page)}?{request.GET.urlencode()}"
     if not pks:
-        messages.warning(request, "印刷する票を選んでください。")
+        messages.warning(request, "印刷する票を選択してください。")
         return go_to(request, back)
     missing = request.POST.get("missing", "")
     if len(pks) > AT_ONCE:

@@ -32,7 +32,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     keyset       for lists that grow long (common.paging)
     only         the fields that the page reads, where the rows are wide
     exportable   whether it offers files and a choice of columns
-    clearable    whether it offers 「条件をすべて消す」
+    clearable    whether it offers 「条件をすべて解除」
     counts       the rows behind a chip, by its filter's name and its value; set while paginating
     create       the route and the label of the button that adds a row
     """
@@ -206,7 +206,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
 
     def nothing_on_the_day(self, title: str) -> dict[str, str]:
         """For `get_empty`, where the 基準日 may be the reason."""
-        return {"title": title, "why": f"基準日は{format_date(self.day)}です。", "url": "?", "action": "条件を消す"}
+        return {"title": title, "why": f"基準日は{format_date(self.day)}です。", "url": "?", "action": "条件を解除"}
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         """What the list's own template shows besides."""

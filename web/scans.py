@@ -28,9 +28,9 @@ class AttachScanView(ScanFormView):
     """To the version of the URL."""
 
     form_class = AttachScanForm
-    heading = "写しを添付する"
-    submit_label = "添付する"
-    explanation = "紙の届出や、以前の登録票を読み取ったものを、この登録に添えます。"
+    heading = "写しの添付"
+    submit_label = "添付"
+    explanation = "紙の届出や以前の登録票をスキャンしたファイルを、この登録に添付します。"
     success_message = "写しを添付しました。"
 
     def get_object(self) -> Any:
@@ -51,10 +51,10 @@ class RemoveScanView(ScanFormView):
     """The scan of the URL."""
 
     form_class = RemoveScanForm
-    heading = "写しを取りはずす"
-    submit_label = "取りはずす"
-    explanation = "「{object.title}」を、この登録から取りはずします。履歴には残ります。"
-    success_message = "写しを取りはずしました。"
+    heading = "写しの削除"
+    submit_label = "削除"
+    explanation = "「{object.title}」を、この登録から削除します。履歴には残ります。"
+    success_message = "写しを削除しました。"
     is_destructive = True
 
     def get_object(self) -> Any:

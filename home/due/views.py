@@ -47,7 +47,7 @@ def due_calendar(request: HttpRequest) -> HttpResponse:
         "file": _address(get, month=None),
         "lists": [
             *([(f"{format_date(day, 'weekday')}の期限", by_day.get(day, []))] if day else []),
-            *([("期限をすぎたもの", shown)] if late else []),
+            *([("期限超過", shown)] if late else []),
         ],
         "late_count": len(late),
         "more_late": more,

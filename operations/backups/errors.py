@@ -12,7 +12,7 @@ class NotEmpty(DomainError):
     """控えを戻す先が空でない: nothing that stands is written over."""
 
     def __init__(self, where: str) -> None:
-        super().__init__(f"{where}が空ではありません。控えは、空のデータベースと空のフォルダーに戻します。")
+        super().__init__(f"{where}が空ではありません。バックアップは、空のデータベースと空のフォルダーに復元します。")
 
 
 class ToolFailed(DomainError):
@@ -27,21 +27,23 @@ class NotABackup(DomainError):
     """控えでないもの: no file of this application."""
 
     def __init__(self) -> None:
-        super().__init__("このファイルは、このプログラムで読める控えではありません。")
+        super().__init__("このファイルは、このプログラムで読み取れるバックアップではありません。")
 
 
 class OtherEngine(DomainError):
     """別の種類のデータベースの控え: each engine reads only its own."""
 
     def __init__(self, engine: str) -> None:
-        super().__init__(f"この控えは {engine} のものです。同じ種類のデータベースに戻してください。")
+        super().__init__(f"このバックアップは {engine} のものです。同じ種類のデータベースに復元してください。")
 
 
 class Damaged(DomainError):
     """壊れたデータベース: what the engine found first."""
 
     def __init__(self, found: str) -> None:
-        super().__init__(f"データベースのファイルが壊れています。これより前の控えから戻してください（{found}）。")
+        super().__init__(
+            f"データベースのファイルが破損しています。これより前のバックアップから復元してください（{found}）。"
+        )
 
 
 class OtherProgram(DomainError):
@@ -49,7 +51,7 @@ class OtherProgram(DomainError):
 
     def __init__(self, version: str) -> None:
         super().__init__(
-            f"この控えは、新しい版のプログラム（{version}）で作られています。その版を入れてから、もう一度戻してください。"
+            f"このバックアップは、新しい版のプログラム（{version}）で作成されています。その版を導入してから、もう一度復元してください。"
         )
 
 
@@ -58,8 +60,8 @@ class OtherKeys(DomainError):
 
     def __init__(self) -> None:
         super().__init__(
-            "この控えの履歴は、ここで知られていない鍵で署名されています。"
-            f"控えを作った環境で {settings.COMMAND_PREFIX}manage history_key public が示す公開鍵を、"
+            "このバックアップの履歴は、この環境に登録されていない鍵で署名されています。"
+            f"バックアップを作成した環境で {settings.COMMAND_PREFIX}manage history_key public が示す公開鍵を、"
             "HISTORY_PUBLIC_KEYS に設定してください。"
             "鍵がファイルの環境では、代わりに元の VAR_DIR の history-key と case-key をここの VAR_DIR にコピーします。"
         )
@@ -69,7 +71,7 @@ class OtherUser(DomainError):
     """フォルダーの持ち主でない人: what they restored, the ward's service could not write."""
 
     def __init__(self, owner: str) -> None:
-        super().__init__(f"{settings.VAR_DIR} の持ち主は {owner} です。{owner} として実行してください。")
+        super().__init__(f"{settings.VAR_DIR} の所有者は {owner} です。{owner} として実行してください。")
 
 
 class NotWhole(DomainError):
@@ -80,5 +82,5 @@ class NotWhole(DomainError):
 
     def __init__(self, made: Path, files: Sequence[str], found: str) -> None:
         lost = f"保管したファイルのうち{len(files):,}件は、内容が失われたか変わっています：{'、'.join(files[:5])}"
-        why = lost if files else f"試しに戻すと、異常がありました（{found}）"
-        super().__init__(f"{made} を作りましたが、{why}。欠けのない控えは、これとは別に数えて残します。")
+        why = lost if files else f"試験的な復元で異常がありました（{found}）"
+        super().__init__(f"{made} を作成しましたが、{why}。欠落のないバックアップは、これとは別に数えて残します。")

@@ -30,7 +30,7 @@ def parts() -> list[Part]:
     return [
         Part("データベース", database),
         Part("ファイルの保管場所", _storage()),
-        Part("背景処理のプログラム", worker),
+        Part("一括処理のプログラム", worker),
     ]
 
 
@@ -40,12 +40,12 @@ def _database_and_worker() -> tuple[str, str]:
     try:
         applied = {(app, name): has_worker for app, name, has_worker in rows.values_list("app", "name", "has_worker")}
     except DatabaseError:
-        return "応答がありません。データベースのサーバーと DATABASE_URL を確かめてください。", ""
+        return "応答がありません。データベースのサーバーと DATABASE_URL を確認してください。", ""
     return (
         ""
         if _newest_migrations() <= applied.keys()
-        else f"表が古いままです。{settings.COMMAND_PREFIX}manage migrate を実行してください。",
-        "" if any(applied.values()) else "止まっています。db_worker のサービスを動かしてください。",
+        else f"テーブルが更新されていません。{settings.COMMAND_PREFIX}manage migrate を実行してください。",
+        "" if any(applied.values()) else "停止しています。db_worker のサービスを起動してください。",
     )
 
 
@@ -60,5 +60,5 @@ def _storage() -> str:
         store().save(PROBE, ContentFile(b"written"))  # a full disk still makes empty files
         store().delete(PROBE)
     except (OSError, StoreAway):
-        return "書き込めません。VAR_DIR（設定していれば FILES_BUCKET）の空きと権限を確かめてください。"
+        return "書き込めません。VAR_DIR（設定していれば FILES_BUCKET）の空きと権限を確認してください。"
     return ""

@@ -51,7 +51,7 @@ def write(path: Path, at: datetime, *, opens_sealed: bool) -> list[str]:
     unfinished.touch(mode=0o600)
     try:
         with ZipFile(unfinished, "w", ZIP_DEFLATED) as archive:
-            archive.writestr("はじめに.txt", _introduction(at, opens_sealed=opens_sealed))
+            archive.writestr("はじめに.txt", _introduction(at, opens_sealed=opens_sealed))  # released
             with snapshot():
                 _add_tables(archive, opens_sealed=opens_sealed)
                 missing = _add_contents(archive) + (_add_sealed_papers(archive) if opens_sealed else [])

@@ -10,22 +10,22 @@ from common.newer import project_labels
 
 # What is no record of the ward: label → what the reader of the archive is told.
 LEFT_OUT = {
-    "audits.IndexedChange": "履歴を検索するための索引（履歴から作るもの）",
-    "exchange.ImportReading": "取り込む前の読み取りの結果（ファイルから作るもの）",
-    "exchange.ImportRow": "取り込む前の確認の表（ファイルから作るもの）",
+    "audits.IndexedChange": "履歴を検索するための索引（履歴から再作成できます）",
+    "exchange.ImportReading": "取り込む前の読み取りの結果（ファイルから再作成できます）",
+    "exchange.ImportRow": "取り込む前の確認の表（ファイルから再作成できます）",
     "history.CaseKey": "開示等請求の暗号の鍵",
-    "records.EditBuffer": "まだ保存していない書きかけ",
-    "search.SearchDocument": "検索のための文書（台帳から作るもの）",
-    "signin.FormBuffer": "まだ送っていない画面の書きかけ",
+    "records.EditBuffer": "記録票・資料の一時保存",
+    "search.SearchDocument": "検索のための文書（台帳から再作成できます）",
+    "signin.FormBuffer": "入力画面の一時保存",
     "signin.Session": "ログイン中の端末",
-    "signin.SharedNote": "数分で消える控え（使われた確認コードなど）",
+    "signin.SharedNote": "数分で削除される一時データ（使用済みの確認コードなど）",
 }
 SECRET_COLUMNS = frozenset({"password"})
 SCHEMA_HEADINGS = ["表", "列", "列の名称", "型", "主キー", "空欄は値なし", "参照先の表", "参照先の列", "値の意味"]
 # Columns whose models have no Japanese name for them.
 _NAMES = {
     "id": "番号",
-    "only": "ただひとつの行のしるし",
+    "only": "単一行の識別子",
     "history_id": "履歴の番号",
     "history_date": "操作の日時",
     "history_change_reason": "理由",

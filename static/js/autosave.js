@@ -11,7 +11,7 @@ import { element, NOT_SAVED, RETRY_MS, savedNow } from "./saving.js";
 import { afterPause, typedBefore } from "./typing.js";
 
 const SESSION_ENDED =
-  "ログインの期限が切れました。入力した内容はこの画面に残っています。別のタブでログインしてから、「もういちど保存」を押してください。";
+  "ログインの期限が切れました。入力した内容はこの画面に残っています。別のタブでログインしてから、「再度保存」を押してください。";
 const busy = new WeakMap(); // form -> "sending" | "again": one request at a time, so that an older one cannot win
 
 const line = () => document.querySelector("[data-saved]");
@@ -25,8 +25,8 @@ const say = (text, kind, ...more) => {
 
 const sessionEnded = (form) => {
   form.dataset.sessionEnded = "yes";
-  const login = element("a", "ログインの画面を開く", { href: "/", target: "_blank" });
-  const again = element("button", "もういちど保存", { type: "button", className: "btn btn-s" });
+  const login = element("a", "ログイン画面を開く", { href: "/", target: "_blank" });
+  const again = element("button", "再度保存", { type: "button", className: "btn btn-s" });
   again.addEventListener("click", () => save(form));
   say(SESSION_ENDED, "ng", login, again);
 };

@@ -7,8 +7,8 @@ import { afterPause, typedBefore } from "./typing.js";
 
 const ADDRESS = "/buffer/";
 const FIELD = "buffered_as";
-const SESSION_ENDED = "ログインの期限が切れました。このまま送信すると、ログインのあとで、つづきを行えます。";
-const NO_PLACE = "そのあと画面の内容が変わったため、つぎの入力は、らんに戻せません。必要なところを写してください。";
+const SESSION_ENDED = "ログインの期限が切れました。このまま送信すると、ログイン後に続きから操作できます。";
+const NO_PLACE = "一時保存の後に画面の内容が変更されたため、つぎの入力は復元できません。必要な部分をコピーしてください。";
 const ANEW_EACH_TIME = /token$/;
 const TYPED_INTO = "textarea, select, input:not([type=hidden], [type=file], [type=password], [type=submit])";
 
@@ -80,7 +80,7 @@ class FormBuffer {
       const answer = await this.ask({ method: "POST", body }).catch(() => ({ status: 503 }));
       if (answer.ok) return typed && this.say(savedNow(), "ok");
       if (answer.status === 401) return this.say(SESSION_ENDED, "ng");
-      if (answer.status < 500) return this.say("書きかけを保存できません。", "ng");
+      if (answer.status < 500) return this.say("一時保存できません。", "ng");
       this.say(NOT_SAVED, "warn");
       this.retry = setTimeout(() => (typed ? this.save() : this.send("", opening)), RETRY_MS);
     });
@@ -106,16 +106,16 @@ class FormBuffer {
     const other = fields.filter(({ key, value }) => `${value}` !== `${boxes.has(key) ? valueOf(boxes.get(key)) : ""}`);
     if (!other.length) return this.goOnWith(kept);
     const note = element("div", "", { className: "note note-warn note-top row", role: "status" });
-    const [take, drop] = ["書きかけを戻す", "書きかけを捨てる"].map((words) => element("button", words, { type: "button", className: "btn btn-s" }));
+    const [take, drop] = ["一時保存を復元", "一時保存を破棄"].map((words) => element("button", words, { type: "button", className: "btn btn-s" }));
     take.onclick = () => {
       if (this.restore(other, base === this.base ? boxes : new Map(), note)) this.goOnWith(kept);
       else note.append(drop);
     };
     drop.onclick = async () => {
       await this.send("", kept.opening);
-      tell(note, "書きかけを捨てました。");
+      tell(note, "一時保存を破棄しました。");
     };
-    note.append(element("span", `${kept.at}の書きかけがあります。`), take, drop);
+    note.append(element("span", `${kept.at}に一時保存した内容があります。`), take, drop);
     (this.form.querySelector(":scope > .pb") ?? this.form).prepend(note);
   }
 
@@ -130,7 +130,7 @@ class FormBuffer {
     const placed = fields.filter(({ key }) => boxes.has(key));
     const left = fields.filter(({ key, value }) => !boxes.has(key) && typeof value === "string" && value);
     for (const { key, value } of placed) put(boxes.get(key), value);
-    tell(note, placed.length < fields.length ? NO_PLACE : "書きかけを、らんに戻しました。");
+    tell(note, placed.length < fields.length ? NO_PLACE : "一時保存した内容を復元しました。");
     for (const { label, value } of left) note.append(element("p", `${label}：${value}`, { className: "left-over" }));
     return placed.length === fields.length;
   }
@@ -154,6 +154,6 @@ for (const form of document.querySelectorAll("form[data-guard]:not([data-autosav
   // A form that came back with mistakes holds the newest text itself.
   const isRefused = form.querySelector(".is-error, [role=alert]");
   if (isRefused) buffer.opening.value = sessionStorage.getItem(buffer.address) ?? buffer.opening.value;
-  else buffer.offerAll().catch(() => buffer.say("書きかけがあるかどうか、確かめられませんでした。", "warn"));
+  else buffer.offerAll().catch(() => buffer.say("一時保存の有無を確認できませんでした。", "warn"));
   if (isRefused || typedBefore(form)) pause.composed(buffer);
 }

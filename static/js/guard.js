@@ -9,7 +9,7 @@ import { typedBefore } from "./typing.js";
 
 const REST_MS = 15000; // an answer that is a download leaves this page open: its buttons must come back
 export const PATIENCE_MS = 10000; // a line that is cut somewhere on the way says nothing
-const UNSENT = "サーバーにつながりませんでした。入力した内容は残っています。";
+const UNSENT = "サーバーに接続できませんでした。入力した内容は残っています。";
 const unsaved = new Set();
 const answered = new WeakSet(); // forms for which the server has just been asked
 const underWay = new WeakMap(); // form -> what has to reach the server before it

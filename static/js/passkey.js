@@ -5,7 +5,7 @@
 //   [data-passkey-said]             in the same form: takes what went wrong
 //
 // The form has a hidden field "credential". window.webauthnJSON comes with django-allauth.
-const FAILED = "パスキーを確認できませんでした。取りやめたか、この端末に使えるパスキーがありません。もういちど押してください。";
+const FAILED = "パスキーを確認できませんでした。操作が中止されたか、この端末で使用できるパスキーがありません。もう一度操作してください。";
 
 const ask = async (button) => {
   const question = JSON.parse(document.getElementById(button.dataset.options).textContent);

@@ -1,9 +1,9 @@
 // retry.js — a part of the page that htmx could not fetch says so, and is asked for again until it comes.
 
 const RETRY_MS = 5000;
-const UNREACHED = "サーバーにつながらないため、表示が古いままです。通信を確かめています。";
-const SESSION_ENDED = "ログインの期限が切れたため、表示が古いままです。ページを読み込み直してください。";
-const FAILED = "表示を新しくできませんでした。ページを読み込み直してください。";
+const UNREACHED = "サーバーに接続できないため、表示を更新できません。再接続しています。";
+const SESSION_ENDED = "ログインの期限が切れたため、表示を更新できません。ページを再読み込みしてください。";
+const FAILED = "表示を更新できませんでした。ページを再読み込みしてください。";
 const PASSING = [0, 429, 502, 503, 504]; // 0: no answer at all
 const failed = new Map(); // element -> { note, timer }
 

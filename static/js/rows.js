@@ -130,16 +130,16 @@ const paste = (start, cells) => {
     beyond = Math.max(beyond, line.findLastIndex(Boolean) + 1 - boxes.length);
     for (const [place, box] of boxes.slice(0, line.length).entries()) {
       const value = fitting(box, line[place]);
-      if (value === undefined) unfit.push(`${first + pasted}行目の「${labelOf(box)}」に、「${line[place]}」は入りません。`);
+      if (value === undefined) unfit.push(`${first + pasted}行目の「${labelOf(box)}」に、「${line[place]}」は入力できません。`);
       else changes.push([box, box.value, value]);
     }
   }
   for (const [box, , value] of changes) fill(box, value);
   last = { table, start, changes: changes.map(([box, before]) => [box, before, box.value]), added, isFresh: true };
   const lines = [`${pasted}行を貼り付けました。`, ...unfit.slice(0, MOST_NAMED)];
-  if (unfit.length > MOST_NAMED) lines.push(`ほかに${unfit.length - MOST_NAMED}か所、入らないセルがあります。`);
-  if (beyond > 0) lines.push(`右の${beyond}列は、らんがないので入れていません。`);
-  if (pasted < cells.length) lines.push(`下の${cells.length - pasted}行は、行が足りないので入れていません。`);
+  if (unfit.length > MOST_NAMED) lines.push(`ほかに${unfit.length - MOST_NAMED}か所、入力できないセルがあります。`);
+  if (beyond > 0) lines.push(`右の${beyond}列は、対応する欄がないため貼り付けていません。`);
+  if (pasted < cells.length) lines.push(`下の${cells.length - pasted}行は、行が不足するため貼り付けていません。`);
   say(table, lines);
 };
 

@@ -1,10 +1,10 @@
 // saving.js — what the two ways of keeping a draft (autosave.js, buffer.js) say alike.
 
-export const NOT_SAVED = "保存できていません。通信を確かめています。";
+export const NOT_SAVED = "保存できていません。再接続しています。";
 export const RETRY_MS = 5000;
 // The ward's time, whatever the machine is set to: the page shows times of the server beside it.
 const CLOCK = { timeZone: "Asia/Tokyo", hour: "numeric", minute: "2-digit", hourCycle: "h23" };
 
-export const savedNow = () => `書きかけを${new Date().toLocaleTimeString("ja-JP", CLOCK).replace(":", "時")}分に保存しました`;
+export const savedNow = () => `${new Date().toLocaleTimeString("ja-JP", CLOCK).replace(":", "時")}分に一時保存しました`;
 
 export const element = (tag, text, attributes) => Object.assign(document.createElement(tag), { textContent: text, ...attributes });

@@ -81,7 +81,7 @@ def test_meetings_are_filtered_by_term_and_year(secretary):
     assert list(pages.values()) == [[old], [new], [old], [new, old], [new, old]]
     words = secretary.get(f"{reverse('meeting_list')}?year=2011").content.decode()
     assert "平成23年度" in words
-    assert "条件をすべて消す" in words
+    assert "条件をすべて解除" in words
 
 
 def test_the_form_of_a_new_meeting_says_which_one_would_be_next_and_asks_for_the_ground_of_a_closed_one(client):

@@ -90,7 +90,7 @@ def add_records(page: Page, kind: str, businesses: list[str]) -> None:
     for business in businesses:
         page.get_by_label(business).check()
     page.get_by_role("button", name="追加する").click()
-    expect(page.get_by_role("heading", name="紙の見え方")).to_be_visible()
+    expect(page.get_by_role("heading", name="印刷プレビュー")).to_be_visible()
 
 
 def fill(page: Page, texts: dict[str, str]) -> None:

@@ -555,7 +555,7 @@ def notices():
         owner=clerk, kind="trial", title="業務登録票の印刷", state="done", done=2, total=2, finished_at=timezone.now(),
         failures=[{"item": "0119-01", "reason": "様式の版がありません"}], result_url="/", message="1件を印刷しました。",
     )  # fmt: skip
-    tell(clerk, "「業務登録票の印刷」が終わりました。", reverse("view_job", args=[ended.pk]))
+    tell(clerk, "「業務登録票の印刷」が完了しました。", reverse("view_job", args=[ended.pk]))
     return [
         *[Page(name, "shuno-tanto") for name in ("job_list", "notice_list", "choose_mail", "check_redaction")],
         *[Page("view_job", "shuno-tanto", [job.pk]) for job in (waiting, ended)],

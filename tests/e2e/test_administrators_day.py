@@ -53,7 +53,7 @@ def test_a_new_person_is_added_locked_out_and_let_in_again(ward):
     admin.goto("/people/")
     admin.get_by_role("row", name=NAME).get_by_role("link", name="ログイン").click()
     field(admin, "理由").fill("本人が窓口で申し出た")
-    admin.get_by_role("button", name="ログインできるようにする").click()
+    admin.get_by_role("button", name="停止を解除").click()
     expect(heading(admin)).to_have_text("担当と異動")
     try_password(newcomer, PASSWORD)
     expect(newcomer.locator(".who")).to_contain_text("区民部 収納課")

@@ -11,7 +11,7 @@ from tests.e2e.access import axe_findings
 from tests.e2e.test_every_page import too_wide
 from web import batches
 
-PRINT = "選んだ票を印刷"
+PRINT = "選択した票を印刷"
 
 
 def work(ward):
@@ -24,10 +24,10 @@ def test_the_box_in_the_head_chooses_what_is_shown_and_the_figure_is_said(ward):
     page = ward.window("kokai-tanto")
     page.goto("/activities/")
     rows = page.locator("[data-pick]")
-    page.get_by_label("この画面の全件を選ぶ").check()
+    page.get_by_label("この画面の全件を選択").check()
     expect(page.locator("[data-picked]")).to_have_text(f"{rows.count()}件を選択中")
     rows.first.uncheck()
-    expect(page.get_by_label("この画面の全件を選ぶ")).not_to_be_checked()
+    expect(page.get_by_label("この画面の全件を選択")).not_to_be_checked()
     expect(page.locator("[data-picked]")).to_have_text(f"{rows.count() - 1}件を選択中")
     assert axe_findings(page) + too_wide(page) == []
 

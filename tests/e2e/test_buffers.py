@@ -7,7 +7,7 @@ from signin.models import FormBuffer
 from tests.e2e.filing import field, heading
 from tests.e2e.test_incident_case import SUMMARY, TITLE, day, report
 
-SAVED = "分に保存しました"
+SAVED = "分に一時保存しました"
 
 
 @pytest.fixture
@@ -32,9 +32,9 @@ def reopened(ward, page, summary, label="内容", username="suishin-tanto"):
 
 
 def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
-    expect(form.get_by_text("の書きかけがあります")).to_be_visible()
+    expect(form.get_by_text("に一時保存した内容があります")).to_be_visible()
     ward.picture(form, "buffer")
-    form.get_by_role("button", name="書きかけを戻す").click()
+    form.get_by_role("button", name="一時保存を復元").click()
     expect(field(form, "内容")).to_have_value(SUMMARY)
     form.get_by_role("button", name="報告する").click()
     expect(form.get_by_role("alert")).to_be_visible()  # the day is missing
@@ -47,8 +47,8 @@ def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
 
 
 def test_it_is_thrown_away_by_who_does_not_want_it(ward, form):
-    form.get_by_role("button", name="書きかけを捨てる").click()
-    expect(form.get_by_text("書きかけを捨てました")).to_be_visible()
+    form.get_by_role("button", name="一時保存を破棄").click()
+    expect(form.get_by_text("一時保存を破棄しました")).to_be_visible()
     expect(field(form, "内容")).to_be_empty()
     assert not FormBuffer.objects.exists()
 
@@ -63,7 +63,7 @@ def test_it_does_not_take_the_place_of_what_somebody_saved_since(ward):
     office.get_by_role("button", name="保存").click()
     expect(heading(office)).to_have_text(TITLE)
     clerk.reload()
-    clerk.get_by_role("button", name="書きかけを戻す").click()
+    clerk.get_by_role("button", name="一時保存を復元").click()
     expect(clerk.get_by_text("内容：担当の書きかけ")).to_be_visible()
     expect(field(clerk, "内容")).to_have_value("情報公開課が直した内容")
 
@@ -73,6 +73,6 @@ def test_each_row_comes_back_to_its_place_though_something_else_was_typed_in_bet
     page.goto("/requests/receive/")
     page.get_by_role("combobox", name="書類").first.select_option("運転免許証")
     page = reopened(ward, reopened(ward, page, "はじめの請求", *where), "べつの請求", *where)
-    page.get_by_role("button", name="書きかけを戻す").nth(1).click()
+    page.get_by_role("button", name="一時保存を復元").nth(1).click()
     expect(field(page, where[0])).to_have_value("はじめの請求")
     expect(page.get_by_role("combobox", name="書類").first.locator("option:checked")).to_have_text("運転免許証")

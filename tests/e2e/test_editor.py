@@ -62,7 +62,7 @@ def test_what_is_typed_before_the_scripts_have_come_is_shown_and_kept_too(ward, 
         page.wait_for_timeout(20)
     held[0].continue_()
     expect(box(page, "purpose")).to_have_text("預金調査")
-    expect(page.locator("[data-saved]")).to_contain_text("に保存しました")
+    expect(page.locator("[data-saved]")).to_contain_text("に一時保存しました")
 
 
 def test_an_untouched_editor_sends_nothing_by_itself(ward, draft):
@@ -118,7 +118,7 @@ def test_a_link_of_what_is_missing_leads_to_its_field(editor):
 
 def test_what_was_typed_survives_closing_the_window(ward, draft, editor):
     field(editor, "電算結合の目的").press_sequentially("書きかけの目的")
-    expect(editor.locator("[data-saved]")).to_contain_text("に保存しました")
+    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存しました")
     editor.close()
     page = ward.window("shuno-tanto")
     page.goto(f"/records/linkage/{draft.pk}/edit/")
@@ -162,7 +162,7 @@ def test_the_editor_fills_the_window_and_stays_where_it_is_when_it_saves(ward, d
     frame = editor.locator(".editor")
     place = frame.bounding_box()
     field(editor, "電算結合の目的").press_sequentially("預金調査")
-    expect(editor.locator("[data-saved]")).to_contain_text("に保存しました")
+    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存しました")
     assert frame.bounding_box() == place
     assert editor.evaluate(HEIGHT) == editor.viewport_size["height"]
 

@@ -13,7 +13,7 @@ from tests.ui.test_access import findings
 
 def choose(page, label):
     """Open the menu and take one of its files: the first of that name is 「一覧の項目」."""
-    page.locator("summary", has_text="書き出す").click()
+    page.locator("summary", has_text="出力").click()
     page.get_by_role("link", name=label).first.click()
 
 
@@ -45,12 +45,12 @@ def test_the_file_has_the_rows_of_the_filtered_list(officer):
         found, table = saved(officer, lambda label=label: choose(officer, label))
         assert found == name
         assert [row.cells for row in table.rows] == shown
-        expect(officer.locator("details.menu", has_text="書き出す")).not_to_have_attribute("open", "")
+        expect(officer.locator("details.menu", has_text="出力")).not_to_have_attribute("open", "")
 
 
 def test_the_menu_is_used_by_keyboard(officer):
     officer.goto("/activities/")
-    summary = officer.locator("summary", has_text="書き出す")
+    summary = officer.locator("summary", has_text="出力")
     summary.focus()
     officer.keyboard.press("Enter")
     expect(officer.get_by_role("link", name="CSV（UTF-8）").first).to_be_visible()
@@ -69,7 +69,7 @@ def test_the_menu_is_used_by_keyboard(officer):
 def test_the_menu_opens_without_scripts_and_stays_on_a_narrow_screen(ward):
     page = ward.window("kokai-tanto", java_script_enabled=False, viewport={"width": 320, "height": 640})
     page.goto("/personal-files/")
-    page.locator("summary", has_text="書き出す").click()
+    page.locator("summary", has_text="出力").click()
     link = page.get_by_role("link", name="Excel（.xlsx）").first
     expect(link).to_be_visible()
     box = page.locator(".menu-box", has=link).bounding_box()
@@ -84,18 +84,18 @@ def test_what_cp932_cannot_hold_is_shown_before_it_is_lost(officer):
     officer.goto("/activities/?q=の業務")
     choose(officer, "CSV（CP932")
     expect(officer.get_by_role("heading", level=1)).to_have_text("業務登録の書き出し")
-    expect(officer.get_by_role("status")).to_contain_text("CP932で書けない文字が2か所あります")
+    expect(officer.get_by_role("status")).to_contain_text("CP932で出力できない文字が2か所あります")
     assert [row[1:] for row in rows_shown(officer)] == [
         ["業務の名称", "齐", "U+9F50", "〓"],
         ["業務の名称", "𠮷", "U+20BB7", "〓"],
     ]
     assert findings(officer) == []
-    _, table = saved(officer, officer.get_by_role("link", name="置き換えてCP932で書き出す").click)
+    _, table = saved(officer, officer.get_by_role("link", name="置き換えてCSV出力（CP932）").click)
     assert [row.cells[1] for row in table.rows][-2:] == ["一〓送信の業務", "〓田様の業務"]
     name, report = saved(officer, officer.get_by_role("link", name="置き換える文字の一覧（CSV）").click)
     assert "置換文字" in name
     assert [row.cells[2] for row in report.rows] == ["齐", "𠮷"]
-    _, table = saved(officer, officer.get_by_role("link", name="CSV（UTF-8）で書き出す").click)
+    _, table = saved(officer, officer.get_by_role("link", name="CSV出力（UTF-8）").click)
     assert [row.cells[1] for row in table.rows][-2:] == ["一齐送信の業務", "𠮷田様の業務"]
     officer.get_by_role("link", name="一覧に戻る").click()
     expect(officer.get_by_role("heading", level=1)).to_have_text("業務登録")

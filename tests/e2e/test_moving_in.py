@@ -159,7 +159,7 @@ def confirm(page, new):
 
 def set_up(city, page):
     """The administrator's steps; gives back the issued passwords by user name."""
-    first_step(page, "自治体を登録する")
+    first_step(page, "自治体を登録")
     facts = {"所在地": ADDRESS, "電話番号": "011-000-0000", "個人情報保護の担当課": "行政情報課"}
     save_reference(page, facts | {"業務登録番号の形式": "999", "理由": "移行"})
     first_step(page, "組織を取り込む")
@@ -169,7 +169,7 @@ def set_up(city, page):
     upload(page, city_files.staff())
     confirm(page, 4)
 
-    first_step(page, "初期パスワードを発行する")
+    first_step(page, "初期パスワードを発行")
     field(page, "理由").fill("移行")
     press(page, "button", "発行する")
     work(city)
@@ -177,23 +177,23 @@ def set_up(city, page):
         page.get_by_role("link", name="結果を開く").click()
     issued = load_workbook(BytesIO(download.value.path().read_bytes())).active.iter_rows(min_row=2, values_only=True)
 
-    first_step(page, "はじめの区分を入れる")
-    press(page, "button", "この区分を入れる")
-    first_step(page, "審議会を登録する")
+    first_step(page, "標準の区分を登録")
+    press(page, "button", "登録")
+    first_step(page, "審議会を登録")
     fill(page, {"名称": "札幌市個人情報保護審議会（見本）", "略称": "審議会", "事務局": "行政情報課"})
     for label, choice in {"会議の回の数え方": "年度ごと", "諮問番号の数え方": "通し", "定足数": "委員の過半数"}.items():
         field(page, label).select_option(choice)
     press(page, "button", "登録")
     for _kind in ("開示", "訂正", "利用停止"):
-        first_step(page, "期限の方針を登録する")
+        first_step(page, "期限の方針を登録")
         save_reference(page, {})
-    first_step(page, "公表の基準を登録する")
+    first_step(page, "公表の基準を登録")
     save_reference(page, {"根拠": "公表基準（見本）"})
-    first_step(page, "公表の方針を登録する")
+    first_step(page, "公表の方針を登録")
     for box in page.locator("[name=activity_fields]").all():
         box.check()
     save_reference(page, {"根拠": "施行条例（見本）"})
-    first_step(page, "実施機関の長を登録する")
+    first_step(page, "実施機関の長を登録")
     page.get_by_label("実施機関").first.select_option("市長")
     save_reference(page, {"職名": "市長", "氏名": "見本 太郎"})
     return {username: password for _department, _name, username, password in issued}
@@ -239,7 +239,7 @@ def bring_in_the_registers(city, page):
     upload(page, city_files.members())
     confirm(page, 3)
     page.goto("/first-steps/")
-    expect(page.get_by_text("11のうち11が済み")).to_be_visible()
+    expect(page.get_by_text("11のうち11が完了")).to_be_visible()
 
 
 def carry_a_proposal(city, clerk, head, office):

@@ -41,7 +41,7 @@ def editor(ward):
     page.get_by_role("link", name="資料を追加").click()
     page.get_by_label("電算結合の資料").check()
     page.get_by_role("button", name="つくる").click()
-    expect(page.get_by_role("heading", name="紙の見え方")).to_be_visible()
+    expect(page.get_by_role("heading", name="印刷プレビュー")).to_be_visible()
     return page
 
 
@@ -89,7 +89,7 @@ def test_a_change_of_an_earlier_paper_is_marked_on_screen_and_paper(ward):
 def test_what_was_typed_survives_closing_the_window(ward, editor):
     address = editor.url
     field(editor, "1 概要").fill("書きかけの概要")
-    expect(editor.locator("[data-saved]")).to_contain_text("に保存しました")
+    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存しました")
     editor.close()
     page = ward.window("shuno-tanto")
     page.goto(address)

@@ -47,9 +47,9 @@ def test_copied_cells_fill_the_rows_are_previewed_and_can_be_taken_back(ward):
     paste(page, COPIED)
     assert typed() == PASTED
     expect(table.get_by_role("group", name="4行目")).to_be_visible()
-    for words in ("4行を貼り付けました", "3行目の「区別」に、「丙」は入りません", "右の1列は"):
+    for words in ("4行を貼り付けました", "3行目の「区別」に、「丙」は入力できません", "右の1列は"):
         expect(said).to_contain_text(words)
-    expect(page.locator("[data-saved]")).to_contain_text("に保存しました")
+    expect(page.locator("[data-saved]")).to_contain_text("に一時保存しました")
     ward.settle()
     assert EditBuffer.objects.get().data["onward_partners.name"] == [row[1] for row in PASTED]
     record.refresh_from_db()

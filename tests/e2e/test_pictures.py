@@ -43,7 +43,7 @@ def test_the_edit_page_of_the_collection_case(ward, album):
     place.fill("")
     place.press_sequentially("R4.6")
     page.locator(".echo", has_text="令和4年6月").wait_for()
-    page.locator("[data-saved]", has_text="に保存しました").wait_for()
+    page.locator("[data-saved]", has_text="に一時保存しました").wait_for()
     page.locator('.sheet [data-field="linked_on"]', has_text=re.compile("令和4年6月")).wait_for()
     place.evaluate("field => field.scrollIntoView({block: 'center'})")
     page.screenshot(path=album / "edit.png")

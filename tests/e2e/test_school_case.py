@@ -94,7 +94,7 @@ def test_the_list_of_uses_shows_it_on_a_day_of_its_period(ward):
     expect(page.get_by_role("link", name=BUSINESS)).to_have_count(0)
     for day in ("R3.11.30", "2022/3/31"):
         page.get_by_label("基準日").fill(day)
-        page.get_by_role("button", name="この条件で見る").click()
+        page.get_by_role("button", name="絞り込む").click()
         expect(page.get_by_role("link", name=BUSINESS)).to_have_count(1)
 
 

@@ -68,8 +68,8 @@ def test_results_come_while_typing_without_a_new_page(ward, renamed):
 def test_without_javascript_the_same_is_found(ward, renamed):
     page = ward.window("shuno-tanto", java_script_enabled=False)
     page.goto("/")
-    page.get_by_label("台帳の全体から探す").fill("０７９９－０１")
-    page.get_by_label("台帳の全体から探す").press("Enter")
+    page.get_by_label("台帳全体を検索").fill("０７９９－０１")
+    page.get_by_label("台帳全体を検索").press("Enter")
     expect(page.get_by_role("link", name="健康相談の業務")).to_be_visible()
 
 
@@ -89,7 +89,7 @@ def test_results_that_could_not_be_fetched_say_so_and_come_by_themselves(ward, r
     box = page.get_by_role("main").get_by_role("searchbox")
     page.context.set_offline(True)
     box.fill("柴崎高齢")
-    expect(page.get_by_role("alert")).to_contain_text("サーバーにつながらない")
+    expect(page.get_by_role("alert")).to_contain_text("サーバーに接続できない")
     page.context.set_offline(False)
     expect(page.get_by_role("region", name="検索の結果")).to_contain_text("健康相談の業務")
     expect(page.get_by_role("alert")).to_have_count(0)

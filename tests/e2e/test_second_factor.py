@@ -27,16 +27,16 @@ def test_the_auditor_sets_up_an_application_and_a_passkey_and_signs_in_with_them
 
     sign_in(page)
     page.get_by_title("ログインの設定").click()
-    page.get_by_role("link", name="認証アプリを登録する").click()
+    page.get_by_role("link", name="認証アプリを登録").click()
     assert page.locator(".qr svg").bounding_box()["height"] > 100
     secret = page.locator(".secret").inner_text()
     page.get_by_label("確認コード").fill(code_of(secret))
-    page.get_by_role("button", name="登録する").click()
+    page.get_by_role("button", name="登録", exact=True).click()
     expect(page.locator(".codes li")).to_have_count(10)
-    page.get_by_role("link", name="保管した").click()
+    page.get_by_role("link", name="保管完了").click()
 
-    page.get_by_role("link", name="パスキーを登録する").click()
-    page.get_by_role("button", name="登録する").click()
+    page.get_by_role("link", name="パスキーを登録").click()
+    page.get_by_role("button", name="登録", exact=True).click()
     expect(page.get_by_text("パスキー1")).to_be_visible()
 
     page.get_by_role("button", name="ログアウト", exact=True).click()
@@ -47,5 +47,5 @@ def test_the_auditor_sets_up_an_application_and_a_passkey_and_signs_in_with_them
 
     page.get_by_role("button", name="ログアウト", exact=True).click()
     sign_in(page)
-    page.get_by_role("button", name="パスキーを使う").click()
+    page.get_by_role("button", name="パスキーで認証").click()
     expect(page.get_by_text("前回のログイン")).to_be_visible()

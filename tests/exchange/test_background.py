@@ -146,7 +146,7 @@ def dying(run, actor):
 def test_an_import_whose_process_died_is_shown_as_such_and_can_be_looked_at_again(office, sign_in):
     run, client = dying(ready(office, ROWS[0]), office), sign_in(office)
     shown = client.get(reverse("view_import", args=[run.pk])).content.decode()
-    for words in ("中断", "処理するプログラムが止まりました", "もう一度確認する", "取りやめる"):
+    for words in ("中断", "一括処理のプログラムが停止しました", "もう一度確認する", "取りやめる"):
         assert words in shown
     assert "中断" in client.get(reverse("import_list")).content.decode()
     client.post(reverse("check_import", args=[run.pk]))
@@ -159,7 +159,7 @@ def test_an_import_whose_process_died_holds_its_register_no_longer(office):
     services.confirm_import(ready(office, ROWS[1]), actor=office)
     broken.refresh_from_db()
     assert (broken.status, Activity.objects.get().number) == (RunState.UPLOADED, ROWS[1][0])
-    assert "止まりました" in broken.message
+    assert "停止しました" in broken.message
 
 
 def test_an_import_that_lives_is_not_looked_at_again_and_holds_its_register(office, sign_in):

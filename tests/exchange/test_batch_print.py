@@ -112,7 +112,7 @@ def test_nothing_chosen_leads_back_to_the_list_with_words(clerk):
     client = signed_in(clerk)
     answer = client.post(f"{PRINT}?q=業務", {})
     assert (answer.status_code, answer.headers["Location"]) == (303, "/activities/?q=%E6%A5%AD%E5%8B%99")
-    assert "印刷する票を選んでください。" in client.get(answer.headers["Location"]).content.decode()
+    assert "印刷する票を選択してください。" in client.get(answer.headers["Location"]).content.decode()
 
 
 def test_files_of_the_law_are_printed_as_their_entries(department, clerk):

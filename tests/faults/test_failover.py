@@ -39,7 +39,7 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.only_on("post
 SECONDS = float(os.environ.get("FAULT_SECONDS", "1"))  # of writing, before the primary dies and after it; of an absence
 CLIENTS = 4
 LIST = reverse_lazy("partner_list")
-READING = "いまは、見ることだけができます。"
+READING = "現在、閲覧のみ利用できます。"
 KEPT = "入力した内容は、この画面に残っています。"
 
 
@@ -185,7 +185,7 @@ def test_a_lone_database_is_away_for_a_while_and_all_goes_on_without_a_new_start
         back = time.monotonic() + SECONDS
         while time.monotonic() < back:
             page = ask(port, session, LIST)
-            assert (page.status, "データベースにつながりません" in page.text) == (503, True), page.text
+            assert (page.status, "データベースに接続できません" in page.text) == (503, True), page.text
 
         server.start()
         eventually(lambda: "前の相手方" in ask(port, session, LIST).text, seconds=60)

@@ -19,7 +19,7 @@ def test_a_request_over_the_limit_is_refused_before_anybody_reads_it(settings):
     answer = Client().post(reverse("login"), {"file": sent})
     assert answer.status_code == 413
     words = answer.content.decode()
-    assert "ファイルが大きすぎます（一度に送れるのは、合わせて1MBまで）。" in words
+    assert "ファイルが大きすぎます（一度に送信できるのは、合計1MBまで）。" in words
     assert "解像度" not in words  # a table has none
 
 
@@ -37,4 +37,4 @@ def test_a_form_with_too_much_in_it_is_refused_with_the_same_page(settings, sett
     client.force_login(person(Role.CLERK))
     answer = client.post(reverse("password_change"), {"old_password": "x", "new_password1": "y"})
     assert answer.status_code == 413
-    assert "送られたものが大きすぎます" in answer.content.decode()
+    assert "送信された内容が大きすぎます" in answer.content.decode()

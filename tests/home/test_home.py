@@ -153,7 +153,7 @@ def test_of_all_others_shows_the_newest_records_in_force(role):
     files.submitted()
     page = opened(person(role))
     assert [row.title for row in page.context["newest"]] == [files.LINKAGE_VALUES["activity_name"]]
-    assert "新しく効力が生じた記録" in page.content.decode()
+    assert "新たに効力が生じた記録票" in page.content.decode()
 
 
 def test_tells_the_administrator_of_people_departments_and_then_what_stands_still(client):
@@ -163,8 +163,8 @@ def test_tells_the_administrator_of_people_departments_and_then_what_stands_stil
     assert figures["担当のある利用者"].number == 1
     assert f'hx-get="{fragment}"' in page.text
     assert reverse("system_state") in page.text
-    assert "背景処理のプログラム" not in page.text  # no first page waits for what does not answer
-    assert "背景処理のプログラム" in client.get(fragment).text
+    assert "一括処理のプログラム" not in page.text  # no first page waits for what does not answer
+    assert "一括処理のプログラム" in client.get(fragment).text
     assert opened(person(Role.OFFICE)).context["administration"] == []
 
 

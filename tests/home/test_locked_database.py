@@ -20,7 +20,7 @@ pytestmark = pytest.mark.both_engines
 
 
 WRITERS, TIMES = 16, 4
-WORDS = "いま大きな取込みを書き込んでいます。しばらくして、もう一度お試しください。"
+WORDS = "大量のデータを取込み中です。しばらくして、もう一度お試しください。"
 
 
 @pytest.mark.only_on("sqlite")  # PostgreSQL lets many write at once

@@ -22,14 +22,14 @@ def test_in_a_query_is_answered_400_with_the_japanese_page(address, client):
     client.force_login(person(Role.OFFICE))
     answer = client.get(address)
     assert answer.status_code == 400
-    assert "受け取った内容を読めませんでした" in answer.content.decode()
+    assert "送信された内容を読み取れませんでした" in answer.content.decode()
 
 
 @pytest.mark.parametrize("sent", [{"username": "kanri\0", "password": "a"}, {"user\0name": "kanri", "password": "a"}])
 def test_in_a_form_is_answered_400_with_the_japanese_page(sent, client):
     answer = client.post("/login/", sent)
     assert answer.status_code == 400
-    assert "受け取った内容を読めませんでした" in answer.content.decode()
+    assert "送信された内容を読み取れませんでした" in answer.content.decode()
 
 
 def test_the_same_addresses_without_it_are_answered(client):

@@ -38,7 +38,7 @@ def test_the_year_counts_what_is_in_force_and_what_occurred_and_each_figure_open
 
 def test_the_next_meeting_is_the_nearest_ahead_with_what_it_lacks(office):
     term, today = sitting().term, timezone.localdate()
-    assert "まだ決まっていません" in office.get(reverse("next_meeting")).text
+    assert "日程は未定です" in office.get(reverse("next_meeting")).text
     nearest = meeting_of(term, today + timedelta(days=12), papers_due_on=today + timedelta(days=5))
     meeting_of(term, today + timedelta(days=40))
     told(nearest)

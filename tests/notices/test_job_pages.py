@@ -47,7 +47,7 @@ def test_while_it_waits_the_page_asks_again_and_has_a_plain_link(job, clerk, sig
     page = shown(sign_in(clerk), job).content.decode()
     assert "順番待ち" in page
     assert 'hx-trigger="every 1s"' in page
-    assert f'<a class="btn btn-n" href="{reverse("view_job", args=[job.pk])}">いまの状態を見る</a>' in page
+    assert f'<a class="btn btn-n" href="{reverse("view_job", args=[job.pk])}">最新の状態を表示</a>' in page
 
 
 @pytest.mark.django_db(transaction=True)  # the work reports from a session of its own
@@ -102,7 +102,7 @@ def test_its_owner_is_offered_to_do_it_again_and_the_office_is_not(job, clerk, s
 def test_doing_again_what_has_not_stopped_is_refused_with_words(job, clerk, sign_in):
     answer = sign_in(clerk).post(reverse("restart_job", args=[job.pk]))
     assert answer.status_code == 409
-    assert "やり直せません" in answer.content.decode()
+    assert "再実行できません" in answer.content.decode()
     assert sign_in(clerk).get(reverse("restart_job", args=[job.pk])).status_code == 405
 
 

@@ -59,7 +59,7 @@ def test_its_owner_is_told_where_to_look_and_how_much_was_left_out(kind, worker,
     job = start(kind(counted), clerk, items=["悪い"])
     worker()
     notice = Notice.objects.get(user=clerk)
-    assert notice.text == "「試しの処理」が終わりました。できなかったものが1件あります。"
+    assert notice.text == "「試しの処理」が完了しました。処理できなかった項目が1件あります。"
     assert notice.url == reverse("view_job", args=[job.pk])
 
 
@@ -96,7 +96,7 @@ def test_a_refusal_ends_the_job_with_its_own_words_and_nothing_half_saved(kind, 
     assert (job.state, job.message) == (JobState.FAILED, "3行目の業務登録番号が重なっています。")
     assert (job.done, job.total) == (1, 2)
     assert [notice.text for notice in Notice.objects.all()] == [
-        "「試しの処理」はできませんでした。3行目の業務登録番号が重なっています。"
+        "「試しの処理」に失敗しました。3行目の業務登録番号が重なっています。"
     ]
 
 
@@ -227,7 +227,7 @@ def test_a_disk_that_is_full_for_a_while_delays_the_work_and_a_lasting_one_ends_
     worker()  # at once, and a second time at once
     delayed.refresh_from_db()
     assert (delayed.state, delayed.tries) == (JobState.WAITING, 2)
-    assert "自動でもう一度行います" in delayed.message
+    assert "自動で再実行します" in delayed.message
     assert not Notice.objects.exists()
     for _ in range(2):
         due_now()
@@ -324,7 +324,7 @@ def test_what_was_written_stays_when_the_worker_dies_right_after_it(kind, clerk)
     jobs.note_interrupted()
     job.refresh_from_db()
     assert (job.state, job.message) == (JobState.DONE, "書きました。")
-    assert Notice.objects.get().text == "「試しの処理」が終わりました。"
+    assert Notice.objects.get().text == "「試しの処理」が完了しました。"
 
 
 def test_what_may_not_be_done_twice_is_not_begun_again(broken_off, clerk):

@@ -144,7 +144,7 @@ def test_a_backup_of_a_later_version_is_not_restored_and_names_that_version(key,
     finally:
         later.record_unapplied("records", "9999_of_a_later_version")
     status, _, complaint = manage(elsewhere, "restore", *tmp_path.glob("*.age"), "--identity", key[0])
-    assert "控えを戻せませんでした" in complaint  # and not: it was restored, and is of no use
+    assert "バックアップを復元できませんでした" in complaint  # and not: it was restored, and is of no use
     assert (status, "nerima-privacy-20990101-abcdef0" in complaint) == (1, True), complaint
 
 
@@ -167,7 +167,7 @@ def test_without_the_key_or_the_file_nothing_is_restored(ward, key, elsewhere, t
     cut.write_bytes(made.read_bytes()[:-5000])
     for file, identity in ((made, other), (cut, private), (tmp_path / "none", private)):
         status, _, complaint = manage(elsewhere, "restore", file, "--identity", identity)
-        assert (status, "控えを戻せませんでした" in complaint) == (1, True), complaint
+        assert (status, "バックアップを復元できませんでした" in complaint) == (1, True), complaint
 
 
 def test_a_wrong_key_leaves_no_half_of_a_file_and_old_ones_go(ward, key, tmp_path):
@@ -186,7 +186,7 @@ def test_a_full_disk_ends_a_backup_in_words_and_the_earlier_ones_stay(ward, key,
     room = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (4096, room[1]))  # no file may grow further
     try:
-        with pytest.raises(CommandError, match="控えを作れませんでした"):
+        with pytest.raises(CommandError, match="バックアップを作成できませんでした"):
             call_command("backup", tmp_path, to=[key[1]], keep=1)
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, room)
@@ -218,7 +218,7 @@ def test_a_damaged_database_is_neither_backed_up_nor_restored_and_pushes_no_back
         file.seek((page - 1) * size)
         file.write(bytes(size))
     monkeypatch.setattr(databases, "_file", lambda: str(damaged))
-    with pytest.raises(CommandError, match="壊れています"):
+    with pytest.raises(CommandError, match="破損しています"):
         call_command("backup", tmp_path, to=[key[1]], keep=1)
     assert [*tmp_path.glob("*.age")] == [earlier]
     with pytest.raises(Damaged):
@@ -247,7 +247,7 @@ def test_a_backup_that_does_not_prove_itself_in_a_rehearsal_pushes_no_whole_one_
         standing = triggers.drop(connection)
         connection.cursor().execute("DELETE FROM history_link WHERE sequence = %s", [Link.objects.earliest("pk").pk])
         triggers.install(connection, standing)
-    with pytest.raises(CommandError, match=r"-lacking.*試しに戻すと.*2件の異常"):
+    with pytest.raises(CommandError, match=r"-lacking.*試験的な復元で.*2件の異常"):
         call_command("backup", tmp_path, to=[key[1]], keep=1, rehearse=True)
     assert (whole.exists(), len([*tmp_path.iterdir()])) == (True, 2)
 

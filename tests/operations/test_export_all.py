@@ -120,7 +120,7 @@ def test_files_are_there_with_checksums_and_a_lost_one_is_told(stored, tmp_path)
         archive.extractall(tmp_path / "unpacked")
     checked = subprocess.run(["sha256sum", "--check", "--strict", "SHA256SUMS"], cwd=tmp_path / "unpacked", check=False)
     assert (checked.returncode, parts["SHA256SUMS"].count(b"\n")) == (0, len(parts) - 1)
-    with pytest.raises(CommandError, match="すでにある"):
+    with pytest.raises(CommandError, match="既にある"):
         call_command("export_all", tmp_path / "ward.zip")
     storage().delete(place_of(stored.digest))
     with pytest.raises(CommandError, match=stored.digest):

@@ -41,10 +41,10 @@ def test_whoever_asks_hears_that_all_is_there_by_one_statement_and_without_a_ses
 
 def test_without_a_worker_it_is_not_ready_and_the_administrator_reads_what_to_do(client, state):
     with signs().of_worker(), signs().of_worker():
-        assert "止まっています" not in state()
+        assert "停止しています" not in state()
     answer = client.get(READY)
     assert (answer.status_code, answer.text) == (503, "not ready\n")
-    assert "止まっています。db_worker" in state()
+    assert "停止しています。db_worker" in state()
 
 
 def test_tables_of_an_earlier_version_are_not_ready(client, worker, state):

@@ -26,12 +26,12 @@ def keep(client, query, name="税の課"):
 
 def test_it_is_offered_where_the_list_is_narrowed_and_then_stands_above_it(officer):
     page, narrowed = reverse(LIST), "q=%E7%A8%8E&as_of="
-    assert "この条件を残す" not in officer.get(page).content.decode()
-    assert "この条件を残す" in officer.get(f"{page}?{narrowed}").content.decode()
+    assert "この条件を保存" not in officer.get(page).content.decode()
+    assert "この条件を保存" in officer.get(f"{page}?{narrowed}").content.decode()
     answer = keep(officer, narrowed)
     assert answer.wsgi_request.get_full_path() == f"{page}?{narrowed}"
     text = answer.content.decode()
-    assert ("この条件を残す" in text, "条件「税の課」を残しました。" in text) == (False, True)
+    assert ("この条件を保存" in text, "条件「税の課」を残しました。" in text) == (False, True)
     assert f'href="{page}?q=%E7%A8%8E"' in officer.get(page).content.decode()
 
 

@@ -197,7 +197,7 @@ def test_files_and_records_are_found_by_words_within_their_lists(client):
     files = page(client, office, "proposal_list", q="収納課", status="decided")
     assert files.context["list"]["keep"] == [("status", "decided")]
     assert reverse("view_proposal", args=[found.pk]) in files.text
-    assert "条件に合うものがありません" in page(client, office, "proposal_list", q="どこにもない").text
+    assert "条件に該当するデータはありません" in page(client, office, "proposal_list", q="どこにもない").text
 
 
 def test_a_file_of_many_sheets_has_a_line_for_each(client):

@@ -238,5 +238,5 @@ def test_paper_says_the_day_and_every_condition(client_of, department):
     asked = {"q": "保健", "as_of": "R6.4.1", "department": department.pk}
     page = client.get(URL, asked).content.decode()
     (said,) = re.findall(r'<p class="on-paper">(.*?)</p>', page, re.DOTALL)
-    assert said.strip().startswith("基準日：令和6年4月1日　探すことば：「保健」")
+    assert said.strip().startswith("基準日：令和6年4月1日　検索語：「保健」")
     assert department.name in said

@@ -81,7 +81,7 @@ def test_before_characters_are_lost_a_page_tells_which_and_where(two_odd, client
     answer = client_of("担当").get(URL, {"as_of": "R4.6.1", "export": "csv-cp932"})
     page = answer.content.decode()
     assert answer.headers["Content-Type"].startswith("text/html")
-    assert "CP932で書けない文字が3か所あります" in page
+    assert "CP932で出力できない文字が3か所あります" in page
     told = [(each.row, each.column, each.character, each.becomes) for each in answer.context["replaced"]]
     assert told == [
         (2, "業務の名称", "齐", "〓"),
@@ -137,7 +137,7 @@ def test_a_file_of_the_list_comes_in_again_as_the_same(department, client_of):
 
 def test_an_empty_list_has_no_button_and_an_empty_file(department, client_of):
     client = client_of("担当")
-    assert "書き出す" not in client.get(URL).content.decode()
+    assert "export=" not in client.get(URL).content.decode()
     assert names(client.get(URL, {"export": "csv-cp932"})) == []
 
 

@@ -80,7 +80,7 @@ def test_a_draft_of_another_department_is_not_found_in_the_lists(department, cli
             assert not answer.context.get("rows")
             assert not answer.context.get("results")
             # What was typed stands in the box, and among the conditions for paper.
-            text = answer.content.decode().replace(f'value="{SECRET}"', "").replace(f"探すことば：「{SECRET}」", "")
+            text = answer.content.decode().replace(f'value="{SECRET}"', "").replace(f"検索語：「{SECRET}」", "")
             assert text.count(SECRET) <= (page == "search") * 2
 
 

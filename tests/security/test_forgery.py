@@ -18,7 +18,7 @@ def test_a_form_without_its_proof_is_refused_before_anything_is_done():
     client.force_login(person(Role.OFFICE))
     answer = client.post(reverse("create_partner"), {"name": "株式会社エヌ"})
     assert (answer.status_code, Partner.objects.exists()) == (403, False)
-    assert "開きなおして" in answer.text
+    assert "開き直して" in answer.text
 
 
 def test_only_pages_that_cannot_be_sent_anything_do_without_the_proof(rf):

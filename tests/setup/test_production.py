@@ -253,7 +253,7 @@ def test_a_demo_password_stops_the_serving_until_it_is_changed(demo_ward):
             assert 'ward_requests_total{page="login",status="200"} 1.0' in asked(ward, "/metrics")
 
         with no_database(demo_ward):
-            assert "データベースが一時的に止まっています" in asked(ward, "/public/", HTTPS)
+            assert "データベースが一時的に停止しています" in asked(ward, "/public/", HTTPS)
         assert "データベース" not in asked(ward, "/public/", HTTPS)  # back by itself, at the first request
 
 

@@ -30,14 +30,14 @@ def test_it_is_changed_before_anything_else_and_leads_on_to_where_one_wanted(new
     assert sign_in(newcomer, FIRST, next="/search/?q=1").headers["Location"] == "/search/?q=1"
     first = client.get("/search/?q=1").headers["Location"]
     assert first == "/password/?next=/search/%3Fq%3D1"
-    assert "管理者が決めたものです" in client.get(first).text
+    assert "管理者が設定した初期パスワードです" in client.get(first).text
     assert "元のパスワードと同じです" in change(client, first, FIRST).text
     assert client.get("/search/").status_code == 302
     assert change(client, first, OWN).headers["Location"] == "/search/?q=1"
     assert client.get("/search/").headers["Location"] == reverse("mfa_index")
     client.post(reverse("logout"))
     sign_in(newcomer, OWN)
-    assert "管理者が決めたものです" not in client.get(reverse("password_change")).text
+    assert "管理者が設定した初期パスワードです" not in client.get(reverse("password_change")).text
 
 
 def test_who_signs_in_where_somebody_with_a_first_password_gave_up_is_not_asked_for_another(newcomer, sign_in, client):
@@ -48,7 +48,7 @@ def test_who_signs_in_where_somebody_with_a_first_password_gave_up_is_not_asked_
     colleague.save(update_fields=["password"])
     sign_in(colleague)
     assert client.get("/search/").status_code == 200
-    assert "管理者が決めたものです" not in client.get(reverse("password_change")).text
+    assert "管理者が設定した初期パスワードです" not in client.get(reverse("password_change")).text
 
 
 def test_ones_own_password_is_no_first_one_wherever_it_is_set(client):

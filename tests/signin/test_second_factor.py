@@ -90,7 +90,7 @@ def test_five_wrong_codes_close_the_second_step_too(clerk, set_up, sign_in, clie
     for _ in range(5):
         client.post(reverse("mfa_authenticate"), {"code": "000000"})
     answer = client.post(reverse("mfa_authenticate"), {"code": code_of(secret, steps=1)})
-    assert "しばらく受け付けません" in answer.text
+    assert "受付を一時停止しています" in answer.text
 
 
 def test_taking_it_away_later_asks_for_the_password(clerk, set_up, later, client):
@@ -99,7 +99,7 @@ def test_taking_it_away_later_asks_for_the_password(clerk, set_up, later, client
     later(minutes=11)
     answer = client.get(reverse("mfa_deactivate_totp"))
     assert answer.headers["Location"].startswith(reverse("account_reauthenticate"))
-    assert "もういちどパスワード" in client.get(answer.headers["Location"]).text
+    assert "もう一度パスワード" in client.get(answer.headers["Location"]).text
 
 
 def test_the_secret_stands_in_the_database_under_the_wards_key_which_can_be_changed(clerk, set_up, settings):

@@ -115,7 +115,7 @@ def test_printing_an_editor_prints_its_sheet_alone(ui, watched):
     watched.emulate_media(media="print")
     assert watched.locator(".sheet").is_visible()
     assert not watched.locator("#editor-form").is_visible()
-    assert not watched.get_by_role("heading", name="紙の見え方").is_visible()
+    assert not watched.get_by_role("heading", name="印刷プレビュー").is_visible()
 
 
 @pytest.mark.parametrize("path", ["/", "/list/", "/editor/"])

@@ -94,7 +94,7 @@ def test_the_history_says_who_when_why_and_what_changed():
         "総務部 情報公開課",
         "審査 花子",
         "どちらか一つ",
-        '<caption class="vh">変わった欄 2</caption>',
+        '<caption class="vh">変更した項目 2</caption>',
     ]:
         assert part in html
     assert '<del>平成12年4月　日以降継続</del></td><td><span class="muted">空欄</span>' in unindented(html)
@@ -107,7 +107,7 @@ def test_the_history_does_not_repeat_the_action_as_its_reason():
 
 
 def test_a_record_without_history_says_so():
-    assert "まだ記録がありません" in rendered('{% include "ui/_history.html" %}', entries=[])
+    assert "変更履歴はありません" in rendered('{% include "ui/_history.html" %}', entries=[])
 
 
 def test_every_icon_that_a_template_names_is_drawn():

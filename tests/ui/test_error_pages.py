@@ -14,8 +14,8 @@ CODES = ["400", "403", "403_csrf", "404", "413", "500", "503", "503_away", "503_
 @pytest.mark.parametrize("code", CODES)
 def test_a_page_says_what_to_do_and_leads_home(code):
     html = render_to_string(f"{code}.html")
-    assert "どうすればよいか" in html
-    assert '<a class="btn btn-p" href="/">はじめの画面へ</a>' in html
+    assert "対処方法" in html
+    assert '<a class="btn btn-p" href="/">ホームへ</a>' in html
     assert '<html lang="ja">' in html
 
 
@@ -28,7 +28,7 @@ def test_a_page_needs_neither_session_nor_navigation(code):
 def test_a_failure_of_the_server_answers_with_the_page():
     answer = defaults.server_error(RequestFactory().get("/"))
     assert answer.status_code == 500
-    assert "処理の途中で止まりました" in answer.content.decode()
+    assert "エラーが発生しました" in answer.content.decode()
 
 
 def test_a_refusal_gives_its_own_reason_without_markup():
@@ -37,8 +37,8 @@ def test_a_refusal_gives_its_own_reason_without_markup():
 
 
 def test_a_refusal_without_a_reason_names_the_role():
-    assert "あなたの役割では、この操作ができません。" in render_to_string("403.html")
+    assert "現在の役割には、この操作の権限がありません。" in render_to_string("403.html")
 
 
 def test_a_page_not_found_names_all_who_see_the_drafts_of_a_department():
-    assert "その課と情報公開課・監査だけが見られます" in render_to_string("404.html")
+    assert "その課と情報公開課・監査のみ閲覧できます" in render_to_string("404.html")

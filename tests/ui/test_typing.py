@@ -58,7 +58,7 @@ def test_a_list_asked_for_without_the_network_keeps_its_page_and_what_was_typed(
     page.fill("#list-search", "収納")
     page.context.set_offline(True)
     page.press("#list-search", "Enter")
-    page.get_by_text("サーバーにつながりません").wait_for()
+    page.get_by_text("サーバーに接続できません").wait_for()
     assert page.locator("#list-search").input_value() == "収納"
     page.context.set_offline(False)
     page.press("#list-search", "Enter")
@@ -136,7 +136,7 @@ def test_leaving_an_untouched_form_asks_nothing(ui, watched):
 def test_leaving_after_the_draft_was_kept_asks_nothing(ui, watched):
     watched.goto(ui + "/editor/")
     watched.get_by_label(PURPOSE).press_sequentially("また、")
-    watched.get_by_text("に保存しました").wait_for()
+    watched.get_by_text("に一時保存しました").wait_for()
     assert not leaving_asks(watched)
 
 

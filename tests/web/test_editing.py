@@ -41,7 +41,7 @@ def test_an_edit_conflict_shows_both_values_and_the_next_try_counts_from_what_st
     response = client.post(f"/trial/{row.pk}/", {"name": "丁", "lock": row.lock + 1})
     assert response.status_code == 422
     assert [(one.label, one.before, one.after) for one in response.context["differences"]] == [("名称", "乙", "丁")]
-    assert "あなたの入力" in response.text
+    assert "入力した内容" in response.text
     assert response.context["form"]["lock"].value() == row.lock
 
 

@@ -185,7 +185,7 @@ def test_the_columns_chosen_stay_with_other_filters_and_in_a_kept_list(ward):
     chosen = urlencode({"columns": ["件名", "状態"]}, doseq=True)
     page = officer.get(f"{reverse('proposal_list')}?{chosen}").content.decode()
     assert f'href="?status=draft&amp;{escape(chosen)}"' in page
-    assert f'value="{reverse("proposal_list")}?{escape(chosen)}"' in page  # この条件を残す
+    assert f'value="{reverse("proposal_list")}?{escape(chosen)}"' in page  # この条件を保存
 
 
 def test_a_day_that_is_none_is_told_on_the_page_and_no_file_is_made(ward):

@@ -26,7 +26,7 @@ def test_filters_narrow_together_and_a_value_that_is_not_offered_is_ignored(clie
 
 def test_a_chip_switches_its_own_filter_and_the_search_form_keeps_the_chips(client, office, partners):
     off, on = page_of(client, "q=a&page=2"), page_of(client, "q=a&initial=甲")
-    chips = "//*[@aria-label='しぼりこみ']/a/@href"
+    chips = "//*[@aria-label='絞込み']/a/@href"
     assert (off.xpath(chips), on.xpath(chips)) == (["?q=a&initial=%E7%94%B2"], ["?q=a"])
     assert on.xpath("//form[@id='list-tools']/input[@name='initial']/@value") == ["甲"]
     assert [bool(one.xpath("//a[@class='push'][@href='?']")) for one in (page_of(client), on)] == [False, True]

@@ -15,7 +15,7 @@ from notices.life import signs
 class Command(db_worker.Command):
     """As the command of that name of django-tasks-db, in whose place it stands."""
 
-    help = "背景処理（取込み、まとめた印刷、メール）を行います。止めるまで動きます。"
+    help = "一括処理（取込み、一括印刷、メール）を実行します。停止するまで動作します。"
 
     def configure_logging(self, verbosity: int) -> None:
         """Faults alone; -v 2 tells of each task."""

@@ -18,16 +18,20 @@ from operations.stopping import tidy_on_term
 class Command(ProjectCommand):
     """控えを作る。 Exit codes: 0 made; 1 failed (nothing half-written stays), or made and not whole; 2 wrong call."""
 
-    help = "データベースと保管したファイルの控えを、暗号化したひとつのファイルに作ります。動いているあいだに行えます。"
+    help = "データベースと保管したファイルのバックアップを、暗号化した1つのファイルに作成します。稼働中に実行できます。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """Where, for whose keys, how many stay."""
-        parser.add_argument("folder", type=Path, help="控えを置くフォルダー")
+        parser.add_argument("folder", type=Path, help="バックアップの保存先フォルダー")
         parser.add_argument(
-            "--to", action="append", required=True, metavar="KEY", help="開けられる人の公開鍵（age1…）。いくつでも"
+            "--to",
+            action="append",
+            required=True,
+            metavar="KEY",
+            help="復号できる人の公開鍵（age1…）。複数指定できます",
         )
-        parser.add_argument("--keep", type=int, metavar="N", help="新しい順にN個を残し、ほかの控えを消す")
-        parser.add_argument("--rehearse", action="store_true", help="使い捨ての場所に試しに戻し、履歴を検証する")
+        parser.add_argument("--keep", type=int, metavar="N", help="新しい順にN個を残し、その他のバックアップを削除する")
+        parser.add_argument("--rehearse", action="store_true", help="一時的な場所に試験的に復元し、履歴を検証する")
 
     @tidy_on_term()
     def handle(self, *args: Any, folder: Path, to: list[str], keep: int | None, rehearse: bool, **options: Any) -> None:
@@ -41,5 +45,5 @@ class Command(ProjectCommand):
         except NotWhole as lost:
             raise CommandError(str(lost)) from lost
         except (DatabaseError, DomainError, OSError) as refusal:
-            raise CommandError(f"控えを作れませんでした。{refusal}") from refusal
+            raise CommandError(f"バックアップを作成できませんでした。{refusal}") from refusal
         self.stdout.write(str(done))

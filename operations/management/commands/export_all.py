@@ -16,28 +16,30 @@ from operations.stopping import tidy_on_term
 class Command(ProjectCommand):
     """すべてを書き出す。 Exit codes: 0 whole, 1 failed (nothing stays) or stored files are missing, 2 wrong call."""
 
-    help = "すべての表（CSV）と保管したファイルを、説明をつけてひとつのzipに書き出します。動いているあいだに行えます。"
+    help = "すべての表（CSV）と保管したファイルを、説明を付けて1つのzipファイルに出力します。稼働中に実行できます。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """Where to, and whether encrypted texts are opened."""
-        parser.add_argument("path", type=Path, metavar="OUT.zip", help="書き出すファイル。まだないもの")
+        parser.add_argument(
+            "path", type=Path, metavar="OUT.zip", help="出力先のファイル（既存のファイルは指定できません）"
+        )
         parser.add_argument(
             "--open-sealed",
             action="store_true",
-            help="開示等請求の暗号化した内容（氏名、住所など）も読める形で入れる",
+            help="開示等請求の暗号化した内容（氏名、住所など）も復号して出力する",
         )
 
     @tidy_on_term()
     def handle(self, *args: Any, path: Path, open_sealed: bool, **options: Any) -> None:
         """The path of the new file; on standard error what it lacks."""
         if path.exists() or not path.parent.is_dir():
-            raise CommandError("ファイルがすでにあるか、置くフォルダーがありません。", returncode=2)
+            raise CommandError("ファイルが既にあるか、出力先のフォルダーがありません。", returncode=2)
         try:
             missing = archives.write(path, timezone.localtime(), opens_sealed=open_sealed)
         except (DomainError, OSError) as refusal:
-            raise CommandError(f"書き出せませんでした。{refusal}") from refusal
+            raise CommandError(f"出力できませんでした。{refusal}") from refusal
         self.stdout.write(str(path))
         if missing:
             raise CommandError(
-                "書き出しましたが、つぎの保管したファイルは、ないか、内容が変わっています：\n" + "\n".join(missing)
+                "出力しましたが、つぎの保管ファイルは、存在しないか、内容が変わっています：\n" + "\n".join(missing)
             )

@@ -19,12 +19,12 @@ from operations.stopping import tidy_on_term
 class Command(BaseCommand):
     """控えを戻す。 Exit codes: 0 restored and proved, 1 refused, or restored and not whole, 2 wrong call."""
 
-    help = "控えを、空のデータベースとフォルダーに戻し、履歴と保管したファイルを検証します。"
+    help = "バックアップを、空のデータベースとフォルダーに復元し、履歴と保管したファイルを検証します。"
     requires_system_checks = []
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The file, and the key that opens it."""
-        parser.add_argument("backup", type=Path, help="backup が作ったファイル")
+        parser.add_argument("backup", type=Path, help="backup で作成したファイル")
         parser.add_argument("--identity", type=Path, required=True, help="age の秘密鍵のファイル")
 
     @tidy_on_term()
@@ -33,14 +33,14 @@ class Command(BaseCommand):
         try:
             anchor = archives.read(backup, identity)
         except (DatabaseError, DomainError, OSError) as refusal:
-            raise CommandError(f"控えを戻せませんでした。{refusal}") from refusal
+            raise CommandError(f"バックアップを復元できませんでした。{refusal}") from refusal
         call_command("migrate", interactive=False, verbosity=0, skip_checks=False)  # refuses one of a later version
         with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
             file.write(anchor)
             file.flush()
             call_command("verify_history", anchor=Path(file.name), stdout=self.stdout)
         if closed := casekeys.count_unopened():  # no failure: a rehearsal does without the ward's keys
-            self.stdout.write(f"注意：いまの鍵（CASE_KEYS）では、案件の鍵のうち{closed:,}件を開けません。")
+            self.stdout.write(f"注意：現在の鍵（CASE_KEYS）では、案件の鍵のうち{closed:,}件を開けません。")
         if lost := missing_contents():
             names = "、".join(lost[:5])
-            raise CommandError(f"控えは戻しましたが、内容のないファイルが{len(lost):,}件あります：{names}")
+            raise CommandError(f"バックアップは復元しましたが、内容のないファイルが{len(lost):,}件あります：{names}")

@@ -63,7 +63,7 @@ PAGES = {
     "spread_list": Page("横展開", "横展開"),
     "spread_answer_list": Page("横展開の照会", "照会"),
     "meeting_list": Page("会議", "会議"),
-    "followup_list": Page("要望・要対応事項", "要望"),
+    "followup_list": Page("要対応事項", "要対応"),
     "precedent_list": Page("先例", "先例"),
     "criterion_list": Page("承認基準", "基準"),
     "amendment_list": Page("条例改正", "改正"),

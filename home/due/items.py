@@ -11,7 +11,7 @@ SORTS = {
     "matters": "個人情報保護委員会への回答",
     "meetings": "会議",
     "papers": "資料の提出依頼",
-    "follow_ups": "要望・要対応事項",
+    "follow_ups": "要対応事項",
     "referrals": "開示等請求の照会",
     "surveys": "状況調査",
     "spreads": "横展開の照会",

@@ -48,7 +48,7 @@ def test_says_what_was_understood_and_how_far_it_is_known(typed, understood, pre
     ],
 )
 def test_says_which_era_was_taken_where_none_was_typed(typed, era):
-    assert (f"元号がないため{era}と読みます" in echo(typed).content.decode()) == bool(era)
+    assert (f"元号がないため{era}として扱います" in echo(typed).content.decode()) == bool(era)
 
 
 @pytest.mark.parametrize(

@@ -240,7 +240,7 @@ def test_a_disk_that_is_full_for_a_while_delays_the_work_and_a_lasting_one_ends_
         due_now()
     ended.refresh_from_db()
     assert (ended.state, ended.tries) == (JobState.FAILED, 1 + len(jobs.PAUSES))
-    assert Notice.objects.filter(user=clerk, text__contains="できませんでした").count() == 1
+    assert Notice.objects.filter(user=clerk, text__contains="失敗しました").count() == 1
 
 
 def restart_database():

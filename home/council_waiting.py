@@ -53,13 +53,12 @@ def _meeting(meeting: Meeting, today: date) -> Row:
     late = "　開催日を過ぎています" if meeting.held_on < today else ""
     return Row(
         title=str(meeting),
-        url=reverse("view_agenda", args=[meeting.pk]),
+        url=meeting.get_absolute_url(),
         detail=f"諮問 {meeting.asked}件　報告 {meeting.told}件{missing}{late}",
         state=meeting.shown_state.code,
         state_words=meeting.shown_state.label,
         day=format_date(meeting.held_on, "short"),
         days_left=(meeting.held_on - today).days,
-        step_url=meeting.get_absolute_url(),
     )
 
 

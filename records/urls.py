@@ -132,7 +132,7 @@ urlpatterns = [
     ),
     path("criteria/", criteria.criterion_list, name="criterion_list"),
     *in_menu(
-        "supervision_list",
+        "supervision_list inspection_list",
         path("records/<kind:kind>/<int:pk>/supervision/", supervision.SupervisionView.as_view(), name="supervision"),
         path(
             "records/<kind:kind>/<int:pk>/supervision/new/",

@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from common.paging import ListPage
 from exchange.states import by_number
+from organization import rules
 from records import narrowing
 from records.hits import PROPOSAL
 from records.kinds import KINDS, RecordKind
@@ -90,6 +91,10 @@ class RecordListView(BatchListView):
     @property
     def shown(self) -> str:
         return narrowing.STATES.get(self.values.get("state", ""), narrowing.IN_FORCE)
+
+    @property
+    def may_start(self) -> bool:
+        return rules.may(self.user, "find_procedures")
 
     def holder_choices(self) -> list[tuple[str, str]]:
         return narrowing.departments(self.request.GET, self.day)

@@ -284,7 +284,7 @@ def test_the_first_page_of_the_secretariat_shows_the_meeting_ahead(secretariat):
     remove_agenda_item(two, actor=SYSTEM)
     page = secretariat.get(reverse("home")).content.decode()
     assert "諮問 1件　報告 1件　資料のない議題 1件" in page
-    assert reverse("view_agenda", args=[meeting.pk]) in page
+    assert f'href="{meeting.get_absolute_url()}"' in page
     assert "開催予定の会議" not in signed_in(Role.CLERK).get(reverse("home")).content.decode()
 
 

@@ -83,7 +83,7 @@ def test_what_cp932_cannot_hold_is_shown_before_it_is_lost(officer):
     registered_activity(department, name="𠮷田様の業務", number_as_printed="9901-02")
     officer.goto("/activities/?q=の業務")
     choose(officer, "CSV（CP932")
-    expect(officer.get_by_role("heading", level=1)).to_have_text("業務登録の書き出し")
+    expect(officer.get_by_role("heading", level=1)).to_have_text("業務登録の出力")
     expect(officer.get_by_role("status")).to_contain_text("CP932で出力できない文字が2か所あります")
     assert [row[1:] for row in rows_shown(officer)] == [
         ["業務の名称", "齐", "U+9F50", "〓"],

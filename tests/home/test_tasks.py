@@ -2,11 +2,15 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
+from common import fiscal_year
+from history.writing import SYSTEM
 from home import shortcuts
 from home.tasks import by_list, table
 from home.waiting import Group, Row
 from organization.models import Role
+from reports.models import AnnualReport
 from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records import factories as files
@@ -71,3 +75,9 @@ def test_each_role_finds_its_ways_to_start_and_at_most_one_primary_button(client
     assert shortcuts.tiles(office) == []
     assert buttons(person(Role.SECRETARIAT)) == {"会議を登録": "btn-p"}
     assert buttons(office) == {"運用状況を作成": "btn-n", "事故を報告": "btn-d", "請求を受付": "btn-p"}
+    today = timezone.localdate()
+    issued = AnnualReport(
+        fiscal_year=fiscal_year.of(today) - 1, status="issued", issued_on=today, printed={"sheet": {}}
+    )
+    issued.save_as(SYSTEM, action="issue_annual_report")
+    assert list(buttons(office)) == ["事故を報告", "請求を受付"]

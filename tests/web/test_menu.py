@@ -31,6 +31,7 @@ NEW = {
     "layout_list": "create_own_letter",
     "member_list": "appoint_member",
     "carried_over_list": "record_carried_over",
+    **dict.fromkeys(("outsourcing_list", "linkage_list", "out_of_purpose_list", "provision_list"), "find_procedures"),
 }
 
 

@@ -64,8 +64,9 @@ class Official(FastHttpUser):
         form = form_with("password", self.page_of(self.client.get("/login/", name="ログインの画面")))
         home = self.send("ログイン", form, username=username(self.number), password=PASSWORD)
         assert home.xpath(LEAVING), "ログインできません"
-        self.lists = [address for address in LISTS if address in home.xpath("//nav//a/@href")]
-        self.may_write = NEW_FILE in home.xpath("//main//a/@href")
+        offered = self.open("一覧：外部委託", "/outsourcings/").xpath("//nav//a/@href")  # the menu and its tabs
+        self.lists = [address for address in LISTS if address in offered]
+        self.may_write = bool(home.xpath("//*[@id='h-starts']"))
         self.draft = self.saved = ""
 
     @task(3)
@@ -156,6 +157,8 @@ class Official(FastHttpUser):
         """A page for who is signed in."""
         page = self.page_of(self.client.get(address, name=name))
         assert page.xpath(LEAVING), "ログインが切れました"
+        for counts in page.xpath("//@data-counts"):
+            self.client.get(counts, name="メニューの件数")
         return page
 
     def send(self, name: str, form: Any, **typed: str) -> Any:

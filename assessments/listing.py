@@ -12,10 +12,10 @@ from common.protection import Level
 from common.text import search_key
 
 STATES = {
-    "late": "期限をすぎたもの",
-    "pressing": "いま行うことがあるもの",
-    "running": "評価を実施中のもの",
-    "unjudged": "人数が未記入のもの",
+    "late": "期限超過",
+    "pressing": "要対応",
+    "running": "評価を実施中",
+    "unjudged": "人数が未入力",
 }
 LEVEL_CHOICES = [(str(level.value), f"{words}評価") for level, words in LEVELS.items()] + [("0", "義務なし")]
 

@@ -21,14 +21,14 @@ SOON = 90  # days before its last day from which a point is shown as pressing
 class PointKind(models.TextChoices):
     """するべきことの種類."""
 
-    FIGURES = "figures", "人数の記入"
+    FIGURES = "figures", "人数の入力"
     ASSESS = "assess", "評価の実施"
     STEP = "step", "実施中の評価"
     CORRECT = "correct", "評価書の修正"
     ACCIDENT = "accident", "重大事故の確認"
     RENEW = "renew", "5年ごとの再実施"
     LOOK = "look", "年1回の見直し"
-    END = "end", "終わった事務"
+    END = "end", "終了した事務"
 
 
 @dataclass(frozen=True)
@@ -106,11 +106,11 @@ def _after_the_end(work: AssessedWork, ended_on: date, day: date) -> list[Point]
     found = []
     if work.end_notified_on is None:
         found.append(
-            Point(PointKind.END, "事務をやめたことを、個人情報保護委員会へ通知する", "規則第16条", "end_assessed_work")
+            Point(PointKind.END, "事務の終了を個人情報保護委員会へ通知する", "規則第16条", "end_assessed_work")
         )
     kept_until = years_after(ended_on, PUBLISHED_YEARS)
     if work.unpublished_on is None and day > kept_until:
-        words = f"評価書の公表を終えることができる（{format_date(kept_until)}まで公表しました）"
+        words = f"評価書の公表を終了できる（{format_date(kept_until)}まで公表しました）"
         found.append(Point(PointKind.END, words, "指針", "end_assessed_work"))
     return found
 
@@ -118,7 +118,7 @@ def _after_the_end(work: AssessedWork, ended_on: date, day: date) -> list[Point]
 def _figures(facts: Facts) -> list[Point]:
     if not facts.threshold.missing:
         return []
-    words = f"{'と'.join(facts.threshold.missing)}を記入する（しきい値判断ができません）"
+    words = f"{'と'.join(facts.threshold.missing)}を入力する（しきい値判断ができません）"
     return [Point(PointKind.FIGURES, words, "規則第4条〜第7条", "count_assessed_work")]
 
 
@@ -137,12 +137,12 @@ def _to_assess(facts: Facts, last: Assessment | None, level: Level, day: date) -
     kind, held_from = PointKind.ASSESS, facts.work.held_from
     name = Assessment(level=level).get_level_display()
     if last is not None:
-        words = f"しきい値判断の結果が変わったため、{name}評価を行う（いまの評価書は{last.get_level_display()}）"
+        words = f"しきい値判断の結果が変わったため、{name}評価を行う（現在の評価書は{last.get_level_display()}）"
         return Point(kind, words, facts.threshold.duty.article, "start_assessment")
     words = f"{name}評価を行う"
     before_holding = held_from - timedelta(days=1) if held_from else None
     if before_holding:
-        words += f"（{format_date(held_from)}にファイルの保有を始める前に公表）"
+        words += f"（{format_date(held_from)}のファイルの保有開始前に公表）"
     return Point(kind, words, facts.threshold.duty.article, "start_assessment", before_holding)
 
 

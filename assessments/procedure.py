@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
+from itertools import takewhile
 
 from assessments.models import Assessment, AssessmentPolicy, Occasion
 from common.municipality import localize_lazy
@@ -55,3 +56,19 @@ def next_step(assessment: Assessment, policy: AssessmentPolicy | None, today: da
         if day is None or day > today or (step is HEARING and day == today):
             return step
     return None
+
+
+def has_sheet(assessment: Assessment) -> bool:
+    """Whether the 評価書 of its level is attached."""
+    return assessment.sheets.standing().filter(level=assessment.level).exists()
+
+
+def missing_before(
+    assessment: Assessment, field: str, policy: AssessmentPolicy | None, on: date, *, has_sheet: bool = True
+) -> list[str]:
+    """What keeps the step of `field` waiting on the day `on`: the steps before it, and for the submission the file."""
+    earlier = takewhile(lambda step: step.field != field, steps_of(assessment, policy))
+    missing = [step.label for step in earlier if (day := getattr(assessment, step.field)) is None or day > on]
+    if field == "submitted_on" and not has_sheet:
+        missing.append(f"{assessment.get_level_display()}評価書の添付")
+    return missing

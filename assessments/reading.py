@@ -4,6 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
+from django.db.models import QuerySet
+
 from assessments.models import Assessment
 from common import fiscal_year
 
@@ -20,9 +22,25 @@ class Reviewed:
 
 def reviewed_in(year: int) -> list[Reviewed]:
     """第三者点検 of a fiscal year, as the tables print them: 全項目 before 重点項目, in each by day."""
+    rows = _reviewed(year).select_related("work").order_by("-level", "reviewed_on", "pk")
+    return [
+        Reviewed(row.kind_words, row.printed_name or row.work.name, _departments(row), row.reviewed_on) for row in rows
+    ]
+
+
+def review_bodies(year: int) -> list[str]:
+    """The bodies that did the 第三者点検 of a fiscal year."""
+    return sorted(set(_reviewed(year).values_list("review_body", flat=True)))
+
+
+def _reviewed(year: int) -> QuerySet[Assessment]:
     days = (fiscal_year.first_day(year), fiscal_year.last_day(year))
-    rows = Assessment.objects.standing().filter(reviewed_on__range=days).order_by("-level", "reviewed_on", "pk")
-    return [Reviewed(row.kind_words, row.printed_name, row.department_names, row.reviewed_on) for row in rows]
+    return Assessment.objects.standing().filter(reviewed_on__range=days)
+
+
+def _departments(row: Assessment) -> Sequence[str]:
+    """A past assessment may have been entered without the names to print."""
+    return row.department_names or list(row.work.departments.standing().values_list("name", flat=True))
 
 
 def has_reviews_by(day: date) -> bool:

@@ -65,7 +65,7 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
             number="",
             department="、".join(names[row.pk]),
             state="ended" if row.ended_on else "decided",
-            state_words="終わった事務" if row.ended_on else "事務",
+            state_words="終了した事務" if row.ended_on else "事務",
         )
         for row in rows
     }

@@ -43,7 +43,7 @@ class Threshold:
     def words(self) -> str:
         """The judgement in a sentence, as an assessment keeps it."""
         if self.duty is None or self.level is None:
-            return f"判断できません（{'、'.join(self.missing)}が未記入）"
+            return f"判断できません（{'、'.join(self.missing)}が未入力）"
         return f"{self.duty.level.label}（{self.duty.article}）。{self.duty.reason}。{self.more}"
 
 
@@ -83,4 +83,4 @@ def _persons(own: Count | None, files: Sequence[WorkFile]) -> Count | None:
 
 def told(count: Count | None) -> str:
     """「12,000人（令和6年5月1日、事務の人数）」."""
-    return f"{count.number:,}人（{format_date(count.counted_on)}、{count.source}）" if count else "未記入"
+    return f"{count.number:,}人（{format_date(count.counted_on)}、{count.source}）" if count else "未入力"

@@ -22,7 +22,7 @@ class TrainingKindAdmin(ReferenceAdmin):
 
 @admin.register(WatchPolicy)
 class WatchPolicyAdmin(ReferenceAdmin):
-    """ふだんと違う操作の基準."""
+    """要確認操作の基準."""
 
     list_display = ["night_from", "night_to", "mass_count", "valid_from", "valid_to"]
 

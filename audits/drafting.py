@@ -26,7 +26,7 @@ def results(wording: Wording, audits: Iterable[Audit]) -> str:
     audits = list(audits)
     rows = [BAR.join(wording["texts"]["columns"]), *(line for audit in audits for line in _lines(audit, wording))]
     said = [audit for audit in audits if audit.remarks]
-    remarks = [f"【{audit.name}】\n{audit.remarks}" if len(said) > 1 else audit.remarks for audit in said]
+    remarks = [f"【{audit.name}に対する所見】\n{audit.remarks}" if len(said) > 1 else audit.remarks for audit in said]
     return "\n\n".join(["\n".join(rows), *remarks])
 
 

@@ -15,7 +15,7 @@ class OwnDepartment(DomainError):
     def __init__(self, name: str, auditee: Department) -> None:
         super().__init__(
             f"「{name}」は監査対象（{auditee.full_name}）の職員のため、この監査を行えません。"
-            "組織改正の前後の課もふくめ、ほかの課の職員か、外部の専門家が監査してください。"
+            "組織改正の前後の課を除く他の課の職員または外部の専門家が監査してください。"
         )
 
 
@@ -33,8 +33,13 @@ def require_other_department(name: str, departments: Iterable[int], auditee: Dep
 
 def require_other_actor(actor: Actor, auditee: Department, day: date) -> None:
     """Raise OwnDepartment for a person who writes what an audit of the own department found."""
-    if isinstance(actor, User):
-        require_other_department(actor.name, actor.department_ids_today, auditee, day)
+    if isinstance(actor, User) and is_own_audit(actor, auditee, day):
+        raise OwnDepartment(actor.name, auditee)
+
+
+def is_own_audit(user: User, auditee: Department, day: date) -> bool:
+    """Whether the user belongs to the audited department."""
+    return not same_work(auditee, day).isdisjoint(user.department_ids_today)
 
 
 def departments_of(user: User, day: date) -> list[int]:

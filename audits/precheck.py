@@ -170,12 +170,12 @@ def _files(about: About) -> Iterator[Fault]:
 def _outsourcings(about: About) -> Iterator[Fault]:
     for row in outsourcings_past_their_term(about.departments, about.since, about.day):
         ended = row.last_day if row.valid_to and row.valid_to <= about.day else row.contract_to.end
-        words = f"委託の期間が{format_date(ended)}に終わりましたが、継続も終了も記録されていません。"
+        words = f"委託の期間が{format_date(ended)}に終了しましたが、継続も終了も記録されていません。"
         yield Fault(row.subject or str(row), words, row.get_absolute_url())
     cases = contractors_without_record(about.departments, about.since, about.day)
     open_to_reader = set(rules.permitted(cases, about.reader, "view_incident").values_list("pk", flat=True))
     for case in cases:
-        words = "事故の記録に委託事業者としてありますが、外部委託記録票がありません。"
+        words = "事故の記録に委託事業者として記載されていますが、外部委託記録票がありません。"
         yield Fault(str(case.partner), words, case.get_absolute_url() if case.pk in open_to_reader else "")
 
 
@@ -190,7 +190,7 @@ def _inspections(about: About) -> Iterator[Fault]:
 
 def _uses(about: About) -> Iterator[Fault]:
     for row in uses_past_their_period(about.departments, about.since, about.day):
-        words = f"利用の期間が{format_date(row.last_day)}に終わりましたが、継続も終了も記録されていません。"
+        words = f"利用の期間が{format_date(row.last_day)}に終了しましたが、継続も終了も記録されていません。"
         yield Fault(str(row), words, row.get_absolute_url())
 
 

@@ -111,7 +111,7 @@ def _parts(identities: Collection[int]) -> Mapping[int, list[Line]]:
     found: dict[int, list[Line]] = defaultdict(list)
     rows: tuple[tuple[QuerySet[Any], Mapping[str, str]], ...] = (
         (Auditor.objects.in_use(), {"name": "監査員"}),
-        (AuditAnswer.objects.all(), {"evidence": "確認したもの"}),
+        (AuditAnswer.objects.all(), {"evidence": "確認資料"}),
         (AuditFinding.objects.standing(), {"text": "指摘事項", "improvement": "改善の内容"}),
     )
     for each, labels in rows:

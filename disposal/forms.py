@@ -14,9 +14,9 @@ class ExtendForm(ReasonForm):
         min_value=1,
         max_value=MOST_YEARS,
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
-        help_text="この一覧の年度から数えます。すぎると、また廃棄予定一覧に出ます。",
+        help_text="この一覧の年度から起算します。経過後は、再び廃棄予定一覧に掲載されます。",
         error_messages={
-            "min_value": "延長は、1年からです。",
+            "min_value": "延長する年数は、1年以上にしてください。",
             "max_value": f"延長は、{MOST_YEARS}年までです。",
             "invalid": "年数を数字で入力してください。",
         },
@@ -27,7 +27,7 @@ class ExtendForm(ReasonForm):
 class DecideForm(CaseForm):
     """廃棄の決定: the tick is the button's guard."""
 
-    is_understood = forms.BooleanField(label="廃棄したものは、二度と読めないことを確かめた")
+    is_understood = forms.BooleanField(label="廃棄した内容は復元できないことを確認しました")
 
     def arguments(self) -> dict[str, object]:
         """None of them."""

@@ -36,7 +36,7 @@ class DisposalStatus(models.TextChoices):
     """廃棄予定一覧の状態."""
 
     OPEN = "open", "所管課の確認中"
-    DECIDED = "decided", "廃棄ずみ"
+    DECIDED = "decided", "廃棄済"
 
 
 class Disposal(DepartmentScoped, TrackedModel):
@@ -57,7 +57,7 @@ class Disposal(DepartmentScoped, TrackedModel):
             models.CheckConstraint(
                 name="disposal_decided_has_day",
                 condition=Q(status="open", decided_on=None) | Q(status="decided", decided_on__gte=F("drawn_up_on")),
-                violation_error_message="廃棄ずみの一覧には、作成日以後の廃棄した日が必要です。",
+                violation_error_message="廃棄済みの一覧には、作成日以後の廃棄した日が必要です。",
             ),
         ]
 
@@ -81,7 +81,7 @@ class ItemStatus(models.TextChoices):
     UNFILLED = "unfilled", "保存年限が未記入"
     EXTENDED = "extended", "延長"
     OUT = "out", "対象外"
-    DISPOSED = "disposed", "廃棄ずみ"
+    DISPOSED = "disposed", "廃棄済"
 
 
 class DisposalItemQuerySet(TrackedQuerySet):
@@ -112,13 +112,13 @@ class DisposalItem(DepartmentScoped, TrackedModel):
     finished_on = models.DateField("完結した日")
     years = models.PositiveSmallIntegerField("保存年限", null=True, blank=True)
     status = models.CharField("状態", max_length=8, choices=ItemStatus, default=ItemStatus.DUE)
-    again_in = models.PositiveSmallIntegerField("延長したあとの廃棄予定の年度", null=True, blank=True)
+    again_in = models.PositiveSmallIntegerField("延長後の廃棄予定の年度", null=True, blank=True)
     reason = models.TextField("延長の理由", blank=True, validators=[reason_text])
     texts = models.PositiveIntegerField("消去した内容の数", default=0)
     files = models.PositiveIntegerField("廃棄したファイルの数", default=0)
     # What went and what stayed, by kind: {"添付資料": 2}. Never a file's name, which may be a person's.
     destroyed_files = models.JSONField("廃棄したファイルの内訳", default=dict, blank=True)
-    kept_files = models.PositiveIntegerField("ほかの文書が使用しているため残したファイルの数", default=0)
+    kept_files = models.PositiveIntegerField("他の文書が使用しているため残したファイルの数", default=0)
 
     objects = DisposalItemQuerySet.as_manager()
 
@@ -130,7 +130,7 @@ class DisposalItem(DepartmentScoped, TrackedModel):
             models.UniqueConstraint(
                 name="disposalitem_once_a_list",
                 fields=["disposal", "kind", "document"],
-                violation_error_message="この文書は、すでに一覧にあります。",
+                violation_error_message="この文書は、既に一覧にあります。",
             ),
             models.CheckConstraint(
                 name="disposalitem_extension_is_whole",

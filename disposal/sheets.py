@@ -8,24 +8,26 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from common.municipality import current
 from common.wareki import format_date
 from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
 from files import issued
 from printing.sheets import Sheet, register
 
 CODE = "disposal"
-_HEAD = ("year", "decided", "by", "count", "total")
+_HEAD = ("ward", "year", "decided", "by", "count", "total")
 _COLUMNS = ("place", "kind", "number", "title", "department", "finished", "years", "destroyed")
 
 
 def values(disposal: Disposal) -> Mapping[str, Any]:
-    """year, decided, by, count, each as it prints; items: [{name: text}], a name for each column."""
+    """ward, year, decided, by, count, each as it prints; items: [{name: text}], a name for each column."""
     written = disposal.history.filter(action="decide_disposal").latest()
     items = disposal.items.filter(status=ItemStatus.DISPOSED).select_related("department__parent")
     emptied = sum(bool(item.texts or item.files) for item in items)
     total = f"{emptied}件の文書について、「廃棄したもの」の欄のとおり" if emptied else "なし"
     rows = [_row(place, item) for place, item in enumerate(items, start=1)]
     return {
+        "ward": current().name,
         "year": disposal.year_label,
         "decided": format_date(disposal.decided_on),
         "by": "　".join(filter(None, (written.actor_department, written.actor_name))),
@@ -71,9 +73,10 @@ def register_record() -> None:
             form_date=lambda disposal: disposal.decided_on,
             label=str,
             part_labels={
+                "ward": "自治体の名称",
                 "total": "廃棄したものの計",
-                "lead_nothing": "前文（廃棄したものがないとき）",
-                "remains": "廃棄のあとに残るもの",
+                "lead_nothing": "前文（廃棄したものがない場合）",
+                "remains": "廃棄後に残る内容",
             },
         )
     )
@@ -88,7 +91,7 @@ def _row(place: int, item: DisposalItem) -> dict[str, str]:
     texts = f"暗号化した内容{item.texts}項目" if item.texts else ""
     kinds = "、".join(f"{label}{count}件" for label, count in sorted(item.destroyed_files.items()))
     files = f"ファイル{item.files}件" + (f"（{kinds}）" if kinds else "") if item.files else ""
-    kept = f"。ほかの文書が使用しているファイル{item.kept_files}件は残る" if item.kept_files else ""
+    kept = f"。他の文書が使用しているファイル{item.kept_files}件は残る" if item.kept_files else ""
     return {
         "place": str(place),
         "kind": item.kind_label,

@@ -34,6 +34,11 @@ _DISPOSALS = Disposal.objects.select_related("department")
 _ITEM_LOOKS = {"due": ("warn", "clock"), "unfilled": ("err", "alert"), "extended": ("wait", "history")}
 
 
+def _released(state: str) -> str:
+    """A state as exported files have always spelt it."""
+    return "廃棄ずみ" if state == DisposalStatus.DECIDED.label else state  # released
+
+
 def _status_cell(disposal: Disposal) -> SafeString:
     return render_to_string("disposal/_status.html", {"disposal": disposal})
 
@@ -52,7 +57,12 @@ class DisposalListView(ListView):
     ordering = ["-fiscal_year"]
     columns = [
         Column("年度", "year_label", link=True),
-        Column("状態", "get_status_display", html=_status_cell),
+        Column(
+            "状態",
+            "get_status_display",
+            html=_status_cell,
+            export_value=lambda row: _released(row.get_status_display()),
+        ),
         Column("作成日", "drawn_up_on", DATE),
         Column("廃棄した日", "decided_on", DATE),
         Column("廃棄", lambda row: f"{row.due}件", "num"),
@@ -118,7 +128,7 @@ class ViewDisposalView(ListView):
             Column("所管課", "department.full_name"),
             Column("完結した日", "finished_on", DATE),
             Column("保存年限", "years_words", DATE),
-            Column("状態", "state_words", html=_item_state_cell),
+            Column("状態", "state_words", html=_item_state_cell, export_value=lambda row: _released(row.state_words)),
             Column("延長の理由", "reason"),
         ]
 
@@ -156,7 +166,7 @@ class DrawUpDisposalView(ActionView):
 class RefreshDisposalView(ActionView):
     queryset = _DISPOSALS
     service = drawing_up.refresh_disposal
-    success_message = "一覧を読み直しました。"
+    success_message = "一覧を更新しました。"
 
 
 class ItemFormView(ServiceFormView):
@@ -177,7 +187,7 @@ class ExtendRetentionView(ItemFormView):
     form_class = ExtendForm
     service = extending.extend_retention
     heading = "保存の延長"
-    submit_label = "延長する"
+    submit_label = "延長"
 
     def get_initial(self) -> dict[str, Any]:
         return {"reason": self.object.reason}
@@ -187,7 +197,7 @@ class TakeBackRetentionView(ItemFormView):
     form_class = ReasonForm
     service = extending.take_back_retention
     heading = "延長の取消し"
-    submit_label = "延長を取り消す"
+    submit_label = "延長の取消し"
 
 
 class DecideDisposalView(ServiceFormView):

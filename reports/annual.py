@@ -9,7 +9,7 @@ from reports.facts import Facts, facts_of
 from reports.models import AnnualReport
 from reports.requests import request_figures, request_totals
 
-AS_ISSUED = "発行した運用状況は、いまの記録と同じである"
+AS_ISSUED = "発行した運用状況は、いまの記録と同じである"  # released
 
 
 def annual_report(year: int) -> dict[str, Any]:

@@ -23,6 +23,23 @@ from reports.models import ReportedRegister
 from reports.provenance import PROVISIONAL, Provenance
 from reports.texts import figure_words
 
+# What the page calls the questions whose released words the exported file keeps.
+_LABELS = {  # released
+    "年度末に保有しているもの": "年度末の保有数",
+    "個人情報ファイル簿を公表しているもの": "個人情報ファイル簿の公表数",
+    "請求": "請求件数",
+    "年度末に効力のある利用": "年度末の利用件数",
+    "年度末に効力のある提供": "年度末の提供件数",
+    "年度末に効力のあるもの": "年度末の委託件数",
+    "年度に発生した事務処理ミス": "事務処理ミスの発生件数",
+    "年度に行った研修": "研修の実施回数",
+    "年度に行った監査": "監査の実施課数",
+    "年度末に取り扱っている事務": "年度末の取扱事務数",
+    "年度に受けた第三者点検": "第三者点検を受けた事務数",
+    "年度に受けたもの": "受付件数",
+    "委員会へ報告したもの": "委員会への報告件数",
+}
+
 
 class Answer(NamedTuple):
     """回答の一行: the subject, the question, what the registers say, and the list that it counts."""
@@ -33,6 +50,11 @@ class Answer(NamedTuple):
     unit: str
     url: str = ""
     mark: str = ""
+
+    @property
+    def label(self) -> str:
+        """The question on the page."""
+        return _LABELS.get(self.question, self.question)
 
     @property
     def text(self) -> str:

@@ -1,6 +1,6 @@
 """合計の点検: whether the figures of a report agree, and what is unlikely or unknown (domain §5.2)."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -34,6 +34,11 @@ def checks(facts: Facts, values: Mapping[str, Any]) -> list[Check]:
     return sorted(found, key=lambda check: (check.holds, check.is_warning))
 
 
+def mismatches(found: Iterable[Check]) -> list[str]:
+    """The checks that let a report be issued only with a note."""
+    return [check.words for check in found if not check.holds and not check.is_warning]
+
+
 def _sums(values: Mapping[str, Any]) -> Iterator[Check]:
     """Each column of 表1から表3: its lines against its total."""
     for number, table in enumerate(values["tables"], start=1):
@@ -49,13 +54,13 @@ def _between(facts: Facts) -> Iterator[Check]:
     for check in rules.checks(facts.requests) if facts.requests else ():
         yield Check(check.rule, check.holds)
     for check in incident_table.checks(facts.table):
-        yield Check(check["rule"], check["holds"])
+        yield Check("公表した事務処理ミス一覧は、現在の記録と同じである", check["holds"])
 
 
 def _unlikely(facts: Facts) -> Iterator[Check]:
     if facts.requests and (refused := _refused(facts.requests)) < facts.requests.appealed:
         detail = f"審査請求 {facts.requests.appealed:,}件、応じなかった決定 {refused:,}件"
-        yield Check("審査請求が、応じなかった決定より多くなっています", False, detail, is_warning=True)
+        yield Check("審査請求の件数が、請求に応じなかった決定の件数を上回っています", False, detail, is_warning=True)
     if facts.persons.sheets and not facts.persons.is_complete:
         detail = f"{facts.persons.sheets:,}課のうち {facts.persons.submitted:,}課が提出"
         yield Check("状況調査票を提出していない課があります", False, detail, is_warning=True)
@@ -65,20 +70,24 @@ def _refused(requests: Figures) -> int:
     return sum(group.count(outcome) for group in requests.groups for outcome in REFUSALS)
 
 
-def _unknown(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
+def unknown_figures(facts: Facts, values: Mapping[str, Any]) -> list[str]:
     """What the report calls 不明."""
     names = [name for name, (code, _) in FIGURES.items() if values["figures"].get(code, 0) is None]
     names += ["第三者点検"] if facts.provenance.number("reviews") is None else []
     names += ["事務処理ミス"] if facts.provenance.number("incidents") is None else []
-    if names:
-        yield Check("登録がなく、不明と書かれる数があります", False, "、".join(names), is_warning=True)
+    return names
+
+
+def _unknown(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
+    if names := unknown_figures(facts, values):
+        yield Check("登録がないため、「不明」と記載する数があります", False, "、".join(names), is_warning=True)
 
 
 def _provenance(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
     """Counts that are no facts yet, and carried-over figures beside which a register counts otherwise."""
     if codes := values.get("provisional"):
         names = "、".join(CARRIED_FIGURES[code] for code in codes)
-        yield Check("台帳の登録が完了しておらず、未確定と書かれる数があります", False, names, is_warning=True)
+        yield Check("台帳の登録が完了していないため、「未確定」と記載する数があります", False, names, is_warning=True)
     provenance = facts.provenance
     differences = [
         f"{CARRIED_FIGURES[code]}（移行値 {number:,}、台帳 {provenance.counted[code]:,}）"
@@ -87,5 +96,5 @@ def _provenance(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
     ]
     if differences:
         yield Check(
-            "台帳の件数と異なる移行値があります。移行値を載せます", False, "、".join(differences), is_warning=True
+            "台帳の件数と異なる移行値があります。移行値を掲載します", False, "、".join(differences), is_warning=True
         )

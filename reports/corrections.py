@@ -73,6 +73,6 @@ def _incidents(told: Mapping[str, Any] | None, carried: int | None) -> Iterator[
     for row in told["rows"]:
         words = f"{row['kind']}　{yearly_table.told_of(row)}"
         seen[words] = seen.get(words, 0) + 1
-        again = f"（{seen[words]}件め）" if seen[words] > 1 else ""
+        again = f"（{seen[words]}件目）" if seen[words] > 1 else ""
         facts = ("、".join(row["figures"]), row["cause"], "、".join(row["departments"]))
         yield f"{words}{again}", "／".join(filter(None, facts))

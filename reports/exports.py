@@ -27,7 +27,7 @@ FIGURES: Columns = [
     ("単位", lambda row: row.unit),
     ("数", lambda row: row.number),
 ]
-INCIDENTS: Columns = [
+INCIDENTS: Columns = [  # released
     ("番号", lambda row: str(row["number"])),
     ("種別", lambda row: row["kind"]),
     ("発生した月", lambda row: row["month"]),

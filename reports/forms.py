@@ -1,7 +1,7 @@
 """運用状況の入力らん: the words of a year, its issue, and the correspondence with the commission."""
 
 import uuid
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -11,6 +11,7 @@ from common.formfields import WholeDateField
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from reports.models import CommissionMatter, MatterKind
+from reports.services.annual import DoesNotAddUp
 from reports.texts import BLOCKS, FIGURES, WORDS, shown_text, stored_text
 from web.forms import ECHO, CaseForm, area
 
@@ -25,7 +26,7 @@ class EditReportForm(CaseForm):
         for key, label in BLOCKS.items():
             if usual[key]:  # a block that the year's wording does not know has no box
                 self.fields[key] = forms.CharField(label=label, required=False, widget=area(3), empty_value="")
-        self.optional_notes = dict.fromkeys(BLOCKS, "空欄は、この文をのせない")
+        self.optional_notes = dict.fromkeys(BLOCKS, "空欄の場合は掲載しません")
 
     @property
     def places(self) -> list[str]:
@@ -41,21 +42,27 @@ class EditReportForm(CaseForm):
 class IssueReportForm(CaseForm):
     """運用状況の発行."""
 
-    issued_on = WholeDateField(label="発行した日", widget=forms.TextInput(attrs=ECHO))
+    issued_on = WholeDateField(label="発行日", widget=forms.TextInput(attrs=ECHO))
     remark = forms.CharField(
         label="注記",
         required=False,
         widget=area(3),
         validators=[reason_text],
-        help_text="検算があわないまま発行するときは、その理由を書きます。報告の終わりにのります。",
+        help_text="検算が一致しないまま発行する場合は、その理由を入力します。報告の末尾に掲載します。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
+    def __init__(self, *args: Any, mismatches: Sequence[str] = (), **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if mismatches:
+            self.fields["remark"].required = True
+            self.fields["remark"].error_messages["required"] = str(DoesNotAddUp(mismatches))
+
 
 class MatterForm(CaseForm):
-    """委員会とのやりとりの記入."""
+    """個人情報保護委員会対応の記入."""
 
-    kind = forms.ChoiceField(label="種類", choices=[("", "選んでください"), *MatterKind.choices])
+    kind = forms.ChoiceField(label="種類", choices=[("", "選択してください"), *MatterKind.choices])
     subject = forms.CharField(label="件名", max_length=200)
     received_on = WholeDateField(
         label="受けた日",
@@ -76,7 +83,7 @@ class MatterForm(CaseForm):
 
 
 class EditMatterForm(MatterForm):
-    """委員会とのやりとりの編集."""
+    """個人情報保護委員会対応の編集."""
 
     token = None
     lock = forms.IntegerField(widget=forms.HiddenInput)

@@ -9,7 +9,7 @@ from incidents import figures, told
 from incidents.models import ActorKind, Certainty, Quantity, YearlyTable
 from incidents.sheets import yearly_table
 
-IS_AS_RECORDED = "公表した表6は、いまの記録と同じである"
+IS_AS_RECORDED = "公表した表6は、いまの記録と同じである"  # released
 
 
 def table_of(year: int) -> YearlyTable:

@@ -42,9 +42,9 @@ class AnnualReport(CountedSaves, FrozenOnceIssued):
     status = models.CharField("状態", max_length=8, choices=ReportStatus, default=ReportStatus.DRAFT)
     # {block: words}: only those that differ from the sheet's own (reports.texts).
     texts = models.JSONField("文", default=dict, blank=True)
-    issued_on = models.DateField("発行した日", null=True, blank=True)
+    issued_on = models.DateField("発行日", null=True, blank=True)
     remark = models.TextField(
-        "注記", blank=True, validators=[reason_text], help_text="検算があわないまま発行するときは、その理由。"
+        "注記", blank=True, validators=[reason_text], help_text="検算が一致しないまま発行する場合の理由。"
     )
     # What the report said when it was issued: its sheet's values, its data, the day's wording, and how
     # the trail ended then (history.anchors); null: not issued.
@@ -63,7 +63,7 @@ class AnnualReport(CountedSaves, FrozenOnceIssued):
                 name="annualreport_issued_is_whole",
                 condition=Q(status="issued", issued_on__isnull=False, printed__isnull=False)
                 | Q(status="draft", issued_on__isnull=True, printed__isnull=True),
-                violation_error_message="発行した運用状況には、発行した日と内容が必要です。",
+                violation_error_message="発行した運用状況には、発行日と内容が必要です。",
             )
         ]
 
@@ -96,7 +96,9 @@ class CarriedOverYear(CountedSaves, TrackedModel):
     reviews = _figure("第三者点検の件数")
     incidents = _figure("事務処理ミスの件数")
     leak_reports = _figure("漏えい等報告の件数")
-    source = models.CharField("出典", max_length=200, blank=True, help_text="資料の名称など。運用状況の注に載ります。")
+    source = models.CharField(
+        "出典", max_length=200, blank=True, help_text="資料の名称など。運用状況の注に掲載します。"
+    )
     lock = models.PositiveIntegerField("保存回数", default=0)
 
     class Meta:
@@ -162,7 +164,7 @@ class PresumedCompletion(models.Model):
 
 
 class MatterKind(models.TextChoices):
-    """委員会とのやりとりの種類 (domain §3.1, §3.7)."""
+    """個人情報保護委員会対応の種類 (domain §3.1, §3.7)."""
 
     ORDINANCE = "ordinance", "条例の届出"
     QUESTION = "question", "照会・助言"
@@ -189,7 +191,7 @@ class MatterQuerySet(TrackedQuerySet):
 
 
 class CommissionMatter(CountedSaves, TrackedModel):
-    """個人情報保護委員会とのやりとり: what came from it or is owed to it, by when, and what the ward answered."""
+    """個人情報保護委員会対応: what came from it or is owed to it, by when, and what the ward answered."""
 
     kind = models.CharField("種類", max_length=16, choices=MatterKind)
     subject = models.CharField("件名", max_length=200)
@@ -208,8 +210,8 @@ class CommissionMatter(CountedSaves, TrackedModel):
     objects = MatterQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "委員会とのやりとり"
-        verbose_name_plural = "委員会とのやりとり"
+        verbose_name = "個人情報保護委員会対応"
+        verbose_name_plural = "個人情報保護委員会対応"
         constraints = [
             models.CheckConstraint(
                 name="commissionmatter_due_after_receipt",

@@ -91,8 +91,8 @@ def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int
         url = "" if code in provenance.carried else _list(register, day)
         lines.append(Line(register.label, [Cell(provenance.number(code), url), *cells]))
         marks[register.label] = provenance.mark(code)
-    columns = ["効力のあるもの", *_MOVED.values()]
-    what = with_marks(f"{format_date(day)}現在と、年度の動き", marks)
+    columns = ["有効件数", *_MOVED.values()]
+    what = with_marks(f"{format_date(day)}現在の件数と年度中の増減", marks)
     return Picture("registers", "登録と記録", what, columns, lines, adds_up=False)
 
 
@@ -105,7 +105,7 @@ def _divisions(held: Sequence[Holding | None], provenance: Provenance, day: date
         for division in sorted(sizes, key=lambda division: (-sizes[division], division.pk))
     ]
     columns = [one.register.short for one in known]
-    remark = "" if lines else "効力のあるものはありません。" if known else _UNKNOWN
+    remark = "" if lines else "有効な登録・記録はありません。" if known else _UNKNOWN
     marks = {
         one.register.short: PROVISIONAL for one in known if not provenance.is_complete(_REPORTED[one.register.code])
     }
@@ -140,7 +140,7 @@ def _requests(asked: Figures, provenance: Provenance) -> Picture:
         Line(row.label, [Cell(row.count, f"{url}?figure={Figure(year, DAYS, row.code).key}")])
         for row in (() if total is None else asked.days)
     ]
-    remark = "" if lines else _UNKNOWN if total is None else "日数の段階が定められていません。"
+    remark = "" if lines else _UNKNOWN if total is None else "日数の区分が登録されていません。"
     what = marked("開示等請求", PROVISIONAL if "requests" in provenance.provisional else "")
     return Picture("requests", headings(year)[2], what, ["件数"], lines, remark)
 

@@ -15,7 +15,7 @@ from urllib.parse import urlencode
 from django.utils.safestring import SafeString
 
 from assessments.models import AssessmentPolicy
-from assessments.reading import Reviewed
+from assessments.reading import Reviewed, review_bodies
 from common import fiscal_year, regime
 from common.municipality import current
 from common.wareki import format_date
@@ -60,7 +60,7 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         "label": fiscal_year.label(facts.year),
         "at_end": format_date(facts.last_day).partition("月")[0] + "月末",
         "ward": current().name,
-        "review_body": policy.review_body if policy else "",
+        "review_body": _review_body(policy, facts),
         "texts": dict(report.texts),
         "figures": {code: provenance.number(code) for code, _ in FIGURES.values() if code in provenance.counted},
         "appeals": _appeals(facts),
@@ -71,6 +71,13 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         "note": report.remark,
         **provenance.as_data(),
     }
+
+
+def _review_body(policy: AssessmentPolicy | None, facts: Facts) -> str:
+    """The policy's, else those that the reviews name; the sentence puts it between 「 and 」."""
+    if policy and policy.review_body:
+        return policy.review_body
+    return "」、「".join(review_bodies(facts.year)) if facts.reviews else ""
 
 
 def _appeals(facts: Facts) -> str:
@@ -228,7 +235,7 @@ def _unfinished(report: AnnualReport, today: date) -> str:
     if fiscal_year.last_day(report.fiscal_year) < today:
         return ""
     label = fiscal_year.label(report.fiscal_year)
-    return f"（{label}の途中のものである。数は、{format_date(today)}の登録から分かるものを示す。）"
+    return f"（{label}の途中のものである。数は、{format_date(today)}現在の登録による。）"
 
 
 def unpaged(report: AnnualReport, today: date) -> SafeString:

@@ -15,7 +15,7 @@ from reports.provenance import CARRIED_OVER, PROVISIONAL, mark_in, marked
 UNKNOWN = "不明"
 # The blocks in the order of the sheet, with what the office reads beside their boxes.
 BLOCKS = {
-    "lead": "はじめの文",
+    "lead": "前文",
     "requests": "開示等請求の文",
     "activities": "業務の登録の文",
     "files": "個人情報ファイルの文",

@@ -28,17 +28,26 @@ class StartAssessmentForm(CaseForm):
     """しきい値判断と評価の開始."""
 
     occasion = forms.ChoiceField(
-        label="きっかけ",
-        choices=[("", "選んでください"), *[one for one in Occasion.choices if one[0] != Occasion.AGAIN]],
+        label="実施理由",
+        choices=[("", "選択してください"), *[one for one in Occasion.choices if one[0] != Occasion.AGAIN]],
     )
     judged_on = day_box("しきい値判断の日", help_text="この日の人数から、評価の種類が決まります。")
     planned_on = day_box("計画管理書の日", required=False)
     level = _level("評価の種類", "しきい値判断のとおり", required=False)
     change_on = day_box(
-        "変更を始める日", required=False, help_text="重要な変更のとき。評価書はこの日より前に公表します。"
+        "変更の開始日", required=False, help_text="重要な変更の場合に入力します。評価書はこの日より前に公表します。"
     )
     is_emergency = forms.BooleanField(label="災害等の緊急時のため、事後に評価する（規則第9条第2項）", required=False)
-    occasion_note = text_box("きっかけの内容", required=False, help_text="例：変更の内容")
+    occasion_note = text_box("実施理由の詳細", required=False, help_text="例：変更の内容")
+
+    def __init__(self, *args: Any, is_assessed: bool, **kwargs: Any) -> None:
+        """Only the occasions that fit are offered; the service explains why another one does not."""
+        super().__init__(*args, **kwargs)
+        field = self.fields["occasion"]
+        field.widget.choices = [one for one in field.choices if (one[0] == Occasion.FIRST) != is_assessed]
+        if not is_assessed:
+            field.help_text = "評価済みの事務は、先に「過去の評価を登録」で記録してください。"
+            self.fields["change_on"].widget = forms.HiddenInput()
 
 
 class _StepForm(CaseForm):
@@ -64,16 +73,16 @@ class HearingForm(_StepForm):
 
     FIELDS = HEARING_FIELDS
 
-    heard_from = day_box("公示して意見聴取を始める日")
+    heard_from = day_box("公示日（意見聴取の初日）")
     heard_until = day_box("意見聴取の末日")
     short_hearing_reason = text_box(
-        "期間を短くした理由",
+        "期間を短縮した理由",
         2,
         required=False,
-        help_text=localize_lazy("30日（区の方針がそれより長いときは、その日数）に満たないとき"),
+        help_text=localize_lazy("30日（区の方針がそれより長い場合は、その日数）に満たない場合に入力します。"),
     )
     heard_opinions = text_box(
-        "住民等の意見と対応", required=False, help_text="意見の件数と、評価書をどう見直したか。氏名は書きません。"
+        "住民等の意見と対応", required=False, help_text="意見の件数と評価書の見直しの内容。氏名は入力しないでください。"
     )
 
 
@@ -133,7 +142,7 @@ class PastForm(CaseForm):
     review_body = forms.CharField(label="点検した機関", max_length=100, required=False)
     submitted_on = day_box("委員会へ提出した日", required=False)
     published_on = day_box("公表した日", required=False)
-    short_hearing_reason = text_box("意見聴取の期間を短くした理由", 2, required=False)
+    short_hearing_reason = text_box("意見聴取の期間を短縮した理由", 2, required=False)
     heard_opinions = text_box("住民等の意見と対応", 2, required=False)
     review_opinions = text_box("点検の意見と対応", 2, required=False)
     printed_name = forms.CharField(label="第三者点検事務名（印字どおり）", max_length=200, required=False)
@@ -156,8 +165,8 @@ class PastForm(CaseForm):
 class TakeOverForm(PastForm):
     """過去の評価の引継ぎ."""
 
-    occasion = forms.ChoiceField(label="きっかけ", choices=[("", "選んでください"), *_PAST])
-    level = _level("評価の種類", "選んでください", required=True)
+    occasion = forms.ChoiceField(label="実施理由", choices=[("", "選択してください"), *_PAST])
+    level = _level("評価の種類", "選択してください", required=True)
     field_order = ("occasion", "level")
 
     def arguments(self) -> dict[str, Any]:
@@ -187,10 +196,10 @@ class CorrectAssessmentForm(PastForm):
 class SheetForm(CaseForm):
     """評価書の添付."""
 
-    level = _level("評価書の種類", "選んでください", required=True)
+    level = _level("評価書の種類", "選択してください", required=True)
     dated_on = day_box("評価書の日付")
     note = forms.CharField(
-        label="版の説明", max_length=100, required=False, help_text="例：公示した案、点検後の修正、提出したもの"
+        label="版の説明", max_length=100, required=False, help_text="例：公示した案、点検後の修正、提出版"
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -44,15 +44,20 @@ class FilesField(forms.CharField):
 class AssessedWorkForm(CaseForm):
     """事務."""
 
-    name = forms.CharField(label="事務の名称", max_length=200, help_text="評価書に書く名称。例：予防接種に関する事務")
+    name = forms.CharField(
+        label="事務の名称", max_length=200, help_text="評価書に記載する名称。例：予防接種に関する事務"
+    )
     activity = OneActivityField(
         label="業務登録", help_text=with_example_lazy("業務登録番号または業務の名称。例：1309-14")
     )
     files = FilesField(
-        label="特定個人情報ファイル", help_text="台帳にある個人情報ファイルの名称。1行に1つ。一部でもかまいません。"
+        label="特定個人情報ファイル",
+        help_text="台帳にある個人情報ファイルの名称。1行に1つ。名称の一部でも指定できます。",
     )
     held_from = day_box(
-        "ファイルの保有を始める日", required=False, help_text="これから始めるとき。評価書はこの日より前に公表します。"
+        "ファイルの保有開始日",
+        required=False,
+        help_text="今後保有する場合に入力します。評価書はこの日より前に公表します。",
     )
     exemption = forms.ChoiceField(
         label="評価の対象外", required=False, choices=[("", "対象外ではない"), *Exemption.choices]
@@ -76,7 +81,7 @@ class RegisterWorkForm(AssessedWorkForm):
         mine = rules.permitted(sections, actor, "register_assessed_work")
         self.fields["department"].queryset = mine
         if mine.count() > 1:  # nobody registers for the first department of the list by mistake
-            self.fields["department"].empty_label = "選んでください"
+            self.fields["department"].empty_label = "選択してください"
         self.fields["department"].label_from_instance = lambda department: department.full_name
         self.fields["token"].initial = uuid.uuid4
 
@@ -90,7 +95,7 @@ class EditWorkForm(AssessedWorkForm):
     """事務の編集; the office names all departments."""
 
     departments = forms.CharField(
-        label="所管課", widget=area(2), validators=[reason_text], help_text="1行に1課。連名の順に書きます。"
+        label="所管課", widget=area(2), validators=[reason_text], help_text="1行に1課。連名の順に入力します。"
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = ("name", "departments")
@@ -130,12 +135,12 @@ class EditWorkForm(AssessedWorkForm):
 class EndWorkForm(CaseForm):
     """事務の終わり."""
 
-    ended_on = day_box("事務をやめた日", required=False)
+    ended_on = day_box("事務の終了日", required=False)
     end_notified_on = day_box(
-        "やめたことを委員会へ通知した日", required=False, help_text="個人情報保護委員会へ（規則第16条）"
+        "終了を委員会へ通知した日", required=False, help_text="個人情報保護委員会へ（規則第16条）"
     )
     unpublished_on = day_box(
-        "評価書の公表を終えた日", required=False, help_text="事務をやめてから、少なくとも3年間は公表します。"
+        "評価書の公表の終了日", required=False, help_text="事務の終了後、少なくとも3年間は公表します。"
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -160,10 +165,10 @@ def _figure(label: str, help_text: str) -> forms.IntegerField:
 class CountWorkForm(CaseForm):
     """人数の記入."""
 
-    counted_on = day_box("数えた日")
+    counted_on = day_box("基準日")
     persons = _figure("対象人数（人）", "事務のすべての特定個人情報ファイルに記録されている本人の数")
     handlers = _figure("取扱者数（人）", "特定個人情報ファイルを取り扱う職員と委託先の従業者の数")
-    note = forms.CharField(label="数え方・注記", max_length=200, required=False)
+    note = forms.CharField(label="算定方法・注記", max_length=200, required=False)
 
 
 class LookForm(CaseForm):
@@ -172,9 +177,9 @@ class LookForm(CaseForm):
     looked_on = day_box("見直した日")
     needs_correction = forms.BooleanField(label="評価書の修正が必要", required=False)
     note = forms.CharField(
-        label="変わったところ",
+        label="変更点",
         widget=area(3),
         required=False,
         validators=[reason_text],
-        help_text="修正が必要なときは、かならず書きます。",
+        help_text="修正が必要な場合は、必ず入力します。",
     )

@@ -36,10 +36,10 @@ class Assessment(CountedSaves, TrackedModel):
 
     work = models.ForeignKey(AssessedWork, models.PROTECT, related_name="assessments", verbose_name="事務")
     status = models.CharField("状態", max_length=8, choices=AssessmentStatus, default=AssessmentStatus.RUNNING)
-    occasion = models.CharField("きっかけ", max_length=12, choices=Occasion)
-    occasion_note = models.TextField("きっかけの内容", blank=True, validators=[reason_text])
+    occasion = models.CharField("実施理由", max_length=12, choices=Occasion)
+    occasion_note = models.TextField("実施理由の詳細", blank=True, validators=[reason_text])
     level = models.PositiveSmallIntegerField("評価の種類", choices=LEVEL_CHOICES)
-    change_on = models.DateField("変更を始める日", null=True, blank=True)
+    change_on = models.DateField("変更の開始日", null=True, blank=True)
     # 規則第9条第2項: a disaster does not wait for the paper.
     is_emergency = models.BooleanField("災害等の緊急時の事後の評価", default=False)
     planned_on = models.DateField("計画管理書の日", null=True, blank=True)
@@ -48,7 +48,7 @@ class Assessment(CountedSaves, TrackedModel):
     judgement = models.CharField("しきい値判断の内容", max_length=500, blank=True)
     heard_from = models.DateField("意見聴取の初日", null=True, blank=True)
     heard_until = models.DateField("意見聴取の末日", null=True, blank=True)
-    short_hearing_reason = models.TextField("意見聴取の期間を短くした理由", blank=True, validators=[reason_text])
+    short_hearing_reason = models.TextField("意見聴取の期間を短縮した理由", blank=True, validators=[reason_text])
     heard_opinions = models.TextField("住民等の意見と対応", blank=True, validators=[reason_text])
     reviewed_on = models.DateField("第三者点検の日", null=True, blank=True)
     review_body = models.CharField("点検した機関", max_length=100, blank=True)
@@ -62,7 +62,7 @@ class Assessment(CountedSaves, TrackedModel):
     published_on = models.DateField("公表した日", null=True, blank=True)
     drop_reason = models.TextField("取りやめた理由", blank=True, validators=[reason_text])
     # Done before this register began: what its papers do not say stays empty.
-    is_taken_over = models.BooleanField("過去の評価の引継ぎ", default=False)
+    is_taken_over = models.BooleanField("過去の評価の登録", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
@@ -95,7 +95,7 @@ class Assessment(CountedSaves, TrackedModel):
             models.CheckConstraint(
                 name="assessment_published_after_submission",
                 condition=Q(published_on=None) | Q(submitted_on__isnull=False) | Q(is_taken_over=True),
-                violation_error_message="評価書は、委員会へ提出してから公表します。さきに提出した日を入力してください。",
+                violation_error_message="評価書は、委員会へ提出してから公表します。先に提出した日を入力してください。",
             ),
             models.CheckConstraint(
                 name="assessment_hearing_has_both_days",
@@ -110,7 +110,7 @@ class Assessment(CountedSaves, TrackedModel):
             models.CheckConstraint(
                 name="assessment_done_is_published",
                 condition=~Q(status="done") | Q(published_on__isnull=False) | Q(is_taken_over=True),
-                violation_error_message="評価は、公表した日をもって終わります。",
+                violation_error_message="評価の終了には、公表した日が必要です。",
             ),
             models.CheckConstraint(
                 name="assessment_dropped_has_reason",
@@ -183,7 +183,7 @@ class YearlyLook(TrackedModel):
     work = models.ForeignKey(AssessedWork, models.PROTECT, related_name="looks", verbose_name="事務")
     looked_on = models.DateField("見直した日")
     needs_correction = models.BooleanField("評価書の修正が必要")
-    note = models.TextField("変わったところ", blank=True, validators=[reason_text])
+    note = models.TextField("変更点", blank=True, validators=[reason_text])
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = StandingQuerySet.as_manager()
@@ -197,12 +197,12 @@ class YearlyLook(TrackedModel):
                 name="yearlylook_one_a_day",
                 fields=["work", "looked_on"],
                 condition=Q(is_removed=False),
-                violation_error_message="この日の見直しは、すでに記入されています。",
+                violation_error_message="この日の見直しは登録済みです。",
             ),
             models.CheckConstraint(
                 name="yearlylook_correction_says_what",
                 condition=Q(needs_correction=False) | ~Q(note=""),
-                violation_error_message="修正が必要なときは、変わったところを書いてください。",
+                violation_error_message="修正が必要なときは、変更点を入力してください。",
             ),
         ]
 

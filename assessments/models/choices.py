@@ -21,7 +21,7 @@ class Exemption(models.TextChoices):
 
 
 class Counted(models.TextChoices):
-    """何の人数か."""
+    """人数の種類."""
 
     PERSONS = "persons", "対象人数"
     HANDLERS = "handlers", "取扱者数"
@@ -34,7 +34,7 @@ class Occasion(models.TextChoices):
     CHANGE = "change", "重要な変更"
     LEVEL = "level", "しきい値判断の結果の変更"
     RENEWAL = "renewal", "5年を経過する前の再実施"
-    AGAIN = "again", "再評価（きっかけは不明）"
+    AGAIN = "again", "再評価（理由は不明）"
     CORRECTION = "correction", "評価書の修正"
 
 

@@ -44,10 +44,10 @@ class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel):
         Activity, models.PROTECT, null=True, blank=True, related_name="assessed_works", verbose_name="業務登録"
     )
     exemption = models.CharField("評価の対象外", max_length=8, choices=Exemption, blank=True)
-    held_from = models.DateField("ファイルの保有を始める日", null=True, blank=True)
-    ended_on = models.DateField("事務をやめた日", null=True, blank=True)
-    end_notified_on = models.DateField("やめたことを委員会へ通知した日", null=True, blank=True)
-    unpublished_on = models.DateField("評価書の公表を終えた日", null=True, blank=True)
+    held_from = models.DateField("ファイルの保有開始日", null=True, blank=True)
+    ended_on = models.DateField("事務の終了日", null=True, blank=True)
+    end_notified_on = models.DateField("終了を委員会へ通知した日", null=True, blank=True)
+    unpublished_on = models.DateField("評価書の公表の終了日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
@@ -68,7 +68,7 @@ class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel):
             models.CheckConstraint(
                 name="assessedwork_ends_after_it_began",
                 condition=Q(ended_on=None) | Q(held_from=None) | Q(ended_on__gte=F("held_from")),
-                violation_error_message="事務をやめた日が、ファイルの保有を始める日より前です。",
+                violation_error_message="事務の終了日が、ファイルの保有開始日より前です。",
             ),
             models.CheckConstraint(
                 name="assessedwork_after_its_end",
@@ -77,7 +77,7 @@ class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel):
                 | Q(ended_on__isnull=False)
                 & (Q(end_notified_on=None) | Q(end_notified_on__gte=F("ended_on")))
                 & (Q(unpublished_on=None) | Q(unpublished_on__gte=F("ended_on"))),
-                violation_error_message="委員会への通知と公表の終わりは、事務をやめた日より後です。",
+                violation_error_message="委員会への通知と公表の終了には、事務の終了日以後の日を入力してください。",
             ),
         ]
 
@@ -117,7 +117,7 @@ class WorkDepartment(DepartmentScoped, TrackedModel):
                 name="workdepartment_once",
                 fields=["work", "name"],
                 condition=Q(is_removed=False),
-                violation_error_message="この課は、すでに入っています。",
+                violation_error_message="この課は登録済みです。",
             ),
         ]
 
@@ -145,7 +145,7 @@ class WorkFile(TrackedModel):
                 name="workfile_once",
                 fields=["work", "file"],
                 condition=Q(is_removed=False),
-                violation_error_message="このファイルは、すでに入っています。",
+                violation_error_message="このファイルは登録済みです。",
             ),
         ]
 
@@ -165,10 +165,10 @@ class WorkFigure(TrackedModel):
     """事務の人数 on a day: persons in all of its files, or people who handle them."""
 
     work = models.ForeignKey(AssessedWork, models.PROTECT, related_name="figures", verbose_name="事務")
-    counted = models.CharField("何の人数か", max_length=8, choices=Counted)
-    counted_on = models.DateField("数えた日")
+    counted = models.CharField("人数の種類", max_length=8, choices=Counted)
+    counted_on = models.DateField("基準日")
     number = models.PositiveIntegerField("人数")
-    note = models.CharField("数え方・注記", max_length=200, blank=True)
+    note = models.CharField("算定方法・注記", max_length=200, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = WorkFigureQuerySet.as_manager()
@@ -182,7 +182,7 @@ class WorkFigure(TrackedModel):
                 name="workfigure_one_a_day",
                 fields=["work", "counted", "counted_on"],
                 condition=Q(is_removed=False),
-                violation_error_message="この日の人数は、すでに記入されています。取り消してから、記入しなおしてください。",
+                violation_error_message="この日の人数は登録済みです。取り消してから、再度入力してください。",
             ),
         ]
 

@@ -15,7 +15,7 @@ from assessments.models import (
     AssessmentStatus,
     Occasion,
 )
-from assessments.procedure import steps_of
+from assessments.procedure import has_sheet, missing_before
 from assessments.services.rows import locked, locked_assessment, require_past, set_values
 from assessments.standing import standings
 from common.protection import Level
@@ -30,21 +30,21 @@ class WorkHasEnded(DomainError):
     """終わった事務: nothing is assessed any more."""
 
     def __init__(self) -> None:
-        super().__init__("この事務は終わっているため、評価を始められません。")
+        super().__init__("この事務は終了しているため、評価を開始できません。")
 
 
 class CannotJudge(DomainError):
     """しきい値判断ができない: a figure is missing."""
 
     def __init__(self, missing: Sequence[str]) -> None:
-        super().__init__(f"しきい値判断の日の{'と'.join(missing)}がありません。さきに人数を記入してください。")
+        super().__init__(f"しきい値判断の日の{'と'.join(missing)}がありません。先に人数を入力してください。")
 
 
 class StepsMissing(DomainError):
     """済んでいない手順: a step is taken after those before it."""
 
     def __init__(self, labels: Sequence[str]) -> None:
-        super().__init__(f"さきに、つぎのものが必要です：{'、'.join(labels)}")
+        super().__init__(f"先につぎの手順が必要です：{'、'.join(labels)}")
 
 
 @transaction.atomic
@@ -125,8 +125,6 @@ def submit_assessment(row: Assessment, *, submitted_on: date, lock: int, on: dat
     """個人情報保護委員会への提出. Raises StepsMissing without the steps before it and the 評価書 itself."""
     row = locked_assessment(row, actor, "submit_assessment", lock)
     _require_steps(row, "submitted_on", on)
-    if not row.sheets.standing().filter(level=row.level).exists():
-        raise StepsMissing([f"{row.get_level_display()}評価書のファイル"])
     row.submitted_on = submitted_on
     require_past(row, {"submitted_on": submitted_on}, on)
     row.full_clean()
@@ -156,20 +154,20 @@ def drop_assessment(row: Assessment, *, reason: str, actor: Actor) -> Assessment
 def _require_fitting(occasion: str, newest: Assessment | None, change_on: date | None) -> None:
     """Raise ValidationError for an occasion that what was done before contradicts."""
     if occasion == Occasion.FIRST and newest is not None:
-        raise ValidationError({"occasion": "この事務は、すでに評価されています。再評価のきっかけを選んでください。"})
+        raise ValidationError({"occasion": "この事務は、既に評価されています。再評価の理由を選択してください。"})
     if occasion != Occasion.FIRST and newest is None:
         raise ValidationError(
-            {"occasion": "これまでの評価が記録されていません。さきに「過去の評価を引き継ぐ」で記入してください。"}
+            {"occasion": "これまでの評価が記録されていません。先に「過去の評価を登録」で記録してください。"}
         )
     if (occasion == Occasion.CHANGE) != (change_on is not None):
-        words = "変更を始める日は、重要な変更のときに入力してください。"
+        words = "変更の開始日は、重要な変更の場合に入力してください。"
         raise ValidationError({"change_on": words})
 
 
 def _chosen(level: int | None, least: Level) -> int:
     """What is done: the duty or more."""
     if level is None and least == Level.NONE:
-        raise ValidationError({"level": "評価は義務づけられていません。任意で行うときは、種類を選んでください。"})
+        raise ValidationError({"level": "評価は義務づけられていません。任意で実施する場合は、種類を選択してください。"})
     if level is not None and level < least:
         raise ValidationError({"level": f"しきい値判断の結果は、{least.label}です。"})
     return int(least if level is None else level)
@@ -180,18 +178,12 @@ def _require_long_hearing(row: Assessment, least: int) -> None:
         raise ValidationError({"heard_until": "意見聴取の初日と末日を入力してください。"})
     days = (row.heard_until - row.heard_from).days + 1
     if 0 < days < least and not row.short_hearing_reason:
-        words = f"意見聴取は{least}日以上です（いまは{days}日）。短くするときは、その理由を書いてください。"
+        words = f"意見聴取は{least}日以上です（入力は{days}日）。短縮する場合は、その理由を入力してください。"
         raise ValidationError({"short_hearing_reason": words})
 
 
 def _require_steps(row: Assessment, field: str, on: date) -> None:
     """Raise StepsMissing unless every step before that of `field` is over by `on`."""
-    missing = []
-    for step in steps_of(row, AssessmentPolicy.objects.as_of(on).first()):
-        if step.field == field:
-            break
-        day = getattr(row, step.field)
-        if day is None or day > on:
-            missing.append(step.label)
-    if missing:
+    policy = AssessmentPolicy.objects.as_of(on).first()
+    if missing := missing_before(row, field, policy, on, has_sheet=has_sheet(row)):
         raise StepsMissing(missing)

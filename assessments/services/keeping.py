@@ -28,7 +28,7 @@ def count_assessed_work(
     work = locked(work, actor, "count_assessed_work")
     given = {Counted.PERSONS: persons, Counted.HANDLERS: handlers}
     if persons is None and handlers is None:
-        raise ValidationError({"persons": "対象人数か取扱者数を入力してください。"})
+        raise ValidationError({"persons": "対象人数または取扱者数を入力してください。"})
     for counted, number in given.items():
         if number is None:
             continue

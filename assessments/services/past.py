@@ -51,5 +51,5 @@ def _require_days(row: Assessment, on: date) -> None:
     """Raise ValidationError where a record of the past knows no day, or one to come."""
     days = {name: getattr(row, name) for name in PAST_FIELDS if name.endswith(("_on", "_from", "_until"))}
     if not any(days.values()):
-        raise ValidationError("日付を、分かるものだけでも入力してください。")
+        raise ValidationError("判明している日付を1つ以上入力してください。")
     require_past(row, days if row.status == AssessmentStatus.DONE else days | {"heard_until": None}, on)

@@ -17,14 +17,14 @@ class RowGone(DomainError):
     """取り消された行: somebody took it back meanwhile."""
 
     def __init__(self) -> None:
-        super().__init__("この行は、ほかの人が取り消しました。")
+        super().__init__("この記録は、他の利用者が取り消しました。")
 
 
 class NotRunning(DomainError):
     """実施中でない評価: it was published or dropped."""
 
     def __init__(self) -> None:
-        super().__init__("この評価は、すでに終わっているか、取りやめられています。")
+        super().__init__("この評価は、既に終了しているか、取りやめられています。")
 
 
 def locked(work: AssessedWork, actor: Actor, action: str) -> AssessedWork:
@@ -75,7 +75,7 @@ def take_back(row: Any, actor: Actor, action: str, reason: str) -> Any:
 def require_past(row: Any, days: Mapping[str, date | None], today: date) -> None:
     """Raise ValidationError for each of `days` (by column of `row`) that is still to come."""
     coming = {
-        name: f"{label_of(row, name)}（{format_date(day)}）は、きょう（{format_date(today)}）より後です。"
+        name: f"{label_of(row, name)}（{format_date(day)}）は、本日（{format_date(today)}）より後です。"
         for name, day in days.items()
         if day is not None and day > today
     }

@@ -18,7 +18,7 @@ class SheetOfDropped(DomainError):
     """取りやめた評価: it gets no further 評価書."""
 
     def __init__(self) -> None:
-        super().__init__("この評価は取りやめられているため、評価書を加えられません。")
+        super().__init__("この評価は取りやめられているため、評価書を添付できません。")
 
 
 @transaction.atomic

@@ -29,7 +29,7 @@ class StillAssessed(DomainError):
     """実施中の評価: a 事務 neither ends nor goes while it is being assessed."""
 
     def __init__(self) -> None:
-        super().__init__("実施中の評価があります。さきに、評価を公表まで終えるか、取りやめてください。")
+        super().__init__("実施中の評価があります。先に評価書を公表するか、取りやめてください。")
 
 
 class HasAssessments(DomainError):
@@ -37,7 +37,7 @@ class HasAssessments(DomainError):
 
     def __init__(self) -> None:
         super().__init__(
-            "この事務には評価の記録があるため、取り消せません。事務をやめたときは、終わりを記入してください。"
+            "この事務には評価の記録があるため、取り消せません。事務を終了した場合は、「事務の終了」で登録してください。"
         )
 
 
@@ -127,7 +127,7 @@ def _require_published(work: AssessedWork) -> None:
         return
     kept_until = years_after(work.ended_on, PUBLISHED_YEARS)
     if work.unpublished_on <= kept_until:
-        words = f"評価書は、事務をやめてから{PUBLISHED_YEARS}年間は公表します（{format_date(kept_until)}まで）。"
+        words = f"評価書は、事務の終了後{PUBLISHED_YEARS}年間は公表します（{format_date(kept_until)}まで）。"
         raise ValidationError({"unpublished_on": words})
 
 

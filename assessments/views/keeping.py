@@ -11,8 +11,8 @@ from web.forms import ReasonForm
 class CountAssessedWorkView(WorkFormView):
     form_class = CountWorkForm
     service = services.count_assessed_work
-    heading = "対象人数・取扱者数の記入"
-    submit_label = "記入する"
+    heading = "対象人数・取扱者数の入力"
+    submit_label = "登録"
 
     def get_initial(self) -> dict[str, Any]:
         return {"counted_on": self.today}
@@ -22,7 +22,7 @@ class RemoveWorkFigureView(WorkFormView):
     form_class = ReasonForm
     service = services.remove_work_figure
     heading = "取消し（{object}）"
-    submit_label = "取り消す"
+    submit_label = "取消し"
 
     def get_object(self) -> Any:
         return self.part_of_work(self.subject.figures)
@@ -32,7 +32,7 @@ class LookAtAssessmentView(WorkFormView):
     form_class = LookForm
     service = services.look_at_assessment
     heading = "評価書の見直し"
-    submit_label = "記入する"
+    submit_label = "登録"
 
     def get_initial(self) -> dict[str, Any]:
         return {"looked_on": self.today}
@@ -42,7 +42,7 @@ class RemoveLookView(WorkFormView):
     form_class = ReasonForm
     service = services.remove_look
     heading = "取消し（{object}）"
-    submit_label = "取り消す"
+    submit_label = "取消し"
 
     def get_object(self) -> Any:
         return self.part_of_work(self.subject.looks)

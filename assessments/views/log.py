@@ -10,11 +10,15 @@ from web.filters import SearchFilter, SelectFilter
 from web.lists import ListView
 
 
+def _released_judgement(row: Standing) -> str:
+    return _judged(row).replace("未入力", "未記入")  # released
+
+
 def _judged(row: Standing) -> str:
     """「全項目評価」, the ward's own raising in it; 「人数が未記入」 while nobody can judge."""
     level = row.threshold.level
     if level is None:
-        return "人数が未記入"
+        return "人数が未入力"
     return f"{LEVELS[level]}評価" if level in LEVELS else "義務なし"
 
 
@@ -22,16 +26,16 @@ class AssessedWorkListView(ListView):
     """Every 事務 on a day, the most pressing first."""
 
     title = "特定個人情報保護評価"
-    caption = "特定個人情報ファイルを取り扱う事務。することの期限の近い順。"
+    caption = "特定個人情報ファイルを取り扱う事務。対応期限の近い順。"
     queryset = AssessedWork.objects.all()
     has_as_of = True
     filters = [
-        SearchFilter(label="事務の名称から探す"),
+        SearchFilter(label="事務の名称で検索"),
         SelectFilter("state", "状況", STATES.items()),
         SelectFilter("level", "評価", LEVEL_CHOICES),
         SelectFilter("department", "所管課"),
     ]
-    create = ("register_assessed_work", "事務を登録する")
+    create = ("register_assessed_work", "事務を登録")
 
     @cached_property
     def everything(self) -> list[Standing]:
@@ -50,10 +54,14 @@ class AssessedWorkListView(ListView):
         return [
             Column("事務の名称", "work.name", link="work.get_absolute_url"),
             Column("所管課", "departments"),
-            Column("しきい値判断", _judged),
-            Column("いまの評価", lambda row: row.newest.kind_words if row.newest else "なし"),
+            Column("しきい値判断", _judged, export_value=_released_judgement),
+            Column(
+                "現在の評価", lambda row: row.newest.kind_words if row.newest else "なし", export_label="いまの評価"
+            ),
             Column("公表した日", lambda row: row.newest and row.newest.published_on),
-            Column("つぎに行うこと", lambda row: row.points[0].words if row.points else "なし"),
+            Column(
+                "要対応事項", lambda row: row.points[0].words if row.points else "なし", export_label="つぎに行うこと"
+            ),
             Column("期限", lambda row: row.points[0].last if row.points else None, "nowrap"),
             days_left_column("残り", lambda row: row.points[0].days_left(self.day) if row.points else None),
         ]

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from django.utils.functional import cached_property
+
 from assessments.forms.rounds import (
     CorrectAssessmentForm,
     HearingForm,
@@ -10,20 +12,29 @@ from assessments.forms.rounds import (
     StepDayForm,
     TakeOverForm,
 )
+from assessments.models import AssessedWork, Occasion
 from assessments.services import assessing as services
 from assessments.services import past
+from assessments.standing import standings
 from assessments.views.base import AssessmentFormView, WorkFormView
 from web.forms import ReasonForm
 
 
 class StartAssessmentView(WorkFormView):
     form_class = StartAssessmentForm
+    form_takes = {"is_assessed": "is_assessed"}
     service = services.start_assessment
     heading = "しきい値判断と評価の開始"
-    submit_label = "評価を始める"
+    submit_label = "評価を開始"
 
     def get_initial(self) -> dict[str, Any]:
-        return {"judged_on": self.today}
+        occasion = self.request.GET.get("occasion") if self.is_assessed else Occasion.FIRST
+        return {"judged_on": self.today, "occasion": occasion}
+
+    @cached_property
+    def is_assessed(self) -> bool:
+        (standing,) = standings(AssessedWork.objects.filter(pk=self.object.pk), self.today)
+        return standing.newest is not None
 
 
 class HearAssessmentView(AssessmentFormView):
@@ -59,7 +70,7 @@ class PublishAssessmentView(AssessmentFormView):
 class DropAssessmentView(AssessmentFormView):
     form_class = ReasonForm
     service = services.drop_assessment
-    submit_label = "取りやめる"
+    submit_label = "取りやめ"
 
     @property
     def title(self) -> str:
@@ -69,12 +80,12 @@ class DropAssessmentView(AssessmentFormView):
 class TakeOverAssessmentView(WorkFormView):
     form_class = TakeOverForm
     service = past.take_over_assessment
-    heading = "過去の評価の引継ぎ"
-    submit_label = "記入する"
+    heading = "過去の評価の登録"
+    submit_label = "登録"
 
 
 class CorrectAssessmentView(AssessmentFormView):
     form_class = CorrectAssessmentForm
     service = past.correct_assessment
     heading = "{object.kind_words}の記録の訂正"
-    submit_label = "訂正する"
+    submit_label = "訂正"

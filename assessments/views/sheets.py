@@ -13,7 +13,7 @@ class AttachAssessmentSheetView(AssessmentFormView):
     form_class = SheetForm
     service = services.attach_assessment_sheet
     heading = "評価書の添付"
-    submit_label = "添付する"
+    submit_label = "添付"
 
     def get_initial(self) -> dict[str, Any]:
         return {"level": self.object.level, "dated_on": self.today}
@@ -22,8 +22,8 @@ class AttachAssessmentSheetView(AssessmentFormView):
 class RemoveAssessmentSheetView(WorkFormView):
     form_class = ReasonForm
     service = services.remove_assessment_sheet
-    heading = "取りはずし（{object}）"
-    submit_label = "取りはずす"
+    heading = "添付の取消し（{object}）"
+    submit_label = "取消し"
 
     def get_object(self) -> Any:
         return self.part_of_work(AssessmentSheet.objects.filter(assessment__work=self.subject))

@@ -1,20 +1,17 @@
 """事務: its page, and how it is registered, edited, ended and taken back."""
 
-from dataclasses import dataclass
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from assessments.forms.works import EditWorkForm, EndWorkForm, RegisterWorkForm
-from assessments.models import AssessedWork, Assessment, AssessmentStatus
-from assessments.points import Point
-from assessments.procedure import Step, next_step, steps_of
+from assessments.models import AssessedWork, Assessment
 from assessments.services import works as services
-from assessments.standing import Standing, Ward, standings, ward_on
+from assessments.standing import Standing, standings, ward_on
+from assessments.steps import Progress
 from assessments.thresholds import told
 from assessments.views.base import WorkFormView
 from common.protection import BANDS, MANY_HANDLERS
@@ -32,24 +29,6 @@ _ACTIONS = [
 ]  # fmt: skip
 
 
-@dataclass(frozen=True)
-class ShownPoint:
-    """するべきこと with the page on which it is done, for whoever may."""
-
-    point: Point
-    days_left: int | None
-    url: str
-
-
-@dataclass(frozen=True)
-class ShownStep:
-    """手順の一つ of an assessment that runs."""
-
-    step: Step
-    is_done: bool
-    is_next: bool
-
-
 @require_GET
 def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     """事務: what is due, the しきい値判断 of any day, its assessments and what they rest on."""
@@ -60,7 +39,7 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     (standing,) = standings(rows, asked.day, ward)
     ward_now = ward if asked.day == today else ward_on(today)
     now = standing if asked.day == today else standings(rows, today, ward_now)[0]
-    if now.running:
+    if now.running or (work.ended_on is not None and work.ended_on <= today):
         may.discard("start_assessment")
     if now.running or now.done:  # it was assessed: it ends, and is not taken back
         may.discard("remove_assessed_work")
@@ -71,14 +50,14 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         "may": may,
         "as_of": asked,
         "standing": standing,
-        "points": [_shown(point, now, today, may) for point in now.points],
+        "steps": Progress(now, ward_now.policy, may, today).steps(),
         "persons": told(standing.threshold.persons),
         "handlers": told(standing.threshold.handlers),
         "bands": [(band.persons, band.level.label, band.grave_level.label) for band in reversed(BANDS)],
         "many_handlers": MANY_HANDLERS,
         "figures": work.figures.standing(),
         "looks": work.looks.standing(),
-        "rounds": _rounds(work, now, ward_now),
+        "rounds": _rounds(work, now),
         **_accidents(request, standing),
     }
     return render(request, "assessments/assessed_work.html", context)
@@ -89,7 +68,7 @@ class RegisterAssessedWorkView(WorkFormView):
     form_takes = {"actor": "user"}
     service = services.register_assessed_work
     heading = "評価の対象の事務の登録"
-    submit_label = "登録する"
+    submit_label = "登録"
 
 
 class EditAssessedWorkView(WorkFormView):
@@ -104,39 +83,23 @@ class EditAssessedWorkView(WorkFormView):
 class EndAssessedWorkView(WorkFormView):
     form_class = EndWorkForm
     service = services.end_assessed_work
-    heading = "事務の終わり"
+    heading = "事務の終了"
 
 
 class RemoveAssessedWorkView(WorkFormView):
     form_class = ReasonForm
     service = services.remove_assessed_work
     heading = "事務の取消し"
-    submit_label = "取り消す"
+    submit_label = "取消し"
     success_url = "assessed_work_list"
 
 
-def _shown(point: Point, standing: Standing, today: Any, may: set[str]) -> ShownPoint:
-    url = reverse(point.action, args=[standing.work.pk]) if point.action in may else ""
-    return ShownPoint(point, point.days_left(today), url)
-
-
-def _rounds(work: AssessedWork, now: Standing, ward: Ward) -> list[tuple[Assessment, list[ShownStep], list[Any]]]:
-    """The assessments, the newest first, each with its steps and the versions of its 評価書; two statements."""
+def _rounds(work: AssessedWork, now: Standing) -> list[tuple[Assessment, list[Any]]]:
+    """The assessments, the newest first, each with the versions of its 評価書; two statements."""
     rows = work.assessments.standing().prefetch_related("sheets__file")
     order = {row.pk: place for place, row in enumerate([*([now.running] if now.running else []), *now.done])}
     found = sorted(rows, key=lambda row: (order.get(row.pk, len(order)), -row.pk))
-    return [(row, _steps(row, ward), [sheet for sheet in row.sheets.all() if not sheet.is_removed]) for row in found]
-
-
-def _steps(row: Assessment, ward: Ward) -> list[ShownStep]:
-    """手順 of an assessment that runs: those that can be written now are those done and the next one."""
-    if row.status != AssessmentStatus.RUNNING:
-        return []
-    following = next_step(row, ward.policy, timezone.localdate())
-    return [
-        ShownStep(step, is_done=getattr(row, step.field) is not None, is_next=step == following)
-        for step in steps_of(row, ward.policy)
-    ]
+    return [(row, [sheet for sheet in row.sheets.all() if not sheet.is_removed]) for row in found]
 
 
 def _accidents(request: HttpRequest, standing: Standing) -> dict[str, Any]:

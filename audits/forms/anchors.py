@@ -11,7 +11,7 @@ class PrintedAnchorForm(WardForm):
 
     count = forms.IntegerField(label="履歴の件数", min_value=1, localize=True)
     head = forms.CharField(
-        label="末尾", max_length=80, help_text=f"{PRINTED_LENGTH}文字の英数字です。空白はあってもなくてもかまいません。"
+        label="末尾", max_length=80, help_text=f"{PRINTED_LENGTH}文字の英数字です。空白は省略できます。"
     )
 
     def clean_head(self) -> str:
@@ -19,6 +19,6 @@ class PrintedAnchorForm(WardForm):
         digits = "".join(self.cleaned_data["head"].split()).lower()
         if len(digits) < PRINTED_LENGTH or set(digits) - set("0123456789abcdef"):
             raise forms.ValidationError(
-                f"書類にある{PRINTED_LENGTH}文字を、すべて入力してください（いま{len(digits)}文字です）。"
+                f"書類に記載の{PRINTED_LENGTH}文字を、すべて入力してください（現在{len(digits)}文字です）。"
             )
         return digits

@@ -25,8 +25,8 @@ class EditAuditForm(CaseForm):
     """監査の計画の編集."""
 
     kind = forms.ChoiceField(label="方法", choices=AuditKind, initial=AuditKind.OFFICE)
-    planned_on = day_box("監査予定日", required=False, help_text="まだ決まっていなければ、空欄で構いません。")
-    with_security = forms.BooleanField(label="セキュリティ監査とあわせて行う", required=False)
+    planned_on = day_box("監査予定日", required=False, help_text="未定の場合は空欄にします。")
+    with_security = forms.BooleanField(label="セキュリティ監査と併せて実施", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
@@ -41,7 +41,7 @@ class PlanAuditForm(EditAuditForm):
     lock = None  # type: ignore[assignment]
     fiscal_year = forms.TypedChoiceField(label="年度", coerce=int)
     department = forms.ModelChoiceField(
-        label="監査対象", queryset=Department.objects.none(), empty_label="選んでください"
+        label="監査対象", queryset=Department.objects.none(), empty_label="選択してください"
     )
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = ("fiscal_year", "department")
@@ -60,20 +60,20 @@ class NameAuditorForm(CaseForm):
     """監査員の指名."""
 
     user = forms.ModelChoiceField(
-        label="利用者から選ぶ",
+        label="利用者から選択",
         queryset=User.objects.none(),
         required=False,
-        empty_label="（利用者でない人）",
-        help_text="監査対象の課の職員は選べません。選んだ人は、監査の結果を記入できます。",
+        empty_label="（利用者以外）",
+        help_text="監査対象の課の職員は指名できません。指名された利用者は、監査の結果を入力できます。",
     )
     name = forms.CharField(
-        label="利用者でない監査員",
+        label="利用者以外の監査員",
         required=False,
         max_length=120,
-        help_text="職名か事業者の名称。例：税務課 主査、情報セキュリティの専門家である事業者",
+        help_text="職名または事業者の名称。例：税務課 主査、情報セキュリティの専門家である事業者",
     )
     department = forms.ModelChoiceField(
-        label="その人の所属",
+        label="監査員の所属",
         queryset=Department.objects.none(),
         required=False,
         empty_label=localize_lazy("区の外部（専門家など）"),
@@ -88,7 +88,7 @@ class NameAuditorForm(CaseForm):
         """One person: chosen, or named."""
         given = super().clean() or {}
         if bool(given.get("user")) == bool(given.get("name")) and not self.errors:
-            self.add_error("name", "利用者から選ぶか、利用者でない監査員を書くか、どちらか一つにしてください。")
+            self.add_error("name", "利用者を選択するか、利用者以外の監査員を入力するか、いずれか一方にしてください。")
         return given
 
 
@@ -101,7 +101,7 @@ class AnswerAuditForm(CaseForm):
         required=False,
         widget=area(6),
         validators=[long_text],
-        help_text="指導したこと、よく行われていたことなど。審議会への資料の下書きに入ります。",
+        help_text="指導した事項、良好な取組など。審議会への資料の下書きに転記します。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -110,10 +110,10 @@ class AnswerAuditForm(CaseForm):
         self.items = items
         for item in items:
             self.fields[f"reply_{item.pk}"] = forms.ChoiceField(
-                label=f"{item.mark}の結果", choices=[("", "（未記入）"), *Reply.choices], required=False
+                label=f"{item.mark}の結果", choices=[("", "（未入力）"), *Reply.choices], required=False
             )
             self.fields[f"evidence_{item.pk}"] = forms.CharField(
-                label=f"{item.mark}で確認したもの", required=False, widget=area(2), validators=[reason_text]
+                label=f"{item.mark}の確認資料", required=False, widget=area(2), validators=[reason_text]
             )
 
     @classmethod
@@ -134,7 +134,7 @@ class AnswerAuditForm(CaseForm):
         given = super().clean() or {}
         for item in self.items:
             if given.get(f"reply_{item.pk}") in (Reply.MET, Reply.UNMET) and not given.get(f"evidence_{item.pk}"):
-                self.add_error(f"evidence_{item.pk}", f"{item.mark}で確認したものを書いてください。")
+                self.add_error(f"evidence_{item.pk}", f"{item.mark}の確認資料を入力してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:
@@ -145,9 +145,9 @@ class AnswerAuditForm(CaseForm):
 
 
 class EvidenceForm(CaseForm):
-    """確認したものの写しの添付."""
+    """確認資料の写しの添付."""
 
-    item = forms.ModelChoiceField(label="監査項目", queryset=AuditItem.objects.none(), empty_label="選んでください")
+    item = forms.ModelChoiceField(label="監査項目", queryset=AuditItem.objects.none(), empty_label="選択してください")
 
     def __init__(self, *args: Any, items: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -1,4 +1,4 @@
-"""変更の記録の検索の入力らん; every box may stay empty."""
+"""変更履歴の検索の入力らん; every box may stay empty."""
 
 from typing import Any
 
@@ -6,15 +6,15 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from audits.forms.boxes import day_box
-from audits.trail.searching import registers
+from audits.trail import registers
 from common.forms import WardForm
 
 
 class PeriodForm(WardForm):
     """期間: from a day to a day, both counted."""
 
-    since = day_box("この日から", required=False)
-    until = day_box("この日まで", required=False)
+    since = day_box("開始日", required=False)
+    until = day_box("終了日", required=False)
 
     optional_notes = dict.fromkeys(["since", "until"], "")  # every box may stay empty: it need not be said at each
 
@@ -23,16 +23,16 @@ class PeriodForm(WardForm):
         given = super().clean()
         since, until = given.get("since"), given.get("until")
         if since and until and until < since:
-            raise ValidationError({"until": "はじめの日より後の日にしてください。"})
+            raise ValidationError({"until": "終了日には、開始日以後の日を入力してください。"})
         return given
 
 
 class ChangeSearchForm(PeriodForm):
     """だれが、いつ、何の、どの欄を、どう変えたか."""
 
-    q = forms.CharField(label="対象の名称・変更の前と後の文", required=False, max_length=200)
+    q = forms.CharField(label="キーワード（対象・変更内容）", required=False, max_length=200)
     register = forms.ChoiceField(label="台帳", required=False)
-    field = forms.CharField(label="変わった欄", required=False, max_length=100, help_text="例：期間、所管課")
+    field = forms.CharField(label="変更項目", required=False, max_length=100, help_text="例：期間、所管課")
     who = forms.CharField(label="操作者", required=False, max_length=100)
     department = forms.CharField(label="操作者の所属", required=False, max_length=100)
     reason = forms.CharField(label="理由・取込みのファイル", required=False, max_length=200)
@@ -45,7 +45,10 @@ class ChangeSearchForm(PeriodForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["register"].choices = [("", "すべての台帳"), *registers().items()]
+        offered = ["", *registers.REGISTERS]
+        if (asked := self["register"].value()) in registers.tracked_models():  # a link may name a single model
+            offered.append(asked)
+        self.fields["register"].choices = [(one, registers.filter_label(one) if one else "すべて") for one in offered]
 
     def conditions(self) -> list[tuple[str, str]]:
         """What was asked, label and words, as a paper says it."""
@@ -55,5 +58,5 @@ class ChangeSearchForm(PeriodForm):
 
 def _words(name: str, value: Any) -> str:
     if name == "register":
-        return registers()[value]
+        return registers.filter_label(value)
     return str(ChangeSearchForm.base_fields[name].prepare_value(value))

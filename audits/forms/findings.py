@@ -16,13 +16,13 @@ class FindingForm(CaseForm):
     """指摘事項の記入."""
 
     item = forms.ModelChoiceField(
-        label="監査項目", queryset=AuditItem.objects.none(), required=False, empty_label="（どの項目でもない）"
+        label="監査項目", queryset=AuditItem.objects.none(), required=False, empty_label="（該当する項目なし）"
     )
     text = forms.CharField(
         label="指摘事項",
         widget=area(3),
         validators=[reason_text],
-        help_text="審議会への資料の「指摘事項」に、そのまま入ります。",
+        help_text="審議会への資料の「指摘事項」に、そのまま転記します。",
     )
     due_on = day_box("改善の期限", required=False)
 
@@ -58,9 +58,9 @@ class ImprovementForm(CaseForm):
 
     def __init__(self, *args: Any, finding: AuditFinding, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["proof"] = CheckedFileField(label="改善を示すもの", purpose=PROOF, required=finding.proof is None)
+        self.fields["proof"] = CheckedFileField(label="改善を示す資料", purpose=PROOF, required=finding.proof is None)
         if finding.proof:
-            self.fields["proof"].help_text += f"選ばなければ「{finding.proof.name}」のままです。"
+            self.fields["proof"].help_text += f"選択しない場合は「{finding.proof.name}」のままです。"
 
     @classmethod
     def of(cls, finding: AuditFinding) -> dict[str, Any]:

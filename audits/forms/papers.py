@@ -20,7 +20,7 @@ class DraftPaperForm(CaseForm):
     """監査の資料の作成."""
 
     fiscal_year = forms.TypedChoiceField(label="年度", coerce=int)
-    paper_day = day_box("書類の日付", help_text="様式の版は、この日のものになります。審議会の日など。")
+    paper_day = day_box("書類の日付", help_text="審議会の開催日など。この日に適用される様式で作成します。")
     token = forms.UUIDField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -31,17 +31,17 @@ class TrainingForm(CaseForm):
     """研修: what a record of one says."""
 
     title = forms.CharField(label="件名", max_length=200, help_text="例：異動者向け個人情報保護研修")
-    kind = forms.ModelChoiceField(label="種別", queryset=TrainingKind.objects.none(), empty_label="選んでください")
+    kind = forms.ModelChoiceField(label="種別", queryset=TrainingKind.objects.none(), empty_label="選択してください")
     held_on = day_box("実施日")
     department = forms.ModelChoiceField(
-        label="課", queryset=Department.objects.none(), required=False, empty_label="（課の研修ではない）"
+        label="課", queryset=Department.objects.none(), required=False, empty_label="（課の研修以外）"
     )
     partner = forms.ModelChoiceField(
         label="相手方",
         queryset=Partner.objects.none(),
         required=False,
         empty_label=localize_lazy("（区の職員）"),
-        help_text="受託者の従事者などに行ったとき",
+        help_text="受託者の従事者などを対象とした場合に選択します。",
     )
     attended = _count_box("参加した人数")
     invited = _count_box("対象の人数")
@@ -50,7 +50,7 @@ class TrainingForm(CaseForm):
         label="事故の再発防止策",
         queryset=Measure.objects.none(),
         required=False,
-        empty_label="（事故によるものではない）",
+        empty_label="（該当なし）",
     )
 
     def __init__(self, *args: Any, actor: User, training: Training | None = None, **kwargs: Any) -> None:
@@ -67,9 +67,9 @@ class TrainingForm(CaseForm):
         self.fields["measure"].label_from_instance = lambda row: f"{row.incident}：{row}"[:100]
         self.fields["material"] = CheckedFileField(label="資料", purpose=MATERIAL, required=False)
         if Role.OFFICE not in actor.roles_today:  # a department records what it held itself
-            self.fields["department"].required, self.fields["department"].empty_label = True, "選んでください"
+            self.fields["department"].required, self.fields["department"].empty_label = True, "選択してください"
         if kept.material:
-            self.fields["material"].help_text += f"選ばなければ「{kept.material.name}」のままです。"
+            self.fields["material"].help_text += f"選択しない場合は「{kept.material.name}」のままです。"
         elif mine.count() == 1:
             self.fields["department"].initial = mine.first()
 
@@ -77,7 +77,7 @@ class TrainingForm(CaseForm):
         """Somebody was taught, and no more came than were asked."""
         given = super().clean() or {}
         if not (given.get("department") or given.get("partner") or {"department", "partner"} & self.errors.keys()):
-            self.add_error("department", "課か相手方の、少なくとも一方を選んでください。")
+            self.add_error("department", "課または相手方を選択してください。")
         attended, invited = given.get("attended"), given.get("invited")
         if attended is not None and invited is not None and attended > invited:
             self.add_error("attended", f"対象の人数（{invited:,}人）より多くなっています。")

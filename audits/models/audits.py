@@ -21,6 +21,8 @@ from organization.models import Department, User
 from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
 
+WRITING_UP = "結果の整理中"
+
 
 class AuditStatus(models.TextChoices):
     """監査の状態."""
@@ -63,7 +65,7 @@ class Audit(CountedSaves, DepartmentScoped, TrackedModel):
     name = models.CharField("監査対象（印字どおり）", max_length=200)
     status = models.CharField("状態", max_length=8, choices=AuditStatus, default=AuditStatus.PLANNED)
     kind = models.CharField("方法", max_length=8, choices=AuditKind, default=AuditKind.OFFICE)
-    with_security = models.BooleanField("セキュリティ監査とあわせて行う", default=False)
+    with_security = models.BooleanField("セキュリティ監査と併せて実施", default=False)
     planned_on = models.DateField("監査予定日", null=True, blank=True)
     held_on = models.DateField("監査実施日", null=True, blank=True)
     remarks = models.TextField("所見", blank=True, validators=[long_text])
@@ -123,7 +125,7 @@ class Audit(CountedSaves, DepartmentScoped, TrackedModel):
     def shown_state(self) -> ShownState:
         """The state as pages show it: between the day and the result, it is being written up."""
         if self.status == AuditStatus.PLANNED and self.held_on:
-            return ShownState("submitted", "結果をまとめ中")
+            return ShownState("submitted", WRITING_UP)
         codes = {AuditStatus.PLANNED: "scheduled", AuditStatus.SETTLED: "decided", AuditStatus.DROPPED: "withdrawn"}
         return ShownState(codes[AuditStatus(self.status)], self.get_status_display())
 
@@ -159,7 +161,7 @@ class Auditor(TrackedModel):
     department = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, related_name="audits_to_hold", verbose_name="所属"
     )
-    name = models.CharField("監査員", max_length=120, help_text="職名か事業者の名称")
+    name = models.CharField("監査員", max_length=120, help_text="職名または事業者の名称")
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = AuditorQuerySet.as_manager()
@@ -183,7 +185,7 @@ class Auditor(TrackedModel):
                 name="auditor_once",
                 fields=["audit", "name"],
                 condition=Q(is_removed=False),
-                violation_error_message="この監査員は、すでに入っています。",
+                violation_error_message="この監査員は指名済みです。",
             ),
         ]
 
@@ -210,9 +212,9 @@ class AuditAnswer(TrackedModel):
     audit = models.ForeignKey(Audit, models.PROTECT, related_name="answers", verbose_name="監査")
     item = models.ForeignKey(AuditItem, models.PROTECT, related_name="answers", verbose_name="監査項目")
     reply = models.CharField("結果", max_length=8, choices=Reply, blank=True)
-    evidence = models.TextField("確認したもの", blank=True, validators=[reason_text])
+    evidence = models.TextField("確認資料", blank=True, validators=[reason_text])
     file = models.ForeignKey(
-        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="確認したものの写し"
+        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="確認資料の写し"
     )
 
     class Meta:
@@ -223,12 +225,12 @@ class AuditAnswer(TrackedModel):
             models.UniqueConstraint(
                 name="auditanswer_once",
                 fields=["audit", "item"],
-                violation_error_message="この監査項目の結果は、すでにあります。",
+                violation_error_message="この監査項目の結果は登録済みです。",
             ),
             models.CheckConstraint(
                 name="auditanswer_has_evidence",
                 condition=Q(reply__in=["", "none"]) | ~Q(evidence=""),
-                violation_error_message="「行っている」「行っていない」には、確認したものが必要です。",
+                violation_error_message="「行っている」「行っていない」には、確認資料が必要です。",
             ),
         ]
 

@@ -1,13 +1,20 @@
 """変更の索引 and the thresholds of what is unusual: what the auditor's desk rests on."""
 
+import re
+
 from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 
+from audits.trail import registers
 from history.models import TrackedModel
 from incidents.models.kinds import InForceQuerySet
+
+_CODE = re.compile(r"[a-z][a-z0-9_.:,-]*|[0-9a-f]{32,}|[{\[].*", re.DOTALL)  # also digests and JSON
+_PART = re.compile("[a-z_]+")
+_SUMMARIZED = 3
 
 
 class IndexedChange(models.Model):
@@ -27,7 +34,7 @@ class IndexedChange(models.Model):
     action = models.CharField("操作", max_length=60)
     action_label = models.CharField("操作の名称", max_length=100)
     reason = models.TextField("理由", blank=True)
-    fields = models.TextField("変わった欄", blank=True)  # their labels, a line each
+    fields = models.TextField("変更項目", blank=True)  # their labels, a line each
     changes = models.JSONField("変更の内容", default=list)  # [label, before, after]
     key = models.TextField("検索キー", blank=True)
 
@@ -43,6 +50,31 @@ class IndexedChange(models.Model):
         return f"{self.action_label}　{self.subject}"
 
     @property
+    def register_label(self) -> str:
+        """The register that staff know: 記録票, 案件."""
+        return registers.label_of(self.register)
+
+    @property
+    def subject_label(self) -> str:
+        """`subject`, unless that is a code: of a part of a paper, or of the model of a deleted row."""
+        if self.subject != self.register and not _PART.fullmatch(self.subject):
+            return self.subject
+        is_known = self.register in registers.tracked_models()
+        return registers.filter_label(self.register) if is_known else registers.RETIRED
+
+    @property
+    def summary(self) -> list[list[str]]:
+        """The first changes whose values a reader understands."""
+        readable = [one for one in self.changes if not any(_CODE.fullmatch(value) for value in one[1:])]
+        return readable[:_SUMMARIZED]
+
+    @property
+    def other_fields(self) -> list[str]:
+        """The labels of the changes that `summary` leaves to the record's own page."""
+        shown = self.summary
+        return [one[0] for one in self.changes if one not in shown]
+
+    @property
     def register_name(self) -> str:
         """業務登録, 案件; the name of the table for a register that is no more."""
         try:
@@ -52,24 +84,24 @@ class IndexedChange(models.Model):
 
 
 class WatchPolicy(TrackedModel):
-    """ふだんと違う操作の基準: from which hour work is night work, and how many changes at once are many."""
+    """要確認操作の基準: from which hour work is night work, and how many changes at once are many."""
 
-    night_from = models.PositiveSmallIntegerField("夜間の始まり（時）", validators=[MaxValueValidator(23)])
-    night_to = models.PositiveSmallIntegerField("夜間の終わり（時）", validators=[MaxValueValidator(23)])
+    night_from = models.PositiveSmallIntegerField("夜間の開始（時）", validators=[MaxValueValidator(23)])
+    night_to = models.PositiveSmallIntegerField("夜間の終了（時）", validators=[MaxValueValidator(23)])
     mass_count = models.PositiveIntegerField(
-        "まとまった変更の件数",
+        "大量の変更の件数",
         validators=[MinValueValidator(2)],
-        help_text="ひとりが1時間に、同じ操作でこの件数以上を変更したものを示します。",
+        help_text="1人が1時間に同じ操作でこの件数以上を変更した場合に表示します。",
     )
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
     objects = InForceQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "ふだんと違う操作の基準"
-        verbose_name_plural = "ふだんと違う操作の基準"
+        verbose_name = "要確認操作の基準"
+        verbose_name_plural = "要確認操作の基準"
         ordering = [F("valid_from").asc(nulls_first=True), "pk"]
         constraints = [
             models.CheckConstraint(
@@ -80,14 +112,14 @@ class WatchPolicy(TrackedModel):
         ]
 
     def __str__(self) -> str:
-        return f"夜間は{self.night_from}時から{self.night_to}時まで、まとまった変更は{self.mass_count:,}件から"
+        return f"夜間は{self.night_from}時から{self.night_to}時まで、大量の変更は{self.mass_count:,}件から"
 
     def clean(self) -> None:
         """One for each day (ValidationError)."""
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if WatchPolicy.objects.filter(later, earlier).exclude(pk=self.pk).exists():
-            raise ValidationError({"valid_from": "適用する期間が、ほかの基準と重なっています。"})
+            raise ValidationError({"valid_from": "適用する期間が、他の基準と重複しています。"})
 
     def is_night(self, hour: int) -> bool:
         """Whether the hour that begins at `hour` lies in the night, which may go over midnight."""

@@ -59,7 +59,7 @@ class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel):
     improvement = models.TextField("改善の内容", blank=True, validators=[reason_text])
     improved_on = models.DateField("改善した日", null=True, blank=True)
     proof = models.ForeignKey(
-        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="改善を示すもの"
+        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="改善を示す資料"
     )
     return_reason = models.TextField("差戻しの理由", blank=True, validators=[reason_text])
     withdraw_reason = models.TextField("取消しの理由", blank=True, validators=[reason_text])

@@ -29,7 +29,7 @@ class AuditItem(TrackedModel):
     text = models.TextField("監査項目", validators=[reason_text])
     register = models.CharField("事前点検の台帳", max_length=12, choices=Register, blank=True)
     position = models.PositiveSmallIntegerField("順")
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
@@ -55,4 +55,4 @@ class AuditItem(TrackedModel):
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if AuditItem.objects.filter(later, earlier, mark=self.mark).exclude(pk=self.pk).exists():
-            raise ValidationError({"mark": "この記号の監査項目と、適用する期間が重なっています。"})
+            raise ValidationError({"mark": "この記号の監査項目と、適用する期間が重複しています。"})

@@ -57,7 +57,7 @@ class AuditPaper(CountedSaves, FrozenOnceIssued):
     token = models.UUIDField("送信票", unique=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    # 履歴の錨, while it is issued: the line at the foot of the PDF that goes out.
+    # 履歴の検証用ハッシュ値, while it is issued: the line at the foot of the PDF that goes out.
     anchor = ""
 
     objects = AuditPaperQuerySet.as_manager()

@@ -28,13 +28,13 @@ class TrailCheck(TrackedModel):
     begun_at = models.DateTimeField("開始日時")
     ended_at = models.DateTimeField("終了日時")
     # Whether the chain was read from its beginning, or from behind the anchor of the check before.
-    is_full = models.BooleanField("はじめから")
+    is_full = models.BooleanField("全件の検証")
     links = models.PositiveBigIntegerField("履歴の件数")
     fault_count = models.PositiveBigIntegerField("異常の件数")
     # The first of them: [{"table", "row", "what"}] as history.verifying.Fault says it.
-    found = models.JSONField("見つかったこと", default=list, blank=True)
+    found = models.JSONField("検出した異常", default=list, blank=True)
     # history.anchors.Anchor.signed of the chain as it was read; empty where something was found.
-    anchor = models.TextField("錨", blank=True)
+    anchor = models.TextField("検証用ハッシュ値", blank=True)
 
     objects = TrailCheckQuerySet.as_manager()
 

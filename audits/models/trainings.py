@@ -24,7 +24,7 @@ class TrainingKind(TrackedModel):
 
     name = models.CharField("研修の種別", max_length=40)
     position = models.PositiveSmallIntegerField("順")
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
@@ -39,7 +39,7 @@ class TrainingKind(TrackedModel):
                 name="trainingkind_name_once",
                 fields=["name"],
                 condition=Q(valid_to=None),
-                violation_error_message="この種別はすでにあります。",
+                violation_error_message="この種別は登録済みです。",
             ),
             models.CheckConstraint(
                 name="trainingkind_period_is_not_empty",
@@ -104,7 +104,7 @@ class Training(CountedSaves, DepartmentScoped, TrackedModel):
             models.CheckConstraint(
                 name="training_of_somebody",
                 condition=Q(department__isnull=False) | Q(partner__isnull=False),
-                violation_error_message="課か相手方の、少なくとも一方を選んでください。",
+                violation_error_message="課または相手方を選択してください。",
             ),
             models.CheckConstraint(
                 name="training_attended_of_invited",

@@ -30,7 +30,9 @@ class AlteredLinks(DomainError):
     """More is wrong with the links than their signatures."""
 
     def __init__(self) -> None:
-        super().__init__("署名のほかにも異常があるため、追認できません。verify_history の結果を監査に伝えてください。")
+        super().__init__(
+            "署名以外にも異常があるため、追認できません。verify_history の結果を監査の担当に連絡してください。"
+        )
 
 
 @transaction.atomic

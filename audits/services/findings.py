@@ -23,7 +23,7 @@ class ResultStands(DomainError):
     """確定した結果: what was told to the department is not reworded."""
 
     def __init__(self) -> None:
-        super().__init__("監査の結果が確定したあとは、指摘事項の文を変えられません。さきに確定を取り消してください。")
+        super().__init__("監査の結果の確定後は、指摘事項を編集できません。先に確定を取り消してください。")
 
 
 class ResultOpen(DomainError):
@@ -83,7 +83,7 @@ def move_finding_due(finding: AuditFinding, *, due_on: date, reason: str, actor:
     row = _for_auditor(finding, actor, "move_finding_due", on)
     _require_reason("move_finding_due", reason)
     if due_on < on:
-        raise ValidationError({"due_on": "改善の期限は、きょう以後の日にしてください。"})
+        raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
     row.due_on = due_on
     row.full_clean()
     row.save_as(actor, action="move_finding_due", reason=reason)
@@ -111,11 +111,13 @@ def report_improvement(
         raise ResultOpen
     row.check_lock(lock)
     if improved_on > on:
-        raise ValidationError({"improved_on": f"改善した日（{format_date(improved_on)}）は、まだ来ていません。"})
+        raise ValidationError(
+            {"improved_on": f"改善した日（{format_date(improved_on)}）には、本日以前の日を入力してください。"}
+        )
     if proof is not None:
         row.proof = files.store(proof.name, proof.content, actor=actor, purpose=PROOF)
     if row.proof is None:
-        raise ValidationError({"proof": "改善を示すもの（規程、写真、記録の写しなど）を付けてください。"})
+        raise ValidationError({"proof": "改善を示す資料（規程、写真、記録の写しなど）を添付してください。"})
     row.status, row.return_reason = FindingStatus.REPORTED, ""
     row.improvement, row.improved_on = improvement, improved_on
     row.full_clean()

@@ -35,7 +35,7 @@ class PaperIsOut(DomainError):
     """発出または取りやめのあと: such a paper stays as it is."""
 
     def __init__(self, paper: AuditPaper) -> None:
-        super().__init__(f"この資料は「{paper.get_status_display()}」です。下書きのときだけできる操作です。")
+        super().__init__(f"この資料は「{paper.get_status_display()}」です。この操作は下書きの場合に限り行えます。")
 
 
 @transaction.atomic

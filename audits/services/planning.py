@@ -26,7 +26,7 @@ class GoneAuditor(DomainError):
     """取り消された監査員: somebody took the name out meanwhile."""
 
     def __init__(self) -> None:
-        super().__init__("この監査員は、ほかの人が取り消しました。")
+        super().__init__("この監査員は、他の利用者が取り消しました。")
 
 
 @transaction.atomic

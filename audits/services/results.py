@@ -26,6 +26,28 @@ class Said(NamedTuple):
     evidence: str
 
 
+class Gaps(NamedTuple):
+    """What keeps a result from being settled."""
+
+    lacks_day: bool = False
+    lacks_auditor: bool = False
+    unanswered: Sequence[AuditItem] = ()
+    without_finding: Sequence[AuditItem] = ()
+
+    @property
+    def messages(self) -> list[str]:
+        """A sentence for each."""
+        if self.lacks_day:
+            return ["監査実施日が未入力です。"]
+        unanswered, bare = ("、".join(item.mark for item in items) for items in (self.unanswered, self.without_finding))
+        sentences = (
+            ("監査員が指名されていません。", self.lacks_auditor),
+            (f"結果が未入力の監査項目があります（{unanswered}）。", unanswered),
+            (f"「行っていない」の監査項目に、指摘事項がありません（{bare}）。", bare),
+        )
+        return [words for words, holds in sentences if holds]
+
+
 class NotSettled(DomainError):
     """確定できない監査: what is still missing, all at once."""
 
@@ -51,7 +73,9 @@ def answer_audit(
     audit = locked_for_auditor(audit, actor, "answer_audit", on)
     audit.check_lock(lock)
     if held_on and held_on > on:
-        raise ValidationError({"held_on": f"監査実施日（{format_date(held_on)}）は、まだ来ていません。"})
+        raise ValidationError(
+            {"held_on": f"監査実施日（{format_date(held_on)}）には、本日以前の日を入力してください。"}
+        )
     audit.held_on, audit.remarks = held_on, remarks
     audit.full_clean()
     audit.save_as(actor, action="answer_audit")
@@ -70,7 +94,7 @@ def answer_audit(
 def attach_audit_evidence(
     audit: Audit, *, item: AuditItem, name: str, content: bytes, actor: Actor, on: date
 ) -> AuditAnswer:
-    """確認したものの写しの添付, to the answer of one item; a second one takes the place of the first.
+    """確認資料の写しの添付, to the answer of one item; a second one takes the place of the first.
 
     Raises OwnDepartment, FileRefused.
     """
@@ -90,9 +114,7 @@ def settle_audit(audit: Audit, *, actor: Actor, on: date) -> Audit:
     audit = locked_for_auditor(audit, actor, "settle_audit", on)
     if missing := missing_for_result(audit):
         raise NotSettled(missing)
-    for auditor in audit.auditors.in_use().select_related("user"):
-        places = departments_of(auditor.user, audit.held_on) if auditor.user else [auditor.department_id]
-        require_other_department(auditor.name, places, audit.department, audit.held_on)
+    require_independent_team(audit)
     audit.status = AuditStatus.SETTLED
     audit.full_clean()
     audit.save_as(actor, action="settle_audit")
@@ -113,21 +135,28 @@ def reopen_audit(audit: Audit, *, reason: str, actor: Actor, on: date) -> Audit:
     return audit.save_as(actor, action="reopen_audit", reason=reason)
 
 
+def require_independent_team(audit: Audit) -> None:
+    """Raise OwnDepartment for an auditor who belonged to the audited department on the day of the audit."""
+    for auditor in audit.auditors.in_use().select_related("user"):
+        places = departments_of(auditor.user, audit.held_on) if auditor.user else [auditor.department_id]
+        require_other_department(auditor.name, places, audit.department, audit.held_on)
+
+
 def missing_for_result(audit: Audit) -> list[str]:
     """What an audit lacks before its result can be settled, in sentences."""
+    return gaps_of(audit).messages
+
+
+def gaps_of(audit: Audit) -> Gaps:
+    """What an audit lacks before its result can be settled; its items are those of the day on which it was held."""
+    lacks_auditor = not audit.auditors.in_use().exists()
     if audit.held_on is None:
-        return ["監査実施日がありません。"]
+        return Gaps(lacks_day=True, lacks_auditor=lacks_auditor)
     answers = {row.item_id: row.reply for row in audit.answers.all()}
     found = set(audit.findings.standing().values_list("item_id", flat=True))
     items = list(AuditItem.objects.as_of(audit.held_on))
-    open_marks = [item.mark for item in items if not answers.get(item.pk)]
-    bare = [item.mark for item in items if answers.get(item.pk) == Reply.UNMET and item.pk not in found]
-    return [
-        words
-        for words, holds in (
-            ("監査員がいません。", not audit.auditors.in_use().exists()),
-            (f"結果のない監査項目があります（{'、'.join(open_marks)}）。", open_marks),
-            (f"「行っていない」のに、指摘事項のない監査項目があります（{'、'.join(bare)}）。", bare),
-        )
-        if holds
-    ]
+    return Gaps(
+        lacks_auditor=lacks_auditor,
+        unanswered=[item for item in items if not answers.get(item.pk)],
+        without_finding=[item for item in items if answers.get(item.pk) == Reply.UNMET and item.pk not in found],
+    )

@@ -98,7 +98,7 @@ def _written(row: TrailCheck, actor: Actor) -> TrailCheck:
     row.save_as(actor, action="check_trail")
     day = timezone.localdate(row.begun_at)
     if not row.fault_count:
-        mail(holders([Role.AUDITOR], day), "履歴の錨", f"{_KEEP_THIS}\n\n{row.anchor}")
+        mail(holders([Role.AUDITOR], day), "履歴の検証用ハッシュ値", f"{_KEEP_THIS}\n\n{row.anchor}")
     elif before is None or before.found != row.found:
         for user in holders([Role.OFFICE, Role.AUDITOR], day):
             tell(user, f"履歴の検証で、異常が{row.fault_count:,}件見つかりました。", row.get_absolute_url())
@@ -106,6 +106,6 @@ def _written(row: TrailCheck, actor: Actor) -> TrailCheck:
 
 
 _KEEP_THIS = (
-    "履歴の検証で、異常はありませんでした。つぎの5行は、いまの履歴の長さと末尾を示します。"
-    "このメールを残しておくと、あとで履歴が切られたり作りなおされたりしていないかを確かめられます。"
+    "履歴の検証で、異常はありませんでした。つぎの5行は、現在の履歴の件数と検証用ハッシュ値です。"
+    "このメールを保存しておくと、履歴の削除や再作成がないことを後日確認できます。"
 )

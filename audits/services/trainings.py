@@ -73,7 +73,9 @@ def cancel_training(training: Training, *, reason: str, actor: Actor) -> Trainin
 
 def _write(row: Training, material: Upload | None, actor: Actor, action: str, on: date) -> Training:
     if row.held_on > on:
-        raise ValidationError({"held_on": f"実施日（{format_date(row.held_on)}）は、まだ来ていません。"})
+        raise ValidationError(
+            {"held_on": f"実施日（{format_date(row.held_on)}）には、本日以前の日を入力してください。"}
+        )
     if material is not None:
         row.material = files.store(material.name, material.content, actor=actor, purpose=MATERIAL)
     row.full_clean()

@@ -7,7 +7,7 @@ the chain), `anchor.txt`, `keys.txt`, `verify.py`, and `files.txt` with the dige
 import json
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from functools import cache
 from hashlib import sha256
 from io import BytesIO
@@ -16,6 +16,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from django.conf import settings
 from django.template.loader import render_to_string
+from django.utils import timezone
 
 from audits.models import IndexedChange
 from audits.trail.searching import COLUMNS
@@ -46,11 +47,16 @@ class Evidence:
     made_by: str
 
     @property
+    def made_on(self) -> date:
+        """The day of `made_at`."""
+        return timezone.localdate(self.made_at)
+
+    @property
     def state(self) -> str:
         """検証の結果, as it stands on every page."""
         if self.faults:
             return f"{len(self.links):,}件の履歴に、異常が{len(self.faults):,}件あります"
-        return f"{len(self.links):,}件の履歴は、すべて鎖と署名のとおりです"
+        return f"{len(self.links):,}件の履歴に、改ざんはありません"
 
 
 def packed(evidence: Evidence) -> bytes:
@@ -78,7 +84,7 @@ def packed(evidence: Evidence) -> bytes:
 def printed(evidence: Evidence) -> bytes:
     """The sheet to be read; a character without a shape prints as 〓, and stands in the CSV."""
     fragment = render_to_string("audits/_sheet_evidence.html", {"evidence": evidence})
-    return pdf.render(output.checked([fragment], allow_missing=True), title=f"変更の記録 {evidence.title}")
+    return pdf.render(output.checked([fragment], allow_missing=True), title=f"変更履歴 {evidence.title}")
 
 
 def _chain(links: Iterable[Link], last: Link | None) -> str:

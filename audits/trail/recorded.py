@@ -1,4 +1,4 @@
-"""記録の変遷: one record of any register on any day, as its history tells it."""
+"""記録別の変更履歴: one record of any register on any day, as its history tells it."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from datetime import date, datetime, time, timedelta
-from functools import cache
 from typing import Any
 
 from django.db.models import Count, Max, QuerySet
@@ -10,24 +9,17 @@ from django.http import HttpRequest
 from django.utils import timezone
 
 from audits.models import IndexedChange
+from audits.trail import registers
 from common.exporting import Column
 from common.paging import PER_PAGE, ListPage
 from common.templatetags.ui import moment_text
 from common.text import row_number, search_key
 from common.views import url_with
-from history.chain import tables
 
 # More than these are counted as 「1,000件以上」: a list says how much there is, not to the last one.
 COUNTED = 1_000
 # How many changes one file takes; who wants more narrows the search, by months for example.
 MOST_IN_A_FILE = 20_000
-
-
-@cache
-def registers() -> dict[str, str]:
-    """台帳の種類: every table with a history and its Japanese name, in the order of these."""
-    models = [history.instance_type._meta for history in tables().values()]
-    return dict(sorted(((meta.label_lower, str(meta.verbose_name)) for meta in models), key=lambda one: one[1]))
 
 
 def begin_of(day: date) -> datetime:
@@ -38,10 +30,12 @@ def begin_of(day: date) -> datetime:
 def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
     """The changes that fit every condition, newest first; `asked` is what ChangeSearchForm gives."""
     rows = IndexedChange.objects.order_by("-sequence")
-    exact = {"register": "register", "record": "record", "actor": "actor"}
+    exact = {"record": "record", "actor": "actor"}
     parts = {"who": "actor_name", "department": "actor_department", "field": "fields", "reason": "reason"}
     conditions: dict[str, Any] = {column: asked[name] for name, column in exact.items() if asked.get(name)}
     conditions |= {f"{column}__contains": asked[name] for name, column in parts.items() if asked.get(name)}
+    if asked.get("register"):
+        conditions["register__in"] = registers.models_of(asked["register"])
     if asked.get("since"):
         conditions["written_at__gte"] = begin_of(asked["since"])
     if asked.get("until"):
@@ -94,7 +88,7 @@ COLUMNS = [
     Column("操作者", lambda row: row.actor_name),
     Column("所属", lambda row: row.actor_department),
     Column("操作", lambda row: row.action_label),
-    Column("台帳", lambda row: row.register_name),
+    Column("台帳", lambda row: registers.released_names().get(row.register) or row.register_name),
     Column("対象", lambda row: row.subject),
     Column("変更の内容", change_lines),
     Column("理由・取込みのファイル", lambda row: row.reason),

@@ -1,4 +1,4 @@
-"""ふだんと違う操作: plain lists of what an auditor looks at first. None of them says that something is wrong."""
+"""要確認操作: plain lists of what an auditor looks at first. None of them says that something is wrong."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -52,7 +52,7 @@ def out_of_hours(since: date, until: date, policy: WatchPolicy) -> list[Bout]:
 
 
 def in_masses(since: date, until: date, policy: WatchPolicy) -> list[Bout]:
-    """まとまった変更: as many in one hour by the same action as the policy calls many."""
+    """大量の変更: as many in one hour by the same action as the policy calls many."""
     rows = changes_by_people(since, until).annotate(day=TruncDate("written_at"), hour=TruncHour("written_at"))
     many = _grouped(rows, "day", "hour", "action_label").filter(count__gte=policy.mass_count)
     return [_bout([one], one["action_label"]) for one in many.order_by("-hour", "actor")[: SHOWN + 1]]

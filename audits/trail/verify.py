@@ -1,15 +1,15 @@
 """証拠ファイルの検証。台帳のプログラムがなくても、Python と cryptography だけで動きます。
 
-使い方    証拠ファイル（zip）を展開し、そのフォルダーで  pip install cryptography  、つづけて  python verify.py
+使い方    証拠ファイル（zip）を展開し、そのフォルダーで  pip install cryptography  、続けて  python verify.py
 終了コード  0 すべて正しい、1 どこかが書き換えられている
 
-確かめること
-1. files.txt に区の署名があり、どのファイルも、そこに書かれた要約値（SHA-256）のとおりか。
-2. chain.jsonl の履歴（一行に一件）の要約値が「前の要約値、改行、内容」のものか。要約値に区の署名があるか。
-   番号の続く履歴は、後のものが前のものの要約値を持つか。content が null の行は、暗号化した個人情報をふくむ履歴と、
-   この証拠の外の履歴で、内容を渡していない（署名だけを確かめる）。
-3. anchor.txt（つくったときの鎖の長さと末尾）に区の署名があり、chain.jsonl の最後の行がその末尾か。
-最後に表示する鍵の名前が、区が別の方法で知らせたものと同じかは、目で確かめてください。
+確認する内容
+1. files.txt に区の署名があり、どのファイルも、そこに書かれたハッシュ値（SHA-256）のとおりか。
+2. chain.jsonl の履歴（一行に一件）のハッシュ値が「前のハッシュ値、改行、内容」のものか。ハッシュ値に区の署名があるか。
+   番号の続く履歴は、後のものが前のもののハッシュ値を持つか。content が null の行は、暗号化した個人情報を含む履歴と、
+   この証拠の外の履歴で、内容を渡していない（署名だけを確認する）。
+3. anchor.txt（作成時の履歴の件数と末尾）に区の署名があり、chain.jsonl の最後の行がその末尾か。
+最後に表示する鍵の名前が、区が別の方法で知らせたものと同じかは、目視で確認してください。
 """
 
 import json
@@ -46,7 +46,7 @@ def signed_lines(name):
     text, _, end = read(name).rpartition("鍵: ")
     key, _, signature = end.partition("\n署名: ")
     ensure_signed(text, key, signature[:-1], name)
-    ensure(signature.endswith("\n"), f"{name}：終わりが欠けています")
+    ensure(signature.endswith("\n"), f"{name}：末尾が欠けています")
     return dict(line.split(": ", 1) for line in text.splitlines())
 
 
@@ -65,7 +65,7 @@ try:
             ensure(before["digest"] == link["previous"], f"{what}：前の履歴とつながりません")
     anchor = signed_lines("anchor.txt")
     end = {"履歴の件数": str(links[-1]["sequence"]), "末尾": links[-1]["digest"]}
-    ensure(end.items() <= anchor.items(), "anchor.txt：chain.jsonl の最後の行が、鎖の末尾ではありません")
+    ensure(end.items() <= anchor.items(), "anchor.txt：chain.jsonl の最後の行が、履歴の末尾ではありません")
 except (OSError, ValueError, LookupError) as error:
     sys.exit(f"正しくない証拠ファイルです。{error}")
 print(f"正しい証拠ファイルです。履歴{len(links)}件。鍵の名前：{'、'.join(keys)}")

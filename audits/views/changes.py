@@ -1,4 +1,4 @@
-"""変更の記録のページ: search, one record through time, what is unusual, evidence to take away."""
+"""変更履歴のページ: search, one record through time, what is unusual, evidence to take away."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -13,7 +13,7 @@ from django.views.decorators.http import require_GET
 
 from audits.forms.changes import ChangeSearchForm, PeriodForm
 from audits.models import IndexedChange, WatchPolicy
-from audits.trail import evidence, indexing, searching, unusual
+from audits.trail import evidence, indexing, registers, searching, unusual
 from audits.trail.evidence import Evidence
 from audits.trail.recorded import Recorded
 from common import exporting
@@ -30,8 +30,8 @@ class ChangeListView(ListView):
     """Every change of every register, newest first. It has a form of its own, and counts only so far."""
 
     template_name = "audits/change_list.html"
-    title = "変更の記録"
-    caption = "変更の記録。新しい順。"
+    title = "変更履歴"
+    caption = "変更履歴。新しい順。"
     exportable = False  # its files have other columns than its page
     form: Any = None
     refusal = ""
@@ -77,7 +77,7 @@ def change_evidence(request: HttpRequest) -> HttpResponse:
         return ChangeListView.as_view(form=form, refusal=_too_many(evidence.MOST))(request)
     links = list(Link.objects.filter(sequence__in=[row.sequence for row in rows]).order_by("sequence"))
     every = list({link.sequence: link for link in [*links, *indexing.earlier(links)]}.values())
-    return _answer_evidence(request, "検索の結果", form.conditions(), links, every, check(every))
+    return _answer_evidence(request, "検索結果", form.conditions(), links, every, check(every))
 
 
 def _found(form: ChangeSearchForm) -> QuerySet[IndexedChange]:
@@ -91,12 +91,12 @@ def _few(rows: QuerySet[IndexedChange], most: int) -> list[IndexedChange] | None
 
 
 def _too_many(most: int) -> str:
-    return f"ひとつのファイルに入るのは{most:,}件までです。期間や台帳で、条件をしぼってください。"
+    return f"1つのファイルに出力できるのは{most:,}件までです。期間や台帳で絞り込んでください。"
 
 
 @require_GET
 def recorded_changes(request: HttpRequest, register: str, pk: int) -> HttpResponse:
-    """記録の変遷: a record as it was on a day, what differs from another day, and each change."""
+    """記録別の変更履歴: a record as it was on a day, what differs from another day, and each change."""
     recorded, asked = Recorded(register, pk), as_of(request)
     other, error = _other_day(request)
     state, than = recorded.on(asked.day), recorded.on(other) if other else None
@@ -115,8 +115,8 @@ def recorded_changes(request: HttpRequest, register: str, pk: int) -> HttpRespon
         "boxes": recorded.boxes(state, than) if state else [],
         "entries": changes.entries([recorded.record]),
         "links": links,
-        "faults": recorded.faults(links),
-        "register": searching.registers()[register],
+        "faults": registers.labelled(recorded.faults(links)),
+        "register": registers.label_of(register),
     }
     return render(request, "audits/recorded_changes.html", context, status=422 if error else 200)
 
@@ -139,13 +139,13 @@ def _other_day(request: HttpRequest) -> tuple[date | None, str]:
 
 @require_GET
 def record_evidence(request: HttpRequest, register: str, pk: int) -> HttpResponse:
-    """記録の変遷の証拠ファイル: all changes of one record."""
+    """記録別の変更履歴の証拠ファイル: all changes of one record."""
     recorded = Recorded(register, pk)
     links = recorded.links()
     if len(links) > evidence.MOST:
         form = ChangeSearchForm({"register": register, "record": pk})
         return ChangeListView.as_view(form=form, refusal=_too_many(evidence.MOST))(request)
-    about = [("台帳", searching.registers()[register])]
+    about = [("台帳", registers.label_of(register))]
     return _answer_evidence(request, str(recorded.record), about, links, links, recorded.faults(links))
 
 
@@ -158,14 +158,14 @@ def _answer_evidence(
     faults: Sequence[Fault],
 ) -> HttpResponse:
     now, actor = timezone.now(), request.user.acting_as("change_evidence")
-    changes_told = indexing.told(shown)
-    made = Evidence(title, conditions, changes_told, links, faults, now, f"{actor.department}　{actor.name}".strip())
+    changes_told, made_by = indexing.told(shown), f"{actor.department}　{actor.name}".strip()
+    made = Evidence(title, conditions, changes_told, links, registers.labelled(faults), now, made_by)
     return download(evidence.packed(made), f"evidence-{timezone.localtime(now):%Y%m%d-%H%M}.zip", "application/zip")
 
 
 @require_GET
 def unusual_changes(request: HttpRequest) -> HttpResponse:
-    """ふだんと違う操作: at night and on days off, many at once, and what was corrected after it was decided."""
+    """要確認操作: at night and on days off, many at once, and what was corrected after it was decided."""
     left, form = indexing.catch_up(), PeriodForm(request.GET)
     chosen = form.cleaned_data if form.is_valid() else {}
     until = chosen.get("until") or timezone.localdate()

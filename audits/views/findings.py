@@ -45,9 +45,7 @@ class FindingListView(ListView):
         Column("改善した日", "improved_on", DATE),
         state_column(),
     ]
-    filters = [
-        ChipFilter("show", choices=[("", "改善が済んでいないもの"), ("late", "期限を過ぎたもの"), ("all", "すべて")])
-    ]
+    filters = [ChipFilter("show", choices=[("", "未改善"), ("late", "期限超過"), ("all", "すべて")])]
     clearable = False
 
     def filter_queryset(self, rows: Any) -> Any:
@@ -69,8 +67,8 @@ def view_auditfinding(request: HttpRequest, pk: int) -> HttpResponse:
 class AddFindingView(AuditFormView):
     form_class = FindingForm
     service = services.add_finding
-    heading = "指摘事項の記入"
-    submit_label = "加える"
+    heading = "指摘事項の登録"
+    submit_label = "追加"
 
     def get_initial(self) -> dict[str, Any]:
         return {"item": self.request.GET.get("item")}
@@ -98,31 +96,31 @@ class ReportImprovementView(FindingFormView):
     form_takes = {"finding": "object"}
     service = services.report_improvement
     heading = "改善の報告"
-    submit_label = "報告する"
+    submit_label = "報告"
 
 
 class ConfirmImprovementView(ActionView):
     queryset = _FINDINGS
     service = services.confirm_improvement
-    success_message = "改善済にしました。"
+    success_message = "改善を確認しました。"
 
 
 class ReturnImprovementView(FindingFormView):
     form_class = ReasonForm
     service = services.return_improvement
     heading = "改善の報告の差戻し"
-    submit_label = "差し戻す"
+    submit_label = "差戻し"
 
 
 class MoveFindingDueView(FindingFormView):
     form_class = MoveFindingDueForm
     service = services.move_finding_due
     heading = "改善の期限の変更"
-    submit_label = "変える"
+    submit_label = "変更"
 
 
 class WithdrawFindingView(FindingFormView):
     form_class = ReasonForm
     service = services.withdraw_finding
     heading = "指摘事項の取消し"
-    submit_label = "取り消す"
+    submit_label = "取消し"

@@ -25,7 +25,7 @@ class DraftAuditPaperView(ServiceFormView):
     form_class = DraftPaperForm
     service = services.draft_audit_paper
     heading = "監査の資料の作成"
-    submit_label = "監査の結果から作る"
+    submit_label = "下書き作成"
     list_page = LIST_PAGE
 
     def get_initial(self) -> dict[str, Any]:
@@ -69,7 +69,7 @@ class IssueAuditPaperView(PaperFormView):
     form_class = IssueForm
     service = services.issue_audit_paper
     heading = "監査の資料の発出"
-    submit_label = "発出する"
+    submit_label = "発出"
 
     def form_options(self) -> dict[str, Any]:
         return {"behind": ()}
@@ -79,7 +79,7 @@ class DropAuditPaperView(PaperFormView):
     form_class = ReasonForm
     service = services.drop_audit_paper
     heading = "監査の資料の取りやめ"
-    submit_label = "取りやめる"
+    submit_label = "取りやめ"
 
 
 def _find(request: HttpRequest, action: str, pk: int) -> AuditPaper:

@@ -1,5 +1,6 @@
 """監査の計画と結果の一覧: the audits of a year, as the council is told of them; and the steps of the plan."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.shortcuts import get_object_or_404
@@ -9,6 +10,7 @@ from django.utils.safestring import SafeString
 
 from audits.forms.audits import EditAuditForm, NameAuditorForm, PlanAuditForm
 from audits.models import Audit, AuditPaper, AuditStatus
+from audits.models.audits import WRITING_UP
 from audits.services import planning as services
 from audits.views.base import LIST_PAGE, AuditFormView, audits_with_parts
 from common import fiscal_year
@@ -26,6 +28,11 @@ def outcome_words(audit: Audit) -> str:
     if audit.status != AuditStatus.SETTLED:
         return ""
     return f"{len(audit.found)}件" if audit.found else "なし"
+
+
+def _released_state(audit: Audit) -> str:
+    """The state in the words that exported files keep."""
+    return audit.shown_state.label.replace(WRITING_UP, "結果をまとめ中")  # released
 
 
 def _outcome_cell(audit: Audit) -> SafeString:
@@ -47,11 +54,11 @@ class AuditListView(ListView):
         Column("監査実施日", "held_on", DATE),
         Column("監査員", lambda row: "、".join(map(str, row.team))),
         Column("指摘事項", outcome_words, "nowrap", html=_outcome_cell),
-        state_column(),
+        replace(state_column(), export_value=_released_state),
     ]
     filters = [SelectFilter("year", "年度")]
     clearable = False
-    create = ("plan_audit", "監査を計画する")
+    create = ("plan_audit", "監査を計画")
 
     @cached_property
     def other_years(self) -> list[int]:
@@ -80,7 +87,7 @@ class AuditListView(ListView):
     def get_empty(self) -> dict[str, str]:
         """With the way to the newest year that has an audit."""
         other = next((year for year in self.other_years if year != self.year), None)
-        link = {"url": f"?year={other}", "action": f"{fiscal_year.label(other)}の監査を見る"} if other else {}
+        link = {"url": f"?year={other}", "action": f"{fiscal_year.label(other)}の監査を表示"} if other else {}
         return {"title": f"{self.label}の監査はありません"} | link
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
@@ -93,7 +100,7 @@ class PlanAuditView(ServiceFormView):
     form_class = PlanAuditForm
     service = services.plan_audit
     heading = "監査の計画"
-    submit_label = "計画に入れる"
+    submit_label = "登録"
     list_page = LIST_PAGE
 
 
@@ -107,7 +114,7 @@ class NameAuditorView(AuditFormView):
     form_class = NameAuditorForm
     service = services.name_auditor
     heading = "監査員の指名"
-    submit_label = "指名する"
+    submit_label = "指名"
 
 
 class RemoveAuditorView(ActionView):
@@ -126,4 +133,4 @@ class DropAuditView(AuditFormView):
     form_class = ReasonForm
     service = services.drop_audit
     heading = "監査の取りやめ"
-    submit_label = "取りやめる"
+    submit_label = "取りやめ"

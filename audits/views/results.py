@@ -10,9 +10,11 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from audits.forms.audits import AnswerAuditForm, EvidenceForm
+from audits.independence import is_own_audit
 from audits.models import Audit, AuditItem
 from audits.precheck import precheck
 from audits.services import results as services
+from audits.steps import Progress
 from audits.views.base import AuditFormView, audits_with_parts
 from common.views import as_of
 from organization import rules
@@ -23,6 +25,9 @@ _ACTIONS = [
     "edit_audit", "name_auditor", "remove_auditor", "answer_audit", "attach_audit_evidence", "add_finding",
     "settle_audit", "reopen_audit", "drop_audit",
 ]  # fmt: skip
+_NOT_FOR_THE_AUDITED = {
+    "answer_audit", "attach_audit_evidence", "add_finding", "settle_audit", "reopen_audit", "confirm_improvement",
+}  # fmt: skip
 
 
 @require_GET
@@ -31,11 +36,15 @@ def view_audit(request: HttpRequest, pk: int) -> HttpResponse:
     audit = rules.find(audits_with_parts(), request.user, "view_audit", pk=pk)
     answers = {row.item_id: row for row in audit.answers.select_related("file")}
     may = rules.allowed(request.user, _ACTIONS, audit)
+    if rules.may(request.user, "confirm_improvement"):
+        may.add("confirm_improvement")
+    if is_own_audit(request.user, audit.department, timezone.localdate()):
+        may -= _NOT_FOR_THE_AUDITED
     context = {
         "audit": audit,
         "items": [(item, answers.get(item.pk)) for item in items_of(audit)],
         "may": may,
-        "missing": services.missing_for_result(audit) if "settle_audit" in may else [],
+        "steps": Progress(audit, audit.team, audit.found, request.user, may).steps(),
     }
     return render(request, "audits/audit.html", context)
 
@@ -58,7 +67,7 @@ def audit_precheck(request: HttpRequest, pk: int) -> HttpResponse:
 class AnswerAuditView(AuditFormView):
     form_class = AnswerAuditForm
     service = services.answer_audit
-    heading = "監査の結果の記入"
+    heading = "監査の結果の入力"
     template_name = "audits/answer_audit.html"
 
     def form_options(self) -> dict[str, Any]:
@@ -68,8 +77,8 @@ class AnswerAuditView(AuditFormView):
 class AttachAuditEvidenceView(AuditFormView):
     form_class = EvidenceForm
     service = services.attach_audit_evidence
-    heading = "確認したものの写しの添付"
-    submit_label = "添付する"
+    heading = "確認資料の写しの添付"
+    submit_label = "添付"
 
     def get_initial(self) -> dict[str, Any]:
         return {"item": self.request.GET.get("item")}
@@ -81,14 +90,14 @@ class AttachAuditEvidenceView(AuditFormView):
 class SettleAuditView(ActionView):
     queryset = audits_with_parts()
     service = services.settle_audit
-    success_message = "結果を確定し、監査対象の課に知らせました。"
+    success_message = "結果を確定し、監査対象の課に通知しました。"
 
 
 class ReopenAuditView(AuditFormView):
     form_class = ReasonForm
     service = services.reopen_audit
     heading = "監査の結果の確定の取消し"
-    submit_label = "確定を取り消す"
+    submit_label = "確定の取消し"
 
 
 def items_of(audit: Audit) -> QuerySet[AuditItem]:

@@ -12,14 +12,13 @@ from django.views.decorators.http import require_GET
 from audits.forms.anchors import PrintedAnchorForm
 from audits.models import TrailCheck
 from audits.services import trail_checks as services
+from audits.trail import registers
 from common.paging import ListPage
 from common.templatetags.ui import chip
 from common.views import go_to
 from history.anchors import is_in_chain
-from history.chain import tables
 from history.changes import Change
 from history.differences import differences
-from history.links import Link
 from notices.presenting import job_row
 from organization import rules
 from web.columns import NUMBER, Column
@@ -52,7 +51,7 @@ class TrailCheckListView(ListView):
     columns = [
         Column("検証した日時", "begun_at", link=True),
         Column("履歴の件数", "links", NUMBER),
-        Column("範囲", lambda row: "すべて" if row.is_full else "前の続き"),
+        Column("範囲", lambda row: "すべて" if row.is_full else "前回以降"),
         Column("結果", str, html=_result_cell),
     ]
     exportable = False
@@ -92,17 +91,8 @@ def view_trailcheck(request: HttpRequest, pk: int) -> HttpResponse:
 
 def shown_faults(check: Any) -> list[ShownFault]:
     """見つかったこと; of the first EXPLAINED also where the two sides differ, as they do now."""
-    names = _table_names()
+    faults = check.faults
     return [
-        ShownFault(names.get(one.table, one.table), one.row, one.what, differences(one) if at < EXPLAINED else [])
-        for at, one in enumerate(check.faults)
+        ShownFault(named.table, one.row, one.what, differences(one) if at < EXPLAINED else [])
+        for at, (one, named) in enumerate(zip(faults, registers.labelled(faults), strict=True))
     ]
-
-
-def _table_names() -> dict[str, str]:
-    """The tables as people call them: 「組織」, 「組織の履歴」."""
-    found = {Link._meta.db_table: str(Link._meta.verbose_name)}
-    for table, model in tables().items():
-        name = str(model.instance_type._meta.verbose_name)
-        found |= {model.instance_type._meta.db_table: name, table: f"{name}の履歴"}
-    return found

@@ -39,7 +39,7 @@ class TrainingListView(ListView):
         LinkFilter("department", queryset=Department.objects.all(), describe=lambda one: one.full_name),
     ]
     clearable = False
-    create = ("record_training", "研修を記録する")
+    create = ("record_training", "研修を登録")
 
     def filter_department(self, rows: Any, department: Department) -> Any:
         return rows.filter(department__in=same_work(department, self.today))
@@ -68,7 +68,7 @@ class RecordTrainingView(TrainingFormView):
     form_takes = {"actor": "user"}
     service = services.record_training
     heading = "研修の記録"
-    submit_label = "記録する"
+    submit_label = "登録"
     queryset = None
 
 
@@ -83,4 +83,4 @@ class CancelTrainingView(TrainingFormView):
     form_class = ReasonForm
     service = services.cancel_training
     heading = "研修の記録の取消し"
-    submit_label = "取り消す"
+    submit_label = "取消し"

@@ -38,7 +38,7 @@ class ListChanged(DomainError):
     """確かめたあとの変更: a department extended something, or took an extension back, while the page was read."""
 
     def __init__(self) -> None:
-        super().__init__("確かめているあいだに、一覧が変わりました。件数をもういちど確かめてください。")
+        super().__init__("確認中に一覧が更新されました。件数をもう一度確認してください。")
 
 
 class InUseAgain(DomainError):
@@ -47,8 +47,8 @@ class InUseAgain(DomainError):
     def __init__(self, items: Sequence[DisposalItem]) -> None:
         named = "、".join(f"「{item}」" for item in items[:5]) + ("など" if len(items) > 5 else "")
         super().__init__(
-            f"一覧を作ったあとに、廃棄の対象でなくなった文書が{len(items)}件あります（{named}）。"
-            "何も廃棄していません。一覧を読み直してから、決定してください。"
+            f"一覧の作成後に、廃棄の対象でなくなった文書が{len(items)}件あります（{named}）。"
+            "何も廃棄していません。一覧を更新してから、決定してください。"
         )
 
 

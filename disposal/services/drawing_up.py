@@ -85,4 +85,6 @@ def _renewed(item: DisposalItem, found: RunOut | None) -> bool:
 def _tell(disposal: Disposal, new: Iterable[DisposalItem], on: date) -> None:
     one_each = {item.department_id: item for item in new if item.department_id != disposal.department_id}
     for item in one_each.values():
-        tell_department(item, f"{disposal}に、課の文書があります。延長するものがないか、確かめてください。", on)
+        tell_department(
+            item, f"{disposal}に、課の文書があります。保存の延長が必要な文書がないか、確認してください。", on
+        )

@@ -77,8 +77,8 @@ AUDITS |= {
     # 変更の記録: the whole trail, for whoever audits and for nobody else.
     "change_list": page("変更履歴", Role.AUDITOR),
     "trail_state": page("ホームの履歴の状況", Role.AUDITOR),
-    "recorded_changes": page("記録の変遷の閲覧", Role.AUDITOR),
+    "recorded_changes": page("記録別の変更履歴の閲覧", Role.AUDITOR),
     "unusual_changes": page("要確認操作", Role.AUDITOR),
     "change_evidence": page("変更履歴の証拠ファイル", Role.AUDITOR),
-    "record_evidence": page("記録の変遷の証拠ファイル", Role.AUDITOR),
+    "record_evidence": page("記録別の変更履歴の証拠ファイル", Role.AUDITOR),
 }

@@ -19,7 +19,7 @@ REPORTS: dict[str, Rule] = {
     "record_carried_over": Rule("移行値の登録", _OFFICE),
     "edit_carried_over": Rule("移行値の編集", _OFFICE),
     "declare_registers": Rule("台帳の登録完了", _OFFICE),
-    "commission_answers": page("国への回答の下書き", Role.OFFICE, Role.AUDITOR),
+    "commission_answers": page("国の調査への回答案", Role.OFFICE, Role.AUDITOR),
     "matter_list": Rule("個人情報保護委員会対応の一覧", _SEE),
     "view_commissionmatter": Rule("個人情報保護委員会対応の閲覧", _SEE),
     "record_matter": Rule("個人情報保護委員会対応の登録", _OFFICE),

@@ -26,16 +26,14 @@ class AlreadyIssued(DomainError):
     """発行ずみの運用状況: what went out is not changed; what has become known since stands in its 正誤."""
 
     def __init__(self, report: AnnualReport) -> None:
-        super().__init__(f"{report}は、すでに発行しています。発行したあとに変わった数は、正誤として示します。")
+        super().__init__(f"{report}は発行済みです。発行後に変わった数は、正誤に表示します。")
 
 
 class TableNotIssued(DomainError):
     """公表していない表6: its words are looked at when it is issued, and only then go out with the report."""
 
     def __init__(self) -> None:
-        super().__init__(
-            "事務処理ミスの年度の表が、まだ公表されていません。さきに「事故の年度の表」で公表してください。"
-        )
+        super().__init__("事務処理ミス一覧が公表されていません。先に「発行の手順」で公表してください。")
 
 
 class DoesNotAddUp(DomainError):
@@ -43,7 +41,7 @@ class DoesNotAddUp(DomainError):
 
     def __init__(self, faults: Sequence[str]) -> None:
         super().__init__(
-            f"あわない数があります：{'、'.join(faults)}。このまま発行するときは、理由を注記に書いてください（報告にのります）。"
+            f"一致しない数があります：{'、'.join(faults)}。このまま発行する場合は、理由を注記に入力してください（報告に掲載します）。"
         )
 
 
@@ -74,7 +72,7 @@ def _faults(texts: Mapping[str, str]) -> dict[str, str]:
     for key, text in texts.items():
         if wrong := unknown_places(text):
             found[key] = (
-                f"{'、'.join(wrong)}は、数や言葉の名前ではありません。「数の入れかた」にある名前を、かっこ｛｝で囲んでください。"
+                f"{'、'.join(wrong)}は、差込み項目にありません。「差込み項目」にある名称を｛｝で囲んでください。"
             )
         elif len(text) > MAX_TEXT:
             found[key] = f"{MAX_TEXT:,}文字以内で入力してください。"
@@ -91,10 +89,10 @@ def issue_annual_report(year: int, *, issued_on: date, remark: str, lock: int, o
     rules.require_action(actor, "issue_annual_report")
     report = _locked(year)
     report.check_lock(lock)
-    if issued_on <= fiscal_year.last_day(year):
-        raise ValidationError({"issued_on": "年度が終わる前に、その年度の運用状況は発行できません。"})
+    if not is_over_by(year, issued_on):
+        raise ValidationError({"issued_on": "発行日には、年度の終了後の日を入力してください。"})
     if issued_on > on:
-        raise ValidationError({"issued_on": f"発行した日は、きょう（{format_date(on)}）までの日にしてください。"})
+        raise ValidationError({"issued_on": f"発行日は、本日（{format_date(on)}）までの日にしてください。"})
     report.remark = _typed(remark)
     facts = facts_of(year)
     told = sheets.as_it_stands(report, facts)
@@ -109,13 +107,22 @@ def issue_annual_report(year: int, *, issued_on: date, remark: str, lock: int, o
     return report
 
 
-def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:
+def is_over_by(year: int, day: date) -> bool:
+    """Whether the fiscal year has ended before `day`."""
+    return day > fiscal_year.last_day(year)
+
+
+def awaits_table(facts: Facts) -> bool:
+    """Whether 表6 has to be published before the report is issued."""
     # A year from before the move may have no case to print, and an empty 表6 would say that there was none.
     prints_no_case = bool(facts.provenance.carried) and not facts.incident_count
-    if facts.table.issued_on is None and not prints_no_case:
+    return facts.table.issued_on is None and not prints_no_case
+
+
+def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:
+    if awaits_table(facts):
         raise TableNotIssued
-    faults = [check.words for check in found if not check.holds and not check.is_warning]
-    if faults and not remark:
+    if (faults := checks.mismatches(found)) and not remark:
         raise DoesNotAddUp(faults)
 
 

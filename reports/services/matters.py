@@ -1,4 +1,4 @@
-"""委員会とのやりとり: received, put right, answered."""
+"""個人情報保護委員会対応: received, put right, answered."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -17,7 +17,7 @@ from reports.models import CommissionMatter
 
 @transaction.atomic
 def record_matter(*, values: Mapping[str, Any], token: UUID, on: date, actor: Actor) -> CommissionMatter:
-    """やりとりの記入 on the day `on`; the same `token` again gives the first one back. Raises ValidationError."""
+    """対応の登録 on the day `on`; the same `token` again gives the first one back. Raises ValidationError."""
     rules.require_action(actor, "record_matter")
     existing: CommissionMatter | None = sent_before(CommissionMatter, token, {"subject": values["subject"]})
     if existing is not None:
@@ -32,7 +32,7 @@ def record_matter(*, values: Mapping[str, Any], token: UUID, on: date, actor: Ac
 def edit_matter(
     matter: CommissionMatter, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor
 ) -> CommissionMatter:
-    """やりとりの編集. Raises StaleEdit, ValidationError."""
+    """対応の編集. Raises StaleEdit, ValidationError."""
     row = _locked(matter, actor, "edit_matter")
     row.check_lock(lock)
     for name, value in values.items():
@@ -62,7 +62,5 @@ def _locked(matter: CommissionMatter, actor: Actor, action: str) -> CommissionMa
 
 
 def _require_past(on: date, **days: date) -> None:
-    if wrong := {
-        name: f"きょう（{format_date(on)}）までの日にしてください。" for name, day in days.items() if day > on
-    }:
+    if wrong := {name: f"本日（{format_date(on)}）までの日にしてください。" for name, day in days.items() if day > on}:
         raise ValidationError(wrong)

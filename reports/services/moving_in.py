@@ -22,7 +22,7 @@ def carried_over_faults(row: CarriedOverYear, on: date) -> dict[str, list[str]]:
     """What is wrong with the figures of a year, by field; "" for the row. `on` is today."""
     if row.fiscal_year >= fiscal_year.of(on):
         label = fiscal_year.label(row.fiscal_year)
-        return {"fiscal_year": [f"{label}は、まだ終わっていません。移行値は、終了した年度について入力します。"]}
+        return {"fiscal_year": [f"{label}は終了していません。移行値は、終了した年度について入力します。"]}
     if row.pk is None and all(getattr(row, code) is None for code in CARRIED_FIGURES):
         return {"": ["数を1つ以上入力してください。"]}
     return {

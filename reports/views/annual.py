@@ -17,7 +17,7 @@ from organization import rules
 from printing.errors import NoLayout
 from registry import statistics
 from reports import sheets, trends
-from reports.checks import checks
+from reports.checks import checks, mismatches
 from reports.corrections import corrections
 from reports.exports import FIGURES, INCIDENTS, figure_rows, incident_rows
 from reports.facts import Facts, facts_of
@@ -26,13 +26,13 @@ from reports.links import links_of
 from reports.models import AnnualReport
 from reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations
 from reports.services import annual as services
+from reports.steps import ACTIONS, Preparation
 from reports.texts import shown_text
 from reports.years import choose_year
 from web.editing import ServiceFormView
 from web.sheets import sheet_pdf
 from web.word import word_response
 
-_STEPS = ("edit_annual_report", "issue_annual_report")
 _TABLE_6 = "incidents"  # `?table=`
 
 
@@ -49,20 +49,22 @@ def annual_report(request: HttpRequest) -> HttpResponse:
         appeals = report.printed["data"]["appeals"] if report.printed else facts.provenance.number("appeals")
         return exporting.answer(request, _export(request, told, appeals, year), AnnualReport.objects.all())
     compared = trends.years_up_to(year, 2)
+    paper, found = _paper(report, told, links_of(facts)), checks(facts, told)
+    may = {name for name in ACTIONS if rules.may(request.user, name) and report.printed is None}
     context = {
+        "steps": Preparation(report, facts, told, found, may, today, has_layout="fragment" in paper).steps(),
         "report": report,
         "label": fiscal_year.label(year),
         "years": years,
         "year_error": year_error,
-        "is_provisional": report.printed is None and "provisional" in told,
-        "is_running": fiscal_year.last_day(year) >= today,
-        **_paper(report, told, links_of(facts)),
-        "checks": checks(facts, told),
+        **paper,
+        "checks": found,
         "corrections": corrections(report, declarations),
         "kinds": _kinds(facts),
         "lines": trends.lines(compared, declarations),
         "exports": _menu(request),
-        "may": {name for name in _STEPS if rules.may(request.user, name) and report.printed is None},
+        "may": may,
+        "may_declare": rules.may(request.user, "declare_registers"),
     }
     return render(request, "reports/annual_report.html", context)
 
@@ -90,7 +92,7 @@ def _menu(request: HttpRequest) -> list[dict[str, Any]]:
     """書き出す: the figures, and 表6 with its words."""
     (figures,) = exporting.menu(request)
     table = [(words, f"{url}&table={_TABLE_6}") for words, url in figures["links"]]
-    return [figures | {"label": "表1から表5と、そのほかの数"}, {"label": "表6　事務処理ミス", "links": table}]
+    return [figures | {"label": "件数の集計"}, {"label": "事務処理ミス一覧", "links": table}]
 
 
 def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, year: int) -> Export:
@@ -130,7 +132,7 @@ class EditAnnualReportView(ReportFormView):
     form_class = EditReportForm
     form_takes = {"usual": "usual"}
     service = services.edit_annual_report
-    heading = "文の編集"
+    heading = "本文の編集"
     template_name = "reports/edit_annual_report.html"
 
     @cached_property
@@ -146,17 +148,30 @@ class IssueAnnualReportView(ReportFormView):
     form_class = IssueReportForm
     service = services.issue_annual_report
     heading = "運用状況の発行"
-    submit_label = "発行する"
+    submit_label = "発行"
+    success_message = "{object}を発行しました。"
     template_name = "reports/issue_annual_report.html"
 
     def get_initial(self) -> dict[str, Any]:
         return {"issued_on": self.today, "lock": self.object.lock}
 
+    @cached_property
+    def preparation(self) -> Preparation:
+        report, facts = self.object, facts_of(self.kwargs["year"])
+        told = report.printed["sheet"] if report.printed else sheets.as_it_stands(report, facts)
+        return Preparation(report, facts, told, [] if report.printed else checks(facts, told), (), self.today)
+
+    def form_options(self) -> dict[str, Any]:
+        return {"mismatches": mismatches(self.preparation.checks)}
+
     def page_context(self, form: Any) -> dict[str, Any]:
-        if self.object.printed:
-            return {"checks": []}
-        facts = facts_of(self.kwargs["year"])
-        return {"checks": [one for one in checks(facts, sheets.as_it_stands(self.object, facts)) if not one.holds]}
+        preparation = self.preparation
+        paper = _paper(self.object, preparation.sheet, {})
+        return {
+            **paper,
+            "checks": [one for one in preparation.checks if not one.holds],
+            "is_ready": preparation.is_ready and "fragment" in paper and self.object.printed is None,
+        }
 
 
 @require_GET

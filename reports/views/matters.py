@@ -1,4 +1,4 @@
-"""委員会とのやりとりと、国への回答のページ."""
+"""個人情報保護委員会対応と、国への回答のページ."""
 
 from typing import Any
 
@@ -36,8 +36,8 @@ _CHANGES = ("edit_matter", "answer_matter")
 
 class MatterListView(ListView):
     template_name = "reports/matter_list.html"
-    title = "委員会とのやりとり"
-    caption = "個人情報保護委員会とのやりとり。回答の期限の近い順。"
+    title = "個人情報保護委員会対応"
+    caption = "個人情報保護委員会への対応の一覧。回答期限の近い順。"
     queryset = CommissionMatter.objects.by_urgency()
     columns = [
         Column("件名", str, link=True),
@@ -49,12 +49,12 @@ class MatterListView(ListView):
     ]
     filters = [ChipFilter("kind", choices=MatterKind.choices)]
     clearable = False
-    create = ("record_matter", "やりとりを記入する")
+    create = ("record_matter", "対応を登録")
 
 
 @require_GET
 def view_commissionmatter(request: HttpRequest, pk: int) -> HttpResponse:
-    """委員会とのやりとり."""
+    """個人情報保護委員会対応."""
     matter = rules.find(CommissionMatter.objects.all(), request.user, "view_commissionmatter", pk=pk)
     return render(
         request, "reports/matter.html", {"matter": matter, "may": rules.allowed(request.user, _CHANGES, matter)}
@@ -63,26 +63,26 @@ def view_commissionmatter(request: HttpRequest, pk: int) -> HttpResponse:
 
 class MatterFormView(ServiceFormView):
     queryset = CommissionMatter.objects.all()
-    list_page = ("委員会とのやりとり", "matter_list")
+    list_page = ("個人情報保護委員会対応", "matter_list")
 
 
 class RecordMatterView(MatterFormView):
     form_class = MatterForm
     service = services.record_matter
-    heading = "やりとりの記入"
+    heading = "対応の登録"
     queryset = None
 
 
 class EditMatterView(MatterFormView):
     form_class = EditMatterForm
     service = services.edit_matter
-    heading = "やりとりの編集"
+    heading = "対応の編集"
 
 
 class AnswerMatterView(MatterFormView):
     form_class = AnswerMatterForm
     service = services.answer_matter
-    heading = "回答・提出の記入"
+    heading = "回答・提出の登録"
 
     def get_initial(self) -> dict[str, Any]:
         return AnswerMatterForm.fresh(self.object, self.today)

@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from common import fiscal_year
 from common.paging import ListPage
+from common.year_input import requested_year
 from exchange import registers
 from exchange.services import may_import
 from organization import rules
@@ -84,12 +85,19 @@ class DeclareRegistersView(ServiceFormView):
         "発行済みの運用状況は変わりません。"
     )
     list_page = ("運用状況", "annual_report")
-    success_url = "annual_report"
 
     @property
     def completions(self) -> services.Completions:
         """Read each time: after a conflict the form is compared with what is stored by then."""
         return services.Completions.read()
+
+    def get_back_url(self) -> str:
+        """To the year from whose steps the user came."""
+        year, _error = requested_year(self.request.GET.get("year", ""), self.today)
+        return reverse("annual_report", query={"year": year} if year else None)
+
+    def get_next_url(self, result: Any) -> str:
+        return self.get_back_url()
 
     def get_initial(self) -> dict[str, Any]:
         return DeclareRegistersForm.of(self.completions)

@@ -20,7 +20,7 @@ def annual_report_pictures(request: HttpRequest) -> HttpResponse:
     found = pictures(year, today)
     last_day = fiscal_year.last_day(year)
     if exporting.asked(request) and not year_error:
-        export = exporting.of("図で見る運用状況", COLUMNS, rows(found), min(last_day, today))
+        export = exporting.of("運用状況のグラフ", COLUMNS, rows(found), min(last_day, today))
         return exporting.answer(request, export, AnnualReport.objects.all())
     context = {
         "label": fiscal_year.label(year),

@@ -48,7 +48,7 @@ def test_an_assessment_of_all_items_from_the_judgement_to_the_publication():
     with pytest.raises(StepsMissing, match="公示と住民等の意見聴取"):  # it still runs
         reviewed(row, TODAY + timedelta(days=10))
     row = reviewed(row, LATER)
-    with pytest.raises(StepsMissing, match="全項目評価書のファイル"):
+    with pytest.raises(StepsMissing, match="全項目評価書の添付"):
         submitted(row, LATER)
     row = submitted(with_sheet(row), LATER)
     row = published(row, LATER)
@@ -63,7 +63,7 @@ def test_nothing_is_published_before_it_was_submitted():
     with pytest.raises(StepsMissing, match="個人情報保護委員会への提出"):
         published(row, TODAY)
     row.published_on = TODAY
-    with pytest.raises(ValidationError, match="さきに提出した日"):
+    with pytest.raises(ValidationError, match="先に提出した日"):
         row.full_clean()
     with pytest.raises(IntegrityError), transaction.atomic():
         row.save_as(SYSTEM, action="publish_assessment")
@@ -82,7 +82,7 @@ def test_the_database_keeps_the_days_in_order_whatever_lies_between_them():
 
 def test_a_hearing_takes_thirty_days_or_a_reason():
     row = started(work(persons=300_000))
-    with pytest.raises(ValidationError, match="意見聴取は30日以上です（いまは29日）"):
+    with pytest.raises(ValidationError, match="意見聴取は30日以上です（入力は29日）"):
         heard(row, days=29)
     assert heard(row, days=29, short_hearing_reason="災害への対応のため").heard_until == date(2024, 7, 1)
 
@@ -125,9 +125,9 @@ def test_the_occasion_fits_what_was_done_before():
         started(row, occasion=Occasion.RENEWAL)
     assessed(row)
     for judged_on in (TODAY, date(2024, 1, 9)):  # also when it is said to have been judged before
-        with pytest.raises(ValidationError, match="すでに評価されています"):
+        with pytest.raises(ValidationError, match="既に評価されています"):
             started(row, judged_on=judged_on)
-    with pytest.raises(ValidationError, match="変更を始める日"):
+    with pytest.raises(ValidationError, match="変更の開始日"):
         started(row, occasion=Occasion.CHANGE)
     again = started(row, occasion=Occasion.CHANGE, change_on=date(2024, 10, 1))
     assert again.kind_words == "基礎項目再評価"
@@ -151,14 +151,14 @@ def test_a_correction_goes_out_without_hearing_or_review():
 
 
 def test_a_day_to_come_is_named():
-    with pytest.raises(ValidationError, match="しきい値判断の日（令和6年6月4日）は、きょう（令和6年6月3日）より後です"):
+    with pytest.raises(ValidationError, match="しきい値判断の日（令和6年6月4日）は、本日（令和6年6月3日）より後です"):
         started(work(persons=1_000), judged_on=TODAY + timedelta(days=1))
 
 
 def test_a_past_assessment_says_what_its_papers_say_and_no_more():
     row = work()
     blank = {"occasion": Occasion.AGAIN, "level": Level.ALL, "on": TODAY, "actor": SYSTEM}
-    with pytest.raises(ValidationError, match="分かるものだけでも"):
+    with pytest.raises(ValidationError, match="判明している日付"):
         take_over_assessment(row, values={}, **blank)
     first = assessed(row, Level.ALL, published_on=None, reviewed_on=date(2021, 11, 17), review_body="委員会")
     again = assessed(row, Level.ALL, published_on=None, reviewed_on=date(2021, 11, 17), review_body="委員会")
@@ -194,7 +194,7 @@ def test_a_work_ends_after_its_assessment_and_is_then_assessed_no_more():
     with pytest.raises(HasAssessments):
         remove_assessed_work(row, reason="誤って登録", actor=SYSTEM)
     drop_assessment(running, reason="事務をやめるため", actor=SYSTEM)
-    with pytest.raises(ValidationError, match="事務をやめてから3年間は公表します"):
+    with pytest.raises(ValidationError, match="事務の終了後3年間は公表します"):
         end_assessed_work(row, values=end | {"unpublished_on": TODAY}, lock=0, on=TODAY, actor=SYSTEM)
     end_assessed_work(row, values=end, lock=0, on=TODAY, actor=SYSTEM)
     with pytest.raises(WorkHasEnded):

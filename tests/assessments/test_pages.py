@@ -41,7 +41,7 @@ def test_a_department_registers_a_work_once_and_nobody_else_sees_it():
     assert [link.file for link in row.files.all()] == [file]
     page = text_of(clerk, row.get_absolute_url())
     assert "予防接種台帳" in page
-    assert "対象人数と取扱者数を記入する" in page
+    assert "対象人数と取扱者数を入力する" in page
     assert signed_in(Role.CLERK).get(row.get_absolute_url()).status_code == 404
     assert signed_in(Role.AUDITOR).get(row.get_absolute_url()).status_code == 200
 
@@ -83,7 +83,7 @@ def test_the_office_takes_an_assessment_through_its_steps():
     running = Assessment.objects.get()
     refused = sent("publish_assessment")
     assert refused.status_code == 422
-    assert "さきに、つぎのものが必要です：第三者点検、個人情報保護委員会への提出" in refused.content.decode()
+    assert "先につぎの手順が必要です：第三者点検、個人情報保護委員会への提出" in refused.content.decode()
     assert sent("review_assessment", reviewed_on=str(today)).status_code == 303
     running.refresh_from_db()
     assert (running.review_body, running.printed_departments) == ("実施委員会", "健康推進課")
@@ -94,7 +94,7 @@ def test_the_office_takes_an_assessment_through_its_steps():
     running.refresh_from_db()
     assert (running.status, running.published_on) == (AssessmentStatus.DONE, today)
     again = office.get(reverse("publish_assessment", args=[row.pk]), follow=True)
-    assert "すでに終わっているか" in again.content.decode()
+    assert "既に終了しているか" in again.content.decode()
 
 
 def test_a_file_is_read_by_those_who_see_its_work():
@@ -111,7 +111,7 @@ def test_a_department_reads_of_an_accident_elsewhere_only_that_there_was_one():
     reported(title="名簿の誤送信", occurred_on=str(today - timedelta(days=40)), has_my_number=True, figures="500名分")
     url = row.get_absolute_url()
     page = text_of(signed_in(Role.CLERK, department), url)
-    assert "ほかの課の重大事故が1件あります" in page
+    assert "他の課の重大事故が1件あります" in page
     assert "名簿の誤送信" not in page
     assert "名簿の誤送信" in text_of(signed_in(Role.OFFICE), url)
 
@@ -120,7 +120,7 @@ def test_the_judgement_of_another_day_is_shown_on_the_page():
     row = work(persons=1_000)
     office = signed_in(Role.OFFICE)
     assert "基礎項目評価</strong>（規則第4条第8号イ）" in text_of(office, row.get_absolute_url())
-    assert "対象人数と取扱者数が未記入です" in text_of(office, f"{row.get_absolute_url()}?as_of=R5.4.1")
+    assert "対象人数と取扱者数が未入力です" in text_of(office, f"{row.get_absolute_url()}?as_of=R5.4.1")
 
 
 def test_the_list_is_narrowed_and_given_away_as_shown():
@@ -140,7 +140,18 @@ def test_the_list_is_narrowed_and_given_away_as_shown():
     assert names("?department=税務課") == names("?state=late") == names("?level=3") == [large.name]
     assert names("?level=x&state=y") == [large.name, small.name]
     visitor = Visitor(person(Role.OFFICE))
-    assert exported(visitor, url, "csv-utf8") == shown(visitor, url)
+    headings, *rows = exported(visitor, url, "csv-utf8")
+    assert rows == shown(visitor, url)[1:]
+    assert list(headings) == [
+        "事務の名称",
+        "所管課",
+        "しきい値判断",
+        "いまの評価",
+        "公表した日",
+        "つぎに行うこと",
+        "期限",
+        "残り",
+    ]
 
 
 def test_the_list_and_the_first_page_ask_the_same_for_many_as_for_one():
@@ -177,7 +188,7 @@ def test_the_count_of_a_day_is_not_written_twice_with_two_figures():
     url = reverse("count_assessed_work", args=[row.pk])
     answer = office.post(url, boxes(office, url) | {"counted_on": "R6.4.1", "persons": "2000"})
     assert answer.status_code == 422
-    assert "この日の人数は、すでに記入されています" in answer.content.decode()
+    assert "この日の人数は登録済みです" in answer.content.decode()
     figure = row.figures.get(counted="persons")
     remove = reverse("remove_work_figure", args=[row.pk, figure.pk])
     assert office.post(remove, {"reason": ""}).status_code == 422

@@ -47,7 +47,7 @@ def test_a_new_count_that_crosses_a_threshold_raises_the_duty_at_once():
     counted(row, 100_000, on=TODAY)
     assert points()[0] == ("assess", None)
     (found,) = standings(AssessedWork.objects.all(), TODAY)
-    assert "しきい値判断の結果が変わったため、重点項目評価を行う（いまの評価書は基礎項目）" in found.points[0].words
+    assert "しきい値判断の結果が変わったため、重点項目評価を行う（現在の評価書は基礎項目）" in found.points[0].words
 
 
 def test_the_looks_go_on_each_year_and_a_found_change_is_corrected():

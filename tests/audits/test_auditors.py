@@ -132,5 +132,5 @@ def test_the_page_says_why_somebody_is_no_auditor():
     refused = client.post(page, {"user": person(Role.HEAD, audit.department).pk, "name": "", "department": ""})
     assert (refused.status_code, "監査対象" in refused.content.decode()) == (422, True)
     neither = client.post(page, {"user": "", "name": "", "department": ""})
-    assert (neither.status_code, "どちらか一つ" in neither.content.decode()) == (422, True)
+    assert (neither.status_code, "いずれか一方" in neither.content.decode()) == (422, True)
     assert client.post(page, {"user": "", "name": "専門家", "department": ""}).status_code == 303

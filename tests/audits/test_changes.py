@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from audits.models import IndexedChange, WatchPolicy
+from audits.trail import registers
 from bench.timing import statements
 from common.tables.reading import read_table
 from history.links import Link
@@ -147,3 +148,29 @@ def test_what_was_corrected_after_the_decision_is_listed_with_its_reason(auditor
     end_transaction()
     (row,) = auditor.get(reverse("unusual_changes")).context["corrections"]
     assert (row.record, row.reason) == (record.pk, "誤記のため")
+
+
+def test_every_tracked_model_belongs_to_one_register():
+    models = registers.tracked_models()
+    members = [member for register in registers.REGISTERS.values() for member in register.members]
+    assert len(members) == len(set(members))
+    assert set(members) <= {*models, *(model.partition(".")[0] for model in models)}
+    assert sorted(model for key in registers.REGISTERS for model in registers.models_of(key)) == sorted(models)
+
+
+def test_the_filter_offers_registers_and_a_file_keeps_the_released_name_of_the_table(auditor):
+    WatchPolicy(night_from=22, night_to=6, mass_count=3).save_as(SYSTEM, action="edit_reference", reason="試験のため")
+    end_transaction()
+    page = auditor.get(LIST, {"register": "audits"})
+    assert [row.register_label for row in page.context["rows"]] == ["監査"]
+    assert [value for value, _ in page.context["form"].fields["register"].choices] == ["", *registers.REGISTERS]
+    assert found(auditor, register="trainings") == []
+    assert auditor.get(LIST, {"register": "no.table"}).status_code == 422
+    (row,) = read_table("a.csv", auditor.get(LIST, {"register": "audits", "export": "csv-utf8"}).content).rows
+    assert "ふだんと違う操作の基準" in row.cells
+
+
+def test_the_list_names_a_field_with_a_code_without_its_value():
+    changes = [["様式", "", "incident-table"], ["文言", "", "{'a': 1}"], ["件名", "旧", "新"]]
+    row = IndexedChange(register="incidents.incident", subject="incidents.incident", changes=changes)
+    assert (row.subject_label, row.summary, row.other_fields) == ("事故", changes[2:], ["様式", "文言"])

@@ -58,7 +58,7 @@ def test_the_evidence_of_a_record_verifies_without_the_application(auditor, depa
     assert (status, "正しい証拠ファイルです" in words) == (0, True)
     text = text_of((folder / "changes.pdf").read_bytes())
     assert "収納課 → 税務課" in text
-    assert "検証：2件の履歴は、すべて鎖と署名のとおりです" in text
+    assert "検証：2件の履歴に、改ざんはありません" in text
     table = read_table("changes.csv", (folder / "changes.csv").read_bytes())
     assert [row.cells[-1] for row in table.rows] == ["試験のため", "=1+1"]
 
@@ -91,4 +91,4 @@ def test_no_personal_data_of_a_requester_leaves_encrypted_or_not(auditor, tmp_pa
 def test_more_than_a_file_takes_is_refused_with_the_way_out(auditor, department, monkeypatch):
     monkeypatch.setattr(evidence, "MOST", 1)
     refused = auditor.get(reverse("change_evidence"))
-    assert (refused.status_code, "条件をしぼってください" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "絞り込んでください" in refused.content.decode()) == (422, True)

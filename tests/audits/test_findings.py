@@ -84,9 +84,9 @@ def test_what_was_told_is_not_reworded():
 @pytest.mark.parametrize(
     ("given", "words"),
     [
-        ({"improved_on": TODAY + timedelta(days=1)}, "まだ来ていません"),
+        ({"improved_on": TODAY + timedelta(days=1)}, "本日以前の日"),
         ({"improved_on": HELD_ON - timedelta(days=1)}, "監査実施日より前"),
-        ({"proof": None}, "改善を示すもの"),
+        ({"proof": None}, "改善を示す資料"),
     ],
 )
 def test_an_improvement_that_cannot_be_is_refused_by_name(given, words):
@@ -111,7 +111,7 @@ def test_a_later_day_is_given_with_a_reason_and_told():
     move_finding_due(finding, due_on=later, reason="規程の改正を待つため", actor=SYSTEM, on=TODAY)
     assert AuditFinding.objects.get().due_on == later
     assert Notice.objects.filter(user=clerk, text__contains="令和7年1月26日になりました").exists()
-    with pytest.raises(ValidationError, match="きょう以後"):
+    with pytest.raises(ValidationError, match="本日以後"):
         move_finding_due(finding, due_on=TODAY - timedelta(days=1), reason="誤り", actor=SYSTEM, on=TODAY)
 
 

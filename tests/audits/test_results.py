@@ -81,7 +81,7 @@ def test_what_is_said_needs_evidence(office):
     audit = planned(fiscal_year=fiscal_year.of(today), planned_on=today)
     page = reverse("answer_audit", args=[audit.pk])
     refused = office.post(page, boxes(office, page) | {f"reply_{item.pk}": "met"})
-    assert (refused.status_code, "アで確認したものを書いてください" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "アの確認資料を入力してください" in refused.content.decode()) == (422, True)
 
 
 def test_an_old_page_does_not_overwrite_what_was_written_since(office):
@@ -96,7 +96,7 @@ def test_an_old_page_does_not_overwrite_what_was_written_since(office):
 
 
 def test_a_day_to_come_is_no_day_on_which_it_was_held():
-    with pytest.raises(ValidationError, match="まだ来ていません"):
+    with pytest.raises(ValidationError, match="本日以前の日"):
         answered(planned(), held_on=TODAY + timedelta(days=1))
 
 
@@ -104,14 +104,14 @@ def test_everything_that_is_missing_is_named_at_once():
     AuditItemFactory(mark="ア")
     AuditItemFactory(mark="イ", register=Register.FILES)
     audit = planned()
-    with pytest.raises(NotSettled, match="監査実施日がありません"):
+    with pytest.raises(NotSettled, match="監査実施日が未入力です"):
         settle_audit(audit, actor=SYSTEM, on=TODAY)
     audit.auditors.get().save_as(SYSTEM, action="name_auditor")
     answered(audit, ア="unmet", イ="")
     with pytest.raises(NotSettled) as refusal:
         settle_audit(audit, actor=SYSTEM, on=TODAY)
-    assert "結果のない監査項目があります（イ）" in str(refusal.value)
-    assert "指摘事項のない監査項目があります（ア）" in str(refusal.value)
+    assert "結果が未入力の監査項目があります（イ）" in str(refusal.value)
+    assert "指摘事項がありません（ア）" in str(refusal.value)
     answered(audit, ア="unmet", イ="none")
     add_finding(audit, item=audit.answers.first().item, text="廃止の届出がない", due_on=None, actor=SYSTEM, on=TODAY)
     assert settle_audit(audit, actor=SYSTEM, on=TODAY).status == AuditStatus.SETTLED
@@ -149,7 +149,7 @@ def test_an_item_holds_on_its_days_and_two_of_one_mark_never_meet():
     old = AuditItemFactory(valid_to=date(2023, 4, 1))
     new = AuditItemFactory(valid_from=date(2023, 4, 1))
     assert [list(type(old).objects.as_of(day)) for day in (date(2023, 3, 31), date(2023, 4, 1))] == [[old], [new]]
-    with pytest.raises(ValidationError, match="重なっています"):
+    with pytest.raises(ValidationError, match="重複しています"):
         AuditItemFactory(valid_from=date(2024, 4, 1))
 
 

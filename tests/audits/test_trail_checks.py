@@ -59,7 +59,7 @@ def checked(**given):
 def test_the_button_has_the_trail_checked_and_the_page_says_that_it_is_whole(organ):
     auditor = signed_in(Role.AUDITOR)
     page = reverse("trail_check_list")
-    assert "まだ検証していません" in auditor.get(page).content.decode()
+    assert "検証の記録はありません" in auditor.get(page).content.decode()
     for _ in range(2):  # who presses twice asks once
         assert auditor.post(reverse("check_trail")).status_code == 303
     assert "検証しています" in auditor.get(page).content.decode()
@@ -139,10 +139,10 @@ def test_what_a_sheet_shows_of_an_anchor_is_found_in_the_chain_until_it_is_cut(o
     count, _, head = anchor.printed.partition("履歴")[2].partition("件　末尾 ")
     asked = {"count": count, "head": head}
     page = reverse("trail_check_list")
-    assert "そのまま含んでいます" in auditor.get(page, asked).content.decode()
-    assert "この錨はありません" in auditor.get(page, asked | {"head": "0" * 32}).content.decode()
+    assert "一致しました。" in auditor.get(page, asked).content.decode()
+    assert "一致しません。" in auditor.get(page, asked | {"head": "0" * 32}).content.decode()
     refused = auditor.get(page, asked | {"head": "12ab"})
-    assert (refused.status_code, "いま4文字" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "現在4文字" in refused.content.decode()) == (422, True)
 
 
 def test_what_is_issued_bears_the_anchor_of_its_day_at_the_foot():

@@ -52,7 +52,7 @@ def test_a_clerk_records_what_the_own_department_held(kind):
     [
         ({"attended": "21", "invited": "20"}, "対象の人数（20人）より多くなっています"),
         ({"department": ""}, "課を選んでください"),
-        ({"held_on": "R30.1.1"}, "まだ来ていません"),
+        ({"held_on": "R30.1.1"}, "本日以前の日"),
     ],
 )
 def test_what_cannot_be_is_refused_beside_its_box(kind, given, words):
@@ -64,7 +64,7 @@ def test_what_cannot_be_is_refused_beside_its_box(kind, given, words):
 def test_the_office_says_whom_it_taught(kind):
     office = signed_in(Role.OFFICE, DepartmentFactory())
     refused = typed(office, kind, department="")
-    assert (refused.status_code, "課か相手方の、少なくとも一方" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "課または相手方" in refused.content.decode()) == (422, True)
     partner = Partner(name="株式会社見本", token=uuid.uuid4()).save_as(SYSTEM, action="create_partner")
     assert typed(office, kind, department="", partner=partner.pk).status_code == 303
 
@@ -81,7 +81,7 @@ def test_nobody_records_for_another_department(kind):
 def test_the_people_of_a_partner_are_taught_too():
     partner = Partner(name="株式会社見本", token=uuid.uuid4()).save_as(SYSTEM, action="create_partner")
     assert trained(None, partner=partner).whom == "株式会社見本"
-    with pytest.raises(ValidationError, match="少なくとも一方"):
+    with pytest.raises(ValidationError, match="課または相手方"):
         trained(None)
 
 
@@ -94,7 +94,7 @@ def test_the_incident_behind_it_is_shown_only_to_who_may_see_it():
     own, other = (signed_in(Role.CLERK, one).get(page).content.decode() for one in (department, DepartmentFactory()))
     assert incident.title in own
     assert incident.title not in other
-    assert "再発防止策として行いました" in other
+    assert "再発防止策として実施しました" in other
 
 
 def test_it_is_put_right_and_taken_back_with_a_reason():

@@ -213,17 +213,17 @@ def test_a_department_extends_on_the_page_and_only_the_offices_head_decides(clie
     assert [row.document for row in client.get(page).context["rows"]] == [mine.pk]
     assert client.get(reverse("extend_retention", args=[disposal.items.get(document=other.pk).pk])).status_code == 404
     assert client.get(decision).status_code == 403
-    for years, words in (("0", "1年から"), ("31", "30年まで"), ("令和15年", "数字で")):
+    for years, words in (("0", "1年以上"), ("31", "30年まで"), ("令和15年", "数字で")):
         refused = client.post(extend, {"years": years, "reason": "使っている"})
         assert (refused.status_code, words in refused.text) == (422, True)
     assert client.post(extend, {"years": "３", "reason": "訴訟で使っている"}).status_code == 303
     assert f"延長（{fiscal_year.label(disposal.fiscal_year + 2)}まで保存）" in client.get(page).text
     client.force_login(head)
     asked = client.get(decision)
-    assert "1件を廃棄する" in asked.text
+    assert "1件を廃棄<" in asked.text
     assert client.post(decision, {"seen": asked.context["seen"]}).status_code == 422  # not ticked
     changed = client.post(decision, {"seen": "of another list", "is_understood": "on"})
-    assert (changed.status_code, "一覧が変わりました" in changed.text) == (422, True)
+    assert (changed.status_code, "一覧が更新されました" in changed.text) == (422, True)
     assert client.post(decision, {"seen": changed.context["seen"], "is_understood": "on"}).status_code == 303
 
 

@@ -1,12 +1,13 @@
 """Every page of the yearly report and of the correspondence, in a state in which somebody can open it."""
 
 from tests.e2e.page import Page
-from tests.reports.factories import carried, issued, matter
+from tests.reports.factories import carried, issued, matter, table_issued
 
 
 def reports():
     """運用状況: a year that was issued, one that was not, one that runs; a matter that waits."""
     issued(2021)
+    table_issued(2022)
     row, office, auditor = matter(), "kokai-tanto", "kansa"
     return [
         *[Page("annual_report", username, query="?year=2021") for username in (office, auditor)],

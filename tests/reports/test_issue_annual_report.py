@@ -115,7 +115,7 @@ def test_what_has_changed_since_is_listed_on_the_page(wording):
     table_issued()
     report, office = issued(), signed_in(Role.OFFICE)
     assert corrections(report) == []
-    assert "発行した内容は、いまの記録と同じです。" in office.get(report.get_absolute_url()).content.decode()
+    assert "発行した内容は、現在の記録と同じです。" in office.get(report.get_absolute_url()).content.decode()
     cancel_incident(incident, reason="事故ではなかった", actor=SYSTEM)
     registered_activity(on=date(2025, 3, 31))
     page = office.get(report.get_absolute_url())
@@ -179,7 +179,7 @@ def test_the_page_issues_it_and_keeps_what_was_typed_when_it_is_refused(wording)
     refused = office.post(URL, typed)
     assert refused.status_code == 422
     assert "調べている。" in refused.content.decode()
-    assert "年度が終わる前に" in refused.content.decode()
+    assert "年度の終了後" in refused.content.decode()
     table_issued(on=TODAY)
     done = office.post(URL, typed | {"issued_on": "R7.6.2"})
     assert (done.status_code, done.headers["Location"]) == (303, "/reports/?year=2024")

@@ -140,7 +140,7 @@ def test_the_office_types_a_year_and_is_told_what_cannot_be():
     for changed, message in [
         ({}, "平成30年度の移行値は登録済み"),
         ({"fiscal_year": "30"}, "年度として読み取れません"),
-        ({"fiscal_year": "2999"}, "まだ終わっていません"),
+        ({"fiscal_year": "2999"}, "終了していません"),
         ({"fiscal_year": "H29", "requests": ""}, "数を1つ以上"),
         ({"fiscal_year": "H29", "requesters": "1235"}, "（1,234件）を超えています"),
         *(({"files": wrong}, "0以上の整数") for wrong in ("-1", "1.5", "12,34", "約300")),

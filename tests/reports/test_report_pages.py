@@ -11,6 +11,7 @@ from docx import Document
 
 from common import fiscal_year
 from common.leaks import Law
+from common.protection import Level
 from common.tables.reading import read_table
 from history.errors import StaleEdit
 from history.writing import SYSTEM
@@ -20,6 +21,7 @@ from organization.rules import NotPermitted
 from reports import trends
 from reports.models import AnnualReport, CommissionMatter
 from reports.services.matters import answer_matter, edit_matter
+from tests.assessments.factories import assessed, work
 from tests.disclosures.factories import received
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
@@ -52,7 +54,7 @@ def test_a_place_that_stands_for_nothing_is_refused_with_what_was_typed(typed, w
     answer = office.post(EDIT, boxes(office, EDIT) | {"activities": typed})
     page = answer.content.decode()
     assert answer.status_code == 422
-    assert f"{wrong}は、数や言葉の名前ではありません" in page
+    assert f"{wrong}は、差込み項目にありません" in page
     assert f"{typed}</textarea>" in page
     assert not AnnualReport.objects.exists()
 
@@ -163,3 +165,10 @@ def test_what_has_to_be_answered_first_is_on_top():
         matter(due_on=TODAY + timedelta(days=20)), matter(needs_answer=False), matter(due_on=TODAY + timedelta(days=2)),
     )  # fmt: skip
     assert list(CommissionMatter.objects.by_urgency()) == [soon, late, none]
+
+
+def test_a_review_entered_without_names_to_print_is_named_from_its_work():
+    row = work(DepartmentFactory(name="税務課"), name="税の事務")
+    assessed(row, Level.ALL, date(2024, 6, 1), reviewed_on=date(2024, 5, 1), review_body="点検委員会")
+    paper = signed_in(Role.OFFICE).get("/reports/?year=2024").context["fragment"]
+    assert [word for word in ("「点検委員会」", "税の事務", "税務課") if word not in paper] == []

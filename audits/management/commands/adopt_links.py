@@ -46,7 +46,7 @@ class Command(ProjectCommand):
     def _list(self) -> None:
         signers = keys.foreign_signers()
         for signer in signers:
-            self.stdout.write(f"鍵 {signer.key}：{signer.count:,}件（はじめの{SHOWN}件まで表示）")
+            self.stdout.write(f"鍵 {signer.key}：{signer.count:,}件（先頭の{SHOWN}件まで表示）")
             for change in told(list(Link.objects.filter(key=signer.key).order_by("sequence")[:SHOWN])):
                 moment = f"{timezone.localtime(change.written_at):%Y-%m-%d %H:%M}"
                 cells = (change.sequence, moment, change.actor_name, change.action_label, change.subject, change.reason)

@@ -11,11 +11,11 @@ from common.commands import ProjectCommand
 class Command(ProjectCommand):
     """変更の索引をつくる。 Exit code 0: every change of the trail can be found."""
 
-    help = "監査の「変更の記録」の索引に、まだ入っていない変更を入れます。何度行っても結果は同じです。"
+    help = "「変更履歴」の索引に、未反映の変更を追加します。何度実行しても結果は同じです。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """One option."""
-        parser.add_argument("--anew", action="store_true", help="索引をすべてつくり直す")
+        parser.add_argument("--anew", action="store_true", help="索引をすべて再作成する")
 
     def handle(self, *args: Any, anew: bool, **options: Any) -> None:
         """Write, then say how many there are."""

@@ -26,7 +26,7 @@ MISSING = 3
 class Command(ProjectCommand):
     """運用状況を書き出す。 Exit codes: 0 done, 1 refused, 2 wrong call, 3 characters without a shape."""
 
-    help = "年度の個人情報保護制度の運用状況を示します（docs/annual-report.md）。まだ登録されていない数は null です。"
+    help = "年度の個人情報保護制度の運用状況を示します（docs/annual-report.md）。登録のない数は null です。"
     requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
@@ -36,9 +36,9 @@ class Command(ProjectCommand):
             "--format",
             choices=["json", "csv", "pdf"],
             default="json",
-            help="書き出す形式（初期値: json）。csv は事務処理ミスの表だけです",
+            help="出力形式（初期値: json）。csv は事務処理ミスの表だけです",
         )
-        parser.add_argument("--out", metavar="FILE", help="書き出すファイル（初期値: 標準出力）")
+        parser.add_argument("--out", metavar="FILE", help="出力先のファイル（初期値: 標準出力）")
         parser.add_argument("--allow-missing", action="store_true", help="フォントにない文字を〓で印刷する（pdf）")
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -47,7 +47,9 @@ class Command(ProjectCommand):
         if not statistics.is_year(year):
             raise CommandError(f"{year} は年度として扱えません。", returncode=USAGE)
         if year > fiscal_year.of(timezone.localdate()):
-            raise CommandError(f"{fiscal_year.label(year)}の運用状況はまだありません。", returncode=USAGE)
+            raise CommandError(
+                f"{fiscal_year.label(year)}は始まっていないため、運用状況を作成できません。", returncode=USAGE
+            )
         if options["format"] == "pdf":
             self._print(year, options)
             return
@@ -55,7 +57,7 @@ class Command(ProjectCommand):
         text = json.dumps(annual_report(year), ensure_ascii=False, indent=2) if is_json else _csv(year)
         if options["out"]:
             Path(options["out"]).write_text(f"{text}\n", encoding="utf-8", newline="")
-            self.stdout.write(f"{options['out']} に書き出しました。")
+            self.stdout.write(f"{options['out']} に出力しました。")
         else:
             self.stdout.write(text)
 
@@ -70,7 +72,7 @@ class Command(ProjectCommand):
             raise CommandError(str(refusal)) from refusal
         if options["out"]:
             Path(options["out"]).write_bytes(pdf)
-            self.stdout.write(f"{options['out']} に書き出しました。")
+            self.stdout.write(f"{options['out']} に出力しました。")
         else:
             self.stdout.buffer.write(pdf)
 
@@ -82,5 +84,5 @@ def _csv(year: int) -> str:
         data = incident_table.data_of(row)
         told = [str(row["number"]), row["kind"], data["month"] or "", data["actor"] or ""]
         rows.append([*told, "、".join(row["departments"]), "、".join(row["figures"])])
-    columns = ["番号", "種別", "発生した月", "起こした者", "所管", "影響のあった数"]
+    columns = ["番号", "種別", "発生した月", "起こした者", "所管", "影響のあった数"]  # released
     return csv_bytes(columns, rows, "utf-8-sig").content.decode().rstrip()

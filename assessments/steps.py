@@ -1,0 +1,154 @@
+"""The steps of a 事務's assessment (評価の手順), from `assessments.procedure` and the points that are due."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from datetime import date
+
+from django.urls import reverse
+
+from assessments import procedure
+from assessments.models import Assessment, AssessmentPolicy, Occasion
+from assessments.points import Point, PointKind
+from assessments.standing import Standing
+from common.municipality import localize
+from common.protection import Level
+from common.wareki import format_date
+from web.steps import Button, Link, Step
+
+_BUTTONS = {
+    "count_assessed_work": "人数を入力",
+    "start_assessment": "評価を開始",
+    "hear_assessment": "意見聴取を登録",
+    "review_assessment": "点検結果を登録",
+    "submit_assessment": "提出日を登録",
+    "publish_assessment": "公表日を登録",
+    "look_at_assessment": "見直しを登録",
+    "end_assessed_work": "日付を登録",
+}
+_OCCASIONS = {
+    PointKind.ASSESS: Occasion.LEVEL,
+    PointKind.RENEW: Occasion.RENEWAL,
+    PointKind.CORRECT: Occasion.CORRECTION,
+}
+_JUDGEMENT = "しきい値判断"
+
+
+@dataclass(frozen=True)
+class Progress:
+    """How far a 事務 is today; `may` holds what the user may do with it."""
+
+    standing: Standing
+    policy: AssessmentPolicy | None
+    may: Collection[str]
+    today: date
+
+    def steps(self) -> list[Step]:
+        """The round that runs or is due, else the last one; then what falls due later."""
+        standing, ended_on = self.standing, self.standing.work.ended_on
+        if ended_on is not None and ended_on <= self.today:
+            return [Step("事務の終了", done=True, note=format_date(ended_on)), *map(self._point, standing.points)]
+        due = None if standing.running else next(filter(self._starts_a_round, standing.points), None)
+        others = [
+            one for one in standing.points if one is not due and one.kind not in {PointKind.FIGURES, PointKind.STEP}
+        ]
+        return [self._figures(), *self._round(due), *map(self._point, others)]
+
+    def _starts_a_round(self, point: Point) -> bool:
+        is_due = point.kind == PointKind.ASSESS or point.is_pressing(self.today)
+        return point.action == "start_assessment" and is_due
+
+    def _figures(self) -> Step:
+        title = "対象人数・取扱者数の入力"
+        if point := next((one for one in self.standing.points if one.kind == PointKind.FIGURES), None):
+            return Step(title, note=point.words, button=self._button(point.action))
+        if self.standing.work.exemption:
+            return Step(title, unneeded=True, note="評価の対象外の事務です。")
+        return Step(title, done=True, links=self._link("count_assessed_work", "人数を更新"))
+
+    def _round(self, due: Point | None) -> list[Step]:
+        standing, level = self.standing, self.standing.threshold.level
+        if standing.running:
+            return [_judged(standing.running), *self._running(standing.running)]
+        if due:
+            step = self._point(due, title="評価書の修正の開始" if due.kind == PointKind.CORRECT else _JUDGEMENT)
+            return [step, *self._coming(due)]
+        if standing.newest:
+            return [_judged(standing.newest), *self._past(standing.newest)]
+        if level == Level.NONE:
+            links = self._link("start_assessment", "任意で評価を実施")
+            return [Step("評価の実施", unneeded=True, note=standing.threshold.words, links=links)]
+        return [Step(_JUDGEMENT, note="人数の入力後に、評価の種類と以後の手順が決まります。")]
+
+    def _coming(self, due: Point) -> list[Step]:
+        """What a round that has not begun will have to do."""
+        level, newest = self.standing.threshold.level, self.standing.newest
+        if due.kind == PointKind.CORRECT and newest:
+            row = Assessment(level=newest.level, occasion=Occasion.CORRECTION)
+        elif level:
+            row = Assessment(level=level)
+        else:
+            return []
+        later = [Step(one.label, note=str(one.citation)) for one in procedure.steps_of(row, self.policy)]
+        return [Step(_sheet_title(row), note="評価の開始後に添付できます。"), *later]
+
+    def _past(self, row: Assessment) -> Iterator[Step]:
+        for one in procedure.steps_of(row, self.policy):
+            day = getattr(row, one.field)
+            yield Step(one.label, done=True, note=format_date(day) if day else "日付の記録なし")
+
+    def _running(self, row: Assessment) -> Iterator[Step]:
+        has_sheet, following = procedure.has_sheet(row), procedure.next_step(row, self.policy, self.today)
+        attach = None if has_sheet else self._button("attach_assessment_sheet", "評価書を添付", row.pk)
+        yield Step(_sheet_title(row), done=has_sheet, note="委員会に提出する評価書のファイル", button=attach)
+        last = next((one.last for one in self.standing.points if one.kind == PointKind.STEP), None)
+        for one in procedure.steps_of(row, self.policy):
+            day, due = getattr(row, one.field), last if one == following else None
+            if day is not None:
+                note = f"{format_date(day)}まで実施中" if one == following else format_date(day)
+                yield Step(one.label, done=one != following, note=note, links=self._link(one.action, "編集"), due=due)
+            elif missing := procedure.missing_before(row, one.field, self.policy, self.today, has_sheet=has_sheet):
+                yield Step(one.label, note=f"{one.citation}。先に必要な手順：{'、'.join(missing)}", due=due)
+            else:
+                note = str(one.citation) if one.action in self.may else localize("情報公開課が登録します。")
+                yield Step(one.label, note=note, button=self._button(one.action), due=due)
+
+    def _point(self, point: Point, title: str = "") -> Step:
+        """A point that does not press yet never takes the primary button."""
+        links = [Link("該当する事故", "#accidents")] if point.kind == PointKind.ACCIDENT else []
+        button = self._button(point.action)
+        if button and point.action == "start_assessment":
+            button = self._start(point, button)
+        return Step(
+            title or str(point.kind.label),
+            optional=not title and not point.is_pressing(self.today),
+            note=f"{point.words}　{point.citation}",
+            links=links,
+            button=button,
+            due=point.last,
+        )
+
+    def _start(self, point: Point, button: Button) -> Button | None:
+        """With the occasion filled in; only a correction can begin without the figures."""
+        if point.kind == PointKind.CORRECT:
+            return Button("修正を開始", f"{button.url}?occasion={Occasion.CORRECTION}")
+        if self.standing.threshold.missing:
+            return None
+        return Button(button.label, f"{button.url}?occasion={_OCCASIONS[point.kind]}")
+
+    def _button(self, action: str, label: str = "", *more: int) -> Button | None:
+        if action not in self.may:
+            return None
+        return Button(label or _BUTTONS[action], reverse(action, args=[self.standing.work.pk, *more]))
+
+    def _link(self, action: str, label: str) -> list[Link]:
+        return [Link(label, reverse(action, args=[self.standing.work.pk]))] if action in self.may else []
+
+
+def _judged(row: Assessment) -> Step:
+    day = f"{format_date(row.judged_on)}　" if row.judged_on else ""
+    title = "評価書の修正の開始" if row.occasion == Occasion.CORRECTION else _JUDGEMENT
+    return Step(title, done=True, note=f"{day}{row.kind_words}")
+
+
+def _sheet_title(row: Assessment) -> str:
+    return f"{row.get_level_display()}評価書の添付"

@@ -1,0 +1,134 @@
+"""The steps to the issued yearly report (発行の手順), from the rules of `reports.services.annual`."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import cached_property
+
+from django.urls import reverse
+
+from common import fiscal_year
+from common.municipality import localize
+from common.wareki import format_date
+from incidents.services.yearly_tables import obstacles
+from reports.checks import Check, mismatches, unknown_figures
+from reports.facts import Facts
+from reports.models import AnnualReport, ReportedRegister
+from reports.moving_forms import DeclareRegistersForm
+from reports.provenance import register_of
+from reports.services.annual import awaits_table, is_over_by
+from reports.services.moving_in import Completions
+from web.steps import Button, Link, Step
+
+ACTIONS = ("edit_annual_report", "issue_annual_report", "declare_registers", "publish_yearly_table")
+_OBSTACLES_SHOWN = 3
+_YEAR, _TABLE, _ISSUE = "年度の集計", "事務処理ミス一覧の公表", "発行"
+
+
+@dataclass(frozen=True)
+class Preparation:
+    """How far the report of a year is. `sheet` holds its values, `may` what the user may do of ACTIONS."""
+
+    report: AnnualReport
+    facts: Facts
+    sheet: dict
+    checks: Sequence[Check]
+    may: Collection[str]
+    today: date
+    has_layout: bool = True
+
+    @cached_property
+    def is_over(self) -> bool:
+        """Whether the fiscal year has ended."""
+        return is_over_by(self.facts.year, self.today)
+
+    @property
+    def is_ready(self) -> bool:
+        """Whether the report can be issued, if need be with a note."""
+        return self.is_over and self.has_layout and not awaits_table(self.facts)
+
+    def steps(self) -> list[Step]:
+        """All of them; of an issued report only those that it had to take."""
+        if self.report.issued_on:
+            note = f"{format_date(self.report.issued_on)}に発行。その後の変更は正誤に表示します。"
+            return [self._year(), self._table(), Step(_ISSUE, done=True, note=note)]
+        advisable = [step for step in (self._registers(), self._gaps()) if step]
+        return [self._year(), *advisable, self._table(), self._sums(), self._issue()]
+
+    def _year(self) -> Step:
+        last_day = self.facts.last_day
+        if self.is_over:
+            return Step(_YEAR, done=True, note=f"{format_date(last_day)}現在の台帳から集計済み")
+        return Step(_YEAR, note=f"年度の途中です。{format_date(last_day + timedelta(days=1))}から発行できます。")
+
+    def _registers(self) -> Step | None:
+        """Publishing 表6 completes the incidents, and a carried-over total is not overruled by a declaration."""
+        provenance, year = self.facts.provenance, self.facts.year
+        registers = {register_of(code) for code in self.sheet.get("provisional", ())} - set(provenance.carried)
+        pending = [one for one in ReportedRegister if one in registers and one != ReportedRegister.INCIDENTS]
+        if not pending:
+            return None
+        title, names = "台帳の登録完了（任意）", "、".join(str(one.label) for one in pending)
+        note = f"登録完了にするまで、件数を「未確定」と記載します：{names}"
+        if "declare_registers" not in self.may:
+            return Step(title, optional=True, note=note)
+        url = f"{reverse('declare_registers')}?year={year}"
+        fields = DeclareRegistersForm.of(Completions.read()) | {one.value: year for one in pending}
+        button = Button(f"{fiscal_year.label(year)}から登録完了", url, post=True, fields=fields)
+        return Step(title, optional=True, note=note, links=[Link("台帳ごとに設定", url)], button=button)
+
+    def _gaps(self) -> Step | None:
+        persons, notes = self.facts.persons, []
+        if unknown := [name for name in unknown_figures(self.facts, self.sheet) if name != "事務処理ミス"]:
+            notes.append(f"登録がない数は「不明」と記載します：{'、'.join(unknown)}。")
+        if persons.sheets and not persons.is_complete:
+            notes.append(f"状況調査票が未提出の課があります（{persons.sheets - persons.submitted:,}課）。")
+        if not notes:
+            return None
+        links = [Link("状況調査", reverse("survey_list")), Link("移行値", reverse("carried_over_list"))]
+        return Step("未登録の数の確認（任意）", optional=True, note="".join(notes), links=links)
+
+    def _table(self) -> Step:
+        year, published_on = self.facts.year, self.facts.table.issued_on
+        links = [Link("一覧の内容", f"{reverse('incident_year')}?year={year}")]
+        if published_on:
+            return Step(_TABLE, done=True, note=f"{format_date(published_on)}に公表", links=links)
+        if self.report.issued_on or not awaits_table(self.facts):
+            return Step(_TABLE, unneeded=True, note="移行前の年度で、掲載する事案がありません。")
+        if not self.is_over:
+            return Step(_TABLE, note="年度の終了後に公表できます。", links=links)
+        if "publish_yearly_table" not in self.may:
+            return Step(_TABLE, note=localize("情報公開課が公表します。"), links=links)
+        cases = len(self.facts.incidents["rows"])
+        if cases and (found := obstacles(year, self.today)):
+            shown = found[:_OBSTACLES_SHOWN]
+            note = f"公表の前に{len(found):,}件の対応が必要です。" + "".join(one.words for one in shown if not one.url)
+            return Step(_TABLE, note=note, links=[*(Link(one.words, one.url) for one in shown if one.url), *links])
+        following = reverse("issue_annual_report", args=[year]) if self.has_layout else self.report.get_absolute_url()
+        button = Button(
+            "事務処理ミス一覧を公表",
+            reverse("publish_yearly_table", args=[year]),
+            post=True,
+            fields={"next": following},
+        )
+        note = f"{cases:,}件を本日付けで公表します。" if cases else "該当する事案がないことを、本日付けで公表します。"
+        return Step(_TABLE, note=note, links=links, button=button)
+
+    def _sums(self) -> Step:
+        if faults := mismatches(self.checks):
+            note = f"{len(faults):,}件が一致しません。修正せずに発行する場合は、発行時に理由を入力します。"
+            return Step("検算", note=note, links=[Link("検算の結果", "#checks")])
+        return Step("検算", done=True, note="不一致はありません。")
+
+    def _issue(self) -> Step:
+        if not self.has_layout:
+            return Step(_ISSUE, note="この年度の様式が登録されていません。")
+        if not self.is_ready:
+            return Step(
+                _ISSUE,
+                note="事務処理ミス一覧の公表後に発行できます。" if self.is_over else "年度の終了後に発行できます。",
+            )
+        if "issue_annual_report" not in self.may:
+            return Step(_ISSUE, note=localize("情報公開課が発行します。"))
+        button = Button("内容を確認して発行", reverse("issue_annual_report", args=[self.facts.year]))
+        return Step(_ISSUE, note="発行後は、数値と本文を変更できません。", button=button)

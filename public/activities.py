@@ -146,7 +146,7 @@ def _closed(known: list[ActivityVersion], setting: Setting) -> Page | None:
     if not opened.exists():
         return None
     ref = Ref(KIND, known[-1].activity.token, "")
-    return Page(ref, KIND, LABEL, None, "この帳簿は、いまは公表していません。", None, [])
+    return Page(ref, KIND, LABEL, None, "この帳簿は、現在公表していません。", None, [])
 
 
 def events(rows: Iterable[ActivityVersion], setting: Setting) -> list[Event]:

@@ -9,11 +9,12 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class PublicField:
-    """公表する項目: key in files, label on pages, number on the 単票 where it has one."""
+    """公表する項目: key and label in files, number on the 単票 where it has one."""
 
     key: str
     label: str
     number: str = ""
+    page_label: str = ""  # where pages no longer say the released `label`
 
 
 # 個人情報ファイル簿: the items of the 単票; 法第75条 says which are published, so no ward chooses among them.
@@ -69,11 +70,11 @@ ACTIVITY_FIELDS = (
 INCIDENT_FIELDS = (
     PublicField("name", "事故"),
     PublicField("kind", "種別"),
-    PublicField("month", "発生した月"),
+    PublicField("month", "発生した月", page_label="発生月"),
     PublicField("department", "所管"),
-    PublicField("actor", "起こした者"),
+    PublicField("actor", "起こした者", page_label="発生元"),  # released
     PublicField("content", "内容"),
-    PublicField("figures", "影響のあった数"),
+    PublicField("figures", "影響のあった数", page_label="影響範囲"),
     PublicField("cause", "原因"),
 )
 

@@ -121,7 +121,7 @@ def _closed(rows: list[PublishedState], setting: Setting) -> Page | None:
             name = row.version.name if setting.keeps_names else ""
             ref = Ref(KIND, row.entry.file.token, name)
             label = row.entry.get_register_display()
-            return Page(ref, CODES[row.entry.register], label, None, "この帳簿は、いまは公表していません。", None, [])
+            return Page(ref, CODES[row.entry.register], label, None, "この帳簿は、現在公表していません。", None, [])
     return None
 
 

@@ -96,7 +96,7 @@ def page(key: UUID, setting: Setting) -> Page | None:
     if not setting.publishes_incidents:
         if not PublicationPolicy.objects.exists():
             return None
-        return Page(Ref(KIND, key, ""), KIND, LABEL, None, "この帳簿は、いまは公表していません。", None, [])
+        return Page(Ref(KIND, key, ""), KIND, LABEL, None, "この帳簿は、現在公表していません。", None, [])
     if incident.status == IncidentStatus.CANCELLED:
         return Page(Ref(KIND, key, ""), KIND, LABEL, None, "この事故の公表は、取り消しました。", None, [])
     found = entry(incident)

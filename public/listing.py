@@ -9,6 +9,7 @@ from django.http import HttpRequest
 
 from common.formfields import WholeDateField
 from common.wareki import format_date
+from public import searching
 from public.registers import Place, Register
 from public.setting import Setting
 
@@ -23,11 +24,12 @@ class Asked:
     text: str
     error: str
     place: Place
+    keyword: str
 
     @property
-    def is_usual(self) -> bool:
-        """Whether nothing is asked for but today."""
-        return not self.text and self.place == Place()
+    def has_filters(self) -> bool:
+        """Whether a day or a place is asked for."""
+        return bool(self.text) or self.place != Place()
 
 
 def understand(request: HttpRequest, setting: Setting) -> Asked:
@@ -35,14 +37,15 @@ def understand(request: HttpRequest, setting: Setting) -> Asked:
     given = request.GET
     text = given.get("as_of", "").strip()[:40]
     place = Place(given.get("organ", "")[:LONGEST], given.get("department", "")[:LONGEST])
+    keyword = given.get("q", "").strip()[: searching.LONGEST]
     try:
         day = WholeDateField(required=False).clean(text) or setting.today
     except ValidationError as refusal:
-        return Asked(setting.today, text, " ".join(refusal.messages), place)
+        return Asked(setting.today, text, " ".join(refusal.messages), place, keyword)
     if day > setting.today:
-        error = f"基準日は、きょう（{format_date(setting.today)}）までの日にしてください。"
-        return Asked(setting.today, text, error, place)
-    return Asked(day, text, "", place)
+        error = f"基準日は、本日（{format_date(setting.today)}）までの日にしてください。"
+        return Asked(setting.today, text, error, place, keyword)
+    return Asked(day, text, "", place, keyword)
 
 
 def selects(places: list[Place], chosen: Place) -> list[dict[str, Any]]:

@@ -1,8 +1,10 @@
 """The masters of the public pages."""
 
 from administration.master_data.registry import Group, Master, register
+from public import synonyms
 from public.admin import PublicPolicyForm
-from public.models import PublicPolicy
+from public.models import PublicPolicy, SynonymList
+from web.columns import Column
 
 register(
     Master(
@@ -12,5 +14,14 @@ register(
         "公表する項目、オープンデータの利用条件、問合せ先です。",
         ["basis", "keeps_names", "licence"],
         form=PublicPolicyForm,
+    ),
+    Master(
+        "synonyms",
+        SynonymList,
+        Group.PUBLICATION,
+        "公表ページの検索で、日常の言葉から正式な名称を探すための辞書です。登録するまでは標準の辞書を使用します。",
+        [Column("名称", str)],
+        initial=lambda: {"text": synonyms.default_text()},
+        is_single=True,
     ),
 )

@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from history.models import TrackedModel, TrackedQuerySet
+from public import synonyms
 from public.fields import ACTIVITY_CHOICES
 
 
@@ -32,33 +33,33 @@ class PublicPolicy(TrackedModel):
 
     CODE_LISTS = {"activity_fields": dict(ACTIVITY_CHOICES)}
 
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     basis = models.CharField("根拠", max_length=200, help_text="条例、規則、要綱などの名称と条")
     activity_fields = models.JSONField(
         "業務登録簿で公表する項目",
         default=list,
         blank=True,
-        help_text="印のない項目は、公表のページにも、オープンデータにも、検索にも出ません。"
-        "ひとつも選ばないときは、業務登録簿を公表しません。",
+        help_text="選択していない項目は、公表ページ、オープンデータおよび検索結果に表示されません。"
+        "1つも選択しない場合は、業務登録簿を公表しません。",
     )
     keeps_names = models.BooleanField(
         "消除または廃止した記載の名称を残す",
         default=False,
-        help_text="選ばないときは、公表のページには帳簿の名称と日付だけが残ります。",
+        help_text="選択しない場合、公表ページには帳簿の名称と日付のみが残ります。",
     )
     publishes_reports = models.BooleanField(
         "発行した運用状況を公表する",
         default=False,
-        help_text="選ぶと、発行した年度ごとの運用状況が、公表のページで読めるようになります。",
+        help_text="選択すると、発行した各年度の運用状況を公表ページに掲載します。",
     )
     licence = models.CharField(
-        "オープンデータの利用条件", max_length=200, blank=True, help_text="例：CC BY 4.0。空欄のときは何も示しません。"
+        "オープンデータの利用条件", max_length=200, blank=True, help_text="例：CC BY 4.0。空欄の場合は表示しません。"
     )
-    licence_url = models.URLField("利用条件のアドレス", blank=True)
-    contact = models.CharField("公表のページの問合せ先", max_length=200, blank=True)
-    request_url = models.URLField("開示請求等の案内のアドレス", blank=True)
-    notice = models.TextField("公表のページに出す注記", blank=True)
+    licence_url = models.URLField("利用条件のURL", blank=True)
+    contact = models.CharField("公表ページの問合せ先", max_length=200, blank=True)
+    request_url = models.URLField("開示請求等の案内のURL", blank=True)
+    notice = models.TextField("公表ページに表示する注記", blank=True)
 
     objects = PublicPolicyQuerySet.as_manager()
 
@@ -75,7 +76,7 @@ class PublicPolicy(TrackedModel):
             models.UniqueConstraint(
                 name="publicpolicy_one_per_start",
                 fields=["valid_from"],
-                violation_error_message="同じ日に始まる方針がすでにあります。",
+                violation_error_message="適用開始日が同じ方針が既にあります。",
             ),
         ]
 
@@ -87,8 +88,42 @@ class PublicPolicy(TrackedModel):
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if PublicPolicy.objects.filter(later, earlier).exclude(pk=self.pk).exists():
-            raise ValidationError({"valid_from": "ほかの方針と、適用する期間が重なっています。"})
+            raise ValidationError({"valid_from": "他の方針と適用期間が重複しています。"})
         if unknown := set(self.activity_fields) - set(dict(ACTIVITY_CHOICES)):
             raise ValidationError({"activity_fields": f"公表できない項目です：{'、'.join(sorted(unknown))}"})
         if self.activity_fields and "name" not in self.activity_fields:
-            raise ValidationError({"activity_fields": "業務登録簿を公表するときは、業務の名称も選んでください。"})
+            raise ValidationError({"activity_fields": "業務登録簿を公表するときは、業務の名称も選択してください。"})
+
+
+class SynonymList(TrackedModel):
+    """言い換え辞書 of the public search; one row, once the office has saved it."""
+
+    text = models.TextField(
+        "言い換え",
+        blank=True,
+        help_text="1行に1件、「住民税：特別区民税、市民税」の形で入力します。Excelの表からも貼り付けられます。",
+    )
+
+    class Meta:
+        verbose_name = "言い換え辞書"
+        verbose_name_plural = "言い換え辞書"
+
+    def __str__(self) -> str:
+        return "言い換え辞書"
+
+    @classmethod
+    def current(cls) -> "SynonymList":
+        """The saved list, or an unsaved one with the default text."""
+        return cls.objects.first() or cls(text=synonyms.default_text())
+
+    @property
+    def synonyms(self) -> synonyms.Synonyms:
+        """The text, parsed."""
+        return synonyms.parse(self.text)
+
+    def clean(self) -> None:
+        """Every line must be readable (ValidationError)."""
+        try:
+            synonyms.parse(self.text)
+        except ValidationError as faults:
+            raise ValidationError({"text": faults}) from None

@@ -1,4 +1,4 @@
-"""図で見る運用状況 for everybody: an issued report in pictures, with the registers that are published."""
+"""グラフ運用状況 for everybody: an issued report in pictures, with the registers that are published."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -53,7 +53,7 @@ def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
         for organ in sorted({organ for organs in counted.values() for organ in organs})
     ]
     columns = [register.label for register in counted]
-    remark = "" if known.keeps_names else "そのあとに消除または廃止した記載は、数えていません。"
+    remark = "" if known.keeps_names else "その後に消除または廃止した記載は含みません。"
     yield Picture("organs", "公表している帳簿", f"{format_date(day)}現在、実施機関ごと", columns, lines, remark)
 
 
@@ -84,7 +84,7 @@ def _incidents(said: Mapping[str, Any]) -> Iterator[Picture]:
 
 @for_everybody
 def report_pictures(request: HttpRequest, year: int) -> HttpResponse:
-    """図で見る運用状況: the pictures of an issued report."""
+    """グラフ運用状況: the pictures of an issued report."""
     known = today()
     report = find_report(year, known)
     context = {
@@ -98,7 +98,7 @@ def report_pictures(request: HttpRequest, year: int) -> HttpResponse:
 
 @for_everybody
 def report_csv(request: HttpRequest, year: int) -> HttpResponse:
-    """図の数のCSV (UTF-8 with BOM)."""
+    """グラフの数値のCSV (UTF-8 with BOM)."""
     known = today()
     found = rows(pictures(find_report(year, known), known))
     lines = ([column.value(row) for column in COLUMNS] for row in found)
@@ -108,7 +108,7 @@ def report_csv(request: HttpRequest, year: int) -> HttpResponse:
 
 @for_everybody
 def report_json(request: HttpRequest, year: int) -> HttpResponse:
-    """図の数のJSON; what nobody knows is null."""
+    """グラフの数値のJSON; what nobody knows is null."""
     known = today()
     report = find_report(year, known)
     content = {

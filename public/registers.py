@@ -166,7 +166,7 @@ REGISTERS = {
             code=incidents.KIND,
             label=incidents.LABEL,
             about=localize_lazy(
-                "個人情報に係る事務処理ミスのうち、区が公表したものです。個人や学校の名称はのせていません。"
+                "個人情報に係る事務処理ミスのうち、区が公表したものです。個人や学校の名称は掲載していません。"
             ),
             citation="",
             kind=incidents.KIND,

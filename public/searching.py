@@ -1,6 +1,7 @@
 """公表の検索: entries of the open registers, and published 要録, whose public texts of today hold every word typed."""
 
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from django.urls import reverse
@@ -9,8 +10,10 @@ from common.wareki import format_date
 from councils.models import Minutes
 from councils.search_minutes import KIND as MINUTES
 from councils.search_minutes import public_texts
+from public import synonyms
 from public.councils import published_minutes
 from public.entries import Entry
+from public.models import SynonymList
 from public.registers import Register, open_today
 from public.setting import Setting
 from search import marking
@@ -20,6 +23,7 @@ from search.queries import find as find_documents
 from search.words import Query, key
 
 LONGEST = 100  # characters; what is typed beyond that is not asked for
+Reading = tuple[Query, tuple[str, ...]]  # what is looked for, and the synonyms in it
 
 
 @dataclass(frozen=True)
@@ -31,49 +35,99 @@ class Hit:
     title: list[Piece]
     where: str
     passages: list[Passage]
+    kind: str
+    kind_label: str
+    identity: int
+    synonyms: tuple[str, ...]
 
 
-def find(text: str, setting: Setting) -> list[Hit]:
-    """検索: today's entries and 要録 with every word of `text` (at most MOST), the best first.
+@dataclass(frozen=True)
+class Results:
+    """The hits by kind, the best of each first; `is_capped` where there were more than are read."""
+
+    hits: list[Hit]
+    is_capped: bool
+
+    @property
+    def kinds(self) -> list[tuple[str, str, int]]:
+        """Code, label and count of each kind that has a hit."""
+        return [(*kind, count) for kind, count in Counter((hit.kind, hit.kind_label) for hit in self.hits).items()]
+
+    @property
+    def synonyms(self) -> list[str]:
+        """The official words that found something which the typed ones did not."""
+        return list(dict.fromkeys(word for hit in self.hits for word in hit.synonyms))
+
+
+def find(text: str, setting: Setting, within: Register | None = None) -> Results:
+    """検索: today's entries and 要録 with every word of `text` or a synonym, in all registers or `within` one.
 
     The search documents narrow down; what is found must stand in an open register of today, in its public words of
     today, so nothing is found by a word that is no longer or not yet public.
     """
-    found = find_documents(text[:LONGEST], actor=None, size=MOST)
-    order = {(hit.kind, hit.identity): place for place, hit in enumerate(found.hits)}
+    order: dict[tuple[str, int], int] = {}
+    readings, is_capped = [], False
+    for words, official in synonyms.readings(text[:LONGEST], SynonymList.current().synonyms if text else {}):
+        found = find_documents(words, actor=None, kinds=within and [within.found_as], size=MOST - len(order))
+        for hit in found.hits:
+            order.setdefault((hit.kind, hit.identity), len(order))
+        readings.append((found.query, official))
+        if is_capped := len(order) >= MOST:
+            break
     hits = []
-    for register in open_today(setting):
-        wanted = [identity for kind, identity in order if kind == register.found_as]
-        rows = list(register.rows(setting, setting.today).filter(**{f"{register.identity}__in": wanted}))
-        for row, entry in zip(rows, register.entries(rows, setting), strict=True):
-            if _holds(entry.values.values(), found.query):
-                hits.append((order[register.found_as, register.identity_of(row)], _hit(register, entry, found.query)))
-    said = list(published_minutes().filter(pk__in=[pk for kind, pk in order if kind == MINUTES]))
+    for register in [within] if within else open_today(setting):
+        places = {identity: place for (kind, identity), place in order.items() if kind == register.found_as}
+        hits += sorted(_entries(register, list(places), readings, setting), key=lambda hit: places[hit.identity])
+    said = _minutes([pk for kind, pk in order if kind == MINUTES], readings)
+    return Results(hits + sorted(said, key=lambda hit: order[MINUTES, hit.identity]), is_capped)
+
+
+def _entries(register: Register, wanted: list[int], readings: list[Reading], setting: Setting) -> Iterator[Hit]:
+    rows = list(register.rows(setting, setting.today).filter(**{f"{register.identity}__in": wanted}))
+    for row, entry in zip(rows, register.entries(rows, setting), strict=True):
+        if reading := _reading_in(entry.values.values(), readings):
+            yield _of_entry(register, entry, register.identity_of(row), *reading)
+
+
+def _of_entry(register: Register, entry: Entry, identity: int, query: Query, official: tuple[str, ...]) -> Hit:
+    name = entry.ref.name
+    lines = [Told(field.page_label or field.label, text) for field, text in entry.lines if text and field.key != "name"]
+    return Hit(
+        name=name,
+        url=entry.ref.url,
+        title=marking.marked(name, query),
+        where=f"{entry.organ}　{entry.section}",
+        passages=marking.passages_of(lines, query, name),
+        kind=register.code,
+        kind_label=register.label,
+        identity=identity,
+        synonyms=official,
+    )
+
+
+def _minutes(wanted: list[int], readings: list[Reading]) -> Iterator[Hit]:
+    said = list(published_minutes().filter(pk__in=wanted))
     texts = public_texts(said) if said else {}
     for minutes in said:
-        if _holds([minutes.title, *(words for _, words in texts[minutes.pk])], found.query):
-            hits.append((order[MINUTES, minutes.pk], _of_minutes(minutes, texts[minutes.pk], found.query)))
-    return [hit for _, hit in sorted(hits, key=lambda pair: pair[0])]
+        if reading := _reading_in([minutes.title, *(words for _, words in texts[minutes.pk])], readings):
+            yield _of_minutes(minutes, texts[minutes.pk], *reading)
 
 
-def _hit(register: Register, entry: Entry, query: Query) -> Hit:
-    name = entry.ref.name
-    lines = [Told(field.label, text) for field, text in entry.lines if text and field.key != "name"]
-    where = f"{register.label}　{entry.organ}　{entry.section}"
-    return Hit(name, entry.ref.url, marking.marked(name, query), where, marking.passages_of(lines, query, name))
-
-
-def _of_minutes(minutes: Minutes, lines: list[tuple[str, str]], query: Query) -> Hit:
+def _of_minutes(minutes: Minutes, lines: list[tuple[str, str]], query: Query, official: tuple[str, ...]) -> Hit:
     told = [Told(label, words) for label, words in lines]
     return Hit(
         name=minutes.title,
         url=reverse("public_minutes", args=[minutes.meeting.token]),
         title=marking.marked(minutes.title, query),
-        where=f"審議会の会議要録　{format_date(minutes.meeting.held_on)}",
+        where=format_date(minutes.meeting.held_on),
         passages=marking.passages_of(told, query, minutes.title),
+        kind="minutes",
+        kind_label="審議会の会議要録",
+        identity=minutes.pk,
+        synonyms=official,
     )
 
 
-def _holds(texts: Iterable[str], query: Query) -> bool:
+def _reading_in(texts: Iterable[str], readings: list[Reading]) -> Reading | None:
     words = key(*texts)
-    return all(phrase in words for phrase in query.phrases)
+    return next((one for one in readings if all(phrase in words for phrase in one[0].phrases)), None)

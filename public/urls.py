@@ -3,7 +3,7 @@
 from django.urls import path, register_converter
 from django.urls.converters import StringConverter
 
-from public import annual, councils, pictures, views, yearly
+from public import annual, councils, pictures, request_guide, views, yearly
 from public.registers import KINDS, REGISTERS
 
 
@@ -25,6 +25,9 @@ register_converter(KindConverter, "public_kind")
 urlpatterns = [
     path("", views.front, name="public_front"),
     path("search/", views.search, name="public_search"),
+    path("requests/", request_guide.guide, name="public_request_guide"),
+    path("requests/<slug:kind>.pdf", request_guide.form_pdf, name="public_request_form"),
+    path("requests/<slug:kind>.docx", request_guide.form_word, name="public_request_form_word"),
     path("open-data/", views.open_data_page, name="public_open_data"),
     path("council/", councils.minutes_list, name="public_minutes_list"),
     path("council/<uuid:key>/", councils.minutes, name="public_minutes"),

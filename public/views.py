@@ -40,11 +40,15 @@ def register_page(request: HttpRequest, register: str) -> HttpResponse:
     asked = listing.understand(request, known)
     everything = wanted.rows(known, asked.day)
     rows = wanted.narrowed(everything, known, asked.place)
+    found = searching.find(asked.keyword, known, within=wanted) if asked.keyword else None
+    if found is not None:
+        rows = rows.filter(**{f"{wanted.identity}__in": [hit.identity for hit in found.hits]})
     page = page_of(request, rows)
     context = {
         "register": wanted,
         "current": register,
         "asked": asked,
+        "found": found,
         "page": page,
         "entries": wanted.entries(page.rows, known),
         "selects": listing.selects(wanted.places(everything, known), asked.place),
@@ -157,5 +161,6 @@ def search(request: HttpRequest) -> HttpResponse:
     """公表の検索: all open registers and the published 要録 at once."""
     known = today()
     text = request.GET.get("q", "").strip()[: searching.LONGEST]
-    page = page_of(request, searching.find(text, known))
-    return show(request, "search", known, {"text": text, "page": page})
+    found, kind = searching.find(text, known), request.GET.get("kind", "")
+    page = page_of(request, [hit for hit in found.hits if kind in ("", hit.kind)])
+    return show(request, "search", known, {"text": text, "found": found, "kind": kind, "page": page})

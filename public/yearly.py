@@ -1,4 +1,4 @@
-"""事務処理ミスの年度の表: those that the ward has issued, as they were issued."""
+"""事務処理ミスの年度別一覧: those that the ward has issued, as they were issued."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ from printing import output, sheets
 from public.framing import answer_csv, answer_json, for_everybody, show, today
 from public.open_data import licence
 
-COLUMNS = {
+COLUMNS = {  # released
     "number": "番号",
     "kind": "種別",
     "month": "発生した月（令和は省略）",

@@ -14,7 +14,7 @@ class SearchDocument(models.Model):
     """
 
     id = models.BigIntegerField(primary_key=True)
-    audience = models.CharField("見る人", max_length=8, choices=Audience)
+    audience = models.CharField("閲覧範囲", max_length=8, choices=Audience)
     kind = models.CharField("種類", max_length=30)
     identity = models.BigIntegerField("台帳の番号")
     version = models.BigIntegerField("版の番号", null=True)

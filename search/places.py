@@ -22,9 +22,9 @@ class Audience(models.TextChoices):
     """見る人: who may find a document at all."""
 
     STAFF = "staff", "職員"
-    PUBLIC = "public", "だれでも"
+    PUBLIC = "public", "一般公開"
     # Asked version by version: the permission table says who sees which (organization.rules).
-    DRAFT = "draft", "手続中の版を見られる人"
+    DRAFT = "draft", "手続中の版の閲覧者"
 
 
 _CODES = {Audience.STAFF: 0, Audience.PUBLIC: 1, Audience.DRAFT: 2}

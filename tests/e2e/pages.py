@@ -168,6 +168,8 @@ EXCUSED = {
     "print_agenda": "a PDF",
     "public_entry_pdf": "a PDF",
     "public_minutes_pdf": "a PDF",
+    "public_request_form": "a PDF",
+    "public_request_form_word": "a Word file",
     "print_amendment": "a PDF",
     "enact_amendment": "tests/councils/test_amendments.py opens it",
     "public_entry_json": "JSON, no page",
@@ -599,6 +601,7 @@ def published_registers():
     return [
         Page("public_front", ""),
         Page("public_open_data", ""),
+        Page("public_request_guide", ""),
         Page("public_search", ""),
         Page("public_search", "", query="?q=税"),
         *[Page("public_register", "", [code]) for code in ("files", "ordinance-files", "activities")],

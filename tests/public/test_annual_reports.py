@@ -60,7 +60,7 @@ def test_its_pictures_say_what_it_said_and_what_is_published_and_are_open_data(
 
 def test_without_the_ward_s_decision_no_report_is_read(client, report):
     public_policy()
-    assert "いまは公表していません" in client.get(LIST).content.decode()
+    assert "現在公表していません" in client.get(LIST).content.decode()
     assert {client.get(url).status_code for url in (PAGE, PDF, PICTURES, CSV, JSON)} == {404}
     assert PAGE not in client.get(reverse("public_front")).content.decode()
 
@@ -77,5 +77,5 @@ def test_the_list_of_two_reports_asks_as_much_as_that_of_one(client, report):
 
 def test_a_report_that_is_not_issued_is_none(client, open_ward):
     public_policy(publishes_reports=True)
-    assert "まだありません" in client.get(LIST).content.decode()
+    assert "運用状況はありません" in client.get(LIST).content.decode()
     assert client.get(PAGE).status_code == 404

@@ -97,7 +97,7 @@ def test_a_removal_or_a_correction_still_to_come_is_not_told(client, entry):
     _, shown, _ = page(client, "files", entry.file)
     assert shown.entry is not None
     assert "消除" not in [event.what for event in shown.events]
-    assert [str(entry.file.token) in hit.url for hit in find("教職員", read(timezone.localdate()))] == [True]
+    assert [str(entry.file.token) in hit.url for hit in find("教職員", read(timezone.localdate())).hits] == [True]
 
 
 def test_says_of_an_item_that_is_left_out_that_it_is_left_out(client, department):
@@ -117,7 +117,7 @@ def test_says_of_an_item_that_is_left_out_that_it_is_left_out(client, department
     assert told["items"] == "1氏名\n（このほかは、法第75条第3項の規定により掲載しない）"
     assert told["special_procedure"] == ""
     assert "秘密" not in text
-    assert find("規定により", read(timezone.localdate())) == []
+    assert find("規定により", read(timezone.localdate())).hits == []
 
 
 def test_leaving_an_item_out_is_a_change_that_everybody_reads(client, department):
@@ -155,7 +155,7 @@ def test_what_was_published_once_is_never_404_when_the_ward_closes_the_register(
     for kind, identity in (("files", small.file), ("activities", version.activity)):
         status, shown, text = page(client, kind, identity)
         assert (status, shown.entry) == (200, None)
-        assert "いまは公表していません" in text
+        assert "現在公表していません" in text
         assert "小さいファイル" not in text
         assert "相談の業務" not in text
 
@@ -192,7 +192,7 @@ def test_the_sheet_of_a_business_says_which_items_are_not_public(client, open_wa
     text = text_of(answer.content)
     wording = sheets.layout_for(sheets.get(CODE), row, today=timezone.localdate()).wording
     assert text.count("（公表していない項目）") == len(wording["labels"]) - 2
-    assert "らんには「（公表していない項目）」と印刷されています。" in page(client, "activities", row.activity)[2]
+    assert "欄には「（公表していない項目）」と印刷されています。" in page(client, "activities", row.activity)[2]
     assert "秘密" not in text
     assert not [one["text"] for one in wording["options"]["item_kinds"] if one["text"] in text]
     assert "相談の業務" in text

@@ -66,7 +66,7 @@ def test_only_what_was_decided_on_is_public_and_from_its_day_on(client, criteria
     criteria.valid_to = date(2020, 1, 1)
     criteria.save_as(SYSTEM, action="edit_reference")
     assert "entries" not in client.get(LIST).context
-    assert "いまは公表していません" in client.get(address(incident)).content.decode()
+    assert "現在公表していません" in client.get(address(incident)).content.decode()
     assert client.get(reverse("public_register_csv", args=["incidents"])).status_code == 404
 
 
@@ -78,7 +78,7 @@ def test_a_cancelled_case_leaves_the_list_and_its_address_says_so(client):
     assert (answer.status_code, "取り消しました" in answer.content.decode()) == (200, True)
     assert "通知を別の世帯" not in answer.content.decode()
     assert json.loads(client.get(address(incident, "public_entry_json")).content)["entry"] is None
-    assert "のちに消除または廃止" in client.get(f"{LIST}?as_of=R6.12.1").content.decode()
+    assert "その後に消除または廃止" in client.get(f"{LIST}?as_of=R6.12.1").content.decode()
 
 
 def test_a_published_case_that_was_put_right_says_so_and_one_changed_in_nothing_public_does_not(client):

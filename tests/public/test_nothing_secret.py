@@ -4,7 +4,9 @@ import re
 import subprocess
 import uuid
 from datetime import date, timedelta
+from io import BytesIO
 from urllib.parse import quote
+from zipfile import ZipFile
 
 import pytest
 from django.test import Client
@@ -72,7 +74,7 @@ class Scene:
         fields = ["name", "purpose", "department"]
         self.policy = PublicPolicy(activity_fields=fields, publishes_reports=True, **fill)
         self.policy.save_as(self.actor, action="edit_reference", reason=self.marks.hidden())
-        small = FilePolicy(publishes_small=False, **self.marks.fill(FilePolicy))
+        small = FilePolicy(publishes_small=False, **self.marks.fill(FilePolicy, "request_office"))
         small.save_as(self.actor, action="edit_reference", reason=self.marks.hidden())
 
     def _activity(self, *shown, identity=None, **values):
@@ -208,7 +210,8 @@ def addresses(scene):
             for name in ("public_register", "public_register_csv", "public_register_json", "public_schema")
         ]
         found += [f"{reverse('public_register', args=[register])}?as_of={quote(day)}" for day in DAYS]
-    found.append(reverse("public_minutes_list"))
+    found += [reverse("public_minutes_list"), reverse("public_request_guide")]
+    found += [reverse(name, args=["disclosure"]) for name in ("public_request_form", "public_request_form_word")]
     for key in scene.minutes:
         found += [reverse(name, args=[key]) for name in ("public_minutes", "public_minutes_pdf")]
     found.append(reverse("public_report_list"))
@@ -229,6 +232,9 @@ def readable(answer):
     if answer["Content-Type"] == "application/pdf":
         run = subprocess.run(["pdftotext", "-raw", "-", "-"], input=answer.content, capture_output=True, check=True)
         return re.sub(r"\s", "", run.stdout.decode()) + repr(answer.headers)
+    if answer.content.startswith(b"PK"):
+        with ZipFile(BytesIO(answer.content)) as word:
+            return "".join(word.read(name).decode() for name in word.namelist() if name.endswith(".xml"))
     return answer.content.decode("utf-8-sig") + repr(answer.headers)
 
 

@@ -35,7 +35,7 @@ def test_the_office_decides_in_the_admin_and_the_trail_says_so_in_words(client):
     assert (policy.activity_fields, policy.valid_from) == (["name", "department"], date(2026, 4, 1))
     assert policy.history.get().action == "edit_reference"
     page = client.get(reverse("admin:public_publicpolicy_change", args=[policy.pk])).content.decode()
-    assert "印のない項目は、公表のページにも、オープンデータにも、検索にも出ません。" in page
+    assert "選択していない項目は、公表ページ、オープンデータおよび検索結果に表示されません。" in page
 
 
 @pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.AUDITOR, Role.IT])

@@ -57,7 +57,7 @@ def test_what_was_removed_since_is_not_listed_on_a_day_of_before_unless_the_ward
     abolish_activity(version, on=date(2024, 4, 1), reason="終了", actor=SYSTEM)
     assert names(client, "activities", as_of="R5.4.1") == []
     answer = client.get(reverse("public_register", args=["activities"]), {"as_of": "R5.4.1"})
-    assert "のちに消除または廃止した記載" in answer.content.decode()
+    assert "その後に消除または廃止した記載" in answer.content.decode()
     row.keeps_names = True
     row.save_as(SYSTEM, action="edit_reference")
     assert names(client, "activities", as_of="R5.4.1") == ["相談の業務"]

@@ -1,5 +1,6 @@
 """公表の検索: folded words find what is public today, and nothing finds anything else."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -8,8 +9,10 @@ from django.utils import timezone
 
 from file_register.services import correct_file_entry, remove_file_entry
 from history.writing import SYSTEM
+from organization.models import Role
 from tests.file_register.factories import changed_file, entry_of_old, published, registered_file
 from tests.markup import unindented
+from tests.organization.factories import person
 from tests.public.factories import public_policy
 from tests.registry.factories import abolished_activity, registered_activity
 
@@ -94,3 +97,36 @@ def test_a_former_public_text_is_in_no_passage(client, department):
     page = client.get(reverse("public_search"), {"q": "相談"}).content.decode()
     assert "<mark>相談</mark>ファイル" in page
     assert "児童" not in page
+
+
+def test_an_everyday_word_finds_the_official_one_and_the_results_are_by_kind(client, department):
+    public_policy()
+    registered_activity(department, name="特別区民税の賦課")
+    published(registered_file(department, name="特別区民税ファイル", purpose="賦課のため"))
+    published(registered_file(department, name="住民税の相談ファイル"))
+    published(registered_file(department, name="図書ファイル"))
+    assert found(client, "住民税") == ["住民税の相談ファイル", "特別区民税ファイル", "特別区民税の賦課"]
+    assert found(client, "賦課　住民税") == ["特別区民税ファイル", "特別区民税の賦課"]
+    response = client.get(reverse("public_search"), {"q": "住民税", "kind": "activities"})
+    assert [(kind, count) for kind, _, count in response.context["found"].kinds] == [("files", 2), ("activities", 1)]
+    assert [hit.name for hit in response.context["page"].rows] == ["特別区民税の賦課"]
+    assert "「特別区民税」を含む記載も" in response.text
+    assert "<mark>特別区民税</mark>の賦課" in response.text
+    listed = client.get(reverse("public_register", args=["files"]), {"q": "住民税"}).context["entries"]
+    assert {entry.ref.name for entry in listed} == {"住民税の相談ファイル", "特別区民税ファイル"}
+
+
+def test_the_office_edits_the_synonyms_and_each_bad_line_is_named(client, department):
+    published(registered_file(department, name="図書ファイル"))
+    published(registered_file(department, name="特別区民税ファイル"))
+    client.force_login(person(Role.OFFICE))
+    url = reverse("create_master", args=["synonyms"])
+    opened = client.get(url)
+    assert "住民税：特別区民税" in opened.text
+    sent = {"lock": opened.context["form"].initial["lock"]}
+    refused = client.post(url, sent | {"text": "ほん：図書\n読書\n本 雑誌：図書\n本：！"})
+    assert refused.status_code == 422
+    assert set(re.findall(r"(\d)行目「", refused.text)) == {"2", "3", "4"}
+    assert found(client, "ホン") == []
+    assert client.post(url, sent | {"text": "ほん\t図書\t書籍\r\n\r\n"}).status_code == 303
+    assert (found(client, "ホン"), found(client, "住民税")) == (["図書ファイル"], [])

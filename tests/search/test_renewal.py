@@ -177,7 +177,7 @@ def test_rebuilding_does_nothing_where_nothing_is_missing(capsys):
     call_command("rebuild_search", "--if-missing")
     assert capsys.readouterr().out == ""
     call_command("rebuild_search")
-    assert "業務登録：1件の検索文書を書きました。" in capsys.readouterr().out
+    assert "業務登録：1件の検索文書を作成しました。" in capsys.readouterr().out
 
 
 def test_a_succession_alone_renews_the_names():

@@ -10,12 +10,12 @@ from search import documents, writing
 class Command(ProjectCommand):
     """検索文書をつくり直す。 Exit code 0: every document stands as the registers say."""
 
-    help = "検索文書を台帳からつくり直します。何度行っても結果は同じです。"
+    help = "検索用の索引を台帳から再作成します。何度実行しても結果は同じです。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """One option, for bin/serve."""
         parser.add_argument(
-            "--if-missing", action="store_true", help="台帳に登録があり、検索文書が一つもないときだけ行う"
+            "--if-missing", action="store_true", help="台帳に登録があり、検索文書がない場合のみ実行する"
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -23,4 +23,4 @@ class Command(ProjectCommand):
         if options["if_missing"] and not writing.is_missing():
             return
         for code, count in writing.rebuild().items():
-            self.stdout.write(f"{documents.kind_of(code).label}：{count:,}件の検索文書を書きました。")
+            self.stdout.write(f"{documents.kind_of(code).label}：{count:,}件の検索文書を作成しました。")

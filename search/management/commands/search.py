@@ -16,13 +16,13 @@ from search.models import SearchDocument
 class Command(ProjectCommand):
     """検索する。 Exit code 0 also when nothing is found."""
 
-    help = "台帳を検索します。既定では「システム」として、--public ではだれでも見られる台帳だけを探します。"
+    help = "台帳を検索します。既定では「システム」として、--public では公表している台帳のみを検索します。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The options of architecture.md §5."""
-        parser.add_argument("text", metavar="TEXT", help="探すことば（空白で区切ると、すべてをふくむもの）")
-        parser.add_argument("--format", choices=["json"], default="json", help="書き出す形式（初期値: json）")
-        parser.add_argument("--public", action="store_true", help="公表されたものだけを探す")
+        parser.add_argument("text", metavar="TEXT", help="検索語（空白で区切ると、すべてを含むものを検索）")
+        parser.add_argument("--format", choices=["json"], default="json", help="出力形式（初期値: json）")
+        parser.add_argument("--public", action="store_true", help="公表している記載のみを検索する")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """A list of {"kind", "id" (of the identity), "title", "passage"}, best first, at most 1,000."""

@@ -33,7 +33,7 @@ class ActivityLinesField(forms.CharField):
         words = {
             "label": "ファイルを利用する業務",
             "required": False,
-            "help_text": with_example_lazy("業務登録番号または業務の名称を、1行に1つ書きます。例：1309-14"),
+            "help_text": with_example_lazy("業務登録番号または業務の名称を、1行に1件入力します。例：1309-14"),
         }
         super().__init__(**words | kwargs)
 

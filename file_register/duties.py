@@ -70,7 +70,7 @@ def duty_of(
             return Duty(DutyKind.RENAME, "所管課が組織改正で変わったため、名称を改めてください。", "")
         return _duty_to_publish(decision, law) if law is not None and version is not None else None
     if version is None:
-        return Duty(DutyKind.REMOVE, "保有をやめたため、遅滞なく記載を消除してください。", law.remove_citation)
+        return Duty(DutyKind.REMOVE, "保有しなくなったため、遅滞なく記載を消除してください。", law.remove_citation)
     if removal := _duty_to_remove(decision, register, law):
         return removal
     if section_is_gone:

@@ -68,13 +68,13 @@ class PersonalFileForm(WardModelForm):
     """個人情報ファイルの内容: what a department fills in."""
 
     optional_notes = {
-        "has_manual_twin": "電算処理ファイルのときだけ",
+        "has_manual_twin": "電算処理ファイルの場合のみ",
         "withholding_reason": "掲載または記載しないときに必要です",
-        "published_items": "記録項目の一部を記載しないときだけ",
+        "published_items": "記録項目の一部を記載しない場合のみ",
     }
 
     activities = ActivityLinesField()
-    has_sensitive = _choice("要配慮個人情報", _YES_NO, "病歴、犯罪の経歴など、法第2条第3項の情報をふくむかどうか")
+    has_sensitive = _choice("要配慮個人情報", _YES_NO, "病歴、犯罪の経歴など、法第2条第3項の情報を含むかどうか")
     has_manual_twin = _choice(
         "令第21条第7項に該当するファイル",
         _HAS,
@@ -89,7 +89,7 @@ class PersonalFileForm(WardModelForm):
     exclusions = _ticks(
         "掲載しないファイルの事由",
         EXCLUSION_CHOICES,
-        "当てはまるものに印を付けると、個人情報ファイル簿に掲載しません。",
+        "該当する事由を選択すると、個人情報ファイル簿に掲載しません。",
     )
     withheld_parts = _ticks("記載しない事項（法第75条第3項）", WithheldPart.choices)
 
@@ -113,13 +113,13 @@ class PersonalFileForm(WardModelForm):
             "held_from": forms.TextInput(attrs=ECHO),
         }
         help_texts = {
-            "items": "番号を付けて書きます。例：1氏名、2住所、3生年月日",
-            "scope": "だれの情報を記録しているか、いつからのものか。",
+            "items": "番号を付けて入力します。例：1氏名、2住所、3生年月日",
+            "scope": "誰の、いつからの情報を記録しているかを入力します。",
             "collection_method": "例：本人からの届出、他の実施機関からの提供",
-            "recipients": "経常的に提供する先。ないときは空欄（紙には「―」と印刷します）",
-            "has_ordinance_sensitive": "条例で定めた自治体だけが使います（法第60条第5項）。",
-            "published_items": "公表する単票には、ここに書いた項目だけを印刷します。",
-            "held_from": "H12.4、平成12年4月1日、2000/4 のどれでも構いません。",
+            "recipients": "経常的に提供する先。ない場合は空欄（単票には「―」と印刷します）",
+            "has_ordinance_sensitive": "条例に定めがある場合のみ使用します（法第60条第5項）。",
+            "published_items": "公表する単票には、ここに入力した項目のみを印刷します。",
+            "held_from": "H12.4、平成12年4月1日、2000/4 のいずれでも構いません。",
         }
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -135,9 +135,9 @@ class PersonalFileForm(WardModelForm):
         given = super().clean()
         parts = given.get("withheld_parts", [])
         if (given.get("is_withheld") or parts) and not given.get("withholding_reason", "").strip():
-            self.add_error("withholding_reason", "掲載または記載しないときは、その理由を書いてください。")
+            self.add_error("withholding_reason", "掲載または記載しないときは、その理由を入力してください。")
         if WithheldPart.ITEMS in parts and not given.get("published_items", "").strip():
-            self.add_error("published_items", "記録項目の一部を記載しないときは、公表する記録項目を書いてください。")
+            self.add_error("published_items", "記録項目の一部を記載しないときは、公表する記録項目を入力してください。")
         return given
 
     def values(self) -> dict[str, Any]:

@@ -28,14 +28,14 @@ from registry.models import ActivityStatus, ActivityVersion
 FILES = Group(
     "files",
     "個人情報ファイル",
-    "この情報が記録されているファイルのうち、ほかの業務も利用しているものと、それを利用するすべての業務です。",
+    "この情報が記録されているファイルのうち、他の業務も利用しているものと、それを利用するすべての業務です。",
     frozenset({"activity", "department"}),
     50,
 )
 OWN_FILES = Group(
     "own-files",
-    "この{label}だけが利用している個人情報ファイル",
-    "この情報が記録されているファイルで、ほかの業務は利用していません。",
+    "この{label}のみが利用している個人情報ファイル",
+    "この情報が記録されているファイルで、他の業務は利用していません。",
     frozenset({"activity", "department"}),
     90,
     is_use=False,
@@ -74,7 +74,7 @@ def of_file(file: PersonalFile, title: str, day: date) -> Subject:
         "個人情報ファイル",
         title,
         reverse("view_personalfile", args=[file.pk]),
-        note="このファイルを利用する業務が、ほかに利用させている情報をふくみます。",
+        note="このファイルを利用する業務が、他の業務等に利用させている情報を含みます。",
         activities=businesses,
         files=[file.pk],
     )

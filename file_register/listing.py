@@ -16,7 +16,7 @@ from search.marking import Passage
 USUAL_STATE = "in_force"
 STATES: dict[str, str] = {
     USUAL_STATE: "有効",
-    "coming": "効力の始まる前",
+    "coming": "効力発生前",
     "submitted": "提出済",
     "draft": "下書き",
     "abolished": "廃止",

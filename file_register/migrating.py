@@ -22,8 +22,8 @@ from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
 from organization import rules
 
-PUBLISHED = "公表した内容です。直すときは変更年月日を入れて新しい版にし、そのあとで公表の内容を修正してください。"
-# 調べた日, 本人の数, 数え方・注記
+PUBLISHED = "公表した内容です。修正する場合は変更年月日を記入して新しい版とし、その後に公表の内容を修正してください。"
+# 調査日, 本人の数, 算定方法・注記
 CountLine = tuple[str, str, str]
 
 
@@ -45,9 +45,9 @@ class FileWriter(LifeWriter):
         if life.values and not life.changed_on and life.entry and life.entry.extras.get("was_published"):
             faults["changed_on"] = [PUBLISHED]  # everybody has read this version: its words stay what they were
         if (version.is_withheld or version.withheld_parts) and not version.withholding_reason.strip():
-            faults["withholding_reason"] = ["掲載または記載しないときは、その理由を書いてください。"]
+            faults["withholding_reason"] = ["掲載または記載しないときは、その理由を入力してください。"]
         if WithheldPart.ITEMS in version.withheld_parts and not version.published_items.strip():
-            faults["published_items"] = ["記録項目の一部を記載しないときは、公表する記録項目を書いてください。"]
+            faults["published_items"] = ["記録項目の一部を記載しないときは、公表する記録項目を入力してください。"]
         if words := count_faults(life.extras.get("counts", ())):
             faults["counts"] = words
         return faults
@@ -91,7 +91,7 @@ def count_faults(lines: Sequence[CountLine]) -> list[str]:
             faults.append(str(error))
             continue
         if day is None:
-            faults.append("調べた日を書いてください（例：2023-04-01｜1,234人）。")
+            faults.append("調査日を記入してください（例：2023-04-01｜1,234人）。")
         elif day > timezone.localdate():
             faults.append(f"{day_text}：{COUNTED_AHEAD}")
         if day in days:

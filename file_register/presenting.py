@@ -34,23 +34,23 @@ class Button:
 
 
 _VERSION_BUTTONS = {
-    "edit_personal_file": ("編集する", "btn-n", "pen"),
-    "withdraw_personal_file": ("取り下げる", "btn-n", "dash"),
-    "return_personal_file": ("差し戻す", "btn-d", "back"),
-    "submit_personal_file": ("情報公開課へ提出する", "btn-p", "chev"),
-    "register_personal_file": ("登録する", "btn-p", "check"),
-    "rename_file_section": ("名称を改める", "btn-n", "pen"),
-    "abolish_personal_file": ("廃止する", "btn-d", "x"),
-    "revise_personal_file": ("変更を起案する", "btn-n", "pen"),
+    "edit_personal_file": ("編集", "btn-n", "pen"),
+    "withdraw_personal_file": ("取下げ", "btn-n", "dash"),
+    "return_personal_file": ("差戻し", "btn-d", "back"),
+    "submit_personal_file": ("情報公開課へ提出", "btn-p", "chev"),
+    "register_personal_file": ("登録", "btn-p", "check"),
+    "rename_file_section": ("名称を変更", "btn-n", "pen"),
+    "abolish_personal_file": ("廃止", "btn-d", "x"),
+    "revise_personal_file": ("変更を起案", "btn-n", "pen"),
 }
 _UNDECIDED_STEPS = [
     "edit_personal_file", "withdraw_personal_file", "return_personal_file", "submit_personal_file",
     "register_personal_file",
 ]  # fmt: skip
 _PUBLIC_BUTTONS = {
-    "publish_file_entry": "公表したと記入する",
-    "correct_file_entry": "修正したと記入する",
-    "remove_file_entry": "消除したと記入する",
+    "publish_file_entry": "公表を記録",
+    "correct_file_entry": "修正を記録",
+    "remove_file_entry": "消除を記録",
 }
 _FILE_ACTIONS = [*_PUBLIC_BUTTONS, "count_personal_file", "correct_entry_days"]
 
@@ -243,5 +243,5 @@ def state_of(version: PersonalFileVersion, day: date, file: PersonalFile) -> tup
     if version.in_force(day):
         return "in_force", "有効"
     if version.valid_from > day:
-        return "scheduled", "効力の始まる前"
+        return "scheduled", "効力発生前"
     return "ended", "廃止" if file.abolished_on is not None and file.abolished_on == version.valid_to else "終了"

@@ -66,7 +66,7 @@ class Decision:
         return self.outcome in (Outcome.REQUIRED, Outcome.ORDINANCE)
 
 
-_OUTSIDE_WORDS = "議会のファイルです。議会は法第5章の行政機関等にふくまれず、法による作成と公表の義務がありません。"
+_OUTSIDE_WORDS = "議会のファイルです。議会は法第5章の行政機関等に含まれず、法による作成と公表の義務がありません。"
 
 
 def decide(facts: Facts) -> Decision:
@@ -78,7 +78,7 @@ def decide(facts: Facts) -> Decision:
     """
     law = regime.files_on(facts.day)
     if law is None:
-        words = "この日は、練馬区個人情報保護条例による登録の対象です。個人情報ファイル簿の制度はまだありません。"
+        words = "この日は、練馬区個人情報保護条例による登録の対象です。個人情報ファイル簿の制度の施行前です。"
         return Decision(Outcome.BEFORE_ACT, (Reason(localize(words), "令和3年法律第37号第51条"),))
     rules = regime.on(facts.day, facts.body)
     if not rules.chapter5:
@@ -104,9 +104,9 @@ def _by_size(facts: Facts, law: regime.FileRules) -> Decision:
     if facts.highest is not None and facts.highest < least:
         return _small(facts, law)
     if facts.lowest is None and facts.highest is None:
-        words = "本人の数が分からないため、判断できません。人数を数えて記入してください。"
+        words = "本人の数が不明のため、判断できません。人数を調査して入力してください。"
     else:
-        words = f"本人の数が{least:,}人に満たないかどうか、この人数からは分かりません。正確な人数を記入してください。"
+        words = f"本人の数が{least:,}人に満たないかどうか、この人数からは判断できません。正確な人数を入力してください。"
     return Decision(Outcome.UNDECIDED, (Reason(words, law.minimum_citation),))
 
 
@@ -114,11 +114,12 @@ def _small(facts: Facts, law: regime.FileRules) -> Decision:
     small = Reason(f"本人の数が{law.minimum_persons:,}人に満たない", law.minimum_citation)
     if facts.publishes_small:
         choice = Reason(
-            localize("区は、小さいファイルも条例個人情報ファイル簿に掲載している"), law.ordinance_register_citation
+            localize("区は、1,000人未満のファイルも条例個人情報ファイル簿に掲載する"),
+            law.ordinance_register_citation,
         )
         return Decision(Outcome.ORDINANCE, (small, choice))
     if facts.publishes_small is None:
-        words = "小さいファイルを掲載するかどうか、区の方針は登録されていない"
+        words = "1,000人未満のファイルを掲載するかどうか、区の方針は登録されていない"
     else:
-        words = "区は、小さいファイルを掲載していない"
+        words = "区は、1,000人未満のファイルを掲載していない"
     return Decision(Outcome.NOT_REQUIRED, (small, Reason(localize(words), law.ordinance_register_citation)))

@@ -111,7 +111,7 @@ class Counts(Lines):
         if standing and spelling_key(standing[-1][1]) == spelling_key(text):
             return tuple(standing[-1])
         if draft is not None:
-            words = f"調べた日がないため、取込みの日（{format_date(self.today)}）の人数としました。"
+            words = f"調査日がないため、取込みの日（{format_date(self.today)}）の人数としました。"
             draft.remarks.append(Remark(self.label, words))
         return self.today.isoformat(), text, ""
 
@@ -139,7 +139,7 @@ class PersonalFileResource(VersionedResource):
         "withholding_reason", "source_note",
     )  # fmt: skip
 
-    id = Column("id", ID, note="このシステムの番号。登録されているファイルを直すときに使います。新しいファイルは空欄")
+    id = Column("id", ID, note="このシステムの番号。登録済みのファイルを修正するときに使用します。新しいファイルは空欄")
     name = _field("name", Name(), required=True, also=("ファイル名", "ファイルの名称", "個人情報ファイル名", "名称"))
     department = _field("department", DepartmentName(), required=True, note="例：総務部 総務課", also=HEADINGS)
     organ_name = _field("organ_name", also=("実施機関", "実施機関の名称", "行政機関の名称"))
@@ -212,7 +212,7 @@ class PersonalFileResource(VersionedResource):
         "counts",
         "本人の数",
         Counts(3, "2023-04-01｜1,234人｜住民記録から"),
-        note="1行に1回分、調べた日｜人数｜注記。書いていない日の人数は、そのまま残ります。",
+        note="1行に1回分、調査日｜人数｜注記。記入のない日の人数は、そのまま残ります。",
         also=("本人数", "対象者数", "対象者の人数", "人数"),
     )
     held_from = _field("held_from", PartialDay(), also=("保有開始年月日", "保有開始の予定年月日"))
@@ -229,12 +229,12 @@ class PersonalFileResource(VersionedResource):
         "changed_on",
         "変更年月日",
         Days(),
-        note="変更の効力が始まった日。何回かあれば「、」で区切ります。",
+        note="変更の効力発生日。複数ある場合は「、」で区切ります。",
         also=("最終変更年月日",),
     )
     abolished_on = Column("abolished_on", "廃止年月日", Day(), note="保有しなくなった最初の日")
-    abolition_reason = Column("abolition_reason", "廃止の理由", note="廃止年月日を書いたときに必要です。")
-    is_migrated = _field("is_migrated", Answer(MARK, "", empty=False), ignored=True, note="書出しだけの列")
+    abolition_reason = Column("abolition_reason", "廃止の理由", note="廃止年月日を記入した場合に必要です。")
+    is_migrated = _field("is_migrated", Answer(MARK, "", empty=False), ignored=True, note="出力専用の列")
     source_note = _field("source_note")
     published_on = Column(
         "published_on", "公表日", Day(), exported=False, note="登録年月日の列がないとき、その代わりにします。"

@@ -44,8 +44,8 @@ def _to_assign(departments: Collection[int], on: date) -> SafeString:
     if not total:
         return SafeString("")
     return format_html(
-        "登録された{}件のファイルは、もとの名称のまま残ります。改正のあと、"
-        '<a href="{}?duty=1">要対応の一覧</a>から1件ずつ「名称を改める」で承継先を決めてください。',
+        "登録された{}件のファイルは、改正前の名称のまま残ります。改正後に、"
+        '<a href="{}?duty=1">要対応の一覧</a>から1件ずつ「名称を変更」で承継先を決めてください。',
         total,
         reverse("personal_file_list"),
     )

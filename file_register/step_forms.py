@@ -30,12 +30,12 @@ class ReasonForm(StepForm):
 class RegisterPersonalFileForm(StepForm):
     """個人情報ファイルの登録: from when it holds."""
 
-    on = _day("効力の始まる日", "例：R4.4.1。変更のときは、いまの内容がこの前の日で終わります。")
+    on = _day("効力発生日", "例：R4.4.1。変更の場合、現在の内容はこの日の前日まで有効です。")
     registered_on = WholeDateField(
         label="登録年月日",
         required=False,
         widget=forms.TextInput(attrs=ECHO),
-        help_text="空欄のときは、効力の始まる日と同じになります。",
+        help_text="空欄の場合は、効力発生日と同じ日になります。",
     )
 
     optional_notes = {"registered_on": "任意"}
@@ -75,18 +75,18 @@ class RenameSectionForm(StepForm):
     """所管課の名称を改める: the department that took over, its names, from when."""
 
     department = forms.ModelChoiceField(label="改正後の所管課", queryset=Department.objects.none(), empty_label=None)
-    on = _day("効力の始まる日", "組織改正の日。例：R5.4.1")
+    on = _day("効力発生日", "組織改正の日。例：R5.4.1")
     organ_name = forms.CharField(
         label="行政機関等の名称",
         max_length=100,
         required=False,
-        help_text="空欄のときは、選んだ所管課のものになります。",
+        help_text="空欄のときは、選択した所管課のものになります。",
     )
     section_name = forms.CharField(
         label="組織の名称",
         max_length=200,
         required=False,
-        help_text="単票に書く、改正後の名称。空欄のときは、選んだ所管課の名称になります。",
+        help_text="単票に記載する改正後の名称。空欄のときは、選択した所管課の名称になります。",
     )
     reason = forms.CharField(label="理由", widget=area(2), help_text="例：令和5年4月1日の組織改正のため")
 
@@ -102,7 +102,7 @@ class RenameSectionForm(StepForm):
             self.initial |= names_of(after[0]) | {"department": after[0].pk}
         else:
             # After a split nobody but the person knows which; a name filled in for one would stay for the other.
-            self.fields["department"].empty_label = "所管課を選んでください"
+            self.fields["department"].empty_label = "所管課を選択してください"
 
 
 class CountPersonsForm(StepForm):
@@ -114,8 +114,8 @@ class CountPersonsForm(StepForm):
         widget=forms.TextInput(attrs={"class": "w-date"}),
         help_text="例：1,234人、約1,200人、900〜1,100人、1,000人未満、不明",
     )
-    counted_on = _day("調べた日", "例：R4.3.31")
-    note = forms.CharField(label="数え方・注記", max_length=200, required=False)
+    counted_on = _day("調査日", "例：R4.3.31")
+    note = forms.CharField(label="算定方法・注記", max_length=200, required=False)
 
     def clean_text(self) -> str:
         """Any spelling of common.persons."""
@@ -135,28 +135,28 @@ class PublishEntryForm(StepForm):
     """個人情報ファイル簿への掲載."""
 
     register = forms.ChoiceField(label="帳簿", choices=PublicRegister.choices, widget=forms.RadioSelect)
-    on = _day("公表日", "すでに公表した日。例：R5.4.1")
-    confirmed = forms.BooleanField(label="掲載の要否と違うことを確かめて公表した", required=False)
+    on = _day("公表日", "公表した日。例：R5.4.1")
+    confirmed = forms.BooleanField(label="掲載の要否と異なることを確認の上、公表した", required=False)
     reason = forms.CharField(
-        label="掲載の要否と違う公表の理由",
+        label="掲載の要否と異なる公表の理由",
         required=False,
         widget=area(2),
-        help_text="掲載の要否のとおりのときは、確認の印も理由もいりません。",
+        help_text="掲載の要否のとおりの場合は、確認欄の選択と理由は不要です。",
     )
 
-    optional_notes = {"confirmed": "違うときだけ", "reason": "違うときだけ"}
+    optional_notes = {"confirmed": "異なる場合のみ", "reason": "異なる場合のみ"}
 
 
 class CorrectEntryForm(StepForm):
     """個人情報ファイル簿の修正."""
 
-    on = _day("修正日", "すでに直した日。例：R5.4.1")
+    on = _day("修正日", "修正した日。例：R5.4.1")
 
 
 class RemoveEntryForm(ReasonForm):
     """個人情報ファイル簿からの消除."""
 
-    on = _day("消除日", "すでに消した日。例：R5.4.1")
+    on = _day("消除日", "消除した日。例：R5.4.1")
 
     field_order = ["on", "reason"]
 
@@ -165,11 +165,11 @@ class CorrectEntryDaysForm(ReasonForm):
     """公表日・修正日・消除日の訂正: the days of one entry, as far as it has them."""
 
     published_on = _day("公表日", "例：R5.4.1")
-    corrected_on = _day("修正日", "さいごに修正した日")
-    removed_on = _day("消除日", "まだ消していないときは、空欄にします。")
+    corrected_on = _day("修正日", "最終修正日")
+    removed_on = _day("消除日", "消除していない場合は、空欄にします。")
 
     field_order = ["published_on", "corrected_on", "removed_on", "reason"]
-    optional_notes = {"removed_on": "消したときだけ"}
+    optional_notes = {"removed_on": "消除した場合のみ"}
 
     def __init__(self, *args: Any, entry: PublicEntry, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

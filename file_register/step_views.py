@@ -65,16 +65,16 @@ class FileStepView(VersionStepView):
 
 class SubmitPersonalFileView(VersionStepView):
     service = services.submit_personal_file
-    submit_label = "提出する"
-    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変えられません。")
+    submit_label = "提出"
+    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変更できません。")
     success_message = localize_lazy("情報公開課へ提出しました。")
 
 
 class ReturnPersonalFileView(VersionStepView):
     form_class = ReasonForm
     service = services.return_personal_file
-    submit_label = "差し戻す"
-    explanation = "理由を添えて、所管課に戻します。"
+    submit_label = "差戻し"
+    explanation = "理由を付して、所管課に差し戻します。"
     success_message = "所管課へ差し戻しました。"
     is_destructive = True
 
@@ -82,8 +82,8 @@ class ReturnPersonalFileView(VersionStepView):
 class WithdrawPersonalFileView(VersionStepView):
     form_class = ReasonForm
     service = services.withdraw_personal_file
-    submit_label = "取り下げる"
-    explanation = "この下書きは登録されません。いま有効な内容があるときは、変わりません。取り消せません。"
+    submit_label = "取下げ"
+    explanation = "この下書きは登録されません。現在有効な内容には影響しません。この操作は取り消せません。"
     success_message = "取り下げました。"
     is_destructive = True
 
@@ -92,17 +92,17 @@ class RegisterPersonalFileView(VersionStepView):
     form_class = RegisterPersonalFileForm
     form_takes = {"version": "object"}
     service = services.register_personal_file
-    submit_label = "登録する"
-    explanation = "登録し、効力の始まる日から有効にします。"
+    submit_label = "登録"
+    explanation = "登録し、効力発生日から有効にします。"
     success_message = "登録しました。"
 
 
 class RevisePersonalFileView(VersionStepView):
     form_class = ReasonForm
     service = services.revise_personal_file
-    submit_label = "変更を起案する"
-    explanation = "いまの内容を写した下書きをつくります。登録されるまで、いまの内容が有効です。"
-    success_message = "変更の下書きをつくりました。"
+    submit_label = "変更を起案"
+    explanation = "現在の内容を複写した下書きを作成します。登録されるまでは、現在の内容が有効です。"
+    success_message = "変更の下書きを作成しました。"
     shows_impact = True
 
     def get_next_url(self, result: Any) -> Any:
@@ -113,20 +113,20 @@ class RenameFileSectionView(VersionStepView):
     form_class = RenameSectionForm
     form_takes = {"version": "object", "today": "today"}
     service = services.rename_file_section
-    submit_label = "名称を改める"
+    submit_label = "名称を変更"
     explanation = (
-        "組織改正のあとの所管課と名称で、その日から登録します。"
-        "ほかの内容は変わりません。"
-        "公表しているときは、つづけて記載の修正を記入してください。"
+        "組織改正後の所管課と名称を登録します。"
+        "他の内容は変わりません。"
+        "公表している場合は、続けて記載の修正を記録してください。"
     )
-    success_message = "名称を改めました。公表している記載も直したら、修正を記入してください。"
+    success_message = "名称を変更しました。公表している場合は、記載の修正を記録してください。"
 
 
 class AbolishPersonalFileView(VersionStepView):
     form_class = AbolishPersonalFileForm
     form_takes = {"version": "object"}
     service = services.abolish_personal_file
-    submit_label = "廃止する"
+    submit_label = "廃止"
     explanation = localize_lazy(
         "区がこのファイルを保有しなくなったときに行います。公表しているときは、記載の消除も必要です。"
     )
@@ -138,15 +138,15 @@ class AbolishPersonalFileView(VersionStepView):
 class CountPersonalFileView(FileStepView):
     form_class = CountPersonsForm
     service = services.count_personal_file
-    submit_label = "人数を記入する"
-    explanation = "記録されている本人の数を、調べた日とともに記入します。掲載の要否は、この数から判断します。"
-    success_message = "本人の数を記入しました。"
+    submit_label = "人数を入力"
+    explanation = "記録されている本人の数を、調査日とともに入力します。掲載の要否は、この数から判断します。"
+    success_message = "本人の数を登録しました。"
 
 
 class CorrectFileCountView(FileStepView):
     form_class = CorrectCountForm
     service = services.correct_file_count
-    submit_label = "訂正する"
+    submit_label = "訂正"
     success_message = "本人の数を訂正しました。"
 
     def get_object(self) -> Any:
@@ -157,15 +157,15 @@ class CorrectFileCountView(FileStepView):
 
     def get_explanation(self) -> str:
         row = self.object
-        return f"{format_date(row.counted_on)}の人数（{row.text}）を訂正します。もとの内容は履歴に残ります。"
+        return f"{format_date(row.counted_on)}の人数（{row.text}）を訂正します。訂正前の内容は履歴に残ります。"
 
 
 class PublishFileEntryView(FileStepView):
     form_class = PublishEntryForm
     service = services.publish_file_entry
-    submit_label = "公表したと記入する"
-    explanation = "公表した日と帳簿を記入します。その日に効力のある登録の内容が、公表した内容になります。"
-    success_message = "公表を記入しました。"
+    submit_label = "公表を記録"
+    explanation = "公表した日と帳簿を記録します。その日に効力のある登録の内容が、公表した内容になります。"
+    success_message = "公表を記録しました。"
 
     def get_initial(self) -> dict[str, Any]:
         return {"register": _register_by_rule(self.file)}
@@ -179,17 +179,17 @@ class PublishFileEntryView(FileStepView):
 class CorrectFileEntryView(FileStepView):
     form_class = CorrectEntryForm
     service = services.correct_file_entry
-    submit_label = "修正したと記入する"
-    explanation = "公表している記載を、その日に効力のある登録の内容に直したことを記入します。"
-    success_message = "修正を記入しました。"
+    submit_label = "修正を記録"
+    explanation = "公表している記載を、その日に効力のある登録の内容に修正したことを記録します。"
+    success_message = "修正を記録しました。"
 
 
 class RemoveFileEntryView(FileStepView):
     form_class = RemoveEntryForm
     service = services.remove_file_entry
-    submit_label = "消除したと記入する"
-    explanation = "公表していた記載を消したことを、その日と理由とともに記入します。"
-    success_message = "消除を記入しました。"
+    submit_label = "消除を記録"
+    explanation = "公表していた記載を消除したことを、日付と理由とともに記録します。"
+    success_message = "消除を記録しました。"
     is_destructive = True
 
 
@@ -197,16 +197,16 @@ class CorrectEntryDaysView(FileStepView):
     form_class = CorrectEntryDaysForm
     form_takes = {"entry": "object"}
     service = services.correct_entry_days
-    submit_label = "公表の日を訂正する"
-    success_message = "公表の日を訂正しました。"
+    submit_label = "公表日を訂正"
+    success_message = "公表日を訂正しました。"
 
     def get_object(self) -> Any:
         return get_object_or_404(PublicEntry.objects.select_related("file"), pk=self.kwargs["entry"], file=self.file)
 
     def get_explanation(self) -> str:
         return (
-            f"{self.object.get_register_display()}の記載について、誤って記入した日を訂正します。"
-            "訂正した日に効力のある登録の内容が、その日からの公表した内容になります。もとの日は履歴に残ります。"
+            f"{self.object.get_register_display()}の記載について、誤って入力した日付を訂正します。"
+            "訂正した日に効力のある登録の内容が、その日からの公表した内容になります。訂正前の日付は履歴に残ります。"
         )
 
 

@@ -76,7 +76,7 @@ class PersonalFileListView(BatchListView):
         ),
     ]  # fmt: skip
     filters = [
-        SearchFilter(label="名称・利用目的・所管課・記録項目などで探す"),
+        SearchFilter(label="名称・利用目的・所管課・記録項目などで検索"),
         ChipFilter("state", choices=[one for one in listing.STATES.items() if one[0] != listing.USUAL_STATE]),
         ChipFilter("register", choices=listing.REGISTERS.items()),
         ChipFilter("duty", choices=[("1", "要対応")]),
@@ -85,7 +85,7 @@ class PersonalFileListView(BatchListView):
     queryset = PersonalFileVersion.objects.select_related("file", "department__parent")
     ordering = ["department__name", "name", "pk"]
     has_as_of = True
-    create = ("create_personal_file", "ファイルを登録する")
+    create = ("create_personal_file", "ファイルを登録")
     batch, list_route, print_route = sheets.BATCH, "personal_file_list", "print_file_entries"
     old_texts: Mapping[int, Any] = {}
 
@@ -129,7 +129,7 @@ class PersonalFileListView(BatchListView):
         return f"{self.state} {page.total:,}件"
 
     def get_empty(self) -> dict[str, str]:
-        return self.nothing_on_the_day("この条件にあう個人情報ファイルはありません")
+        return self.nothing_on_the_day("条件に該当する個人情報ファイルはありません")
 
 
 def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
@@ -155,7 +155,7 @@ class CreatePersonalFileView(ServiceFormView):
     form_takes = {"actor": "user"}
     service = services.create_personal_file
     template_name = "file_register/create_personal_file.html"
-    success_message = "個人情報ファイルの下書きをつくりました。"
+    success_message = "個人情報ファイルの下書きを作成しました。"
 
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("department", "token")}

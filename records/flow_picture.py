@@ -105,7 +105,7 @@ def _without_rare(found: Collection[Flow]) -> tuple[Collection[Flow], str]:
     if len(counts) <= MOST_SIDES:
         return found, ""
     rare = {target for target, _ in counts.most_common()[MOST_SIDES - 1 :]}
-    others = f"（ほかの{len(rare):,}者）"
+    others = f"（他{len(rare):,}者）"
     return joined(replace(flow, target=others) if flow.target in rare else flow for flow in found), others
 
 

@@ -62,7 +62,7 @@ def _identity(record: RecordVersion) -> dict[str, Any]:
     return {name: getattr(record, name)}
 
 
-# --- 検証がまだの委託・結合
+# --- 検証が未実施の委託・結合
 
 
 def without_review(day: date) -> QuerySet:

@@ -28,10 +28,7 @@ KINDS_ASKED = (OUT_OF_PURPOSE, PROVISION)
 CONSENT = {Ground.CONSENT, ActGround.CONSENT, MedicalGround.USE_CONSENT, MedicalGround.CONSENT}
 DAY = timedelta(days=1)
 # What no source says; on the page, in the files and on the sheet.
-CONSENT_IS_OPEN = (
-    "公表した延べ人数に、本人の同意による利用・提供がふくまれるかどうかは、資料からは分かりません。"
-    "本人の同意によるものは分けて示し、合計にふくめていません。"
-)
+CONSENT_IS_OPEN = "本人の同意による利用・提供は別に集計し、合計には含めていません。"
 # The identity of a record: the name of the row's foreign key, and its number.
 Key = tuple[str, int]
 SurveyedVersion = OutOfPurposeUseVersion | ProvisionVersion

@@ -18,7 +18,7 @@ class UnknownForm(DomainError):
     """別の業務の帳票: a line that is not of this version, or was taken out."""
 
     def __init__(self) -> None:
-        super().__init__("この業務登録にない帳票がふくまれています。画面を開き直してください。")
+        super().__init__("この業務登録にない帳票が含まれています。画面を再読込みしてください。")
 
 
 @dataclass(frozen=True)

@@ -97,7 +97,7 @@ def carry_over(change: ActivityVersion, versions: Sequence[ActivityVersion], *, 
 
     They keep their days and departments; the trail keeps what they said before.
     """
-    reason = f"{format_date(change.valid_from)}の変更の内容を、組織改正のあとに引き継ぐ" if change.valid_from else ""
+    reason = f"{format_date(change.valid_from)}の変更の内容を、組織改正の後に引き継ぐ" if change.valid_from else ""
     before = change
     for version in versions:
         for name in CARRIED:

@@ -22,7 +22,7 @@ from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
 from web.forms import ECHO, StepForm, area
 
 NUMBER = {"class": "num-in"}
-NUMBER_HELP = with_example_lazy("例：1309-14。まだないときは空欄で構いません。記録票の効力が生じるまでに必要です。")
+NUMBER_HELP = with_example_lazy("例：1309-14。未定の場合は空欄で構いません。記録票の効力が生じるまでに必要です。")
 YES_NO = [("", "未記入"), ("True", "あり"), ("False", "なし")]
 
 
@@ -51,8 +51,8 @@ class ActivityForm(WardModelForm):
 
     needed = frozenset(REQUIRED_TO_SUBMIT)
     optional_notes = {
-        "number_as_printed": "登録のときまでに",
-        "collection_note": "任意。「本人以外から」のときは、だれから集めるか",
+        "number_as_printed": "登録時までに",
+        "collection_note": "「本人以外から」の場合は、収集先を入力します。",
     }
 
     item_kinds = forms.MultipleChoiceField(
@@ -64,8 +64,8 @@ class ActivityForm(WardModelForm):
     collected_from = forms.MultipleChoiceField(
         label="収集の方法", choices=Collection.choices, widget=forms.CheckboxSelectMultiple, required=False
     )
-    has_sensitive = _yes_no("要注意情報", "思想信条など、取扱いに特に注意を要する情報をふくむかどうか")
-    has_deceased = _yes_no("死者に関する情報", "令和5年4月1日から、死者に関する情報は法の個人情報にふくまれません。")
+    has_sensitive = _yes_no("要注意情報", "思想信条など、取扱いに特に注意を要する情報を含むかどうか")
+    has_deceased = _yes_no("死者に関する情報", "令和5年4月1日から、死者に関する情報は法の個人情報に含まれません。")
 
     class Meta:
         model = ActivityVersion
@@ -81,12 +81,12 @@ class ActivityForm(WardModelForm):
         help_texts = {
             "number_as_printed": NUMBER_HELP,
             "name": "例：児童生徒指導上の課題対応に関する業務",
-            "purpose": "何のために個人情報を扱うかを書きます。（条例第10条）",
+            "purpose": "個人情報を取り扱う目的を入力します。（条例第10条）",
             "persons": "例：1,234人、約1,200人、900〜1,100人、1,000人以上、不明",
-            "subjects": localize_lazy("だれの情報を扱うか。例：区立中学校に在籍する生徒およびその保護者"),
+            "subjects": localize_lazy("誰の情報を取り扱うかを入力します。例：区立中学校に在籍する生徒およびその保護者"),
             "items": "種別ごとの具体的な項目。例：氏名、住所、生年月日",
             "media": "例：電子計算組織、文書",
-            "started_on": "H12.4、平成12年4月1日、2000/4 のどれでも構いません。日が分からなければ月まで。",
+            "started_on": "H12.4、平成12年4月1日、2000/4 のいずれでも構いません。日が不明の場合は月までとします。",
         }
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -95,7 +95,7 @@ class ActivityForm(WardModelForm):
         if numbered and not self.instance.has_other_number:
             # A business keeps the number that it was given (domain §1.3).
             self.fields["number_as_printed"].disabled = True
-            self.fields["number_as_printed"].help_text = "登録した番号は変わりません。"
+            self.fields["number_as_printed"].help_text = "登録した番号は変更できません。"
 
     def clean_number_as_printed(self) -> str:
         """Any of the four spellings."""
@@ -149,19 +149,19 @@ class RegisterActivityForm(StepForm):
         strip=False,
     )
     on = WholeDateField(
-        label="効力の始まる日",
+        label="効力発生日",
         widget=forms.TextInput(attrs=ECHO),
-        help_text="例：R4.4.1。変更のときは、いまの内容がこの前の日で終わります。",
+        help_text="例：R4.4.1。変更の場合、現在の内容はこの日の前日まで有効です。",
     )
     registered_on = WholeDateField(
         label="登録年月日",
         required=False,
         widget=forms.TextInput(attrs=ECHO),
-        help_text="空欄のときは、効力の始まる日と同じになります。",
+        help_text="空欄の場合は、効力発生日と同じ日になります。",
     )
     reason = forms.CharField(label="登録の理由", required=False, widget=area(2))
 
-    optional_notes = {"number": "まだないときは空欄", "registered_on": "任意"}
+    optional_notes = {"number": "未定の場合は空欄", "registered_on": "任意"}
 
     def __init__(self, *args: Any, version: ActivityVersion, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -187,7 +187,7 @@ class AbolishActivityForm(ReasonForm):
     on = WholeDateField(
         label="廃止年月日",
         widget=forms.TextInput(attrs=ECHO),
-        help_text="例：R5.4.1。この日から効力がなくなります。前の日までは有効です。",
+        help_text="例：R5.4.1。この日から効力を失います。前日までは有効です。",
     )
 
     field_order = ["on", "reason"]
@@ -217,7 +217,7 @@ class CollectingFormLine(WardForm):
     name = forms.CharField(label="帳票の名称", max_length=200, required=False)
     edition = forms.CharField(label="版", max_length=60, required=False, help_text="例：令和4年4月版")
     items = forms.CharField(label="記録項目", required=False, widget=area(2), help_text="例：氏名、住所、生年月日")
-    remove = forms.BooleanField(label="この帳票を取りやめる", required=False)
+    remove = forms.BooleanField(label="この帳票の使用を中止", required=False)
 
     def clean(self) -> dict[str, Any]:
         """A line with anything in it has a name."""

@@ -45,9 +45,7 @@ class Subject:
     @property
     def heading(self) -> str:
         """What the uses by others are called; a partner holds nothing of its own here, it exchanges."""
-        return (
-            f"{self.title}とやり取りしているもの" if self.kind == "partner" else f"{self.title}の情報を利用しているもの"
-        )
+        return f"{self.title}と授受しているもの" if self.kind == "partner" else f"{self.title}の情報を利用しているもの"
 
 
 @dataclass(frozen=True)

@@ -61,7 +61,7 @@ def of_departments(departments: list[Department], day: date, url: str = "") -> S
         "組織",
         "、".join(department.full_name for department in departments),
         url,
-        note=f"下位の組織と承継前の組織（{others}）の情報をふくみます。" if others else "",
+        note=f"下位の組織と承継前の組織（{others}）の情報を含みます。" if others else "",
         activities=_held_by(reached, day),
         departments=reached,
     )

@@ -33,7 +33,7 @@ from web.versions import found_by_old, state_chips, state_text
 _USUAL_STATE = "in_force"
 _STATES = {
     _USUAL_STATE: "有効",
-    "coming": "効力の始まる前",
+    "coming": "効力発生前",
     "submitted": "提出済",
     "draft": "下書き",
     "abolished": "廃止",
@@ -63,7 +63,7 @@ class ActivityListView(BatchListView):
     queryset = ActivityVersion.objects.all()
     ordering = [F("activity__number").asc(nulls_last=True), "pk"]
     filters = [
-        SearchFilter(label="番号・名称・目的・所管課・記録項目などで探す"),
+        SearchFilter(label="番号・名称・目的・所管課・記録項目などで検索"),
         SelectFilter("department", "所管課", pattern=KEY),
         ChipFilter("movement", pattern="|".join(statistics.MOVEMENTS)),  # with the year: a figure of 登録状況
         ChipFilter("year", pattern="[0-9]{4}"),
@@ -78,7 +78,7 @@ class ActivityListView(BatchListView):
         "is_migrated", "registered_on", "activity__number", "department__name", "department__kind",
         "department__parent__name", "department__parent__kind",
     ]  # fmt: skip
-    create = ("create_activity", "業務を登録する")
+    create = ("create_activity", "業務を登録")
     batch, list_route, print_route = BATCH, "activity_list", "print_activities"
     old_texts: Mapping[int, Any] = {}
 
@@ -154,7 +154,7 @@ class ActivityListView(BatchListView):
         return (movement if self.movement else []) + super().get_chips()
 
     def get_empty(self) -> dict[str, str]:
-        return self.nothing_on_the_day("この条件にあう業務はありません")
+        return self.nothing_on_the_day("条件に該当する業務はありません")
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         return {"deceased": statistics.deceased_note("この件数", self.counts["deceased"], self.day)}

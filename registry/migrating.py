@@ -132,7 +132,7 @@ def _taken_numbers(lives: Sequence[Life]) -> list[str]:
     numbers = [number for life in lives if (number := life.extras.get("number"))]
     twice = {number for number in numbers if numbers.count(number) > 1} if len(set(numbers)) < len(numbers) else set()
     taken = [number for start in range(0, len(numbers), CHUNK) for number in _given_out(numbers[start : start + CHUNK])]
-    return [f"業務登録番号 {number} は、ほかの業務に付いています。" for number in sorted({*twice, *taken})]
+    return [f"業務登録番号 {number} は、他の業務で使用されています。" for number in sorted({*twice, *taken})]
 
 
 def _given_out(numbers: Sequence[str]) -> list[str]:

@@ -28,7 +28,7 @@ class ActivityStatus(models.TextChoices):
     WITHDRAWN = "withdrawn", "取下げ"
 
 
-OTHER_NUMBER = "この業務の業務登録番号は %s です。登録した番号は変えられません。"
+OTHER_NUMBER = "この業務の業務登録番号は %s です。登録した番号は変更できません。"
 UNDECIDED = [ActivityStatus.DRAFT, ActivityStatus.SUBMITTED]
 
 
@@ -43,7 +43,7 @@ class Activity(DepartmentScoped, TrackedModel):
         blank=True,
         unique=True,
         validators=[validate_business_number],
-        error_messages={"unique": "この業務登録番号は、ほかの業務に付いています。"},
+        error_messages={"unique": "この業務登録番号は、他の業務で使用されています。"},
     )
     token = models.UUIDField("送信票", unique=True, editable=False)
 
@@ -118,7 +118,7 @@ class ActivityVersion(DepartmentScoped, VersionModel):
     purpose = models.TextField("業務の目的", blank=True)
     department = models.ForeignKey(Department, models.PROTECT, related_name="activity_versions", verbose_name="所管課")
     responsible = models.CharField(
-        "個人情報保護管理責任者", max_length=100, blank=True, help_text="職名だけを書きます。"
+        "個人情報保護管理責任者", max_length=100, blank=True, help_text="職名のみを入力します。"
     )
     subjects = models.TextField("対象者（個人の範囲）", blank=True)
     persons = models.CharField(
@@ -183,12 +183,12 @@ class ActivityVersion(DepartmentScoped, VersionModel):
             models.CheckConstraint(
                 name="activityversion_registered_has_start",
                 condition=~Q(status=ActivityStatus.REGISTERED) | Q(valid_from__isnull=False),
-                violation_error_message="登録には、効力の始まる日が必要です。",
+                violation_error_message="登録には、効力発生日が必要です。",
             ),
             models.CheckConstraint(
                 name="activityversion_withdrawn_never_was",
                 condition=~Q(status=ActivityStatus.WITHDRAWN) | Q(valid_from__isnull=True),
-                violation_error_message="取り下げたものに、効力の始まる日は入りません。",
+                violation_error_message="取り下げた登録には、効力発生日を設定できません。",
             ),
             models.CheckConstraint(
                 name="activityversion_abolished_is_over",
@@ -208,7 +208,7 @@ class ActivityVersion(DepartmentScoped, VersionModel):
                 condition=Q(persons_lowest__isnull=True)
                 | Q(persons_highest__isnull=True)
                 | Q(persons_lowest__lte=F("persons_highest")),
-                violation_error_message="人数の範囲は、少ない方から書いてください。",
+                violation_error_message="人数の範囲は、下限、上限の順に入力してください。",
             ),
         ]
 

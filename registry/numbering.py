@@ -15,7 +15,7 @@ def require_numbers_fit(sender: Any, ward: Ward, **kwargs: Any) -> None:
     if unfit := [str(number) for number in numbers if not _fits(str(number), ward.number_format)]:
         message = (
             f"この形式に合わない業務登録番号が{len(unfit):,}件あります（{'、'.join(unfit[:3])}）。"
-            "すべてに合う形式にするか、空欄にしてください。"
+            "すべてに適合する形式にするか、空欄にしてください。"
         )
         raise ValidationError({"number_format": message})
 

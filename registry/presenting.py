@@ -90,14 +90,14 @@ class Button:
 
 
 _BUTTONS = {
-    "edit_activity": ("編集する", "btn-n", "pen"),
-    "withdraw_activity": ("取り下げる", "btn-n", "dash"),
-    "submit_activity": (localize_lazy("情報公開課へ提出する"), "btn-p", "chev"),
-    "return_activity": ("差し戻す", "btn-d", "back"),
-    "register_activity": ("登録する", "btn-p", "check"),
-    "revise_activity": ("変更を起案する", "btn-n", "pen"),
-    "edit_collecting_forms": ("帳票を編集する", "btn-n", "docs"),
-    "abolish_activity": ("廃止する", "btn-d", "x"),
+    "edit_activity": ("編集", "btn-n", "pen"),
+    "withdraw_activity": ("取下げ", "btn-n", "dash"),
+    "submit_activity": (localize_lazy("情報公開課へ提出"), "btn-p", "chev"),
+    "return_activity": ("差戻し", "btn-d", "back"),
+    "register_activity": ("登録", "btn-p", "check"),
+    "revise_activity": ("変更を起案", "btn-n", "pen"),
+    "edit_collecting_forms": ("帳票を編集", "btn-n", "docs"),
+    "abolish_activity": ("廃止", "btn-d", "x"),
 }
 
 
@@ -205,4 +205,4 @@ def state_of(version: ActivityVersion, day: date) -> tuple[str, str]:
         return "in_force", "有効"
     if version.abolished_on and version.abolished_on <= day:
         return "ended", "廃止"
-    return ("ended", "終了") if version.valid_from <= day else ("scheduled", "効力の始まる前")
+    return ("ended", "終了") if version.valid_from <= day else ("scheduled", "効力発生前")

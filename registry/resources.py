@@ -70,12 +70,12 @@ class ActivityResource(VersionedResource):
         "collection_note", "media", "has_sensitive", "has_deceased", "started_on", "source_note",
     )  # fmt: skip
 
-    id = Column("id", ID, note="このシステムの番号。業務登録番号のない業務を直すときに使います。新しい業務は空欄")
+    id = Column("id", ID, note="このシステムの番号。業務登録番号のない業務を修正するときに使用します。新しい業務は空欄")
     number = Column(
         "number",
         NUMBER,
         NumberText(),
-        note="どの書き方でも構いません（例：1309-14、１３０９－１４）",
+        note="全角・半角のいずれでも構いません（例：1309-14、１３０９－１４）",
         also=("登録番号", "事務番号", "事務登録番号", "業務番号", "届出番号"),
     )
     name = _field(
@@ -128,7 +128,7 @@ class ActivityResource(VersionedResource):
     started_on = _field(
         "started_on",
         PartialDay(),
-        note="例：平成12年4月。書いたとおりに残ります。",
+        note="例：平成12年4月。入力どおりに保存します。",
         also=("開始年月日", "事務の開始年月日"),
     )
     forms = Column(
@@ -144,12 +144,12 @@ class ActivityResource(VersionedResource):
         "changed_on",
         "変更年月日",
         Days(),
-        note="変更の効力が始まった日。何回かあれば「、」で区切ります。",
+        note="変更の効力発生日。複数ある場合は「、」で区切ります。",
         also=("最終変更年月日",),
     )
-    abolished_on = _field("abolished_on", Day(), note="効力がなくなった最初の日")
-    abolition_reason = _field("abolition_reason", note="廃止年月日を書いたときに必要です。", also=("廃止事由",))
-    is_migrated = _field("is_migrated", Answer(MARK, "", empty=False), ignored=True, note="書出しだけの列")
+    abolished_on = _field("abolished_on", Day(), note="効力を失った日")
+    abolition_reason = _field("abolition_reason", note="廃止年月日を記入した場合に必要です。", also=("廃止事由",))
+    is_migrated = _field("is_migrated", Answer(MARK, "", empty=False), ignored=True, note="出力専用の列")
     source_note = _field("source_note", also=("備考",))
 
     def in_order(self, versions: QuerySet) -> QuerySet:
@@ -195,7 +195,7 @@ class ActivityResource(VersionedResource):
             return self.entries.get(owner) if owner else self._unnumbered(row, faults)
         entry = self.entry_by_id(text, faults)
         if owner is not None and entry is not None and owner != entry.identity.pk:
-            faults["number"] = [f"業務登録番号 {number} は、ほかの業務（{ID} {owner}）に付いています。"]
+            faults["number"] = [f"業務登録番号 {number} は、他の業務（{ID} {owner}）で使用されています。"]
         return entry
 
     def _unnumbered(self, row: Any, faults: Faults) -> Entry | None:
@@ -208,7 +208,7 @@ class ActivityResource(VersionedResource):
             ids = "、".join(str(entry.identity.pk) for entry in meant)
             faults["number"] = [
                 f"番号のない「{meant[0].standing.name}」が{len(meant)}件登録されています（{ID} {ids}）。"
-                f"番号を付ける業務の{ID}を書いてください。"
+                f"番号を付ける業務の{ID}を記入してください。"
             ]
         return meant[0] if len(meant) == 1 else None
 
@@ -236,7 +236,7 @@ class ActivityResource(VersionedResource):
         """A number once given out stays with its business."""
         given, typed = draft.state.get("number"), draft.values.get("number")
         if given and typed is not None and not self.fields["number"].widget.same(given, typed):
-            return {"number": [f"この業務の業務登録番号は {given} です。登録した番号は変えられません。"]}
+            return {"number": [f"この業務の業務登録番号は {given} です。登録した番号は変更できません。"]}
         if given and self._means_another(draft):
             return {"number": [self._owner_words(draft)]}
         return super().faults_of(draft)
@@ -261,7 +261,7 @@ class ActivityResource(VersionedResource):
         end = "、廃止済" if draft.state["abolished_on"] else ""
         return (
             f"{draft.state['number']} は「{draft.state['name']}」（{place}{end}）の番号です。"
-            f"番号は、ほかの業務に付けられません。この業務を直すときは、{ID}も書いてください。"
+            f"番号は他の業務に使用できません。この業務を修正する場合は、{ID}も記入してください。"
         )
 
     def life_of(self, draft: Draft) -> Life:

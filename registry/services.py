@@ -33,14 +33,14 @@ class ActivityIncomplete(DomainError):
     """未記入: a business cannot be submitted before these are filled in."""
 
     def __init__(self, labels: list[str]) -> None:
-        super().__init__(f"提出するには、{'、'.join(labels)}の記入が必要です。")
+        super().__init__(f"提出するには、{'、'.join(labels)}の入力が必要です。")
 
 
 class NumberTaken(DomainError):
     """業務登録番号の重複: a number given out once is never given to another business."""
 
     def __init__(self, number: str) -> None:
-        super().__init__(f"業務登録番号 {number} は、ほかの業務に付いています。")
+        super().__init__(f"業務登録番号 {number} は、他の業務で使用されています。")
 
 
 class ChangeUnderWay(DomainError):
@@ -54,14 +54,14 @@ class AlreadyChanged(DomainError):
     """変更済みの版: a change or an abolition starts from the newest registered version."""
 
     def __init__(self) -> None:
-        super().__init__("この内容は、すでに変更されています。最新の内容から操作してください。")
+        super().__init__("この内容は、既に変更されています。最新の内容から操作してください。")
 
 
 class AlreadyAbolished(DomainError):
     """廃止済みの業務: it is neither changed nor abolished again."""
 
     def __init__(self) -> None:
-        super().__init__("この業務は、すでに廃止されています。")
+        super().__init__("この業務は、既に廃止されています。")
 
 
 @transaction.atomic

@@ -155,7 +155,7 @@ def deceased_note(what: str, number: int, day: date) -> str:
     if not (number and article):
         return ""
     return (
-        f"{what}には、死者に関する情報をふくむ業務 {number:,}件が入っています。"
+        f"{what}には、死者に関する情報を含む業務 {number:,}件が含まれます。"
         f"死者に関する情報は、法の個人情報ではありません（{article}）。"
     )
 

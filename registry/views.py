@@ -65,7 +65,7 @@ class CreateActivityView(ServiceFormView):
     form_takes = {"actor": "user"}
     service = services.create_activity
     template_name = "registry/create_activity.html"
-    success_message = "業務登録の下書きをつくりました。"
+    success_message = "業務登録の下書きを作成しました。"
 
     def perform(self, form: Any) -> Any:
         given = form.cleaned_data
@@ -106,16 +106,16 @@ class ActivityStepView(VersionFormView):
 
 class SubmitActivityView(ActivityStepView):
     service = services.submit_activity
-    submit_label = "提出する"
-    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変えられません。")
+    submit_label = "提出"
+    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変更できません。")
     success_message = localize_lazy("情報公開課へ提出しました。")
 
 
 class ReturnActivityView(ActivityStepView):
     form_class = ReasonForm
     service = services.return_activity
-    submit_label = "差し戻す"
-    explanation = "理由を添えて、所管課に戻します。"
+    submit_label = "差戻し"
+    explanation = "理由を付して、所管課に差し戻します。"
     success_message = "所管課へ差し戻しました。"
     is_destructive = True
 
@@ -123,8 +123,8 @@ class ReturnActivityView(ActivityStepView):
 class WithdrawActivityView(ActivityStepView):
     form_class = ReasonForm
     service = services.withdraw_activity
-    submit_label = "取り下げる"
-    explanation = "この下書きは登録されません。いま有効な内容があるときは、変わりません。取り消せません。"
+    submit_label = "取下げ"
+    explanation = "この下書きは登録されません。現在有効な内容には影響しません。この操作は取り消せません。"
     success_message = "取り下げました。"
     is_destructive = True
 
@@ -133,17 +133,17 @@ class RegisterActivityView(ActivityStepView):
     form_class = RegisterActivityForm
     form_takes = {"version": "object"}
     service = services.register_activity
-    submit_label = "登録する"
-    explanation = "業務登録簿に登録し、効力の始まる日から有効にします。"
+    submit_label = "登録"
+    explanation = "業務登録簿に登録し、効力発生日から有効にします。"
     success_message = "登録しました。"
 
 
 class ReviseActivityView(ActivityStepView):
     form_class = ReasonForm
     service = services.revise_activity
-    submit_label = "変更を起案する"
-    explanation = "いまの内容を写した下書きをつくります。登録されるまで、いまの内容が有効です。"
-    success_message = "変更の下書きをつくりました。"
+    submit_label = "変更を起案"
+    explanation = "現在の内容を複写した下書きを作成します。登録されるまでは、現在の内容が有効です。"
+    success_message = "変更の下書きを作成しました。"
     shows_impact = True
 
     def get_next_url(self, result: Any) -> Any:
@@ -154,8 +154,8 @@ class AbolishActivityView(ActivityStepView):
     form_class = AbolishActivityForm
     form_takes = {"version": "object"}
     service = services.abolish_activity
-    submit_label = "廃止する"
-    explanation = "廃止年月日から効力がなくなります。業務登録番号は、ほかの業務に付けられません。取り消せません。"
+    submit_label = "廃止"
+    explanation = "廃止年月日から効力を失います。業務登録番号は、他の業務に使用できません。この操作は取り消せません。"
     success_message = "業務を廃止しました。"
     is_destructive = True
     shows_impact = True

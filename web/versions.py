@@ -13,7 +13,7 @@ _CHANGING = "変更の手続中"
 def state_text(version: Any, state: tuple[str, str]) -> str:
     """状態 in a file; `state` is its code and its label."""
     marks = [_CHANGING] * _is_changing(version, state) + ["移行"] * version.is_migrated
-    return " ".join([state[1], *marks])
+    return " ".join([state[1].replace("効力発生前", "効力の始まる前"), *marks])  # released
 
 
 def state_chips(version: Any, state: tuple[str, str]) -> SafeString:

@@ -22,11 +22,11 @@ class FileCount(TrackedModel):
     """本人の数: as typed (1,234人, 約1,200人, 不明) and the bounds of what it means; None where there is no bound."""
 
     file = models.ForeignKey(PersonalFile, models.PROTECT, related_name="counts", verbose_name="個人情報ファイル")
-    counted_on = models.DateField("調べた日")
+    counted_on = models.DateField("調査日")
     text = models.CharField("本人の数", max_length=60)
-    lowest = models.PositiveIntegerField("少なくとも", null=True, blank=True)
-    highest = models.PositiveIntegerField("多くとも", null=True, blank=True)
-    note = models.CharField("数え方・注記", max_length=200, blank=True)
+    lowest = models.PositiveIntegerField("人数の下限", null=True, blank=True)
+    highest = models.PositiveIntegerField("人数の上限", null=True, blank=True)
+    note = models.CharField("算定方法・注記", max_length=200, blank=True)
 
     objects = FileCountQuerySet.as_manager()
 
@@ -37,12 +37,12 @@ class FileCount(TrackedModel):
             models.UniqueConstraint(
                 name="filecount_one_a_day",
                 fields=["file", "counted_on"],
-                violation_error_message="この日の人数は、すでに記入されています。訂正してください。",
+                violation_error_message="この日の人数は、既に入力されています。訂正してください。",
             ),
             models.CheckConstraint(
                 name="filecount_bounds_in_order",
                 condition=Q(lowest__isnull=True) | Q(highest__isnull=True) | Q(lowest__lte=F("highest")),
-                violation_error_message="人数の範囲は、少ない方から書いてください。",
+                violation_error_message="人数の範囲は、下限、上限の順に入力してください。",
             ),
         ]
 

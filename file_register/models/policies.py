@@ -21,10 +21,10 @@ class FilePolicyQuerySet(TrackedQuerySet):
 class FilePolicy(TrackedModel):
     """個人情報ファイルの方針: whether small files are published too; items 10, 14 and 16 of the 単票."""
 
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     publishes_small = models.BooleanField(
-        "1,000人に満たないファイルも公表する", help_text="条例個人情報ファイル簿として公表するときに選びます。"
+        "1,000人に満たないファイルも公表する", help_text="条例個人情報ファイル簿として公表する場合に選択します。"
     )
     basis = models.CharField("根拠", max_length=200, help_text="条例、規則、要綱などの名称と条")
     request_office = models.TextField("開示請求等を受理する組織の名称および所在地（10）", blank=True)
@@ -46,7 +46,7 @@ class FilePolicy(TrackedModel):
             models.UniqueConstraint(
                 name="filepolicy_one_per_start",
                 fields=["valid_from"],
-                violation_error_message="同じ日に始まる方針がすでにあります。",
+                violation_error_message="適用開始日が同じ方針が既にあります。",
             ),
         ]
 
@@ -58,4 +58,4 @@ class FilePolicy(TrackedModel):
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if FilePolicy.objects.filter(later, earlier).exclude(pk=self.pk).exists():
-            raise ValidationError({"valid_from": "ほかの方針と、適用する期間が重なっています。"})
+            raise ValidationError({"valid_from": "他の方針と適用期間が重複しています。"})

@@ -47,7 +47,7 @@ class PublicEntry(TrackedModel):
                 name="publicentry_one_open",
                 fields=["file"],
                 condition=Q(removed_on__isnull=True),
-                violation_error_message="このファイルは、すでに公表されています。",
+                violation_error_message="このファイルは、既に公表されています。",
             ),
             models.CheckConstraint(
                 name="publicentry_removed_after_published",
@@ -81,7 +81,7 @@ class PublishedState(TrackedModel):
     version = models.ForeignKey(
         PersonalFileVersion, models.PROTECT, related_name="published_states", verbose_name="公表した内容"
     )
-    since = models.DateField("この内容になった日", db_index=True)
+    since = models.DateField("この内容の適用日", db_index=True)
 
     objects = PublishedStateQuerySet.as_manager()
 

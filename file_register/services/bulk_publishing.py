@@ -40,7 +40,7 @@ class SelectionChanged(DomainError):
     """The files that would be published are no longer those that the page showed."""
 
     def __init__(self) -> None:
-        super().__init__("画面を開いたあとに、対象のファイルが変わりました。一覧を確認して、もう一度行ってください。")
+        super().__init__("画面を開いた後に、対象のファイルが変更されました。一覧を確認して、再度実行してください。")
 
 
 @dataclass(frozen=True)

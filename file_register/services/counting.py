@@ -12,7 +12,7 @@ from file_register.services.locks import locked_file
 from history.writing import Actor
 from organization import rules
 
-COUNTED_AHEAD = "きょうより先の日です。すでに調べた日を書いてください。"
+COUNTED_AHEAD = "本日より後の日付です。調査した日を入力してください。"
 
 
 @transaction.atomic

@@ -72,7 +72,7 @@ def _moved(
         moved.append(_begin(states[0], published_on))
     if entry.corrected_on is not None:
         if corrected_on is None:
-            raise ValidationError({"corrected_on": "修正日を書いてください。"})
+            raise ValidationError({"corrected_on": "修正日を入力してください。"})
         if corrected_on != entry.corrected_on:
             refuse_forbidden(entry.file, corrected_on)
             moved.append(_begin(states[-1], corrected_on))

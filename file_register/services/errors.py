@@ -12,7 +12,7 @@ class FileIncomplete(DomainError):
     """未記入: a file cannot be submitted before these are filled in."""
 
     def __init__(self, labels: list[str]) -> None:
-        super().__init__(f"提出するには、{'、'.join(labels)}の記入が必要です。")
+        super().__init__(f"提出するには、{'、'.join(labels)}の入力が必要です。")
 
 
 class ChangeUnderWay(DomainError):
@@ -26,14 +26,14 @@ class AlreadyChanged(DomainError):
     """変更済みの版: a step starts from the newest registered version."""
 
     def __init__(self) -> None:
-        super().__init__("この内容は、すでに変更されています。最新の内容から手続をしてください。")
+        super().__init__("この内容は、既に変更されています。最新の内容から手続をしてください。")
 
 
 class Abolished(DomainError):
     """廃止済み: nothing more is written to a file that the ward no longer holds."""
 
     def __init__(self) -> None:
-        super().__init__("このファイルは、すでに廃止されています。")
+        super().__init__("このファイルは、既に廃止されています。")
 
 
 class NoSuccessor(DomainError):
@@ -54,7 +54,7 @@ class SectionGone(DomainError):
     """所管課の改正: what is published names the department that does the work on that day."""
 
     def __init__(self) -> None:
-        super().__init__("所管課が組織改正で変わっています。さきに「名称を改める」で名称を改めてください。")
+        super().__init__("所管課が組織改正で変わっています。先に「名称を変更」を行ってください。")
 
 
 class NotPublished(DomainError):
@@ -92,8 +92,8 @@ class AgainstRule(DomainError):
     def __init__(self, decision: Decision, register: str) -> None:
         why = "".join(f"{reason.words.rstrip('。')}（{reason.citation}）。" for reason in decision.reasons)
         super().__init__(
-            f"その日の掲載の要否は「{decision.outcome.label}」で、{register}への掲載と違います。{why}"
-            "それでも掲載したときは、確認の印と理由を記入してください。"
+            f"その日の掲載の要否は「{decision.outcome.label}」で、{register}への掲載と異なります。{why}"
+            "掲載した場合は、確認欄を選択し、理由を入力してください。"
         )
 
 
@@ -104,5 +104,5 @@ class OrdinanceRegisterClosed(DomainError):
         super().__init__(
             "その日に効力のある「1,000人に満たないファイルも公表する」方針がないため、条例個人情報ファイル簿には掲載できません。"
             f"{municipality.last_read().kind}がそのように定めているときは、"
-            "さきにマスタ管理の「個人情報ファイルの方針」に、根拠と適用開始日を登録してください。"
+            "先にマスタ管理の「個人情報ファイルの方針」に、根拠と適用開始日を登録してください。"
         )

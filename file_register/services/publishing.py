@@ -30,7 +30,7 @@ from history.errors import ReasonRequired
 from history.writing import Actor
 from organization import rules
 
-AHEAD = "きょうより先の日です。すでに行った日を書いてください。"
+AHEAD = "本日より後の日付です。実施した日を入力してください。"
 
 
 @transaction.atomic
@@ -133,7 +133,7 @@ def refuse_overlap(entry: PublicEntry) -> None:
     if entry.removed_on is not None:
         others = others.filter(published_on__lt=entry.removed_on)
     if others.exclude(pk=entry.pk).exists():
-        raise ValidationError("このファイルは、この期間の一部に、ほかの記載で公表されています。")
+        raise ValidationError("このファイルは、この期間の一部に、他の記載で公表されています。")
 
 
 def refuse_old_section(version: PersonalFileVersion, day: date) -> None:

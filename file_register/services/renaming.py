@@ -80,7 +80,7 @@ def _checked_names(department: Department, section_name: str, organ_name: str) -
     own = names_of(department)
     names = {name: words or own[name] for name, words in typed.items()}
     if _squeezed(names["section_name"]) != _squeezed(own["section_name"]) and _names_another(names["section_name"]):
-        raise ValidationError({"section_name": "選んだ所管課の名称とちがいます。"})
+        raise ValidationError({"section_name": "選択した所管課の名称と異なります。"})
     return names
 
 

@@ -21,7 +21,7 @@ class PartnerForm(WardModelForm):
         fields = ["name", "address", "former_names", "certifications", "policies", "note"]
         widgets = {"note": area(3)}
         help_texts = {
-            "name": "名称を変えると、いままでの名称が旧名称に残ります。記録票の名称は変わりません。",
+            "name": "名称を変更すると、従前の名称が旧名称に残ります。記録票の名称は変わりません。",
             "certifications": "例：プライバシーマーク",
             "policies": "例：個人情報保護方針、情報セキュリティ方針",
         }

@@ -26,12 +26,16 @@ class SupervisionForm(WardForm):
         choices=[(kind.code, f"{kind.label}（{kind.text}）") for kind in SUPERVISION_KINDS.values()],
         widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
     )
-    on = WholeDateField(label="日", widget=forms.TextInput(attrs=ECHO))
+    on = WholeDateField(label="実施日", widget=forms.TextInput(attrs=ECHO))
     count = forms.IntegerField(
-        label="人数・件数", required=False, min_value=0, max_value=1_000_000, help_text=f"書く種類：{_asking('counts')}"
+        label="人数・件数",
+        required=False,
+        min_value=0,
+        max_value=1_000_000,
+        help_text=f"入力が必要な種類：{_asking('counts')}",
     )
     by_whom = forms.CharField(
-        label="実施した人", required=False, max_length=100, help_text=f"書く種類：{_asking('by_whom')}"
+        label="実施者", required=False, max_length=100, help_text=f"入力が必要な種類：{_asking('by_whom')}"
     )
     text = forms.CharField(label="内容・結果", widget=area(5), validators=[long_text])
     token = forms.UUIDField(label="送信票", widget=forms.HiddenInput)
@@ -52,7 +56,7 @@ class CorrectSupervisionForm(SupervisionForm):
     is_struck = forms.BooleanField(
         label="この記録を取り消す",
         required=False,
-        help_text="別の委託・結合に書いてしまったときなど。履歴には残ります。",
+        help_text="誤って別の委託・結合に登録した場合など。履歴には残ります。",
     )
     reason = forms.CharField(label="訂正の理由", widget=area(3), validators=[reason_text])
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

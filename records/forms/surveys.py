@@ -27,7 +27,7 @@ FIGURES = {"class": "num-in", "inputmode": "numeric"}
 LABELS = {
     "persons": "延べ人数",
     "times": "回数",
-    "ended_on": "終了した日",
+    "ended_on": "終了日",
     "note": "備考",
     "jump_reason": "増減の理由",
     "lock": "保存回数",
@@ -64,7 +64,7 @@ class OpenSurveyForm(TokenForm):
         newest = fiscal_year.of(today)
         years = range(newest, newest - YEARS, -1)
         done = set(Survey.objects.filter(fiscal_year__in=years).values_list("fiscal_year", flat=True))
-        words = {year: f"{fiscal_year.label(year)}{'（調査ずみ）' if year in done else ''}" for year in years}
+        words = {year: f"{fiscal_year.label(year)}{'（調査済）' if year in done else ''}" for year in years}
         self.fields["year"].choices = list(words.items())
         self.fields["year"].initial = next((year for year in (newest - 1, newest) if year not in done), newest)
         self.fields["due_on"].initial = today + timedelta(days=DAYS_TO_ANSWER)

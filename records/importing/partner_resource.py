@@ -31,7 +31,7 @@ _BATCH = 500
 class PartnerResource(RegisterResource):
     """相手方の表."""
 
-    id = Column("id", ID, note="このシステムの番号。名称を変更するときに使います。新しい相手方は空欄")
+    id = Column("id", ID, note="このシステムの番号。名称を変更するときに使用します。新しい相手方は空欄")
     name = Column(
         "name",
         "名称",

@@ -33,7 +33,7 @@ _NUMBERS = {"business": "activity_number", "providing_business": "providing_numb
 # A record cannot be without these, so an empty cell says nothing of one that is stored.
 _ALWAYS_THERE = (*_NUMBERS, "department", "providing_department", "registered_on")
 ANOTHER_ENTRY = (
-    f"この{ID}は「{{name}}」のもので、この行とは別のものに見えます。{OWN_NUMBERS}"
+    f"この{ID}は「{{name}}」のもので、この行とは別の記録票と思われます。{OWN_NUMBERS}"
     "登録をこの行の内容に訂正するときも、同じ画面で指定します（--correct-by-id）。"
 )
 _BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の案件がある記録票です。"
@@ -305,9 +305,7 @@ class RecordResource(RegisterResource):
         if record.valid_from > self.today:
             found.append(Remark(self._label("start"), "本日より後の日です。その日から効力が生じます。"))
         if record.in_force(self.today) and sides(record, self.partners) in self.stored_sides:
-            words = (
-                "業務と相手方が同じ記録票がすでにあります。内容、開始年月日または所管課が異なるため、別に登録します。"
-            )
+            words = "業務と相手方が同じ記録票が既にあります。内容、開始年月日または所管課が異なるため、別に登録します。"
             found.append(Remark("", words))
         return found
 
@@ -326,7 +324,7 @@ class RecordResource(RegisterResource):
                 yield "同じ相手方のときは、「値の対応」で読み替えてください。"
                 draft.unknown = [*draft.unknown, Unknown(self._label("partner_name"), name, [similar.name])]
             if count_legal_forms(name) > 1:
-                yield "複数の相手方に見えます。別々に登録するときは、行を分けてください。"
+                yield "複数の相手方と思われます。別々に登録するときは、行を分けてください。"
         elif partner.name != name:
             yield f"「{name}」は、相手方「{partner}」と同じものとして扱います。"
 

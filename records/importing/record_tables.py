@@ -45,7 +45,7 @@ def _business(prefix: str = "", *, departments: Sequence[str] = (), names: Seque
         return Column(attribute, prefix + heading, widget, also=(heading, *also) if prefix else also, **options)
 
     return [
-        Column("id", ID, note="このシステムの番号。出力した記録票を訂正するときに使います。新しい記録票は空欄"),
+        Column("id", ID, note="このシステムの番号。出力した記録票を訂正するときに使用します。新しい記録票は空欄"),
         column(
             "activity_number", "業務登録番号", cells.BusinessNumber("business"), "業務番号", "事務登録番号", "事務番号",
             note="同じ名称の業務があるときに記入します。番号があれば、業務の名称は省略できます。",
@@ -92,7 +92,7 @@ def _period(verb: str, *starts: str, label: str = "開始年月日") -> list[Col
             "end",
             "終了年月日",
             cells.End(),
-            note="効力のある最後の日。継続しているときは空欄",
+            note="有効期間の末日。継続しているときは空欄",
             also=("終了日", "終了", "至", "終期", f"{verb}終了日", f"{verb}終了年月日", f"{verb}期間の末日"),
         ),
     ]  # fmt: skip
@@ -151,7 +151,7 @@ def _ending(kind: RecordKind) -> list[Column]:
             note="これまでの台帳に登録した日。空欄のときは開始年月日と同じです。",
             also=("登録日", "届出年月日", "届出日", "提出日"),
         ),
-        Column("is_migrated", "移行", Answer("移行", "", empty=False), ignored=True, note="出力だけの列"),
+        Column("is_migrated", "移行", Answer("移行", "", empty=False), ignored=True, note="出力専用の列"),
     ]
 
 

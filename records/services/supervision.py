@@ -33,14 +33,14 @@ class NotRunning(DomainError):
     """効力のない委託・結合: there is nothing to supervise on that day."""
 
     def __init__(self, day: date) -> None:
-        super().__init__(f"{format_date(day)}に効力のある委託または結合ではありません。日を確かめてください。")
+        super().__init__(f"{format_date(day)}に効力のある委託または結合ではありません。日付を確認してください。")
 
 
 class NotYet(DomainError):
     """先の日の記録: what has not happened is no entry."""
 
     def __init__(self) -> None:
-        super().__init__("日が、きょうより先の日になっています。")
+        super().__init__("本日より後の日付は入力できません。")
 
 
 def is_supervised(record: RecordVersion) -> bool:

@@ -19,14 +19,14 @@ from records.models import SheetStatus, Survey, SurveyRow, SurveySheet, SurveySt
 from records.services.campaigns import Reminded, due_words, move_due, remind, tell_department
 from records.surveys import Due
 
-COUNTED = "調査のあとに、この課の対象となる記録がふえました。"
+COUNTED = "調査の開始後に、この課の対象となる記録が追加されました。"
 
 
 class YearNotBegun(DomainError):
     """始まっていない年度: nothing can be in force in a fiscal year that is still to come."""
 
     def __init__(self, year: int) -> None:
-        super().__init__(f"{fiscal_year.label(year)}は、まだ始まっていません。")
+        super().__init__(f"{fiscal_year.label(year)}は、開始前です。")
 
 
 class NothingToAsk(DomainError):
@@ -72,7 +72,7 @@ def _write_once(survey: Survey, actor: Actor) -> Survey | None:
     except (ValidationError, IntegrityError) as refusal:
         existing = Survey.objects.filter(token=survey.token).first()
         if existing is None and isinstance(refusal, IntegrityError):
-            raise ValidationError({"fiscal_year": "この年度の状況調査は、すでにあります。"}) from refusal
+            raise ValidationError({"fiscal_year": "この年度の状況調査は、既にあります。"}) from refusal
         if existing is None:
             raise
         return existing
@@ -143,7 +143,7 @@ def remind_survey(survey: Survey, *, actor: Actor, on: date) -> Reminded:
     survey = lock_survey(survey)
     rules.require(actor, "remind_survey", survey)
     waiting = survey.sheets.filter(status=SheetStatus.DRAFT)
-    words = f"{survey}の調査票が、まだ提出されていません。{due_words(survey.due_on, on)}"
+    words = f"{survey}の調査票が未提出です。{due_words(survey.due_on, on)}"
     return remind(waiting, words, action="remind_survey", actor=actor, on=on)
 
 

@@ -27,7 +27,7 @@ class FlowMapView(ListView):
     caption = "{day}に効力のある記録票による情報の流れ。件数の多い順。"
     unit = "組"
     filters = [
-        SearchFilter(label="取り扱う情報、目的などの言葉から探す"),
+        SearchFilter(label="取り扱う情報、目的などで検索"),
         SelectFilter("kind", "種類", [(code, kind.short) for code, kind in KINDS.items()]),
         SelectFilter("department", "組織"),
         SelectFilter("partner", "相手方"),

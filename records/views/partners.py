@@ -28,7 +28,7 @@ class PartnerListView(ListView):
         Column("住所", "address"),
         words_column("認証", lambda partner: [row["name"] for row in partner.certifications]),
     ]
-    filters = [SearchFilter(label="名称または住所で探す", fields=("name", "address", "former_names"))]
+    filters = [SearchFilter(label="名称または住所で検索", fields=("name", "address", "former_names"))]
     clearable = False
     create = ("create_partner", "相手方を登録")
 

@@ -33,10 +33,10 @@ class SupervisionView(ListView):
     title = "監督の記録"
     caption = "{day}までの監督の記録。新しい順。"
     columns = [
-        Column("日", "on", DATE),
+        Column("実施日", "on", DATE, export_label="日"),
         Column("種類", "get_kind_display", "nowrap"),
         Column("人数・件数", "amount", NUMBER),
-        Column("実施した人", "by_whom"),
+        Column("実施者", "by_whom", export_label="実施した人"),
         Column("内容・結果", "text", "sub-row", html=lambda entry: linebreaksbr(entry.text)),
     ]
     has_as_of = True
@@ -63,7 +63,7 @@ class SupervisionView(ListView):
 class AddSupervisionView(RecordFormView):
     form_class = SupervisionForm
     service = services.add_supervision
-    submit_label = "保存する"
+    submit_label = "保存"
     template_name = "records/supervision_form.html"
     success_message = "監督の記録を追加しました。"
     error_fields = {AlreadySent: "", DomainError: "on"}
@@ -86,7 +86,7 @@ class CorrectSupervisionView(ServiceFormView):
     form_class = CorrectSupervisionForm
     form_takes = {"entry": "object"}
     service = services.correct_supervision
-    submit_label = "保存する"
+    submit_label = "保存"
     template_name = "records/supervision_form.html"
     success_message = "監督の記録を訂正しました。"
     queryset = SupervisionEntry.objects.select_related("linkage", "outsourcing")
@@ -110,14 +110,14 @@ class SupervisionListView(ListView):
     """In force on the day, without a review in its 年度."""
 
     template_name = "records/supervision_list.html"
-    title = "検証がまだの委託・結合"
-    caption = "{view.year}の検証がまだの委託・結合。所管課名、業務の順。"
+    title = "検証が未実施の委託・結合"
+    caption = "{view.year}の検証が未実施の委託・結合。所管課名、業務の順。"
     columns = [
         Column("業務の名称", "title", link="url"),
         Column("種類", "kind"),
         Column("所管課名", "department"),
         Column("相手方", "partner"),
-        Column("効力の始まった日", "since", "num"),
+        Column("効力発生日", "since", "num", export_label="効力の始まった日"),
         Column("前回の検証", "last_review", "num"),
     ]
     has_as_of = True

@@ -81,7 +81,7 @@ class AnswerSurveyView(ServiceFormView):
         return self.form_invalid(form)
 
     def get_success_message(self, result: int) -> str:
-        return f"{result}行を保存しました。" if result else "変わったところはありません。"
+        return f"{result}行を保存しました。" if result else "変更はありません。"
 
     def get_next_url(self, result: int) -> Any:
         """「保存してつぎの行へ」 leads to the next rows while there are any."""
@@ -123,15 +123,15 @@ class SheetStepView(ServiceFormView):
 
 class SubmitSurveyView(SheetStepView):
     service = answering.submit_survey
-    submit_label = "提出する"
-    explanation = localize_lazy("調査票を情報公開課へ提出します。提出したあとは、返却されるまで直せません。")
+    submit_label = "提出"
+    explanation = localize_lazy("調査票を情報公開課へ提出します。提出後は、返却されるまで修正できません。")
     success_message = "状況調査票を提出しました。"
 
 
 class ReturnSurveyView(SheetStepView):
     service = answering.return_survey
-    submit_label = "返却する"
-    explanation = "理由を添えて、調査票を所管課に返します。直したあと、もう一度提出してもらいます。"
+    submit_label = "返却"
+    explanation = "理由を付して、調査票を所管課に返却します。所管課は、修正の上で再提出します。"
     success_message = "調査票を返却しました。"
     form_class = ReturnSurveyForm
     is_destructive = True

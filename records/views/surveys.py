@@ -20,7 +20,8 @@ from web.filters import ChipFilter
 from web.forms import MoveDueForm
 from web.lists import ListView
 
-_CONSENT_WORDS = {True: "同意による（合計にふくめない。公表した合計にふくまれるかは不明）", False: "対象"}
+_BY_CONSENT = "同意による（合計に含めない）"
+_BY_CONSENT_IN_FILES = "同意による（合計にふくめない。公表した合計にふくまれるかは不明）"  # released
 
 
 _STEPS = ["refresh_survey", "remind_survey", "close_survey", "move_survey_due", "reopen_survey"]
@@ -43,7 +44,7 @@ class SurveyListView(ListView):
         replace(state_column(), value="get_status_display"),
         Column("提出", lambda survey: f"{survey.submitted_count}／{survey.sheet_count}課", "num"),
     ]
-    create = ("open_survey", "調査を始める")
+    create = ("open_survey", "調査を開始")
 
 
 class OfSurveyView(ListView):
@@ -73,7 +74,7 @@ class ViewSurveyView(OfSurveyView):
         Column("記入", lambda sheet: f"{sheet.answered}／{sheet.asked}行", "num"),
         Column("目的外利用の延べ人数", "use_persons", NUMBER),
         Column("外部提供の延べ人数", "provision_persons", NUMBER),
-        Column("督促した日", "reminded_on", "num"),
+        Column("督促日", "reminded_on", "num", export_label="督促した日"),
     ]
     filters = [ChipFilter("status", choices=[("", "すべて"), *SheetStatus.choices])]
 
@@ -95,9 +96,9 @@ class ViewSurveyView(OfSurveyView):
         }
 
 
-def _scope(row: SurveyRow) -> str:
+def _scope(row: SurveyRow, by_consent: str = _BY_CONSENT) -> str:
     """対象, or why the row is in no sum; each line of a file says it, since a file has no room for a note."""
-    return _CONSENT_WORDS[row.by_consent] if row.in_scope else "対象外（年度に効力なし）"
+    return (by_consent if row.by_consent else "対象") if row.in_scope else "対象外（年度に効力なし）"
 
 
 class SurveyRowListView(OfSurveyView):
@@ -114,10 +115,10 @@ class SurveyRowListView(OfSurveyView):
         Column("提供する業務・提供先", "counterpart"),
         Column("延べ人数", "persons", NUMBER),
         Column("回数", "times", NUMBER),
-        Column("終了した日", "ended_on", "num"),
+        Column("終了日", "ended_on", "num", export_label="終了した日"),
         Column("備考", "note", heading=_WIDE),
         Column("増減の理由", "jump_reason", heading=_WIDE),
-        Column("調査の対象", _scope, heading=_WIDE),
+        Column("調査の対象", _scope, heading=_WIDE, export_value=lambda row: _scope(row, _BY_CONSENT_IN_FILES)),
     ]
     filters = [ChipFilter("kind", choices=[("", "すべて"), ("use", "目的外利用"), ("provision", "外部提供")])]
 
@@ -138,7 +139,7 @@ class SurveyRowListView(OfSurveyView):
 class OpenSurveyView(ServiceFormView):
     form_class = OpenSurveyForm
     service = surveying.open_survey
-    submit_label = "始めて知らせる"
+    submit_label = "開始して通知"
     template_name = "records/open_survey.html"
     list_page = ("状況調査", "survey_list")
 
@@ -149,7 +150,7 @@ class OpenSurveyView(ServiceFormView):
             raise ValidationError(_in_words(refusal, form.cleaned_data["year"])) from refusal
 
     def get_success_message(self, result: Survey) -> str:
-        return f"{result}を始め、{result.sheets.count()}課に知らせました。"
+        return f"{result}を開始し、{result.sheets.count()}課に通知しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"policy": SurveyPolicy.objects.as_of(self.today).first()}
@@ -158,7 +159,7 @@ class OpenSurveyView(ServiceFormView):
 def _in_words(refusal: ValidationError, year: int) -> list[str]:
     """The constraint's words; for a year that has its survey already, which one."""
     if "fiscal_year" in getattr(refusal, "message_dict", {}):
-        return [f"{fiscal_year.label(year)}の状況調査は、すでにあります。一覧から開いてください。"]
+        return [f"{fiscal_year.label(year)}の状況調査は、既にあります。一覧から開いてください。"]
     return refusal.messages
 
 
@@ -169,41 +170,37 @@ class SurveyStepView(ServiceFormView):
 
 class RefreshSurveyView(SurveyStepView):
     service = surveying.refresh_survey
-    submit_label = "対象を読み直す"
-    explanation = (
-        "調査を始めたあとに効力が生じた記録を、調査票に加えます。提出済の調査票に行が加わるときは、その課に返します。"
-    )
-    success_message = "対象を読み直し、{result}件を加えました。"
+    submit_label = "対象を更新"
+    explanation = "調査の開始後に効力が生じた記録を追加します。行が追加された提出済みの調査票は、課に返却します。"
+    success_message = "対象を更新し、{result}件を追加しました。"
 
 
 class RemindSurveyView(SurveyStepView):
     service = surveying.remind_survey
-    submit_label = "督促する"
-    explanation = "まだ提出していない課の担当と課長に、お知らせを送ります。同じ日に二度は送りません。"
+    submit_label = "督促"
+    explanation = "未提出の課の担当と課長に通知します。通知は1日1回までです。"
     success_message = "{result}"
 
 
 class CloseSurveyView(SurveyStepView):
     service = surveying.close_survey
-    submit_label = "締め切る"
-    explanation = (
-        "締め切ったあとは、回答も返却もできません。提出していない課は「未提出のまま締切」になり、合計にふくまれません。"
-    )
+    submit_label = "締切り"
+    explanation = "締切り後は、回答も返却もできません。未提出の課は「未提出のまま締切」となり、合計に含まれません。"
     success_message = "締め切りました。"
     is_destructive = True
 
 
 class MoveSurveyDueView(SurveyStepView):
     service = surveying.move_survey_due
-    submit_label = "回答期限を変える"
-    explanation = "まだ提出していない課に、新しい期限と理由を知らせます。"
-    success_message = "回答期限を変えました。"
+    submit_label = "回答期限を変更"
+    explanation = "未提出の課に、新しい期限と理由を通知します。"
+    success_message = "回答期限を変更しました。"
     form_class = MoveDueForm
 
 
 class ReopenSurveyView(SurveyStepView):
     service = surveying.reopen_survey
-    submit_label = "締切りを取り消す"
-    explanation = "未提出のまま締め切られた課が、新しい期限まで回答できるようになり、そのことを知らせます。"
+    submit_label = "締切りの取消し"
+    explanation = "未提出のまま締め切られた課が、新しい期限まで回答できるようにし、その旨を通知します。"
     success_message = "締切りを取り消しました。"
     form_class = MoveDueForm

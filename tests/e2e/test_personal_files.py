@@ -41,9 +41,9 @@ def step(page, link, button, **texts):
 def draft(clerk):
     """起案, and what the law demands of an entry."""
     clerk.goto("/personal-files/")
-    clerk.get_by_role("link", name="ファイルを登録する").click()
+    clerk.get_by_role("link", name="ファイルを登録").click()
     field(clerk, "個人情報ファイルの名称").fill(NAME)
-    clerk.get_by_role("button", name="下書きをつくる").click()
+    clerk.get_by_role("button", name="下書き作成").click()
     for label, text in ENTRY.items():
         field(clerk, label).fill(text)
     clerk.get_by_role("group", name=re.compile("^要配慮個人情報")).get_by_label("含まない").check()
@@ -56,27 +56,27 @@ def draft(clerk):
 def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_thousand(ward, clerk, office):
     draft(clerk)
     assert findings(clerk) == []
-    step(clerk, "情報公開課へ提出する", "提出する")
+    step(clerk, "情報公開課へ提出", "提出")
 
     office.goto("/")
     waiting = office.get_by_role("row", name="審査待ちの個人情報ファイル")
     waiting.get_by_role("link", name=NAME, exact=True).click()
-    step(office, "登録する", "登録する", 効力の始まる日="R8.4.1")
-    expect(office.get_by_role("region", name="掲載の要否")).to_contain_text("本人の数が分からない")
-    step(office, "記入する", "人数を記入する", 本人の数="1,000人", 調べた日="R8.4.1")
+    step(office, "登録", "登録", 効力発生日="R8.4.1")
+    expect(office.get_by_role("region", name="掲載の要否")).to_contain_text("本人の数が不明")
+    step(office, "入力", "人数を入力", 本人の数="1,000人", 調査日="R8.4.1")
     expect(office.get_by_text("公表が必要です")).to_be_visible()
-    step(office, "公表したと記入する", "公表したと記入する", 公表日="R8.4.2")
+    step(office, "公表を記録", "公表を記録", 公表日="R8.4.2")
     expect(office.get_by_role("region", name="公表")).to_contain_text("公表中")
     expect(office.get_by_text("公表が必要です")).to_have_count(0)
 
-    step(office, "記入する", "人数を記入する", 本人の数="999人", 調べた日="R8.10.1")
+    step(office, "入力", "人数を入力", 本人の数="999人", 調査日="R8.10.1")
     expect(office.get_by_text("消除が必要です")).to_be_visible()
     expect(office.get_by_role("main")).to_contain_text("令第21条第4項")
     office.goto("/")
     duties = office.get_by_role("region", name="要対応")
     expect(duties).to_contain_text("遅滞なく記載を消除してください")
     duties.get_by_role("link", name=NAME, exact=True).click()
-    step(office, "消除したと記入する", "消除したと記入する", 消除日="R8.10.5", 理由="1,000人に満たなくなったため")
+    step(office, "消除を記録", "消除を記録", 消除日="R8.10.5", 理由="1,000人に満たなくなったため")
     expect(office.get_by_role("region", name="公表")).to_contain_text("消除済")
     expect(office.get_by_text("消除が必要です")).to_have_count(0)
     assert findings(office) == []
@@ -87,10 +87,10 @@ def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_tho
 
 def test_a_draft_is_withdrawn_and_leaves_nothing_in_the_list(ward, clerk):
     draft(clerk)
-    step(clerk, "取り下げる", "取り下げる", 理由="事業の中止のため")
+    step(clerk, "取下げ", "取下げ", 理由="事業の中止のため")
     expect(clerk.get_by_role("main")).to_contain_text("登録されないまま取り下げられました")
     clerk.goto("/personal-files/?q=納税相談")
-    expect(clerk.get_by_text("この条件にあう個人情報ファイルはありません")).to_be_visible()
+    expect(clerk.get_by_text("条件に該当する個人情報ファイルはありません")).to_be_visible()
     clerk.get_by_role("link", name=re.compile("^取下げ 1件")).click()
     expect(clerk.get_by_role("main").get_by_role("link", name=NAME)).to_be_visible()
     ward.settle()

@@ -29,12 +29,12 @@ def test_a_small_file_is_published_only_when_somebody_confirms_it(office):
     office.goto(f"/personal-files/{version.file_id}/publish/")
     expect(office.get_by_role("region", name="掲載の要否")).to_contain_text("本人の数が1,000人に満たない")
     field(office, "公表日").fill("R8.4.1")
-    office.get_by_role("button", name="公表したと記入する").click()
-    expect(office.get_by_role("alert")).to_contain_text("確認の印と理由を記入してください")
+    office.get_by_role("button", name="公表を記録").click()
+    expect(office.get_by_role("alert")).to_contain_text("確認欄を選択し、理由を入力してください")
     assert findings(office) == []
-    office.get_by_label(re.compile("掲載の要否と違うことを確かめて公表した")).check()
-    office.get_by_label(re.compile("^掲載の要否と違う公表の理由")).fill("区の判断により掲載した")
-    office.get_by_role("button", name="公表したと記入する").click()
+    office.get_by_label(re.compile("掲載の要否と異なることを確認の上、公表した")).check()
+    office.get_by_label(re.compile("^掲載の要否と異なる公表の理由")).fill("区の判断により掲載した")
+    office.get_by_role("button", name="公表を記録").click()
     expect(office.get_by_role("region", name="公表", exact=True)).to_contain_text("令和8年4月1日公表")
 
 
@@ -43,13 +43,13 @@ def test_a_removal_written_for_a_day_ahead_is_put_right(office):
     office.goto(f"/personal-files/{entry.file_id}/")
     public = office.get_by_role("region", name="公表", exact=True)
     expect(public).to_contain_text("公表中")
-    expect(public).to_contain_text("先の日付：要訂正")
+    expect(public).to_contain_text("将来の日付：要訂正")
     assert findings(office) == []
     public.get_by_role("link", name="訂正").click()
     assert findings(office) == []
     field(office, "消除日").fill("R8.4.1")
     office.get_by_label(re.compile("^理由")).fill("日の誤記")
-    office.get_by_role("button", name="公表の日を訂正する").click()
+    office.get_by_role("button", name="公表日を訂正").click()
     expect(public).to_contain_text("消除済")
 
 

@@ -145,19 +145,19 @@ def test_page_puts_the_days_right_and_a_day_ahead_is_marked_on_the_files_page(de
     text = page.content.decode()
     assert "公表中" in text
     assert "消除済" not in text
-    assert "先の日付：要訂正" in text
+    assert "将来の日付：要訂正" in text
     assert f'href="{url}"' in text
-    assert "消除したと記入する" in [button.label for button in page.context["page"].public_buttons]
+    assert "消除を記録" in [button.label for button in page.context["page"].public_buttons]
     form = client.get(url).context["form"]
     assert [form[name].value() for name in form.fields][:2] == ["令和5年4月1日", "令和81年11月15日"]
     sent = {"published_on": "R5.4.1", "removed_on": "R99.11.15", "reason": "誤記"}
     refused = client.post(url, sent)
     assert refused.status_code == 422
-    assert "きょうより先の日です" in refused.context["form"].errors["removed_on"][0]
+    assert "本日より後の日付です" in refused.context["form"].errors["removed_on"][0]
     assert client.post(url, sent | {"removed_on": "R7.4.1"}).status_code == 303
     text = client.get(view).content.decode()
     assert "消除済" in text
-    assert "先の日付" not in text
+    assert "将来の日付" not in text
 
 
 def test_page_of_an_entry_of_another_file_is_missing(department, sign_in):

@@ -48,7 +48,7 @@ def test_clicked_twice_is_written_once_but_another_figure_of_the_day_is_refused(
     assert count(file) == count(file)
     with nothing_is_written(ValidationError) as caught:
         count(file, text="999人")
-    assert "この日の人数は、すでに記入されています。" in str(caught.value)
+    assert "この日の人数は、既に入力されています。" in str(caught.value)
 
 
 def test_an_unreadable_text_is_refused(file, nothing_is_written):
@@ -92,7 +92,7 @@ def test_a_count_of_a_day_ahead_that_stands_is_shown_to_be_corrected(file, depar
     ahead.save_as(SYSTEM, action="count_personal_file")
     answer = sign_in(person(Role.CLERK, department)).get(reverse("view_personalfile", args=[file.pk]))
     text = answer.content.decode()
-    assert "先の日付：要訂正" in text
+    assert "将来の日付：要訂正" in text
     assert reverse("correct_file_count", args=[file.pk, ahead.pk]) in text
     assert answer.context["page"].decision.outcome == "undecided"
 
@@ -141,7 +141,7 @@ def test_pages_write_and_correct_it(file, department, sign_in, layouts):
         ({"text": "たくさん"}, "text", "「たくさん」は人数として読めません。"),
         ({"text": ""}, "text", "本人の数を入力してください。"),
         ({"counted_on": "令和8年3月"}, "counted_on", "年月日まで書いてください"),
-        ({"counted_on": "令和99年3月31日"}, "counted_on", "きょうより先の日です。"),
+        ({"counted_on": "令和99年3月31日"}, "counted_on", "本日より後の日付です。"),
     ],
 )
 def test_page_keeps_wrong_input_and_says_what_is_wrong(typed, field, message, file, department, sign_in):

@@ -64,7 +64,7 @@ def test_a_file_no_longer_held_must_be_struck_out(department):
     published(version)
     abolish_personal_file(version, on=date(2026, 4, 1), reason="事業の終了", actor=SYSTEM)
     assert kind_of(version, date(2026, 3, 31)) is None
-    assert judged(version, date(2026, 4, 1))[1].words == "保有をやめたため、遅滞なく記載を消除してください。"
+    assert judged(version, date(2026, 4, 1))[1].words == "保有しなくなったため、遅滞なく記載を消除してください。"
 
 
 def test_an_exclusion_found_later_strikes_the_entry_out_under_its_own_article(department):

@@ -97,12 +97,12 @@ def test_page_saves_every_item(opened):
 @pytest.mark.parametrize(
     ("typed", "field", "message"),
     [
-        ({"is_withheld": "on"}, "withholding_reason", "その理由を書いてください。"),
-        ({"withheld_parts": ["recipients"]}, "withholding_reason", "その理由を書いてください。"),
+        ({"is_withheld": "on"}, "withholding_reason", "その理由を入力してください。"),
+        ({"withheld_parts": ["recipients"]}, "withholding_reason", "その理由を入力してください。"),
         (
             {"withheld_parts": ["items"], "withholding_reason": "支障がある"},
             "published_items",
-            "公表する記録項目を書いてください。",
+            "公表する記録項目を入力してください。",
         ),
         ({"held_from": "令和4年2月30日"}, "held_from", "令和4年2月30日という日はありません。"),
         ({"exclusions": ["secret"]}, "exclusions", "示された中から選んでください。"),

@@ -126,7 +126,7 @@ def test_says_that_a_change_is_under_way_only_to_those_who_may_see_it(department
 
 
 def test_without_rows_says_so(client_of):
-    assert "この条件にあう個人情報ファイルはありません" in client_of("担当").get(URL).content.decode()
+    assert "条件に該当する個人情報ファイルはありません" in client_of("担当").get(URL).content.decode()
 
 
 def test_asks_the_same_statements_however_many_rows(department, client_of):

@@ -28,7 +28,7 @@ def test_without_one_the_wards_choice_is_unknown():
 @pytest.mark.parametrize("period", [{}, {"valid_from": date(2026, 4, 1)}, {"valid_to": date(2026, 4, 1)}])
 def test_periods_that_overlap_are_refused_with_a_message(period):
     policy(publishes_small=False)
-    with pytest.raises(ValidationError, match="適用する期間が重なっています"):
+    with pytest.raises(ValidationError, match="適用期間が重複しています"):
         policy(publishes_small=True, **period)
 
 

@@ -71,7 +71,7 @@ def test_says_no_department_that_is_no_more_on_that_day(action, department, noth
     )
     with nothing_is_written(SectionGone) as refusal:
         take(action, file)
-    assert "さきに「名称を改める」で名称を改めてください" in str(refusal.value)
+    assert "先に「名称を変更」を行ってください" in str(refusal.value)
     newest = file.versions.order_by("-pk").first()
     renamed = rename_file_section(
         newest,
@@ -204,7 +204,7 @@ def test_what_is_written_down_has_happened(action, department, nothing_is_writte
     service, arguments = STEPS[action]
     with nothing_is_written(ValidationError) as refusal:
         service(file, actor=SYSTEM, **arguments | {"on": tomorrow()})
-    assert "きょうより先の日です" in refusal.value.message_dict["on"][0]
+    assert "本日より後の日付です" in refusal.value.message_dict["on"][0]
     assert service(file, actor=SYSTEM, **arguments | {"on": timezone.localdate()})
 
 
@@ -214,7 +214,7 @@ def test_page_refuses_a_day_ahead_beside_its_field_and_keeps_what_was_typed(acti
     sent = {"register": "act", "on": "R99.11.15", "reason": "押しまちがい"}
     answer = sign_in(person(Role.OFFICE)).post(reverse(action, args=[file.pk]), sent)
     assert answer.status_code == 422
-    assert "きょうより先の日です" in answer.context["form"].errors["on"][0]
+    assert "本日より後の日付です" in answer.context["form"].errors["on"][0]
     assert "R99.11.15" in answer.content.decode()
 
 
@@ -228,7 +228,7 @@ def assembly_section():
     [
         (lambda: registered_file(is_withheld=True, withholding_reason="捜査に支障"), "掲載しないこととしたファイル"),
         (lambda: registered_file(assembly_section()), "議会のファイルです"),
-        (lambda: registered_file(on=date(2020, 4, 1)), "個人情報ファイル簿の制度はまだありません"),
+        (lambda: registered_file(on=date(2020, 4, 1)), "個人情報ファイル簿の制度の施行前です"),
     ],
 )
 @pytest.mark.parametrize("register", ["act", "ordinance"])
@@ -294,7 +294,7 @@ def test_page_shows_what_the_rule_says_and_asks_for_a_confirmation_with_its_reas
     sent = {"register": "act", "on": "R8.4.1"}
     answer = client.post(url, sent)
     assert answer.status_code == 422
-    assert "確認の印と理由を記入してください" in answer.content.decode()
+    assert "確認欄を選択し、理由を入力してください" in answer.content.decode()
     assert client.post(url, sent | {"confirmed": "on", "reason": "区の判断"}).status_code == 303
     assert file.public_entries.get().history.get().history_change_reason == "区の判断"
 

@@ -38,7 +38,7 @@ def test_says_why_with_the_article():
 def test_an_unknown_count_is_undecided_and_said_so():
     decision = decide(Facts(day=DAY, lowest=None, highest=None))
     assert decision.outcome == Outcome.UNDECIDED
-    assert "本人の数が分からない" in decision.reasons[0].words
+    assert "本人の数が不明" in decision.reasons[0].words
 
 
 @pytest.mark.parametrize(
@@ -72,8 +72,8 @@ def test_a_file_kept_out_because_it_would_hinder_the_work_names_paragraph_three(
 @pytest.mark.parametrize(
     ("choice", "expected", "words"),
     [
-        (True, "ordinance", "小さいファイルも条例個人情報ファイル簿に掲載している"),
-        (False, "not_required", "小さいファイルを掲載していない"),
+        (True, "ordinance", "1,000人未満のファイルも条例個人情報ファイル簿に掲載する"),
+        (False, "not_required", "1,000人未満のファイルを掲載していない"),
         (None, "not_required", "区の方針は登録されていない"),
     ],
 )

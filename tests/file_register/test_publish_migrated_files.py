@@ -24,7 +24,7 @@ def migrated_file(department, name, count="", **values):
 def test_the_files_that_the_page_showed_are_published_as_the_rule_asks(client):
     department, url = DepartmentFactory(), reverse("publish_migrated_files")
     migrated_file(department, "大きいファイル", "1,200人")
-    migrated_file(department, "小さいファイル", "20人")
+    migrated_file(department, "1,000人未満のファイル", "20人")
     published(migrated_file(department, "公表済のファイル", "1,200人"))
     counted(registered_file(department, name="手続を経たファイル"), "1,200人")
     client.force_login(person(Role.OFFICE))
@@ -37,7 +37,7 @@ def test_the_files_that_the_page_showed_are_published_as_the_rule_asks(client):
     def names():
         return list(PublishedState.objects.order_by("pk").values_list("version__name", flat=True))[1:]
 
-    assert "対象のファイルが変わりました" in publish(seen=stale).text
+    assert "対象のファイルが変更されました" in publish(seen=stale).text
     assert "「人数のないファイル」" in publish(with_undecided="on").context["form"].errors["on"][0]
     assert names() == []
     assert publish().status_code == 303

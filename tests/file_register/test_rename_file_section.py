@@ -207,7 +207,7 @@ def test_refuses_the_full_name_of_another_department_at_its_field(typed, departm
     for wrong in (one.full_name, one.full_name.replace(" ", ""), department.full_name):
         with nothing_is_written(ValidationError) as refusal:
             names(version, other, typed.format(wrong))
-        assert refusal.value.message_dict == {"section_name": ["選んだ所管課の名称とちがいます。"]}
+        assert refusal.value.message_dict == {"section_name": ["選択した所管課の名称と異なります。"]}
 
 
 def test_takes_the_departments_own_name_however_it_is_spaced_and_where_nothing_is_typed(department, halves):
@@ -223,11 +223,11 @@ def test_page_after_a_split_lets_choose_and_fills_nothing_in(department, halves,
     client, url = sign_in(person(Role.OFFICE)), reverse("rename_file_section", args=[version.pk])
     form = client.get(url).context["form"]
     assert not {"department", "section_name", "organ_name"} & set(form.initial)
-    assert "所管課を選んでください" in str(form["department"])
+    assert "所管課を選択してください" in str(form["department"])
     sent = {"department": other.pk, "on": "R8.4.1", "section_name": one.full_name, "reason": REASON}
     answer = client.post(url, sent)
     assert answer.status_code == 422
-    assert answer.context["form"].errors == {"section_name": ["選んだ所管課の名称とちがいます。"]}
+    assert answer.context["form"].errors == {"section_name": ["選択した所管課の名称と異なります。"]}
     assert client.post(url, sent | {"section_name": ""}).status_code == 303
     assert version.file.versions.get(valid_from=ON).section_name == other.full_name
 

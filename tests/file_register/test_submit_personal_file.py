@@ -47,4 +47,4 @@ def test_page_of_an_incomplete_draft_says_what_is_missing(department, sign_in):
     url = reverse("submit_personal_file", args=[version.pk])
     answer = sign_in(person(Role.CLERK, department)).post(url)
     assert answer.status_code == 422
-    assert "個人情報ファイルの種別の記入が必要です" in answer.content.decode()
+    assert "個人情報ファイルの種別の入力が必要です" in answer.content.decode()

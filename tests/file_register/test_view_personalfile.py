@@ -90,12 +90,12 @@ def test_links_the_businesses_by_number_and_name(department, client_of):
 @pytest.mark.parametrize(
     ("who", "status", "expected"),
     [
-        ("担当", "draft", ["編集する", "取り下げる", "情報公開課へ提出する"]),
-        ("担当", "submitted", ["取り下げる"]),
+        ("担当", "draft", ["編集", "取下げ", "情報公開課へ提出"]),
+        ("担当", "submitted", ["取下げ"]),
         ("担当", "withdrawn", []),
-        ("情報公開課", "submitted", ["取り下げる", "差し戻す", "登録する"]),
-        ("担当", "registered", ["変更を起案する"]),
-        ("情報公開課", "registered", ["廃止する", "変更を起案する", "公表したと記入する"]),
+        ("情報公開課", "submitted", ["取下げ", "差戻し", "登録"]),
+        ("担当", "registered", ["変更を起案"]),
+        ("情報公開課", "registered", ["廃止", "変更を起案", "公表を記録"]),
         ("他課の担当", "registered", []),
         ("監査", "registered", []),
     ],
@@ -108,9 +108,9 @@ def test_offers_correction_and_removal_of_an_open_entry_only(department, client_
     version = registered_file(department)
     published(version)
     office = client_of("情報公開課")
-    assert labels(office.get(url(version)))[-2:] == ["修正したと記入する", "消除したと記入する"]
+    assert labels(office.get(url(version)))[-2:] == ["修正を記録", "消除を記録"]
     abolish_personal_file(version, on=date(2026, 4, 1), reason="事業の終了", actor=SYSTEM)
-    assert labels(office.get(url(version))) == ["消除したと記入する"]
+    assert labels(office.get(url(version))) == ["消除を記録"]
 
 
 def test_staff_read_what_the_public_register_leaves_out(department, client_of):

@@ -113,7 +113,7 @@ def test_an_entry_of_a_file_that_is_held_no_longer_waits_until_it_is_struck_out(
     abolish_personal_file(version, on=date(2024, 4, 1), reason="事業の終了", actor=SYSTEM)
     office = person(Role.OFFICE)
     assert waiting(office)["file_duties"][:2] == (1, ["廃止した"])
-    assert "保有をやめたため、遅滞なく記載を消除" in home(office).content.decode()
+    assert "保有しなくなったため、遅滞なく記載を消除" in home(office).content.decode()
     client = Client()
     client.force_login(office)
     listed = client.get(reverse("personal_file_list"), {"duty": "1"})

@@ -127,9 +127,9 @@ def test_page_of_a_split_says_how_many_files_are_to_be_assigned_by_hand(tax, sig
     file_draft(tax)
     client = sign_in(person(Role.ADMIN))
     page = client.post(reverse("reorganize"), form_data(tax, name_2="納税課")).content.decode()
-    assert "登録された1件のファイルは、もとの名称のまま残ります。" in page
+    assert "登録された1件のファイルは、改正前の名称のまま残ります。" in page
     assert f'href="{reverse("personal_file_list")}?duty=1"' in page
-    assert "名称を改める" not in client.post(reverse("reorganize"), form_data(tax)).content.decode()
+    assert "名称を変更" not in client.post(reverse("reorganize"), form_data(tax)).content.decode()
 
 
 def test_page_of_a_department_promises_no_day_to_what_is_there(tax, sign_in):
@@ -236,7 +236,7 @@ def test_page_shows_what_is_touched_before_it_is_done(tax, sign_in):
     assert "軽自動車税に関する業務" in page
     assert "税務課 担当（所管課 担当）" in page
     assert "秘密の下書き" not in page  # a draft is its department's and the office's
-    assert "うち1件の内容は、権限のある人だけが見られます" in page
+    assert "うち1件の内容は、権限のある職員のみ閲覧できます" in page
     assert not Succession.objects.exists()
 
 

@@ -133,7 +133,7 @@ def test_the_page_shows_them_on_any_day_and_says_that_they_are_closed(client):
     use = the_record(reported())
     client.force_login(person(Role.AUDITOR))
     page = client.get(reverse("criterion_list"), {"as_of": "R4.2.1"})
-    assert "令和5年4月1日から、新しい事例は加わりません" in page.text
+    assert "令和5年4月1日から、新しい事例は追加されません" in page.text
     assert f"<u>{use.activity_name}</u>" in page.text
     assert "新しい事例" in page.text
     assert "この日までの事例は、登録されていません" in client.get(reverse("criterion_list"), {"as_of": "H20.4.1"}).text

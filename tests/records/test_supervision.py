@@ -207,7 +207,7 @@ def test_the_pages_add_list_correct_and_keep_what_was_typed(client, linkage, cle
     assert (refused.status_code, "不審な操作はない。" in refused.text) == (422, True)
     assert "点検した人を入力してください" in refused.text
     ahead = client.post(address, typed | {"by_whom": "係長", "on": "R99.5.1"})
-    assert (ahead.status_code, "きょうより先" in ahead.text) == (422, True)
+    assert (ahead.status_code, "本日より後" in ahead.text) == (422, True)
     assert client.post(address, typed | {"by_whom": "係長"}).status_code == 303
     assert client.post(address, typed | {"by_whom": "係長"}).status_code == 303
     other = client.post(address, typed | {"by_whom": "課長"})

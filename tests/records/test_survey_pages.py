@@ -31,7 +31,7 @@ from tests.records.survey_factories import (
 from tests.web.test_exports import exported, shown
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
-UNKNOWN = "本人の同意による利用・提供がふくまれるかどうかは、資料からは分かりません"
+UNKNOWN = "本人の同意による利用・提供は別に集計し、合計には含めていません"
 
 
 def signed_in(user):
@@ -97,9 +97,9 @@ def test_a_sheet_that_ends_a_record_leads_to_the_file_that_ends_it():
 
 def test_the_opening_says_whether_a_jump_will_be_asked_about():
     office = signed_in(person(Role.OFFICE))
-    assert "いま始めると、理由を求めません" in page(office, "open_survey")
+    assert "このまま開始すると、理由の入力を求めません" in page(office, "open_survey")
     policy(30)
-    assert "30％をこえて増減した行" in page(office, "open_survey")
+    assert "30％を超えて増減した行" in page(office, "open_survey")
 
 
 def test_a_jump_shows_last_years_figure_and_is_saved_with_a_word_of_reason():
@@ -161,7 +161,7 @@ def test_rows_by_consent_stand_apart_and_the_open_question_is_told_on_page_list_
     clerk, office = signed_in(person(Role.CLERK, sheet.department)), signed_in(person(Role.OFFICE))
     shown = page(clerk, "answer_survey", sheet.pk)
     assert (
-        shown.index("外部提供の業務") < shown.index("本人の同意だけによるもの") < shown.index("同意の目的外利用の業務")
+        shown.index("外部提供の業務") < shown.index("本人の同意のみによるもの") < shown.index("同意の目的外利用の業務")
     )
     for text in (
         shown,
@@ -193,10 +193,10 @@ def test_the_office_opens_a_survey_and_is_told_that_a_year_has_one_already():
     office = signed_in(person(Role.OFFICE))
     data = {"year": YEAR, "due_on": "令和20年5月8日", "token": token()}
     assert office.post(reverse("open_survey"), data).status_code == 303
-    assert "1課に知らせました" in page(office, "survey_list") or Survey.objects.get().sheets.count() == 1
+    assert "1課に通知しました" in page(office, "survey_list") or Survey.objects.get().sheets.count() == 1
     again = office.post(reverse("open_survey"), data | {"token": token()})
     assert again.status_code == 422
-    assert "令和4年度の状況調査は、すでにあります" in again.content.decode()
+    assert "令和4年度の状況調査は、既にあります" in again.content.decode()
 
 
 @pytest.mark.parametrize(
@@ -289,9 +289,12 @@ def test_the_files_of_the_lists_hold_what_their_pages_show():
     answered(survey.sheets.get(), persons=12_345)
     office, clerk = (Visitor(user) for user in (person(Role.OFFICE), person(Role.CLERK, department)))
     of_survey = [reverse(name, args=[survey.pk]) for name in ("view_survey", "survey_row_list")]
+    released = {"督促日": "督促した日", "終了日": "終了した日"}
+    released["同意による（合計に含めない）"] = "同意による（合計にふくめない。公表した合計にふくまれるかは不明）"
     for visitor, urls in ((office, of_survey), (clerk, [reverse("survey_sheet_list")])):
         for url in urls:
-            assert exported(visitor, url, "csv-utf8") == shown(visitor, url)
+            wanted = [[released.get(cell, cell) for cell in row] for row in shown(visitor, url)]
+            assert exported(visitor, url, "csv-utf8") == wanted
     assert len(exported(office, f"{of_survey[1]}?kind=provision", "xlsx")) == 3
 
 
@@ -306,4 +309,4 @@ def test_the_office_moves_the_day_and_takes_a_closing_back_on_the_page():
     surveying.close_survey(survey, actor=person(Role.OFFICE), on=day)
     assert reverse("reopen_survey", args=[survey.pk]) in page(office, "view_survey", survey.pk)
     assert office.post(reverse("reopen_survey", args=[survey.pk]), given | {"due_on": str(day)}).status_code == 303
-    assert "提出する" in page(signed_in(person(Role.CLERK, sheet.department)), "view_surveysheet", sheet.pk)
+    assert ">提出</" in page(signed_in(person(Role.CLERK, sheet.department)), "view_surveysheet", sheet.pk)

@@ -445,7 +445,7 @@ def test_reading_anew_adds_what_came_into_force_since_and_gives_a_submitted_shee
     sheet.refresh_from_db()
     assert (sheet.status, sheet.submitted_on, sheet.return_reason) == (SheetStatus.DRAFT, None, surveying.COUNTED)
     assert [one.persons for one in sheet.rows.all()] == [10, None]
-    assert Notice.objects.filter(user=clerk, text__contains="ふえました").count() == 1
+    assert Notice.objects.filter(user=clerk, text__contains="追加されました").count() == 1
     assert surveying.refresh_survey(sheet.survey, actor=SYSTEM, on=DUE_ON) == 0
     assert surveys.unasked_count(sheet.survey) == 0
 

@@ -120,19 +120,19 @@ def test_counts_each_state_in_the_filter_that_leads_to_it(department, client_of)
     client = client_of("担当")
     filters = client.get(URL, {"q": "指導"}).context["list"]["filters"]
     assert [chip["label"] for chip in filters] == [
-        "効力の始まる前 0件", "提出済 0件", "下書き 1件", "廃止 0件", "取下げ 0件",
+        "効力発生前 0件", "提出済 0件", "下書き 1件", "廃止 0件", "取下げ 0件",
         "要注意情報 0件", "死者に関する情報 0件",
     ]  # fmt: skip
     assert len(names(client.get(URL + filters[2]["url"]))) == 1
 
 
 def test_without_rows_says_so(client_of):
-    assert "この条件にあう業務はありません" in client_of("担当").get(URL).content.decode()
+    assert "条件に該当する業務はありません" in client_of("担当").get(URL).content.decode()
 
 
 def test_offers_a_new_business_to_those_who_may_start_one(client_of):
-    assert "業務を登録する" in client_of("担当").get(URL).content.decode()
-    assert "業務を登録する" not in client_of("監査").get(URL).content.decode()
+    assert "業務を登録" in client_of("担当").get(URL).content.decode()
+    assert "業務を登録" not in client_of("監査").get(URL).content.decode()
 
 
 def test_asks_at_most_seven_statements_however_many_rows(department, client_of):
@@ -174,7 +174,7 @@ def test_narrows_down_to_marked_businesses_by_a_filter_with_its_figure(mark, exp
 @pytest.mark.parametrize(("day", "said"), [("R5.3.31", False), ("R5.4.1", True)])
 def test_names_the_dead_in_its_count_since_the_law_parts_them(day, said, marked, client_of):
     page = client_of("担当").get(URL, {"as_of": day}).content.decode()
-    assert ("この件数には、死者に関する情報をふくむ業務 1件が入っています。" in page) is said
+    assert ("この件数には、死者に関する情報を含む業務 1件が含まれます。" in page) is said
 
 
 def test_narrows_down_to_a_department_that_its_box_offers(department, client_of):

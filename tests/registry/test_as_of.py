@@ -39,7 +39,7 @@ def reorganised(department, office):
     ("page", "before", "after"),
     [
         ("activity_list", "先の業務", "あとの業務"),
-        ("personal_file_list", "この条件にあう個人情報ファイルはありません", "あとのファイル"),
+        ("personal_file_list", "条件に該当する個人情報ファイルはありません", "あとのファイル"),
         ("department_list", "学校教育支援センター</a>", "あとの課</a>"),
         ("people_list", "学校教育支援センター", "あとの課"),
     ],

@@ -65,7 +65,7 @@ def test_a_change_before_the_day_holds_until_then_and_goes_on_under_the_new_depa
     assert (moved.moved, moved.replaces, moved.registered_on) == (True, change, SOON)
     written = moved.history.latest()
     assert (written.action, written.history_change_reason) == (
-        "reorganize", f"{format_date(SOON)}の変更の内容を、組織改正のあとに引き継ぐ",
+        "reorganize", f"{format_date(SOON)}の変更の内容を、組織改正の後に引き継ぐ",
     )  # fmt: skip
     assert list(moved.history.order_by("history_id").values_list("name", flat=True)) == ["旧", "新"]
 

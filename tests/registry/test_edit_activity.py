@@ -128,7 +128,7 @@ def test_refuses_another_number_than_the_one_of_the_business(department, nothing
     change, clerk = change_of(registered_activity(department, number_as_printed="1309-14")), person(Role.OFFICE)
     with nothing_is_written(ValidationError) as refusal:
         call(change, clerk, number_as_printed="1309-15")
-    message = "この業務の業務登録番号は 1309-14 です。登録した番号は変えられません。"
+    message = "この業務の業務登録番号は 1309-14 です。登録した番号は変更できません。"
     assert refusal.value.message_dict == {"number_as_printed": [message]}
 
 
@@ -146,7 +146,7 @@ def test_a_change_with_another_number_is_not_submitted(department, sign_in, noth
         submit_activity(change, actor=clerk)
     answer = sign_in(clerk).post(reverse("submit_activity", args=[change.pk]))
     assert answer.status_code == 422
-    assert "登録した番号は変えられません。" in answer.content.decode()
+    assert "登録した番号は変更できません。" in answer.content.decode()
 
 
 @pytest.mark.parametrize("lock", ["x", None])

@@ -156,7 +156,7 @@ def test_what_a_person_may_not_read_is_counted_but_neither_named_nor_linked(ward
     page = sign_in(clerk).get(reverse("view_impact", args=["activity", ward["providing"].pk])).content.decode()
     assert "自課の下書き" in page
     assert "他課の秘密の下書き" not in page
-    assert "ほかに1件あります。その内容は、権限のある人だけが見られます。" in page
+    assert "ほかに1件あります。その内容は、権限のある職員のみ閲覧できます。" in page
 
 
 @pytest.mark.parametrize(("kind", "code"), [(OUTSOURCING, "outsourcings"), (PROVISION, "provisions")])
@@ -250,7 +250,7 @@ def test_page_of_a_change_of_a_business_shows_it_before_confirmation(step, ward,
     decided(LINKAGE, department=ward["schools"], activity_number="1303-02", partner_name="ほかの相手方")
     version = ward["providing"].versions.get()
     page = sign_in(person(Role.OFFICE)).get(reverse(step, args=[version.pk])).content.decode()
-    assert "影響をうけるもの" in page
+    assert "影響範囲" in page
     assert "電算結合　2件" in page
     assert reverse("view_impact", args=["activity", ward["providing"].pk]) in page
 
@@ -266,7 +266,7 @@ def test_page_of_a_change_of_a_file_shows_it_before_confirmation(step, ward, sig
 def test_page_of_another_step_shows_none(ward, sign_in):
     version = activity_draft(ward["schools"])
     page = sign_in(person(Role.OFFICE)).get(reverse("submit_activity", args=[version.pk])).content.decode()
-    assert "影響をうけるもの" not in page
+    assert "影響範囲" not in page
 
 
 def test_page_of_a_reorganisation_shows_it_before_confirmation(ward, sign_in):
@@ -276,7 +276,7 @@ def test_page_of_a_reorganisation_shows_it_before_confirmation(ward, sign_in):
         "on": "R5.5.1", "reason": "組織改正", "step": "preview",
     }  # fmt: skip
     page = sign_in(person(Role.ADMIN)).post(reverse("reorganize"), sent).content.decode()
-    assert "影響をうけるもの" in page
+    assert "影響範囲" in page
     assert "電算結合　1件" in page
     assert reverse("view_impact", args=["department", department.pk]) in page
 
@@ -304,7 +304,7 @@ def test_counts_only_what_others_use_and_shows_what_it_uses_itself_apart(ward, s
     text = page.content.decode()
     assert 'の情報を利用しているもの</h2><span class="chip">0件</span>' in unindented(text)
     assert "この業務が利用しているほかの業務の情報</h2>" in text
-    assert "確かめてから進めてください" not in str(impact_paper.notice(report))
+    assert "確認の上、操作してください" not in str(impact_paper.notice(report))
     assert "利用しているものは、登録されていません" in str(impact_paper.notice(report))
 
 
@@ -336,5 +336,5 @@ def test_the_link_says_the_thing_and_a_partner_exchanges(ward, sign_in, reader):
     assert f'<a href="{record}">1309-14　児童生徒指導上の課題対応に関する業務</a>' in page.content.decode()
     page = client.get(reverse("view_impact", args=["partner", ward["linkage"].pk]), {"as_of": "R4.6.30"})
     text = page.content.decode()
-    assert "株式会社NTTデータとやり取りしているもの</h2>" in text
+    assert "株式会社NTTデータと授受しているもの</h2>" in text
     assert f'<a href="{ward["linkage"].get_absolute_url()}">1303-02' in text

@@ -178,8 +178,8 @@ def test_keys_that_contradict_each_other_are_named(department):
     first = registered_activity(department, number_as_printed="1309-14")
     second = registered_activity(department, number_as_printed="1309-15")
     row = standing(first, 業務登録番号="1309-15")
-    assert f"ほかの業務（管理番号 {second.activity_id}）" in messages(row)["業務登録番号"]
-    assert "変えられません" in messages(standing(first, 業務登録番号="1309-16"))["業務登録番号"]
+    assert f"他の業務（管理番号 {second.activity_id}）" in messages(row)["業務登録番号"]
+    assert "変更できません" in messages(standing(first, 業務登録番号="1309-16"))["業務登録番号"]
     assert "この管理番号の登録はありません" in messages(NAMED | {"業務登録番号": "", "管理番号": "999"})["管理番号"]
     draft = activity_draft(department)
     assert "登録はありません" in messages(NAMED | {"業務登録番号": "", "管理番号": str(draft.activity_id)})["管理番号"]
@@ -195,7 +195,7 @@ def test_a_number_given_out_is_not_handed_to_another_business(department):
         "登録年月日": "R6.3.1",
     }
     words = messages(other)["業務登録番号"]
-    assert words.startswith("7001-01 は「徴収の業務」（区民部 収納課）の番号です。番号は、ほかの業務に付けられません。")
+    assert words.startswith("7001-01 は「徴収の業務」（区民部 収納課）の番号です。番号は他の業務に使用できません。")
     assert messages(other | {"登録年月日": standing_one.registered_on.isoformat()}) == {}  # renamed and moved
     assert messages(other | {"所管課": "収納課", "登録年月日": ""}) == {}  # renamed
     assert messages(other | {"管理番号": str(standing_one.activity_id), "登録年月日": ""}) == {}  # said expressly
@@ -329,7 +329,7 @@ def test_the_service_refuses_what_cannot_stand_and_names_the_entry(department):
     words = " ".join(refusal.value.messages)
     assert "2件目：このフィールドは空ではいけません。" in words
     assert "3件目：令和2年4月1日より後の日にしてください。" in words
-    assert "業務登録番号 1309-14 は、ほかの業務に付いています。" in words
+    assert "業務登録番号 1309-14 は、他の業務で使用されています。" in words
     assert not Activity.objects.exists()
 
 
@@ -371,7 +371,7 @@ def test_several_businesses_that_wait_for_a_number_are_named(department):
     first, second = unnumbered(department), unnumbered(department)
     assert messages(numbered_row())["業務登録番号"] == (
         "番号のない「国民健康保険に関する業務」が2件登録されています"
-        f"（管理番号 {first.activity_id}、{second.activity_id}）。番号を付ける業務の管理番号を書いてください。"
+        f"（管理番号 {first.activity_id}、{second.activity_id}）。番号を付ける業務の管理番号を記入してください。"
     )
     write(numbered_row(管理番号=str(second.activity_id)))
     assert Activity.objects.get(number="5801-01").pk == second.activity_id

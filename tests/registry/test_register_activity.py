@@ -149,7 +149,7 @@ def test_page_asks_for_the_number_only_when_it_is_missing(department, sign_in):
 @pytest.mark.parametrize(
     ("field", "typed", "message"),
     [
-        ("on", "", "効力の始まる日を入力してください。"),
+        ("on", "", "効力発生日を入力してください。"),
         ("on", "令和4年4月", "年月日まで書いてください（例：令和4年1月24日）。"),
         ("on", "昭和64年1月8日", "昭和64年1月8日"),
         ("registered_on", "令和0年4月1日", "令和0年"),
@@ -190,4 +190,4 @@ def test_page_says_when_the_number_belongs_to_another_business(department, sign_
         url(submitted_activity(department)), {"on": "R4.4.1", "number": "1309-14"}
     )
     assert answer.status_code == 422
-    assert "業務登録番号 1309-14 は、ほかの業務に付いています。" in answer.content.decode()
+    assert "業務登録番号 1309-14 は、他の業務で使用されています。" in answer.content.decode()

@@ -246,10 +246,10 @@ def test_page_says_of_a_year_without_figures_that_there_are_none(year, words, si
 def test_page_says_that_the_sum_holds_and_when_it_does_not(sign_in):
     version = written_activity(section_of("区長"), BEFORE)
     client, url = sign_in(person(Role.OFFICE)), reverse("registration_status")
-    assert "検算：どの実施機関も" in client.get(url, {"year": YEAR}).content.decode()
+    assert "検算：すべての実施機関で" in client.get(url, {"year": YEAR}).content.decode()
     version.valid_to = IN  # ended without having been abolished or replaced
     version.save_as(SYSTEM, action="load_demo")
-    assert "検算：あわない実施機関があります" in client.get(url, {"year": YEAR}).content.decode()
+    assert "検算：一致しない実施機関があります" in client.get(url, {"year": YEAR}).content.decode()
 
 
 @pytest.mark.parametrize("year", ["1800", "9999", "-1"])

@@ -44,7 +44,7 @@ def test_needs_purpose_person_in_charge_and_subjects(department, nothing_is_writ
     clerk = person(Role.CLERK, department)
     with nothing_is_written(ActivityIncomplete) as refusal:
         submit_activity(version, actor=clerk)
-    assert "業務の目的、個人情報保護管理責任者、対象者（個人の範囲）の記入が必要です。" in str(refusal.value)
+    assert "業務の目的、個人情報保護管理責任者、対象者（個人の範囲）の入力が必要です。" in str(refusal.value)
 
 
 def test_page_submits_and_leads_back_to_the_business(department, sign_in):
@@ -60,4 +60,4 @@ def test_page_says_what_is_missing(department, sign_in):
     version = activity_draft(department, purpose="")
     answer = sign_in(person(Role.CLERK, department)).post(reverse("submit_activity", args=[version.pk]))
     assert answer.status_code == 422
-    assert "提出するには、業務の目的の記入が必要です。" in answer.content.decode()
+    assert "提出するには、業務の目的の入力が必要です。" in answer.content.decode()

@@ -153,11 +153,11 @@ def test_compares_a_change_with_what_it_replaces_whatever_day_is_looked_at(chang
 
 def test_of_a_day_before_the_registration_shows_the_newest_version_as_not_yet_in_force(changed, client_of):
     page = client_of("担当").get(url(changed), {"as_of": "H31.4.1"}).context["page"]
-    assert (page.shown, page.state[1]) == (changed, "効力の始まる前")
+    assert (page.shown, page.state[1]) == (changed, "効力発生前")
 
 
 def test_warns_while_the_number_is_missing(department, client_of):
-    warning = "業務登録番号がまだありません。"
+    warning = "業務登録番号が未設定です。"
     assert warning in client_of("担当").get(url(activity_draft(department))).content.decode()
     numbered = activity_draft(department, number_as_printed="1309-14")
     assert warning not in client_of("担当").get(url(numbered)).content.decode()
@@ -166,15 +166,15 @@ def test_warns_while_the_number_is_missing(department, client_of):
 @pytest.mark.parametrize(
     ("who", "status", "expected"),
     [
-        ("担当", "draft", ["編集する", "帳票を編集する", "取り下げる", "情報公開課へ提出する"]),
-        ("課長", "draft", ["編集する", "帳票を編集する", "取り下げる", "情報公開課へ提出する"]),
-        ("情報公開課", "draft", ["編集する", "帳票を編集する", "情報公開課へ提出する"]),
+        ("担当", "draft", ["編集", "帳票を編集", "取下げ", "情報公開課へ提出"]),
+        ("課長", "draft", ["編集", "帳票を編集", "取下げ", "情報公開課へ提出"]),
+        ("情報公開課", "draft", ["編集", "帳票を編集", "情報公開課へ提出"]),
         ("監査", "draft", []),
-        ("担当", "submitted", ["取り下げる"]),
-        ("情報公開課", "submitted", ["取り下げる", "差し戻す", "登録する"]),
+        ("担当", "submitted", ["取下げ"]),
+        ("情報公開課", "submitted", ["取下げ", "差戻し", "登録"]),
         ("担当", "withdrawn", []),
-        ("担当", "registered", ["変更を起案する"]),
-        ("情報公開課", "registered", ["変更を起案する", "廃止する"]),
+        ("担当", "registered", ["変更を起案"]),
+        ("情報公開課", "registered", ["変更を起案", "廃止"]),
         ("他課の担当", "registered", []),
     ],
 )
@@ -184,9 +184,9 @@ def test_offers_the_steps_of_the_permission_table(who, status, expected, departm
 
 def test_offers_no_second_change_and_no_change_of_what_was_replaced(changed, client_of):
     client = client_of("担当")
-    assert labels(client.get(url(changed), {"as_of": "R3.4.1"})) == ["変更を起案する"]
+    assert labels(client.get(url(changed), {"as_of": "R3.4.1"})) == ["変更を起案"]
     change_of(changed)
-    assert labels(client.get(url(changed))) == ["編集する", "帳票を編集する", "取り下げる", "情報公開課へ提出する"]
+    assert labels(client.get(url(changed))) == ["編集", "帳票を編集", "取下げ", "情報公開課へ提出"]
 
 
 def test_shows_the_state_as_returned_with_the_reason(department, client_of):

@@ -127,7 +127,7 @@ def test_of_a_first_draft_can_be_read_by_its_department_and_the_office_and_by_no
 def test_cannot_have_been_in_force(department):
     version = withdrawn_activity(department)
     version.valid_from = date(2022, 4, 1)
-    with pytest.raises(ValidationError, match="効力の始まる日"):
+    with pytest.raises(ValidationError, match="効力発生日"):
         version.full_clean()
 
 

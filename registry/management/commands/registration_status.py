@@ -24,7 +24,7 @@ class Command(ProjectCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The options of architecture.md §5."""
         parser.add_argument("year", metavar="YEAR", type=int, help="年度の始まる年（令和4年度は 2022）")
-        parser.add_argument("--format", choices=["json"], default="json", help="書き出す形式（初期値: json）")
+        parser.add_argument("--format", choices=["json"], default="json", help="出力形式（初期値: json）")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Figures in businesses; the keys are described in docs/registration-status.md."""
@@ -40,9 +40,14 @@ class Command(ProjectCommand):
             "total": _figures(status.total),
         }
         if notes := statistics.notes(status):
-            data["notes"] = notes
+            data["notes"] = [_as_released(note) for note in notes]
         self.stdout.write(json.dumps(data, ensure_ascii=False, indent=2))
 
 
 def _figures(figures: Figures) -> dict[str, int]:
     return {name: getattr(figures, name) for name in COLUMNS}
+
+
+def _as_released(note: str) -> str:
+    """Programs may compare a JSON value, so it keeps its first spelling."""
+    return note.replace("を含む業務", "をふくむ業務").replace("件が含まれます", "件が入っています")  # released

@@ -309,4 +309,5 @@ def test_the_office_moves_the_day_and_takes_a_closing_back_on_the_page():
     surveying.close_survey(survey, actor=person(Role.OFFICE), on=day)
     assert reverse("reopen_survey", args=[survey.pk]) in page(office, "view_survey", survey.pk)
     assert office.post(reverse("reopen_survey", args=[survey.pk]), given | {"due_on": str(day)}).status_code == 303
-    assert ">提出</" in page(signed_in(person(Role.CLERK, sheet.department)), "view_surveysheet", sheet.pk)
+    shown = page(signed_in(person(Role.CLERK, sheet.department)), "view_surveysheet", sheet.pk)
+    assert reverse("submit_survey", args=[sheet.pk]) in shown

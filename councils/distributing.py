@@ -49,6 +49,11 @@ def start(
     return jobs.start(KIND, title=title, owner=owner, arguments=arguments)
 
 
+def latest_job(meeting: Meeting) -> Job | None:
+    """The last order of the whole packet."""
+    return Job.objects.filter(kind=KIND, arguments__meeting=meeting.pk).exclude(arguments__has_key="paper").first()
+
+
 def work(
     job: Job, progress: Progress, *, meeting: int, note: str, paper: int | None = None, allow_missing: bool = False
 ) -> None:

@@ -1,5 +1,6 @@
 """会議要録の下書き: what the meeting's pages know, in the words of the 2013 要録 (domain §6.8)."""
 
+import re
 from collections.abc import Collection, Mapping
 from datetime import time
 from typing import Any
@@ -14,6 +15,7 @@ from councils.numbering import rule_of
 from organization.models import Department
 
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
+_RESULT = re.compile(r"(諮問第|（)[^。]*(については、.*でよろしいでしょうか。＜|の採決をとりたいと思います。)")
 
 
 def headings_of(meeting: Meeting) -> dict[str, str]:
@@ -57,6 +59,16 @@ def skeleton_of(meeting: Meeting) -> list[dict[str, Any]]:
             text = _settled(together, line.outcome)
             found.append({"speaker": chairs[line.item.pk], "text": text, "item": line.item})
     return found
+
+
+def is_result_line(text: str) -> bool:
+    """Whether `text` settles a matter in the words of `skeleton_of`."""
+    return bool(_RESULT.match(text))
+
+
+def is_drafted(text: str) -> bool:
+    """Whether `text` is one of the lines of `skeleton_of`, and no speech."""
+    return is_result_line(text) or (text.startswith("―――") and text.endswith("―――"))
 
 
 def _presents(line: Line, heads: Mapping[str, str]) -> str:

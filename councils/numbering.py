@@ -26,6 +26,15 @@ def series_of(restart: str, day: date, term: Term | None) -> str:
     return f"year:{fiscal_year.of(day)}" if restart == Restart.FISCAL_YEAR else "all"
 
 
+def term_on(body: Body, day: date) -> Term | None:
+    """The one 期 that includes `day`; None where there is none, or several whose dates do not tell them apart."""
+    terms = [term for term in body.terms.all() if term.holds(day)]
+    if begun := [term for term in terms if term.starts_on]:
+        latest = max(begun, key=lambda term: term.number)
+        terms = [term for term in terms if term.number >= latest.number and (term.starts_on or not latest.ends_on)]
+    return terms[0] if len(terms) == 1 else None
+
+
 def next_meeting_number(body: Body, series: str) -> int:
     """回: one more than the last meeting of the series that was not cancelled."""
     held = Meeting.objects.filter(body=body, series=series).exclude(status=MeetingStatus.CANCELLED)
@@ -33,10 +42,10 @@ def next_meeting_number(body: Body, series: str) -> int:
 
 
 def next_meetings(day: date) -> list[str]:
-    """「審議会　第7期第8回」: what a meeting on `day` would be, of each body that has a rule, in its latest 期."""
+    """「審議会　第7期第8回」: what a meeting on `day` would be, of each body that has a rule, in its 期."""
     found = []
     for rule in BodyRule.objects.as_of(day).select_related("body").order_by("body"):
-        term = rule.body.terms.order_by("-number").first()
+        term = term_on(rule.body, day) or rule.body.terms.order_by("-number").first()
         if rule.session_restart == Restart.TERM and term is None:
             continue
         series = series_of(rule.session_restart, day, term)

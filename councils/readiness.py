@@ -27,6 +27,7 @@ class Remark:
     words: str
     url: str
     is_advice: bool = False  # does not keep the papers from being distributed
+    action: str = ""  # the one that mends it, where a step offers it
 
 
 def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Remark]:
@@ -46,6 +47,18 @@ def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Remark]:
         *without_paper(parts),
         *unfinished_papers(papers),
     ]
+
+
+def distribution_obstacles(meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None) -> list[Remark]:
+    """What is missing or a draft: of the one `paper`, else of the whole packet."""
+    rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
+    missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
+    return [*missing, *unfinished_papers(rows.filter(pk=paper.pk) if paper else rows)]
+
+
+def unnumbered(parts: Sequence[Part]) -> list[Line]:
+    """諮問 that cannot be decided for want of a number."""
+    return [line for line in _lines(parts) if line.item.lacks_number]
 
 
 def missing_words(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Remark]:
@@ -87,12 +100,12 @@ def without_seat(meeting: Meeting) -> Iterator[Remark]:
 def too_few_coming(meeting: Meeting, needed: int | None) -> Iterator[Remark]:
     """Fewer members have answered that they come than the quorum `needed`; nothing while nobody was asked."""
     answers = list(meeting.attendances.seated().values_list("answer", flat=True))
-    if needed is None or not answers:
+    if needed is None or not answers or meeting.status == MeetingStatus.OPEN:
         return
     coming, silent = sum(answer in _COMING for answer in answers), answers.count(Answer.NONE)
     if coming < needed:
         words = f"出席の回答が{coming}名で、定足数{needed}名に足りません（未回答{silent}名）。"
-        yield Remark(words, reverse("view_meeting", args=[meeting.pk]))
+        yield Remark(words, reverse("meeting_attendance", args=[meeting.pk]))
 
 
 def withdrawn_files(parts: Sequence[Part]) -> Iterator[Remark]:
@@ -113,7 +126,7 @@ def without_number(parts: Sequence[Part]) -> Iterator[Remark]:
     for part in parts:
         if part.block.kind == BlockKind.CONSULTATION:
             for line in part.lines:
-                if line.item.consultation is None:
+                if line.item.lacks_number:
                     yield _of_item("諮問番号がありません", line, "number_consultation")
                 if looks_like_a_case(line.item):
                     words = f"種類による諮問のように読めます（{CITATION}では報告とします）"
@@ -152,19 +165,20 @@ def without_paper(parts: Sequence[Part]) -> Iterator[Remark]:
             yield Remark(words, proposal.get_absolute_url())
         elif item.has_unnumbered_paper:
             words = f"案件の資料に資料番号がありません：{item.title}"
-            yield Remark(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=bool(line.papers))
+            page = reverse("meeting_papers", args=[item.meeting_id])
+            yield Remark(words, page, is_advice=bool(line.papers), action="number_file_papers")
         elif not line.papers and proposal is not None:
             words = f"資料がありません：{item.title}（資料一式には記録票のみ入ります）"
             yield Remark(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=True)
         elif not line.papers:
             page = reverse("add_meeting_paper", args=[item.meeting_id])
-            yield Remark(f"資料がありません：{item.title}", f"{page}?item={item.pk}")
+            yield Remark(f"資料がありません：{item.title}", f"{page}?item={item.pk}", action="add_meeting_paper")
 
 
 def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Remark]:
     """Papers that are drafts: of a file that was not accepted, or a text or PDF that nobody has called final."""
     for row in papers:
-        board = reverse("view_agenda", args=[row.meeting_id])
+        board = reverse("meeting_papers", args=[row.meeting_id])
         if row.is_requested or (row.paper is None and not row.is_ready):
             yield Remark(f"{row.label}（{row.title}）は、まだ確定していません。", board)
         elif row.paper is not None and row.paper.proposal.status not in _TAKEN:

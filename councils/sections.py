@@ -10,10 +10,10 @@ from organization.models import User
 
 # In the order of the work: label and the page's action.
 SECTIONS = [
-    ("概要", "view_meeting"),
-    ("出欠", "meeting_attendance"),
+    ("手順・概要", "view_meeting"),
     ("次第", "view_agenda"),
     ("資料", "meeting_papers"),
+    ("出欠", "meeting_attendance"),
     ("進行", "run_meeting"),
     ("要録", "meeting_minutes"),
 ]

@@ -61,6 +61,12 @@ def contact(office: str = "") -> str:
     return "\n".join(filter(None, [f"{ours.name}　{office or ours.office}".strip(), ours.address, telephone]))
 
 
+def unset_contact() -> str:
+    """「所在地と電話番号」: what the municipality's settings lack for a 問合せ先."""
+    ours = municipality.current()
+    return "と".join(label for label, text in (("所在地", ours.address), ("電話番号", ours.telephone)) if not text)
+
+
 def missing(head: Mapping[str, Any]) -> dict[str, str]:
     """The required parts that are empty or still a blank to fill: their labels by key."""
     texts = {key: head.get(key, "") for key in REQUIRED}

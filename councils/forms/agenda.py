@@ -93,10 +93,11 @@ class AddItemForm(ItemForm):
         self.fields["amendment"].queryset = amendments  # type: ignore[attr-defined]
         if not amendments.exists():
             del self.fields["amendment"]
+        kinds = {part.block.kind for part in parts}
         self._blocks = {str(part.block.pk): part.block for part in parts}
         self.fields["block"].choices = [  # type: ignore[attr-defined]
             (str(part.block.pk), f"{part.numeral}　{part.block.heading}") for part in parts
-        ]
+        ] + [(kind, f"{label}（区分を追加）") for kind, label in BlockKind.choices if kind not in kinds]
 
     def clean(self) -> dict[str, Any]:
         """An amendment belongs to an item of that kind."""
@@ -106,9 +107,9 @@ class AddItemForm(ItemForm):
         return given
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """The service's arguments; `block` is a kind where the block is still to be added."""
         given = super().arguments()
-        return given | {"block": self._blocks[given["block"]]}
+        return given | {"block": self._blocks.get(given["block"], given["block"])}
 
 
 class NumberForm(WardForm):

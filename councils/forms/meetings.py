@@ -2,10 +2,14 @@
 
 import uuid
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from django import forms
+from django.db.models import Q
+from django.urls import reverse
 from django.utils import timezone
+from django.utils.html import format_html
 
 from common import wareki
 from common.formfields import ClockField, WholeDateField
@@ -13,8 +17,8 @@ from common.forms import WardForm
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils import stretches
-from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Term
-from councils.numbering import next_meetings
+from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Restart, Term
+from councils.numbering import next_meetings, term_on
 from councils.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.services.meetings import EDITABLE
 from web.forms import ECHO, area
@@ -70,7 +74,7 @@ class CreateMeetingForm(OpennessForm):
 
     body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.none(), empty_label="選んでください")
     term = forms.ModelChoiceField(
-        label="期", queryset=Term.objects.none(), required=False, empty_label="（期で数えない）"
+        label="期", queryset=Term.objects.none(), required=False, empty_label="開催日から自動で設定"
     )
     number = count_field("回", least=1)
     held_on = day_field("開催日")
@@ -79,7 +83,6 @@ class CreateMeetingForm(OpennessForm):
     papers_due_on = day_field("資料の提出期限", required=False, help_text="期限の暦に出ます。")
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = ("body", "term", "number", "held_on", "starts_at", "place", "papers_due_on")
-    optional_notes = {"term": "期で数えるときは必須"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -90,12 +93,41 @@ class CreateMeetingForm(OpennessForm):
         self.fields["term"].label_from_instance = lambda term: f"{term.body.short_name}　{term}"
         if not self.fields["body"].initial and not Body.objects.exists():
             self.fields["body"].help_text = "審議体が未登録です。会議の一覧の「審議体を登録」から登録してください。"
+        self._prepare_term(self.fields["body"].initial, timezone.localdate())
         coming = "、".join(next_meetings(timezone.localdate()))
         self.fields["number"].help_text = f"空欄なら、つぎの回です（きょうの開催なら、{coming}）。" if coming else ""
+
+    def _prepare_term(self, body: Body | None, today: date) -> None:
+        """Where the dates cannot tell the 期, the page shows the latest one, or says that there is none."""
+        if body is None or not _counts_by_term(body, today) or term_on(body, today):
+            return
+        field = self.fields["term"]
+        field.initial = next((term for term in body.terms.order_by("-number") if term.holds(today)), None)
+        if field.initial is None:
+            words = '本日を含む期が登録されていません。先に<a href="{}">期を登録</a>してください。'
+            field.help_text = format_html(words, reverse("begin_term"))
+
+    def clean(self) -> dict[str, Any]:
+        """A body that counts by 期 gets that of the day."""
+        given = super().clean()
+        body, day = given.get("body"), given.get("held_on")
+        if body and day and "term" in given and not given["term"] and _counts_by_term(body, day):
+            given["term"] = term_on(body, day)
+            if given["term"] is None:
+                self.add_error(
+                    "term",
+                    "開催日から期を特定できません。期を選んでください。該当する期がないときは、先に登録してください。",
+                )
+        return given
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return self.openness()
+
+
+def _counts_by_term(body: Body, day: date) -> bool:
+    by_term = Q(session_restart=Restart.TERM) | Q(consultation_restart=Restart.TERM)
+    return body.rules.as_of(day).filter(by_term).exists()
 
 
 class EditMeetingForm(OpennessForm):
@@ -148,6 +180,13 @@ class CloseMeetingForm(WardForm):
     starts_at = ClockField(label="開会の時刻")
     ends_at = ClockField(label="閉会の時刻")
     observers = count_field("傍聴人の数")
+
+    @staticmethod
+    def of(meeting: Meeting) -> dict[str, Any]:
+        """The end is now, unless the meeting is entered on a later day."""
+        now = timezone.localtime().replace(second=0, microsecond=0)
+        ends_at = meeting.ends_at or (now.time() if now.date() == meeting.held_on else None)
+        return {"starts_at": meeting.starts_at, "ends_at": ends_at, "observers": meeting.observers}
 
 
 class CancelMeetingForm(WardForm):
@@ -238,6 +277,36 @@ class AttendanceForm(WardForm):
         if None in shown.values() or shown["came"] not in dict(self.CAME):
             return saved_row(row)
         return self._typed(row, {f"{name}-{row.pk}": value for name, value in (shown | {"when": when}).items()})
+
+
+class ExceptionForm(WardForm):
+    """One member who was absent, came late or left early."""
+
+    attendance = forms.ModelChoiceField(label="委員", queryset=Attendance.objects.none(), empty_label="選んでください")
+    came = forms.ChoiceField(label="出欠", choices=[("no", "欠席"), ("yes", "出席（遅参・早退を含む）")])
+    when = forms.CharField(
+        label="在席時間", required=False, max_length=100, help_text="例：10:20から、10:00から10:40まで"
+    )
+
+    def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
+        super().__init__(*args, auto_id="member_%s", **kwargs)
+        self.fields["attendance"].queryset = meeting.attendances.seated().select_related("appointment__member")
+        for field in self.fields.values():
+            field.widget.attrs["class"] = "in-d"
+
+    def clean_when(self) -> list[stretches.Stretch]:
+        """A time is that of somebody who came."""
+        if self.cleaned_data["when"] and self.cleaned_data.get("came") == "no":
+            raise forms.ValidationError("在席時間を入力するときは、「出席」を選んでください。")
+        try:
+            return stretches.parse(self.cleaned_data["when"])
+        except ValueError as refusal:
+            raise forms.ValidationError(str(refusal)) from refusal
+
+    def arguments(self) -> dict[str, Any]:
+        """The arguments of `record_presence`."""
+        given = self.cleaned_data
+        return {"attendance": given["attendance"], "came": given["came"] == "yes", "stretches": given["when"]}
 
 
 class ChairForm(WardForm):

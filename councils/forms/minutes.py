@@ -14,7 +14,7 @@ from councils.services.minutes import HEADINGS
 from files.kinds import MEGABYTE
 from web.forms import area
 
-_SPEAKERS = ["委員", "会長", "副会長"]
+SPEAKERS = ["委員", "会長", "副会長"]
 
 
 class HeadingsForm(WardModelForm):
@@ -65,7 +65,7 @@ class UtteranceForm(WardForm):
         super().__init__(*args, **kwargs)
         self.fields["item"].queryset = minutes.meeting.items.filter(is_removed=False)
         titles = minutes.meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
-        self.speakers = [*_SPEAKERS, *titles]
+        self.speakers = [*SPEAKERS, *titles]
 
     @classmethod
     def of(cls, utterance: Utterance) -> dict[str, Any]:

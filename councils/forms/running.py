@@ -8,7 +8,7 @@ from common.formfields import ClockField
 from common.forms import WardForm
 from common.validators import reason_text
 from councils.agenda import Part
-from councils.models import Extent, Meeting, Method, OutcomePhrase, Result
+from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, Result
 from councils.models.votes import FITTING
 
 MOST_VOTES = 999
@@ -40,7 +40,7 @@ class ItemsForm(WardForm):
 class BeginForm(ItemsForm):
     """審議に入る議題."""
 
-    at = ClockField(label="時刻")
+    at = ClockField(label="審議開始の時刻", required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         # It stands beside the form of the outcome, whose boxes its labels would tick.
@@ -50,8 +50,10 @@ class BeginForm(ItemsForm):
 class SettleForm(ItemsForm):
     """採決と結果."""
 
-    method = forms.ChoiceField(label="採決の方法", choices=Method, initial=Method.NONE)
-    extent = forms.ChoiceField(label="賛成の程度", choices=[("", "（記入しない）"), *Extent.choices], required=False)
+    method = forms.ChoiceField(
+        label="採決の方法", choices=[(Method.NONE, "採決なし"), (Method.HANDS, "挙手")], initial=Method.NONE
+    )
+    extent = forms.ChoiceField(label="賛成の程度", choices=[("", "未選択"), *Extent.choices], required=False)
     in_favour = forms.IntegerField(
         label="賛成", required=False, min_value=0, max_value=MOST_VOTES, widget=forms.TextInput(attrs=_COUNT)
     )
@@ -64,7 +66,6 @@ class SettleForm(ItemsForm):
         label="結果の言葉（要録に入る）",
         max_length=300,
         required=False,
-        help_text="空欄のときは、結果の名称を入れます。",
         widget=forms.TextInput(attrs={"list": "phrases"}),
     )
     conditions = forms.CharField(
@@ -79,7 +80,7 @@ class SettleForm(ItemsForm):
         widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}),
         validators=[reason_text],
     )
-    optional_notes = {"conditions": "条件付承認のときだけ"}
+    optional_notes = {"conditions": "条件付承認のときは必須", "phrase": "空欄のときは結果の名称"}
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -87,6 +88,39 @@ class SettleForm(ItemsForm):
         kinds = {line.item.block.kind for line in self.lines.values()}
         fitting = [result for result in Result if any(result in FITTING[kind] for kind in kinds)]
         self.fields["result"].choices = [("", "選んでください"), *((one.value, one.label) for one in fitting)]
+        self.has_votes = any(kind != BlockKind.REPORT for kind in kinds)
+        self._list_results_by_kind(fitting)
+        for field in self.fields.values():
+            if not isinstance(field.widget, forms.Textarea | forms.CheckboxSelectMultiple):
+                field.widget.attrs["class"] = f"in-d {field.widget.attrs.get('class', '')}".strip()
+
+    def _list_results_by_kind(self, fitting: list[Result]) -> None:
+        """Where 諮問 and 報告 are both open, the list says which result is for which."""
+        if Result.REPORTED in fitting and Result.APPROVED in fitting:
+            both = [Result.REPORTED, Result.WITHDRAWN]
+            self.fields["result"].choices = [
+                ("", "選んでください"),
+                ("諮問", [(one.value, one.label) for one in fitting if one not in both]),
+                ("報告", [(Result.REPORTED.value, Result.REPORTED.label)]),
+                (Result.WITHDRAWN.value, Result.WITHDRAWN.label),
+            ]
+
+    @property
+    def row_fields(self) -> list[forms.BoundField]:
+        """What stands in the one row."""
+        names = ("result", "method", "extent", "in_favour", "against") if self.has_votes else ("result", "phrase")
+        return [self[name] for name in names]
+
+    @property
+    def folded_fields(self) -> list[forms.BoundField]:
+        """What most results lack."""
+        names = ("phrase", "conditions", "dissent", "taken_at") if self.has_votes else ("taken_at",)
+        return [self[name] for name in names]
+
+    @property
+    def ticked(self) -> set[str]:
+        """The keys of the chosen items."""
+        return set(map(str, self["items"].value() or ()))
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments, but for the items."""

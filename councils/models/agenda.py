@@ -144,6 +144,11 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         return self.title
 
     @property
+    def lacks_number(self) -> bool:
+        """Whether it is a 諮問 without its number."""
+        return self.block.kind == BlockKind.CONSULTATION and self.consultation_id is None
+
+    @property
     def presenter_names(self) -> list[str]:
         """説明する課, one by one: 「高齢社会対策課・光が丘総合福祉事務所」."""
         return [name.strip() for name in self.presenter.split("・") if name.strip()]

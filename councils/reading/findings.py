@@ -4,6 +4,7 @@ Only what the words say; each deduction that fails is a `Doubt`.
 """
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from common import wareki
@@ -65,6 +66,13 @@ def findings_of(minutes: MinutesText) -> Findings:
     return found
 
 
+def explained_items(text: str, items: Sequence[Item]) -> list[Item]:
+    """The items whose papers the lines 「――― 資料１に基づいて説明 ―――」 of `text` name."""
+    numbers = [int(one) for words in _EXPLAINED.findall(text) for one in _PAPER.findall(words.translate(DIGITS))]
+    by_paper = {number: item for item in items for number, _ in item.papers} if numbers else {}
+    return [by_paper[number] for number in numbers if number in by_paper]
+
+
 def _who_was_there(minutes: MinutesText, found: Findings) -> None:
     found.absent = list(minutes.absent)
     for said in minutes.said:
@@ -83,7 +91,7 @@ def _who_was_there(minutes: MinutesText, found: Findings) -> None:
 
 def _what_was_dealt_with(minutes: MinutesText, found: Findings) -> None:
     """An explanation line names its paper; what follows is about its item, and who spoke before it led the meeting."""
-    by_paper = {number: item for item in minutes.items for number, _ in item.papers}
+    items = minutes.items
     item: Item | None = None
     heading: Item | None = None
     leader = next(filter(None, map(_office_of, minutes.said)), "")
@@ -93,12 +101,7 @@ def _what_was_dealt_with(minutes: MinutesText, found: Findings) -> None:
     for said in minutes.said:
         if said.under is not heading:
             item = heading = said.under
-        explained = [
-            by_paper[int(number)]
-            for words in _EXPLAINED.findall(said.text)
-            for number in _PAPER.findall(words.translate(DIGITS))
-            if int(number) in by_paper
-        ]
+        explained = explained_items(said.text, items)
         if "―――" in said.text and not explained:
             found.doubts.append(Doubt(said.line, said.text, "どの資料の説明か分かりません。"))
         if explained:

@@ -15,6 +15,8 @@ from councils.reading.speakers import Speakers, Turn
 # A line of the right column holds some 32 characters; one so much shorter ends its paragraph.
 _SHORT = 27
 _LABEL_WIDTH = 15
+HEADING = "見出しとして読みました。発言には含めません。"
+MEMBER_NAMED = "委員の氏名です。そのまま取り込みます。公開の前に確認してください。"
 _MARKED = ("bracket", "tab", "bullet", "colon", "joined")
 _INLINE = re.compile(r"(?<=[。？！])\s*(?=[（(【○◎●])")
 _PARTICLE = re.compile(r"が|の|を|に|と|から|より|[はも](?![いうし])")
@@ -79,7 +81,7 @@ class _Reader:
         heading = None if turn and turn.standing == "known" else self.heading_of(line)
         if heading and not self.mid_sentence and (ends_turn or not self.said):
             self.under = heading if isinstance(heading, Item) else self.under
-            self.doubts.append(Doubt(number, line, "見出しとして読みました。発言には含めません。"))
+            self.doubts.append(Doubt(number, line, HEADING))
             self.mid_sentence = False
             return
         if turn and not heading and self._opens(number, line, turn):
@@ -126,7 +128,7 @@ class _Reader:
         if self.mid_sentence and (is_tight or turn.style == "plain"):
             question += "前の文が終わっていませんが、ここから別の発言として読みました。"
         if turn.label not in self.asked and self.speakers.names_a_member(turn.label):
-            question += "委員の氏名です。そのまま取り込みます。公開の前に確認してください。"
+            question += MEMBER_NAMED
         self.asked.add(turn.label)
         if question:
             self.doubts.append(Doubt(number, turn.label, question))

@@ -1,5 +1,6 @@
 """次第を作る: blocks, items and 諮問番号."""
 
+from collections.abc import Sequence
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
@@ -200,6 +201,26 @@ def put_on_agenda(
     )
     _schedule(proposal, actor)
     return item
+
+
+@transaction.atomic
+def put_all_on_agenda(
+    meeting: Meeting,
+    proposals: Sequence[Proposal],
+    *,
+    kind: str,
+    actor: Actor,
+    block: AgendaBlock | None = None,
+    numbered: bool = False,
+) -> list[AgendaItem]:
+    """Several proposals in their order, all or none; `numbered`: each 諮問 gets the next number.
+
+    Raises what `put_on_agenda` and `give_number` raise.
+    """
+    items = [put_on_agenda(meeting, proposal, kind=kind, block=block, actor=actor) for proposal in proposals]
+    for item in items if numbered and kind == BlockKind.CONSULTATION else ():
+        give_number(item, actor=actor)
+    return items
 
 
 @transaction.atomic

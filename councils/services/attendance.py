@@ -154,6 +154,34 @@ def record_presences(meeting: Meeting, entries: Sequence[Entry], *, actor: Actor
     return len(changed)
 
 
+class EmptyRosterError(DomainError):
+    """Nobody is appointed on the day."""
+
+    def __init__(self) -> None:
+        super().__init__("開催日に委嘱されている委員がいません。「委員」で委嘱を登録してください。")
+
+
+@transaction.atomic
+def record_all_present(meeting: Meeting, *, actor: Actor) -> list[Attendance]:
+    """全員出席: everybody on the roster of whom nothing is recorded yet; returns those members.
+
+    Who answered 欠席 is absent; who answered 遅れて出席 stays unrecorded, since nobody knows the time yet.
+    Raises EmptyRosterError, AmbiguousTermError, NotYetThere.
+    """
+    meeting = _locked(meeting)
+    rules.require(actor, "record_all_present", meeting)
+    if not meeting.attendances.exists():
+        call_members(meeting, actor=actor)
+    seated = list(meeting.attendances.seated().select_related("appointment__member"))
+    if not seated:
+        raise EmptyRosterError
+    rows = [row for row in seated if row.came is None]
+    for row in rows:
+        if row.answer != Answer.LATE:
+            record_presence(row, came=row.answer != Answer.ABSENT, actor=actor)
+    return rows
+
+
 def saved_row(attendance: Attendance) -> Row:
     """出欠の行, as it stands."""
     came = attendance.came

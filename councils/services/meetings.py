@@ -11,12 +11,14 @@ from django.db import IntegrityError, transaction
 from django.utils import timezone
 
 from common.wareki import format_date
+from councils.drafting import headings_of
 from councils.lawful import OnlyReported, unlawful_items
 from councils.models import Body, Meeting, MeetingStatus, Outcome, Term
 from councils.numbering import next_meeting_number, rule_of, series_of
 from councils.roster import AmbiguousTermError
 from councils.services.agenda import remove_agenda_item
 from councils.services.attendance import call_members, require_all_within
+from councils.services.minutes import update_headings
 from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
@@ -152,12 +154,17 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
     return _written(meeting, actor, "edit_meeting")
 
 
+def can_open_on(meeting: Meeting, day: date) -> bool:
+    """Not before its day."""
+    return day >= meeting.held_on
+
+
 @transaction.atomic
 def open_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
     """開会: the roster of the day is called where nobody did yet. Raises NotYetOpen."""
     meeting = _locked(meeting)
     rules.require(actor, "open_meeting", meeting)
-    if timezone.localdate() < meeting.held_on:
+    if not can_open_on(meeting, timezone.localdate()):
         raise NotYetOpen(meeting)
     if not meeting.attendances.exists():
         with suppress(AmbiguousTermError):  # no reason not to open; 名簿を読み込む names it
@@ -180,11 +187,14 @@ def close_meeting(
     open_items = meeting.items.filter(is_removed=False).exclude(outcome__is_undone=False)
     if titles := list(open_items.values_list("title", flat=True)):
         raise ItemsOpen(titles)
+    headings = headings_of(meeting)
     meeting.starts_at, meeting.ends_at = starts_at, ends_at
     meeting.observers, meeting.status = observers, MeetingStatus.CLOSED
     require_all_within(meeting)
     _require_before_close(meeting)
-    return _written(meeting, actor, "close_meeting")
+    _written(meeting, actor, "close_meeting")
+    update_headings(meeting, headings, actor=actor)
+    return meeting
 
 
 @transaction.atomic

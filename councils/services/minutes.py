@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from councils.drafting import headings_of, skeleton_of
 from councils.marks import unresolved
-from councils.models import Meeting, Minutes, MinutesStatus, Utterance
+from councils.models import Meeting, MeetingStatus, Minutes, MinutesStatus, Utterance
 from councils.sheets.minutes import CODE
 from files import issued
 from history.errors import DomainError
@@ -51,6 +51,13 @@ class ClosedMeeting(DomainError):
 
     def __init__(self) -> None:
         super().__init__("非公開の会議の要録は、公開できません。")
+
+
+class MeetingNotOverError(DomainError):
+    """The 要録 of a meeting that is still open is not the whole of it."""
+
+    def __init__(self) -> None:
+        super().__init__("会議が開催中のため、会議要録を公開できません。先に閉会してください。")
 
 
 @transaction.atomic
@@ -115,11 +122,11 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minut
 
 @transaction.atomic
 def publish_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
-    """確定 → 公開: from now on everybody can read it. Raises ClosedMeeting."""
+    """確定 → 公開: from now on everybody can read it. Raises ClosedMeeting, MeetingNotOverError."""
     minutes = locked(minutes)
     rules.require(actor, "publish_minutes", minutes)
-    if not minutes.meeting.is_public:
-        raise ClosedMeeting
+    if refusal := publication_refusal(minutes.meeting):
+        raise refusal
     minutes.published_on = timezone.localdate()
     return _move(minutes, MinutesStatus.PUBLISHED, "publish_minutes", actor)
 
@@ -132,6 +139,31 @@ def return_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     minutes.settled_on = minutes.published_on = None
     minutes.return_reason = reason
     return _move(minutes, MinutesStatus.DRAFT, "return_minutes", actor, reason)
+
+
+def publication_refusal(meeting: Meeting) -> DomainError | None:
+    """Why the 要録 of `meeting` cannot be published now, however settled it is."""
+    if not meeting.is_public:
+        return ClosedMeeting()
+    return MeetingNotOverError() if meeting.status != MeetingStatus.CLOSED else None
+
+
+def needs_reason(minutes: Minutes) -> bool:
+    """Whether `settle_minutes` refuses without a reason."""
+    return bool(marks_left(minutes) or beside_closed(minutes))
+
+
+def update_headings(meeting: Meeting, before: Mapping[str, str], *, actor: Actor) -> None:
+    """A 要録 begun during the meeting learns its end; a heading that was edited, and so is not as `before`, stays."""
+    unsettled = Minutes.objects.filter(meeting=meeting, settled_on=None)
+    if (minutes := unsettled.select_for_update().first()) is None:
+        return
+    now = headings_of(meeting)
+    if changed := [name for name in HEADINGS if getattr(minutes, name) == before[name] != now[name]]:
+        for name in changed:
+            setattr(minutes, name, now[name])
+        minutes.full_clean()
+        minutes.save_as(actor, action="close_meeting")
 
 
 def marks_left(minutes: Minutes) -> list[str]:

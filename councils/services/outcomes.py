@@ -324,7 +324,7 @@ def _require_fitting(vote: Vote, result: str) -> None:
 def _carry_out(outcome: Outcome, actor: Actor, *, settled_before: bool) -> bool:
     """What the outcome means for the file; False for none, or one settled before the meeting was entered here."""
     item, result = outcome.item, outcome.result
-    if item.block.kind == BlockKind.CONSULTATION and item.consultation is None:
+    if item.lacks_number:
         raise NumberNotGiven(item)
     proposal = item.proposal
     if proposal is None:

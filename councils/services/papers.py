@@ -12,7 +12,7 @@ from django.utils import timezone
 from councils import agenda
 from councils.keeping import PAPERS
 from councils.models import AgendaItem, Distribution, Meeting, MeetingAttachment, MeetingPaper
-from councils.readiness import unfinished_papers, without_paper
+from councils.readiness import distribution_obstacles
 from files import services as files
 from files.models import StoredFile
 from history.errors import DomainError
@@ -197,12 +197,7 @@ def distribute(
 
 def require_distributable(meeting: Meeting, paper: MeetingPaper | None = None) -> None:
     """Raise NotDistributable for what is missing or a draft: of the one `paper`, else of the whole packet."""
-    parts = agenda.read(meeting)
-    rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
-    remarks = list(unfinished_papers(rows.filter(pk=paper.pk) if paper else rows))
-    if paper is None:
-        remarks = [*(remark for remark in without_paper(parts) if not remark.is_advice), *remarks]
-    if remarks:
+    if remarks := distribution_obstacles(meeting, agenda.read(meeting), paper):
         raise NotDistributable([f"{remark.words.removesuffix('。')}。" for remark in remarks])
 
 

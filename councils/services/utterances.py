@@ -6,7 +6,7 @@ from django.db import transaction
 from django.db.models import Max
 
 from common.text import name_key
-from councils.models import AgendaItem, Minutes, Utterance
+from councils.models import AgendaItem, Meeting, Minutes, Utterance
 from councils.services.minutes import locked
 from history.errors import DomainError
 from history.once import sent_before
@@ -19,6 +19,19 @@ class MemberNamed(DomainError):
 
     def __init__(self, speaker: str) -> None:
         super().__init__(f"「{speaker}」は委員の名です。会議要録では、委員は「委員」とだけ書きます。")
+
+
+class SpeakerCheck:
+    """The names that must not stand as a speaker in the 要録 of a meeting."""
+
+    def __init__(self, meeting: Meeting) -> None:
+        self.titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
+        self.surnames = meeting.attendances.values_list("appointment__member__surname", flat=True)
+
+    def names_a_member(self, speaker: str) -> bool:
+        """A title of the 区側 may hold the characters of a name; any other label that does names the member."""
+        label = _label(speaker)
+        return label not in self.titles and any(name_key(surname) in name_key(label) for surname in self.surnames)
 
 
 @transaction.atomic
@@ -49,7 +62,7 @@ def add_utterance(
         _make_room(minutes, position, actor, "add_utterance")
     row = Utterance(minutes=minutes, position=position, speaker=speaker, text=text, item=item, remark=remark)
     row.token = token
-    return _written(row, actor, "add_utterance")
+    return write_utterance(row, actor, "add_utterance")
 
 
 @transaction.atomic
@@ -69,7 +82,7 @@ def edit_utterance(
     utterance = Utterance.objects.select_related("minutes__meeting").get(pk=utterance.pk)
     utterance.check_lock(lock)
     utterance.speaker, utterance.text, utterance.item, utterance.remark = speaker, text, item, remark
-    return _written(utterance, actor, "edit_utterance")
+    return write_utterance(utterance, actor, "edit_utterance")
 
 
 @transaction.atomic
@@ -116,14 +129,10 @@ def _lines(text: str) -> str:
     return "\n".join(text.splitlines())
 
 
-def _written(row: Utterance, actor: Actor, action: str) -> Utterance:
-    meeting = row.minutes.meeting
-    titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
-    surnames = meeting.attendances.values_list("appointment__member__surname", flat=True)
+def write_utterance(row: Utterance, actor: Actor, action: str) -> Utterance:
+    """Check and save it, for a service that has locked its 要録. Raises MemberNamed, ValidationError."""
     row.speaker, row.text = _label(row.speaker), _lines(row.text)
-    # A title of the 区側 may hold the characters of a name; any other label that does names the member, also 柴崎 柴﨑.
-    label = name_key(row.speaker)
-    if row.speaker not in titles and any(name_key(surname) in label for surname in surnames):
+    if SpeakerCheck(row.minutes.meeting).names_a_member(row.speaker):
         raise MemberNamed(row.speaker)
     row.full_clean()
     return row.save_as(actor, action=action)

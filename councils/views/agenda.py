@@ -5,6 +5,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib import messages
+from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -31,6 +32,7 @@ from councils.ordering import Order
 from councils.readiness import UNDER_WAY, remarks
 from councils.sections import meeting_frame
 from councils.services import agenda as services
+from councils.services.papers import number_file_papers
 from councils.sheets.agenda import CODE
 from councils.views.steps import (
     MeetingFormView,
@@ -149,26 +151,23 @@ class AddAgendaItemView(AgendaFormView):
         return {"meeting": self.object, "parts": agenda.read(self.object)}
 
     def perform(self, form: Any) -> Any:
-        return services.add_item(actor=self.user, **form.arguments())
+        given = form.arguments()
+        with transaction.atomic():
+            if isinstance(given["block"], str):
+                given["block"] = services.add_block(self.object, kind=given["block"], actor=self.user)
+            return services.add_item(actor=self.user, **given)
 
 
 def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     """案件の付議: the accepted files that wait for a 諮問 (`?kind=consultation`) or a report (`?kind=report`)."""
     meeting = find_meeting(request, "put_on_agenda", pk)
-    kind = request.POST.get("kind") or request.GET.get("kind") or BlockKind.CONSULTATION
+    asked = consults_on_files(meeting.body, meeting.held_on)
+    usual = BlockKind.CONSULTATION if asked or request.method == "POST" else BlockKind.REPORT
+    kind = request.POST.get("kind") or request.GET.get("kind") or usual
     if kind not in ROUTES:
         raise Http404
     if request.method == "POST":
-        proposal = get_object_or_404(
-            rules.permitted(Proposal.objects.all(), request.user, "view_proposal"), pk=_number(request, "proposal")
-        )
-        blocks = meeting.blocks.filter(is_removed=False, kind=kind)
-        block = get_object_or_404(blocks, pk=_number(request, "block")) if request.POST.get("block") else None
-        with refusals_as_message(request):
-            services.put_on_agenda(meeting, proposal, kind=kind, block=block, actor=request.user)
-            messages.success(request, f"「{proposal}」を次第に加えました。")
-        return go_to(request, f"{request.path}?kind={kind}")
-    asked = consults_on_files(meeting.body, meeting.held_on)
+        return _put(request, meeting, kind)
     too_late = asked_too_late(meeting) if kind == BlockKind.REPORT else Proposal.objects.none()
     page = page_of(request, rules.permitted(candidates(kind) | too_late, request.user, "view_proposal"))
     context = {
@@ -181,6 +180,34 @@ def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
         "blocks": [part for part in agenda.read(meeting) if part.block.kind == kind],
     }
     return render(request, "councils/put_on_agenda.html", context)
+
+
+def _put(request: HttpRequest, meeting: Meeting, kind: str) -> HttpResponse:
+    """One `proposal` returns to the list; the ticked `proposals` lead on to the meeting's steps."""
+    visible = rules.permitted(Proposal.objects.order_by("form_date", "pk"), request.user, "view_proposal")
+    blocks = meeting.blocks.filter(is_removed=False, kind=kind)
+    block = get_object_or_404(blocks, pk=_number(request, "block")) if request.POST.get("block") else None
+    keys = {row_number(key) for key in request.POST.getlist("proposals")}
+    with refusals_as_message(request):
+        if "proposal" in request.POST:
+            proposal = get_object_or_404(visible, pk=_number(request, "proposal"))
+            services.put_on_agenda(meeting, proposal, kind=kind, block=block, actor=request.user)
+            messages.success(request, f"「{proposal}」を次第に追加しました。")
+        elif not keys:
+            messages.error(request, "次第に追加する案件を選んでください。")
+        else:
+            chosen, numbered = list(visible.filter(pk__in=keys - {None})), "numbered" in request.POST
+            if len(chosen) != len(keys):
+                raise Http404
+            with transaction.atomic():
+                services.put_all_on_agenda(
+                    meeting, chosen, kind=kind, block=block, numbered=numbered, actor=request.user
+                )
+                if numbered:
+                    number_file_papers(meeting, actor=request.user)
+            messages.success(request, f"{len(chosen)}件を次第に追加しました。")
+            return go_to(request, meeting)
+    return go_to(request, f"{request.path}?kind={kind}")
 
 
 class ItemFormView(MeetingPartMixin, AgendaFormView):
@@ -245,7 +272,6 @@ def _board(
         "order": ordering.written(order),
         "remarks": remarks(meeting, parts),
         "is_ahead": meeting.status in UNDER_WAY,
-        "bring": BlockKind.CONSULTATION if consults_on_files(meeting.body, meeting.held_on) else BlockKind.REPORT,
         "may": rules.allowed(request.user, _ACTIONS, meeting),
         "stale": stale,
         "wanted": ordering.written(wanted) if wanted is not None else "",

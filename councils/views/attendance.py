@@ -5,6 +5,8 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
 
 from common.municipality import localize_lazy
 from councils import agenda
@@ -14,6 +16,7 @@ from councils.models import Attendance, Chairing, Meeting
 from councils.quorum import moments, quorum_shown
 from councils.sections import meeting_frame
 from councils.services import attendance as services
+from councils.services.meetings import can_open_on
 from councils.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -24,7 +27,7 @@ from organization import rules
 from web.editing import ActionView
 
 SECTION = "meeting_attendance"
-_ACTIONS = ["call_members", "record_presence", "take_chair", "name_ward_side"]
+_ACTIONS = ["call_members", "record_presence", "record_all_present", "take_chair", "name_ward_side"]
 
 
 def meeting_attendance(request: HttpRequest, pk: int) -> HttpResponse:
@@ -46,6 +49,30 @@ class CallMembersView(MeetingActionView):
         else:
             messages.warning(self.request, "この日に委嘱されている委員がいません。「委員」で、委嘱を登録してください。")
         return super().succeed(result)
+
+
+class RecordAllPresentView(MeetingActionView):
+    """全員出席, from the roster or from the board of the day."""
+
+    service = services.record_all_present
+
+    def get_back_url(self) -> str:
+        return reverse("run_meeting" if self.request.POST.get("then") == "board" else SECTION, args=[self.object.pk])
+
+    def get_success_message(self, result: Any) -> str:
+        return all_present_message(result)
+
+
+def all_present_message(rows: list[Attendance]) -> str:
+    """What 全員出席 recorded, with the exceptions by name."""
+    absent, late = ("、".join(str(row) for row in rows if row.came is came) for came in (False, None))
+    return "".join(
+        [
+            f"{sum(bool(row.came) for row in rows)}人を出席としました。",
+            f"欠席と回答した{absent}は、欠席としました。" if absent else "",
+            f"遅れて出席と回答した{late}は、到着後に記録してください。" if late else "",
+        ]
+    )
 
 
 class RecordPresenceView(MeetingFormView):
@@ -131,6 +158,8 @@ def _board(request: HttpRequest, meeting: Meeting, form: AttendanceForm) -> dict
         **meeting_frame(meeting, request.user, SECTION),
         "form": form,
         "may": rules.allowed(request.user, _ACTIONS, meeting),
+        "can_call_all": can_open_on(meeting, timezone.localdate())
+        and all(row.came is None for row in form.attendances),
         "quorum_words": quorum_words,
         "unseated": {row.pk for row in form.attendances} - seated,
         "moments": [(at, present, needed is None or present >= needed) for at, present in moments(meeting)],

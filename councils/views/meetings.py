@@ -1,7 +1,11 @@
 """会議のページ: the list of meetings, one meeting at a glance, and its way from the plan to the close."""
 
+import hashlib
+from contextlib import suppress
 from typing import Any
 
+from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.db.models import Exists, Max, Min, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -29,28 +33,34 @@ from councils.models import (
     Meeting,
     MeetingStatus,
 )
-from councils.quorum import members_present, quorum_shown
+from councils.quorum import quorum_shown
 from councils.readiness import UNDER_WAY, remarks
 from councils.sections import meeting_frame
 from councils.services import meetings as services
+from councils.services.attendance import record_all_present
 from councils.services.convening import TooLateToReply, convene_meeting, preview_convocation
+from councils.services.minutes import begin_minutes
 from councils.sheets.convocation import CODE
+from councils.steps import ACTIONS, MeetingSteps
+from councils.views.attendance import all_present_message
 from councils.views.steps import (
     MeetingActionView,
     MeetingFormView,
     find_meeting,
 )
+from history.errors import DomainError
 from organization import rules
 from organization.municipality import signature
+from printing.letterhead import unset_contact
 from web.columns import DATE, Column, state_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter, SelectFilter
 from web.lists import ListView
-from web.refusals import refusals_in
+from web.refusals import refusals_as_message, refusals_in
 from web.routes import link_to
 from web.sheets import sheet_pdf
 
-_ACTIONS = ["edit_meeting", "convene_meeting", "open_meeting", "close_meeting", "cancel_meeting"]
+_ACTIONS = [*ACTIONS, "edit_meeting", "cancel_meeting", "create_followup"]
 
 
 class MeetingListView(ListView):
@@ -105,9 +115,12 @@ class CreateMeetingView(ServiceFormView):
     form_class = CreateMeetingForm
     service = services.create_meeting
     heading = "会議の登録"
-    submit_label = "登録する"
+    template_name = "councils/create_meeting.html"
     list_page = ("審議会の会議", "meeting_list")
-    success_message = ""
+    success_message = "{result}を登録しました。"
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("put_on_agenda", args=[result.pk]) if self.request.POST.get("then") == "agenda" else result
 
 
 @require_GET
@@ -116,20 +129,18 @@ def view_meeting(request: HttpRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, "view_meeting", pk)
     parts = agenda.read(meeting)
     answers = list(meeting.attendances.seated().values_list("answer", flat=True))
+    may = rules.allowed(request.user, _ACTIONS, meeting)
     context: dict[str, Any] = {
         **meeting_frame(meeting, request.user, "view_meeting"),
-        "may": rules.allowed(request.user, _ACTIONS, meeting),
+        "may": may,
+        "steps": MeetingSteps(meeting, parts, request.user, may, timezone.localdate()).all(),
         "parts": parts,
-        "remarks": remarks(meeting, parts),
-        "is_ahead": meeting.status in UNDER_WAY,
+        "remarks": remarks(meeting, parts) if meeting.status in UNDER_WAY else [],
         "members": len(answers),
         "coming": sum(answer in (Answer.COMING, Answer.LATE) for answer in answers),
         "unanswered": answers.count(Answer.NONE),
-        "present": members_present(meeting, None),
         "quorum_words": quorum_shown(meeting)[1],
         "follow_ups": _waiting(meeting),
-        "may_note": rules.may_on(request.user, "create_followup", meeting),
-        "notice": Convocation.objects.filter(meeting=meeting).select_related("file").first(),
     }
     return render(request, "councils/meeting.html", context)
 
@@ -152,8 +163,8 @@ class ConveneMeetingView(MeetingFormView):
     service = convene_meeting
     heading = "会議の招集"
     submit_label = "この内容で発出"
-    explanation = "印刷プレビューで確認してから発出します。再度発出すると、新しい通知に置き換わります。"
     template_name = "councils/convene_meeting.html"
+    success_message = "開催通知を発出しました。PDFを委員に送付してください。"
     error_fields = {TooLateToReply: "reply_by"}
 
     def get_initial(self) -> dict[str, Any]:
@@ -162,13 +173,29 @@ class ConveneMeetingView(MeetingFormView):
         return kept | {"issuer": notice.issuer if notice and notice.issuer else signature(None, self.today)}
 
     def form_valid(self, form: Any) -> HttpResponse:
-        if "preview" not in self.request.POST:
+        """What goes out was seen first: a notice that differs from its preview is shown again."""
+        seen = self.request.POST.get("previewed")
+        if seen is None and "preview" not in self.request.POST:
             return super().form_valid(form)
-        fields = {name: value for name, value in form.cleaned_data.items() if name != "allow_missing"}
         with refusals_in(form):
-            context = self.get_context_data(form=form, fragment=preview_convocation(self.object, **fields))
-            return render(self.request, self.template_name, context)
+            preview = self._preview(form.cleaned_data)
+            if "preview" not in self.request.POST:
+                if seen == preview["previewed"]:
+                    return super().form_valid(form)
+                messages.warning(self.request, "未発出です。変更後の印刷プレビューを確認してから、発出してください。")
+            return render(self.request, self.template_name, self.get_context_data(form=form, **preview))
         return self.form_invalid(form)
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        context = super().page_context(form) | {"unset": unset_contact()}
+        if not form.is_bound:
+            with suppress(DomainError, ValidationError):  # named once the form is sent
+                context |= self._preview({"document_number": "", **self.get_initial()})
+        return context
+
+    def _preview(self, given: dict[str, Any]) -> dict[str, str]:
+        fragment = preview_convocation(self.object, **{name: given[name] for name in given if name != "allow_missing"})
+        return {"fragment": fragment, "previewed": hashlib.sha256(fragment.encode()).hexdigest()}
 
 
 @require_GET
@@ -182,6 +209,16 @@ class OpenMeetingView(MeetingActionView):
     service = services.open_meeting
     success_message = "開会しました。"
 
+    def succeed(self, result: Any) -> HttpResponse:
+        """The meeting is open even where its roster cannot be called."""
+        if self.request.POST.get("everyone"):
+            with refusals_as_message(self.request):
+                self.success_message += all_present_message(record_all_present(result, actor=self.user))
+        return super().succeed(result)
+
+    def get_success_message(self, result: Any) -> str:
+        return self.success_message
+
     def get_next_url(self, result: Any) -> Any:
         return reverse("run_meeting", args=[self.object.pk])
 
@@ -190,11 +227,11 @@ class CloseMeetingView(MeetingFormView):
     form_class = CloseMeetingForm
     service = services.close_meeting
     heading = "閉会"
-    submit_label = "閉会する"
+    submit_label = "閉会"
+    success_message = "閉会しました。"
 
-    def get_initial(self) -> dict[str, Any]:
-        now = timezone.localtime().time().replace(second=0, microsecond=0)
-        return {"starts_at": self.object.starts_at, "ends_at": now, "observers": self.object.observers}
+    def get_next_url(self, result: Any) -> Any:
+        return begin_minutes(result, actor=self.user) if self.request.GET.get("then") == "minutes" else result
 
 
 class CancelMeetingView(MeetingFormView):

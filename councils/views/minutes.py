@@ -16,6 +16,7 @@ from councils.sections import meeting_frame
 from councils.services import minutes as services
 from councils.services import utterances
 from councils.sheets.minutes import CODE
+from councils.views.minutes_editor import MINUTES, SECTION, view_minutes  # noqa: F401  its released path
 from councils.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -23,21 +24,8 @@ from councils.views.steps import (
 )
 from organization import rules
 from web.editing import ActionView, ServiceView
-from web.sheets import sheet_html, sheet_pdf
+from web.sheets import sheet_pdf
 from web.word import sheet_word
-
-SECTION = "meeting_minutes"
-_MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from")
-_ACTIONS = [
-    "edit_minutes",
-    "add_utterance",
-    "edit_utterance",
-    "remove_utterance",
-    "send_minutes",
-    "settle_minutes",
-    "publish_minutes",
-    "return_minutes",
-]
 
 
 @require_GET
@@ -62,42 +50,22 @@ class BeginMinutesView(MeetingActionView):
 
 
 @require_GET
-def view_minutes(request: HttpRequest, pk: int) -> HttpResponse:
-    """会議要録: as the sheet for who reads, utterance by utterance for who writes."""
-    minutes = rules.find(_MINUTES, request.user, "view_minutes", pk=pk)
-    may = rules.allowed(request.user, _ACTIONS, minutes)
-    may_note = rules.may_on(request.user, "create_followup", minutes.meeting)
-    context: dict[str, Any] = {
-        **meeting_frame(minutes.meeting, request.user, SECTION),
-        "minutes": minutes,
-        "may": may,
-        "may_note": may_note,
-        "marks": services.marks_left(minutes) if "edit_minutes" in may else [],
-    }
-    if "edit_utterance" in may:
-        context["utterances"] = minutes.utterances.filter(is_removed=False).select_related("item")
-    else:
-        context["fragment"] = sheet_html(CODE, minutes)
-    return render(request, "councils/minutes.html", context)
-
-
-@require_GET
 def print_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録の印刷."""
-    minutes = rules.find(_MINUTES, request.user, "print_minutes", pk=pk)
+    minutes = rules.find(MINUTES, request.user, "print_minutes", pk=pk)
     return sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
 
 
 @require_GET
 def export_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録の出力（Word）."""
-    minutes = rules.find(_MINUTES, request.user, "export_minutes", pk=pk)
+    minutes = rules.find(MINUTES, request.user, "export_minutes", pk=pk)
     return sheet_word(CODE, minutes, str(minutes)[:80])
 
 
 class MinutesFormView(MeetingFormView):
     section = SECTION
-    queryset = _MINUTES
+    queryset = MINUTES
 
     def get_next_url(self, result: Any) -> Any:
         return self.object
@@ -146,7 +114,7 @@ class UtteranceMixin(ServiceView):
 
     def get_object(self) -> Any:
         utterance = get_object_or_404(Utterance.objects.filter(is_removed=False), pk=self.kwargs["pk"])
-        self.minutes = rules.find(_MINUTES, self.user, "view_minutes", pk=utterance.minutes_id)
+        self.minutes = rules.find(MINUTES, self.user, "view_minutes", pk=utterance.minutes_id)
         self.meeting = self.minutes.meeting
         self.find(Utterance.objects.all())
         return utterance
@@ -182,7 +150,7 @@ class RemoveUtteranceView(UtteranceMixin, ActionView):
 
 
 class SendMinutesView(ActionView):
-    queryset = _MINUTES
+    queryset = MINUTES
     service = services.send_minutes
     success_message = "確認に回しました。"
 
@@ -204,7 +172,7 @@ class SettleMinutesView(MinutesFormView):
 
 
 class PublishMinutesView(ActionView):
-    queryset = _MINUTES
+    queryset = MINUTES
     service = services.publish_minutes
     success_message = "会議要録を公開しました。"
 

@@ -12,12 +12,12 @@ from django.views.decorators.http import require_GET
 from common.text import row_number
 from common.views import go_to
 from councils import distributing
-from councils.agenda import with_unnumbered_papers
+from councils.agenda import read, with_unnumbered_papers
 from councils.forms.papers import AddPaperForm, AttachForm, DistributeForm, PaperForm, uploaded
 from councils.models import Meeting, MeetingAttachment, MeetingPaper
 from councils.packet import print_packet as bind_packet
 from councils.packet import print_paper
-from councils.readiness import unfinished_papers
+from councils.readiness import distribution_obstacles, unfinished_papers
 from councils.sections import meeting_frame
 from councils.services import papers as services
 from councils.views.steps import (
@@ -56,6 +56,9 @@ def meeting_papers(request: HttpRequest, pk: int) -> HttpResponse:
 class NumberFilePapersView(MeetingActionView):
     section = SECTION
     service = services.number_file_papers
+
+    def get_next_url(self, result: Any) -> Any:
+        return self.object if _is_from_steps(self.request) else self.get_back_url()
 
     def get_success_message(self, result: Any) -> str:
         words = "、".join(paper.label for paper in result)
@@ -152,10 +155,14 @@ class DistributePapersView(MeetingFormView):
         return distributing.start(self.object, **form.cleaned_data, owner=self.user)
 
     def get_next_url(self, result: Any) -> Any:
-        return reverse("view_job", args=[result.pk])
+        return self.object if _is_from_steps(self.request) else reverse("view_job", args=[result.pk])
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return _board(self.request, self.object, form)
+
+
+def _is_from_steps(request: HttpRequest) -> bool:
+    return request.POST.get("then") == "meeting"
 
 
 def _pdf(request: HttpRequest, printed: Any, name: str, record: Any, meeting: Meeting) -> HttpResponse:
@@ -181,6 +188,7 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
         "bare": with_unnumbered_papers(bare, meeting),
         "may": rules.allowed(request.user, _ACTIONS, meeting),
         "form": form,
+        "obstacles": distribution_obstacles(meeting, read(meeting)),
         "distributions": meeting.distributions.select_related("file", "paper"),
         "members": meeting.attendances.seated().select_related("appointment__member"),
     }

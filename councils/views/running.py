@@ -6,17 +6,27 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
+from django.views.decorators.http import require_POST
 
 from common.views import answer_form, go_to
 from councils import agenda
+from councils.forms.meetings import CloseMeetingForm, ExceptionForm
 from councils.forms.running import BeginForm, SettleForm, UndoForm
-from councils.models import Meeting, MeetingStatus, Minutes, Outcome
+from councils.models import BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
+from councils.models.votes import APPROVALS
 from councils.quorum import members_present, quorum_shown
 from councils.sections import meeting_frame
 from councils.services import outcomes
+from councils.services.attendance import record_presence
+from councils.services.meetings import can_open_on
 from councils.views.steps import MeetingFormView, find_meeting
 from organization import rules
 from web.refusals import refusals_in
+
+_ACTIONS = [
+    "open_meeting", "record_all_present", "record_exception", "number_consultation", "begin_items", "record_outcome",
+    "undo_outcome", "close_meeting",
+]  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -31,6 +41,16 @@ class Row:
         """審議中."""
         return self.line.item.begun_at is not None and self.outcome is None
 
+    @property
+    def look(self) -> str:
+        """The kind of the result's chip."""
+        return "ok" if self.outcome and self.outcome.result in (*APPROVALS, Result.REPORTED) else ""
+
+    @property
+    def icon(self) -> str:
+        """The icon of the result's chip."""
+        return "okc" if self.look else ""
+
 
 def run_meeting(request: HttpRequest, pk: int) -> HttpResponse:
     """会議の進行: the items chosen get their vote and outcome together."""
@@ -42,18 +62,34 @@ def run_meeting(request: HttpRequest, pk: int) -> HttpResponse:
             outcomes.settle_items(meeting, form.chosen(), actor=request.user, **form.arguments())
             messages.success(request, "結果を記録しました。")
             return go_to(request, "run_meeting", pk=meeting.pk)
-    return _page(request, meeting, form, BeginForm(parts=_open_parts(meeting), initial={"at": _moment(meeting)}))
+    return _page(request, meeting, settle=form)
 
 
 def begin_items(request: HttpRequest, pk: int) -> HttpResponse:
     """審議に入る."""
     meeting = find_meeting(request, "begin_items", pk)
-    form = BeginForm(request.POST or None, parts=_open_parts(meeting), initial={"at": _moment(meeting)})
+    form = BeginForm(request.POST or None, parts=_open_parts(meeting))
     if form.is_bound and form.is_valid():
+        if (at := form.cleaned_data["at"] or _moment(meeting)) is None:
+            form.add_error("at", "審議開始の時刻を入力してください。")
+        else:
+            with refusals_in(form):
+                outcomes.begin_items(meeting, form.chosen(), at=at, actor=request.user)
+                return go_to(request, "run_meeting", pk=meeting.pk)
+    return _page(request, meeting, begin=form)
+
+
+@require_POST
+def record_exception(request: HttpRequest, pk: int) -> HttpResponse:
+    """One member's absence, late arrival or early leave, from the board of the day."""
+    meeting = find_meeting(request, "record_exception", pk)
+    form = ExceptionForm(request.POST, meeting=meeting)
+    if form.is_valid():
         with refusals_in(form):
-            outcomes.begin_items(meeting, form.chosen(), at=form.cleaned_data["at"], actor=request.user)
+            row = record_presence(actor=request.user, **form.arguments())
+            messages.success(request, f"{row}の出欠を記録しました。")
             return go_to(request, "run_meeting", pk=meeting.pk)
-    return _page(request, meeting, _settle_form(request, meeting, bound=False), form)
+    return _page(request, meeting, exception=form)
 
 
 class UndoOutcomeView(MeetingFormView):
@@ -86,41 +122,56 @@ class UndoOutcomeView(MeetingFormView):
         return response
 
 
-def _page(request: HttpRequest, meeting: Meeting, settle: SettleForm, begin: BeginForm) -> HttpResponse:
+def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
+    """`sent`: the form of this request, in the place of a fresh one."""
+    roster = list(meeting.attendances.seated().select_related("appointment__member"))
     parts = agenda.read(meeting)
     rows = [(part, [Row(line, line.outcome) for line in part.lines]) for part in parts]
     present = members_present(meeting, _clock() if _is_on(meeting) else None)
     needed, quorum_words = quorum_shown(meeting)
+    may = rules.allowed(request.user, _ACTIONS, meeting)
+    settle = sent.get("settle") or _settle_form(request, meeting, bound=False)
+    is_unrecorded = all(row.came is None for row in roster)
+    # Where no quorum is laid down, results can be recorded without any roster.
+    needs_attendance = "close_meeting" in may and is_unrecorded and bool(roster or needed) and not settle.is_bound
     context: dict[str, Any] = {
         **meeting_frame(meeting, request.user, "run_meeting"),
         "parts": rows,
-        "current": [row for _, lines in rows for row in lines if row.is_current],
         "settle": settle,
-        "begin": begin,
-        "may": rules.allowed(request.user, ["begin_items", "record_outcome", "undo_outcome"], meeting),
-        "members": meeting.attendances.seated().count(),
+        "needs_attendance": needs_attendance,
+        "can_settle": settle.is_bound or ("record_outcome" in may and bool(settle.lines) and not needs_attendance),
+        "begin": sent.get("begin") or BeginForm(parts=[]),
+        "exception": sent.get("exception") or ExceptionForm(meeting=meeting),
+        "close": CloseMeetingForm(initial=CloseMeetingForm.of(meeting), auto_id="close_%s"),
+        "may": may,
+        "can_open": can_open_on(meeting, timezone.localdate()),
+        "is_unrecorded": is_unrecorded,
+        "members": len(roster),
         "present": present,
         "needed": needed,
         "quorum_words": quorum_words,
         "enough": needed is None or present >= needed,
-        "absent": [
-            row.appointment
-            for row in meeting.attendances.seated().filter(came=False).select_related("appointment__member")
-        ],
+        "absent": [row.appointment.member for row in roster if row.came is False],
+        "unrecorded": [row.appointment.member for row in roster if row.came is None],
         "chairings": meeting.chairings.filter(is_removed=False).select_related(
             "attendance__appointment__member", "from_item"
         ),
         "ward_side": meeting.ward_attendees.filter(is_removed=False).count(),
     }
-    return answer_form(request, "councils/run_meeting.html", context, invalid=settle.is_bound or begin.is_bound)
+    return answer_form(
+        request, "councils/run_meeting.html", context, invalid=any(form.is_bound for form in sent.values())
+    )
 
 
 def _settle_form(request: HttpRequest, meeting: Meeting, *, bound: bool = True) -> SettleForm:
     """The form of the open items; a sent one knows all, so that one settled meanwhile is named and nothing is lost."""
     data = (request.POST or None) if bound else None
     parts = agenda.read(meeting) if data is not None else _open_parts(meeting)
-    current = [line.item.pk for part in parts for line in part.lines if line.item.begun_at and line.outcome is None]
-    return SettleForm(data, parts=parts, meeting=meeting, initial={"items": current})
+    waiting = [line.item for part in parts for line in part.lines if line.outcome is None]
+    current = [item for item in waiting if item.begun_at] or waiting[:1]
+    is_report = bool(current) and all(item.block.kind == BlockKind.REPORT for item in current)
+    initial = {"items": [item.pk for item in current], "result": Result.REPORTED if is_report else ""}
+    return SettleForm(data, parts=parts, meeting=meeting, initial=initial)
 
 
 def _open_parts(meeting: Meeting) -> list[agenda.Part]:

@@ -23,7 +23,7 @@ class PaperGone(DomainError):
     """取りやめた資料: between the order and the work, somebody took it off the meeting."""
 
     def __init__(self) -> None:
-        super().__init__("配布する資料は、すでに取りやめになっています。")
+        super().__init__("配布する資料は、既に削除されています。")
 
 
 def register_work() -> None:

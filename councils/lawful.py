@@ -14,7 +14,7 @@ from history.errors import DomainError
 CITATION = "個人情報の保護に関する法律第129条"
 WORDS = (
     "令和5年4月1日からの会議では、電算結合・外部委託・目的外利用・外部提供を、種類によって諮問することはできません。"
-    f"報告として載せてください（{CITATION}）。"
+    f"報告として次第に追加してください（{CITATION}）。"
 )
 
 

@@ -60,7 +60,7 @@ class MemberResource(RegisterResource):
         note="姓と名の間に空白",
     )
     given_name = Column("given_name", "名", KnownText(), exported=False)
-    distinction = Column("distinction", "同姓の区別", KnownText(), note="空欄なら、名の最初の文字")
+    distinction = Column("distinction", "同姓の区別", KnownText(), note="空欄の場合は、名の最初の文字")
     category = Column("category", "区分", KnownText(), also=("選出区分", "委員区分", "選任区分", "構成区分", "種別"))
     offices = Column("offices", "役職", Offices(), also=("役職等", "役員"), note="会長、副会長または空欄")
     starts_on = Column(
@@ -314,7 +314,7 @@ class MemberResource(RegisterResource):
     def _name_faults(self, seat: Appointment, namesakes: list[Appointment]) -> list[Fault]:
         member = seat.member
         if member.pk and self.members.get(_member_key(member), member).pk != member.pk:
-            return [Fault("氏名", str(member), "同じ氏名の委員がすでにいます。同姓の区別を入力してください。")]
+            return [Fault("氏名", str(member), "同じ氏名の委員が既にいます。同姓の区別を入力してください。")]
         if any(_member_key(other.member) == _member_key(member) and sit_together(seat, other) for other in namesakes):
             return [
                 Fault("氏名", str(member), "同じ委員の委嘱が重複しています。別人なら、同姓の区別を入力してください。")
@@ -398,7 +398,7 @@ def _office_faults(row: RosterRow, officers: list[tuple[Appointment, OfficeHoldi
         for other, held in [*rivals, *((seat, own) for own in row.offices[:place])]:
             if overlap(period, (held.starts_on or other.first_day, held.ends_on or other.last_day)):
                 message = (
-                    f"この期間には、{other}がすでに{held.get_office_display()}です。"
+                    f"この期間には、{other}が既に{held.get_office_display()}です。"
                     "交代したときは「会長（2024-04-01～2025-03-31）」のように期間を付けてください。"
                 )
                 return [Fault("役職", office.get_office_display(), message)]

@@ -39,7 +39,7 @@ def on_agendas(user: User, proposal: Proposal) -> SafeString:
 
 
 def owed(user: User, proposal: Proposal) -> SafeString:
-    """要望・宿題 that the file's department owes the council: whoever decides on its next file sees what was promised.
+    """要対応事項 that the file's department owes the council: whoever decides on its next file sees what was promised.
 
     One statement for the office while it looks at the file; for others only the way to them, and none.
     """
@@ -53,7 +53,7 @@ def owed(user: User, proposal: Proposal) -> SafeString:
 
 
 def way_to_similar(user: User, proposal: Proposal) -> SafeString:
-    """似た諮問: one click away; no statement."""
+    """類似の諮問: one click away; no statement."""
     if not rules.may(user, "similar_consultations"):
         return mark_safe("")
     return render_to_string("councils/_way_to_similar.html", {"proposal": proposal})

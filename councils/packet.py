@@ -47,14 +47,14 @@ class UnprintablePaper(DomainError):
     """印刷できない資料: its own pages cannot be laid out; named, because the others can."""
 
     def __init__(self, label: str) -> None:
-        super().__init__(f"{label}を印刷できません。本文を見なおすか、PDFにして入れてください。")
+        super().__init__(f"{label}を印刷できません。本文を見直すか、PDFにして登録してください。")
 
 
 class BrokenPaper(DomainError):
     """壊れた資料: a PDF that cannot be bound; named, so that it can be put right."""
 
     def __init__(self, paper: MeetingPaper) -> None:
-        super().__init__(f"{paper.label}「{paper.title}」のPDFを読めません。差しかえてください。")
+        super().__init__(f"{paper.label}「{paper.title}」のPDFを読み込めません。差し替えてください。")
 
 
 def print_packet(

@@ -1,4 +1,4 @@
-"""似た諮問: earlier 諮問 that are like a file, why they are, what came of them, and what the members asked then."""
+"""類似の諮問: earlier 諮問 that are like a file, why they are, what came of them, and what the members asked then."""
 
 from collections import defaultdict
 from dataclasses import dataclass, field
@@ -16,7 +16,7 @@ _READ = [MinutesStatus.SETTLED, MinutesStatus.PUBLISHED]
 
 @dataclass
 class Similar:
-    """似た諮問: the item, its outcome, why it is alike, and the members' questions on it."""
+    """類似の諮問: the item, its outcome, why it is alike, and the members' questions on it."""
 
     item: AgendaItem
     outcome: Outcome

@@ -1,4 +1,4 @@
-"""そろっているか: what is missing before a meeting's agenda and papers can go out, each with its words and link."""
+"""準備状況: what is missing before a meeting's agenda and papers can go out, each with its words and link."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -65,9 +65,9 @@ def missing_words(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Remark]:
     """What the 次第 prints of the meeting and is not there: 開会の時刻, 場所, 議題."""
     about = reverse("view_meeting", args=[meeting.pk])
     if meeting.starts_at is None:
-        yield Remark("開会の時刻が決まっていません。", about)
+        yield Remark("開会の時刻が未入力です。", about)
     if not meeting.place:
-        yield Remark("場所が決まっていません。", about)
+        yield Remark("場所が未入力です。", about)
     if not any(part.lines for part in parts):
         yield Remark("議題がありません。", reverse("view_agenda", args=[meeting.pk]))
         return
@@ -86,7 +86,7 @@ def without_rule(meeting: Meeting, quorum_words: str) -> Iterator[Remark]:
 def moved_since(meeting: Meeting) -> Iterator[Remark]:
     """Day, time or place changed after the 開催通知: the members have to be told again."""
     if meeting.convened_on and hasattr(meeting, "convocation") and meeting.convocation.is_outdated:
-        words = "開催通知のあとに、日時か場所が変わりました。招集しなおして、委員に知らせてください。"
+        words = "開催通知の発出後に、日時または場所が変更されました。再発出してください。"
         yield Remark(words, reverse("convene_meeting", args=[meeting.pk]))
 
 
@@ -117,7 +117,7 @@ def withdrawn_files(parts: Sequence[Part]) -> Iterator[Remark]:
         if proposal.status == Status.WITHDRAWN:
             yield _of_item("案件が取り下げられました", line, "remove_agenda_item")
         elif proposal.status in {*SETTLED, Status.REJECTED}:
-            words = f"案件の結果がすでに入っています（{proposal.get_status_display()}）"
+            words = f"案件の結果が既に記録されています（{proposal.get_status_display()}）"
             yield _of_item(words, line, "remove_agenda_item")
 
 
@@ -129,7 +129,7 @@ def without_number(parts: Sequence[Part]) -> Iterator[Remark]:
                 if line.item.lacks_number:
                     yield _of_item("諮問番号がありません", line, "number_consultation")
                 if looks_like_a_case(line.item):
-                    words = f"種類による諮問のように読めます（{CITATION}では報告とします）"
+                    words = f"類型による諮問に該当する可能性があります（{CITATION}では報告とします）"
                     yield _of_item(words, line, "edit_agenda_item")
 
 
@@ -146,14 +146,14 @@ def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Remark]:
     left = [number for number in range(first, last) if number not in used][:5]
     if left:
         words = "、".join(f"第{fullwidth(number)}号" for number in left)
-        yield Remark(f"諮問番号が飛んでいます（{words}がありません）。", reverse("view_agenda", args=[meeting.pk]))
+        yield Remark(f"諮問番号に欠番があります（{words}がありません）。", reverse("view_agenda", args=[meeting.pk]))
 
 
 def without_presenter(parts: Sequence[Part]) -> Iterator[Remark]:
     """Items that nobody presents yet."""
     for line in _lines(parts):
         if not line.item.presenter.strip():
-            yield _of_item("説明する課がありません", line, "edit_agenda_item")
+            yield _of_item("説明担当課が未入力です", line, "edit_agenda_item")
 
 
 def without_paper(parts: Sequence[Part]) -> Iterator[Remark]:
@@ -180,7 +180,7 @@ def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Remark]:
     for row in papers:
         board = reverse("meeting_papers", args=[row.meeting_id])
         if row.is_requested or (row.paper is None and not row.is_ready):
-            yield Remark(f"{row.label}（{row.title}）は、まだ確定していません。", board)
+            yield Remark(f"{row.label}（{row.title}）は、未確定です。", board)
         elif row.paper is not None and row.paper.proposal.status not in _TAKEN:
             proposal = row.paper.proposal
             words = f"{row.label}の案件が受理されていません（{proposal.get_status_display()}）。"

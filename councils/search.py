@@ -51,7 +51,7 @@ def build(identities: Collection[int]) -> Iterable[Document]:
     said, papers = _said(identities), _papers(identities)
     for item in items:
         outcome = getattr(item, "outcome", None)
-        lines = [Line("会議", f"{item.meeting}　{item.consultation or ''}"), Line("説明する課", item.presenter)]
+        lines = [Line("会議", f"{item.meeting}　{item.consultation or ''}"), Line("説明担当課", item.presenter)]
         if outcome is not None and not outcome.is_undone:
             lines += [
                 Line("結果", f"{outcome.get_result_display()}　{outcome.phrase}"),
@@ -75,7 +75,7 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
             number=str(item.consultation or ""),
             department=f"{item.meeting}　{item.presenter}",
             state="in_force" if settled else "scheduled",
-            state_words=outcome.get_result_display() if outcome is not None and settled else "これから",
+            state_words=outcome.get_result_display() if outcome is not None and settled else "未審議",
         )
     return (found if rules.may(user, "view_agenda") else {}), {}
 

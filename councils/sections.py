@@ -15,7 +15,7 @@ SECTIONS = [
     ("資料", "meeting_papers"),
     ("出欠", "meeting_attendance"),
     ("進行", "run_meeting"),
-    ("要録", "meeting_minutes"),
+    ("会議要録", "meeting_minutes"),
 ]
 
 

@@ -16,14 +16,14 @@ def register_shares() -> None:
         FollowUp,
         Share(
             "department",
-            "審議会の要望・宿題",
+            "審議会の要対応事項",
             Way.FOLLOWS,
             _open_follow_ups,
             "view_followup",
             str,
             needs_successor=True,
         ),
-        Share("department", "回答の済んだ要望・宿題", Way.FOLLOWS, _settled_follow_ups, "view_followup", str),
+        Share("department", "回答済みの要対応事項", Way.FOLLOWS, _settled_follow_ups, "view_followup", str),
     )
 
 

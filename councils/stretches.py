@@ -1,4 +1,4 @@
-"""在席の時間: stretches of a meeting as one types them, 「10:20から」, 「10:00-10:40、11:00-」."""
+"""在席時間: stretches of a meeting as one types them, 「10:20から」, 「10:00-10:40、11:00-」."""
 
 import re
 from collections.abc import Iterable
@@ -20,7 +20,7 @@ def parse(text: str) -> list[Stretch]:
     for word in filter(None, re.split(r"[、,，;；\s]+(?=[\d０-９\-－〜～~午])", text.strip())):
         match = _STRETCH.fullmatch(word.strip().translate(_DIGITS))
         if match is None:
-            raise ValueError(f"「{word}」を在席の時間として読めません。例：10:20から、10:00から10:40まで")
+            raise ValueError(f"「{word}」を在席時間として読み取れません。例：10:20から、10:00から10:40まで")
         came, left = _clock(*match.group(1, 2, 3)) or _clock(*match.group(4, 5, 6)), _clock(*match.group(7, 8, 9))
         if came is not None and left is not None and left <= came:
             raise ValueError(f"「{word}」は、退場の時刻が来場の時刻より後ではありません。")

@@ -24,7 +24,9 @@ class BlockForm(WardForm):
     """区分の追加."""
 
     kind = forms.ChoiceField(label="区分", choices=BlockKind.choices)
-    heading = forms.CharField(label="見出し", required=False, max_length=40, help_text="空欄なら、区分の名称です。")
+    heading = forms.CharField(
+        label="見出し", required=False, max_length=40, help_text="空欄の場合は、区分の名称とします。"
+    )
 
 
 class HeadingForm(WardForm):
@@ -38,11 +40,15 @@ class ItemForm(WardForm):
 
     title = forms.CharField(label="議題", max_length=300)
     presenter = forms.CharField(
-        label="説明する課", required=False, max_length=200, help_text="例：高齢社会対策課・光が丘総合福祉事務所"
+        label="説明担当課", required=False, max_length=200, help_text="例：高齢社会対策課・光が丘総合福祉事務所"
     )
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
     closed_ground = forms.CharField(
-        label="非公開の理由", required=False, widget=area(3), validators=[reason_text], help_text="非公開のとき"
+        label="非公開の理由",
+        required=False,
+        widget=area(3),
+        validators=[reason_text],
+        help_text="非公開の場合は必須です。",
     )
 
     @classmethod
@@ -81,7 +87,10 @@ class AddItemForm(ItemForm):
     block = forms.ChoiceField(label="区分")
     subject = forms.ChoiceField(label="種類", choices=_FREE_SUBJECTS, initial=Subject.FREE)
     amendment = forms.ModelChoiceField(
-        label="条例改正", queryset=Amendment.objects.none(), required=False, help_text="種類が条例改正のとき"
+        label="条例改正",
+        queryset=Amendment.objects.none(),
+        required=False,
+        help_text="種類が「条例改正」の場合に選択します。",
     )
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = ("block", "subject", "amendment", "title")
@@ -103,7 +112,7 @@ class AddItemForm(ItemForm):
         """An amendment belongs to an item of that kind."""
         given = super().clean()
         if given.get("amendment") and given.get("subject") != Subject.AMENDMENT:
-            self.add_error("amendment", "条例改正は、種類が条例改正のときだけ選べます。")
+            self.add_error("amendment", "条例改正は、種類が「条例改正」の場合に限り選択できます。")
         return given
 
     def arguments(self) -> dict[str, Any]:
@@ -121,7 +130,7 @@ class NumberForm(WardForm):
         min_value=1,
         max_value=100_000,
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
-        help_text="空欄なら、つぎの番号を付けます。",
+        help_text="空欄の場合は、つぎの番号を付番します。",
     )
     ground = forms.ChoiceField(label="諮問の根拠")
 
@@ -157,7 +166,7 @@ class RemoveForm(WardForm):
 
 
 class ArrangeForm(forms.Form):
-    """並べかえ: the order that the page showed, and what was pressed or chosen on it."""
+    """並べ替え: the order that the page showed, and what was pressed or chosen on it."""
 
     agenda_lock = forms.IntegerField(min_value=0)
     order = forms.CharField(max_length=20_000, required=False)
@@ -167,7 +176,7 @@ class ArrangeForm(forms.Form):
         try:
             return parse(self.cleaned_data["order"])
         except ValueError:
-            raise forms.ValidationError("次第の順を読み取れません。ページを開きなおしてください。") from None
+            raise forms.ValidationError("次第の順を読み取れません。ページを再読込みしてください。") from None
 
     def chosen(self) -> Order:
         """The order that the person wants; ValueError for what no page offers."""

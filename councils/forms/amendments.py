@@ -23,13 +23,13 @@ class AmendmentForm(WardForm):
     title = forms.CharField(
         label="標題", max_length=300, help_text=localize_lazy("例：練馬区個人情報保護条例の一部改正について")
     )
-    dated = forms.CharField(label="日付の行", required=False, max_length=60)
-    sender = forms.CharField(label="報告する課", required=False, max_length=120)
+    dated = forms.CharField(label="日付", required=False, max_length=60)
+    sender = forms.CharField(label="報告担当課", required=False, max_length=120)
     lead = forms.CharField(label="前文", required=False, widget=area(3), validators=[long_text])
     reason = forms.CharField(label="改正の理由", required=False, widget=area(4), validators=[long_text])
     content = forms.CharField(label="改正の内容", required=False, widget=area(4), validators=[long_text])
     effective = forms.CharField(
-        label="施行期日（印刷するとおり）", required=False, widget=area(2), validators=[long_text]
+        label="施行期日（印刷する文言）", required=False, widget=area(2), validators=[long_text]
     )
     effective_on = day_field("施行日", required=False)
     old = forms.CharField(
@@ -37,10 +37,10 @@ class AmendmentForm(WardForm):
         required=False,
         widget=area(10),
         validators=[long_text],
-        help_text="1行に1つの条・項。付 則 も1行です。",
+        help_text="条・項ごとに改行します。「付 則」も1行にします。",
     )
     new = forms.CharField(label="改正案", required=False, widget=area(10), validators=[long_text])
-    shorten = forms.BooleanField(label="変わらない条・項を「［略］」にする", required=False)
+    shorten = forms.BooleanField(label="改正のない条・項を「［略］」にする", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
@@ -89,7 +89,7 @@ class CorrectEnactmentForm(EnactForm):
 
 
 class FileForm(WardForm):
-    """国の委員会への届出."""
+    """個人情報保護委員会への届出."""
 
     filed_on = day_field("届出日", help_text="個人情報の保護に関する法律第167条")
     filing_note = forms.CharField(label="届出の注記", required=False, widget=area(3), validators=[reason_text])

@@ -17,7 +17,7 @@ class BodyForm(StepForm):
     """A new body with its rule and its current term."""
 
     name = forms.CharField(
-        label="名称", max_length=120, help_text="条例や要綱のとおりに。開催通知と会議要録に印刷されます。"
+        label="名称", max_length=120, help_text="条例や要綱のとおりに入力します。開催通知と会議要録に印刷されます。"
     )
     short_name = forms.CharField(label="略称", max_length=40, help_text="一覧に表示します。例：審議会、審査会")
     kind = forms.ChoiceField(label="種類", choices=BodyKind.choices)

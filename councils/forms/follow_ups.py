@@ -1,4 +1,4 @@
-"""要望・宿題の入力らん."""
+"""要対応事項の入力らん."""
 
 import uuid
 from typing import Any
@@ -14,13 +14,19 @@ from web.forms import area
 
 
 class EditFollowUpForm(WardForm):
-    """要望・宿題の編集."""
+    """要対応事項の編集."""
 
     kind = forms.ChoiceField(label="種類", choices=FollowUpKind)
     passage = forms.CharField(
-        label="発言の箇所", required=False, widget=area(3), validators=[reason_text], help_text="発言のとおりに"
+        label="発言の箇所",
+        required=False,
+        widget=area(3),
+        validators=[reason_text],
+        help_text="発言のとおりに入力します。",
     )
-    task = forms.CharField(label="内容", widget=area(3), validators=[reason_text], help_text="何に答えるか")
+    task = forms.CharField(
+        label="内容", widget=area(3), validators=[reason_text], help_text="回答が必要な事項を入力します。"
+    )
     department = forms.ModelChoiceField(
         label="所管課", queryset=Department.objects.none(), required=False, empty_label="（未定）"
     )
@@ -39,7 +45,7 @@ class EditFollowUpForm(WardForm):
 
 
 class CreateFollowUpForm(EditFollowUpForm):
-    """要望・宿題の登録."""
+    """要対応事項の登録."""
 
     lock = None  # type: ignore[assignment]
     token = forms.UUIDField(widget=forms.HiddenInput)
@@ -77,4 +83,4 @@ class ReportForm(WardForm):
 class DropForm(WardForm):
     """対応しない."""
 
-    reason = forms.CharField(label="対応しない理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="対応不要の理由", widget=area(3), validators=[reason_text])

@@ -44,7 +44,11 @@ class OpennessForm(WardForm):
 
     is_closed = forms.BooleanField(label="会議を非公開にする", required=False)
     closed_ground = forms.CharField(
-        label="非公開の理由", required=False, widget=area(3), validators=[reason_text], help_text="非公開のとき"
+        label="非公開の理由",
+        required=False,
+        widget=area(3),
+        validators=[reason_text],
+        help_text="非公開の場合は必須です。",
     )
 
     def clean(self) -> dict[str, Any]:
@@ -80,7 +84,7 @@ class CreateMeetingForm(OpennessForm):
     held_on = day_field("開催日")
     starts_at = ClockField(label="開会の時刻", required=False)
     place = forms.CharField(label="場所", required=False, max_length=200)
-    papers_due_on = day_field("資料の提出期限", required=False, help_text="期限の暦に出ます。")
+    papers_due_on = day_field("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = ("body", "term", "number", "held_on", "starts_at", "place", "papers_due_on")
 
@@ -95,7 +99,9 @@ class CreateMeetingForm(OpennessForm):
             self.fields["body"].help_text = "審議体が未登録です。会議の一覧の「審議体を登録」から登録してください。"
         self._prepare_term(self.fields["body"].initial, timezone.localdate())
         coming = "、".join(next_meetings(timezone.localdate()))
-        self.fields["number"].help_text = f"空欄なら、つぎの回です（きょうの開催なら、{coming}）。" if coming else ""
+        self.fields["number"].help_text = (
+            f"空欄の場合は、つぎの回とします（本日開催の場合は、{coming}）。" if coming else ""
+        )
 
     def _prepare_term(self, body: Body | None, today: date) -> None:
         """Where the dates cannot tell the 期, the page shows the latest one, or says that there is none."""
@@ -138,7 +144,7 @@ class EditMeetingForm(OpennessForm):
     starts_at = ClockField(label="開会の時刻", required=False)
     ends_at = ClockField(label="閉会の時刻", required=False)
     place = forms.CharField(label="場所", required=False, max_length=200)
-    papers_due_on = day_field("資料の提出期限", required=False, help_text="期限の暦に出ます。")
+    papers_due_on = day_field("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     observers = count_field("傍聴人の数")
     field_order = ("number", "held_on", "starts_at", "ends_at", "place", "papers_due_on", "observers")
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -168,10 +174,10 @@ class ConveneForm(WardForm):
     issuer = forms.CharField(
         label="発信者", required=False, max_length=200, help_text="会長が招集するときは、会長の職名と氏名に改めます。"
     )
-    has_seal = forms.BooleanField(label="公印を押す（選ばないときは公印省略）", required=False)
+    has_seal = forms.BooleanField(label="公印を押す（未選択の場合は公印省略）", required=False)
     reply_by = day_field("出欠の回答期限", required=False)
-    text = forms.CharField(label="添える文", required=False, widget=area(4), validators=[long_text])
-    allow_missing = forms.BooleanField(label="字体にない文字は〓で印刷する", required=False)
+    text = forms.CharField(label="追記事項", required=False, widget=area(4), validators=[long_text])
+    allow_missing = forms.BooleanField(label="外字・未対応文字は〓で印刷する", required=False)
 
 
 class CloseMeetingForm(WardForm):
@@ -201,7 +207,7 @@ class AttendanceForm(WardForm):
     Each box carries what it showed: whom somebody else changed meanwhile is not put back by this form.
     """
 
-    CAME = [("", "（未記入）"), ("yes", "出席"), ("no", "欠席")]
+    CAME = [("", "（未入力）"), ("yes", "出席"), ("no", "欠席")]
 
     def __init__(self, *args: Any, attendances: list[Attendance], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -210,7 +216,7 @@ class AttendanceForm(WardForm):
             self._box(row, "answer", "回答", forms.ChoiceField, choices=Answer.choices)
             self._box(row, "note", "注記", forms.CharField, required=False, max_length=200)
             self._box(row, "came", "出席", forms.ChoiceField, choices=self.CAME, required=False)
-            self._box(row, "when", "在席の時間", forms.CharField, required=False, max_length=100)
+            self._box(row, "when", "在席時間", forms.CharField, required=False, max_length=100)
             for name, value in self._boxes_of(row).items():
                 self.fields[f"{name}-{row.pk}"].initial = value
 
@@ -220,12 +226,12 @@ class AttendanceForm(WardForm):
         self.fields[f"{name}-{row.pk}"] = field
 
     def clean(self) -> dict[str, Any]:
-        """在席の時間 is read here, so that what is wrong stands beside its box."""
+        """在席時間 is read here, so that what is wrong stands beside its box."""
         given = super().clean()
         for row in self.attendances:
             name = f"when-{row.pk}"
             if given.get(name) and given.get(f"came-{row.pk}") != "yes":
-                self.add_error(name, "在席の時間を記入するときは、「出席」を選んでください。")
+                self.add_error(name, "在席時間を入力するときは、「出席」を選んでください。")
             try:
                 given[name] = stretches.parse(given.get(name, ""))
             except ValueError as refusal:
@@ -312,12 +318,12 @@ class ExceptionForm(WardForm):
 class ChairForm(WardForm):
     """議長: an office or a member, from an item on."""
 
-    office = forms.ChoiceField(label="役職", choices=[("", "（委員を選ぶ）"), *Office.choices], required=False)
+    office = forms.ChoiceField(label="役職", choices=[("", "役職なし（委員を選択）"), *Office.choices], required=False)
     attendance = forms.ModelChoiceField(
-        label="委員", queryset=Attendance.objects.none(), required=False, empty_label="（だれかは記入しない）"
+        label="委員", queryset=Attendance.objects.none(), required=False, empty_label="選択しない"
     )
     from_item = forms.ModelChoiceField(
-        label="いつから", queryset=AgendaItem.objects.none(), required=False, empty_label="開会から"
+        label="交代の時点", queryset=AgendaItem.objects.none(), required=False, empty_label="開会から"
     )
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:

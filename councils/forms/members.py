@@ -19,15 +19,13 @@ def offered_categories(current: str = "") -> dict[str, str]:
 class SeatForm(WardForm):
     """委嘱: what one may know of the member and the seat."""
 
-    given_name = forms.CharField(
-        label="名", required=False, max_length=40, help_text="資料にないときは空欄（不明）です。"
-    )
+    given_name = forms.CharField(label="名", required=False, max_length=40, help_text="不明の場合は空欄にします。")
     distinction = forms.CharField(
-        label="同姓の区別", required=False, max_length=10, help_text="例：三。空欄なら、名の最初の文字です。"
+        label="同姓の区別", required=False, max_length=10, help_text="例：三。空欄の場合は、名の最初の文字とします。"
     )
     category = forms.ChoiceField(label="区分", required=False)
-    starts_on = day_field("委嘱の日", required=False, help_text="空欄なら、期のはじまりからです。")
-    ends_on = day_field("解嘱の日", required=False, help_text="空欄なら、期のおわりまでです。")
+    starts_on = day_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = day_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -89,15 +87,15 @@ class OfTermForm(WardForm):
 class AppointForm(OfTermForm, SeatForm):
     """委嘱."""
 
-    surname = forms.CharField(label="姓", max_length=40, help_text="名簿のとおりの文字で（柴﨑など）。")
+    surname = forms.CharField(label="姓", max_length=40, help_text="名簿と同じ字体で入力します（「﨑」など）。")
     field_order = ("body", "term", "surname")
 
 
 class AppointAllForm(OfTermForm):
     """名簿の委嘱: a member a row."""
 
-    starts_on = day_field("委嘱の日", required=False, help_text="空欄なら、期のはじまりからです。")
-    ends_on = day_field("解嘱の日", required=False, help_text="空欄なら、期のおわりまでです。")
+    starts_on = day_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = day_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -111,7 +109,7 @@ class AppointAllForm(OfTermForm):
                 Column("category", "区分", choices=offered_categories()),
             ],
             blank_rows=5,
-            help_text="名簿の順に書きます。委嘱の日がほかと異なる委員は、あとで委員のページで修正します。",
+            help_text="名簿の順に入力します。委嘱の日がほかと異なる委員は、登録後に委員のページで修正します。",
         )
 
 
@@ -125,8 +123,8 @@ class TermForm(WardForm):
         max_value=MOST,
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
     )
-    starts_on = day_field("はじまり", required=False, help_text="分からないときは空欄です。")
-    ends_on = day_field("おわり", required=False)
+    starts_on = day_field("開始日", required=False, help_text="不明の場合は空欄にします。")
+    ends_on = day_field("終了日", required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -137,8 +135,8 @@ class OfficeForm(WardForm):
     """役職の就任."""
 
     office = forms.ChoiceField(label="役職", choices=Office)
-    starts_on = day_field("就任の日", required=False, help_text="空欄なら、委嘱のはじまりからです。")
-    ends_on = day_field("退任の日", required=False, help_text="空欄なら、委嘱のおわりまでです。")
+    starts_on = day_field("就任の日", required=False, help_text="空欄の場合は、委嘱の日とします。")
+    ends_on = day_field("退任の日", required=False, help_text="空欄の場合は、解嘱の日とします。")
 
 
 class EditOfficeForm(OfficeForm):

@@ -49,14 +49,14 @@ class UtteranceForm(WardForm):
         label="発言者",
         max_length=60,
         widget=forms.TextInput(attrs={"list": "speakers", "autocomplete": "off"}),
-        help_text=localize_lazy("委員は「委員」とだけ書きます。区側は職名です。"),
+        help_text=localize_lazy("委員は「委員」、区側は職名を入力します。"),
     )
     text = forms.CharField(label="発言", widget=area(12), validators=[long_text])
     item = forms.ModelChoiceField(
-        label="議題", queryset=AgendaItem.objects.none(), required=False, empty_label="（議題の外）"
+        label="議題", queryset=AgendaItem.objects.none(), required=False, empty_label="議題なし"
     )
     remark = forms.CharField(
-        label="注記（印刷しない）", required=False, max_length=300, help_text="言いまちがいなど、直さずに残すこと"
+        label="注記（印刷しない）", required=False, max_length=300, help_text="言い間違いなど、本文を修正せずに残す事項"
     )
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -92,14 +92,14 @@ class SettleMinutesForm(WardForm):
         required=False,
         widget=area(3),
         validators=[reason_text],
-        help_text="「（場所名？）」のような印や、非公開の議題のあとの発言が残っているとき",
+        help_text="「（場所名？）」のような未確認の箇所や、非公開の議題の後に議題が未選択の発言がある場合は必須です。",
     )
 
 
 class ReturnMinutesForm(WardForm):
-    """案にもどす理由."""
+    """差戻しの理由."""
 
-    reason = forms.CharField(label="案にもどす理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="差戻しの理由", widget=area(3), validators=[reason_text])
 
 
 class MinutesFileForm(WardForm):
@@ -116,4 +116,4 @@ class MinutesFileForm(WardForm):
 class ConfirmImportForm(WardForm):
     """取込みの確定."""
 
-    add_members = forms.BooleanField(label="名簿にない委員を、名簿に加える", required=False)
+    add_members = forms.BooleanField(label="名簿にない委員を名簿に追加する", required=False)

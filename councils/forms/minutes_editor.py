@@ -139,9 +139,7 @@ class MinutesEditorForm(WardForm):
     def _check_conflict(self, key: str, names: Sequence[str], at: str, stored: str) -> None:
         if self._is_changed(key, names) and self.data[key] != self.initial[key]:
             self.data[key] = self.initial[key]  # type: ignore[index]  # a copy
-            words = (
-                f"ほかの職員が先に変更しました（現在の内容：{stored}）。上書きするには、再度保存してください。"
-            )
+            words = f"ほかの職員が先に変更しました（現在の内容：{stored}）。上書きするには、再度保存してください。"
             self.add_error(at, words)
 
     def _check_removed(self) -> None:

@@ -34,12 +34,12 @@ class PaperForm(WardForm):
         min_value=0,
         max_value=MOST,
         widget=forms.TextInput(attrs=_NUMBER),
-        help_text="資料54-1の「1」。なければ空欄です。",
+        help_text="資料54-1の「1」。枝番がない場合は空欄にします。",
     )
     title = forms.CharField(label="標題", max_length=300)
-    dated = forms.CharField(label="日付の行", required=False, max_length=60, help_text="例：平成25年1月17日")
+    dated = forms.CharField(label="日付", required=False, max_length=60, help_text="例：平成25年1月17日")
     senders = forms.CharField(
-        label="報告する課", required=False, widget=area(2), validators=[text_up_to(400)], help_text="連名は1行に1課"
+        label="報告担当課", required=False, widget=area(2), validators=[text_up_to(400)], help_text="連名は1行に1課"
     )
     text = forms.CharField(
         label="本文",
@@ -49,10 +49,10 @@ class PaperForm(WardForm):
         help_text="１ 見出し、（１）項目、・箇条、【　】のまとまり。Wordから貼り付けられます。",
     )
     file = forms.FileField(
-        label="PDFの差しかえ",
+        label="PDFの差替え",
         required=False,
         widget=forms.FileInput(attrs={"accept": ".pdf"}),
-        help_text="選ばなければ、いまのPDFのままです。配布したものは変わりません。",
+        help_text="未選択の場合は、現在のPDFのままです。配布済みのPDFは変わりません。",
     )
     on_desk = forms.BooleanField(label="机上配布", required=False)
     is_ready = forms.BooleanField(label="この資料を確定する", required=False)
@@ -91,7 +91,7 @@ class AddPaperForm(WardForm):
         min_value=1,
         max_value=MOST,
         widget=forms.TextInput(attrs=_NUMBER),
-        help_text="空欄なら、つぎの番号です。",
+        help_text="空欄の場合は、つぎの番号を付番します。",
     )
     branch = forms.IntegerField(
         label="枝番", required=False, min_value=0, max_value=MOST, widget=forms.TextInput(attrs=_NUMBER)
@@ -100,23 +100,23 @@ class AddPaperForm(WardForm):
         label="事故の報告書",
         queryset=Statement.objects.none(),
         required=False,
-        empty_label="（ちがう資料）",
-        help_text="発出した報告書の、PDFそのものを資料にします。",
+        empty_label="選択しない",
+        help_text="発出済みの報告書のPDFを、そのまま資料にします。",
     )
     audit_paper = forms.ModelChoiceField(
-        label="監査の資料", queryset=AuditPaper.objects.none(), required=False, empty_label="（ちがう資料）"
+        label="監査の資料", queryset=AuditPaper.objects.none(), required=False, empty_label="選択しない"
     )
     title = forms.CharField(
         label="標題",
         required=False,
         max_length=300,
-        help_text="発出した報告書なら、空欄でその件名になります。",
+        help_text="発出済みの報告書の場合、空欄にするとその件名が入ります。",
     )
     file = forms.FileField(
         label="PDF",
         required=False,
         widget=forms.FileInput(attrs={"accept": ".pdf"}),
-        help_text="なければ、つぎの画面で本文を書きます。",
+        help_text="PDFがない場合は、つぎの画面で本文を入力します。",
     )
     on_desk = forms.BooleanField(label="机上配布", required=False)
     token = forms.UUIDField(widget=forms.HiddenInput)
@@ -164,8 +164,8 @@ class AttachForm(WardForm):
         label="ほかの資料の添付と同一",
         queryset=MeetingAttachment.objects.none(),
         required=False,
-        empty_label="（同一ではない）",
-        help_text="選ぶと印刷は1回だけで、こちらには「同一のため省略する」と入ります。",
+        empty_label="選択しない",
+        help_text="選択すると添付の印刷は1回となり、この資料には「同一のため省略する」と記載します。",
     )
 
     def __init__(self, *args: Any, paper: MeetingPaper, **kwargs: Any) -> None:
@@ -188,10 +188,10 @@ class DistributeForm(WardForm):
     """配布: the whole packet, or one paper alone (as on the desk of the day)."""
 
     paper = forms.ModelChoiceField(
-        label="配布するもの", queryset=MeetingPaper.objects.none(), required=False, empty_label="資料一式"
+        label="配布する資料", queryset=MeetingPaper.objects.none(), required=False, empty_label="資料一式"
     )
     note = forms.CharField(label="注記", required=False, max_length=200, help_text="例：事前送付、当日机上配布")
-    allow_missing = forms.BooleanField(label="字体にない文字は〓で印刷する", required=False)
+    allow_missing = forms.BooleanField(label="外字・未対応文字は〓で印刷する", required=False)
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -63,7 +63,7 @@ class SettleForm(ItemsForm):
     taken_at = ClockField(label="採決の時刻", required=False)
     result = forms.ChoiceField(label="結果", choices=[("", "選んでください"), *Result.choices])
     phrase = forms.CharField(
-        label="結果の言葉（要録に入る）",
+        label="結果の文言（会議要録に記載）",
         max_length=300,
         required=False,
         widget=forms.TextInput(attrs={"list": "phrases"}),

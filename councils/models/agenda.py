@@ -29,7 +29,7 @@ class Subject(models.TextChoices):
     AUDIT = "audit", "監査"
     ASSESSMENT = "assessment", "特定個人情報保護評価"
     AMENDMENT = "amendment", "条例改正"
-    FOLLOW_UP = "follow_up", "要望・宿題の報告"
+    FOLLOW_UP = "follow_up", "要対応事項の報告"
     FREE = "free", "その他"
 
 
@@ -44,10 +44,10 @@ class Consultation(TrackedModel):
         Proposal, models.PROTECT, null=True, blank=True, related_name="consultation", verbose_name="案件"
     )
     title = models.CharField("件名", max_length=300)
-    given_on = models.DateField("番号を付けた日")
+    given_on = models.DateField("付番日")
     # 法129条: what the law still lets a council be asked, from 2023-04-01 on; empty before.
     ground = models.CharField("諮問の根拠", max_length=200, blank=True)
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:
         verbose_name = "諮問"
@@ -57,7 +57,7 @@ class Consultation(TrackedModel):
             models.UniqueConstraint(
                 name="consultation_number_once",
                 fields=["body", "series", "number"],
-                violation_error_message="この諮問番号は、すでに使われています。",
+                violation_error_message="この諮問番号は、既に使われています。",
             ),
             models.CheckConstraint(
                 name="consultation_number_positive",
@@ -97,7 +97,7 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     subject = models.CharField("種類", max_length=16, choices=Subject)
     title = models.CharField("議題", max_length=300)
     # Who presents, as the agenda prints it: 高齢社会対策課・光が丘総合福祉事務所.
-    presenter = models.CharField("説明する課", max_length=200, blank=True)
+    presenter = models.CharField("説明担当課", max_length=200, blank=True)
     consultation = models.ForeignKey(
         Consultation, models.PROTECT, null=True, blank=True, related_name="items", verbose_name="諮問"
     )
@@ -108,7 +108,7 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         "councils.Amendment", models.PROTECT, null=True, blank=True, related_name="items", verbose_name="条例改正"
     )
     # Since when it is dealt with; an item begun and without an outcome is the one in progress.
-    begun_at = models.TimeField("審議に入った時刻", null=True, blank=True)
+    begun_at = models.TimeField("審議開始の時刻", null=True, blank=True)
     is_public = models.BooleanField("公開", default=True)
     closed_ground = models.TextField("非公開の理由", blank=True, validators=[reason_text])
     is_removed = models.BooleanField("取りやめ", default=False)
@@ -125,13 +125,13 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
                 name="agendaitem_consultation_once_a_meeting",
                 fields=["meeting", "consultation"],
                 condition=Q(is_removed=False, consultation__isnull=False),
-                violation_error_message="この諮問は、この会議の次第にすでにあります。",
+                violation_error_message="この諮問は、この会議の次第に既にあります。",
             ),
             models.UniqueConstraint(
                 name="agendaitem_proposal_once_a_meeting",
                 fields=["meeting", "proposal", "block"],
                 condition=Q(is_removed=False, proposal__isnull=False),
-                violation_error_message="この案件は、この区分にすでにあります。",
+                violation_error_message="この案件は、この区分に既にあります。",
             ),
             models.CheckConstraint(
                 name="agendaitem_closed_has_ground",

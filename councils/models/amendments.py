@@ -26,26 +26,26 @@ class Amendment(CountedSaves, TrackedModel):
     body = models.ForeignKey(Body, models.PROTECT, related_name="amendments", verbose_name="審議体")
     ordinance = models.CharField("条例・規則の名称", max_length=200)
     title = models.CharField("標題", max_length=300)
-    dated = models.CharField("日付の行", max_length=60, blank=True)
-    sender = models.CharField("報告する課", max_length=120, blank=True)
+    dated = models.CharField("日付", max_length=60, blank=True)
+    sender = models.CharField("報告担当課", max_length=120, blank=True)
     lead = models.TextField("前文", blank=True, validators=[long_text])
     reason = models.TextField("改正の理由", blank=True, validators=[long_text])
     content = models.TextField("改正の内容", blank=True, validators=[long_text])
     effective = models.TextField("施行期日", blank=True, validators=[long_text])  # as printed
     effective_on = models.DateField("施行日", null=True, blank=True)
     comparison_note = models.CharField("新旧対照表の欄", max_length=120, default="裏面のとおり")
-    old_heading = models.CharField("旧の見出し", max_length=40, default="現 行")
-    new_heading = models.CharField("新の見出し", max_length=40, default="改正案")
+    old_heading = models.CharField("現行欄の見出し", max_length=40, default="現 行")
+    new_heading = models.CharField("改正案欄の見出し", max_length=40, default="改正案")
     # On paper 「第26条 ［略］」 stands for what does not change; the rows keep the whole text.
-    shortens = models.BooleanField("変わらない条・項を略す", default=False)
+    shortens = models.BooleanField("改正のない条・項を省略", default=False)
     stage = models.CharField("段階", max_length=12, choices=AmendmentStage, default=AmendmentStage.DRAFT)
     enacted_on = models.DateField("公布日", null=True, blank=True)
     # 法167条: the ordinance is filed with the national commission.
-    filed_on = models.DateField("国の委員会への届出日", null=True, blank=True)
+    filed_on = models.DateField("個人情報保護委員会への届出日", null=True, blank=True)
     filing_note = models.TextField("届出の注記", blank=True, validators=[reason_text])
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:
         verbose_name = "条例改正"
@@ -92,4 +92,4 @@ class ComparedProvision(TrackedModel):
     def clean(self) -> None:
         """A row says something on one side at least (ValidationError)."""
         if not (self.old_text.strip() or self.new_text.strip()):
-            raise ValidationError("現行か改正案のどちらかを記入してください。")
+            raise ValidationError("現行か改正案のどちらかを入力してください。")

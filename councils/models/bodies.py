@@ -49,7 +49,7 @@ class Body(TrackedModel):
     parent = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="subcommittees", verbose_name="親の審議体"
     )
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:
         verbose_name = "審議体"
@@ -80,14 +80,14 @@ class BodyRule(TrackedModel):
     """審議体の定め: numbering, quorum and vocabulary of one body, in force for a period."""
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="rules", verbose_name="審議体")
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
-    session_restart = models.CharField("会議の回の起こし方", max_length=12, choices=Restart)
-    consultation_restart = models.CharField("諮問番号の起こし方", max_length=12, choices=Restart)
+    session_restart = models.CharField("会議の回の数え方", max_length=12, choices=Restart)
+    consultation_restart = models.CharField("諮問番号の数え方", max_length=12, choices=Restart)
     quorum = models.CharField("定足数", max_length=12, choices=Quorum, default=Quorum.MAJORITY)
     # 承認 (練馬区) and 了承 (新宿区, of a report): the words in which a body settles a matter.
-    approval_word = models.CharField("諮問を認める語", max_length=20, default="承認")
-    report_word = models.CharField("報告を受ける語", max_length=20, default="了承")
+    approval_word = models.CharField("諮問を承認するときの用語", max_length=20, default="承認")
+    report_word = models.CharField("報告を受けるときの用語", max_length=20, default="了承")
     basis = models.CharField("根拠", max_length=300, blank=True)
 
     objects = BodyRuleQuerySet.as_manager()
@@ -105,14 +105,14 @@ class BodyRule(TrackedModel):
             models.UniqueConstraint(
                 name="bodyrule_one_per_start",
                 fields=["body", "valid_from"],
-                violation_error_message="同じ日に始まる定めがすでにあります。",
+                violation_error_message="適用開始日が同じ定めが既にあります。",
             ),
             # Two empty dates are not equal for a database, so the first rule of all time needs its own constraint.
             models.UniqueConstraint(
                 name="bodyrule_one_first",
                 fields=["body"],
                 condition=Q(valid_from=None),
-                violation_error_message="この審議体には、適用開始日のない定めがすでにあります。",
+                violation_error_message="この審議体には、適用開始日のない定めが既にあります。",
             ),
         ]
 
@@ -132,9 +132,9 @@ class Term(TrackedModel):
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="terms", verbose_name="審議体")
     number = models.PositiveSmallIntegerField("期")
-    starts_on = models.DateField("はじまり", null=True, blank=True)
-    ends_on = models.DateField("おわり", null=True, blank=True)  # the last day
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    starts_on = models.DateField("開始日", null=True, blank=True)
+    ends_on = models.DateField("終了日", null=True, blank=True)  # the last day
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:
         verbose_name = "期"
@@ -142,7 +142,7 @@ class Term(TrackedModel):
         ordering = ["body", "number"]
         constraints = [
             models.UniqueConstraint(
-                name="term_number_once", fields=["body", "number"], violation_error_message="この期はすでにあります。"
+                name="term_number_once", fields=["body", "number"], violation_error_message="この期は既にあります。"
             ),
             models.CheckConstraint(
                 name="term_number_positive", condition=Q(number__gt=0), violation_error_message="期は1以上です。"
@@ -150,7 +150,7 @@ class Term(TrackedModel):
             models.CheckConstraint(
                 name="term_days_in_order",
                 condition=Q(starts_on=None) | Q(ends_on=None) | Q(ends_on__gte=F("starts_on")),
-                violation_error_message="期のおわりは、はじまりより前にはできません。",
+                violation_error_message="期の終了日は、開始日より前にはできません。",
             ),
         ]
 
@@ -172,4 +172,4 @@ class Term(TrackedModel):
         meetings = self.meetings.standing() if self.pk else []
         if outside := [meeting for meeting in meetings if not self.holds(meeting.held_on)]:
             words = "、".join(f"{meeting}（{format_date(meeting.held_on)}）" for meeting in outside[:3])
-            raise ValidationError(f"この期間の外に、この期の会議があります：{words}")
+            raise ValidationError(f"この期間外に、この期の会議があります：{words}")

@@ -1,4 +1,4 @@
-"""要望・宿題: what a member asked for or an official promised, until the council has been told what became of it."""
+"""要対応事項: what a member asked for or an official promised, until the council has been told what became of it."""
 
 from collections.abc import Iterable
 
@@ -19,20 +19,20 @@ from records.models.proposals import ShownState
 
 
 class FollowUpKind(models.TextChoices):
-    """要望・宿題の種類."""
+    """要対応事項の種類."""
 
     REQUEST = "request", "委員の要望"
     PROMISE = "promise", localize_lazy("区側の約束")
-    QUESTION = "question", "答えられていない質問"
+    QUESTION = "question", "未回答の質問"
 
 
 class FollowUpStatus(models.TextChoices):
-    """要望・宿題の状態."""
+    """要対応事項の状態."""
 
     OPEN = "open", "未対応"
     ANSWERED = "answered", "回答済"
     REPORTED = "reported", "審議会へ報告済"
-    DROPPED = "dropped", "対応しない"
+    DROPPED = "dropped", "対応不要"
 
 
 # How pages show a state.
@@ -45,9 +45,9 @@ _LOOKS = {
 
 
 class FollowUp(CountedSaves, DepartmentScoped, TrackedModel):
-    """要望・宿題: who owes an answer until when, the answer, and the meeting that was told."""
+    """要対応事項: who owes an answer until when, the answer, and the meeting that was told."""
 
-    meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="follow_ups", verbose_name="出た会議")
+    meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="follow_ups", verbose_name="提起された会議")
     item = models.ForeignKey(
         AgendaItem, models.PROTECT, null=True, blank=True, related_name="follow_ups", verbose_name="議題"
     )
@@ -64,18 +64,18 @@ class FollowUp(CountedSaves, DepartmentScoped, TrackedModel):
     due_on = models.DateField("期限", null=True, blank=True)
     status = models.CharField("状態", max_length=12, choices=FollowUpStatus, default=FollowUpStatus.OPEN)
     answer = models.TextField("回答", blank=True, validators=[reason_text])
-    answered_on = models.DateField("回答した日", null=True, blank=True)
+    answered_on = models.DateField("回答日", null=True, blank=True)
     reported_at = models.ForeignKey(
         Meeting, models.PROTECT, null=True, blank=True, related_name="reported_follow_ups", verbose_name="報告した会議"
     )
-    drop_reason = models.TextField("対応しない理由", blank=True, validators=[reason_text])
+    drop_reason = models.TextField("対応不要の理由", blank=True, validators=[reason_text])
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:
-        verbose_name = "要望・宿題"
-        verbose_name_plural = "要望・宿題"
+        verbose_name = "要対応事項"
+        verbose_name_plural = "要対応事項"
         ordering = ["-meeting__held_on", "pk"]
         indexes = [models.Index(name="followup_open", fields=["status", "due_on"])]
         constraints = [
@@ -92,7 +92,7 @@ class FollowUp(CountedSaves, DepartmentScoped, TrackedModel):
             models.CheckConstraint(
                 name="followup_dropped_has_reason",
                 condition=~Q(status="dropped") | ~Q(drop_reason=""),
-                violation_error_message="対応しないときは、その理由が必要です。",
+                violation_error_message="対応不要とする場合は、その理由が必要です。",
             ),
         ]
 

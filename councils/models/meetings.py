@@ -70,10 +70,10 @@ class Meeting(CountedSaves, TrackedModel):
     convened_on = models.DateField("開催通知の日", null=True, blank=True)
     cancel_reason = models.TextField("中止の理由", blank=True, validators=[reason_text])
     # How often the agenda was arranged: two secretaries at once must not undo each other's order.
-    agenda_lock = models.PositiveIntegerField("次第を並べた回数", default=0)
+    agenda_lock = models.PositiveIntegerField("次第の並べ替え回数", default=0)
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     objects = MeetingQuerySet.as_manager()
 
@@ -86,7 +86,7 @@ class Meeting(CountedSaves, TrackedModel):
                 name="meeting_number_once",
                 fields=["body", "series", "number"],
                 condition=~Q(status=MeetingStatus.CANCELLED),
-                violation_error_message="この回の会議はすでにあります。",
+                violation_error_message="この回の会議は既にあります。",
             ),
             models.CheckConstraint(
                 name="meeting_number_positive", condition=Q(number__gt=0), violation_error_message="回は1以上です。"
@@ -189,7 +189,7 @@ class Attendance(OfMeeting, TrackedModel):
             models.UniqueConstraint(
                 name="attendance_once",
                 fields=["meeting", "appointment"],
-                violation_error_message="この委員は、この会議の名簿にすでにいます。",
+                violation_error_message="この委員は、この会議の名簿に既にいます。",
             ),
         ]
 
@@ -278,7 +278,7 @@ class WardAttendee(OfMeeting, TrackedModel):
                 name="wardattendee_once",
                 fields=["meeting", "title"],
                 condition=Q(is_removed=False),
-                violation_error_message="この職名はすでにあります。",
+                violation_error_message="この職名は既にあります。",
             ),
         ]
 
@@ -296,11 +296,11 @@ class Convocation(OfMeeting, TrackedModel):
     issuer = models.CharField("発信者", max_length=200, blank=True)
     has_seal = models.BooleanField("公印を押す", default=False)
     # What the members were told; the meeting may be moved afterwards.
-    told_day = models.DateField("知らせた開催日", null=True, blank=True)
-    told_time = models.TimeField("知らせた開会の時刻", null=True, blank=True)
-    told_place = models.CharField("知らせた場所", max_length=200, blank=True)
+    told_day = models.DateField("通知した開催日", null=True, blank=True)
+    told_time = models.TimeField("通知した開会の時刻", null=True, blank=True)
+    told_place = models.CharField("通知した場所", max_length=200, blank=True)
     file = models.ForeignKey(
-        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="送った通知"
+        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発出した通知"
     )
 
     class Meta:

@@ -24,7 +24,7 @@ class Member(CountedSaves, TrackedModel):
     # What tells members of one surname apart in the lists: 中村（三）; empty: the first character of the given name.
     distinction = models.CharField("同姓の区別", max_length=10, blank=True)
     lock = models.PositiveIntegerField("保存回数", default=0)
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:
         verbose_name = "委員"
@@ -34,7 +34,7 @@ class Member(CountedSaves, TrackedModel):
             models.UniqueConstraint(
                 name="member_named_once",
                 fields=["body", "surname", "given_name", "distinction"],
-                violation_error_message="同じ名前の委員がすでにいます。同姓の区別を記入してください。",
+                violation_error_message="同じ名前の委員が既にいます。同姓の区別を入力してください。",
             ),
         ]
 
@@ -70,7 +70,7 @@ class Appointment(CountedSaves, TrackedModel):
     starts_on = models.DateField("委嘱の日", null=True, blank=True)
     ends_on = models.DateField("解嘱の日", null=True, blank=True)  # the last day
     lock = models.PositiveIntegerField("保存回数", default=0)
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     objects = AppointmentQuerySet.as_manager()
 
@@ -82,14 +82,14 @@ class Appointment(CountedSaves, TrackedModel):
             models.UniqueConstraint(
                 name="appointment_one_per_start",
                 fields=["member", "term", "starts_on"],
-                violation_error_message="この委員は、この期にすでに委嘱されています。",
+                violation_error_message="この委員は、この期に既に委嘱されています。",
             ),
             # Two empty dates are not equal for a database.
             models.UniqueConstraint(
                 name="appointment_one_without_start",
                 fields=["member", "term"],
                 condition=Q(starts_on=None),
-                violation_error_message="この委員は、この期にすでに委嘱されています。",
+                violation_error_message="この委員は、この期に既に委嘱されています。",
             ),
             models.CheckConstraint(
                 name="appointment_days_in_order",
@@ -185,8 +185,8 @@ class OfficeHolding(CountedSaves, TrackedModel):
             left = other.ends_on or other.appointment.last_day
             if overlap((began, left), (starts, ends)):
                 raise ValidationError(
-                    f"この期間には、{other.appointment}がすでに{other.get_office_display()}です。"
-                    "さきに、その退任の日を記入してください。"
+                    f"この期間には、{other.appointment}が既に{other.get_office_display()}です。"
+                    "先に、その退任の日を入力してください。"
                 )
 
 

@@ -37,15 +37,15 @@ class Minutes(CountedSaves, TrackedModel):
     members = models.TextField("出席者（委員）", blank=True, validators=[long_text])
     ward_side = models.TextField(localize_lazy("出席者（区側）"), blank=True, validators=[long_text])
     observers = models.CharField("傍聴人", max_length=60, blank=True)
-    settled_on = models.DateField("確定した日", null=True, blank=True)
-    published_on = models.DateField("公開した日", null=True, blank=True)
-    return_reason = models.TextField("案にもどした理由", blank=True, validators=[reason_text])
+    settled_on = models.DateField("確定日", null=True, blank=True)
+    published_on = models.DateField("公開日", null=True, blank=True)
+    return_reason = models.TextField("差戻しの理由", blank=True, validators=[reason_text])
     # The file that an existing 要録 was read from.
     imported_from = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="取り込んだファイル"
     )
     lock = models.PositiveIntegerField("保存回数", default=0)
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:
         verbose_name = "会議要録"
@@ -55,12 +55,12 @@ class Minutes(CountedSaves, TrackedModel):
             models.CheckConstraint(
                 name="minutes_settled_has_day",
                 condition=~Q(status__in=["settled", "published"]) | Q(settled_on__isnull=False),
-                violation_error_message="確定した会議要録には、確定した日が必要です。",
+                violation_error_message="確定した会議要録には、確定日が必要です。",
             ),
             models.CheckConstraint(
                 name="minutes_published_has_day",
                 condition=~Q(status="published") | Q(published_on__isnull=False),
-                violation_error_message="公開した会議要録には、公開した日が必要です。",
+                violation_error_message="公開した会議要録には、公開日が必要です。",
             ),
         ]
 

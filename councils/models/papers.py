@@ -26,15 +26,15 @@ class MeetingPaper(CountedSaves, OfMeeting, TrackedModel):
     item = models.ForeignKey(AgendaItem, models.PROTECT, related_name="papers", verbose_name="議題")
     number = models.PositiveSmallIntegerField("資料番号")
     branch = models.PositiveSmallIntegerField("枝番", default=0)  # 0: none
-    position = models.PositiveSmallIntegerField("議題の中の順", default=0)
+    position = models.PositiveSmallIntegerField("議題内の順", default=0)
     title = models.CharField("標題", max_length=300)
     paper = models.ForeignKey(
         Paper, models.PROTECT, null=True, blank=True, related_name="meeting_papers", verbose_name="案件の資料"
     )
     text = models.TextField("本文", blank=True, validators=[text_up_to(MAX_FREE_PAPER)])
     # What stands at the top right of a text of its own: the day, and who reports (two lines when joint).
-    dated = models.CharField("日付の行", max_length=60, blank=True)
-    senders = models.TextField("報告する課", blank=True, validators=[text_up_to(400)])
+    dated = models.CharField("日付", max_length=60, blank=True)
+    senders = models.TextField("報告担当課", blank=True, validators=[text_up_to(400)])
     file = models.ForeignKey(StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="PDF")
     is_ready = models.BooleanField("確定", default=False)  # of a text or PDF; a file's paper is ready with its file
     on_desk = models.BooleanField("机上配布", default=False)
@@ -42,7 +42,7 @@ class MeetingPaper(CountedSaves, OfMeeting, TrackedModel):
     lock = models.PositiveIntegerField("保存回数", default=0)
     # Of the form that added it, so that a double click adds one; null for what no form added.
     token = models.UUIDField("送信票", unique=True, null=True, editable=False)
-    source_note = models.CharField("出典・注記", max_length=300, blank=True)
+    source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:
         verbose_name = "会議資料"
@@ -53,7 +53,7 @@ class MeetingPaper(CountedSaves, OfMeeting, TrackedModel):
                 name="meetingpaper_number_once",
                 fields=["meeting", "number", "branch"],
                 condition=Q(is_removed=False),
-                violation_error_message="この資料番号は、この会議ですでに使われています。",
+                violation_error_message="この資料番号は、この会議で既に使われています。",
             ),
             models.CheckConstraint(
                 name="meetingpaper_number_positive",

@@ -52,18 +52,18 @@ class OutcomePhrase(TrackedModel):
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="phrases", verbose_name="審議体")
     result = models.CharField("結果", max_length=12, choices=Result)
-    words = models.CharField("言い回し", max_length=200)
+    words = models.CharField("文言", max_length=200)
     position = models.PositiveSmallIntegerField("順", default=0)
 
     class Meta:
-        verbose_name = "結果の言い回し"
-        verbose_name_plural = "結果の言い回し"
+        verbose_name = "結果の定型文"
+        verbose_name_plural = "結果の定型文"
         ordering = ["body", "position", "pk"]
         constraints = [
             models.UniqueConstraint(
                 name="outcomephrase_once",
                 fields=["body", "result", "words"],
-                violation_error_message="この言い回しはすでにあります。",
+                violation_error_message="この文言は既にあります。",
             ),
         ]
 
@@ -80,7 +80,7 @@ class Vote(OfMeeting, TrackedModel):
     in_favour = models.PositiveSmallIntegerField("賛成", null=True, blank=True)
     against = models.PositiveSmallIntegerField("反対", null=True, blank=True)
     # How many were there when it was taken; null: no source says it.
-    present = models.PositiveSmallIntegerField("採決のときの出席者", null=True, blank=True)
+    present = models.PositiveSmallIntegerField("採決時の出席者数", null=True, blank=True)
     taken_at = models.TimeField("採決の時刻", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
@@ -92,17 +92,17 @@ class Vote(OfMeeting, TrackedModel):
             models.CheckConstraint(
                 name="vote_unanimous_without_against",
                 condition=~Q(extent=Extent.UNANIMOUS) | Q(against=None) | Q(against=0),
-                violation_error_message="反対があるので、全員一致にはできません。",
+                violation_error_message="反対があるため、全員一致にはできません。",
             ),
             models.CheckConstraint(
                 name="vote_in_favour_not_over_present",
                 condition=Q(in_favour=None) | Q(present=None) | Q(in_favour__lte=F("present")),
-                violation_error_message="賛成の数が、出席している委員の数をこえています。",
+                violation_error_message="賛成の数が、出席している委員の数を超えています。",
             ),
             models.CheckConstraint(
                 name="vote_against_not_over_present",
                 condition=Q(against=None) | Q(present=None) | Q(against__lte=F("present")),
-                violation_error_message="反対の数が、出席している委員の数をこえています。",
+                violation_error_message="反対の数が、出席している委員の数を超えています。",
             ),
             models.CheckConstraint(
                 name="vote_sum_not_over_present",
@@ -110,7 +110,7 @@ class Vote(OfMeeting, TrackedModel):
                 | Q(against=None)
                 | Q(present=None)
                 | Q(present__gte=F("in_favour") + F("against")),
-                violation_error_message="賛成と反対を合わせた数が、出席している委員の数をこえています。",
+                violation_error_message="賛成と反対を合わせた数が、出席している委員の数を超えています。",
             ),
         ]
 
@@ -126,12 +126,12 @@ class Outcome(OfMeeting, TrackedModel):
     item = models.OneToOneField(AgendaItem, models.PROTECT, related_name="outcome", verbose_name="議題")
     vote = models.ForeignKey(Vote, models.PROTECT, null=True, blank=True, related_name="outcomes", verbose_name="採決")
     result = models.CharField("結果", max_length=12, choices=Result)
-    phrase = models.CharField("結果の言葉", max_length=300)
+    phrase = models.CharField("結果の文言", max_length=300)
     conditions = models.TextField("付された条件", blank=True, validators=[reason_text])
     dissent = models.TextField("反対の意見", blank=True, validators=[reason_text])
     decided_on = models.DateField("審議会の日付")
     # Whether it moved the item's 案件; not so for a file that was settled before the meeting was entered here.
-    moved_file = models.BooleanField("案件を動かした", default=False)
+    moved_file = models.BooleanField("案件に反映済", default=False)
     # Corrected away: the item is without an outcome again until the next is entered in the same row.
     is_undone = models.BooleanField("取消し", default=False)
     undone_reason = models.TextField("取消しの理由", blank=True, validators=[reason_text])

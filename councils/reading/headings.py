@@ -238,10 +238,10 @@ def read_when(frame: Frame, doubts: list[Doubt]) -> tuple[date, time | None, tim
     found = _DAY.match(re.sub(r"(?<=\d)\s+(?=[年月日])", "", text))
     day = wareki.parse(found["day"]) if found else None
     if found is None or day is None or day.start is None or day.start != day.end:
-        raise NotMinutes([f"開催日（いまの文: {words[:100]}）"])
+        raise NotMinutes([f"開催日（記載内容: {words[:100]}）"])
     line, weekday = lines[0][0], _WEEKDAYS[day.start.weekday()]
     if len(wareki.readings_without_era(found["day"])) > 1:
-        raise NotMinutes([f"開催日の元号（いまの文: {words[:100]}）"])
+        raise NotMinutes([f"開催日の元号（記載内容: {words[:100]}）"])
     if found["weekday"] and found["weekday"] != weekday:
         doubts.append(Doubt(line, words, f"曜日が合いません（{weekday}曜日です）。"))
     clocks = list(_CLOCK.finditer(found.string, found.end()))
@@ -252,7 +252,7 @@ def read_when(frame: Frame, doubts: list[Doubt]) -> tuple[date, time | None, tim
         later = ends_at.replace(hour=ends_at.hour + _NOON)
         ends_at = later if later.hour - starts_at.hour < 9 else ends_at
     if None in times or (starts_at and ends_at and ends_at <= starts_at):
-        raise NotMinutes([f"開会と閉会の時刻（いまの文: {words[:100]}）"])
+        raise NotMinutes([f"開会と閉会の時刻（記載内容: {words[:100]}）"])
     if len(clocks) != 2 or (starts_at and starts_at.hour < 7):
         read = ["不明" if at is None else f"{at:%H:%M}" for at in (starts_at, ends_at)]
         doubts.append(Doubt(line, words, f"開会を{read[0]}、閉会を{read[1]}として読みました。"))

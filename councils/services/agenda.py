@@ -34,13 +34,11 @@ from records.states import Status
 
 
 class StaleAgenda(StaleEdit):
-    """並べかえの競合: somebody arranged the agenda, added to it or took from it since the page was opened."""
+    """並べ替えの競合: somebody arranged the agenda, added to it or took from it since the page was opened."""
 
     def __init__(self, meeting: Meeting) -> None:
         super().__init__(meeting)
-        self.args = (
-            "ページを開いたあとに、ほかの人が次第を変えました。いまの順と、あなたが選んだ順を見くらべてください。",
-        )
+        self.args = ("ほかの職員が先に次第を変更しました。現在の順序と、選択した順序を確認してください。",)
 
 
 class Misplaced(DomainError):
@@ -54,14 +52,14 @@ class BlockNotEmpty(DomainError):
     """議題のある区分: its items would vanish with it."""
 
     def __init__(self, block: AgendaBlock) -> None:
-        super().__init__(f"区分「{block}」には議題があります。さきに議題を移すか、取りやめてください。")
+        super().__init__(f"区分「{block}」には議題があります。先に議題を移動するか、削除してください。")
 
 
 class ItemSettled(DomainError):
     """結果のある議題: what came of it stands in the record of the meeting."""
 
     def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"「{item}」は、結果が記入されています。さきに結果の訂正をしてください。")
+        super().__init__(f"「{item}」は、結果が記録済みです。先に結果を訂正してください。")
 
 
 class NothingToBring(DomainError):
@@ -77,7 +75,7 @@ class AlreadyOnAgenda(DomainError):
     """付議済: the file waits on an agenda already."""
 
     def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"案件「{item.proposal}」は、{item.meeting}の次第にすでにあります。")
+        super().__init__(f"案件「{item.proposal}」は、{item.meeting}の次第に既にあります。")
 
 
 class HasItsNumber(DomainError):
@@ -85,7 +83,7 @@ class HasItsNumber(DomainError):
 
     def __init__(self, item: AgendaItem, consultation: Consultation) -> None:
         super().__init__(
-            f"「{item}」の案件は、すでに{consultation}です（{format_date(consultation.given_on)}付番）。番号は空欄のまま付けてください。"
+            f"「{item}」の案件は、既に{consultation}です（{format_date(consultation.given_on)}付番）。番号は空欄のまま付番してください。"
         )
 
 
@@ -93,7 +91,7 @@ class NoNumberYet(DomainError):
     """番号なし: there is no number to correct."""
 
     def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"「{item}」には、まだ諮問番号がありません。")
+        super().__init__(f"「{item}」には、諮問番号が付番されていません。")
 
 
 @transaction.atomic
@@ -388,14 +386,14 @@ def _numbered(consultation: Consultation, actor: Actor, action: str, reason: str
         body=consultation.body_id, series=consultation.series, number=consultation.number
     )
     if (other := same.exclude(pk=consultation.pk).first()) is not None:
-        words = f"この諮問番号は、すでに使われています（諮問第{fullwidth(other.number)}号「{other.title}」）。"
+        words = f"この諮問番号は、既に使われています（諮問第{fullwidth(other.number)}号「{other.title}」）。"
         raise ValidationError({"number": words})
     consultation.full_clean()
     try:
         with transaction.atomic():
             return consultation.save_as(actor, action=action, reason=reason)
     except IntegrityError as refusal:  # two secretaries at the same moment: the first has written
-        raise ValidationError({"number": "この諮問番号は、すでに使われています。"}) from refusal
+        raise ValidationError({"number": "この諮問番号は、既に使われています。"}) from refusal
 
 
 def _locked(meeting: Meeting) -> Meeting:

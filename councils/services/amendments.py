@@ -25,7 +25,7 @@ class NothingChanges(DomainError):
     """変わるところのない改正."""
 
     def __init__(self) -> None:
-        super().__init__("現行と改正案が同じです。変わる条文を確かめてください。")
+        super().__init__("現行と改正案が同じです。改正する条文を確認してください。")
 
 
 @transaction.atomic
@@ -88,7 +88,7 @@ def correct_enactment(row: Amendment, *, enacted_on: date, effective_on: date, r
 
 def _set_days(row: Amendment, enacted_on: date, effective_on: date) -> None:
     if enacted_on > timezone.localdate():
-        raise ValidationError({"enacted_on": "公布日は、きょうまでの日にしてください。"})
+        raise ValidationError({"enacted_on": "公布日は、本日以前の日にしてください。"})
     if effective_on < enacted_on:
         raise ValidationError({"effective_on": "施行日は、公布日より前にはできません。"})
     row.enacted_on, row.effective_on = enacted_on, effective_on
@@ -96,10 +96,10 @@ def _set_days(row: Amendment, enacted_on: date, effective_on: date) -> None:
 
 @transaction.atomic
 def file_amendment(row: Amendment, *, filed_on: date, filing_note: str, actor: Actor) -> Amendment:
-    """国の委員会への届出 (法167条). Raises ValidationError for a day before the 公布 or ahead."""
+    """個人情報保護委員会への届出 (法167条). Raises ValidationError for a day before the 公布 or ahead."""
     row = _locked(row, actor, "file_amendment")
     if filed_on > timezone.localdate():
-        raise ValidationError({"filed_on": "届出日は、きょうまでの日にしてください。"})
+        raise ValidationError({"filed_on": "届出日は、本日以前の日にしてください。"})
     row.filed_on, row.filing_note = filed_on, filing_note
     return _written(row, actor, "file_amendment")
 

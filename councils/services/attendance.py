@@ -30,7 +30,7 @@ class NotYetThere(DomainError):
     """会議の日の前の出席."""
 
     def __init__(self, meeting: Meeting) -> None:
-        super().__init__(f"開催日（{format_date(meeting.held_on)}）より前には、出席を記入できません。")
+        super().__init__(f"開催日（{format_date(meeting.held_on)}）より前には、出席を記録できません。")
 
 
 class OutsideAppointment(DomainError):
@@ -44,7 +44,7 @@ class OutsideMeeting(DomainError):
     """会議の時間の外: nobody comes after the close or leaves before the opening."""
 
     def __init__(self, attendance: Attendance, words: str) -> None:
-        super().__init__(f"{attendance}の在席の時間が、会議の時間の外です（{words}）。")
+        super().__init__(f"{attendance}の在席時間が、会議の時間外です（{words}）。")
 
 
 class StaleAttendance(DomainError):
@@ -54,8 +54,8 @@ class StaleAttendance(DomainError):
         self.rows = rows
         words = "、".join(f"{row}＝{_in_words(saved_row(row))}" for row in rows)
         super().__init__(
-            f"ページを開いたあとに、ほかの人が同じ委員の出欠を保存しました（いまの内容：{words}）。"
-            "入力した内容とくらべて、よければもう一度保存してください。"
+            f"ほかの職員が先に同じ委員の出欠を保存しました（現在の内容：{words}）。"
+            "入力した内容で上書きするには、再度保存してください。"
         )
 
 
@@ -208,12 +208,12 @@ def require_all_within(meeting: Meeting) -> None:
 
 
 def stretches_of(attendance: Attendance) -> list[Stretch]:
-    """在席の時間, as it stands; nothing for who did not come."""
+    """在席時間, as it stands; nothing for who did not come."""
     return [(one.arrived_at, one.left_at) for one in attendance.presences.all() if not one.is_removed]
 
 
 def _in_words(row: Row) -> str:
-    came = {None: "出欠は未記入", True: "出席", False: "欠席"}[row.came]
+    came = {None: "出欠は未入力", True: "出席", False: "欠席"}[row.came]
     return "・".join(filter(None, [f"回答{Answer(row.answer).label}", row.answer_note, came, written(row.stretches)]))
 
 

@@ -27,7 +27,7 @@ class TooLateToReply(DomainError):
     """回答期限の誤り."""
 
     def __init__(self) -> None:
-        super().__init__("回答期限は、きょうから開催日までの日にしてください。")
+        super().__init__("回答期限は、本日から開催日までの日にしてください。")
 
 
 @transaction.atomic
@@ -81,7 +81,7 @@ def _notice(meeting: Meeting, today: date, **fields: Any) -> Convocation:
     if notice.reply_by is not None and not min(today, meeting.held_on) <= notice.reply_by <= meeting.held_on:
         raise TooLateToReply
     if blanks := [name for name in ("document_number", "issuer", "text") if is_unfilled(getattr(notice, name))]:
-        raise ValidationError(dict.fromkeys(blanks, "記入していない箇所が残っています。記入してから発出してください。"))
+        raise ValidationError(dict.fromkeys(blanks, "未入力の箇所があります。入力してから発出してください。"))
     notice.document_number = notice.document_number or _next_number(meeting.body, today)
     notice.issuer, notice.file = notice.issuer or signature(None, today), None
     notice.told_day, notice.told_time, notice.told_place = meeting.held_on, meeting.starts_at, meeting.place

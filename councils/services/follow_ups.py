@@ -1,4 +1,4 @@
-"""要望・宿題: noted from what was said, answered by the department, told to the council."""
+"""要対応事項: noted from what was said, answered by the department, told to the council."""
 
 from datetime import date
 from uuid import UUID
@@ -26,7 +26,7 @@ class PassageNotSaid(DomainError):
     """発言にない箇所: the passage is quoted as it was said."""
 
     def __init__(self) -> None:
-        super().__init__("「発言の箇所」が、発言のなかにありません。発言のとおりに書いてください。")
+        super().__init__("「発言の箇所」が、発言の中にありません。発言のとおりに入力してください。")
 
 
 class ToldTooEarly(DomainError):
@@ -34,7 +34,7 @@ class ToldTooEarly(DomainError):
 
     def __init__(self, follow_up: FollowUp) -> None:
         day = format_date(follow_up.meeting.held_on)
-        super().__init__(f"報告した会議は、この宿題が出た会議（{day}）より後の会議を選んでください。")
+        super().__init__(f"報告した会議は、この事項が提起された会議（{day}）より後の会議を選んでください。")
 
 
 @transaction.atomic
@@ -52,7 +52,7 @@ def create_followup(
     due_on: date | None = None,
     source_note: str = "",
 ) -> FollowUp:
-    """要望・宿題の登録; the item is that of the utterance where there is one. The same `token` gives the first back.
+    """要対応事項の登録; the item is that of the utterance where there is one. The same `token` gives the first back.
 
     Raises DueBeforeMeeting, PassageNotSaid, AlreadySent, ValidationError.
     """
@@ -93,7 +93,7 @@ def edit_followup(
     lock: int,
     actor: Actor,
 ) -> FollowUp:
-    """要望・宿題の編集. Raises StaleEdit, DueBeforeMeeting, PassageNotSaid, ValidationError."""
+    """要対応事項の編集. Raises StaleEdit, DueBeforeMeeting, PassageNotSaid, ValidationError."""
     row = _locked(row, actor, "edit_followup")
     row.check_lock(lock)
     _check(row.meeting, row.utterance, passage, due_on)

@@ -51,7 +51,7 @@ class UnknownMembers(DomainError):
 
     def __init__(self, names: list[Name]) -> None:
         words = "、".join(map(str, names))
-        super().__init__(f"名簿にない委員がいます（{words}）。名簿に加えて取り込むか、さきに名簿を直してください。")
+        super().__init__(f"名簿にない委員がいます（{words}）。名簿に追加して取り込むか、先に名簿を修正してください。")
 
 
 def keep_file(name: str, content: bytes, *, actor: Actor) -> StoredFile:

@@ -34,7 +34,7 @@ class OutcomesRecorded(DomainError):
 
     def __init__(self, meeting: Meeting) -> None:
         super().__init__(
-            f"{meeting}には記録された結果があるため、開催日を変えられません。さきに結果の訂正で取り消してください。"
+            f"{meeting}には記録された結果があるため、開催日を変更できません。先に結果の訂正で取り消してください。"
         )
 
 
@@ -50,7 +50,7 @@ class HasBegun(DomainError):
 
     def __init__(self, meeting: Meeting, day: date) -> None:
         super().__init__(
-            f"{meeting}はすでに開会したか、出席が記入されているため、先の日（{format_date(day)}）に移せません。"
+            f"{meeting}は既に開会したか、出席が記録されているため、将来の日（{format_date(day)}）に変更できません。"
         )
 
 
@@ -59,7 +59,7 @@ class NumbersOfAnotherYear(DomainError):
 
     def __init__(self, number: int) -> None:
         super().__init__(
-            f"諮問第{number}号は、いまの開催日の年度（期）で数えた番号です。その外の日に移すには、さきに議題をはずしてください。"
+            f"諮問第{number}号は、現在の開催日の年度（期）の番号です。別の年度（期）に変更するには、先に議題を削除してください。"
         )
 
 
@@ -127,7 +127,7 @@ def create_meeting(
         # Two clicks, or two secretaries, at the same moment: the first has written.
         if (existing := Meeting.objects.filter(token=token).first()) is not None:
             return existing
-        raise ValidationError({"number": "この回の会議はすでにあります。"}) from refusal
+        raise ValidationError({"number": "この回の会議は既にあります。"}) from refusal
 
 
 @transaction.atomic
@@ -228,7 +228,7 @@ def _require_same_count(meeting: Meeting) -> None:
 def _require_before_close(meeting: Meeting) -> None:
     late = meeting.items.filter(is_removed=False, begun_at__gt=meeting.ends_at).first()
     if late is not None:
-        raise ClosedTooEarly(f"「{late}」の審議に入った時刻（{late.begun_at:%H:%M}）", meeting)
+        raise ClosedTooEarly(f"「{late}」の審議開始の時刻（{late.begun_at:%H:%M}）", meeting)
     vote = meeting.votes.filter(is_removed=False, taken_at__gt=meeting.ends_at).first()
     if vote is not None:
         raise ClosedTooEarly(f"採決の時刻（{vote.taken_at:%H:%M}）", meeting)
@@ -249,4 +249,4 @@ def _written(meeting: Meeting, actor: Actor, action: str) -> Meeting:
         with transaction.atomic():
             return meeting.save_as(actor, action=action)
     except IntegrityError as refusal:
-        raise ValidationError({"number": "この回の会議はすでにあります。"}) from refusal
+        raise ValidationError({"number": "この回の会議は既にあります。"}) from refusal

@@ -22,7 +22,7 @@ class SameSurname(DomainError):
     def __init__(self, surname: str, mark: str, within: str = "この期") -> None:
         words = f"「（{mark}）」のほかの区別" if mark else "区別"
         super().__init__(
-            f"{within}には、「{surname}」委員がすでにいます。名簿で見分けられるよう、名か{words}を記入してください。"
+            f"{within}には、「{surname}」委員が既にいます。名簿で区別できるよう、名か{words}を入力してください。"
         )
 
 
@@ -31,7 +31,9 @@ class CameOutside(DomainError):
 
     def __init__(self, appointment: Appointment, days: list[date]) -> None:
         words = "、".join(format_date(day) for day in days)
-        super().__init__(f"{appointment}は{words}の会議に出席しています。委嘱の期間から、その日をはずせません。")
+        super().__init__(
+            f"{appointment}は{words}の会議に出席しています。委嘱の期間から、その日を除くことはできません。"
+        )
 
 
 @transaction.atomic

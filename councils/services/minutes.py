@@ -22,7 +22,7 @@ class NothingSaid(DomainError):
     """発言なし: a 要録 without a word is not settled."""
 
     def __init__(self) -> None:
-        super().__init__("発言が一つもないため、確認に回せません。")
+        super().__init__("発言がないため、確認依頼はできません。")
 
 
 class UnresolvedMarks(DomainError):
@@ -30,9 +30,7 @@ class UnresolvedMarks(DomainError):
 
     def __init__(self, marks: list[str]) -> None:
         words = "、".join(f"「{mark}」" for mark in marks)
-        super().__init__(
-            f"確かめていない印が残っています（{words}）。このまま確定するときは、その理由を記入してください。"
-        )
+        super().__init__(f"未確認の箇所があります（{words}）。このまま確定するときは、その理由を入力してください。")
         self.marks = marks
 
 
@@ -41,8 +39,8 @@ class BesideClosed(DomainError):
 
     def __init__(self, count: int) -> None:
         super().__init__(
-            f"非公開の議題の発言のあとに、議題を選んでいない発言が{count}件あり、このままでは公開されます。"
-            "発言に議題を結びつけるか、公開してよい理由を記入してください。"
+            f"非公開の議題の発言の後に、議題が未選択の発言が{count}件あり、このままでは公開されます。"
+            "発言の議題を選択するか、公開してよい理由を入力してください。"
         )
 
 
@@ -133,7 +131,7 @@ def publish_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
 
 @transaction.atomic
 def return_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
-    """案にもどす: what was published is taken back with it. Raises ReasonRequired."""
+    """差戻し: what was published is taken back with it. Raises ReasonRequired."""
     minutes = locked(minutes)
     rules.require(actor, "return_minutes", minutes)
     minutes.settled_on = minutes.published_on = None

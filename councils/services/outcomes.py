@@ -24,7 +24,7 @@ class NotYetHeld(DomainError):
     """会議の日の前: nothing is decided before the meeting takes place."""
 
     def __init__(self, meeting: Meeting) -> None:
-        super().__init__(f"会議の日（{format_date(meeting.held_on)}）より前には、結果を記入できません。")
+        super().__init__(f"会議の日（{format_date(meeting.held_on)}）より前には、結果を記録できません。")
 
 
 class NoQuorum(DomainError):
@@ -32,7 +32,7 @@ class NoQuorum(DomainError):
 
     def __init__(self, present: int, needed: int) -> None:
         super().__init__(
-            f"出席している委員が{present}名で、定足数{needed}名に足りません。出欠を確かめてから記入してください。"
+            f"出席している委員が{present}名で、定足数{needed}名に足りません。出欠を確認してから記録してください。"
         )
 
 
@@ -41,7 +41,7 @@ class ResultDoesNotFit(DomainError):
 
     def __init__(self, item: AgendaItem, result: str) -> None:
         super().__init__(
-            f"「{item}」は{item.block.get_kind_display()}の議題なので、結果を「{Result(result).label}」にはできません。"
+            f"「{item}」は{item.block.get_kind_display()}の議題のため、結果を「{Result(result).label}」にはできません。"
         )
 
 
@@ -49,14 +49,14 @@ class AlreadyHasOutcome(DomainError):
     """結果あり: the item has its outcome; a wrong one is corrected with a reason first."""
 
     def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"「{item}」の結果は、すでに記入されています。誤りは、結果の訂正で直してください。")
+        super().__init__(f"「{item}」の結果は、既に記録されています。誤りがある場合は、結果を訂正してください。")
 
 
 class NumberNotGiven(DomainError):
     """諮問番号なし: a 諮問 is decided under its number."""
 
     def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"「{item}」に諮問番号がありません。次第で番号を付けてください。")
+        super().__init__(f"「{item}」に諮問番号がありません。次第で付番してください。")
 
 
 class NothingChosen(DomainError):
@@ -79,7 +79,7 @@ class NoVoteOnReports(DomainError):
 
     def __init__(self, result: str) -> None:
         super().__init__(
-            f"「{Result(result).label}」には採決がありません。採決の方法、程度、賛成・反対の数を消してください。"
+            f"「{Result(result).label}」には採決がありません。採決の方法、程度、賛成・反対の数を削除してください。"
         )
 
 
@@ -93,7 +93,7 @@ class FileNotWaiting(DomainError):
     def __init__(self, proposal: Proposal) -> None:
         super().__init__(
             f"案件「{proposal}」は、審議会の結果を待っていません（{proposal.get_status_display()}）。"
-            "案件のページで、さきの結果を確かめてください。"
+            "案件のページで、記録済みの結果を確認してください。"
         )
 
 
@@ -101,7 +101,7 @@ class NotWithdrawn(DomainError):
     """取下げの前: the file is withdrawn by its department or the office, with the reason."""
 
     def __init__(self, proposal: Proposal) -> None:
-        super().__init__(f"案件「{proposal}」は、まだ取り下げられていません。さきに案件のページで取り下げてください。")
+        super().__init__(f"案件「{proposal}」は、取り下げられていません。先に案件のページで取り下げてください。")
 
 
 @transaction.atomic
@@ -191,7 +191,7 @@ def record_outcome(
     if earlier is not None and not earlier.is_undone:
         raise AlreadyHasOutcome(item)
     if conditions.strip() and result != Result.CONDITIONAL:
-        raise VoteDoesNotFit(f"付された条件は、結果が「{Result.CONDITIONAL.label}」のときだけ記入できます。")
+        raise VoteDoesNotFit(f"付された条件は、結果が「{Result.CONDITIONAL.label}」の場合に限り入力できます。")
     if vote is None and result != Result.WITHDRAWN:
         _require_quorum(meeting, at)
     if vote is not None:
@@ -297,7 +297,7 @@ def _require_sense(vote: Vote) -> None:
     """What a vote says of itself: counted hands only where hands were raised, more for than against a majority."""
     favour, against = vote.in_favour, vote.against
     if vote.method == Method.NONE and (favour is not None or against is not None):
-        raise VoteDoesNotFit("採決なしのときは、賛成・反対の数を記入できません。数えたときは「挙手」を選んでください。")
+        raise VoteDoesNotFit("採決なしのときは、賛成・反対の数を入力できません。数えた場合は「挙手」を選んでください。")
     if favour is None:
         return
     if vote.extent == Extent.UNANIMOUS and vote.present is not None and favour < vote.present - 1:
@@ -316,9 +316,9 @@ def _require_fitting(vote: Vote, result: str) -> None:
         vote.in_favour is not None and vote.against is not None and vote.in_favour <= vote.against
     )
     if result in APPROVALS and lost:
-        raise VoteDoesNotFit(f"賛成が少数なので、結果を「{Result(result).label}」にはできません。")
+        raise VoteDoesNotFit(f"賛成が少数のため、結果を「{Result(result).label}」にはできません。")
     if result == Result.REJECTED and vote.extent == Extent.UNANIMOUS:
-        raise VoteDoesNotFit("全員一致で賛成したものを、不承認にはできません。")
+        raise VoteDoesNotFit("全員一致で賛成した議題を、不承認にはできません。")
 
 
 def _carry_out(outcome: Outcome, actor: Actor, *, settled_before: bool) -> bool:

@@ -26,14 +26,14 @@ class PaperOfFile(DomainError):
     """案件の資料: its words are written with the file, not here."""
 
     def __init__(self, paper: MeetingPaper) -> None:
-        super().__init__(f"{paper.label}は案件の資料です。本文は、案件のページで直してください。")
+        super().__init__(f"{paper.label}は案件の資料です。本文は、案件のページで修正してください。")
 
 
 class NotDistributable(DomainError):
     """配布できない資料: what is still missing or a draft, named."""
 
     def __init__(self, reasons: Sequence[str]) -> None:
-        super().__init__(f"まだ配布できません。{''.join(reasons)}")
+        super().__init__(f"配布できません。{''.join(reasons)}")
 
 
 @transaction.atomic

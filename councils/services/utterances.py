@@ -18,7 +18,7 @@ class MemberNamed(DomainError):
     """委員の氏名: members speak as （委員） only (domain §1.12)."""
 
     def __init__(self, speaker: str) -> None:
-        super().__init__(f"「{speaker}」は委員の名です。会議要録では、委員は「委員」とだけ書きます。")
+        super().__init__(f"「{speaker}」は委員の氏名です。会議要録では、発言者を「委員」と表記します。")
 
 
 class SpeakerCheck:
@@ -87,7 +87,7 @@ def edit_utterance(
 
 @transaction.atomic
 def move_utterance(utterance: Utterance, *, up: bool, actor: Actor) -> Utterance:
-    """発言の並べかえ: before the one above, or behind the one below; at the end of the row nothing happens."""
+    """発言の並べ替え: before the one above, or behind the one below; at the end of the row nothing happens."""
     minutes = locked(utterance.minutes)
     rules.require(actor, "move_utterance", utterance)
     rows = list(minutes.utterances.filter(is_removed=False))

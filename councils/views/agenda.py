@@ -88,7 +88,7 @@ def arrange_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     except ValueError:
         chosen = None
     if chosen is None:
-        messages.error(request, "並べかえを読み取れません。もう一度選んでください。")
+        messages.error(request, "並べ替えを読み取れません。もう一度選んでください。")
         return go_to(request, "view_agenda", pk=pk)
     with refusals_as_message(request):
         try:
@@ -97,7 +97,7 @@ def arrange_agenda(request: HttpRequest, pk: int) -> HttpResponse:
             )
         except services.StaleAgenda as refusal:
             return _board(request, refusal.current, stale=refusal, chosen=chosen)
-        messages.success(request, "次第を並べかえました。諮問番号と資料番号は変わりません。")
+        messages.success(request, "次第を並べ替えました。諮問番号と資料番号は変わりません。")
     # The keyboard goes on where it was: the next press moves the same item again.
     moved = request.POST.get("item-up") or request.POST.get("item-down") or ""
     return go_to(request, f"{reverse('view_agenda', args=[pk])}{f'#item-{moved}' if moved else ''}")
@@ -111,7 +111,7 @@ class AddAgendaBlockView(AgendaFormView):
     form_class = BlockForm
     service = services.add_block
     heading = "区分の追加"
-    submit_label = "追加する"
+    submit_label = "追加"
 
 
 class EditAgendaBlockView(MeetingPartMixin, AgendaFormView):
@@ -134,7 +134,7 @@ class EditAgendaBlockView(MeetingPartMixin, AgendaFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         is_empty = not self.object.items.filter(is_removed=False).exists()
-        return super().page_context(form) | {"may_remove": "この区分をやめる" if is_empty else ""}
+        return super().page_context(form) | {"may_remove": "この区分を削除" if is_empty else ""}
 
 
 class AddAgendaItemView(AgendaFormView):
@@ -142,7 +142,7 @@ class AddAgendaItemView(AgendaFormView):
 
     form_class = AddItemForm
     heading = "議題の追加"
-    submit_label = "追加する"
+    submit_label = "追加"
 
     def get_initial(self) -> dict[str, Any]:
         return {}
@@ -226,8 +226,8 @@ class EditAgendaItemView(ItemFormView):
 class RemoveAgendaItemView(ItemFormView):
     form_class = RemoveForm
     service = services.remove_agenda_item
-    heading = "議題の取りやめ"
-    submit_label = "次第からはずす"
+    heading = "議題の削除"
+    submit_label = "次第から削除"
 
     def form_options(self) -> dict[str, Any]:
         return {"needs_reason": self.meeting.status != MeetingStatus.PREPARING}
@@ -238,14 +238,14 @@ class NumberConsultationView(ItemFormView):
     form_takes = {"item": "object"}
     service = services.give_number
     heading = "諮問番号"
-    submit_label = "番号を付ける"
+    submit_label = "付番"
 
 
 class CorrectConsultationNumberView(ItemFormView):
     form_class = CorrectNumberForm
     service = services.correct_consultation_number
     heading = "諮問番号の訂正"
-    submit_label = "訂正する"
+    submit_label = "訂正"
 
 
 def print_agenda(request: HttpRequest, pk: int) -> HttpResponse:

@@ -36,10 +36,15 @@ class AmendmentListView(ListView):
         Column("審議体", "body.short_name"),
         Column("段階", "get_stage_display"),
         Column("施行日", "effective_on"),
-        Column("国への届出", lambda row: row.filed_on or "まだ"),
+        Column(
+            "委員会への届出",
+            lambda row: row.filed_on or "未届出",
+            export_label="国への届出",
+            export_value=lambda row: row.filed_on or "まだ",  # released
+        ),
     ]
-    filters = [SearchFilter(label="標題と条例の名称から探す")]
-    create = ("create_amendment", "条例改正を登録する")
+    filters = [SearchFilter(label="標題・条例の名称で検索")]
+    create = ("create_amendment", "条例改正を登録")
 
     def filter_q(self, rows: Any, word: str) -> Any:
         return rows.filter(Q(title__contains=word) | Q(ordinance__contains=word))
@@ -78,7 +83,7 @@ class CreateAmendmentView(AmendmentFormView):
     form_class = CreateAmendmentForm
     service = services.create_amendment
     heading = "条例改正の登録"
-    submit_label = "登録する"
+    submit_label = "登録"
     queryset = None
 
 
@@ -92,7 +97,7 @@ class EnactAmendmentView(AmendmentFormView):
     form_class = EnactForm
     service = services.enact_amendment
     heading = "公布"
-    submit_label = "公布済にする"
+    submit_label = "公布を登録"
 
     def get_initial(self) -> dict[str, Any]:
         return {"effective_on": self.object.effective_on}
@@ -102,7 +107,7 @@ class CorrectEnactmentView(AmendmentFormView):
     form_class = CorrectEnactmentForm
     service = services.correct_enactment
     heading = "公布日・施行日の訂正"
-    submit_label = "訂正する"
+    submit_label = "訂正"
 
     def get_initial(self) -> dict[str, Any]:
         return {"enacted_on": self.object.enacted_on, "effective_on": self.object.effective_on}
@@ -111,8 +116,8 @@ class CorrectEnactmentView(AmendmentFormView):
 class FileAmendmentView(AmendmentFormView):
     form_class = FileForm
     service = services.file_amendment
-    heading = "国の委員会への届出"
-    submit_label = "届出済にする"
+    heading = "個人情報保護委員会への届出"
+    submit_label = "届出を登録"
 
     def get_initial(self) -> dict[str, Any]:
         return {"filed_on": self.object.filed_on, "filing_note": self.object.filing_note}

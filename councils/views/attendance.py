@@ -45,7 +45,7 @@ class CallMembersView(MeetingActionView):
         if result:
             messages.success(self.request, f"名簿から{len(result)}人を読み込みました。")
         elif self.object.attendances.exists():
-            messages.success(self.request, "この日の名簿の委員は、すべて入っています。")
+            messages.success(self.request, "開催日の委員は、すべて読込み済みです。")
         else:
             messages.warning(self.request, "この日に委嘱されている委員がいません。「委員」で、委嘱を登録してください。")
         return super().succeed(result)
@@ -82,7 +82,7 @@ class RecordPresenceView(MeetingFormView):
     template_name = "councils/attendance.html"
     form_class = AttendanceForm
     service = services.record_presences
-    success_message = "出欠を保存しました（変わった委員 {result}人）。"
+    success_message = "出欠を保存しました（変更した委員 {result}人）。"
 
     def form_options(self) -> dict[str, Any]:
         return {"attendances": _attendances(self.object)}
@@ -102,9 +102,9 @@ class TakeChairView(MeetingFormView):
     form_class = ChairForm
     form_takes = {"meeting": "object"}
     service = services.take_chair
-    heading = "議長の記入"
-    submit_label = "記入する"
-    explanation = "出席していることと、議長をつとめることは別に記入します。"
+    heading = "議長の登録"
+    submit_label = "登録"
+    explanation = "議長は、出欠とは別に登録します。"
     section = SECTION
 
 

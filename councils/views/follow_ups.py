@@ -1,5 +1,6 @@
-"""要望・宿題のページ: who owes the council an answer until when."""
+"""要対応事項のページ: who owes the council an answer until when."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import Q
@@ -26,11 +27,16 @@ _FOLLOW_UPS = FollowUp.objects.select_related(
     "meeting__body", "meeting__term", "department__parent__parent", "utterance", "item", "reported_at__body"
 )
 _ACTIONS = ["edit_followup", "answer_followup", "report_followup", "drop_followup"]
+_RELEASED = {"未回答の質問": "答えられていない質問", "対応不要": "対応しない"}  # released
+
+
+def _exported(label: str) -> str:
+    return _RELEASED.get(label, label)
 
 
 class FollowupListView(ListView):
-    title = "要望・宿題"
-    caption = "要望・宿題の一覧。新しい会議の順。"
+    title = "要対応事項"
+    caption = "要対応事項の一覧。新しい会議の順。"
     queryset = FollowUp.objects.select_related("meeting__body", "department__parent")
     ordering = ["-meeting__held_on", "-pk"]
     only = [
@@ -39,17 +45,20 @@ class FollowupListView(ListView):
     ]  # fmt: skip
     columns = [
         Column("内容", "task", link=link_to("view_followup")),
-        Column("種類", "get_kind_display"),
-        Column("出た会議", "meeting"),
+        Column("種類", "get_kind_display", export_value=lambda row: _exported(row.get_kind_display())),
+        Column("提起された会議", "meeting", export_label="出た会議"),
         Column("所管課", lambda row: row.department.full_name if row.department else "（未定）"),
         Column("期限", "due_on"),
-        state_column(),
+        replace(state_column(), export_value=lambda row: _exported(row.get_status_display())),
     ]
     filters = [
-        SearchFilter(label="内容、発言、所管課から探す"),
-        SelectFilter("status", "状態", [*FollowUpStatus.choices, (LATE, "期限を過ぎたもの")]),
+        SearchFilter(label="内容・発言・所管課で検索"),
+        SelectFilter("status", "状態", [*FollowUpStatus.choices, (LATE, "期限超過")]),
         ChipFilter("department", pattern=KEY),  # only a link sets it
     ]
+
+    def get_export_title(self) -> str:
+        return "要望・宿題"  # released
 
     def filter_q(self, rows: Any, word: str) -> Any:
         return rows.filter(Q(task__contains=word) | Q(passage__contains=word) | Q(department__name__contains=word))
@@ -62,7 +71,7 @@ class FollowupListView(ListView):
 
 @require_GET
 def view_followup(request: HttpRequest, pk: int) -> HttpResponse:
-    """要望・宿題."""
+    """要対応事項."""
     row = rules.find(_FOLLOW_UPS, request.user, "view_followup", pk=pk)
     context = {"row": row, "may": rules.allowed(request.user, _ACTIONS, row)}
     return render(request, "councils/followup.html", context)
@@ -71,8 +80,8 @@ def view_followup(request: HttpRequest, pk: int) -> HttpResponse:
 class CreateFollowupView(MeetingFormView):
     form_class = CreateFollowUpForm
     service = services.create_followup
-    heading = "要望・宿題の登録"
-    submit_label = "登録する"
+    heading = "要対応事項の登録"
+    submit_label = "登録"
     opens_result = True
 
     @cached_property
@@ -97,14 +106,14 @@ class FollowupFormView(MeetingFormView):
 class EditFollowupView(FollowupFormView):
     form_class = EditFollowUpForm
     service = services.edit_followup
-    heading = "要望・宿題の編集"
+    heading = "要対応事項の編集"
 
 
 class AnswerFollowupView(FollowupFormView):
     form_class = AnswerForm
     service = services.answer_followup
-    heading = "要望・宿題への回答"
-    submit_label = "回答する"
+    heading = "要対応事項への回答"
+    submit_label = "回答"
 
 
 class ReportFollowupView(FollowupFormView):
@@ -112,10 +121,10 @@ class ReportFollowupView(FollowupFormView):
     form_takes = {"row": "object"}
     service = services.report_followup
     heading = "審議会への報告"
-    submit_label = "報告済にする"
+    submit_label = "報告を登録"
 
 
 class DropFollowupView(FollowupFormView):
     form_class = DropForm
     service = services.drop_followup
-    submit_label = "対応しない"
+    submit_label = "対応不要として登録"

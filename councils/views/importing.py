@@ -38,7 +38,7 @@ class ConfirmMinutesImportView(ServiceFormView):
     template_name = "councils/confirm_minutes_import.html"
     form_class = ConfirmImportForm
     service = services.import_minutes
-    success_message = "会議要録を取り込みました。要録は「案」です。"
+    success_message = "会議要録を「案」として取り込みました。"
     context_object_name = "stored"
     opens_result = True
 

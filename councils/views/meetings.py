@@ -76,16 +76,20 @@ class MeetingListView(ListView):
         Column("開催日", "held_on", DATE),
         Column("場所", "place"),
         state_column(),
-        Column("要録", lambda row: row.minutes.get_status_display() if hasattr(row, "minutes") else "なし"),
+        Column(
+            "会議要録",
+            lambda row: row.minutes.get_status_display() if hasattr(row, "minutes") else "なし",
+            export_label="要録",
+        ),
     ]
     filters = [
-        SearchFilter(label="場所と議題から探す"),
+        SearchFilter(label="場所・議題で検索"),
         SelectFilter("body", "審議体", field="body__key"),
         SelectFilter("year", "年度"),
         SelectFilter("status", "状態", MeetingStatus.choices),
         SelectFilter("term", "期"),
     ]
-    create = ("create_meeting", "会議を登録する")
+    create = ("create_meeting", "会議を登録")
 
     @cached_property
     def terms(self) -> list[Any]:
@@ -146,7 +150,7 @@ def view_meeting(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _waiting(meeting: Meeting) -> QuerySet:
-    """要望・宿題 of the body's earlier meetings, and of this one, that the council has not been told of."""
+    """要対応事項 of the body's earlier meetings, and of this one, that the council has not been told of."""
     rows = FollowUp.objects.filter(meeting__body=meeting.body_id, meeting__held_on__lte=meeting.held_on)
     rows = rows.filter(status__in=[FollowUpStatus.OPEN, FollowUpStatus.ANSWERED])
     return rows.select_related("meeting__body", "department__parent__parent")
@@ -161,7 +165,7 @@ class EditMeetingView(MeetingFormView):
 class ConveneMeetingView(MeetingFormView):
     form_class = ConveneForm
     service = convene_meeting
-    heading = "会議の招集"
+    heading = "開催通知の発出"
     submit_label = "この内容で発出"
     template_name = "councils/convene_meeting.html"
     success_message = "開催通知を発出しました。PDFを委員に送付してください。"
@@ -238,5 +242,5 @@ class CancelMeetingView(MeetingFormView):
     form_class = CancelMeetingForm
     service = services.cancel_meeting
     heading = "会議の中止"
-    submit_label = "中止する"
-    explanation = "付議した案件は、ほかの会議を待つ案件にもどります。この回の番号は、つぎの会議で使えます。"
+    submit_label = "会議を中止"
+    explanation = "付議した案件は、付議待ちに戻ります。この回の番号は、つぎの会議で使えます。"

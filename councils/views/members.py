@@ -68,7 +68,7 @@ class MemberListView(ListView):
     filters = [SelectFilter("body", "審議体", field="member__body__key")]
     has_as_of = True
     clearable = False
-    create = ("appoint_member", "委員を加える")
+    create = ("appoint_member", "委員を登録")
 
     def get_queryset(self) -> Any:
         held = Prefetch("offices", OfficeHolding.objects.as_of(self.day), to_attr="held")
@@ -108,21 +108,21 @@ class BeginTermView(RosterFormView):
     form_class = TermForm
     service = services.begin_term
     heading = "期の登録"
-    submit_label = "登録する"
+    submit_label = "登録"
 
 
 class AppointMemberView(RosterFormView):
     form_class = AppointForm
     service = services.appoint
     heading = "委員の委嘱"
-    submit_label = "名簿に加える"
+    submit_label = "名簿に追加"
 
 
 class AppointMembersView(RosterFormView):
     form_class = AppointAllForm
     service = services.appoint_members
     heading = "名簿による委嘱"
-    submit_label = "名簿に加える"
+    submit_label = "名簿に追加"
 
 
 class SeatMixin(ServiceView):
@@ -156,7 +156,7 @@ class HoldOfficeView(SeatFormView):
     form_class = OfficeForm
     service = services.hold_office
     heading = "{object}の役職"
-    submit_label = "記入する"
+    submit_label = "登録"
 
 
 class EditOfficeView(SeatFormView):

@@ -75,7 +75,7 @@ class EditMinutesView(MinutesFormView):
     form_class = HeadingsForm
     form_takes = {"instance": "object"}
     service = services.edit_minutes
-    heading = "要録の見出し"
+    heading = "会議要録の見出し"
 
     def get_service_row(self) -> Any:
         """As saved: the form has written what was typed into its instance."""
@@ -87,7 +87,7 @@ class AddUtteranceView(MinutesFormView):
     form_takes = {"minutes": "object"}
     service = utterances.add_utterance
     heading = "発言の追加"
-    submit_label = "加える"
+    submit_label = "追加"
 
     @cached_property
     def after(self) -> Utterance | None:
@@ -96,7 +96,7 @@ class AddUtteranceView(MinutesFormView):
 
     def get_explanation(self) -> str:
         after = self.after
-        return f"（{after.speaker}）{after.text[:60]}… のつぎに加えます。" if after else "いちばん後に加えます。"
+        return f"（{after.speaker}）{after.text[:60]}… の後に追加します。" if after else "末尾に追加します。"
 
     def get_initial(self) -> dict[str, Any]:
         before = self.after or self.object.utterances.filter(is_removed=False).last()
@@ -146,28 +146,28 @@ class MoveUtteranceView(UtteranceMixin, ActionView):
 
 class RemoveUtteranceView(UtteranceMixin, ActionView):
     service = utterances.remove_utterance
-    success_message = "（{object.speaker}）の発言を削除しました。経過は履歴に残ります。"
+    success_message = "（{object.speaker}）の発言を削除しました。削除した内容は変更履歴に残ります。"
 
 
 class SendMinutesView(ActionView):
     queryset = MINUTES
     service = services.send_minutes
-    success_message = "確認に回しました。"
+    success_message = "確認依頼をしました。"
 
 
 class SettleMinutesView(MinutesFormView):
     form_class = SettleMinutesForm
     service = services.settle_minutes
-    heading = "要録の確定"
-    submit_label = "確定する"
+    heading = "会議要録の確定"
+    submit_label = "確定"
 
     def get_explanation(self) -> str:
         """Open marks need a reason to stay."""
         marks = services.marks_left(self.object)
-        about = f"確かめていない印が残っています：{'、'.join(marks)}" if marks else "確かめていない印は残っていません。"
+        about = f"未確認の箇所があります：{'、'.join(marks)}" if marks else "未確認の箇所はありません。"
         if count := services.beside_closed(self.object):
-            about += f"　非公開の議題のあとに、議題を選んでいない発言が{count}件あります。"
-            about += "確定して公開すると、だれでも読めます。"
+            about += f"　非公開の議題の後に、議題が未選択の発言が{count}件あります。"
+            about += "確定して公開すると、誰でも閲覧できます。"
         return about
 
 
@@ -180,8 +180,8 @@ class PublishMinutesView(ActionView):
 class ReturnMinutesView(MinutesFormView):
     form_class = ReturnMinutesForm
     service = services.return_minutes
-    heading = "要録を案にもどす"
-    submit_label = "案にもどす"
+    heading = "会議要録の差戻し"
+    submit_label = "差戻し"
 
 
 def _place_of(utterance: Utterance) -> str:

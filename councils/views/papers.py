@@ -62,14 +62,14 @@ class NumberFilePapersView(MeetingActionView):
 
     def get_success_message(self, result: Any) -> str:
         words = "、".join(paper.label for paper in result)
-        return f"案件の資料に番号を付けました（{words}）。" if result else "番号のない案件の資料はありません。"
+        return f"案件の資料に付番しました（{words}）。" if result else "未付番の案件の資料はありません。"
 
 
 class AddMeetingPaperView(MeetingFormView):
     form_class = AddPaperForm
     form_takes = {"meeting": "object"}
     heading = "資料の追加"
-    submit_label = "加える"
+    submit_label = "追加"
     section = SECTION
 
     def get_initial(self) -> dict[str, Any]:
@@ -99,14 +99,14 @@ class RemoveMeetingPaperView(MeetingPartMixin, ActionView):
     section = SECTION
     queryset = _PAPERS
     service = services.remove_paper
-    success_message = "{object.label}を取りやめました。配布したものは残ります。"
+    success_message = "{object.label}を削除しました。配布済みのPDFは残ります。"
 
 
 class AttachToPaperView(PaperFormView):
     form_class = AttachForm
     service = services.attach
     heading = "資料の添付"
-    submit_label = "添付する"
+    submit_label = "添付"
 
     def perform(self, form: Any) -> Any:
         given = form.cleaned_data

@@ -72,7 +72,7 @@ class PrecedentListView(ListView):
         Column("結果", outcome_words),
     ]
     filters = [
-        SearchFilter(label="件名、結果、資料、要録から探す"),
+        SearchFilter(label="件名・結果・資料・会議要録で検索"),
         SelectFilter("kind", "種類"),
         SelectFilter("ground", "根拠", GROUNDS),
         SelectFilter("partner", "相手方", pattern=".+"),
@@ -140,6 +140,6 @@ class PrecedentListView(ListView):
 
 @require_GET
 def similar_consultations(request: HttpRequest, pk: int) -> HttpResponse:
-    """似た諮問 of a file."""
+    """類似の諮問 of a file."""
     proposal = rules.find(Proposal.objects.select_related("department"), request.user, "view_proposal", pk=pk)
     return render(request, "councils/similar.html", {"proposal": proposal, "found": similar_to(proposal)})

@@ -102,11 +102,11 @@ class UndoOutcomeView(MeetingFormView):
     submit_label = "取り消す"
     explanation = (
         "「{object.item}」の結果「{object.phrase}」を取り消します。"
-        "案件の決定と、記録票に書き入れた審議会の日付・諮問番号も取り消します。"
-        "取り消したことと理由は、履歴に残ります。正しい結果は、そのあとで記入してください。"
+        "案件の決定と、記録票に記載した審議会の日付・諮問番号も取り消します。"
+        "取消しとその理由は、変更履歴に残ります。取消し後に、正しい結果を記録してください。"
     )
     is_destructive = True
-    success_message = "結果を取り消しました。正しい結果を記入してください。"
+    success_message = "結果を取り消しました。正しい結果を記録してください。"
 
     @property
     def meeting(self) -> Meeting:
@@ -118,7 +118,9 @@ class UndoOutcomeView(MeetingFormView):
     def succeed(self, result: Any) -> HttpResponse:
         response = super().succeed(result)
         if Minutes.objects.filter(meeting=self.meeting).exists():
-            messages.warning(self.request, "この会議には会議要録があります。要録の採決と結果の行も直してください。")
+            messages.warning(
+                self.request, "この会議には会議要録があります。会議要録の採決と結果の記載も修正してください。"
+            )
         return response
 
 

@@ -25,7 +25,7 @@ MEETINGS = {
     "meeting_list": Rule("会議の一覧", _READ),
     "create_meeting": Rule("会議の登録", keepers()),
     "edit_meeting": Rule("会議の編集", keepers(*BEFORE, OPEN, CLOSED)),
-    "convene_meeting": Rule("会議の招集（開催通知）", keepers(*BEFORE)),
+    "convene_meeting": Rule("開催通知の発出", keepers(*BEFORE)),
     "print_convocation": Rule("開催通知の印刷", _READ),
     "open_meeting": Rule("開会", keepers(*BEFORE)),
     "close_meeting": Rule("閉会", keepers(OPEN)),
@@ -50,12 +50,12 @@ MEMBERS = {
 ATTENDANCE = {
     "meeting_attendance": Rule("出欠の閲覧", _READ),
     "call_members": Rule("名簿の読込み", keepers(*BEFORE, OPEN)),
-    "record_presence": Rule("出席の記入", keepers(*BEFORE, OPEN, CLOSED)),
+    "record_presence": Rule("出欠の記録", keepers(*BEFORE, OPEN, CLOSED)),
     "record_all_present": Rule("全員出席の記録", keepers(*BEFORE, OPEN, CLOSED)),
     "record_exception": Rule("欠席・遅参・早退の記録", keepers(*BEFORE, OPEN, CLOSED)),
-    "take_chair": Rule("議長の記入", keepers(*BEFORE, OPEN, CLOSED)),
-    "remove_chairing": Rule("議長の記入の取消し", keepers(*BEFORE, OPEN, CLOSED)),
-    "name_ward_side": Rule("区側の出席者の記入", keepers(*BEFORE, OPEN, CLOSED)),
+    "take_chair": Rule("議長の登録", keepers(*BEFORE, OPEN, CLOSED)),
+    "remove_chairing": Rule("議長の登録の取消し", keepers(*BEFORE, OPEN, CLOSED)),
+    "name_ward_side": Rule("区側の出席者の登録", keepers(*BEFORE, OPEN, CLOSED)),
 }
 
 AGENDA = {
@@ -65,7 +65,7 @@ AGENDA = {
     "add_agenda_item": Rule("議題の追加", keepers(*BEFORE, OPEN)),
     "put_on_agenda": Rule("案件の付議", keepers(*BEFORE, OPEN)),
     "edit_agenda_item": Rule("議題の編集", keepers(*BEFORE, OPEN)),
-    "remove_agenda_item": Rule("議題の取りやめ", keepers(*BEFORE, OPEN)),
+    "remove_agenda_item": Rule("議題の削除", keepers(*BEFORE, OPEN)),
     "number_consultation": Rule("諮問番号の付番", keepers(*BEFORE, OPEN)),
     "correct_consultation_number": Rule("諮問番号の訂正", keepers(*BEFORE, OPEN), needs_reason=True),
     "view_agenda": Rule("次第の閲覧", _READ),
@@ -77,9 +77,9 @@ MEETING_PAPERS = {
     "add_meeting_paper": Rule("会議資料の追加", keepers(*BEFORE, OPEN)),
     "number_file_papers": Rule("案件の資料の付番", keepers(*BEFORE, OPEN)),
     "edit_meeting_paper": Rule("会議資料の編集", keepers(*BEFORE, OPEN)),
-    "remove_meeting_paper": Rule("会議資料の取りやめ", keepers(*BEFORE, OPEN)),
+    "remove_meeting_paper": Rule("会議資料の削除", keepers(*BEFORE, OPEN)),
     "attach_to_paper": Rule("会議資料の添付", keepers(*BEFORE, OPEN)),
-    "remove_paper_attachment": Rule("会議資料の添付の取りやめ", keepers(*BEFORE, OPEN)),
+    "remove_paper_attachment": Rule("会議資料の添付の削除", keepers(*BEFORE, OPEN)),
     "print_meeting_paper": Rule("会議資料の印刷", _READ),
     "print_packet": Rule("資料一式の印刷", _READ),
     "distribute_papers": Rule("会議資料の配布", keepers(*BEFORE, OPEN, CLOSED)),
@@ -88,8 +88,8 @@ MEETING_PAPERS = {
 # The meeting itself: what is dealt with, how it was voted on, what came of it.
 RUNNING = {
     "run_meeting": Rule("会議の進行", {**keepers(), Role.AUDITOR: ward()}),
-    "begin_items": Rule("審議中の議題の記入", keepers(OPEN)),
-    "record_outcome": Rule("採決・結果の記入", keepers(OPEN, CLOSED)),
+    "begin_items": Rule("審議開始の記録", keepers(OPEN)),
+    "record_outcome": Rule("採決・結果の記録", keepers(OPEN, CLOSED)),
     "view_outcome": Rule("結果の閲覧", _READ),
     "undo_outcome": Rule("結果の訂正", keepers(OPEN, CLOSED), needs_reason=True),
 }

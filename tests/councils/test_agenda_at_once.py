@@ -1,4 +1,4 @@
-"""同時の並べかえ: two secretaries and more at once, on the real database with a connection each."""
+"""同時の並べ替え: two secretaries and more at once, on the real database with a connection each."""
 
 import pytest
 

@@ -135,7 +135,7 @@ def test_a_number_in_use_is_refused_in_words_beside_its_box(meeting, secretariat
     give_number(one, number=8, actor=SYSTEM)
     answer = secretariat.post(reverse("number_consultation", args=[two.pk]), {"number": "8"})
     assert answer.status_code == 422
-    assert "すでに使われています（諮問第８号「一」）" in answer.content.decode()
+    assert "既に使われています（諮問第８号「一」）" in answer.content.decode()
     assert secretariat.post(reverse("number_consultation", args=[two.pk]), {"number": ""}).status_code == 303
     two.refresh_from_db()
     assert two.consultation.number == 9
@@ -201,7 +201,7 @@ def test_everybody_of_the_ward_reads_the_board_and_nobody_else_changes_it(meetin
     clerk = signed_in(Role.CLERK)
     page = clerk.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
     assert "一" in page
-    assert "選んだ位置に並べる" not in page
+    assert "並び順を保存" not in page
     assert arrange(clerk, meeting, shown(meeting)).status_code == 403
 
 
@@ -213,11 +213,11 @@ def test_the_board_says_what_is_missing(meeting):
     add_paper(one, title="一", text="本文", actor=SYSTEM)
     add_paper(two, title="二", paper=None, text="本文", is_ready=True, actor=SYSTEM)
     assert said(meeting) == [
-        "開会の時刻が決まっていません。",
-        "場所が決まっていません。",
+        "開会の時刻が未入力です。",
+        "場所が未入力です。",
         "区分「Ⅱ　報告」に議題がありません。",
         "諮問番号がありません：二",
-        "資料1（一）は、まだ確定していません。",
+        "資料1（一）は、未確定です。",
     ]
 
 
@@ -225,13 +225,13 @@ def test_the_board_names_the_numbers_that_nobody_has(meeting):
     block_of(meeting, BlockKind.CONSULTATION, "一", "二")
     for item, number in zip(AgendaItem.objects.order_by("pk"), (11, 8), strict=True):
         give_number(item, number=number, actor=SYSTEM)
-    assert "諮問番号が飛んでいます（第９号、第１０号がありません）。" in said(meeting)
+    assert "諮問番号に欠番があります（第９号、第１０号がありません）。" in said(meeting)
 
 
 def test_the_board_names_items_without_presenter_and_paper(meeting):
     block = block_of(meeting, BlockKind.REPORT)
     add_item(block, title="監査", actor=SYSTEM)
-    assert {"説明する課がありません：監査", "資料がありません：監査"} <= set(said(meeting))
+    assert {"説明担当課が未入力です：監査", "資料がありません：監査"} <= set(said(meeting))
 
 
 def test_an_empty_agenda_is_said_to_be_empty(meeting):

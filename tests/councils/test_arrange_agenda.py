@@ -178,7 +178,7 @@ def test_a_number_is_corrected_with_a_reason_and_the_trail_says_so(meeting):
     item = item_of(meeting, "軽自動車税")
     with pytest.raises(ReasonRequired):
         services.correct_consultation_number(item, number=11, reason="", actor=SYSTEM)
-    with pytest.raises(ValidationError, match="すでに使われています（諮問第９号「住民税」）"):
+    with pytest.raises(ValidationError, match="既に使われています（諮問第９号「住民税」）"):
         services.correct_consultation_number(item, number=9, reason="書き誤り", actor=SYSTEM)
     item = item_of(meeting, "軽自動車税")
     services.correct_consultation_number(item, number=11, reason="書き誤り", actor=SYSTEM)

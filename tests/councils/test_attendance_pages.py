@@ -72,7 +72,7 @@ def test_nobody_attends_before_the_day_or_outside_the_term(secretary):
     ahead = meeting_of(AppointmentFactory().term, held_on=timezone.localdate() + timedelta(days=7))
     call_members(ahead, actor=SYSTEM)
     answer = secretary.post(page("record_presence", ahead), attendance_boxes(secretary, ahead, came_0="yes"))
-    assert (answer.status_code, "より前には、出席を記入できません" in answer.content.decode()) == (422, True)
+    assert (answer.status_code, "より前には、出席を記録できません" in answer.content.decode()) == (422, True)
     meeting = sitting(members=2, present=0)
     seat = meeting.attendances.first().appointment
     seat.ends_on = meeting.held_on - timedelta(days=1)
@@ -122,7 +122,7 @@ def test_nobody_is_there_only_before_the_opening_or_after_the_close(stretch):
     meeting = sitting(members=1, present=0)
     meeting.starts_at, meeting.ends_at = time(10), time(12)
     meeting.save_as(SYSTEM, action="edit_meeting")
-    with pytest.raises(OutsideMeeting, match="会議の時間の外です"):
+    with pytest.raises(OutsideMeeting, match="会議の時間外です"):
         record_presence(meeting.attendances.get(), came=True, stretches=[stretch], actor=SYSTEM)
 
 

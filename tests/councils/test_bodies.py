@@ -37,11 +37,11 @@ def post(client):
 def test_a_new_body_without_terms_holds_a_meeting_with_the_members_of_its_day(post):
     assert "第何期か" in post("create_body", **BODY | {"session_restart": "term"}).text
     assert post("create_body", **BODY).status_code == 303
-    assert "すでに登録されています" in post("create_body", **BODY).text
+    assert "既に登録されています" in post("create_body", **BODY).text
     body = Body.objects.get()
     for surname, first, last in [("内田", "R4.4.1", "R6.3.31"), ("廣田", "R4.4.1", "R6.3.31"), ("内田", "R6.4.1", "")]:
         assert post("appoint_member", body=body.pk, surname=surname, starts_on=first, ends_on=last).status_code == 303
-    assert "すでにいます" in post("appoint_member", body=body.pk, surname="内田", starts_on="R6.5.1").text
+    assert "既にいます" in post("appoint_member", body=body.pk, surname="内田", starts_on="R6.5.1").text
     post("create_meeting", body=body.pk, held_on="R6.5.10", token=uuid.uuid4())
     meeting = Meeting.objects.get()
     post("open_meeting", meeting.pk)

@@ -32,7 +32,7 @@ def test_a_meeting_counts_within_its_fiscal_year_where_the_body_does_so():
 def test_the_number_of_a_meeting_is_given_once():
     term = TermFactory()
     meeting_of(term, number=7)
-    with pytest.raises(ValidationError, match="この回の会議はすでにあります"):
+    with pytest.raises(ValidationError, match="この回の会議は既にあります"):
         meeting_of(term, number=7)
 
 

@@ -1,4 +1,4 @@
-"""要望・宿題: noted from what was said, answered by the department, told at a later meeting."""
+"""要対応事項: noted from what was said, answered by the department, told at a later meeting."""
 
 import uuid
 from datetime import timedelta

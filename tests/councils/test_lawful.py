@@ -56,8 +56,8 @@ def test_the_page_says_why_none_of_the_files_can_be_asked_about(client):
     meeting = meeting_of(TermFactory(), held_on=FIRST)
     accepted()
     page = reverse("put_on_agenda", args=[meeting.pk])
-    assert "報告として載せてください" in client.get(page).content.decode()
-    assert "報告として載せてください" not in client.get(f"{page}?kind=report").content.decode()
+    assert "報告として次第に追加してください" in client.get(page).content.decode()
+    assert "報告として次第に追加してください" not in client.get(f"{page}?kind=report").content.decode()
 
 
 def test_a_file_that_can_no_longer_be_asked_about_is_reported_and_takes_effect(client):
@@ -93,7 +93,7 @@ def test_what_may_still_be_asked_carries_its_article(client):
     assert client.post(page, {"number": "", "ground": chosen}).status_code == 303
     board = client.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
     assert f"根拠：{chosen}" in board
-    assert "種類による諮問のように読めます" not in board
+    assert "類型による諮問に該当する可能性があります" not in board
 
 
 def test_an_item_that_reads_as_a_case_of_a_kind_is_remarked_on(client):
@@ -102,7 +102,7 @@ def test_an_item_that_reads_as_a_case_of_a_kind_is_remarked_on(client):
     block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     add_item(block, title="税の業務に係る電子計算組織の結合について", subject=Subject.FREE, actor=SYSTEM)
     board = client.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
-    assert "種類による諮問のように読めます" in board
+    assert "類型による諮問に該当する可能性があります" in board
 
 
 def test_under_the_ordinance_no_ground_is_asked(client):

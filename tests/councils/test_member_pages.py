@@ -120,7 +120,7 @@ def test_a_seat_is_not_cut_off_a_meeting_to_which_its_member_came():
 def test_there_is_one_chair_at_a_time_and_the_next_one_follows(term):
     first, second = AppointmentFactory(term=term), AppointmentFactory(term=term)
     chair = office(first)
-    with pytest.raises(ValidationError, match="がすでに会長です"):
+    with pytest.raises(ValidationError, match="が既に会長です"):
         office(second, starts_on=date(2025, 4, 1))
     services.edit_office(
         chair, office="chair", starts_on=None, ends_on=date(2025, 3, 31), lock=chair.lock, actor=SYSTEM
@@ -182,7 +182,7 @@ def test_the_secretariat_begins_a_term_of_a_body_without_one_and_appoints_into_i
     given = {"body": body.pk, "number": "1", "starts_on": "R8.4.1", "ends_on": "R10.3.31"}
     assert secretary.post(reverse("begin_term"), given).status_code == 303
     twice = secretary.post(reverse("begin_term"), given)
-    assert (twice.status_code, "この期はすでにあります" in twice.content.decode()) == (422, True)
+    assert (twice.status_code, "この期は既にあります" in twice.content.decode()) == (422, True)
     term = body.terms.get()
     assert secretary.post(reverse("appoint_member"), {"term": term.pk, "surname": "内田"}).status_code == 303
     outside = secretary.post(reverse("appoint_member"), {"term": term.pk, "surname": "今井", "starts_on": "R7.4.1"})

@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from councils.models import Minutes, MinutesStatus, Utterance
 from councils.services.attendance import name_ward_side, take_chair
+from councils.services.meetings import close_meeting
 from councils.services.minutes import begin_minutes, send_minutes, settle_minutes
 from councils.services.outcomes import settle_items
 from councils.services.utterances import MemberNamed, add_utterance, remove_utterance
@@ -50,7 +51,7 @@ def held():
 
 def test_minutes_begin_with_what_the_meeting_knows(secretary):
     meeting = held()
-    assert "まだありません" in secretary.get(page("meeting_minutes", meeting)).content.decode()
+    assert "未作成です" in secretary.get(page("meeting_minutes", meeting)).content.decode()
     first = secretary.post(page("begin_minutes", meeting))
     assert secretary.post(page("begin_minutes", meeting)).headers["Location"] == first.headers["Location"]
     minutes = Minutes.objects.get()
@@ -103,7 +104,7 @@ def test_a_member_is_never_named_as_speaker(secretary):
     ):
         given = {"speaker": speaker, "text": "意見です。", "token": str(uuid.uuid4())}
         answer = secretary.post(page("add_utterance", minutes), given)
-        assert (answer.status_code, "委員の名です" in answer.content.decode()) == (422, True)
+        assert (answer.status_code, "委員の氏名です" in answer.content.decode()) == (422, True)
         assert "意見です。" in answer.content.decode()
     assert not Utterance.objects.filter(text="意見です。").exists()
 
@@ -115,7 +116,7 @@ def test_the_page_of_an_utterance_brought_back_keeps_the_next_one_and_adds_it_at
     assert [secretary.post(address, given).status_code for _click in range(2)] == [303, 303]
     refused = secretary.post(address, given | {"text": "二つめの意見です。"})
     words = refused.content.decode()
-    assert (refused.status_code, "すでに" in words, "二つめの意見です。" in words) == (422, True, True)
+    assert (refused.status_code, "既に" in words, "二つめの意見です。" in words) == (422, True, True)
     again = given | {"text": "二つめの意見です。", "token": str(refused.context["form"]["token"].value())}
     assert secretary.post(address, again).status_code == 303
     assert Utterance.objects.filter(text__contains="つめの意見です。").count() == 2
@@ -130,6 +131,10 @@ def test_open_marks_warn_before_it_is_settled_and_stay_with_a_reason(secretary):
     refused = secretary.post(page("settle_minutes", minutes), {"reason": ""})
     assert (refused.status_code, "このまま確定するときは" in refused.content.decode()) == (422, True)
     assert secretary.post(page("settle_minutes", minutes), {"reason": "もとの録音のとおり"}).status_code == 303
+    refused = secretary.post(page("publish_minutes", minutes), follow=True).content.decode()
+    assert "開催中のため、会議要録を公開できません" in refused
+    assert page("publish_minutes", minutes) not in refused
+    close_meeting(minutes.meeting, starts_at=time(10), ends_at=time(12, 5), actor=SYSTEM)
     assert secretary.post(page("publish_minutes", minutes)).status_code == 303
     minutes.refresh_from_db()
     assert minutes.status == MinutesStatus.PUBLISHED
@@ -140,7 +145,7 @@ def test_what_is_still_written_is_the_secretariats_alone(secretary, client):
     secretary.logout()
     client.force_login(person(Role.CLERK))
     assert client.get(page("view_minutes", minutes)).status_code in (403, 404)
-    assert "いま作成しています" in client.get(page("meeting_minutes", minutes.meeting)).content.decode()
+    assert "作成中です" in client.get(page("meeting_minutes", minutes.meeting)).content.decode()
 
 
 def test_settled_minutes_are_not_written_in_until_they_are_sent_back_with_a_reason(secretary):
@@ -195,13 +200,13 @@ def test_a_file_goes_in_through_the_page_after_its_preview(secretary):
 def test_the_page_of_long_minutes_asks_no_more_than_that_of_short_ones(secretary, django_assert_num_queries):
     minutes = begin_minutes(held(), actor=SYSTEM)
     secretary.get(page("view_minutes", minutes))
-    with django_assert_num_queries(8):
+    with django_assert_num_queries(11):
         secretary.get(page("view_minutes", minutes))
     for number in range(20):
         Utterance(minutes=minutes, position=100 + number, speaker="委員", text="はい。").save_as(
             SYSTEM, action="add_utterance"
         )
-    with django_assert_num_queries(8):
+    with django_assert_num_queries(11):
         secretary.get(page("view_minutes", minutes))
 
 
@@ -234,7 +239,7 @@ def test_what_stands_behind_a_closed_item_without_one_of_its_own_is_not_settled_
     add_utterance(minutes, speaker="会長", text="閉会します。", actor=SYSTEM)
     minutes = send_minutes(minutes, actor=SYSTEM)
     page = reverse("settle_minutes", args=[minutes.pk])
-    assert "議題を選んでいない発言が1件" in secretary.get(page).content.decode()
+    assert "議題が未選択の発言が1件" in secretary.get(page).content.decode()
     assert secretary.post(page, {"reason": ""}).status_code == 422
     assert secretary.post(page, {"reason": "議題の外の発言のため"}).status_code == 303
 

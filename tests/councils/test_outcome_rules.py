@@ -95,7 +95,7 @@ def test_a_meeting_is_not_closed_before_what_was_dealt_with(meeting):
         ({"in_favour": 3, "against": 4}, Result.APPROVED),
         ({"extent": "unanimous"}, Result.REJECTED),
         ({"method": "none", "in_favour": 6, "against": 1}, Result.APPROVED),
-        ({"extent": "majority", "conditions": "委託先を確かめること"}, Result.APPROVED),
+        ({"extent": "majority", "conditions": "委託先を確認事項"}, Result.APPROVED),
     ],
 )
 def test_a_vote_and_its_result_say_the_same(meeting, vote, result):
@@ -136,7 +136,7 @@ def test_a_file_that_goes_on_keeps_its_number_and_another_one_is_refused(meeting
     settle_items(meeting, [consulted(meeting, proposal, number=2)], result="continued", method="none", actor=SYSTEM)
     later = sitting(held_on=meeting.held_on + timedelta(days=1), term=meeting.term)
     item = put_on_agenda(later, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
-    with pytest.raises(HasItsNumber, match="すでに諮問第2号"):
+    with pytest.raises(HasItsNumber, match="既に諮問第2号"):
         give_number(item, number=5, actor=SYSTEM)
     assert give_number(item, actor=SYSTEM).number == 2
 
@@ -157,4 +157,4 @@ def test_of_two_secretaries_the_second_is_told_and_keeps_what_was_typed(meeting,
     assert client.post(url, given).status_code == 303
     refused = client.post(url, given)
     words = refused.content.decode()
-    assert (refused.status_code, "すでに記入されています" in words, "反対の意見の文" in words) == (422, True, True)
+    assert (refused.status_code, "既に記入されています" in words, "反対の意見の文" in words) == (422, True, True)

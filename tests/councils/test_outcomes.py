@@ -106,9 +106,9 @@ def test_the_quorum_is_asked_of_the_moment_of_the_vote():
 @pytest.mark.parametrize(
     ("counts", "words"),
     [
-        ({"in_favour": 8}, "賛成の数が、出席している委員の数をこえています"),
-        ({"against": 8}, "反対の数が、出席している委員の数をこえています"),
-        ({"in_favour": 4, "against": 4}, "賛成と反対を合わせた数が、出席している委員の数をこえています"),
+        ({"in_favour": 8}, "賛成の数が、出席している委員の数を超えています"),
+        ({"against": 8}, "反対の数が、出席している委員の数を超えています"),
+        ({"in_favour": 4, "against": 4}, "賛成と反対を合わせた数が、出席している委員の数を超えています"),
         ({"extent": Extent.UNANIMOUS, "against": 1}, "全員一致にはできません"),
     ],
 )

@@ -200,7 +200,7 @@ def test_nothing_is_distributed_while_a_paper_is_missing_or_a_draft(secretary, m
     words = answer.content.decode()
     assert answer.status_code == 422
     assert "資料がありません：資料のない報告" in words
-    assert "資料1（案の報告）は、まだ確定していません。" in words
+    assert "資料1（案の報告）は、未確定です。" in words
     assert not Job.objects.exists()
 
 
@@ -209,7 +209,7 @@ def test_a_number_twice_is_refused_and_a_branch_is_not(secretary, meeting):
     add_paper(item, title="一つめ", number=54, actor=SYSTEM)
     given = {"item": item.pk, "title": "二つめ", "number": "54", "branch": "", "token": str(uuid.uuid4())}
     refused = secretary.post(page("add_meeting_paper", meeting), given)
-    assert (refused.status_code, "すでに使われています" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "既に使われています" in refused.content.decode()) == (422, True)
     with_pdf = given | {"file": SimpleUploadedFile("監査.pdf", sheet_of("監査の結果"))}
     assert secretary.post(page("add_meeting_paper", meeting), with_pdf).status_code == 422
     assert not StoredFile.objects.exists()
@@ -303,7 +303,7 @@ def test_a_paper_taken_off_after_it_was_to_be_distributed_is_told(secretary, mee
     secretary.post(page("distribute_papers", meeting), {"paper": paper.pk, "note": ""})
     secretary.post(page("remove_meeting_paper", paper))
     jobs.run(Job.objects.get().pk)
-    assert "すでに取りやめ" in Job.objects.get().message
+    assert "既に取りやめ" in Job.objects.get().message
     assert not Distribution.objects.exists()
 
 

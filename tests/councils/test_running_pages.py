@@ -1,11 +1,17 @@
 """会議の進行のページ: the secretariat records what came of the items; what is refused stays in the form."""
 
+from datetime import time
+
 import pytest
 from django.urls import reverse
 
 from councils.models import Outcome, Result
+from councils.services.attendance import call_members
+from councils.services.minutes import begin_minutes
+from history.writing import SYSTEM
 from organization.models import Role
 from records.models import Proposal
+from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted
@@ -65,3 +71,34 @@ def test_a_clerk_does_not_open_the_page(client):
     told(meeting)
     client.force_login(person(Role.CLERK))
     assert client.get(reverse("run_meeting", args=[meeting.pk])).status_code == 403
+
+
+def test_everybody_is_present_but_those_who_said_otherwise_and_then_the_exceptions(secretary):
+    term = TermFactory()
+    AppointmentFactory.create_batch(4, term=term)
+    meeting = meeting_of(term)
+    away, late, leaves, _ = call_members(meeting, actor=SYSTEM)
+    for row, answer in ((away, "absent"), (late, "late")):
+        row.answer = answer
+        row.save_as(SYSTEM, action="record_presence")
+    board = secretary.post(reverse("open_meeting", args=[meeting.pk]), {"everyone": "1"}, follow=True)
+    assert [row.came for row in meeting.attendances.all()] == [False, None, True, True]
+    assert f"2人を出席としました。欠席と回答した{away}は" in board.content.decode()
+    exception = reverse("record_exception", args=[meeting.pk])
+    refused = secretary.post(exception, {"attendance": leaves.pk, "came": "no", "when": "10:20から"})
+    assert (refused.status_code, "10:20から" in refused.content.decode()) == (422, True)
+    secretary.post(exception, {"attendance": leaves.pk, "came": "no"})
+    secretary.post(exception, {"attendance": late.pk, "came": "yes", "when": "10:20から"})
+    secretary.post(reverse("record_all_present", args=[meeting.pk]))
+    assert [row.came for row in meeting.attendances.all()] == [False, True, False, True]
+    assert late.presences.get().arrived_at == time(10, 20)
+
+
+def test_closing_leads_to_the_minutes_and_gives_an_earlier_draft_its_end(secretary):
+    meeting = sitting(members=1)
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    given = {"starts_at": "10:00", "ends_at": "11:30", "observers": "2"}
+    answer = secretary.post(f"{reverse('close_meeting', args=[meeting.pk])}?then=minutes", given)
+    minutes.refresh_from_db()
+    assert answer.headers["Location"] == minutes.get_absolute_url()
+    assert (minutes.when.endswith("午前10時から11時30分まで"), minutes.observers) == (True, "2名")

@@ -1,4 +1,4 @@
-"""在席の時間: what one types, and what is written back."""
+"""在席時間: what one types, and what is written back."""
 
 from datetime import time
 

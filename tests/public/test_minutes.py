@@ -17,7 +17,7 @@ from councils.services.utterances import add_utterance
 from history.writing import SYSTEM
 from organization.models import Role
 from search import writing
-from tests.councils.sittings import sitting, told
+from tests.councils.sittings import closed, sitting, told
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.seeds import seed_layouts
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.django_db
 
 
 def settled(meeting, item=None):
-    minutes = begin_minutes(meeting, actor=SYSTEM)
+    minutes = begin_minutes(closed(meeting), actor=SYSTEM)
     add_utterance(minutes, speaker="委員", text="住所の話です。", item=item, actor=SYSTEM)
     return settle_minutes(send_minutes(minutes, actor=SYSTEM), actor=SYSTEM)
 

@@ -28,9 +28,9 @@ class Command(ProjectCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The options of docs/import-councils.md."""
         parser.add_argument("file", metavar="FILE", type=Path, help="取り込むファイル（.docx、.txt）")
-        parser.add_argument("--dry-run", action="store_true", help="確認だけして、書き込まない")
-        parser.add_argument("--add-members", action="store_true", help="名簿にない委員を、名簿に加える")
-        parser.add_argument("--format", choices=["json"], default="json", help="書き出す形式（初期値: json）")
+        parser.add_argument("--dry-run", action="store_true", help="確認のみ行い、登録しない")
+        parser.add_argument("--add-members", action="store_true", help="名簿にない委員を名簿に追加する")
+        parser.add_argument("--format", choices=["json"], default="json", help="出力形式（初期値: json）")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Say what was understood, and take it over unless it is a rehearsal."""
@@ -38,7 +38,7 @@ class Command(ProjectCommand):
         try:
             content = path.read_bytes()
         except OSError as error:
-            raise CommandError(f"{path} を読めません（{error.strerror}）。", returncode=USAGE) from error
+            raise CommandError(f"{path} を読み込めません（{error.strerror}）。", returncode=USAGE) from error
         try:
             plan = plan_of(content)
             require_acceptable(path.name, content, purpose=MINUTES)

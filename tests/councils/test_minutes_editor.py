@@ -1,0 +1,112 @@
+"""The whole 会議要録 is edited on one page, and a transcript is pasted in one go."""
+
+import pytest
+from django.urls import reverse
+
+from councils.services.agenda import add_block, add_item, give_number
+from councils.services.minutes import begin_minutes
+from councils.services.outcomes import settle_items
+from councils.services.utterances import edit_utterance, remove_utterance
+from history.writing import SYSTEM
+from organization.models import Role
+from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
+from tests.councils.sittings import sitting, told
+from tests.organization.factories import person
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def minutes(client):
+    """Drafted: the explanation and the result of a 諮問, and the explanation of a report."""
+    client.force_login(person(Role.SECRETARIAT))
+    term = TermFactory()
+    AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname="山田"))
+    meeting = sitting(members=0, term=term)
+    item = add_item(add_block(meeting, kind="consultation", actor=SYSTEM), title="条例の改正について", actor=SYSTEM)
+    give_number(item, actor=SYSTEM)
+    settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
+    told(meeting, "監査について")
+    return begin_minutes(meeting, actor=SYSTEM)
+
+
+def sent_back(answer):
+    form = answer.context["form"]
+    return {name: form[name].value() or "" for name in form.fields}
+
+
+def opened(client, minutes):
+    return sent_back(client.get(minutes.get_absolute_url()))
+
+
+def save(client, minutes, given):
+    return client.post(reverse("save_minutes", args=[minutes.pk]), given, follow=True)
+
+
+def said(minutes):
+    return list(minutes.utterances.filter(is_removed=False))
+
+
+def test_a_transcript_is_sorted_under_its_items_once_and_doubts_hold_back_the_request(client, minutes):
+    transcript = (
+        "（会長）開会します。\r\n条例の改正について\r\n（山田委員）質問です。\r\n（事務局）お答えします。\r\n"
+        "監査について\r\n（受託者）補足します。\r\n（会長）閉会します。"
+    )
+    given = opened(client, minutes) | {"transcript": transcript, "then": "send"}
+    page = save(client, minutes, given).content.decode()
+    save(client, minutes, given | {"then": ""})
+    rows = said(minutes)
+    assert [(row.speaker, row.text[:3], str(row.item or "")[:2]) for row in rows] == [
+        ("会長", "開会し", ""), ("事務局", "―――", "条例"), ("委員", "質問で", "条例"), ("事務局", "お答え", "条例"),
+        ("会長", "諮問第", "条例"), ("事務局", "―――", "監査"), ("受託者", "補足し", "監査"), ("会長", "閉会し", "監査"),
+    ]  # fmt: skip
+    assert [row.remark for row in rows if row.remark] == ["「受託者」出席者にない発言者です。"]
+    assert "山田委員→委員" in page
+    minutes.refresh_from_db()
+    assert (minutes.status, "保存のみ行いました" in page) == ("draft", True)
+
+
+def test_text_without_a_speaker_and_a_members_name_are_refused_and_nothing_is_saved(client, minutes):
+    first = said(minutes)[0]
+    given = opened(client, minutes) | {"place": "庁議室"}
+    for typed, words in (
+        ({"transcript": "誰の発言でしょうか。\n（会長）開会します。"}, "1行目「誰の発言でしょうか。」"),
+        ({"transcript": "（会長）開会します。\n（委員）"}, "2行目"),
+        ({f"speaker-{first.pk}": "山田委員"}, "委員の氏名です"),
+    ):
+        answer = save(client, minutes, given | typed)
+        assert (answer.status_code, words in answer.content.decode()) == (422, True)
+        assert typed.items() <= sent_back(answer).items()
+    minutes.refresh_from_db()
+    assert (len(said(minutes)), minutes.place) == (3, "")
+
+
+def test_one_save_edits_removes_inserts_and_moves(client, minutes):
+    first, result, report = said(minutes)
+    typed = {
+        "place": "庁議室", f"text-{first.pk}": "説明します。", f"remove-{result.pk}": "on", f"text-{result.pk}": "",
+        "transcript": "委員：質問です。", "after": first.pk, "then": f"up-{report.pk}",
+    }  # fmt: skip
+    save(client, minutes, opened(client, minutes) | typed)
+    minutes.refresh_from_db()
+    assert [(row.text, row.item) for row in said(minutes)] == [
+        ("説明します。", first.item), (report.text, report.item), ("質問です。", first.item),
+    ]  # fmt: skip
+    assert minutes.place == "庁議室"
+
+
+def test_two_editors_conflict_only_over_the_same_utterance(client, minutes):
+    first, second, third = said(minutes)
+    given = opened(client, minutes) | {f"text-{first.pk}": "私の修正です。", f"text-{third.pk}": "消える修正です。"}
+    for row in (first, second):
+        edit_utterance(row, speaker="会長", text="同僚の修正です。", lock=row.lock, actor=SYSTEM)
+    remove_utterance(third, actor=SYSTEM)
+    refused = save(client, minutes, given)
+    errors = refused.context["form"].errors
+    assert set(errors) == {f"text-{first.pk}", "__all__"}
+    assert ("同僚の修正です。" in errors[f"text-{first.pk}"][0], "消える修正です。" in errors["__all__"][0]) == (
+        True,
+        True,
+    )
+    save(client, minutes, sent_back(refused))
+    assert [row.text for row in said(minutes)] == ["私の修正です。", "同僚の修正です。"]

@@ -1,0 +1,77 @@
+"""The steps of a meeting offer what its services accept, and say what a waiting one needs."""
+
+import uuid
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from councils.models import Convocation, Meeting
+from councils.services.papers import add_paper
+from history.writing import SYSTEM
+from organization.models import Role
+from tests.councils.factories import TermFactory, meeting_of
+from tests.organization.factories import person
+from tests.seeds import seed_layouts
+from web.steps import current
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def secretary(client):
+    client.force_login(person(Role.SECRETARIAT))
+    return client
+
+
+def steps_of(client, meeting):
+    return client.get(meeting.get_absolute_url()).context["steps"]
+
+
+def test_a_coming_meeting_is_led_to_its_packet_and_waits_for_its_day(secretary):
+    seed_layouts(SYSTEM)
+    meeting = meeting_of(TermFactory(), held_on=timezone.localdate() + timedelta(days=7))
+    assert current(steps_of(secretary, meeting)).button.label == "議題を選択"
+    given = {"block": "consultation", "subject": "free", "title": "制度の在り方", "token": uuid.uuid4()}
+    secretary.post(reverse("add_agenda_item", args=[meeting.pk]), given)
+    number = current(steps_of(secretary, meeting)).button
+    secretary.post(number.url, {"ground": secretary.get(number.url).context["form"]["ground"].initial})
+
+    convene = current(steps_of(secretary, meeting)).button.url
+    shown = secretary.get(convene)
+    assert "所在地と電話番号が未設定" in shown.content.decode()
+    given = {"issuer": shown.context["form"]["issuer"].value(), "text": "資料は後日送付します。"}
+    again = secretary.post(convene, given | {"previewed": shown.context["previewed"]})
+    assert (again.status_code, Convocation.objects.exists()) == (200, False)
+    assert secretary.post(convene, given | {"previewed": again.context["previewed"]}).status_code == 303
+
+    step = current(steps_of(secretary, meeting))
+    assert (step.note, step.button.label) == ("資料がありません：制度の在り方", "資料を追加")
+    add_paper(meeting.items.get(), title="制度の在り方", text="１ 概要", is_ready=True, actor=SYSTEM)
+    packet = current(steps_of(secretary, meeting)).button
+    assert secretary.post(packet.url, packet.fields).headers["Location"] == meeting.get_absolute_url()
+    steps = steps_of(secretary, meeting)
+    assert current(steps) is None
+    assert (steps[2].note[:5], steps[3].due) == ("作成中です", meeting.held_on)
+
+
+def test_a_reader_is_offered_no_step(client):
+    client.force_login(person(Role.CLERK))
+    steps = steps_of(client, meeting_of(TermFactory()))
+    assert [step.button for step in steps] == [None] * 8
+
+
+def test_a_new_meeting_gets_the_term_of_its_day(secretary):
+    undated = TermFactory(number=7)
+    dated = TermFactory(body=undated.body, number=9, starts_on=date(2020, 4, 1), ends_on=date(2022, 3, 31))
+
+    def create(day):
+        given = {"body": undated.body_id, "held_on": day, "token": uuid.uuid4()}
+        return secretary.post(reverse("create_meeting"), given)
+
+    assert [create(day).status_code for day in ("H25.1.17", "R3.5.1")] == [303, 303]
+    assert [meeting.term for meeting in Meeting.objects.order_by("held_on")] == [undated, dated]
+    eighth = TermFactory(body=undated.body, number=8)
+    assert "期を特定できません" in create("H26.1.17").context["form"].errors["term"][0]
+    assert secretary.get(reverse("create_meeting")).context["form"]["term"].value() == eighth.pk

@@ -75,7 +75,7 @@ def test_a_file_comes_from_the_list_of_what_waits_into_a_block_that_is_made_for_
     answer = secretariat.post(page, {"kind": "consultation", "proposal": proposal.pk})
     assert answer.status_code == 303
     assert titles(meeting) == [proposal.title]
-    assert "付議を待つ案件はありません" in secretariat.get(page).content.decode()
+    assert "付議待ちの案件はありません" in secretariat.get(page).content.decode()
 
 
 def test_reports_wait_under_their_own_heading(meeting, secretariat):
@@ -115,7 +115,7 @@ def test_who_comes_second_sees_both_orders_and_can_still_take_the_chosen_one(mee
     answer = arrange(signed_in(Role.OFFICE), meeting, seen | {f"place-{one.pk}": f"{block.pk}:2"})
     assert answer.status_code == 422
     page = answer.content.decode()
-    assert "ほかの人が次第を変えました" in page
+    assert "ほかの職員が先に次第を変更しました" in page
     assert titles(meeting) == ["二", "一", "三"]
     meeting.refresh_from_db()
     arrange(secretariat, meeting, {"agenda_lock": meeting.agenda_lock, "order": answer.context["wanted"]})

@@ -21,7 +21,8 @@ from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 RELEASED = {
-    "会議要録": "要録", "提起された会議": "出た会議", "未回答の質問": "答えられていない質問", "委員会への届出": "国への届出",
+    "会議要録": "要録", "提起された会議": "出た会議", "未回答の質問": "答えられていない質問",
+    "委員会への届出": "国への届出",
     "未届出": "まだ",
 }  # fmt: skip
 LISTS = ["meeting_list", "member_list", "followup_list", "amendment_list"]

@@ -46,7 +46,7 @@ def test_two_of_one_surname_are_told_apart(secretary):
     AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname="中村", distinction="三"))
     given = {"term": term.pk, "surname": "中村"}
     answer = secretary.post(reverse("appoint_member"), given)
-    assert (answer.status_code, "名簿で見分けられるよう" in answer.content.decode()) == (422, True)
+    assert (answer.status_code, "名簿で区別できるよう" in answer.content.decode()) == (422, True)
     assert secretary.post(reverse("appoint_member"), given | {"distinction": "弘"}).status_code == 303
     words = secretary.get(reverse("member_list")).content.decode()
     assert "中村（三）" in words
@@ -150,7 +150,7 @@ def test_an_office_is_ended_and_taken_back_on_the_page_of_the_member(secretary, 
     assert (answer.status_code, answer.headers["Location"]) == (303, page)
     assert "R7.3.31" in secretary.get(page).content.decode()
     secretary.post(reverse("remove_office", args=[row.pk]))
-    assert "役職の記入はありません" in secretary.get(page).content.decode()
+    assert "役職は登録されていません" in secretary.get(page).content.decode()
     assert secretary.post(url, {"office": "chair"}).status_code == 404
 
 

@@ -76,7 +76,7 @@ def test_what_the_pages_refuse_is_a_wrong_row():
     term = TermFactory(starts_on=date(2012, 4, 1), ends_on=date(2014, 3, 31))
     seat = sitting(members=1, term=term, held_on=date(2013, 1, 17)).attendances.get().appointment
     for table, words in {
-        "期,氏名\n7,中村 三郎\n7,中村 三子": "名簿で見分けられるよう",
+        "期,氏名\n7,中村 三郎\n7,中村 三子": "名簿で区別できるよう",
         "期,氏名\n7,中村 三郎\n7,中村　三郎": "重複しています",
         "期,氏名,役職\n7,内田,会長\n7,廣田,会長": "内田委員が既に会長です",
         "期,氏名,役職\n7,内田,教授": "という役職はありません",

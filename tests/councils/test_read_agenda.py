@@ -59,7 +59,7 @@ def test_a_consultation_takes_the_next_number_and_keeps_it(meeting):
 def test_a_number_in_use_in_the_same_period_is_refused(meeting):
     found = lines(meeting)
     give_number(found["戸籍"].item, actor=SYSTEM, number=8)
-    with pytest.raises(ValidationError, match="この諮問番号は、すでに使われています"):
+    with pytest.raises(ValidationError, match="この諮問番号は、既に使われています"):
         give_number(found["住民税"].item, actor=SYSTEM, number=8)
 
 
@@ -81,5 +81,5 @@ def test_a_paper_number_is_given_once_a_meeting(meeting):
     item = lines(meeting)["戸籍"].item
     add_paper(item, title="戸籍", number=54, branch=1, actor=SYSTEM)
     add_paper(item, title="チェックリスト", number=54, branch=2, actor=SYSTEM)
-    with pytest.raises(ValidationError, match="この資料番号は、この会議ですでに使われています"):
+    with pytest.raises(ValidationError, match="この資料番号は、この会議で既に使われています"):
         add_paper(item, title="戸籍", number=54, branch=1, actor=SYSTEM)

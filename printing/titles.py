@@ -10,12 +10,13 @@ ONE_LINE = 19  # characters that fit on a line even when they are spaced out
 LONGEST = 24  # of a phrase that is held together; every title's line has room for more
 _COMPOUND = 16  # a longer phrase may break between its nouns
 
-_TITLE = re.compile(r'(<h1 class="sheet-title[^>]*>)(.*?)(</h1>)', re.DOTALL)
+_TITLE = re.compile(r'(<(?:h1 class="sheet-title|p class="agenda-title)[^>]*>)(.*?)(</(?:h1|p)>)', re.DOTALL)
 _TAG = re.compile("(<[^>]*>)")
 _OPENING, _CLOSING = "（(「『【〔［〈《", "）)」』】〕］〉》、。，．・"
 _NO_START = f"ぁ-ゖー々\\s{_CLOSING}"
 _BETWEEN_PHRASES = re.compile(
     rf"(?:(?<=[のにをはとでへやてるびた])|(?<=から|より)|(?<=[{_CLOSING}]))(?=[^{_NO_START}])(?<![0-9０-９][，．])"
+    r"(?!(?<=その)他|(?<=て)替)"
     rf"|(?<=[^\s{_OPENING}])(?=[{_OPENING}])"
     rf"|(?<=\s)(?=[^\s{_CLOSING}])"
     rf"|(?<=[のにを])(?=[おご][一-鿿])"

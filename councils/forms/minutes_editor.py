@@ -41,7 +41,7 @@ class MinutesEditorForm(WardForm):
         required=False,
         widget=area(4),
         validators=[text_up_to(MAX_TRANSCRIPT)],
-        help_text="「（会長）開会します。」「委員：質問です。」のように、発言者から始まる文をまとめて貼り付けます。"
+        help_text="「（会長）開会します。」や「委員：…」のように、発言者から始まる文をまとめて貼り付けます。"
         "議題の件名だけの行があれば、議題ごとに振り分けます。",
     )
     after = forms.TypedChoiceField(label="挿入位置", required=False, coerce=int, empty_value=None)

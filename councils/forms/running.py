@@ -88,11 +88,15 @@ class SettleForm(ItemsForm):
         kinds = {line.item.block.kind for line in self.lines.values()}
         fitting = [result for result in Result if any(result in FITTING[kind] for kind in kinds)]
         self.fields["result"].choices = [("", "選んでください"), *((one.value, one.label) for one in fitting)]
-        self.has_votes = any(kind != BlockKind.REPORT for kind in kinds)
+        self.has_votes = any(kind != BlockKind.REPORT for kind in kinds) or self._has_typed_vote()
         self._list_results_by_kind(fitting)
         for field in self.fields.values():
             if not isinstance(field.widget, forms.Textarea | forms.CheckboxSelectMultiple):
                 field.widget.attrs["class"] = f"in-d {field.widget.attrs.get('class', '')}".strip()
+
+    def _has_typed_vote(self) -> bool:
+        """A refused form keeps every field that was filled in."""
+        return any(self.data.get(name) for name in ("extent", "in_favour", "against", "conditions", "dissent"))
 
     def _list_results_by_kind(self, fitting: list[Result]) -> None:
         """Where 諮問 and 報告 are both open, the list says which result is for which."""

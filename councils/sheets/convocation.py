@@ -64,8 +64,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         (labels["when"], phrases["from"].format(**given) if given["starts"] else given["day"]),
         (labels["where"], given["place"] or phrases["undecided"]),
     ]
-    if reply_by:
-        rows.append((labels["reply"], phrases["reply_by"].format(day=reply_by, office=given["office"])))
+    reply = (labels["reply"], phrases["reply_by"].format(day=reply_by, office=given["office"])) if reply_by else None
     return {
         "sheet": {"code": layout["code"], "form_label": layout["form_label"], "title": layout["title"]},
         "head": {**values.get("head", {}), "to_name": phrases["to"].format(**given)} if has_letterhead else None,
@@ -77,6 +76,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "mark": phrases["mark"],
         "lead": phrases["lead"],
         "rows": rows,
+        "reply": reply,
         "agenda_label": labels["agenda"],
         "parts": [part for part in values.get("parts", ()) if part["items"]],
         "text": values.get("text", ""),

@@ -193,6 +193,8 @@ def _put(request: HttpRequest, meeting: Meeting, kind: str) -> HttpResponse:
             proposal = get_object_or_404(visible, pk=_number(request, "proposal"))
             services.put_on_agenda(meeting, proposal, kind=kind, block=block, actor=request.user)
             messages.success(request, f"「{proposal}」を次第に追加しました。")
+        elif "ticked" not in request.POST:
+            raise Http404
         elif not keys:
             messages.error(request, "次第に追加する案件を選んでください。")
         else:

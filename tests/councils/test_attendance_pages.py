@@ -150,7 +150,7 @@ def test_an_open_meeting_or_one_with_people_in_it_is_not_moved_to_a_day_to_come(
     (row,) = call_members(meeting, actor=SYSTEM)
     record_presence(row, came=True, actor=SYSTEM)
     for held in (meeting, sitting(present=0)):
-        with pytest.raises(services.HasBegun, match="先の日"):
+        with pytest.raises(services.HasBegun, match="将来の日"):
             edit(held, held_on=tomorrow)
 
 

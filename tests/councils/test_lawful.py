@@ -56,15 +56,15 @@ def test_the_page_says_why_none_of_the_files_can_be_asked_about(client):
     meeting = meeting_of(TermFactory(), held_on=FIRST)
     accepted()
     page = reverse("put_on_agenda", args=[meeting.pk])
-    assert "報告として次第に追加してください" in client.get(page).content.decode()
-    assert "報告として次第に追加してください" not in client.get(f"{page}?kind=report").content.decode()
+    assert "報告として次第に追加してください" in client.get(f"{page}?kind=consultation").content.decode()
+    assert "報告として次第に追加してください" not in client.get(page).content.decode()
 
 
 def test_a_file_that_can_no_longer_be_asked_about_is_reported_and_takes_effect(client):
     client.force_login(person(Role.SECRETARIAT))
     meeting, proposal = sitting(held_on=FIRST), accepted()
     board = client.get(reverse("view_agenda", args=[meeting.pk])).text
-    page = f"{reverse('put_on_agenda', args=[meeting.pk])}?kind=report"
+    page = reverse("put_on_agenda", args=[meeting.pk])
     assert page in board
     assert "諮問として受理" in client.get(page).text
     client.post(page, {"kind": "report", "proposal": proposal.pk})

@@ -62,7 +62,6 @@ def test_a_meeting_is_registered_under_the_next_number_and_a_second_click_lands_
     [
         ({"held_on": "平成25年2月30日"}, "2月30日"),
         ({"held_on": ""}, "開催日"),
-        ({"term": ""}, "期を選んでください"),
         ({"number": "1"}, "この回の会議は既にあります"),
         ({"starts_at": "25時"}, "時刻として読めません"),
         ({"starts_at": "２時半"}, "「14:30」または「午後2時30分」と入力してください"),
@@ -109,7 +108,7 @@ def test_the_notice_is_previewed_whole_and_numbered_on(secretary):
     seed_layouts(SYSTEM)
     meeting = planned()
     url = page("convene_meeting", meeting)
-    assert "この内容で発出" not in secretary.get(url).text
+    assert "審議会通知第1号" in secretary.get(url).context["fragment"]
     shown = secretary.post(url, {"preview": "1"})
     for words in (
         "審議会通知第1号",

@@ -40,7 +40,8 @@ def opened(client, minutes):
 
 
 def save(client, minutes, given):
-    return client.post(reverse("save_minutes", args=[minutes.pk]), given, follow=True)
+    answer = client.post(reverse("save_minutes", args=[minutes.pk]), given)
+    return client.get(answer.headers["Location"]) if answer.status_code == 303 else answer
 
 
 def said(minutes):

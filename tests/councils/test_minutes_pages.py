@@ -116,7 +116,7 @@ def test_the_page_of_an_utterance_brought_back_keeps_the_next_one_and_adds_it_at
     assert [secretary.post(address, given).status_code for _click in range(2)] == [303, 303]
     refused = secretary.post(address, given | {"text": "二つめの意見です。"})
     words = refused.content.decode()
-    assert (refused.status_code, "既に" in words, "二つめの意見です。" in words) == (422, True, True)
+    assert (refused.status_code, "保存されています" in words, "二つめの意見です。" in words) == (422, True, True)
     again = given | {"text": "二つめの意見です。", "token": str(refused.context["form"]["token"].value())}
     assert secretary.post(address, again).status_code == 303
     assert Utterance.objects.filter(text__contains="つめの意見です。").count() == 2
@@ -131,7 +131,7 @@ def test_open_marks_warn_before_it_is_settled_and_stay_with_a_reason(secretary):
     refused = secretary.post(page("settle_minutes", minutes), {"reason": ""})
     assert (refused.status_code, "このまま確定するときは" in refused.content.decode()) == (422, True)
     assert secretary.post(page("settle_minutes", minutes), {"reason": "もとの録音のとおり"}).status_code == 303
-    refused = secretary.post(page("publish_minutes", minutes), follow=True).content.decode()
+    refused = secretary.get(secretary.post(page("publish_minutes", minutes)).headers["Location"]).content.decode()
     assert "開催中のため、会議要録を公開できません" in refused
     assert page("publish_minutes", minutes) not in refused
     close_meeting(minutes.meeting, starts_at=time(10), ends_at=time(12, 5), actor=SYSTEM)

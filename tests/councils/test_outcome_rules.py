@@ -157,4 +157,4 @@ def test_of_two_secretaries_the_second_is_told_and_keeps_what_was_typed(meeting,
     assert client.post(url, given).status_code == 303
     refused = client.post(url, given)
     words = refused.content.decode()
-    assert (refused.status_code, "既に記入されています" in words, "反対の意見の文" in words) == (422, True, True)
+    assert (refused.status_code, "既に記録されています" in words, "反対の意見の文" in words) == (422, True, True)

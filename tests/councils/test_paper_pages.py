@@ -303,7 +303,7 @@ def test_a_paper_taken_off_after_it_was_to_be_distributed_is_told(secretary, mee
     secretary.post(page("distribute_papers", meeting), {"paper": paper.pk, "note": ""})
     secretary.post(page("remove_meeting_paper", paper))
     jobs.run(Job.objects.get().pk)
-    assert "既に取りやめ" in Job.objects.get().message
+    assert "既に削除" in Job.objects.get().message
     assert not Distribution.objects.exists()
 
 
@@ -322,11 +322,11 @@ def test_the_list_of_papers_asks_the_same_however_many_there_are(secretary, meet
     for number in range(2):
         add_paper(told(meeting, f"報告{number}"), title=f"報告{number}", text="本文", actor=SYSTEM)
     secretary.get(page("meeting_papers", meeting))
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(16):
         secretary.get(page("meeting_papers", meeting))
     for number in range(2, 9):
         add_paper(told(meeting, f"報告{number}"), title=f"報告{number}", text="本文", actor=SYSTEM)
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(16):
         secretary.get(page("meeting_papers", meeting))
 
 

@@ -81,7 +81,8 @@ def test_everybody_is_present_but_those_who_said_otherwise_and_then_the_exceptio
     for row, answer in ((away, "absent"), (late, "late")):
         row.answer = answer
         row.save_as(SYSTEM, action="record_presence")
-    board = secretary.post(reverse("open_meeting", args=[meeting.pk]), {"everyone": "1"}, follow=True)
+    opened = secretary.post(reverse("open_meeting", args=[meeting.pk]), {"everyone": "1"})
+    board = secretary.get(opened.headers["Location"])
     assert [row.came for row in meeting.attendances.all()] == [False, None, True, True]
     assert f"2人を出席としました。欠席と回答した{away}は" in board.content.decode()
     exception = reverse("record_exception", args=[meeting.pk])

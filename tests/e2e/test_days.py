@@ -1,6 +1,6 @@
 """The day of a role as docs/manual.md tells it, from signing in to signing out.
 
-The secretariat's: test_meeting; the auditor's: test_auditors_desk; the administrator's: test_administrators_day;
+The secretariat's: test_lead_councils; the auditor's: test_auditors_desk; the administrator's: test_administrators_day;
 anybody's: test_public.
 """
 

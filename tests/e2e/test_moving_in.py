@@ -20,7 +20,6 @@ from tests.e2e.databases import connected_to, copy_of
 from tests.e2e.filing import downloaded, field, fill, heading
 from tests.e2e.serving import served
 from tests.e2e.test_import import work
-from tests.e2e.test_meeting import section
 from tests.printing.papers import fold, text_of
 
 pytestmark = pytest.mark.sweep
@@ -305,55 +304,40 @@ def carry_an_incident(city, clerk, office):
         incident.issue(office)
 
 
+def section(page, label):
+    page.locator("main .tabs a", has_text=label).click()
+
+
 def hold_a_meeting(city, page):
     page.goto("/council/meetings/")
     press(page, "link", "会議を登録")
     page.locator("#id_body").select_option(label="札幌市個人情報保護審議会（見本）")
     fill(page, {"開催日": today(), "開会の時刻": "午前10時", "場所": "本庁舎 会議室"})
-    press(page, "button", "登録する")
+    press(page, "button", "登録して議題を選択")
+    page.get_by_role("checkbox", name=PROPOSAL).check()
+    press(page, "button", "次第に追加")
     expect(heading(page)).to_contain_text("第1回")
-    assert "札幌市個人情報保護審議会" in city.paper(page, "開催通知を印刷")
+    page.locator("summary", has_text="その他の操作").click()
+    assert "札幌市個人情報保護審議会" in city.paper(page, "開催通知をPDF出力")
 
-    section(page, "次第")
-    press(page, "link", "案件から加える")
-    page.get_by_role("button").filter(has_text=PROPOSAL).click()
-    expect(page.locator(".messages")).to_contain_text("次第に加えました")
-    press(page, "link", "次第に戻る")
     section(page, "資料")
-    press(page, "button", "案件の資料に番号を付ける")
-    packet = city.paper(page, "資料一式を印刷")
+    packet = city.paper(page, "資料一式をPDF出力")
     assert all(words in packet for words in ("次第", PROPOSAL, "【市が講じる保護措置】"))
 
-    section(page, "出欠")
-    press(page, "button", "名簿を読み込む")
-    came = page.locator('select[name^="came-"]')
-    expect(came).to_have_count(3)
-    for member in came.all():
-        member.select_option("yes")
-    press(page, "button", "出欠を保存する")
-    section(page, "概要")
-    press(page, "button", "開会する")
-    page.locator('form.now input[name="items"]').check()
-    page.locator("#id_result").select_option("reported")
-    press(page, "button", "結果を記録する")
+    section(page, "手順")
+    press(page, "button", "全員出席で開会")
+    expect(page.locator(".messages")).to_contain_text("3人を出席としました。")
+    press(page, "button", "結果を記録")
     expect(page.get_by_text("結果を記録しました。")).to_be_visible()
-    section(page, "概要")
-    press(page, "link", "閉会する")
     page.get_by_label("閉会の時刻").fill("11:00")
     page.get_by_label("傍聴人の数").fill("0")
-    press(page, "button", "閉会する")
+    press(page, "button", "閉会して会議要録を作成")
 
-    section(page, "要録")
-    press(page, "button", "会議要録を作りはじめる")
-    press(page, "link", "後ろに加える")
-    page.locator("#id_speaker").fill("会長")
-    page.locator("#id_text").fill("本日の審議会はこれで終了いたします。")
-    press(page, "button", "加える")
-    press(page, "button", "確認に回す")
-    press(page, "link", "確定する")
-    press(page, "button", "確定する")
-    press(page, "button", "公開する")
-    minutes = city.paper(page, "要録を印刷")
+    page.get_by_label("発言の貼り付け").fill("（会長）本日の審議会はこれで終了いたします。")
+    press(page, "button", "確認依頼")
+    press(page, "button", "確定")
+    press(page, "button", "公開")
+    minutes = city.paper(page, "PDF出力")
     assert all(words in minutes for words in ("午前10時から11時まで", "本日の審議会はこれで終了いたします。"))
 
 

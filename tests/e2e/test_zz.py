@@ -1,0 +1,89 @@
+"""The secretariat takes a meeting from its registration to the published minutes, by primary buttons alone."""
+
+import pytest
+from django.core.management import call_command
+from django.utils import timezone
+from playwright.sync_api import expect
+
+from common.wareki import format_date
+from councils.models import Meeting
+from files.services import content_of
+from history.writing import SYSTEM
+from records.kinds import LINKAGE, OUTSOURCING
+from tests.e2e.leading import Walk
+from tests.printing.papers import pages_of
+from tests.records.factories import accepted_under_the_act, draft
+
+pytestmark = pytest.mark.main_flow
+
+LINK, WINDOW = "収納業務に係る電子計算組織の結合について", "窓口業務に係る外部委託について"
+TRANSCRIPT = f"""（会長）ただいまから審議会を開会します。
+{LINK}
+（委員）回線の安全対策を伺います。
+（事務局）専用回線を使用します。
+{WINDOW}
+（会長）本日の審議会はこれで終了いたします。"""
+
+
+def test_from_the_registration_to_the_published_minutes(ward):
+    proposals = [accepted_under_the_act(draft(kind)) for kind in (LINKAGE, OUTSOURCING)]
+    for proposal, title in zip(proposals, (LINK, WINDOW), strict=True):
+        proposal.title = title
+        proposal.save_as(SYSTEM, action="edit_proposal")
+    page, warnings = ward.window("shingikai"), []
+    page.on("dialog", lambda dialog: (warnings.append(page.url), dialog.accept()))
+    walk = Walk(page); n = walk.next; walk.next = lambda l: (page.screenshot(path=f"/tmp/councils/pic/{walk.loads:02}.png"), n(l))
+    ward.picture(page, "council-home")
+    walk.start("会議を登録")
+    page.get_by_label("開催日").fill(format_date(timezone.localdate(), "short"))
+    page.get_by_label("開会の時刻").fill("午前10時")
+    page.get_by_label("場所").fill("本庁舎5階 庁議室")
+    walk.next("登録して議題を選択")
+
+    for title in (LINK, WINDOW):
+        page.get_by_label(f"選択：{title}").check()
+    walk.next("次第に追加")
+    ward.picture(page, "council-agenda")
+    walk.next("開催通知を作成")
+    expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(WINDOW)
+    walk.next("この内容で発出")
+    walk.next("資料一式を作成")
+    ward.settle()
+    call_command("db_worker", batch=True, interval=0, startup_delay=False, verbosity=0)
+
+    walk.next("全員出席で開会")
+    page.get_by_label(f"選択：{WINDOW}").check()
+    page.get_by_label("結果の文言").fill("了承")
+    ward.picture(page, "council-run")
+    walk.next("結果を記録")
+    page.get_by_label("閉会の時刻").fill("12:05")
+    page.get_by_label("傍聴人の数").fill("1")
+    walk.next("閉会して会議要録を作成")
+
+    page.get_by_label("発言の貼り付け").fill(TRANSCRIPT)
+    walk.next("保存")
+    ward.picture(page, "council-minutes")
+    walk.next("確認依頼")
+    walk.next("確定")
+    walk.next("公開")
+    assert walk.loads <= 14
+    assert warnings == []
+    print("LOADS", walk.loads); page.goto(Meeting.objects.get(items__proposal=proposals[0]).get_absolute_url()); page.screenshot(path="/tmp/councils/pic/20.png"); page.goto(f"/council/meetings/{Meeting.objects.get(items__proposal=proposals[0]).pk}/run/")
+
+    ward.settle()
+    meeting = Meeting.objects.get(items__proposal=proposals[0])
+    assert (meeting.status, meeting.minutes.status) == ("closed", "published")
+    assert meeting.convocation.file is not None
+    assert {row.came for row in meeting.attendances.all()} == {True}
+    assert {record.reported_on for one in proposals for record in one.records()} == {meeting.held_on}
+    packet = pages_of(content_of(meeting.distributions.get().file))
+    assert ("次第 1／1" in packet[0], sum("記録票 1／" in text for text in packet)) == (True, 2)
+    page.goto("/public/council/")
+    page.get_by_role("link", name=meeting.minutes.title).click()
+    expect(page.get_by_text("本日の審議会はこれで終了いたします。")).to_be_visible()
+    from tests.councils.sittings import sitting, told, consulted
+    from tests.records.factories import accepted
+    m = sitting(term=meeting.term, members=0, present=15, held_on=timezone.localdate()); told(m)
+    from councils.services.agenda import add_block, add_item, give_number
+    b = add_block(m, kind="consultation", actor=SYSTEM); give_number(add_item(b, title=LINK, presenter="税務課", actor=SYSTEM), actor=SYSTEM); add_item(b, title=WINDOW, actor=SYSTEM)
+    page.goto(f"/council/meetings/{m.pk}/run/"); page.get_by_text("欠席・遅参・早退を記録").click(); page.screenshot(path="/tmp/councils/pic/21.png")

@@ -10,7 +10,7 @@ from councils.reading.findings import explained_items
 from councils.reading.shapes import Doubt, Item, Name, Said
 from councils.reading.source import source_of, split_lines
 from councils.reading.speakers import MEMBER_ROLES, Speakers
-from councils.reading.utterances import HEADING, MEMBER_NAMED, read_utterances
+from councils.reading.utterances import HEADING, MEMBER_NAMED, read_transcript_lines
 from history.errors import DomainError
 
 MAX_TRANSCRIPT = 200_000  # characters
@@ -53,10 +53,10 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
     source = source_of(split_lines(text), [])
     doubts, speakers = source.doubts, _speakers(meeting)
     items = [_as_read(place, line) for place, line in enumerate(lines)]
-    said, rest = read_utterances(source.lines, items, speakers, doubts)
+    said = read_transcript_lines(source.lines, items, speakers, doubts)
     headings = {doubt.line: doubt.words for doubt in doubts if doubt.question == HEADING}
     placed = {number for one in said for number in range(one.line, one.last_line + 1)} | headings.keys()
-    if lost := [line for line in source.lines if line[0] not in placed or line in rest]:
+    if lost := [line for line in source.lines if line[0] not in placed]:
         raise UnassignedTextError(lost)
     found, renamed = Transcript(), {}
     for one, subject in zip(said, _subjects(said, items), strict=True):

@@ -25,6 +25,11 @@ _NOUNS = "情報|公開|保護|請求|決定|期間|事業|業務|事務|制度|
 _BETWEEN_NOUNS = re.compile(
     rf"(?:(?<={_NOUNS})(?=[一-鿿]{{2}})(?![等書者課部法費証票簿]|公開|保護)|(?<=[一-鿿])(?=[ァ-ヺ])|(?<=[ァ-ー])(?=[一-鿿]{{2}})(?<!・))"
 )
+# The last resort for a chain of nouns that no line can hold: behind a suffix, or before a common noun.
+_IN_A_CHAIN = re.compile(
+    r"(?:(?<=[等書金費料税症者所証票簿])(?=[一-鿿]{2})(?![等書金費料税者所証票簿類])"
+    r"|(?<=[一-鿿]{2})(?=運営|受付|窓口|相談|交付|支給|給付|調査|対策|推進|委託|業務|事業))"
+)
 
 
 def phrases(text: str) -> list[str]:
@@ -32,7 +37,7 @@ def phrases(text: str) -> list[str]:
     found: list[str] = []
     for phrase in filter(None, _BETWEEN_PHRASES.split(text)):
         found += filter(None, _BETWEEN_NOUNS.split(phrase)) if len(phrase) > _COMPOUND else [phrase]
-    return found
+    return [part for one in found for part in (_IN_A_CHAIN.split(one) if len(one) > LONGEST else [one]) if part]
 
 
 def held_together(html: str) -> str:

@@ -32,8 +32,7 @@ def read_utterances(
     """What was said, and the lines behind it."""
     lines = _split_inline(lines, speakers, doubts)
     turns = [speakers.turn_of(line) for _, line in lines]
-    styles = Counter(turn.style for turn in turns if turn and turn.standing == "known")
-    usual = styles.most_common(1)[0][0] if styles else "bracket"
+    usual = _usual_style(turns)
     sure = [at for at, turn in enumerate(turns) if turn and turn.style == usual and turn.standing != "other"]
     known = [at for at in sure if (turn := turns[at]) and turn.standing == "known"]
     end = first_paper_line(lines, items, after=(known or sure or [-1])[-1])
@@ -49,6 +48,29 @@ def read_utterances(
         is_last = at + 1 == end or (following is not None and following.standing != "other")
         reader.read(number, line, turns[at], ends_turn=is_last or bool(reader.heading_of(lines[at + 1][1])))
     return reader.finish(), lines[end:]
+
+
+def read_transcript_lines(lines: Lines, items: list[Item], speakers: Speakers, doubts: list[Doubt]) -> list[Said]:
+    """What was said in a transcript: no papers follow it, and an item's title on a line of its own always divides."""
+    lines = _split_inline(lines, speakers, doubts)
+    turns = [speakers.turn_of(line) for _, line in lines]
+    reader = _Reader(items, speakers, _usual_style(turns), False, doubts)
+    headings = [reader.heading_of(line) for _, line in lines]
+    lasts = [
+        at + 1 == len(lines) or bool(headings[at + 1]) or bool((turn := turns[at + 1]) and turn.standing != "other")
+        for at in range(len(lines))
+    ]
+    reader.wrapped = is_wrapped(["" if lasts[at] or headings[at] else line for at, (_, line) in enumerate(lines)])
+    for at, (number, line) in enumerate(lines):
+        is_title = isinstance(headings[at], Item)
+        reader.mid_sentence &= not is_title
+        reader.read(number, line, turns[at], ends_turn=is_title or lasts[at])
+    return reader.finish()
+
+
+def _usual_style(turns: list[Turn | None]) -> str:
+    styles = Counter(turn.style for turn in turns if turn and turn.standing == "known")
+    return styles.most_common(1)[0][0] if styles else "bracket"
 
 
 def _split_inline(lines: Lines, speakers: Speakers, doubts: list[Doubt]) -> Lines:

@@ -47,7 +47,7 @@ def told(meeting: Meeting, title: str = "監査について", proposal: Proposal
     return add_item(block, title=title, subject=Subject.FREE, proposal=proposal, actor=SYSTEM)
 
 
-def closed(meeting: Meeting) -> Meeting:
+def adjourned(meeting: Meeting) -> Meeting:
     """The meeting is over, whatever became of its items."""
     meeting.status = MeetingStatus.CLOSED
     return meeting.save_as(SYSTEM, action="close_meeting")

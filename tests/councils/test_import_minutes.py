@@ -233,7 +233,7 @@ def test_the_command_says_what_it_understood_and_writes_only_when_asked(tmp_path
         call_command("import_minutes", str(file), stdout=out)
     call_command("import_minutes", str(file), "--add-members", stdout=StringIO())
     assert Minutes.objects.get().utterances.count() == 126
-    with pytest.raises(CommandError, match="読めません"):
+    with pytest.raises(CommandError, match="読み込めません"):
         call_command("import_minutes", str(tmp_path / "ない.txt"), stdout=out)
 
 

@@ -123,6 +123,7 @@ def test_the_page_of_an_utterance_brought_back_keeps_the_next_one_and_adds_it_at
 
 
 def test_open_marks_warn_before_it_is_settled_and_stay_with_a_reason(secretary):
+    seed_layouts(SYSTEM)
     minutes = begin_minutes(held(), actor=SYSTEM)
     given = {"speaker": "委員", "text": "世帯主の名前と（場所名？）が", "token": str(uuid.uuid4())}
     secretary.post(page("add_utterance", minutes), given)

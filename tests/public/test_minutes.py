@@ -17,7 +17,7 @@ from councils.services.utterances import add_utterance
 from history.writing import SYSTEM
 from organization.models import Role
 from search import writing
-from tests.councils.sittings import closed, sitting, told
+from tests.councils.sittings import adjourned, sitting, told
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.seeds import seed_layouts
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.django_db
 
 
 def settled(meeting, item=None):
-    minutes = begin_minutes(closed(meeting), actor=SYSTEM)
+    minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
     add_utterance(minutes, speaker="委員", text="住所の話です。", item=item, actor=SYSTEM)
     return settle_minutes(send_minutes(minutes, actor=SYSTEM), actor=SYSTEM)
 
@@ -61,6 +61,8 @@ def test_what_was_said_behind_closed_doors_is_not_published(client):
     meeting = sitting()
     item = told(meeting, "事故について")
     closed = {"is_public": False, "closed_ground": "個人が分かるため"}
+    meeting.status = "open"  # as an earlier release let it be, with its minutes published
+    meeting.save_as(SYSTEM, action="open_meeting")
     edit_agenda_item(item, title=item.title, presenter="税務課", **closed, lock=item.lock, actor=SYSTEM)
     minutes = publish_minutes(settled(meeting, item), actor=SYSTEM)
     words = client.get(address(minutes)).content.decode()

@@ -27,7 +27,7 @@ _BETWEEN_NOUNS = re.compile(
 )
 # The last resort for a chain of nouns that no line can hold: behind a suffix, or before a common noun.
 _IN_A_CHAIN = re.compile(
-    r"(?:(?<=[等書金費料税症者所証票簿])(?=[一-鿿]{2})(?![等書金費料税者所証票簿類])"
+    r"(?:(?<=[等書金費料症者票簿])(?=[一-鿿]{2})(?![等書金費料税者所証票簿類])"
     r"|(?<=[一-鿿]{2})(?=運営|受付|窓口|相談|交付|支給|給付|調査|対策|推進|委託|業務|事業))"
 )
 

@@ -101,7 +101,7 @@ class MeetingSteps:
             return Step(title, note="次第の作成後に作成できます。")
         job = distributing.latest_job(self.meeting)
         if job is not None and job.owner_id == self.user.pk:
-            links.append(Link("処理の状況", reverse("view_job", args=[job.pk])))
+            links.append(Link("一括処理の状況", reverse("view_job", args=[job.pk])))
         if job is not None and job.is_unfinished:
             return Step(title, note="作成中です。完了すると、ここにPDFを表示します。", links=links)
         if obstacles := distribution_obstacles(self.meeting, self.parts):

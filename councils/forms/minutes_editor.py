@@ -55,7 +55,7 @@ class MinutesEditorForm(WardForm):
         self.minutes, self.utterances, self.first = minutes, utterances, first
         self.lines = [line for part in agenda.read(minutes.meeting) for line in part.lines]
         self.items = {line.item.pk: line.item for line in self.lines}
-        self.items |= {row.item_id: row.item for row in utterances if row.item_id}  # also one taken off the agenda
+        self.items |= {row.item.pk: row.item for row in utterances if row.item}  # also one taken off the agenda
         self.pasted = Transcript()
         self.fields |= forms.fields_for_model(Minutes, HEADINGS, widgets={"members": area(2), "ward_side": area(2)})
         self._show("shown", {name: getattr(minutes, name) for name in HEADINGS})
@@ -81,7 +81,7 @@ class MinutesEditorForm(WardForm):
     def _show(self, key: str, stored: Mapping[str, Any]) -> None:
         """What was not touched, or was not on the page yet, follows what is stored now."""
         values = {**stored, key: _digest(stored.values())}
-        self.initial |= values
+        self.initial.update(values)
         if self.is_bound and self.data.get(key) in (None, self._typed(stored)):
             for name, value in values.items():
                 self.data[name] = value  # type: ignore[index]  # a copy

@@ -1,6 +1,6 @@
 """The page of a 会議要録: one editor for all of it while it is written, and the sheet once it is settled."""
 
-from typing import Any
+from typing import Any, cast
 
 from django.contrib import messages
 from django.core.paginator import Page, Paginator
@@ -18,6 +18,7 @@ from councils.services import minutes_editing
 from councils.services.utterances import move_utterance
 from councils.sheets.minutes import CODE
 from organization import rules
+from organization.models import User
 from web.refusals import refusals_as_message, refusals_in
 from web.sheets import sheet_html
 
@@ -30,20 +31,28 @@ _ACTIONS = ["save_minutes", "send_minutes", "settle_minutes", "publish_minutes",
 @require_GET
 def view_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録."""
-    return _page(request, rules.find(MINUTES, request.user, "view_minutes", pk=pk))
+    return _page(request, _find(request, "view_minutes", pk))
 
 
 @require_POST
 def save_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """Saves the editor, and then does what the pressed button says: move an utterance, send or settle."""
-    minutes = rules.find(MINUTES, request.user, "save_minutes", pk=pk)
+    minutes = _find(request, "save_minutes", pk)
     page = _utterances(request, minutes)
-    form = MinutesEditorForm(request.POST, minutes=minutes, utterances=page.object_list, first=page.start_index())
+    form = MinutesEditorForm(request.POST, minutes=minutes, utterances=list(page), first=page.start_index())
     if form.is_valid():
         with refusals_in(form):
-            added = minutes_editing.save_minutes(minutes, actor=request.user, **form.arguments())
+            added = minutes_editing.save_minutes(minutes, actor=_user(request), **form.arguments())
             return go_to(request, _go_on(request, minutes, page, _report(request, form, added)))
     return _page(request, minutes, form)
+
+
+def _user(request: HttpRequest) -> User:
+    return cast("User", request.user)
+
+
+def _find(request: HttpRequest, action: str, pk: int) -> Minutes:
+    return cast("Minutes", rules.find(MINUTES, _user(request), action, pk=pk))
 
 
 def _report(request: HttpRequest, form: MinutesEditorForm, added: list[Utterance]) -> bool:
@@ -68,18 +77,18 @@ def _go_on(request: HttpRequest, minutes: Minutes, page: Page, has_doubts: bool)
     moved = next((row for row in page.object_list if str(row.pk) == key), None)
     with refusals_as_message(request):
         if then in ("up", "down") and moved and minutes.utterances.filter(pk=moved.pk, is_removed=False).exists():
-            move_utterance(moved, up=then == "up", actor=request.user)
+            move_utterance(moved, up=then == "up", actor=_user(request))
             return f"{here}#said-{moved.pk}"
         if then in ("send", "settle") and has_doubts:
             messages.warning(request, "保存のみ行いました。確認後に、もう一度操作してください。")
         elif then == "send":
-            services.send_minutes(minutes, actor=request.user)
+            services.send_minutes(minutes, actor=_user(request))
             messages.success(request, "確認依頼をしました。")
         elif then == "settle":
             minutes.refresh_from_db()
             if services.needs_reason(minutes):
                 return reverse("settle_minutes", args=[minutes.pk])
-            services.settle_minutes(minutes, actor=request.user)
+            services.settle_minutes(minutes, actor=_user(request))
             messages.success(request, "会議要録を確定しました。")
         elif not request.POST.get("transcript", "").strip():
             messages.success(request, "保存しました。")
@@ -92,8 +101,12 @@ def _utterances(request: HttpRequest, minutes: Minutes) -> Page:
 
 
 def _page(request: HttpRequest, minutes: Minutes, form: MinutesEditorForm | None = None) -> HttpResponse:
-    may = rules.allowed(request.user, _ACTIONS, minutes)
-    context: dict[str, Any] = {**meeting_frame(minutes.meeting, request.user, SECTION), "minutes": minutes, "may": may}
+    may = rules.allowed(_user(request), _ACTIONS, minutes)
+    context: dict[str, Any] = {
+        **meeting_frame(minutes.meeting, _user(request), SECTION),
+        "minutes": minutes,
+        "may": may,
+    }
     if "save_minutes" not in may:
         is_settled = minutes.status == MinutesStatus.SETTLED
         context["fragment"] = sheet_html(CODE, minutes)
@@ -101,10 +114,10 @@ def _page(request: HttpRequest, minutes: Minutes, form: MinutesEditorForm | None
         return answer_form(request, "councils/minutes.html", context, invalid=form is not None)
     page = _utterances(request, minutes)
     context |= {
-        "form": form or MinutesEditorForm(minutes=minutes, utterances=page.object_list, first=page.start_index()),
+        "form": form or MinutesEditorForm(minutes=minutes, utterances=list(page), first=page.start_index()),
         "page": page,
         "has_speech": not all(is_drafted(row.text) for row in page.paginator.object_list),
-        "may_note": rules.may_on(request.user, "create_followup", minutes.meeting),
+        "may_note": rules.may_on(_user(request), "create_followup", minutes.meeting),
         "marks": services.marks_left(minutes),
     }
     return answer_form(request, "councils/minutes_editor.html", context, invalid=form is not None)

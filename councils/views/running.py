@@ -99,7 +99,7 @@ class UndoOutcomeView(MeetingFormView):
     form_class = UndoForm
     service = outcomes.undo_outcome
     heading = "結果の訂正"
-    submit_label = "取り消す"
+    submit_label = "取消し"
     explanation = (
         "「{object.item}」の結果「{object.phrase}」を取り消します。"
         "案件の決定と、記録票に記載した審議会の日付・諮問番号も取り消します。"

@@ -45,7 +45,7 @@ def test_the_next_meeting_is_the_nearest_ahead_with_what_it_lacks(office):
     page = office.get(reverse("next_meeting"))
     assert [page.context[name] for name in ("meeting", "days_left", "days_for_papers")] == [nearest, 12, 5]
     assert "1件のうち 0件" in page.text
-    assert "資料一式を印刷" not in page.text
+    assert "資料一式をPDF出力" not in page.text
 
 
 def test_a_submitted_file_has_the_days_left_until_the_papers_of_the_next_meeting_are_due(office):

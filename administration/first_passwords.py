@@ -61,6 +61,6 @@ def _work(job: Job, progress: Progress, reason: str, again: bool) -> None:
         users = [change.user for change in changes]
         folder.write_json(KIND, sorted([places.get(u.pk, ""), u.name, u.username, passwords[u.pk]] for u in users))
         is_pending = changes[0].status == AccessChangeStatus.PENDING
-        outcome = "申請しました。ほかの管理者が「権限の変更」で承認すると使えます" if is_pending else "発行しました"
+        outcome = "申請しました。他の管理者が「権限の変更」で承認すると使用できます" if is_pending else "発行しました"
         job.message = f"{len(users):,}人の初期パスワードを{outcome}。一覧は{LIFETIME_WORDS}で削除されます。"
         job.result_url = f"{reverse('issue_first_passwords')}?list={folder.key}"

@@ -25,7 +25,7 @@ def one_text(field: BoundField) -> str:
     if isinstance(field.field, forms.FileField):
         return ""
     if isinstance(field.field, forms.BooleanField):
-        return "印あり" if field.value() not in (None, False, "", "False") else "印なし"
+        return "チェックあり" if field.value() not in (None, False, "", "False") else "チェックなし"
     return "\n".join(text_in(field).strip().splitlines())
 
 

@@ -122,7 +122,7 @@ def parse_standard(text: str) -> BusinessNumber:
     inside = _BRACKETED.fullmatch(bare)
     digits = _DIGITS.fullmatch(_unframed(inside[1]) if inside else bare)
     if not digits:
-        raise BusinessNumberError(_unreadable(text) + "数字4けた、「-」、数字2けたで書いてください（例：1309-14）。")
+        raise BusinessNumberError(_unreadable(text) + "数字4桁、「-」、数字2桁で入力してください（例：1309-14）。")
     first, second = (digits[1], digits[2]) if digits[1] else (digits[3], digits[4])
     return BusinessNumber(f"{first:0>4}-{second:0>2}", text)
 

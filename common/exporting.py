@@ -104,7 +104,7 @@ def menu(request: HttpRequest) -> list[dict[str, Any]]:
     """The groups of the button 「書き出す」, each {"label", "links"}; the addresses keep every filter."""
     groups: list[tuple[str, dict[str, str]]] = [("一覧の項目", {})]
     if _whole(request):
-        groups.append(("すべての項目（取込みできる形）", {"items": ALL_ITEMS}))
+        groups.append(("すべての項目（取込み用の形式）", {"items": ALL_ITEMS}))
     return [
         {
             "label": label,

@@ -27,7 +27,7 @@ class RowsChosenField(forms.ModelMultipleChoiceField):
 class WholeDateField(PartialDateFormField):
     """日付の入力らん: the same spellings as a partial date, but down to the day; cleans to a date or None."""
 
-    default_error_messages = {"not_whole": "年月日まで書いてください（例：令和4年1月24日）。"}
+    default_error_messages = {"not_whole": "年月日まで入力してください（例：令和4年1月24日）。"}
 
     def clean(self, value: Any) -> Any:
         """The day that was typed; None for an empty box that may stay empty."""

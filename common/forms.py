@@ -190,23 +190,23 @@ def _default_messages(field: forms.Field) -> dict[str, Any]:
 
 def _ward_messages(field: forms.Field, label: str) -> dict[str, str]:
     if isinstance(field, forms.FileField):
-        required = f"{label}を付けてください。"
+        required = f"{label}を添付してください。"
     elif isinstance(field, _CHOSEN):
         required = f"{label}を選んでください。"
     elif isinstance(field, forms.BooleanField):
-        required = f"「{label}」に印を付けてください。"
+        required = f"「{label}」にチェックを入れてください。"
     else:
         required = f"{label}を入力してください。"
     messages = {
         "required": required,
         # %(limit_value)d and %(show_value)d come from the validators of length.
-        "max_length": f"{label}は%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。",
-        "min_length": f"{label}は%(limit_value)d文字以上で入力してください（いま%(show_value)d文字です）。",
+        "max_length": f"{label}は%(limit_value)d文字以内で入力してください（現在%(show_value)d文字です）。",
+        "min_length": f"{label}は%(limit_value)d文字以上で入力してください（現在%(show_value)d文字です）。",
     }
     if isinstance(field, _CHOSEN):
-        messages["invalid_choice"] = f"{label}は、示された中から選んでください。"
+        messages["invalid_choice"] = f"{label}は、選択肢の中から選んでください。"
     if isinstance(field, forms.ModelMultipleChoiceField | forms.MultipleChoiceField):
-        messages["invalid_list"] = f"{label}は、示された中から選んでください。"
+        messages["invalid_list"] = f"{label}は、選択肢の中から選んでください。"
     if isinstance(field, forms.IntegerField):
         messages["invalid"] = f"{label}は整数で入力してください。"
     return messages

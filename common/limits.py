@@ -13,7 +13,7 @@ class DefaultLimit(MaxLengthValidator):
     """At most MAX_TEXT characters. A longer text that is `stored` already may stay as it is."""
 
     def __init__(self, label: str, stored: Any) -> None:
-        super().__init__(MAX_TEXT, f"{label}は{MAX_TEXT}文字以内で入力してください（いま%(show_value)d文字です）。")
+        super().__init__(MAX_TEXT, f"{label}は{MAX_TEXT}文字以内で入力してください（現在%(show_value)d文字です）。")
         self.stored = _normalized(stored) if isinstance(stored, str) else None
 
     def __call__(self, value: Any) -> None:

@@ -54,7 +54,7 @@ def check(databases: Iterable[str] | None = None, **kwargs: Any) -> list[Error]:
                     f"このデータベースは、このプログラムにないマイグレーション（{app}.{name} など {len(strange)} 件）で"
                     "作られています。",
                     hint="データベースと同じ版のプログラムを使ってください。見本の区だけのデータベースなら、"
-                    "ファイルを消せば新しく作られます。",
+                    "ファイルを削除すると新しく作成されます。",
                     id="common.E001",
                 )
             )

@@ -62,9 +62,9 @@ class Picture:
             if cell.number is not None
         ]
         if not known:
-            return f"数は、どれも{UNKNOWN}です。"
+            return f"件数は、いずれも{UNKNOWN}です。"
         most, words = max(known, key=lambda pair: pair[0])
-        return f"いちばん多いのは「{words}」で、{most:,}件です。すべての数は、図のとなりの表にあります。"
+        return f"最も多いのは「{words}」で、{most:,}件です。すべての件数は、図の横の表に記載しています。"
 
     @property
     def total(self) -> list[int]:

@@ -73,7 +73,7 @@ def _faults(column: Column, row: Mapping[str, str]) -> Iterable[str]:
     elif fault := control_fault(text):
         yield f"「{column.label}」に{fault}"
     elif column.choices and text not in column.choices:
-        yield f"「{column.label}」は、示された中から選んでください。"
+        yield f"「{column.label}」は、選択肢の中から選んでください。"
     elif column.is_date:
         try:
             wareki.parse(text)
@@ -105,9 +105,9 @@ class RowsField(models.JSONField):
     def validate(self, value: Any, model_instance: models.Model | None) -> None:
         """Only rows that `checked` leaves as they are."""
         if not isinstance(value, list) or not all(isinstance(row, dict) for row in value):
-            raise ValidationError("行の形が正しくありません。", "rows")
+            raise ValidationError("行の形式が正しくありません。", "rows")
         if checked(value, self.columns) != value:
-            raise ValidationError("行の形が正しくありません。", "rows")
+            raise ValidationError("行の形式が正しくありません。", "rows")
 
     def formfield(self, **kwargs: Any) -> Any:
         """The table of input boxes."""

@@ -61,7 +61,7 @@ def control_fault(text: str) -> str:
         return ""
     codes = "、".join(f"U+{ord(one):04X}" for one in sorted(set(_CONTROL.findall(text)))[:3])
     around = text[max(first.start() - _AROUND, 0) : first.end() + _AROUND]
-    return f"使えない文字（制御文字 {codes}）がふくまれています（「{_CONTROL.sub('■', around)}」の■のところ）。"
+    return f"使えない文字（制御文字 {codes}）が含まれています（「{_CONTROL.sub('■', around)}」の■のところ）。"
 
 
 def row_number(text: str) -> int | None:

@@ -2,10 +2,10 @@ from django.apps import AppConfig
 
 
 class ExchangeConfig(AppConfig):
-    """取込みと書出し: registers from and to files, previewed before anything is written."""
+    """取込みと出力: registers from and to files, previewed before anything is written."""
 
     name = "exchange"
-    verbose_name = "取込みと書出し"
+    verbose_name = "取込みと出力"
 
     def ready(self) -> None:
         from common.tables.limits import MAX_BYTES

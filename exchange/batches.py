@@ -37,8 +37,8 @@ AT_ONCE = 50  # sheets; more would keep a person waiting, and a server's process
 LIMIT = 500 * MEGABYTE
 KEEP_DAYS = 30  # it can be printed again at any time
 GETA, LEAVE = "geta", "leave"
-UNEXPECTED = "予期しない誤りがあり、印刷できません"
-GETA_NOTE = f"（様式の字体にない文字を{glyphs.GETA}で印刷）"
+UNEXPECTED = "予期しないエラーのため、印刷できません"
+GETA_NOTE = f"（外字・未対応文字を{glyphs.GETA}で印刷）"
 
 
 class NothingToPrint(DomainError):
@@ -93,7 +93,9 @@ class Prepared:
     @property
     def problem(self) -> str:
         """What has to be decided, or said, about the row; empty for none."""
-        return self.reason or ("字体にない文字：" + "、".join(one.name for one in self.missing) if self.missing else "")
+        return self.reason or (
+            "外字・未対応文字：" + "、".join(one.name for one in self.missing) if self.missing else ""
+        )
 
 
 _BATCHES: dict[str, Batch] = {}
@@ -102,8 +104,8 @@ _BATCHES: dict[str, Batch] = {}
 def register(batch: Batch) -> None:
     """Make a batch known; called while the applications start."""
     _BATCHES[batch.code] = batch
-    jobs.register(KIND, work, name="まとめた印刷", repeatable=True, cancellable=True)
-    purposes.register(Purpose(PURPOSE, "まとめた印刷", frozenset({FileType.PDF}), LIMIT, _is_owner, KEEP_DAYS))
+    jobs.register(KIND, work, name="一括印刷", repeatable=True, cancellable=True)
+    purposes.register(Purpose(PURPOSE, "一括印刷", frozenset({FileType.PDF}), LIMIT, _is_owner, KEEP_DAYS))
 
 
 def prepare(batch: Batch, rows: Iterable[Any], *, today: date) -> list[Prepared]:
@@ -169,7 +171,7 @@ def work(job: Job, progress: Progress, *, code: str, pks: list[int], missing: st
     pdf = made.finish()
     with jobs.completing(job, progress):
         stored = files.store(f"{batch.title}.pdf", pdf, actor=job.owner, purpose=PURPOSE)
-        job.message = f"{len(made.listed):,}件の票を1つのPDFにしました。{KEEP_DAYS}日のあいだ開けます。"
+        job.message = f"{len(made.listed):,}件の票を1つのPDFにしました。{KEEP_DAYS}日間ダウンロードできます。"
         job.result_url = reverse("download_file", args=[stored.pk])
 
 
@@ -182,7 +184,7 @@ def _entries(job: Job, progress: Progress, batch: Batch, pks: Sequence[int], mis
             left = "" if one.entry is not None and missing == GETA else "（印刷していません）"
             progress.fail(one.words, f"{one.problem}{left or f'（{glyphs.GETA}で印刷しました）'}")
     if gone := len(pks) - len(found):
-        progress.fail(f"{gone:,}件", "印刷のときに見られなくなっていたか、票がないため、印刷していません")
+        progress.fail(f"{gone:,}件", "印刷の時点で閲覧できないか、票がないため、印刷していません")
     return settled(prepared, missing)
 
 

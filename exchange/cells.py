@@ -338,5 +338,5 @@ def day_of(text: str) -> date | None:
     partial = typed_date(text)
     refuse_without_era(text)
     if partial.precision != Precision.DAY:
-        raise ValidationError("年月日まで書いてください（例：令和4年1月24日）。")
+        raise ValidationError("年月日まで入力してください（例：令和4年1月24日）。")
     return partial.start

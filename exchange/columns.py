@@ -60,7 +60,7 @@ class Column(Field):
             raise ValueError(" ".join(error.messages)) from error
         text = instance.values[self.attribute]
         if isinstance(text, str) and len(text) > MAX_TEXT and not self.same(instance.state.get(self.attribute), text):
-            raise ValueError(f"{MAX_TEXT:,}文字以内にしてください（いま{len(text):,}文字です）。")
+            raise ValueError(f"{MAX_TEXT:,}文字以内にしてください（現在{len(text):,}文字です）。")
 
     def _keeps_standing(self, draft: Draft) -> bool:
         """Against a value given for all rows; and a stored 「同上」 or 「－」 that comes back is no change."""

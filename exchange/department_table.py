@@ -29,7 +29,7 @@ BY_REORGANISATION = "業務や担当のある組織の{}は、「組織改正」
 # What a reorganisation changes on a day, with all that hangs on the department.
 REORGANISED = {"kind": "段階", "parent": "上位の組織", "name": "名称", "valid_to": "廃止日"}
 NAMING = {"名称", "上位の組織", "設置日", "廃止日"}  # the columns by which a department is told from another
-CIRCULAR = "上位の組織が、たがいを指しています。"
+CIRCULAR = "上位の組織が、互いを指しています。"
 FIELDS = ("kind", "parent", "name", "head_title", "valid_from", "valid_to", "is_assembly", "is_medical", "source_note")
 
 
@@ -81,7 +81,7 @@ class DepartmentResource(RegisterResource):
         "parent",
         ParentName(),
         also=("上位組織", "親組織"),
-        note="実施機関のほかは必要です。同じファイルの組織でも構いません。",
+        note="実施機関以外は必須です。同じファイルの組織でも構いません。",
     )
     name = model_column(Department, "name", Name(), required=True, also=("組織名", "組織の名称"))
     head_title = model_column(Department, "head_title")

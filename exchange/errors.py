@@ -18,7 +18,7 @@ class ColumnsMissing(DomainError):
         seen = "、".join(f"「{heading[:30]}」" for heading in found[:12]) + ("ほか" if len(found) > 12 else "")
         super().__init__(
             f"必要な列がありません：{words}。ファイルの見出しは{seen or '見つかりません'}{'です' if seen else ''}。"
-            "どの列のことかを指定するか、全行に設定する値を入力してください。"
+            "対応する列を指定するか、全行に設定する値を入力してください。"
         )
 
 
@@ -41,7 +41,7 @@ class ImportUnderWay(DomainError):
         local = timezone.localtime(since)
         when = f"{format_date(local.date())} {local.hour}時{local.minute:02}分"
         place = f"台帳「{register}」" if register else "この台帳"
-        super().__init__(f"{name}さんが{when}から{place}に取り込んでいます。終わってからもう一度行ってください。")
+        super().__init__(f"{name}さんが{when}から{place}に取り込んでいます。完了後にもう一度実行してください。")
 
 
 class RegisterChanged(DomainError):
@@ -49,7 +49,7 @@ class RegisterChanged(DomainError):
 
     def __init__(self) -> None:
         super().__init__(
-            "確認のあとに台帳が変わったため、取り込みませんでした。もう一度、内容を確認してください（ファイルは残っています）。"
+            "確認の後に台帳が変更されたため、取り込みませんでした。もう一度、内容を確認してください（ファイルは残っています）。"
         )
 
 
@@ -57,14 +57,14 @@ class NotConfirmed(DomainError):
     """確認されていない取込み: it was cancelled, or is done already."""
 
     def __init__(self) -> None:
-        super().__init__("この取込みは、取りやめたか、すでに終わっています。")
+        super().__init__("この取込みは、中止されたか、すでに完了しています。")
 
 
 class BeingChecked(DomainError):
     """The matching cannot change under a check that is running."""
 
     def __init__(self) -> None:
-        super().__init__("ファイルを確認しています。終わってから、もう一度保存してください。")
+        super().__init__("ファイルを確認しています。完了後に、もう一度保存してください。")
 
 
 class NotImported(DomainError):

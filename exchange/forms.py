@@ -46,7 +46,7 @@ class UploadForm(WardForm):
         widget=FilesInput(attrs={"accept": ",".join(ACCEPTED)}),
         help_text=(
             "Excel（.xlsx、.xls）、CSV、LibreOffice（.ods）、Word（.docx）の表または単票。"
-            f"{MAX_FILES}個まで同時に選べます。合計{MAX_BYTES // MEGABYTE}MBまで。"
+            f"{MAX_FILES}個まで同時に選択できます。合計{MAX_BYTES // MEGABYTE}MBまで。"
         ),
         error_messages={"empty": "ファイルが空です。"},
     )
@@ -68,19 +68,19 @@ class ColumnsForm(WardForm):
         label="「管理番号」の列",
         widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
         choices=[
-            (OURS, "このシステムから書き出した番号"),
+            (OURS, "このシステムから出力した番号"),
             (THEIRS, "自庁で付けた番号（取り込まない）"),
             (CORRECTS, "このシステムの番号で、登録の内容をすべて訂正する"),
         ],
     )
     header_row = forms.IntegerField(
-        label="見出しの行", min_value=1, max_value=1_048_576, required=False, help_text="空欄のときは自動で探します。"
+        label="見出しの行", min_value=1, max_value=1_048_576, required=False, help_text="空欄の場合は自動で判定します。"
     )
     sheets = forms.MultipleChoiceField(
-        label="読むシート", widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
+        label="読み取るシート", widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
     )
     taken = forms.MultipleChoiceField(
-        label="除いた行のうち、取り込むもの", widget=forms.CheckboxSelectMultiple, required=False
+        label="除外した行のうち、取り込む行", widget=forms.CheckboxSelectMultiple, required=False
     )
 
     def __init__(self, *args: Any, columns: Sequence[Column], report: dict[str, Any], options: Options, **kwargs: Any):
@@ -228,7 +228,7 @@ class ValuesForm(WardForm):
             if len(fitting) == 1:
                 self.cleaned_data[name] = fitting[0]
             else:
-                self.add_error(name, "台帳の値が1つに決まりません。入力欄に出る候補から選んでください。")
+                self.add_error(name, "台帳の値が1つに決まりません。入力欄に表示される候補から選んでください。")
 
     def arguments(self) -> dict[str, Any]:
         """The field `values` of Options."""

@@ -9,10 +9,7 @@ from history.writing import Actor
 from notices import jobs
 from notices.models import JobState
 
-BROKEN_OFF = (
-    "取込みの途中で、処理するプログラムが止まりました。何も取り込まれていません。"
-    "もう一度確認するか、取りやめてください。"
-)
+BROKEN_OFF = "取込みの途中で、一括処理のプログラムが停止しました。何も取り込まれていません。再確認するか、取込みを中止してください。"
 
 
 def is_broken_off(run: ImportRun) -> bool:

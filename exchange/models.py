@@ -14,12 +14,12 @@ class RunState(models.TextChoices):
     """取込みの状態."""
 
     UPLOADED = "uploaded", "確認待ち"
-    READY = "ready", "取り込める"
+    READY = "ready", "取込み可"
     WRONG = "wrong", "誤りあり"
-    REFUSED = "refused", "読み取れない"
+    REFUSED = "refused", "読取不可"
     APPLYING = "applying", "取込み中"
     APPLIED = "applied", "取込み済"
-    CANCELLED = "cancelled", "取りやめ"
+    CANCELLED = "cancelled", "中止"
 
 
 # What may be looked at again; organization.permissions says the same of the button.
@@ -40,11 +40,11 @@ class ImportRun(TrackedModel):
     register = models.CharField("台帳", max_length=30)
     status = models.CharField("状態", max_length=12, choices=RunState, default=RunState.UPLOADED)
     owner = models.ForeignKey(
-        "organization.User", models.PROTECT, null=True, blank=True, related_name="imports", verbose_name="取り込む人"
+        "organization.User", models.PROTECT, null=True, blank=True, related_name="imports", verbose_name="実行者"
     )
     file = models.ForeignKey("files.StoredFile", models.PROTECT, related_name="+", verbose_name="ファイル")
     uploaded_at = models.DateTimeField("受付日時", auto_now_add=True)
-    options = models.JSONField("読み方の指定", default=dict, blank=True)  # exchange.reading.options.Options
+    options = models.JSONField("読取方法の指定", default=dict, blank=True)  # exchange.reading.options.Options
     # The preview: on which day, of what, and one word for all that a person saw.
     checked_on = models.DateField("確認した日", null=True, blank=True)
     encoding = models.CharField("文字コード", max_length=10, blank=True)
@@ -60,7 +60,7 @@ class ImportRun(TrackedModel):
     applying_since = models.DateTimeField("取込みの開始日時", null=True, blank=True)
     applied_at = models.DateTimeField("取込みの終了日時", null=True, blank=True)
     job = models.ForeignKey(
-        "notices.Job", models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="背景処理"
+        "notices.Job", models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="一括処理"
     )
 
     objects = ImportRunQuerySet.as_manager()
@@ -73,7 +73,7 @@ class ImportRun(TrackedModel):
                 name="importrun_one_at_a_time",
                 fields=["register"],
                 condition=Q(status=RunState.APPLYING),
-                violation_error_message="この台帳には、いま取り込んでいる人がいます。",
+                violation_error_message="この台帳は、他の利用者が取込み中です。",
             ),
             models.CheckConstraint(
                 name="importrun_applying_since",
@@ -179,7 +179,7 @@ class ImportRow(models.Model):
     place = models.TextField("シートと行", blank=True)  # where `line` does not say it
     outcome = models.CharField("判定", max_length=10, choices=Outcome)
     title = models.TextField("内容", blank=True)
-    kind = models.TextField("取込みのしかた", blank=True)
+    kind = models.TextField("取込みの方法", blank=True)
     # [[column, before, after]] and [[column, value, message]]
     changes = models.JSONField("変更", default=list)
     faults = models.JSONField("誤り", default=list)

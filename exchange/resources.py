@@ -25,8 +25,8 @@ from history.writing import Actor
 KEY = "id"  # 管理番号: says which entry a row means, and nothing about it
 STEP_ROWS = 200  # how often a long check says how far it is
 OVERWRITING = (
-    f"置きかえられた文字{GETA}があります。登録の文字が、ファイルでは{GETA}になっています。"
-    "もとの文字に直して、ExcelブックまたはUTF-8のCSVで取り込んでください。"
+    f"置き換えられた文字{GETA}があります。登録の文字が、ファイルでは{GETA}になっています。"
+    "元の文字に修正して、ExcelブックまたはUTF-8のCSVで取り込んでください。"
 )
 OWN_NUMBERS = "自庁で付けた番号のときは、「列の対応」でそのように指定してください（コマンドでは --own-ids）。"
 STRANGER = (

@@ -97,18 +97,18 @@ class UserResource(RegisterResource):
     )
     name = model_column(User, "name", required=True, also=("氏名", "職員名", "表示名"))
     email = model_column(User, "email", also=("メール", "Eメール", "e-mail"))
-    is_active = model_column(User, "is_active", Answer("有効", "無効"), note="有効、または無効。空欄は、いまのまま")
+    is_active = model_column(User, "is_active", Answer("有効", "無効"), note="有効、または無効。空欄は変更なし")
     department = model_column(
         Assignment,
         "department",
         DepartmentName(),
         also=(*HEADINGS, "所管課", "所属課"),
-        note="担当がまだないときは空欄",
+        note="担当がない場合は空欄",
     )
     role = model_column(Assignment, "role", RoleName(ROLES), note=localize_lazy("、".join(ROLES.values())))
     valid_from = model_column(Assignment, "valid_from", Day())
-    valid_to = model_column(Assignment, "valid_to", Day(), note="担当でなくなる最初の日")
-    stands_in_for = model_column(Assignment, "stands_in_for", UserName(), note="代理のとき、相手の利用者名")
+    valid_to = model_column(Assignment, "valid_to", Day(), note="担当である最終日の翌日")
+    stands_in_for = model_column(Assignment, "stands_in_for", UserName(), note="代理の場合、代理する相手の利用者名")
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)

@@ -24,10 +24,10 @@ from history.writing import Actor
 
 SLICE = 500  # rows written before the next are made
 ID = "管理番号"
-MOVED_BACK = "訂正（さかのぼって所管課が変わります。組織改正や移管は変更年月日を入れてください）"
+MOVED_BACK = "訂正（遡って所管課が変わります。組織改正や移管の場合は変更年月日を入力してください）"
 MOVES_LATER = "{day}の組織改正が先に登録されています。その日までの変更と廃止は、画面で登録してください。"
 NO_REASON = "移行前の台帳に記載なし"
-UNDER_WAY = "手続中の変更があります。登録または取りやめのあとに取り込んでください。"
+UNDER_WAY = "手続中の変更があります。登録または取りやめの後に取り込んでください。"
 
 
 class VersionedResource(VersionStates):
@@ -216,7 +216,7 @@ class VersionedResource(VersionStates):
                 faults.setdefault(name, []).extend(messages)
         registered_on = draft.values.get("registered_on")
         if registered_on and registered_on > self.today and registered_on != draft.state.get("registered_on"):
-            faults.setdefault("registered_on", []).append("今日より後の日です。登録した日を書いてください。")
+            faults.setdefault("registered_on", []).append("本日より後の日です。登録した日を入力してください。")
         if not faults:
             draft.life = self.life_of(draft)
             found = self.drafting.faults(draft.life)
@@ -241,7 +241,7 @@ class VersionedResource(VersionStates):
         gone = [day for day in draft.state["changed_on"] if day not in draft.target("changed_on")]
         if gone:
             words = "、".join(format_date(day) for day in gone)
-            faults["changed_on"] = [f"登録には{words}の変更があります。新しい内容を書き出して直してください。"]
+            faults["changed_on"] = [f"登録には{words}の変更があります。最新の内容を出力して修正してください。"]
         ended = draft.state["abolished_on"]
         if ended and not draft.target("abolished_on"):
             faults["abolished_on"] = [f"{format_date(ended)}に廃止されています。廃止は取り消せません。"]
@@ -259,7 +259,7 @@ class VersionedResource(VersionStates):
             words.append(f"廃止（{_day(life.abolished_on)}）")
         if "department" in life.values and not life.changed_on:
             words.append(MOVED_BACK)
-        return "、".join(words) or "訂正（いまの版を直す）"
+        return "、".join(words) or "訂正（現在の版を修正）"
 
     def _told(self, draft: Draft) -> str:
         """What the name does not say of a new entry: 「区民部 収納課、平成12年4月1日登録、令和3年4月1日廃止」."""

@@ -31,7 +31,7 @@ class WrongType(FileRefused):
 
     def __init__(self, name: str, allowed: Iterable[FileType]) -> None:
         kinds = "、".join(kind.label for kind in FileType if kind in set(allowed))
-        super().__init__(f"「{name}」の中身は、受け付けられる種類ではありません。受け付けるのは、{kinds}です。")
+        super().__init__(f"「{name}」は、受け付けられる種類のファイルではありません。受け付けるのは、{kinds}です。")
 
 
 class NamedOtherwise(FileRefused):
@@ -39,7 +39,7 @@ class NamedOtherwise(FileRefused):
 
     def __init__(self, name: str, found: FileType) -> None:
         super().__init__(
-            f"「{name}」は、中身が{found.label}で、名前の終わりと合いません。正しい名前にするか、別のファイルを選んでください。"
+            f"「{name}」は、内容が{found.label}で、拡張子と一致しません。正しい拡張子にするか、別のファイルを選んでください。"
         )
 
 
@@ -48,7 +48,7 @@ class BrokenFile(FileRefused):
 
     def __init__(self, name: str) -> None:
         super().__init__(
-            f"「{name}」は、壊れているか途中で切れているため読み取れません。もとのファイルを確かめてください。"
+            f"「{name}」は、壊れているか途中で切れているため読み取れません。元のファイルを確認してください。"
         )
 
 
@@ -65,7 +65,9 @@ class TooManyPages(FileRefused):
     """ページの多すぎるPDF."""
 
     def __init__(self, name: str, pages: int, limit: int) -> None:
-        super().__init__(f"「{name}」は{pages:,}ページあります。{limit:,}ページまで受け付けます。分けてください。")
+        super().__init__(
+            f"「{name}」は{pages:,}ページあります。{limit:,}ページまで受け付けます。ファイルを分割してください。"
+        )
 
 
 class TooIntricate(FileRefused):
@@ -73,7 +75,7 @@ class TooIntricate(FileRefused):
 
     def __init__(self, name: str) -> None:
         super().__init__(
-            f"「{name}」は、ページの作りが込み入っていて、時間内に調べ終わりません。分けるか、ページを画像にして作り直してください。"
+            f"「{name}」は、ページの構成が複雑なため、時間内に検査できません。分割するか、ページを画像にして作り直してください。"
         )
 
 
@@ -82,7 +84,7 @@ class ContentChanged(DomainError):
 
     def __init__(self, name: str) -> None:
         super().__init__(
-            f"「{name}」は、保管したときの内容と一致しないか失われています。情報システムの担当に知らせてください。"
+            f"「{name}」は、保管したときの内容と一致しないか失われています。情報システムの担当に連絡してください。"
         )
 
 
@@ -92,11 +94,11 @@ class StoreAway(DomainError):
     is_passing = True
 
     def __init__(self) -> None:
-        super().__init__("いまはファイルの保管場所につながりません。しばらくしてから、もう一度操作してください。")
+        super().__init__("現在、ファイルの保管場所に接続できません。しばらくしてから、もう一度操作してください。")
 
 
 class Discarded(DomainError):
     """保存期間の終わったファイル."""
 
     def __init__(self, name: str) -> None:
-        super().__init__(f"「{name}」は、保存期間が終わったため廃棄されています。")
+        super().__init__(f"「{name}」は、保存期間が満了したため廃棄されています。")

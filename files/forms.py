@@ -27,7 +27,7 @@ class AttachScanForm(WardForm):
         label="写しの内容",
         max_length=100,
         required=False,
-        help_text="例：業務登録票（平成12年4月1日届出）。空欄のときはファイルの名称になります。",
+        help_text="例：業務登録票（平成12年4月1日届出）。空欄の場合はファイルの名称になります。",
     )
 
     def __init__(self, *args: Any, purpose: str, **kwargs: Any) -> None:

@@ -17,10 +17,10 @@ class StoredFile(TrackedModel):
     size = models.PositiveBigIntegerField("大きさ（バイト）")
     type = models.CharField("種類", max_length=8, choices=FileType)
     # A script, an action or another file in it: it is handed over to be kept, never shown in the browser.
-    is_active = models.BooleanField("開くと動くものをふくむ", default=False)
+    is_active = models.BooleanField("スクリプトなどを含む", default=False)
     purpose = models.CharField("保管の目的", max_length=40, db_index=True)
     owner = models.ForeignKey(
-        "organization.User", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="保管した人"
+        "organization.User", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="保管者"
     )
     stored_at = models.DateTimeField("保管日時")
     discarded_at = models.DateTimeField("廃棄日時", null=True, blank=True)

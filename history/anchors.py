@@ -21,7 +21,7 @@ class NotAnAnchor(DomainError):
     """錨でないもの: the text is none, was changed, or was signed by nobody whom the ward knows."""
 
     def __init__(self) -> None:
-        super().__init__("履歴の錨として読めないか、このシステムの鍵で署名されていません。")
+        super().__init__("検証用ハッシュ値として読み取れないか、このシステムの鍵で署名されていません。")
 
 
 @dataclass(frozen=True)

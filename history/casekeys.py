@@ -22,14 +22,14 @@ class CaseKeyErased(DomainError):
     """廃棄済み: the data was encrypted with a key that has been destroyed."""
 
     def __init__(self) -> None:
-        super().__init__("保存期間が終わり廃棄したため、内容を読むことはできません。")
+        super().__init__("保存期間の満了により廃棄したため、内容は閲覧できません。")
 
 
 class WardKeyMissing(DomainError):
     """区の鍵の不足: none of the ward's keys opens this case."""
 
     def __init__(self) -> None:
-        super().__init__("CASE_KEYS のどの鍵を使っても、これを開けません。システムの管理者に連絡してください。")
+        super().__init__("CASE_KEYS のいずれの鍵でも復号できません。システムの管理者に連絡してください。")
 
 
 def new_secret() -> bytes:

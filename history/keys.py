@@ -14,7 +14,7 @@ from history.links import Link
 
 _FROM_SERVICE = (
     "本番の環境では、サービスと同じ環境変数（/etc/nerima-privacy.env など）を読み込んでから実行してください。"
-    "そのほかの環境では、{folder} の {name} を元のファイルに戻してください。"
+    "その他の環境では、{folder} の {name} を元のファイルに戻してください。"
 )
 
 
@@ -114,7 +114,7 @@ def warnings() -> list[str]:
     ]
     if count := casekeys.count_unopened():
         found.append(
-            f"案件の鍵のうち{count:,}件は、いまの CASE_KEYS では開けません。以前の鍵があれば追加してください。"
+            f"案件の鍵のうち{count:,}件は、現在の CASE_KEYS では開けません。以前の鍵があれば追加してください。"
         )
     return found
 

@@ -18,14 +18,14 @@ class Link(models.Model):
     table = models.CharField("表", max_length=100)
     row = models.BigIntegerField("履歴の番号")
     content = models.TextField("内容")
-    previous = models.CharField("前の環", max_length=64, blank=True)
-    digest = models.CharField("要約値", max_length=64)
+    previous = models.CharField("直前のハッシュ値", max_length=64, blank=True)
+    digest = models.CharField("ハッシュ値", max_length=64)
     signature = models.CharField("署名", max_length=88)
     key = models.CharField("鍵", max_length=16)
 
     class Meta:
-        verbose_name = "履歴の鎖"
-        verbose_name_plural = "履歴の鎖"
+        verbose_name = "履歴の署名"
+        verbose_name_plural = "履歴の署名"
         constraints = [models.UniqueConstraint(fields=["table", "row"], name="link_one_for_each_row")]
 
     def __str__(self) -> str:

@@ -32,7 +32,7 @@ class SealedField(models.TextField):
         """Raise ValidationError, at this field, for a text that cannot be kept."""
         if len(text) > self.longest:
             raise ValidationError(
-                {self.name: f"{self.longest:,}文字以内で入力してください（いま{len(text):,}文字です）。"}
+                {self.name: f"{self.longest:,}文字以内で入力してください（現在{len(text):,}文字です）。"}
             )
         if fault := control_fault(text):
             raise ValidationError({self.name: fault})

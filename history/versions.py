@@ -73,5 +73,5 @@ def too_early(on: date, starts: date | None, *, today: date) -> str:
     if starts > today:
         fault = f"つぎの内容の効力が{format_date(starts)}に始まることになっています。"
     else:
-        fault = f"いまの内容の効力は{format_date(starts)}に始まりました。"
+        fault = f"現在の内容の効力は{format_date(starts)}に始まりました。"
     return f"{fault}それより後の日にしてください。"

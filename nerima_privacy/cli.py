@@ -95,7 +95,7 @@ def manage(argv: list[str]) -> None:
         if "migrate" in argv or not _lacks_tables():
             raise
         sys.exit(
-            f"データベースの表がないか、古いままです（データの保存先: {paths.var_dir()}）。"
+            f"データベースの表がないか、更新されていません（データの保存先: {paths.var_dir()}）。"
             f"VAR_DIR と DATABASE_URL を確認するか、先に {paths.COMMAND_PREFIX}serve を実行してください。"
         )
 
@@ -112,9 +112,9 @@ def _lacks_tables() -> bool:
 
 
 def _require_free_port(port: str) -> None:
-    example = f"PORT=8001 {paths.COMMAND_PREFIX}serve のように、ほかのポートを指定してください。"
+    example = f"PORT=8001 {paths.COMMAND_PREFIX}serve のように、別のポートを指定してください。"
     if not (port.isascii() and port.isdigit() and int(port) < 2**16):
-        sys.exit(f"PORT は 65535 までの数字です（いまの値: {port}）。{example}")
+        sys.exit(f"PORT は 65535 までの数字です（現在の値: {port}）。{example}")
     with socket.socket() as probe:
         if probe.connect_ex(("127.0.0.1", int(port))) == 0:
             sys.exit(f"ポート {port} は使われています。{example}")

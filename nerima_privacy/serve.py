@@ -37,7 +37,7 @@ class ServedApplication(WSGIApplication):
 
 def prepare(*, is_new_ward: bool = False) -> None:
     """Bring the tables and the static files up to date; on one's own machine an empty one gets its users."""
-    print("データベースと画面の部品を準備しています（はじめてのときは数分かかります）…", flush=True)
+    print("データベースと静的ファイルを準備しています（初回は数分かかります）…", flush=True)
     _migrate()
     if is_new_ward:
         make_administrator()
@@ -53,7 +53,7 @@ def prepare(*, is_new_ward: bool = False) -> None:
 def make_administrator() -> None:
     """はじめの管理者: the password is asked for until one is accepted; nothing where somebody can sign in."""
     while not get_user_model().objects.exists():
-        print("はじめの管理者「kanri」のパスワードを決めてください。入力する文字は画面に出ません。", flush=True)
+        print("最初の管理者「kanri」のパスワードを設定してください。入力した文字は表示されません。", flush=True)
         try:
             call_command("create_admin", "kanri", "管理者")
         except CommandError as refusal:
@@ -73,16 +73,16 @@ def announcement(port: str, *, is_new_ward: bool) -> str:
         nobody = (
             ""
             if get_user_model().objects.exists()
-            else f"{paths.COMMAND_PREFIX}manage create_admin で、はじめの管理者を作ってください。\n"
+            else f"{paths.COMMAND_PREFIX}manage create_admin で、最初の管理者を作成してください。\n"
         )
-        return f"{nobody}本番の設定で動いています: http://127.0.0.1:{port}/"
+        return f"{nobody}本番の設定で稼働しています: http://127.0.0.1:{port}/"
     if is_new_ward:
-        who = "ログインすると、「はじめての設定」に進めます。\n"
+        who = "ログインすると、「初期設定」に進めます。\n"
     else:
         accounts = StringIO()
         call_command("load_demo", accounts=True, stdout=accounts)
         who = accounts.getvalue()
-    return f"\n{who}\nここを開いてください: http://127.0.0.1:{port}/\n止めるには Ctrl-C を押します。"
+    return f"\n{who}\nここを開いてください: http://127.0.0.1:{port}/\n停止するには Ctrl-C を押します。"
 
 
 def run(*, is_new_ward: bool) -> None:

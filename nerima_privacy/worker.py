@@ -19,7 +19,7 @@ GLANCE = 0.3  # seconds between two looks at the worker and at the server
 PATIENCE = 20  # seconds that a worker may take to finish what it is doing, before it is killed
 PAUSES = (1, 5, 30, 60)  # seconds before each new start of a worker that keeps dying
 RECOVERED = 600  # seconds after which a worker does not count as one that keeps dying
-DIED = "背景処理のプログラムが止まりました（%s）。%s秒後にもう一度動かします。"
+DIED = "一括処理のプログラムが停止しました（%s）。%s秒後に再起動します。"
 
 logger = logging.getLogger(__name__)
 
@@ -101,7 +101,7 @@ def _leave_with(call: Any) -> None:
     except SystemExit as leaving:
         status = leaving.code if isinstance(leaving.code, int) else 0
     except BaseException:
-        logger.exception("背景処理のプログラムが、誤りで終わります。")
+        logger.exception("一括処理のプログラムが、エラーのため終了します。")
     finally:
         sys.stderr.flush()
         os._exit(status)

@@ -36,8 +36,8 @@ class ApprovalRequired(DomainError):
     def __init__(self, others: Sequence[User]) -> None:
         names = "、".join(user.name for user in others[:3])
         super().__init__(
-            f"自分の役割の付与・変更には、ほかの管理者（{names}）の承認が必要です。"
-            "ほかの管理者にこの操作を依頼するか、「マスタ管理」の「担当」で申請してください。"
+            f"自分の役割の付与・変更には、他の管理者（{names}）の承認が必要です。"
+            "他の管理者にこの操作を依頼するか、「マスタ管理」の「担当」で申請してください。"
         )
 
 

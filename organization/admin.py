@@ -43,7 +43,7 @@ class WardForm(forms.ModelForm):
         """Never guess the type."""
         values = super().clean()
         if values.get("name") and not values.get("kind") and not values["name"].endswith(KINDS):
-            self.add_error("kind", "名称の末尾からは分かりません。種類を選んでください。")
+            self.add_error("kind", "名称の末尾から種類を判別できません。種類を選んでください。")
         return values
 
 
@@ -102,7 +102,7 @@ class UserForm(forms.ModelForm):
         label="新しいパスワード",
         required=False,
         widget=forms.PasswordInput({"autocomplete": "new-password"}),
-        help_text="変えないときは空欄のままにします。本人は、これでログインしたときに、自分のパスワードに変えます。",
+        help_text="設定・変更しない場合は空欄にします。本人は、最初のログイン時に自分のパスワードに変更します。",
     )
 
     class Meta:
@@ -146,7 +146,7 @@ class AssignmentForm(forms.ModelForm):
         required=False,
         widget=AdminTextInputWidget,
         help_text=localize_lazy(
-            "開示等請求や事故を読む役割と、管理者の役割には必要です。監査と情報公開課に通知されます。"
+            "開示等請求や事故を閲覧できる役割と、管理者の役割では必須です。監査と情報公開課に通知されます。"
         ),
     )
 

@@ -18,7 +18,9 @@ from organization import rules
 class _WithReason(forms.ModelForm):
     """変更の理由, for the trail; no column of the table."""
 
-    change_reason = forms.CharField(label="変更の理由", widget=AdminTextInputWidget, help_text="履歴に残ります。")
+    change_reason = forms.CharField(
+        label="変更の理由", widget=AdminTextInputWidget, help_text="変更履歴に記録されます。"
+    )
 
 
 class _WithLimits(forms.ModelForm):

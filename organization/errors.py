@@ -27,7 +27,7 @@ class KindsDiffer(DomainError):
     """段階の不一致: a 課 is succeeded by 課, a 部 by 部."""
 
     def __init__(self) -> None:
-        super().__init__("改正の前と後には、同じ段階の組織（課と課、部と部など）を選んでください。")
+        super().__init__("改正の前後には、同じ段階の組織（課と課、部と部など）を選んでください。")
 
 
 class NameTaken(DomainError):
@@ -39,8 +39,8 @@ class NameTaken(DomainError):
     def __init__(self, name: str, other: str, parent: str) -> None:
         self.name = name
         super().__init__(
-            f"「{parent}」には「{other}」がすでにあります。ちがう名称にするか、"
-            f"「{other}」に引き継ぐときは、すでにある組織から選んでください。"
+            f"「{parent}」には「{other}」がすでにあります。別の名称にするか、"
+            f"「{other}」に引き継ぐ場合は、既存の組織から選んでください。"
         )
 
 
@@ -49,7 +49,9 @@ class NamedTwice(DomainError):
 
     def __init__(self, name: str, parent: str) -> None:
         self.name = name
-        super().__init__(f"この改正のあと、「{parent}」の下に「{name}」が2つできます。先に一方の名称を変えてください。")
+        super().__init__(
+            f"この改正により、「{parent}」の下に「{name}」が2つできます。先に一方の名称を変更してください。"
+        )
 
 
 class HasSections(DomainError):
@@ -67,39 +69,39 @@ class WorkWithoutKeeper(DomainError):
     def __init__(self, counts: dict[str, int]) -> None:
         self.counts = counts
         words = "、".join(f"{label} {count:,}件" for label, count in counts.items())
-        super().__init__(f"承継する組織がないと廃止できません。残っているもの：{words}")
+        super().__init__(f"承継する組織がないと廃止できません。承継が必要な記録：{words}")
 
 
 class SuccessorNotChosen(DomainError):
     """分割の承継先の未選択: each moved row of a split goes to exactly one of the new departments."""
 
     def __init__(self, count: int) -> None:
-        super().__init__(f"承継先を選んでいないものが{count:,}件あります。")
+        super().__init__(f"承継先が未選択の記録が{count:,}件あります。")
 
 
 class LastAdministrator(DomainError):
     """管理者の不在: without any administrator nobody could give a charge again."""
 
     def __init__(self) -> None:
-        super().__init__("この日から管理者がいなくなります。先に別の管理者を決めてください。")
+        super().__init__("この日から管理者がいなくなります。先に別の管理者を登録してください。")
 
 
 class NothingToHandOver(DomainError):
     """担当なし: the person holds no charge that could end on the day."""
 
     def __init__(self, name: str, on: date) -> None:
-        super().__init__(f"{name}さんには、{format_date(on)}に終わらせる担当がありません。")
+        super().__init__(f"{name}さんには、{format_date(on)}に終了できる担当がありません。")
 
 
 class NotTheHead(DomainError):
     """課長ではない期間: somebody stands in for a head only while that person is the head."""
 
     def __init__(self) -> None:
-        super().__init__("代理を置けるのは、その期間を通じて課長である人だけです。")
+        super().__init__("代理を登録できるのは、その期間を通じて課長である職員のみです。")
 
 
 class AlreadyStandsIn(DomainError):
     """代理の重複: one charge in the same days says it already."""
 
     def __init__(self) -> None:
-        super().__init__("この人は、同じ期間にすでに代理をつとめています。")
+        super().__init__("この職員は、同じ期間にすでに代理として登録されています。")

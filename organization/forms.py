@@ -27,7 +27,7 @@ class PasswordForm(WardFormMixin, auth.PasswordChangeForm):
         """Another one than before, which somebody else may know."""
         password: str = self.cleaned_data["new_password1"]
         if password == self.cleaned_data.get("old_password"):
-            raise forms.ValidationError("元のパスワードと同じです。ほかのパスワードを入力してください。")
+            raise forms.ValidationError("元のパスワードと同じです。別のパスワードを入力してください。")
         return password
 
     def save(self, commit: bool = True) -> User:
@@ -60,18 +60,18 @@ class ReorganizeForm(WardForm):
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v pick"}),
     )
     existing = forms.ModelChoiceField(
-        label="すでにある組織が引き継ぐ",
+        label="引き継ぐ既存の組織",
         queryset=Department.objects.none(),
         required=False,
-        empty_label="（ない）",
+        empty_label="（なし）",
     )
     abolished = forms.BooleanField(label="引き継ぐ組織はない（廃止）", required=False)
-    on = _day("改正の日", "例：R4.4.1。改正前の組織は、前の日まで存在します。")
+    on = _day("改正の日", "例：R4.4.1。改正前の組織は、前日まで存続します。")
     reason = _reason("例：組織規則の改正による")
 
     optional_notes = {
-        "existing": "統合先がすでにあるとき",
-        **{f"head_title_{place}": "空欄のときは「…長」" for place in NEW_PLACES},
+        "existing": "既存の組織に統合する場合",
+        **{f"head_title_{place}": "空欄の場合は「…長」" for place in NEW_PLACES},
     }
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -101,9 +101,9 @@ class ReorganizeForm(WardForm):
         data = super().clean()
         named = any(data.get(f"name_{place}") for place in NEW_PLACES) or data.get("existing")
         if named and data.get("abolished"):
-            self.add_error("abolished", "引き継ぐ組織を書いたときは、廃止の印をはずしてください。")
+            self.add_error("abolished", "引き継ぐ組織を入力した場合は、廃止のチェックを外してください。")
         if not named and not data.get("abolished"):
-            self.add_error("name_1", "改正後の組織の名称を入力するか、すでにある組織または廃止を選んでください。")
+            self.add_error("name_1", "改正後の組織の名称を入力するか、既存の組織または廃止を選んでください。")
         return data
 
     def place_of(self, name: str) -> str | None:
@@ -132,17 +132,15 @@ class _StaffForm(WardForm):
 class HandOverForm(_StaffForm):
     """異動: who moves on which day, who follows, and the new charge."""
 
-    user = forms.ModelChoiceField(label="異動する人", queryset=User.objects.none(), empty_label="選んでください")
-    on = _day("異動の日", "例：R4.4.1。いまの担当は、前の日までです。")
-    successor = forms.ModelChoiceField(
-        label="後任", queryset=User.objects.none(), required=False, empty_label="まだ決まっていない"
-    )
+    user = forms.ModelChoiceField(label="異動者", queryset=User.objects.none(), empty_label="選んでください")
+    on = _day("異動の日", "例：R4.4.1。現在の担当は前日で終了します。")
+    successor = forms.ModelChoiceField(label="後任", queryset=User.objects.none(), required=False, empty_label="未定")
     new_department = forms.ModelChoiceField(
-        label="異動先の組織", queryset=Department.objects.none(), required=False, empty_label="（書かない）"
+        label="異動先の組織", queryset=Department.objects.none(), required=False, empty_label="（指定しない）"
     )
     new_role = forms.ChoiceField(
         label="異動先の役割",
-        choices=[("", "（書かない）"), *STAFF_ROLE_CHOICES],
+        choices=[("", "（指定しない）"), *STAFF_ROLE_CHOICES],
         required=False,
     )
     reason = _reason("例：令和4年4月1日付けの人事異動")
@@ -157,7 +155,7 @@ class HandOverForm(_StaffForm):
         """Nobody follows themselves; a new charge is a department with a role."""
         data = super().clean()
         if data.get("successor") and data.get("successor") == data.get("user"):
-            self.add_error("successor", "異動する人のほかの人を選んでください。")
+            self.add_error("successor", "異動者以外の職員を選んでください。")
         if bool(data.get("new_department")) != bool(data.get("new_role")):
             self.add_error("new_role", "異動先は、組織と役割の両方を選んでください。")
         return data
@@ -174,9 +172,9 @@ class StandInForm(_StaffForm):
     charge = forms.ModelChoiceField(
         label="不在の課長", queryset=Assignment.objects.none(), empty_label="選んでください"
     )
-    deputy = forms.ModelChoiceField(label="代理する人", queryset=User.objects.none(), empty_label="選んでください")
+    deputy = forms.ModelChoiceField(label="代理者", queryset=User.objects.none(), empty_label="選んでください")
     valid_from = _day("代理の初日", "例：R4.8.1")
-    last_day = _day("代理の最後の日", "この日までふくみます。")
+    last_day = _day("代理の最終日", "この日を含みます。")
     reason = _reason("例：出張のため")
 
     def __init__(self, *args: Any, today: date, **kwargs: Any) -> None:
@@ -191,7 +189,7 @@ class StandInForm(_StaffForm):
         data = super().clean()
         first, last = data.get("valid_from"), data.get("last_day")
         if first and last and last < first:
-            self.add_error("last_day", "最後の日は、初日より前にはできません。")
+            self.add_error("last_day", "最終日は、初日以後の日にしてください。")
         return data
 
     def arguments(self) -> dict[str, Any]:

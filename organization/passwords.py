@@ -23,10 +23,10 @@ class NotOfTheWard:
         left = re.sub("|".join(WORDS), "", password.lower())
         if left != password.lower() and len(left) < ENOUGH:
             raise ValidationError(
-                localize(f"区、組織またはこのシステムにちなむ言葉のほかに、{ENOUGH}文字以上を入れてください。"),
+                localize(f"区、組織またはこのシステムに関連する語以外に、{ENOUGH}文字以上を含めてください。"),
                 code="of_the_ward",
             )
 
     def get_help_text(self) -> str:
         """For the page on which a password is chosen."""
-        return localize("区、組織またはこのシステムにちなむ言葉だけのパスワードは使えません。")
+        return localize("区、組織またはこのシステムに関連する語だけのパスワードは使用できません。")

@@ -18,8 +18,8 @@ The code is also the page's URL name and the word of the trail. Roles are held f
 |---|---|---|
 | ● | 区全体 | the whole ward |
 | ○ | 自課 | the own department |
-| ◎ | 自課と、他課に見えるもの | the own department, and what others may see (registered, in force, shared) |
-| △ | そのほか、「状態・対象」の欄のとおり | others, named in the last column |
+| ◎ | 自課および他課に公開された記録 | the own department, and what others may see (registered, in force, shared) |
+| △ | その他、「状態・対象」の欄のとおり | others, named in the last column |
 | （空欄） | できない | not at all |
 
 「状態・対象」: in which states (codes of the row's `status`) and, for △, on which rows; nothing there means always.
@@ -45,7 +45,7 @@ def written() -> str:
     for app, lines in PARTS.items():
         sections.append("\n".join([f"## {apps.get_app_config(app).verbose_name} (`{app}`)\n", *_table(lines), ""]))
     public = "、".join(f"`{name}`" for name in sorted(PUBLIC_PAGES))
-    sections.append(f"## だれでも開けるページ / Open to everybody\n\n{public}\n")
+    sections.append(f"## ログイン不要のページ / Open to everybody\n\n{public}\n")
     return "\n".join(sections)
 
 

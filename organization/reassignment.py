@@ -20,15 +20,15 @@ from organization.models import Department
 class Way(Enum):
     """承継のしかた."""
 
-    MOVES = "その日から承継先のものになります"
-    FOLLOWS = "もとの名称のまま残り、承継先が見て続けます"
+    MOVES = "改正の日に承継先へ移管されます"
+    FOLLOWS = "元の名称のまま残り、承継先が引き継ぎます"
 
     @property
     def standing(self) -> str:
         """The same of a department that nobody is changing."""
         return {
-            Way.MOVES: "組織改正のときは、承継先のものになります",
-            Way.FOLLOWS: "組織改正のあとも、もとの名称のまま残り、承継先が見て続けます",
+            Way.MOVES: "組織改正の際は、承継先へ移管されます",
+            Way.FOLLOWS: "組織改正の後も元の名称のまま残り、承継先が引き継ぎます",
         }[self]
 
 

@@ -43,7 +43,7 @@ class NotPermitted(DomainError):
     def __init__(self, action: str) -> None:
         self.action = action
         super().__init__(
-            f"「{localize(RULES[action].label)}」はできません。担当の役割・所管課か、いまの状態では行えない操作です。"
+            f"「{localize(RULES[action].label)}」はできません。担当の役割、所管課または現在の状態では実行できない操作です。"
         )
 
 

@@ -16,7 +16,7 @@ class TooManySaved(DomainError):
     """残した条件が多すぎる."""
 
     def __init__(self) -> None:
-        super().__init__(f"ひとつの一覧に残せる条件は{MOST}件までです。使わない条件を消してください。")
+        super().__init__(f"一つの一覧に保存できる条件は{MOST}件までです。不要な条件を削除してください。")
 
 
 @dataclass(frozen=True)

@@ -26,11 +26,11 @@ def register_shares() -> None:
         ),
     )
     reassignment.exempt(
-        Department, "parent", "下位の組織は、承継先の下に新しくつくり、それぞれを承継させる（reorganizing._succeed）"
+        Department, "parent", "下位の組織は、承継先の下に新しく作成し、それぞれを承継させる（reorganizing._succeed）"
     )
     reassignment.exempt(OrganHead, "organ", "その実施機関の長の記録であり、承継先の長は別に登録する")
     for side in ("before", "after"):
-        reassignment.exempt(Succession, side, "承継そのものの記録であり、改正ののちも変わらない")
+        reassignment.exempt(Succession, side, "承継そのものの記録であり、改正の後も変わらない")
 
 
 def _charges(departments: Collection[int], on: date) -> QuerySet:

@@ -12,7 +12,7 @@ from organization.models import Assignment, Department, HandOver, Role, User
 
 
 def ending_charges(user: User, on: date) -> QuerySet[Assignment]:
-    """異動で終わる担当: what the person holds on the day before and would hold on `on` too."""
+    """異動で終了する担当: what the person holds on the day before and would hold on `on` too."""
     return Assignment.objects.filter(_running(on), user=user)
 
 

@@ -34,7 +34,7 @@ class BrokenLayout(DomainError):
     def __init__(self, title: str, problem: str) -> None:
         super().__init__(
             f"様式「{title}」の文言に誤りがあるため、作成できません。{problem}"
-            f"（{localize('情報公開課')}または管理者が、メニューの「様式」で直せます。）"
+            f"（{localize('情報公開課')}または管理者が、メニューの「様式」で修正できます。）"
         )
 
 
@@ -44,4 +44,4 @@ class MissingGlyphs(DomainError):
     def __init__(self, missing: Sequence["Missing"]) -> None:
         self.missing = list(missing)
         names = "、".join(item.name for item in self.missing)
-        super().__init__(f"様式の字体にない文字があります: {names}")
+        super().__init__(f"外字・未対応文字があります: {names}")

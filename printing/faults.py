@@ -101,7 +101,7 @@ def in_words(layout: Layout, faults: Mapping[Path, str]) -> list[str]:
 def _of_parts(sheet: Sheet, layout: Layout) -> dict[Path, str]:
     defaults = parts.default_leaves(layout["code"])
     found = {
-        path: "文字を入れてください。"
+        path: "文字を入力してください。"
         for path, value in parts.leaves(layout)
         if not isinstance(value, str) and isinstance(defaults.get(path, [None])[0], str)
     }
@@ -129,7 +129,7 @@ def _fault(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection
         if name not in usual and not _is_filled(sheet, plain, path, name):
             return f"「{braced}」は、この欄では使えません。{_way_out(sheet, usual, is_listed=True)}"
         if braced != f"{{{name}}}":
-            return f"「{braced}」は、半角のかっこ一組で、空白を入れずに「{{{name}}}」と書いてください。"
+            return f"「{braced}」は、半角のかっこ一組で、空白を入れずに「{{{name}}}」と入力してください。"
     if lone := _BRACE.search(_BRACED.sub("", text)):
         return (
             f"かっこ「{lone[0]}」が対になっていません。差し込みは「{{」と「}}」で囲み、"
@@ -146,11 +146,11 @@ def _is_filled(sheet: Sheet, plain: Layout, path: Path, name: str) -> bool:
 
 def _way_out(sheet: Sheet, usual: Collection[str], *, is_listed: bool = False) -> str:
     if sheet.placeholders and not is_listed:
-        return "「差し込みの一覧」にあるものに直すか、かっこを消して文字をそのまま書いてください。"
+        return "「差し込みの一覧」にある差し込みに修正するか、かっこを削除して文字をそのまま入力してください。"
     if not usual:
-        return "この欄には、かっこを消して文字をそのまま書いてください。"
+        return "この欄には、かっこを削除して文字をそのまま入力してください。"
     names = "、".join(f"{{{name}}}" for name in usual)
-    return f"この欄で使える{names}に直すか、かっこを消して文字をそのまま書いてください。"
+    return f"この欄で使える{names}に修正するか、かっこを削除して文字をそのまま入力してください。"
 
 
 def _problem_with_sample(layout: Layout) -> str:

@@ -23,8 +23,8 @@ _SELECTED = re.compile("(.)([\ufe00-\ufe0f\U000e0100-\U000e01ef])", re.DOTALL)
 _SELECTORS = re.compile("[\ufe00-\ufe0f\U000e0100-\U000e01ef]")
 _REASONS: dict[Kind, str] = {
     "absent": "字体に字形がない",
-    "variant": "異体字の字形がない（もとの字形で印刷される）",
-    "invisible": "目に見えない制御文字",
+    "variant": "異体字の字形がない（元の字形で印刷される）",
+    "invisible": "表示されない制御文字",
 }
 
 

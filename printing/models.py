@@ -26,7 +26,7 @@ class SheetLayout(TrackedModel):
     """様式の版: number, article, title, headings and option lists of one sheet, in use for a period."""
 
     code = models.SlugField("様式", max_length=60)
-    valid_from = models.DateField("使用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("使用開始日", null=True, blank=True, help_text="空欄の場合は当初から使用します。")
     valid_to = models.DateField("使用終了日の翌日", null=True, blank=True)  # first day no longer in use
     form_label = models.CharField("様式番号と条", max_length=60, blank=True)
     title = models.CharField("標題", max_length=120)
@@ -34,8 +34,8 @@ class SheetLayout(TrackedModel):
     wording = models.JSONField("文言", default=dict)
     adopted_on = models.DateField("採用した日", null=True, blank=True, editable=False)
     # Empty while the version says what it was seeded with: then no paper can have gone out with other words.
-    revised_at = models.DateTimeField("文言を改めた日時", null=True, blank=True, editable=False)
-    seed_digest = models.CharField("もとにした初期値", max_length=64, blank=True, default="", editable=False)
+    revised_at = models.DateTimeField("文言の変更日時", null=True, blank=True, editable=False)
+    seed_digest = models.CharField("元にした初期値", max_length=64, blank=True, default="", editable=False)
 
     objects: ClassVar[models.Manager["SheetLayout"]] = SheetLayoutQuerySet.as_manager()
 
@@ -65,7 +65,7 @@ class SheetLayout(TrackedModel):
                 name="sheet_layout_one_open_end",
                 fields=["code"],
                 condition=Q(valid_to=None),
-                violation_error_message="この様式には、使用終了日のない版がすでにあります。さきにその版を終わらせてください。",
+                violation_error_message="この様式には、使用終了日のない版がすでにあります。先にその版を終了してください。",
             ),
         ]
 
@@ -77,7 +77,7 @@ class SheetLayout(TrackedModel):
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if SheetLayout.objects.filter(later, earlier, code=self.code).exclude(pk=self.pk).exists():
-            raise ValidationError({"valid_from": "この様式のほかの版と、使用する期間が重なっています。"})
+            raise ValidationError({"valid_from": "この様式の他の版と、使用する期間が重なっています。"})
         layout = self.as_mapping()
         if problems := in_words(layout, faults_of(layout)):
             raise ValidationError({"wording": problems})
@@ -101,7 +101,7 @@ class SheetLayout(TrackedModel):
         """「令和5年4月1日から」, with the last day of use where there is one."""
         start = f"{format_date(self.valid_from)}から" if self.valid_from else ""
         end = f"{format_date(self.valid_to - timedelta(days=1))}まで" if self.valid_to else ""
-        return start + end or "はじめから"
+        return start + end or "当初から"
 
     @property
     def lock(self) -> int:

@@ -27,7 +27,7 @@ _NEW_ITEMS = 3
 _TITLE, _FORM_LABEL, _DRAFT_MARK = ("title",), ("form_label",), ("draft_mark",)
 _ADDING = "項目の追加"
 _HELP: dict[Path, str] = {
-    _FORM_LABEL: "規則などで様式番号を定めているときだけ入力します（例：第１号様式（第３条関係））。"
+    _FORM_LABEL: "規則などで様式番号を定めている場合のみ入力します（例：第１号様式（第３条関係））。"
 }
 
 
@@ -55,9 +55,9 @@ class LayoutForm(StepForm):
     valid_from = WholeDateField(
         label="使用開始日",
         widget=forms.TextInput(attrs=ECHO),
-        help_text="この日以後の日付の書類に使います。それより前の書類と、発出や提出が済んだ書類は変わりません。",
+        help_text="この日以後の日付の書類に使用します。それより前の書類と、発出済み・提出済みの書類は変わりません。",
     )
-    reason = forms.CharField(label="変更の理由", required=False, max_length=100, help_text="履歴に残ります。")
+    reason = forms.CharField(label="変更の理由", required=False, max_length=100, help_text="変更履歴に記録されます。")
 
     def __init__(self, *args: Any, layout: SheetLayout, today: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -116,7 +116,7 @@ class LayoutForm(StepForm):
             self.add_error(names.get(path), fault)
         for name in set(names.values()).intersection(self.changed_data):
             if missing := glyphs.blocking(glyphs.missing(self._text(name))):
-                self.add_error(name, f"{MissingGlyphs(missing)}。ほかの文字に置き換えてください。")
+                self.add_error(name, f"{MissingGlyphs(missing)}。別の文字に置き換えてください。")
 
     def arguments(self) -> dict[str, Any]:
         """The service's."""

@@ -118,12 +118,12 @@ def _refuse_namesake(layout: SheetLayout) -> None:
     others = SheetLayout.objects.filter(code__startswith=f"{OWN_LETTER}-", valid_to=None).exclude(code=layout.code)
     if is_own_letter(layout.code) and others.filter(title=layout.title).exists():
         raise ValidationError(
-            {"title": "同じ標題の通知書がすでにあります。標題を変えるか、その通知書を編集してください。"}
+            {"title": "同じ標題の通知書がすでにあります。標題を変更するか、その通知書を編集してください。"}
         )
 
 
 def _outside(layout: SheetLayout) -> str:
     return (
         f"使用開始日は、この版の期間（{layout.period}）の中の日にしてください。"
-        "ほかの期間の文言は、「版」の一覧からその版を開いて直します。"
+        "他の期間の文言は、「版」の一覧からその版を開いて編集します。"
     )

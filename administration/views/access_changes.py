@@ -58,7 +58,7 @@ class ApproveAccessChangeView(ActionView):
             return super().perform()
         except ValidationError as refusal:
             cause = "".join(refusal.messages)
-            raise ValidationError(f"承認できません。{cause}却下して、申請し直してもらってください。") from refusal
+            raise ValidationError(f"承認できません。{cause}却下の上、再申請を依頼してください。") from refusal
 
 
 class RejectAccessChangeView(ActionView):

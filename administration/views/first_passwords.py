@@ -19,7 +19,7 @@ from web.forms import StepForm, area
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _EXPIRED = (
     f"この一覧は、保存期間（{LIFETIME_WORDS}）が経過したため削除しました。"
-    "「初期パスワードの発行」で、発行済みの人にも発行し直してください。"
+    "「初期パスワードの発行」で、発行済みの利用者を含めて再発行してください。"
 )
 _NAMED = 30
 
@@ -28,12 +28,12 @@ class FirstPasswordsForm(StepForm):
     """Why, and for whom."""
 
     reason = forms.CharField(
-        label="理由", widget=area(2), validators=[reason_text], help_text="履歴に残り、監査にも通知されます。"
+        label="理由", widget=area(2), validators=[reason_text], help_text="変更履歴に記録され、監査にも通知されます。"
     )
     again = forms.BooleanField(
-        label="発行済みの人にも発行し直す",
+        label="発行済みの利用者にも再発行する",
         required=False,
-        help_text="一覧をなくしたときに選びます。一度でもログインした人のパスワードは変わりません。",
+        help_text="一覧を紛失した場合に選択します。ログインしたことがある利用者のパスワードは変わりません。",
     )
 
 
@@ -44,7 +44,7 @@ class IssueFirstPasswordsView(ServiceFormView):
     form_class = FirstPasswordsForm
     service = first_passwords.start
     heading = first_passwords.TITLE
-    submit_label = "発行する"
+    submit_label = "発行"
     success_message = ""
     list_page = ("担当と異動", "people_list")
 

@@ -42,7 +42,7 @@ class ImportListView(ListView):
         Column("ファイル", "file_name", link=link_to("view_import")),
         Column("台帳", "register_label"),
         Column("受付", "uploaded_at", "num"),
-        Column("取り込む人", "owner_name"),
+        Column("実行者", "owner_name"),
         Column("新規", "new", NUMBER),
         Column("変更", "changed", NUMBER),
         Column("誤り", "wrong", NUMBER),
@@ -171,7 +171,7 @@ class ViewImportView(ListView):
     def get_empty(self) -> dict[str, str]:
         if outcome := self.values.get("outcome"):
             title = f"{Outcome(outcome).label}の行はありません"
-            return {"title": title, "why": self.run.message, "url": "?", "action": "すべての行を見る"}
+            return {"title": title, "why": self.run.message, "url": "?", "action": "すべての行を表示"}
         return {"title": "確認した行はありません", "why": self.run.message}
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
@@ -204,7 +204,7 @@ def confirm_import(request: HttpRequest, pk: int) -> HttpResponse:
 def cancel_import(request: HttpRequest, pk: int) -> HttpResponse:
     """取込みの取りやめ."""
     run = services.cancel_import(_run(request, pk, "cancel_import"), actor=request.user)
-    messages.success(request, f"{run.file_name}の取込みを取りやめました。")
+    messages.success(request, f"{run.file_name}の取込みを中止しました。")
     return go_to(request, "import_list")
 
 

@@ -27,7 +27,7 @@ from web.lists import ListView
 _STATES = {
     "wrong": ("要修正", "err", "alert"),
     "default": ("初期値", "wait", "info"),
-    "adopted": ("採用済み", "ok", "check"),
+    "adopted": ("採用済", "ok", "check"),
     "ended": ("使用終了", "", ""),
 }
 _RANKS = {"wrong": -1, "ended": 1}
@@ -76,7 +76,7 @@ class LayoutListView(ListView):
         Column("状態", lambda row: _STATES[row.state][0], html=lambda row: row.chip),
     ]
     filters = [
-        SearchFilter(label="様式の名称で探す"),
+        SearchFilter(label="様式の名称で検索"),
         ChipFilter("state", choices=[(state, words) for state, (words, _, _) in _STATES.items()]),
     ]
 
@@ -167,8 +167,8 @@ class CreateOwnLetterView(EditLayoutView):
 
     service = services.create_own_letter  # type: ignore[assignment]
     heading = "独自の通知書の追加"
-    submit_label = "追加する"
-    success_message = "「{result.name}」を追加しました。使用開始日から、開示等請求の通知書等で選べます。"
+    submit_label = "追加"
+    success_message = "「{result.name}」を追加しました。使用開始日から、開示等請求の通知書等で選択できます。"
 
     def perform(self, form: LayoutForm) -> SheetLayout:
         """The new layout."""
@@ -203,12 +203,12 @@ class AdoptAllLayoutsView(ServiceFormView):
 
     service = services.adopt_all_layouts
     list_page = ("様式", "layout_list")
-    heading = "初期値の様式をすべて採用する"
+    heading = "初期値の様式の一括採用"
     explanation = (
-        "初期値のままの様式を、いまの文言で採用します。画面の「初期値のまま」の表示が消えます。"
-        "文言は、採用した後も直せます。"
+        "初期値のままの様式を、現在の文言で採用します。画面の「初期値のまま」は表示されなくなります。"
+        "文言は、採用後も編集できます。"
     )
-    submit_label = "すべて採用する"
+    submit_label = "一括採用"
     success_message = "{result}件の様式を採用しました。"
     success_url = "layout_list"
 

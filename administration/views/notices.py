@@ -30,13 +30,13 @@ def _state_cell(row: presenting.JobRow) -> SafeString:
 
 
 def _failures_cell(row: presenting.JobRow) -> str:
-    return f" {chip('できなかったものあり', 'warn', 'alert')}" if row.job.failures else ""
+    return f" {chip('一部未完了', 'warn', 'alert')}" if row.job.failures else ""
 
 
 class JobListView(ListView):
     """One's own jobs."""
 
-    title = "処理の状況"
+    title = "一括処理の状況"
     caption = "依頼した処理、新しい順"
     columns = [
         Column("処理", "job.title", link=link_to("view_job", "job.pk")),
@@ -54,8 +54,8 @@ class JobListView(ListView):
         return map(presenting.job_row, rows)
 
     def get_empty(self) -> dict[str, str]:
-        why = "取込みやまとめた印刷など、時間のかかる処理をここで確かめられます。"
-        return {"title": "依頼した処理はありません", "why": why, "url": reverse("home"), "action": "はじめの画面へ"}
+        why = "取込みや一括印刷など、時間のかかる処理の状況を確認できます。"
+        return {"title": "依頼した処理はありません", "why": why, "url": reverse("home"), "action": "ホームへ"}
 
 
 @require_GET
@@ -71,17 +71,17 @@ class WorkQueueView(JobListView):
     """What waits, runs or failed, of everybody; title, message and result of a job are its owner's and not shown."""
 
     template_name = "notices/work_queue.html"
-    title = "背景処理の一覧"
-    caption = "待っている処理、処理中のもの、できなかったもの"
+    title = "全利用者の一括処理"
+    caption = "待機中、処理中および失敗した処理"
     columns = [
         Column("番号", lambda row: str(row.job.pk), NUMBER),
         Column("処理", lambda row: jobs.name_of(row.job), is_main=True),
-        Column("依頼した人", "job.owner.name"),
+        Column("依頼者", "job.owner.name"),
         Column("依頼", "job.created_at", "num"),
         Column("開始", "job.started_at", "num"),
         Column("終了", "job.finished_at", "num"),
         Column("件数", "figures", NUMBER),
-        Column("始めた回数", "job.tries", NUMBER),
+        Column("実行回数", "job.tries", NUMBER),
         Column("状態", "words", html=_state_cell),
     ]
 
@@ -89,7 +89,7 @@ class WorkQueueView(JobListView):
         return Job.objects.unsettled()
 
     def get_empty(self) -> dict[str, str]:
-        title = "待っている処理も、できなかった処理もありません"
+        title = "待機中の処理、失敗した処理はありません"
         return {"title": title, "url": reverse("system_state"), "action": "稼働状況へ"}
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
@@ -110,7 +110,7 @@ def restart_job(request: HttpRequest, pk: int) -> HttpResponse:
     """やり直し: leads back to the job."""
     job = rules.find(Job.objects.all(), request.user, "restart_job", pk=pk)
     jobs.restart(job, actor=request.user)
-    messages.success(request, "もう一度、順番に入れました。")
+    messages.success(request, "再実行を受け付けました。")
     return go_to(request, "view_job", pk=pk)
 
 
@@ -127,7 +127,7 @@ class NoticeListView(ListView):
     exportable = False
 
     def get_empty(self) -> dict[str, str]:
-        return {"url": reverse("home"), "action": "はじめの画面へ"}
+        return {"url": reverse("home"), "action": "ホームへ"}
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         return {"unread": self.user.unread_notices}
@@ -155,7 +155,7 @@ class ChooseMailView(ServiceFormView):
     form_class = ChooseMailForm
     service = services.choose_mail
     template_name = "notices/choose_mail.html"
-    success_message = "メールの届き方を保存しました。"
+    success_message = "メールの受信設定を保存しました。"
     success_url = "notice_list"
 
     def get_initial(self) -> dict[str, Any]:

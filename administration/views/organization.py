@@ -42,7 +42,7 @@ class OnADayListView(ListView):
         return super().get_queryset().as_of(self.day)
 
     def get_empty(self) -> dict[str, str]:
-        return self.nothing_on_the_day("この条件にあうものはありません")
+        return self.nothing_on_the_day("条件に該当するデータはありません")
 
 
 class DepartmentListView(OnADayListView):
@@ -61,7 +61,7 @@ class DepartmentListView(OnADayListView):
         Column("廃止日", "valid_to", "num"),
         words_column("承継", _ties),
     ]
-    filters = [SearchFilter(label="組織または上位の組織の名称で探す", fields=("name", "parent__name"))]
+    filters = [SearchFilter(label="組織または上位の組織の名称で検索", fields=("name", "parent__name"))]
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         return {"may_edit_organization": rules.may(self.user, "edit_organization")}
@@ -99,7 +99,7 @@ class PeopleListView(OnADayListView):
         Column("開始日", "valid_from", "num"),
         Column("終了日", "valid_to", "num"),
     ]
-    filters = [SearchFilter(label="氏名または組織の名称で探す", fields=("user__name", "department__name"))]
+    filters = [SearchFilter(label="氏名または組織の名称で検索", fields=("user__name", "department__name"))]
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         return {f"may_{action}": rules.may(self.user, action) for action in ("hand_over", "edit_organization")}

@@ -19,7 +19,7 @@ from web.refusals import refusals_as_message
 class SaveListForm(WardForm):
     """名前 for the filters of `address`, a list as it is shown."""
 
-    name = forms.CharField(label="条件の名前", max_length=40)
+    name = forms.CharField(label="条件の名称", max_length=40)
     address = forms.CharField(max_length=1200)
 
     def clean_address(self) -> tuple[str, str]:
@@ -30,7 +30,7 @@ class SaveListForm(WardForm):
         except Resolver404:
             page = None
         if parts.netloc or page not in RULES:
-            raise forms.ValidationError("一覧の場所ではありません。")
+            raise forms.ValidationError("条件を保存する一覧の指定が正しくありません。")
         return parts.path, parts.query
 
 
@@ -45,7 +45,7 @@ def save_list(request: HttpRequest) -> HttpResponse:
         name = form.cleaned_data["name"]
         with refusals_as_message(request):
             saved_lists.save_list(request.user, path=path, query=query, name=name)
-            messages.success(request, f"条件「{name}」を残しました。")
+            messages.success(request, f"条件「{name}」を保存しました。")
     else:
         messages.error(request, " ".join(message for errors in form.errors.values() for message in errors))
     return go_to(request, f"{path}?{query}")
@@ -56,5 +56,5 @@ def remove_saved_list(request: HttpRequest, pk: int) -> HttpResponse:
     """残した条件を消す: the list stays as it is shown."""
     row = rules.find(SavedList.objects.all(), request.user, "remove_saved_list", pk=pk)
     row.delete()
-    messages.success(request, f"条件「{row.name}」を消しました。")
+    messages.success(request, f"条件「{row.name}」を削除しました。")
     return go_to(request, row.address)

@@ -93,6 +93,6 @@ def shown_faults(check: Any) -> list[ShownFault]:
     """見つかったこと; of the first EXPLAINED also where the two sides differ, as they do now."""
     faults = check.faults
     return [
-        ShownFault(named.table, one.row, one.what, differences(one) if at < EXPLAINED else [])
+        ShownFault(named.table, one.row, one.message, differences(one) if at < EXPLAINED else [])
         for at, (one, named) in enumerate(zip(faults, registers.labelled(faults), strict=True))
     ]

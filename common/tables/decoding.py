@@ -8,7 +8,7 @@ from common.tables.shapes import TableError
 LABELS = {
     "cp932": "CP932（Windowsの日本語、Shift_JIS）",
     "utf-8": "UTF-8（BOMなし）",
-    "utf-8-sig": "UTF-8（BOMつき）",
+    "utf-8-sig": "UTF-8（BOM付き）",
     "xlsx": "Excel（.xlsx）",
     "xls": "Excel 97-2003（.xls）",
     "ods": "LibreOffice Calc（.ods）",
@@ -49,7 +49,7 @@ def decode(content: bytes) -> Decoded:
     """Bytes of a CSV as text: UTF-8 with or without BOM, or CP932. TableError names what it is instead, or the line."""
     _refuse_other_kinds(content)
     if content.startswith(_BOM):
-        return Decoded(_as_utf8(content[len(_BOM) :], "UTF-8（BOMつき）"), "utf-8-sig")
+        return Decoded(_as_utf8(content[len(_BOM) :], "UTF-8（BOM付き）"), "utf-8-sig")
     try:
         return Decoded(content.decode("utf-8"), "utf-8")
     except UnicodeDecodeError as error:

@@ -21,7 +21,7 @@ EXCEL_SUFFIX = ".xlsx"
 _READERS = {EXCEL_SUFFIX: "excel", ".xls": "old_excel", ".ods": "open_document", ".docx": "word"}
 ACCEPTED = (*CSV_SUFFIXES, *_READERS)
 _OTHER_KINDS = {
-    ".xlsm": "マクロつきのExcel（.xlsm）は取り込めません。",
+    ".xlsm": "マクロ付きのExcel（.xlsm）は取り込めません。",
     ".xlsb": "Excelのバイナリ形式（.xlsb）は取り込めません。",
 }
 _SAVE_AS = "「Excelブック（.xlsx）」またはCSVとして保存し直してください。"
@@ -92,4 +92,4 @@ def _split(text: str, delimiter: str) -> Iterator[SheetRow]:
             yield SheetRow(number, [unguard(cell) for cell in cells])
     except csv.Error as error:
         what = "に長すぎる値があります" if "field limit" in str(error) else "の引用符の組が合いません"
-        raise TableError(f'{number + 1}行目{what}。引用符（"）の閉じ忘れがないか確かめてください。') from error
+        raise TableError(f'{number + 1}行目{what}。引用符（"）の閉じ忘れがないか確認してください。') from error

@@ -102,7 +102,7 @@ def _text(number: int, column: str, cell: str) -> str:
     if len(text) > limits.MAX_CELL:
         raise TableError(
             f"{number}行目の「{column}」は{len(cell):,}字あり、Excelのセルに入りません"
-            f"（{limits.MAX_CELL:,}字まで）。CSVで書き出してください。"
+            f"（{limits.MAX_CELL:,}字まで）。CSVで出力してください。"
         )
     return text
 

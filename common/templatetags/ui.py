@@ -72,7 +72,7 @@ def chip(words: str, kind: str = "", symbol: str = "") -> SafeString:
 @cache
 def migrated_chip() -> SafeString:
     """`{% migrated_chip %}`: 移行, on what came in from the old paper register."""
-    return format_html('<span class="chip" title="{}">移行</span>', "紙の台帳から移した登録です")
+    return format_html('<span class="chip" title="{}">移行</span>', "従来の台帳から移行した登録です")
 
 
 @register.simple_tag
@@ -92,7 +92,7 @@ def pick(pk: int, words: str) -> SafeString:
     # Without a template of its own, as the chips.
     return SafeString(
         f'<td class="c pick"><input type="hidden" form="batch" name="shown" value="{pk:d}">'
-        f'<input type="checkbox" form="batch" name="row" value="{pk:d}" aria-label="選ぶ：{escape(str(words))}"'
+        f'<input type="checkbox" form="batch" name="row" value="{pk:d}" aria-label="選択：{escape(str(words))}"'
         " data-pick></td>"
     )
 

@@ -116,6 +116,8 @@ def _refusal(text: str) -> UnreadableError | AmbiguousError:
             f"「{squeezed}」は年と月か、月と日か、分かりません。「R{first}.{second}」または「{first}月{second}日」と書いてください。"
         )
     if "から" in squeezed or "まで" in squeezed:
-        return UnreadableError("「から」「まで」は書かずに、日付を1つだけ書いてください。")
+        return UnreadableError("「から」「まで」は付けずに、日付を1つだけ入力してください。")
     shown = text.strip() if len(text.strip()) <= 30 else text.strip()[:30] + "…"
-    return UnreadableError(f"「{shown}」は日付として読めません。R4.6.1、令和4年6月、2022/6/1 のように書いてください。")
+    return UnreadableError(
+        f"「{shown}」は日付として読めません。R4.6.1、令和4年6月、2022/6/1 のように入力してください。"
+    )

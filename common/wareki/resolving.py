@@ -64,7 +64,7 @@ def _western_year(parts: Parts, after: date | None) -> int:
         return parts.western
     if after is None:
         written = (f"{parts.month}月" if parts.month else "") + (parts.part or f"{parts.day}日" if parts.day else "")
-        raise YearMissingError(f"「{written}」には年がありません。令和4年{written} のように、年から書いてください。")
+        raise YearMissingError(f"「{written}」には年がありません。令和4年{written} のように、年から入力してください。")
     return after.year
 
 
@@ -99,7 +99,7 @@ def _span(parts: Parts, western: int, after: date | None) -> Span:
         return _span_in_month(parts, western, parts.month)
     if after is None or parts.western or parts.year is not None:
         raise YearMissingError(
-            f"「{parts.day}日」には月がありません。令和4年8月{parts.day}日 のように、年から書いてください。"
+            f"「{parts.day}日」には月がありません。令和4年8月{parts.day}日 のように、年から入力してください。"
         )
     return _span_in_month(parts, western, after.month)
 
@@ -161,7 +161,7 @@ def _check_weekday(span: Span, parts: Parts) -> None:
     if parts.weekday is None:
         return
     if span.precision != Precision.DAY:
-        raise UnreadableError("曜日は、日まで書いた日付にだけつけてください。")
+        raise UnreadableError("曜日は、日まで入力した日付にのみ付けてください。")
     right = WEEKDAYS[span.start.weekday()]
     if parts.weekday != right:
         raise WrongWeekdayError(

@@ -226,7 +226,7 @@ class TableReader:
         if at not in row.unstruck or LeftOut.STRUCK in self.options.taken:
             return row.cells[at]
         source = self.sources.get(at)
-        words = f"取消線の部分を除いて読みました（もとは「{row.cells[at][:60]}」）。"
+        words = f"取消線の部分を除いて読みました（元は「{row.cells[at][:60]}」）。"
         record.remarks.append(Remark(source.target or source.heading if source else "", words))
         return row.unstruck[at]
 

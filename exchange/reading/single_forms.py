@@ -102,7 +102,7 @@ class FormReader:
     def _add(self, row: SheetRow, at: int, text: str) -> None:
         record = self.records[-1]
         if at in row.unstruck and LeftOut.STRUCK not in self.options.taken:
-            record.remarks.append(Remark(self.heading, f"取消線の部分を除いて読みました（もとは「{text[:60]}」）。"))
+            record.remarks.append(Remark(self.heading, f"取消線の部分を除いて読みました（元は「{text[:60]}」）。"))
             text = row.unstruck[at].strip()
         record.cells[self.heading] = "\n".join(filter(None, (record.cells[self.heading], text)))
 

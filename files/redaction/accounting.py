@@ -31,7 +31,7 @@ _STRUCTURE = frozenset({"/XRef", "/ObjStm", "/Metadata"})
 _JPEG_START = b"\xff\xd8\xff"
 _WORDS = {
     Hidden.REMOVED_PAGE: "削除したページの内容がファイルに残っています",
-    Hidden.THUMBNAIL: "画像の中に縮小画像が残っています。墨塗りの前の姿かもしれません",
+    Hidden.THUMBNAIL: "画像の中に縮小画像が残っています。墨塗り前の内容が含まれているおそれがあります",
 }
 
 
@@ -56,7 +56,7 @@ def unaccounted(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
         yield Finding(Hidden.THUMBNAIL, f"{_WORDS[Hidden.THUMBNAIL]}（{count}件）")
     read = telling.folded(shown)
     if count := sum(not telling.is_read(text, read) for text in _strings(pdf, reported)):
-        yield Finding(Hidden.UNSHOWN, f"紙に出ていない文字が残っています（ファイル内のデータ、{count}件）")
+        yield Finding(Hidden.UNSHOWN, f"紙面に表示されない文字が残っています（ファイル内のデータ、{count}件）")
 
 
 def _reported(pdf: pikepdf.Pdf) -> set[objects.Number]:

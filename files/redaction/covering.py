@@ -41,7 +41,9 @@ class Sheet:
         yield from self._annotations()
         yield from self._links()
         if "/Thumb" in self.page.obj:
-            yield Finding(Hidden.THUMBNAIL, "縮小画像が付いています。墨塗りの前の姿かもしれません", self.number)
+            yield Finding(
+                Hidden.THUMBNAIL, "縮小画像が付いています。墨塗り前の内容が含まれているおそれがあります", self.number
+            )
 
     @property
     def text(self) -> str:
@@ -147,7 +149,7 @@ class Sheet:
                     what = f"注釈の下に文字が残っています（{len(below)}文字）。墨塗りが確定していません"
                     yield Finding(Hidden.UNDER_ANNOTATION, what, self.number, _around(below), self._seen.y1)
                 else:
-                    what = "注釈があります。消すか、紙に固定してください"
+                    what = "注釈があります。削除するか、紙面に統合してください"
                     yield Finding(Hidden.ANNOTATION, what, self.number, box, self._seen.y1)
 
     @cached_property

@@ -29,15 +29,15 @@ def in_document(pdf: pikepdf.Pdf, content: bytes, shown: str, publisher: str = "
     """What the document holds beside its pages, on which everybody reads `shown`; `publisher` may be its author."""
     root = pdf.Root
     if "/OCProperties" in root:
-        yield Finding(Hidden.LAYER, "表示を切りかえる層（レイヤー）があります。隠した層に文字が残ります")
+        yield Finding(Hidden.LAYER, "表示を切り替えるレイヤーがあります。非表示のレイヤーに文字が残ります")
     if names := _metadata(pdf, folded(shown), publisher):
         yield Finding(Hidden.METADATA, f"文書の情報が残っています（{'、'.join(names)}）")
     if len(pdf.attachments):
         yield Finding(Hidden.ATTACHMENT, f"添付ファイルがあります（{len(pdf.attachments)}件）")
     if any(acts(item) for item in (pdf.trailer, *pdf.objects) if not _holds_files(item)):
-        yield Finding(Hidden.SCRIPT, "スクリプト、またはほかを呼び出す動作があります")
+        yield Finding(Hidden.SCRIPT, "スクリプト、または外部を呼び出す動作があります")
     if values := _form_values(root):
-        yield Finding(Hidden.FORM, f"入力らんの値が残っています（{values}件）")
+        yield Finding(Hidden.FORM, f"入力欄の値が残っています（{values}件）")
     if _revisions(pdf, content) > 1:
         yield Finding(Hidden.REVISION, "変更の前の版がファイルに残っています。別名で新しく保存し直してください")
     if len(content.rpartition(b"%%EOF")[2].strip(b"\0\t\r\n\x1a ")) > _PADDING:

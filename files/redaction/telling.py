@@ -25,7 +25,7 @@ def unshown(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
     read = folded(shown)
     found = Counter((number, name) for number, name, text in _told(pdf) if not is_read(text, read))
     for (number, name), times in sorted(found.items()):
-        yield Finding(Hidden.UNSHOWN, f"紙に出ていない文字が残っています（{name}、{times}件）", number or None)
+        yield Finding(Hidden.UNSHOWN, f"紙面に表示されない文字が残っています（{name}、{times}件）", number or None)
 
 
 def judged_keys(item: Any) -> set[str]:

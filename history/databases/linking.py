@@ -33,7 +33,7 @@ class LinkingWrapper(BaseDatabaseWrapper):
             raise
         except Exception as error:
             # Of any other exception Django would not roll back.
-            raise DatabaseError(f"検索と履歴の鎖を書けないため、保存していません：{error}") from error
+            raise DatabaseError(f"検索用の索引と履歴の署名を書き込めないため、保存していません：{error}") from error
         except BaseException:
             self.rollback()  # a process that is told to end: Django would switch to autocommit, and SQLite then commits
             raise

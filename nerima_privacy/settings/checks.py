@@ -36,13 +36,13 @@ def settings_refusals() -> Iterator[tuple[str, str]]:
     elif len(secret) < SECRET_KEY_LENGTH or len(set(secret)) < 10 or secret.startswith("django-insecure-"):
         yield "secret_key", f"SECRET_KEY は{SECRET_KEY_LENGTH}文字以上の推測できない文字列にしてください。"
     if not settings.CASE_KEYS:
-        yield "case_keys", f"CASE_KEYS を設定してください（{MANAGE} case_keys new で作れます）。"
+        yield "case_keys", f"CASE_KEYS を設定してください（{MANAGE} case_keys new で作成できます）。"
     elif not all(_is_key(key) for key in settings.CASE_KEYS):
-        yield "case_keys", f"CASE_KEYS に、鍵でないものがあります（{MANAGE} case_keys new で作れます）。"
+        yield "case_keys", f"CASE_KEYS に、鍵の形式でない値があります（{MANAGE} case_keys new で作成できます）。"
     if not signing.is_key(settings.HISTORY_KEY):
         yield (
             "history_key",
-            f"HISTORY_KEY に鍵を設定してください（{MANAGE} history_key new で作れます）。",
+            f"HISTORY_KEY に鍵を設定してください（{MANAGE} history_key new で作成できます）。",
         )
     if settings.DEBUG:
         yield "debug", "DEBUG を設定しないでください。本番では使えません。"
@@ -101,17 +101,17 @@ def installation_refusals() -> Iterator[str]:
     from django.db import DatabaseError
 
     if not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
-        yield f"画面の部品がありません。{MANAGE} collectstatic を実行してください。"
+        yield f"静的ファイルがありません。{MANAGE} collectstatic を実行してください。"
     try:
         yield from _database_refusals()
         names = users_with_demo_password()
     except DatabaseError as error:
         reason = str(error).strip().splitlines()[0]
-        advice = f"接続先を確かめ、{MANAGE} migrate を実行してください"
+        advice = f"接続先を確認し、{MANAGE} migrate を実行してください"
         yield f"データベースを使えません。{advice}（{reason}）。"
         return
     if names:
-        yield f"見本のパスワードで入れる利用者がいます。パスワードを変えるか無効にしてください: {'、'.join(names)}"
+        yield f"見本のパスワードの利用者がいます。パスワードを変更するか無効にしてください: {'、'.join(names)}"
 
 
 def _database_refusals() -> list[str]:
@@ -145,13 +145,13 @@ def refuse_wrong_database() -> None:
     try:
         is_empty = not connection.introspection.table_names()
     except DatabaseError as error:
-        _refuse([f"データベースを開けません。接続先と空き容量を確かめてください（{str(error).splitlines()[0]}）。"])
+        _refuse([f"データベースを開けません。接続先と空き容量を確認してください（{str(error).splitlines()[0]}）。"])
     _refuse(_database_refusals())  # `migrate` finds nothing missing there
     if is_empty and is_production() and any(map(Path.exists, (settings.HISTORY_ANCHOR, settings.LAST_BACKUP))):
         _refuse(
             [
                 f"{settings.VAR_DIR} は使われていたデータのフォルダーですが、データベースが空です。"
-                f"接続先を確かめるか、{COMMAND_PREFIX}restore で控えを戻してください。"
+                f"接続先を確認するか、{COMMAND_PREFIX}restore でバックアップから復元してください。"
             ]
         )
 

@@ -22,14 +22,14 @@ def flag(name: str, default: bool) -> bool:
         return True
     if value.lower() in {"0", "false", "no"}:
         return False
-    raise ImproperlyConfigured(f"環境変数 {name} は true か false です（いまの値: {value}）。")
+    raise ImproperlyConfigured(f"環境変数 {name} は true か false です（現在の値: {value}）。")
 
 
 def number(name: str, default: int) -> int:
     """The whole number, not negative, that `name` holds."""
     value = os.environ.get(name, str(default))
     if not value.isdecimal():
-        raise ImproperlyConfigured(f"環境変数 {name} は 0 以上の整数です（いまの値: {value}）。")
+        raise ImproperlyConfigured(f"環境変数 {name} は 0 以上の整数です（現在の値: {value}）。")
     return int(value)
 
 

@@ -17,7 +17,7 @@ from organization.models.municipality import Ward as Ward  # its first home
 from organization.models.walking import reached
 from organization.scoping import DepartmentScoped
 
-NAMESAKE = "「{parent}」には、同じ期間に「{name}」があります。ちがう名称にしてください。"
+NAMESAKE = "「{parent}」には、同じ期間に「{name}」があります。別の名称にしてください。"
 
 
 class DepartmentKind(models.TextChoices):
@@ -59,10 +59,12 @@ class Department(DepartmentScoped, TrackedModel):
         "self", models.PROTECT, null=True, blank=True, related_name="children", verbose_name="上位の組織"
     )
     head_title = models.CharField("責任者の職名", max_length=80, blank=True, help_text="例：収納課長")
-    valid_from = models.DateField("設置日", null=True, blank=True, help_text="分からないときは空欄")
-    valid_to = models.DateField("廃止日", null=True, blank=True, help_text="存在しなくなった最初の日")
-    is_assembly = models.BooleanField("議会", default=False, help_text="実施機関が議会のときだけ印を付けます。")
-    is_medical = models.BooleanField("病院・診療所", default=False, help_text="その運営をする組織に印を付けます。")
+    valid_from = models.DateField("設置日", null=True, blank=True, help_text="不明の場合は空欄")
+    valid_to = models.DateField("廃止日", null=True, blank=True, help_text="存続した最終日の翌日")
+    is_assembly = models.BooleanField("議会", default=False, help_text="実施機関が議会の場合のみチェックします。")
+    is_medical = models.BooleanField(
+        "病院・診療所", default=False, help_text="病院・診療所を運営する組織の場合にチェックします。"
+    )
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
 
     objects = DepartmentQuerySet.as_manager()
@@ -81,7 +83,7 @@ class Department(DepartmentScoped, TrackedModel):
                 name="department_only_organs_stand_alone",
                 condition=Q(kind=DepartmentKind.ORGAN, parent__isnull=True)
                 | (~Q(kind=DepartmentKind.ORGAN) & Q(parent__isnull=False)),
-                violation_error_message="実施機関のほかは、上位の組織を選んでください。",
+                violation_error_message="実施機関以外は、上位の組織を選んでください。",
             ),
             models.CheckConstraint(
                 name="department_only_an_organ_is_the_assembly",

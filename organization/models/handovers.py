@@ -13,9 +13,7 @@ from organization.models.walking import reached
 class HandOver(TrackedModel):
     """引継ぎ: from `on`, what `before` wrote and did not finish is the work of `after`; its writer's name stays."""
 
-    before = models.ForeignKey(
-        "organization.User", models.PROTECT, related_name="handed_over", verbose_name="引き継いだ人"
-    )
+    before = models.ForeignKey("organization.User", models.PROTECT, related_name="handed_over", verbose_name="前任")
     after = models.ForeignKey("organization.User", models.PROTECT, related_name="taken_over", verbose_name="後任")
     on = models.DateField("引継ぎの日")
 
@@ -27,7 +25,7 @@ class HandOver(TrackedModel):
             models.CheckConstraint(
                 name="handover_not_to_oneself",
                 condition=~Q(before=F("after")),
-                violation_error_message="本人のほかの人を後任に選んでください。",
+                violation_error_message="本人以外の職員を後任に選んでください。",
             ),
         ]
 

@@ -31,9 +31,11 @@ class Ward(TrackedModel):
         max_length=1,
         blank=True,
         choices=[("", "名称の末尾のとおり"), *((kind, kind) for kind in municipality.KINDS)],
-        help_text="首長、住民、議会の呼び方が、これで決まります。",
+        help_text="首長、住民、議会の呼称に使用します。",
     )
-    address = models.CharField("所在地", max_length=120, blank=True, help_text="庁舎の所在地。通知書などに載ります。")
+    address = models.CharField(
+        "所在地", max_length=120, blank=True, help_text="庁舎の所在地。通知書などに記載されます。"
+    )
     telephone = models.CharField("電話番号", max_length=40, blank=True, help_text="個人情報保護の担当課の番号")
     office = models.CharField(
         "個人情報保護の担当課",
@@ -54,14 +56,14 @@ class Ward(TrackedModel):
         max_length=80,
         blank=True,
         default=municipality.REVIEW_BOARD,
-        help_text="諮問書のあて先。自治体の名称は省きます。",
+        help_text="諮問書の宛先。自治体の名称は省きます。",
     )
     number_format = models.CharField(
         "業務登録番号の形式",
         max_length=20,
         blank=True,
         default=municipality.NUMBER_FORMAT,
-        help_text="数字1けたを 9、英字1字を A で書きます（例：9999-99、A-999）。空欄なら、どの形の番号も使えます。",
+        help_text="数字1桁を 9、英字1字を A で入力します（例：9999-99、A-999）。空欄の場合は形式を制限しません。",
     )
 
     class Meta:
@@ -77,7 +79,7 @@ class Ward(TrackedModel):
         self.number_format = unicodedata.normalize("NFKC", self.number_format).strip()
         if self.number_format and ("9" not in self.number_format or re.search("[0-8]", self.number_format)):
             raise ValidationError(
-                {"number_format": "番号の例ではなく、数字のけたをすべて 9 で書いてください（例：999-99）。"}
+                {"number_format": "番号の例ではなく、数字の桁をすべて 9 で入力してください（例：999-99）。"}
             )
         ward_validating.send(Ward, ward=self)
 
@@ -135,8 +137,8 @@ class OrganHead(TrackedModel):
     title = models.CharField(
         "職名", max_length=80, help_text="自治体の名称に続く部分。例：市長、教育委員会教育長、市長職務代理者 副市長"
     )
-    name = models.CharField("氏名", max_length=80, blank=True, help_text="空欄なら、文書には職名だけが載ります。")
-    valid_from = models.DateField("就任日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    name = models.CharField("氏名", max_length=80, blank=True, help_text="空欄の場合、文書には職名のみ記載されます。")
+    valid_from = models.DateField("就任日", null=True, blank=True, help_text="空欄の場合は当初から適用します。")
     valid_to = models.DateField("退任日の翌日", null=True, blank=True)
 
     objects: ClassVar[Any] = OrganHeadQuerySet.as_manager()
@@ -161,5 +163,5 @@ class OrganHead(TrackedModel):
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if other := OrganHead.objects.filter(later, earlier, organ=self.organ_id).exclude(pk=self.pk).first():
-            message = f"「{other}」と期間が重なっています。さきに前任者の「退任日の翌日」を入力してください。"
+            message = f"「{other}」と期間が重なっています。先に前任者の「退任日の翌日」を入力してください。"
             raise ValidationError({"valid_from": message})

@@ -19,8 +19,8 @@ class SavedList(PersonScoped, models.Model):
     name = models.CharField("名前", max_length=40)
 
     class Meta:
-        verbose_name = "残した条件"
-        verbose_name_plural = "残した条件"
+        verbose_name = "保存した条件"
+        verbose_name_plural = "保存した条件"
         ordering = ["name", "pk"]
         constraints = [models.UniqueConstraint(name="savedlist_name_once", fields=["user", "path", "name"])]
 

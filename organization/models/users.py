@@ -24,9 +24,9 @@ from organization.roles import STAFF_ROLE_CHOICES, Role
 class MailTiming(models.TextChoices):
     """お知らせのメールの届き方."""
 
-    AT_ONCE = "at_once", "お知らせのつど"
-    DAILY = "daily", "1日1回、まとめて"
-    NEVER = "never", "受け取らない"
+    AT_ONCE = "at_once", "お知らせの都度"
+    DAILY = "daily", "1日1回まとめて受信"
+    NEVER = "never", "受信しない"
 
 
 class UserManager(BaseUserManager.from_queryset(TrackedQuerySet)):
@@ -53,14 +53,14 @@ class User(AbstractBaseUser, TrackedWrites):
     )
     name = models.CharField("氏名・表示名", max_length=80)
     email = models.EmailField(
-        "メールアドレス", blank=True, help_text="お知らせの送り先。空欄なら画面だけに知らせます。"
+        "メールアドレス", blank=True, help_text="お知らせの送信先。空欄の場合は画面にのみ表示します。"
     )
     mail_timing = models.CharField(
-        "お知らせのメールの届き方", max_length=10, choices=MailTiming, default=MailTiming.AT_ONCE
+        "お知らせメールの受信設定", max_length=10, choices=MailTiming, default=MailTiming.AT_ONCE
     )
     is_active = models.BooleanField("有効", default=True)
     # Somebody else knows it: whoever signs in with it chooses another one first.
-    has_first_password = models.BooleanField("管理者が決めたパスワード", default=False, editable=False)
+    has_first_password = models.BooleanField("管理者が設定したパスワード", default=False, editable=False)
 
     objects = UserManager()
     history = trail(excluded_fields=sorted(UNTRACKED_FIELDS))
@@ -190,7 +190,7 @@ class Assignment(TrackedModel):
     department = models.ForeignKey(Department, models.PROTECT, related_name="assignments", verbose_name="所属")
     role = models.CharField("役割", max_length=12, choices=STAFF_ROLE_CHOICES)
     valid_from = models.DateField("開始日", null=True, blank=True)
-    valid_to = models.DateField("終了日", null=True, blank=True, help_text="担当でなくなる最初の日")
+    valid_to = models.DateField("終了日", null=True, blank=True, help_text="担当である最終日の翌日")
     stands_in_for = models.ForeignKey(
         User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="代理する相手"
     )

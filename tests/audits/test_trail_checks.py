@@ -80,7 +80,7 @@ def test_what_is_found_is_told_once_and_named_with_both_sides(organ):
     assert (check.fault_count, check.anchor, anchors.kept()) == (2, "", None)
     assert [notice.user for notice in Notice.objects.order_by("user")] == [office, auditor]
     page = signed_in(Role.AUDITOR).get(Notice.objects.first().url).content.decode()
-    assert (verifying.CHANGED in page, verifying.DIFFERS in page) == (True, True)
+    assert (verifying.CHANGED in page, "最新の履歴と一致しません" in page) == (True, True)
     assert "名称：区長 → 別の名称" in page
     assert "名称：別の名称 → 区長" in page
     changes = signed_in(Role.AUDITOR).get(reverse("change_list")).content.decode()

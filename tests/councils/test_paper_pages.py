@@ -311,7 +311,7 @@ def test_a_character_without_a_shape_is_named_and_distributed_as_a_mark_when_all
     add_paper(told(meeting), title="監査", text="外字\ue000です", is_ready=True, actor=SYSTEM)
     secretary.post(page("distribute_papers", meeting), {"note": ""})
     jobs.run(Job.objects.get().pk)
-    assert "字体にない文字" in Job.objects.get().message
+    assert "外字・未対応文字" in Job.objects.get().message
     assert not Distribution.objects.exists()
     secretary.post(page("distribute_papers", meeting), {"note": "", "allow_missing": "on"})
     jobs.run(Job.objects.order_by("-pk").first().pk)

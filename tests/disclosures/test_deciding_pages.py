@@ -88,7 +88,7 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it():
         ({"documents.pages": "三枚"}, "1行目：「枚数」は、1から99,999まで"),
         ({"withheld.document": "2"}, "1行目：「文書の行」は、1から1まで"),
         ({"withheld.reason": ""}, "1行目：「理由」を入力するか、文例を選んでください。"),
-        ({"withheld.ground": "99"}, "示された中から選んでください"),
+        ({"withheld.ground": "99"}, "選択肢の中から選んでください"),
         ({"is_held": "no"}, "保有していないときは、文書を書きません。"),
         ({"is_held": ""}, "保有の有無を選んでください。"),
     ],

@@ -55,7 +55,7 @@ def test_the_page_names_the_words_and_sends_nothing_without_a_tick_and_its_reaso
     typed = boxes(office, url)
     reason = "同姓同名の別の人であることを、所管課に確かめた。"
     for given, words in [
-        ({}, "「上の言葉は、請求者を示すものではない」に印を付けてください。"),
+        ({}, "「上の言葉は、請求者を示すものではない」にチェックを入れてください。"),
         ({"is_harmless": "on"}, "そう判断した理由を入力してください。"),
         ({"is_harmless": "on", "harmless": "見本さんとは別の人"}, "請求者の氏名や住所と同じ言葉は、理由に書けません"),
     ]:

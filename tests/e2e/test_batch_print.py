@@ -50,7 +50,7 @@ def test_a_large_print_is_watched_until_its_result_can_be_opened(ward, monkeypat
     page.get_by_label(re.compile("この条件の全")).check()
     page.get_by_role("button", name=PRINT).click()
     assert axe_findings(page) + too_wide(page) == []
-    page.get_by_role("button", name="印刷を始める").click()
+    page.get_by_role("button", name="印刷を開始").click()
     expect(page.locator("#job")).to_contain_text("順番待ち")
     work(ward)
     expect(page.locator("#job")).to_contain_text("完了")  # without being loaded again

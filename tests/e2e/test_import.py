@@ -36,7 +36,7 @@ def test_a_file_with_errors_is_corrected_and_stands_in_the_list(ward):
     with page.expect_download() as download:
         page.get_by_role("link", name="誤りの一覧（CSV）").click()
     assert download.value.path().read_bytes().decode("utf-8-sig").startswith('"行","列","値","誤り"')
-    page.get_by_role("link", name="直したファイルを取り込む").click()
+    page.get_by_role("link", name="修正したファイルを取り込む").click()
     page.get_by_label("取り込むファイル").set_input_files(
         {"name": "業務登録.csv", "mimeType": "text/csv", "buffer": table(RIGHT, CORRECTED, encoding="cp932")}
     )

@@ -170,7 +170,7 @@ def set_up(city, page):
 
     first_step(page, "初期パスワードを発行")
     field(page, "理由").fill("移行")
-    press(page, "button", "発行する")
+    press(page, "button", "発行")
     work(city)
     with page.expect_download() as download:
         page.get_by_role("link", name="結果を開く").click()
@@ -206,7 +206,7 @@ def bring_in_the_registers(city, page):
     page.get_by_label("「保育運営課」の読替え先").fill("保育課")
     press(page, "button", "保存して内容の確認へ")
     confirm(page, 4)
-    press(page, "link", "業務登録の一覧を見る")
+    press(page, "link", "業務登録の一覧へ")
     expect(page.get_by_role("row").filter(has_text="保育課")).to_have_count(2)
     press(page, "link", city_files.TAX)
     assert city_files.TAX in city.paper(page, "印刷")
@@ -216,7 +216,7 @@ def bring_in_the_registers(city, page):
     page.get_by_label("登録年月日（全行に設定）").fill("R5.4.1")
     press(page, "button", "保存して次へ")
     confirm(page, 2)
-    press(page, "link", "個人情報ファイルの一覧を見る")
+    press(page, "link", "個人情報ファイルの一覧へ")
     files = page.url
     press(page, "link", "移行分の一括公表")
     with page.expect_navigation():
@@ -229,7 +229,7 @@ def bring_in_the_registers(city, page):
     page.get_by_role("region", name="ファイルを取り込む").get_by_role("link", name="外部委託").click()
     upload(page, city_files.outsourcings())
     confirm(page, 3)
-    page.get_by_role("link", name="の一覧を見る").click()
+    page.get_by_role("link", name="の一覧へ").click()
     press(page, "link", city_files.WORK)
     assert "見本印刷" in city.paper(page, "様式を印刷")
 

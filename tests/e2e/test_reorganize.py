@@ -22,7 +22,7 @@ def admin(ward):
 def test_a_department_is_renamed_and_its_clerk_goes_on(ward, admin):
     admin.goto("/departments/")
     admin.get_by_role("main").get_by_role("link", name=OLD, exact=True).click()
-    admin.get_by_role("link", name="この組織を改正する").click()
+    admin.get_by_role("link", name="この組織を改正").click()
     expect(admin.get_by_label(f"区民部 {OLD}")).to_be_checked()
     admin.get_by_label("名称").first.fill(NEW)
     field(admin, "改正の日").fill("R5.4.1")
@@ -32,7 +32,7 @@ def test_a_department_is_renamed_and_its_clerk_goes_on(ward, admin):
     expect(admin.get_by_text("9003-01 見本：納付相談の申請受付に関する業務")).to_be_visible()
     ward.picture(admin, "admin-reorganize")
     assert findings(admin) == []
-    admin.get_by_role("button", name="この内容で改正する").click()
+    admin.get_by_role("button", name="この内容で改正").click()
     expect(admin.get_by_role("heading", level=1, name=f"区民部 {NEW}")).to_be_visible()
 
     clerk = ward.window("shuno-tanto")
@@ -52,12 +52,12 @@ def test_a_split_is_refused_until_everything_has_its_successor(admin):
     field(admin, "改正の日").fill("R5.4.1")
     field(admin, "理由").fill("組織規則の改正による")
     admin.get_by_role("button", name="確認へ").click()
-    admin.get_by_role("button", name="この内容で改正する").click()
-    expect(admin.get_by_role("alert")).to_contain_text("承継先を選んでいないものが")
+    admin.get_by_role("button", name="この内容で改正").click()
+    expect(admin.get_by_role("alert")).to_contain_text("承継先が未選択の記録が")
     for choice in admin.get_by_role("combobox").all():
         choice.select_option("区民部 収納第一課")
     assert findings(admin) == []
-    admin.get_by_role("button", name="この内容で改正する").click()
+    admin.get_by_role("button", name="この内容で改正").click()
     expect(admin.get_by_text("令和5年4月1日の組織改正を行いました。")).to_be_visible()
 
 
@@ -67,7 +67,7 @@ def test_somebody_moves_on_april_1(admin):
     admin.get_by_label("異動の日").fill("R9.4.1")
     field(admin, "理由").fill("人事異動")
     admin.get_by_role("button", name="確認へ").click()
-    expect(admin.get_by_role("heading", name="終わる担当")).to_be_visible()
+    expect(admin.get_by_role("heading", name="終了する担当")).to_be_visible()
     assert findings(admin) == []
     admin.get_by_role("button", name="この内容で引き継ぐ").click()
     expect(admin.get_by_text("異動（令和9年4月1日）を記録しました。")).to_be_visible()

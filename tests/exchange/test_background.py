@@ -68,7 +68,7 @@ def test_the_way_to_the_progress_is_shown_to_whom_it_is_open_only(office, sectio
         client = sign_in(user)
         page = client.get(reverse("view_import", args=[run.pk])).content.decode()
         code = client.get(reverse("view_job", args=[run.job_id])).status_code
-        told[role] = (code, "進みぐあいを見る" in page)
+        told[role] = (code, "進捗を確認" in page)
     assert told == {Role.OFFICE: (200, True), Role.ADMIN: (404, False)}
 
 
@@ -146,7 +146,7 @@ def dying(run, actor):
 def test_an_import_whose_process_died_is_shown_as_such_and_can_be_looked_at_again(office, sign_in):
     run, client = dying(ready(office, ROWS[0]), office), sign_in(office)
     shown = client.get(reverse("view_import", args=[run.pk])).content.decode()
-    for words in ("中断", "一括処理のプログラムが停止しました", "もう一度確認する", "取りやめる"):
+    for words in ("中断", "一括処理のプログラムが停止しました", "再確認", "取込みを中止"):
         assert words in shown
     assert "中断" in client.get(reverse("import_list")).content.decode()
     client.post(reverse("check_import", args=[run.pk]))
@@ -166,7 +166,7 @@ def test_an_import_that_lives_is_not_looked_at_again_and_holds_its_register(offi
     waiting, second = ready(office, ROWS[0]), ready(office, ROWS[1])
     waiting = services.claim(waiting, actor=office, in_background=True)
     shown = sign_in(office).get(reverse("view_import", args=[waiting.pk])).content.decode()
-    assert "もう一度確認する" not in shown
+    assert "再確認" not in shown
     with pytest.raises(NotConfirmed):
         services.look(waiting, actor=office)
     with pytest.raises(ImportUnderWay):

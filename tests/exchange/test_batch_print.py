@@ -135,7 +135,7 @@ def test_characters_without_a_shape_are_asked_about_first_with_the_choice_kept(d
     asked = client.post(PRINT, {"all": "1"})
     assert asked.status_code == 422
     page = asked.content.decode()
-    assert "字体にない文字：U+E000" in page
+    assert "外字・未対応文字：U+E000" in page
     assert "業務1</" not in page
     assert '<input type="hidden" name="all" value="1">' in page
     geta = client.post(PRINT, {"all": "1", "missing": "geta"}).content
@@ -177,7 +177,7 @@ def test_more_than_fifty_are_printed_in_the_background_after_a_question(departme
     client = signed_in(clerk)
     asked = client.post(PRINT, {"all": "1"})
     assert asked.status_code == 200
-    assert "印刷は背景で行います" in asked.content.decode()
+    assert "一括処理で印刷します" in asked.content.decode()
     assert not Job.objects.exists()
     answer = client.post(PRINT, {"all": "1", "missing": "geta"})
     job = Job.objects.get()
@@ -212,7 +212,7 @@ def test_the_job_names_each_sheet_with_characters_without_a_shape(department, cl
     job = Job.objects.get()
     (failure,) = job.failures
     assert failure["item"] == f"0009-01　{NO_SHAPE}の業務"
-    assert failure["reason"].startswith("字体にない文字：U+E000")
+    assert failure["reason"].startswith("外字・未対応文字：U+E000")
     assert ("印刷していません" in failure["reason"]) == (missing == "leave")
     assert job.message.startswith(f"{printed}件の票")
 

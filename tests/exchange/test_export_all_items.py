@@ -90,7 +90,7 @@ def test_the_report_tells_what_stands_in_another_form_too(client):
 @pytest.mark.parametrize("code", CODES)
 def test_the_list_of_a_register_offers_all_its_items(code, client):
     page = client.get(reverse(registers.get(code).list_url), {"as_of": "R6.4.1"}).content.decode()
-    assert "すべての項目（取込みできる形）" in page
+    assert "すべての項目（取込み用の形式）" in page
     assert 'href="?as_of=R6.4.1&amp;export=xlsx&amp;items=all"' in page
 
 

@@ -82,7 +82,7 @@ def test_a_confirmation_counts_only_for_the_register_that_was_seen(office, secti
     assert "前の名称" in page(office, run)
     standing.name = "別の名称"
     standing.save_as(SYSTEM, action="load_demo")
-    assert "確認のあとに台帳が変わったため" in confirm(office, run)
+    assert "確認の後に台帳が変更されたため" in confirm(office, run)
     run.refresh_from_db()
     assert run.status == RunState.UPLOADED
     office.post(reverse("check_import", args=[run.pk]))
@@ -94,7 +94,7 @@ def test_a_confirmation_counts_only_for_the_register_that_was_seen(office, secti
 def test_a_number_given_out_in_between_breaks_nothing(office, section):
     upload(office, table(RIGHT))
     registered_activity(section, number_as_printed="1309-14", name="先の業務")
-    assert "確認のあとに台帳が変わったため" in confirm(office, ImportRun.objects.get())
+    assert "確認の後に台帳が変更されたため" in confirm(office, ImportRun.objects.get())
     assert [version.name for version in ActivityVersion.objects.all()] == ["先の業務"]
 
 

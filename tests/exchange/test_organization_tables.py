@@ -104,7 +104,7 @@ def test_departments_under_each_other_are_told_before_anything_is_written(sectio
     rows = [unit("部", "輪部A", "輪部B"), unit("部", "輪部B", "輪部A"), unit("課", "新課", "輪部A")]
     drafts = check("departments", *rows)[1]
     assert [[fault.message for fault in draft.faults] for draft in drafts] == [
-        ["上位の組織が、たがいを指しています。"], ["上位の組織が、たがいを指しています。"], [],
+        ["上位の組織が、互いを指しています。"], ["上位の組織が、互いを指しています。"], [],
     ]  # fmt: skip
     organ = section.parent.parent
     first, second = (DepartmentFactory(kind="division", name=name, parent=organ) for name in ("福祉部", "環境部"))
@@ -112,7 +112,7 @@ def test_departments_under_each_other_are_told_before_anything_is_written(sectio
         unit("部", "福祉部", "環境部", 管理番号=str(first.pk)),
         unit("部", "環境部", "福祉部", 管理番号=str(second.pk)),
     ]
-    assert messages("departments", *crossed) == {"上位の組織": "上位の組織が、たがいを指しています。"}
+    assert messages("departments", *crossed) == {"上位の組織": "上位の組織が、互いを指しています。"}
 
 
 def test_a_department_with_people_is_renamed_by_a_reorganisation_only(section):
@@ -167,7 +167,7 @@ def test_a_move_belongs_to_the_hand_over(section):
 def test_the_last_administrator_does_not_go(section):
     row = person(Role.ADMIN, section).assignments.get()
     given = charge(row.user.username, row.user.name, "収納課", "管理者", 管理番号=str(row.pk), 終了日="R6.3.31")
-    words = "この日から管理者がいなくなります。先に別の管理者を決めてください。"
+    words = "この日から管理者がいなくなります。先に別の管理者を登録してください。"
     assert messages("users", given) == {"終了日": words}
     given = charge(row.user.username, row.user.name, "収納課", "管理者", 管理番号=str(row.pk), 有効="無効")
     assert messages("users", given) == {"有効": words}
@@ -232,7 +232,7 @@ def test_a_name_that_another_department_bears_in_the_same_days_is_refused(sectio
     ended = DepartmentFactory(
         name="税務課", parent=section.parent, valid_from=date(2000, 4, 1), valid_to=date(2010, 4, 1)
     )
-    words = "「区民部」には、同じ期間に「税務課」があります。ちがう名称にしてください。"
+    words = "「区民部」には、同じ期間に「税務課」があります。別の名称にしてください。"
     row = unit("課", "税 務課", "区民部")
     assert messages("departments", row | {"設置日": "H17.4.1"}) == {"名称": words}
     assert messages("departments", row | {"設置日": "H22.4.1"}) == {}

@@ -140,7 +140,7 @@ def test_pages_write_and_correct_it(file, department, sign_in, layouts):
     [
         ({"text": "たくさん"}, "text", "「たくさん」は人数として読めません。"),
         ({"text": ""}, "text", "本人の数を入力してください。"),
-        ({"counted_on": "令和8年3月"}, "counted_on", "年月日まで書いてください"),
+        ({"counted_on": "令和8年3月"}, "counted_on", "年月日まで入力してください"),
         ({"counted_on": "令和99年3月31日"}, "counted_on", "本日より後の日付です。"),
     ],
 )

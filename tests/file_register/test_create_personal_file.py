@@ -84,7 +84,7 @@ def test_page_sent_twice_makes_one_file(department, sign_in):
     [
         ("name", "", "個人情報ファイルの名称を入力してください。"),
         ("activities", "9999-99\nない業務", "「9999-99」という業務は登録されていません。"),
-        ("name", "業" * 201, "200文字以内で入力してください（いま201文字です）。"),
+        ("name", "業" * 201, "200文字以内で入力してください（現在201文字です）。"),
     ],
 )
 def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(field, typed, message, department, sign_in):
@@ -98,4 +98,4 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(field, t
 def test_page_refuses_the_department_of_others(department, sign_in):
     other = DepartmentFactory(name="収納課")
     answer = sign_in(person(Role.CLERK, department)).post(URL, sent(other))
-    assert answer.context["form"].errors["department"] == ["所管課は、示された中から選んでください。"]
+    assert answer.context["form"].errors["department"] == ["所管課は、選択肢の中から選んでください。"]

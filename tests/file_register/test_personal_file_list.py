@@ -156,7 +156,7 @@ def test_what_came_in_from_the_paper_register_is_marked_in_the_list_its_file_and
     life = Life(values={"name": "移したファイル", "department": department}, registered_on=date(2013, 4, 1))
     migrate_files([life], actor=SYSTEM, reason="台帳.csv")
     registered_file(department)
-    client, mark = client_of("担当"), 'title="紙の台帳から移した登録です">移行</span>'
+    client, mark = client_of("担当"), 'title="従来の台帳から移行した登録です">移行</span>'
     assert client.get(URL).content.decode().count(mark) == 1
     table = read_table("a.csv", client.get(URL, {"export": "csv-utf8"}).content)
     assert sorted(row.cells[-1] for row in table.rows) == ["有効", "有効 移行"]

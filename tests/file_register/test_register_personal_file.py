@@ -61,8 +61,8 @@ def test_page_says_so_when_what_would_be_replaced_has_not_started_yet(department
 @pytest.mark.parametrize(
     ("typed", "message"),
     [
-        ("令和8年4月", "年月日まで書いてください（例：令和4年1月24日）。"),
-        ("R5.4.1", "いまの内容の効力は令和5年4月1日に始まりました。それより後の日にしてください。"),
+        ("令和8年4月", "年月日まで入力してください（例：令和4年1月24日）。"),
+        ("R5.4.1", "現在の内容の効力は令和5年4月1日に始まりました。それより後の日にしてください。"),
     ],
 )
 def test_page_says_what_is_wrong_with_the_day_beside_it(typed, message, department, sign_in):

@@ -110,7 +110,7 @@ def test_a_scan_without_its_lower_half_is_refused(purpose, kind):
     ("name", "kind"), [("票.png", FileType.PDF), ("票.PDF", FileType.JPEG), ("票.csv", FileType.PNG)]
 )
 def test_what_is_called_another_kind_than_it_is_is_refused(purpose, name, kind):
-    with pytest.raises(NamedOtherwise, match="名前の終わりと合いません"):
+    with pytest.raises(NamedOtherwise, match="拡張子と一致しません"):
         examine(name, SAMPLES[kind], purpose(*SCANS))
 
 

@@ -215,5 +215,5 @@ def _swollen(opened):
 @pytest.mark.parametrize("hostile", [_nested, _swollen])
 def test_a_file_that_would_never_be_read_to_its_end_is_refused_in_words(hostile, monkeypatch):
     monkeypatch.setattr("files.redaction.examination._SECONDS", 2)
-    with pytest.raises(TooIntricate, match="込み入って"):
+    with pytest.raises(TooIntricate, match="構成が複雑"):
         examine("写し.pdf", changed(written(), hostile))

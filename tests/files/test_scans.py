@@ -205,7 +205,8 @@ def test_the_form_attaches_and_leads_back(register):
 
 
 @pytest.mark.parametrize(
-    ("content", "words"), [(b"MZ\x00", "受け付けられる種類ではありません"), (b"", "ファイル"), (None, "付けてください")]
+    ("content", "words"),
+    [(b"MZ\x00", "受け付けられる種類のファイルではありません"), (b"", "ファイル"), (None, "添付してください")],
 )
 def test_the_form_says_beside_the_field_what_is_wrong_and_keeps_the_title(register, content, words):
     version, client = register.registered(), signed_in(person(Role.OFFICE))

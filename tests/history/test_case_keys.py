@@ -157,7 +157,7 @@ def test_no_key_is_changed_while_one_of_them_cannot_be_opened(settings, two_ward
     settings.CASE_KEYS = [new]
     CaseKey.objects.create()
     before = list(CaseKey.objects.order_by("pk").values_list("secret", flat=True))
-    with pytest.raises(CommandError, match="どの鍵もかけ直していません"):
+    with pytest.raises(CommandError, match="どの鍵も再暗号化していません"):
         call_command("case_keys", "rewrap")
     assert list(CaseKey.objects.order_by("pk").values_list("secret", flat=True)) == before
 

@@ -32,7 +32,7 @@ class PurposeForm(WardFormMixin, forms.Form):
 def test_a_text_over_the_limit_is_refused_unless_it_is_the_stored_one():
     assert PurposeForm({"purpose": "あ\r\n" * (MAX_TEXT // 2)}).is_valid()
     assert PurposeForm({"purpose": LONG}).errors["purpose"] == [
-        "業務の目的は10000文字以内で入力してください（いま10001文字です）。"
+        "業務の目的は10000文字以内で入力してください（現在10001文字です）。"
     ]
     assert PurposeForm({"purpose": LONG}, initial={"purpose": LONG}).is_valid()
 
@@ -78,7 +78,7 @@ def test_a_longer_stored_text_opens_and_prints_as_a_job():
     version, office = registered_activity(purpose=LONG), signed_in(Role.OFFICE)
     assert LONG in office.get(reverse("view_activity", args=[version.activity_id])).text
     url = reverse("print_activity", args=[version.pk])
-    assert "印刷は背景で行います" in office.get(url).text
+    assert "一括処理で印刷します" in office.get(url).text
     office.post(url, {"missing": "geta"})
     jobs.run(Job.objects.get().pk)
     assert Job.objects.get().message.startswith("1件の票")

@@ -62,7 +62,7 @@ def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(dep
         ({"due_on": ""}, "回答期限を入力してください"),
         ({"names": ""}, "照会先がありません"),
         ({"names": "あ" * 201}, "200文字以内"),
-        ({"units": ["999999"]}, "示された中から"),
+        ({"units": ["999999"]}, "選択肢の中から"),
         ({"text": "<b>見て</b>"}, "HTMLのタグ"),
     ],
 )

@@ -136,7 +136,7 @@ def test_an_import_is_told_in_one_notice_and_gives_no_role_to_who_imports(admin,
 
     run(UserFactory(), UserFactory())
     assert "（ほか1件）" in auditor.notices.get().text
-    with pytest.raises(Exception, match="ほかの管理者"):
+    with pytest.raises(Exception, match="他の管理者"):
         run(admin)
     assert roles(admin) == {"admin"}
 

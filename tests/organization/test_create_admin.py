@@ -34,7 +34,7 @@ def test_makes_an_administrator_who_can_sign_in_and_the_organ_of_an_empty_databa
     assert client.login(username="kanri", password=PASSWORD)
     assert [department.name for department in Department.objects.all()] == ["区長"]
     assert [row.actor_name for row in admin.history.all()] == ["システム"]
-    assert "管理者「情報公開課 管理者」を作りました。" in capsys.readouterr().out
+    assert "管理者「情報公開課 管理者」を作成しました。" in capsys.readouterr().out
 
 
 def test_puts_them_into_a_department_that_is_there(typed):
@@ -47,7 +47,7 @@ def test_puts_them_into_a_department_that_is_there(typed):
 @pytest.mark.parametrize(
     ("answers", "username", "message"),
     [
-        ((PASSWORD, "betsu-no-kotoba"), "kanri", "二つのパスワードが違います"),
+        ((PASSWORD, "betsu-no-kotoba"), "kanri", "パスワードが一致しません"),
         (("123", "123"), "kanri", "10 文字以上"),
         (("password12", "password12"), "kanri", "一般的すぎ"),
         ((PASSWORD, PASSWORD), "kan ri", "ユーザー名"),

@@ -115,7 +115,7 @@ def test_a_split_asks_once_for_a_business_and_takes_its_later_version_along(tax,
     (touched,) = client.post(reverse("reorganize"), data).context["preview"].touched
     assert (touched.total, len(touched.choices)) == (1, 1)
     refused = client.post(reverse("reorganize"), data | {"step": "carry_out"})
-    assert "承継先を選んでいないものが1件あります。" in refused.content.decode()
+    assert "承継先が未選択の記録が1件あります。" in refused.content.decode()
     chosen = {"step": "carry_out", f"to:{touched.choices[0].key}": "1"}
     assert client.post(reverse("reorganize"), data | chosen).status_code == 303
     for day in (ON, date(2023, 4, 1)):
@@ -135,8 +135,8 @@ def test_page_of_a_split_says_how_many_files_are_to_be_assigned_by_hand(tax, sig
 def test_page_of_a_department_promises_no_day_to_what_is_there(tax, sign_in):
     registered_activity(tax)
     page = sign_in(person(Role.ADMIN)).get(reverse("view_department", args=[tax.pk])).content.decode()
-    assert "組織改正のときは、承継先のものになります。" in page
-    assert "その日から" not in page
+    assert "組織改正の際は、承継先へ移管されます。" in page
+    assert "改正の日に承継先" not in page
 
 
 @pytest.mark.parametrize("chosen", [{}, {"index": -1}, {"index": 2}])
@@ -255,7 +255,7 @@ def test_page_asks_where_each_row_of_a_split_goes_and_keeps_what_was_chosen(tax,
     client = sign_in(person(Role.ADMIN))
     answer = client.post(reverse("reorganize"), data)
     assert answer.status_code == 422
-    assert "承継先を選んでいないものが1件あります。" in answer.content.decode()
+    assert "承継先が未選択の記録が1件あります。" in answer.content.decode()
     assert '<option value="1" selected>' in answer.content.decode()
     assert client.post(reverse("reorganize"), data | {f"{key}:{second.activity_id}": "0"}).status_code == 303
     assert second.activity.versions.as_of(ON).get().department.name == "収納課"
@@ -271,9 +271,9 @@ def test_page_leads_back_to_what_was_typed(tax, sign_in):
     ("changed", "message"),
     [
         ({"name_1": ""}, "改正後の組織の名称を入力するか"),
-        ({"abolished": "on"}, "廃止の印をはずしてください"),
+        ({"abolished": "on"}, "廃止のチェックを外してください"),
         ({"on": "令和4年2月30日"}, "令和4年2月30日という日はありません"),
-        ({"on": "R4.4"}, "年月日まで書いてください"),
+        ({"on": "R4.4"}, "年月日まで入力してください"),
         ({"before": []}, "改正前の組織を選んでください"),
         ({"reason": ""}, "理由を入力してください"),
     ],
@@ -334,7 +334,7 @@ def test_a_new_unit_is_told_from_those_under_the_same_one_by_its_name(tax):
     with pytest.raises(ValidationError) as refused:
         add_department(name="税務　課", **values)
     assert refused.value.message_dict["name"] == [
-        "「区民部」には、同じ期間に「税務課」があります。ちがう名称にしてください。"
+        "「区民部」には、同じ期間に「税務課」があります。別の名称にしてください。"
     ]
     tax.valid_to = ON
     tax.full_clean()

@@ -31,7 +31,7 @@ def test_it_is_offered_where_the_list_is_narrowed_and_then_stands_above_it(offic
     answer = keep(officer, narrowed)
     assert answer.wsgi_request.get_full_path() == f"{page}?{narrowed}"
     text = answer.content.decode()
-    assert ("この条件を保存" in text, "条件「税の課」を残しました。" in text) == (False, True)
+    assert ("この条件を保存" in text, "条件「税の課」を保存しました。" in text) == (False, True)
     assert f'href="{page}?q=%E7%A8%8E"' in officer.get(page).content.decode()
 
 
@@ -63,5 +63,5 @@ def test_there_is_an_end(officer):
         save_list(officer.user, path=reverse(LIST), query=f"q={number}", name=str(number))
     with pytest.raises(TooManySaved):
         save_list(officer.user, path=reverse(LIST), query="q=a", name="もうひとつ")
-    assert "条件を消してください" in keep(officer, "q=a").content.decode()
-    assert "条件の名前" in keep(officer, "q=a", name="").content.decode()
+    assert "条件を削除してください" in keep(officer, "q=a").content.decode()
+    assert "条件の名称" in keep(officer, "q=a", name="").content.decode()

@@ -98,6 +98,6 @@ def test_page_gives_the_charge_and_says_what_is_wrong(charge, sign_in):
     data = {"charge": charge.pk, "deputy": deputy.pk, "valid_from": "R4.8.1", "last_day": "R4.7.1", "reason": "出張"}
     answer = client.post(reverse("stand_in"), data)
     assert answer.status_code == 422
-    assert "最後の日は、初日より前にはできません。" in answer.content.decode()
+    assert "最終日は、初日以後の日にしてください。" in answer.content.decode()
     assert client.post(reverse("stand_in"), data | {"last_day": "R4.8.12"}).status_code == 303
     assert Assignment.objects.as_of(FIRST).get(user=deputy).stands_in_for == charge.user

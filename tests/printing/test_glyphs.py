@@ -51,7 +51,7 @@ def test_refuses_to_print_with_a_message_that_names_the_characters():
         output.checked(
             [fragment("linkage-record", COLLECTION | {"purpose": f"外字{GAIJI}と\u202e"})], allow_missing=False
         )
-    assert str(refusal.value) == f"様式の字体にない文字があります: U+E000 {GAIJI}、U+202E"
+    assert str(refusal.value) == f"外字・未対応文字があります: U+E000 {GAIJI}、U+202E"
     assert [item.kind for item in refusal.value.missing] == ["absent", "invisible"]
 
 
@@ -64,7 +64,7 @@ def test_prints_geta_when_that_is_allowed():
 
 def test_says_in_japanese_why_a_character_does_not_print():
     reasons = [item.reason for item in glyphs.missing(f"{GAIJI}\u200b区\U000e01ef")]
-    assert reasons == ["字体に字形がない", "目に見えない制御文字", "異体字の字形がない（もとの字形で印刷される）"]
+    assert reasons == ["字体に字形がない", "表示されない制御文字", "異体字の字形がない（元の字形で印刷される）"]
 
 
 def test_a_font_that_is_not_installed_is_named():

@@ -32,7 +32,7 @@ def test_names_each_character_with_its_code_point_and_the_reason():
     assert "U+E000" in html
     assert "字体に字形がない" in html
     assert "U+202E" in html
-    assert "目に見えない制御文字" in html
+    assert "表示されない制御文字" in html
     assert "\u202e" not in html
 
 

@@ -58,7 +58,7 @@ def test_lists_what_can_be_printed_as_json():
 
 def test_writes_the_sheet_as_pdf(tmp_path):
     out = tmp_path / "x.pdf"
-    assert run(CODE, row_id(), "--out", out) == f"{out} に書き出しました。\n"
+    assert run(CODE, row_id(), "--out", out) == f"{out} に出力しました。\n"
     assert "特別区民税・都民税に関する業務" in text_of(out.read_bytes())
     assert [path.name for path in tmp_path.iterdir()] == ["x.pdf"]
 
@@ -73,8 +73,8 @@ def test_writes_the_sheet_as_pdf(tmp_path):
             "印刷できる様式: activity、file-entry、linkage-record、out-of-purpose-record",
         ),
         (("no-such-sheet", 1, "--out", "x.pdf"), 3, "「no-such-sheet」という様式はありません。"),
-        ((CODE, 999999, "--out", "x.pdf"), 3, "電算結合記録票に番号 999999 のものはありません。"),
-        ((CODE, "9" * 30, "--out", "x.pdf"), 3, "のものはありません。"),
+        ((CODE, 999999, "--out", "x.pdf"), 3, "電算結合記録票に番号 999999 の記録はありません。"),
+        ((CODE, "9" * 30, "--out", "x.pdf"), 3, "の記録はありません。"),
         ((CODE, "いち", "--out", "x.pdf"), 2, "ID は数字で指定してください"),
         ((CODE,), 2, "CODE、ID、--out FILE の三つを指定してください。"),
         ((), 2, "CODE、ID、--out FILE の三つを指定してください。"),

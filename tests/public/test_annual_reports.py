@@ -43,7 +43,7 @@ def test_its_pictures_say_what_it_said_and_what_is_published_and_are_open_data(
     registered_activity(on=date(2024, 6, 1), name="あとから登録した業務")
     with django_assert_num_queries(STATEMENTS):
         page = client.get(PICTURES).content.decode()
-    assert "いちばん多いのは「業務の登録数」で、1件です。" in page
+    assert "最も多いのは「業務の登録数」で、1件です。" in page
     assert 'href="/public/activities/?as_of=R7.3.31&amp;organ=' in page
     found = {one["label"]: one["rows"] for one in client.get(JSON).json()["pictures"]}
     assert found["登録と記録"][:2] == [

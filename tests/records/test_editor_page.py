@@ -165,7 +165,7 @@ def test_the_sheets_are_made_alike_only_while_they_are_alike(client):
 def test_a_text_too_long_is_refused_in_words_and_stays_in_the_form(client, clerk, record):
     answer = client.post(address("edit_record", record), TYPED | {"purpose": "長" * 10_001})
     assert answer.status_code == 422
-    assert "10000文字以内で入力してください（いま10001文字です）" in answer.text
+    assert "10000文字以内で入力してください（現在10001文字です）" in answer.text
     assert answer.text.count("長" * 10_001) == 1  # in its field, not on the paper
     assert LINKAGE_VALUES["purpose"] in answer.context["fragment"]
 

@@ -64,7 +64,7 @@ def test_answers_that_lead_nowhere_are_refused_by_name_and_write_nothing(client,
     foreign = registered_activity(department=section("税務課")).pk
     for answers, words in [
         ({"activity": ""}, "業務を選択してください。"),
-        ({"activity": foreign}, "示された中から"),
+        ({"activity": foreign}, "選択肢の中から"),
         ({"activity_name": ""}, "新しい業務の名称を入力してください。"),
         ({"makes_file": ""}, "「はい」か「いいえ」"),
         ({"uses_numbers": "yes"}, "人数の見込みを選択してください。"),

@@ -130,7 +130,7 @@ def test_a_stale_edit_shows_both_texts_and_can_then_be_saved(client, clerk, pape
 def test_a_text_too_long_is_refused_in_words_and_stays_in_the_form(client, clerk, paper):
     answer = client.post(address("edit_paper", paper), TYPED | {"text_outline": "長" * 10_001})
     assert answer.status_code == 422
-    assert "10000文字以内で入力してください（いま10001文字です）" in answer.text
+    assert "10000文字以内で入力してください（現在10001文字です）" in answer.text
     assert TEXTS["outline"] in answer.context["fragment"]
 
 

@@ -51,7 +51,7 @@ def test_an_attachment_is_written_and_read(client, clerk, paper):
 @pytest.mark.parametrize(
     ("content", "words"),
     [
-        (SAMPLES[FileType.XLSX], "受け付けられる種類ではありません"),
+        (SAMPLES[FileType.XLSX], "受け付けられる種類のファイルではありません"),
         (b"", "空"),
         (SAMPLES[FileType.PDF][:200], "壊れている"),
         (pdf(encryption=pikepdf.Encryption(owner="x", user="y")), "パスワード"),

@@ -83,7 +83,7 @@ def test_a_reason_of_blanks_is_refused_beside_the_field(client, step):
     ("typed", "message"),
     [
         ({"council_date": "令和4年2月30日", "consultation_number": "5"}, "令和4年2月30日という日はありません。"),
-        ({"council_date": "令和4年2月", "consultation_number": "5"}, "年月日まで書いてください"),
+        ({"council_date": "令和4年2月", "consultation_number": "5"}, "年月日まで入力してください"),
         ({"council_date": "R4.2.1", "consultation_number": ""}, "諮問番号を入力してください。"),
     ],
 )
@@ -279,7 +279,7 @@ def test_a_reason_ends_at_two_thousand_characters(client):
     client.force_login(person(Role.OFFICE))
     answer = send(client, "return_proposal", proposal, {"reason": "長" * 2_001})
     assert answer.status_code == 422
-    assert "理由は2000文字以内で入力してください（いま2001文字です）。" in answer.text
+    assert "理由は2000文字以内で入力してください（現在2001文字です）。" in answer.text
 
 
 def test_who_hands_on_a_change_sees_it_beside_what_was_approved(client):

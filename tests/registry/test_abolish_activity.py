@@ -163,7 +163,7 @@ def test_page_abolishes_and_the_business_says_so_with_day_actor_and_reason(depar
     ("sent", "field", "message"),
     [
         ({"on": "", "reason": REASON}, "on", "廃止年月日を入力してください。"),
-        ({"on": "R3.4.1", "reason": REASON}, "on", "いまの内容の効力は令和3年4月1日に始まりました。"),
+        ({"on": "R3.4.1", "reason": REASON}, "on", "現在の内容の効力は令和3年4月1日に始まりました。"),
         ({"on": "R5.4.1", "reason": ""}, "reason", "理由を入力してください。"),
     ],
 )

@@ -109,7 +109,7 @@ def test_marks_what_came_in_from_the_paper_register(department, client_of):
     migrate_activities([life], actor=SYSTEM, reason="台帳.csv")
     registered_activity(department)
     client = client_of("担当")
-    assert client.get(URL).content.decode().count('title="紙の台帳から移した登録です">移行</span>') == 1
+    assert client.get(URL).content.decode().count('title="従来の台帳から移行した登録です">移行</span>') == 1
     table = read_table("a.csv", client.get(URL, {"export": "csv-utf8"}).content)
     assert sorted(row.cells[-1] for row in table.rows) == ["有効", "有効 移行"]
 

@@ -177,7 +177,7 @@ def test_a_day_before_what_holds_today_is_refused_as_ever(old, sign_in):
         reverse("register_activity", args=[change.pk]), {"on": STARTED.isoformat()}
     )
     assert answer.status_code == 422
-    words = f"いまの内容の効力は{format_date(STARTED)}に始まりました。それより後の日にしてください。"
+    words = f"現在の内容の効力は{format_date(STARTED)}に始まりました。それより後の日にしてください。"
     assert words in answer.content.decode()
 
 

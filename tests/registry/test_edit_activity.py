@@ -162,7 +162,7 @@ def test_page_refuses_a_control_character_as_an_import_does(department, sign_in,
     sent = form_data(name=f"指導に{character}関する業務", lock=draft.lock)
     answer = sign_in(person(Role.CLERK, department)).post(reverse("edit_activity", args=[draft.pk]), sent)
     assert answer.status_code == 422
-    words = f"業務の名称に使えない文字（制御文字 U+{ord(character):04X}）がふくまれています"
+    words = f"業務の名称に使えない文字（制御文字 U+{ord(character):04X}）が含まれています"
     assert answer.context["form"].errors["name"] == [f"{words}（「指導に■関する業務」の■のところ）。"]
 
 

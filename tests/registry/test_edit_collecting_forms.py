@@ -143,7 +143,7 @@ def test_page_of_an_old_copy_is_refused(department, sign_in):
     call(version)
     answer = sign_in(person(Role.CLERK, department)).post(url(version), old)
     assert answer.status_code == 422
-    assert "ほかの人がこの内容を保存しました。" in answer.content.decode()
+    assert "他の利用者がこの内容を保存しました。" in answer.content.decode()
 
 
 def test_page_answers_by_the_permission_table(department, sign_in):

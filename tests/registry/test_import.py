@@ -104,7 +104,7 @@ def test_a_later_day_of_change_makes_a_new_version(department):
 def test_without_a_day_the_standing_version_is_corrected_in_place(department):
     version = registered_activity(department, number_as_printed="1309-14")
     (draft,) = write(standing(version, 対象者の人数="900〜1,100人"))
-    assert draft.kind == "訂正（いまの版を直す）"
+    assert draft.kind == "訂正（現在の版を修正）"
     assert [(change.column, change.before, change.after) for change in draft.changes] == [
         ("対象者の人数", "約1,200人", "900〜1,100人")
     ]
@@ -121,7 +121,7 @@ def test_another_department_without_a_day_is_said_to_reach_back(department):
         check(standing(version, 所管課="納税課", **days))[1][0].kind
         for days in ({}, {"変更年月日": "R5.4.1"}, {"廃止年月日": "R5.4.1", "廃止の理由": "終了"})
     ]
-    back = "訂正（さかのぼって所管課が変わります。組織改正や移管は変更年月日を入れてください）"
+    back = "訂正（遡って所管課が変わります。組織改正や移管の場合は変更年月日を入力してください）"
     assert kinds == [back, "変更（令和5年4月1日から新しい版）", f"廃止（令和5年4月1日）、{back}"]
 
 
@@ -220,7 +220,7 @@ def test_an_entry_is_registered_by_the_day_on_which_it_begins(department):
 
 
 def test_nothing_was_registered_after_today(department):
-    assert "今日より後の日です" in messages(NAMED | {"登録年月日": "R6.4.2"})["登録年月日"]
+    assert "本日より後の日です" in messages(NAMED | {"登録年月日": "R6.4.2"})["登録年月日"]
     assert messages(NAMED | {"登録年月日": "R6.4.1"}) == {}
 
 
@@ -233,12 +233,12 @@ def test_a_changed_cell_does_not_write_the_mark_of_a_lost_character(department):
 
     assert faults("cp932", 業務の名称="〓田の業務") == []  # the register keeps its character
     ((column, words),) = faults("cp932", 業務の名称="〓田の新しい業務")
-    assert (column, words) == ("業務の名称", "置きかえられた文字〓があります。")
+    assert (column, words) == ("業務の名称", "置き換えられた文字〓があります。")
     assert faults("cp932", 業務の名称="吉田の新しい業務", 業務の目的="新しい〓の目的") == []
     # Saved again in another encoding it still comes from CP932.
     for encoding in ("utf-8", "utf-8-sig", "xlsx"):
         for name in ("〓田の業務", "〓田の新しい業務"):
-            assert faults(encoding, 業務の名称=name) == [("業務の名称", "置きかえられた文字〓があります。")]
+            assert faults(encoding, 業務の名称=name) == [("業務の名称", "置き換えられた文字〓があります。")]
         assert faults(encoding, 業務の名称="吉田の業務", 業務の目的="新しい〓の目的") == []
 
 
@@ -277,7 +277,7 @@ def test_a_name_of_two_departments_must_be_written_out(department):
     ("column", "value", "words"),
     [
         ("登録年月日", "令和3年2月30日", "令和3年2月30日という日はありません。"),
-        ("登録年月日", "R3.4", "年月日まで書いてください"),
+        ("登録年月日", "R3.4", "年月日まで入力してください"),
         ("業務の名称", "", "業務の名称を入力してください。"),
         ("業務登録番号", "13-09", "業務登録番号として読めません"),
         ("対象者の人数", "たくさん", "人数として読めません"),
@@ -363,7 +363,7 @@ def test_a_new_number_goes_to_the_business_of_that_name_that_waits_for_one(depar
 def test_what_else_the_row_says_is_corrected_with_the_number(department):
     unnumbered(department)
     (draft,) = write(numbered_row(登録年月日="R2.4.1", 記録の媒体="文書"))
-    assert draft.kind == "変更（登録されている業務に番号 5801-01 を付ける）、訂正（いまの版を直す）"
+    assert draft.kind == "変更（登録されている業務に番号 5801-01 を付ける）、訂正（現在の版を修正）"
     assert ActivityVersion.objects.get().registered_on == date(2020, 4, 1)
 
 

@@ -81,7 +81,7 @@ def test_of_a_change_on_the_first_day_of_what_it_replaces_says_so_at_the_field(d
     change, office = submitted_change_of(registered_activity(department)), person(Role.OFFICE)
     with nothing_is_written(ValidationError) as refusal:
         call(change, office, on=STARTS)
-    message = "いまの内容の効力は令和3年4月1日に始まりました。それより後の日にしてください。"
+    message = "現在の内容の効力は令和3年4月1日に始まりました。それより後の日にしてください。"
     assert refusal.value.message_dict == {"on": [message]}
 
 
@@ -150,7 +150,7 @@ def test_page_asks_for_the_number_only_when_it_is_missing(department, sign_in):
     ("field", "typed", "message"),
     [
         ("on", "", "効力発生日を入力してください。"),
-        ("on", "令和4年4月", "年月日まで書いてください（例：令和4年1月24日）。"),
+        ("on", "令和4年4月", "年月日まで入力してください（例：令和4年1月24日）。"),
         ("on", "昭和64年1月8日", "昭和64年1月8日"),
         ("registered_on", "令和0年4月1日", "令和0年"),
         ("number", "1309", "「1309」は業務登録番号として読めません。"),
@@ -170,7 +170,7 @@ def test_page_refuses_a_change_that_would_start_too_early(department, sign_in):
     change = submitted_change_of(registered_activity(department))
     answer = sign_in(person(Role.OFFICE)).post(url(change), {"on": "R3.4.1"})
     assert answer.context["form"].errors["on"] == [
-        "いまの内容の効力は令和3年4月1日に始まりました。それより後の日にしてください。"
+        "現在の内容の効力は令和3年4月1日に始まりました。それより後の日にしてください。"
     ]
 
 

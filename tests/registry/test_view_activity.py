@@ -261,7 +261,7 @@ def test_tells_what_came_in_from_the_paper_register_with_the_name_of_the_file(de
         ("変更", date(2008, 4, 1), "台帳.csv"),
         ("移行", date(2000, 4, 1), "台帳.csv"),
     ]
-    mark = '<span class="chip" title="紙の台帳から移した登録です">移行</span>'
+    mark = '<span class="chip" title="従来の台帳から移行した登録です">移行</span>'
     assert answer.content.decode().count(mark) == 6  # the heading, three events, two versions
 
 
@@ -289,7 +289,7 @@ def test_tells_what_an_import_did_to_a_standing_business(department, client_of):
 
 
 def test_what_was_registered_here_bears_no_mark_of_the_paper_register(changed, client_of):
-    assert "紙の台帳から移した" not in client_of("担当").get(url(changed)).content.decode()
+    assert "従来の台帳から移行した" not in client_of("担当").get(url(changed)).content.decode()
 
 
 @pytest.mark.parametrize(("day", "warned"), [("R5.3.31", False), ("R5.4.1", True)])

@@ -35,7 +35,7 @@ def test_a_flag_is_read_in_each_spelling(monkeypatch, value, flag):
 @pytest.mark.parametrize("value", ["", "maybe", "2"])
 def test_any_other_flag_stops_the_start_and_is_named(monkeypatch, value):
     monkeypatch.setenv(NAME, value)
-    with pytest.raises(ImproperlyConfigured, match=f"いまの値: {value}"):
+    with pytest.raises(ImproperlyConfigured, match=f"現在の値: {value}"):
         env.flag(NAME, False)
 
 

@@ -139,7 +139,7 @@ def test_gunicorn_refuses_all_that_is_wrong_at_once_one_line_each(options):
 @once
 def test_a_value_that_cannot_be_read_is_refused_in_one_line():
     assert refusal(production(DEBUG="maybe")) == [
-        "起動できません: 環境変数 DEBUG は true か false です（いまの値: maybe）。"
+        "起動できません: 環境変数 DEBUG は true か false です（現在の値: maybe）。"
     ]
 
 
@@ -147,7 +147,7 @@ def test_a_value_that_cannot_be_read_is_refused_in_one_line():
 def test_a_command_too_names_a_value_that_cannot_be_read_in_one_line():
     done = run("manage.py", "check", environment=production(DEBUG="maybe"))
     assert done.returncode == 1
-    assert done.stderr == "設定を読めません: 環境変数 DEBUG は true か false です（いまの値: maybe）。\n"
+    assert done.stderr == "設定を読めません: 環境変数 DEBUG は true か false です（現在の値: maybe）。\n"
 
 
 @once
@@ -274,4 +274,4 @@ def test_an_empty_database_in_the_folder_of_a_ward_that_was_used_is_not_made_a_n
     keys = {"SECRET_KEY": SECRET_KEY, "CASE_KEYS": CASE_KEYS, "HISTORY_KEY": HISTORY_KEY}
     environment = production(**keys, ALLOWED_HOSTS="ward.example", VAR_DIR=str(tmp_path))
     done = run("-m", "nerima_privacy.serve", environment=environment)
-    assert (done.returncode, "bin/restore で控えを戻してください" in done.stderr) == (3, True), done.stderr
+    assert (done.returncode, "bin/restore でバックアップから復元してください" in done.stderr) == (3, True), done.stderr

@@ -36,13 +36,13 @@ def test_a_choice_that_is_not_made_is_told_by_its_name():
 
 def test_a_choice_that_is_not_offered_is_refused_without_repeating_it():
     errors = RecordForm({"kinds": ["<b>"], "route": "other"}).errors
-    assert errors["kinds"] == ["記録の種別は、示された中から選んでください。"]
-    assert errors["route"] == ["取扱いは、示された中から選んでください。"]
+    assert errors["kinds"] == ["記録の種別は、選択肢の中から選んでください。"]
+    assert errors["route"] == ["取扱いは、選択肢の中から選んでください。"]
 
 
 def test_a_text_that_is_too_long_says_how_long_it_is():
     errors = RecordForm({"number": "0701-0123"}).errors
-    assert errors["number"] == ["業務登録番号は7文字以内で入力してください（いま9文字です）。"]
+    assert errors["number"] == ["業務登録番号は7文字以内で入力してください（現在9文字です）。"]
 
 
 def test_a_message_that_the_form_wrote_itself_stays():

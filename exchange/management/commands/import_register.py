@@ -12,6 +12,7 @@ from django.core.management.base import CommandError
 from django.utils import timezone
 
 from common.commands import ProjectCommand
+from common.released import as_released
 from common.tables import limits
 from common.tables.shapes import TableError
 from common.text import name_key
@@ -47,13 +48,13 @@ class Command(ProjectCommand):
         add("register", metavar="REGISTER", choices=registers.codes(), help=labels)
         add("file", metavar="FILE", type=Path, help="取り込むファイル（.csv、.xlsx、.xls、.ods、.docx）")
         add("more", metavar="FILE", type=Path, nargs="*", help="一緒に取り込むファイル")
-        add("--dry-run", action="store_true", help="確認だけして、書き込まない")
-        add("--as", dest="username", metavar="USERNAME", help="だれの操作とするか（初期値: システム）")
-        add("--format", choices=["json"], default="json", help="書き出す形式（初期値: json）")
+        add("--dry-run", action="store_true", help="確認のみ行い、書き込まない")
+        add("--as", dest="username", metavar="USERNAME", help="操作者として記録する利用者（初期値: システム）")
+        add("--format", choices=["json"], default="json", help="出力形式（初期値: json）")
         add("--set", action="append", metavar="見出し=値", help="ファイルにない列の値を、全行に設定する")
         add("--map", action="append", metavar="ファイルの見出し=見出し", help="列の取込先。右を空にすると取り込まない")
         add("--match", action="append", metavar="見出し:ファイルの値=値", help="台帳にない値を読み替える")
-        add("--take", action="append", choices=[why.value for why in TAKEABLE], help="除かれた行も取り込む")
+        add("--take", action="append", choices=[why.value for why in TAKEABLE], help="除外された行も取り込む")
         add("--skip-sheet", action="append", metavar="シート名", help="このシートは読まない")
         add("--header-row", type=int, metavar="N", help="見出しの始まる行（初期値: 自動）")
         ids = parser.add_mutually_exclusive_group()
@@ -170,7 +171,7 @@ def _row(where: Place | int) -> dict[str, Any]:
 
 def _answer(found: Understood, options: Options, resource: RegisterResource, checked: Checked) -> dict[str, Any]:
     remarks = [
-        {**_row(draft.line), "column": remark.column, "message": remark.message}
+        {**_row(draft.line), "column": remark.column, "message": as_released(remark.message)}
         | {name: value.place.number if isinstance(value, Line) else value for name, value in remark.facts.items()}
         for draft in checked.drafts
         for remark in draft.remarks
@@ -189,7 +190,7 @@ def _answer(found: Understood, options: Options, resource: RegisterResource, che
         "rows": len(checked.drafts),
         **{outcome.value: checked.count(outcome) for outcome in Outcome},
         "errors": [
-            {**_row(draft.line), "column": fault.column, "value": fault.value, "message": fault.message}
+            {**_row(draft.line), "column": fault.column, "value": fault.value, "message": as_released(fault.message)}
             for draft in checked.drafts
             for fault in draft.faults
         ],

@@ -9,6 +9,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from common.commands import ProjectCommand
+from common.released import as_released
 from files import checks
 from files.errors import FileRefused
 from files.redaction import examine
@@ -26,7 +27,7 @@ class Command(ProjectCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The file and the form of the answer."""
         parser.add_argument("file", type=Path, metavar="FILE", help="検査するPDF")
-        parser.add_argument("--format", choices=["text", "json"], default="text", help="書き出す形式（初期値: text）")
+        parser.add_argument("--format", choices=["text", "json"], default="text", help="出力形式（初期値: text）")
         parser.add_argument("--flatten", type=Path, metavar="OUT", help="各ページを画像にした交付用の写しを作成する")
         parser.add_argument(
             "--colour", action="store_true", dest="in_colour", help="写しをカラーにする（初期値: グレー）"
@@ -66,7 +67,7 @@ class Command(ProjectCommand):
             except UnsafeRedaction as refusal:
                 raise CommandError(str(refusal), returncode=FOUND) from refusal
             copy.pdf.replace(out)
-        words = f"{out} に写しを作成しました（{len(copy.pages)}ページ）。交付の前に、全ページを目で確認してください。"
+        words = f"{out} に写しを作成しました（{len(copy.pages)}ページ）。交付の前に、全ページを目視で確認してください。"
         answer = json.dumps({"findings": [], "copy": str(out), "pages": len(copy.pages)}, ensure_ascii=False, indent=2)
         self.stdout.write(answer if form == "json" else words)
 
@@ -74,4 +75,10 @@ class Command(ProjectCommand):
 def _data(found: Finding) -> dict[str, Any]:
     box = found.box
     place = [round(side, 1) for side in (box.x0, box.y0, box.x1, box.y1)] if box else None
-    return {"kind": found.kind.value, "page": found.page, "box": place, "place": found.place, "what": found.what}
+    return {
+        "kind": found.kind.value,
+        "page": found.page,
+        "box": place,
+        "place": found.place,
+        "what": as_released(found.what),
+    }

@@ -12,7 +12,7 @@ from history.anchors import Anchor
 class Command(ProjectCommand):
     """履歴の錨を示す。"""
 
-    help = "履歴の件数と末尾を、署名して示す。別の場所に保管し、verify_history --anchor で確かめる。"
+    help = "検証用ハッシュ値を出力します。別の場所に保管し、verify_history --anchor で照合します。"
 
     def handle(self, *args: Any, **options: Any) -> None:
         """The five lines of the anchor."""

@@ -15,7 +15,7 @@ from history.casekeys import CaseKey, WardKeyMissing, bind_ward_keys, count_unop
 class Command(BaseCommand):
     """区の鍵をつくる、かけ直す。 Exit codes: 0 done, 1 a case that none of the keys opens."""
 
-    help = "CASE_KEYS の鍵を新しくつくる（new）、案件の鍵をその先頭の鍵にかけ直す（rewrap）。"
+    help = "CASE_KEYS の鍵を作成します（new）。案件の鍵を先頭の鍵で再暗号化します（rewrap）。"
     requires_system_checks: list[str] = []  # they ask for the key that is being made
 
     def add_arguments(self, parser: ArgumentParser) -> None:
@@ -23,7 +23,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "what",
             choices=["new", "rewrap", "accept"],
-            help="new: つくって表示する。rewrap: かけ直す。accept: 以前の鍵を失ったとき、いまの鍵で運用を続ける",
+            help="new: 作成して表示。rewrap: 再暗号化。accept: 以前の鍵を失った場合に、現在の鍵で運用を継続",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -38,7 +38,7 @@ class Command(BaseCommand):
         if "CASE_KEYS" in settings.MISSING_KEYS:
             raise CommandError(f"先に、case_keys new の鍵を {settings.KEY_FILES['CASE_KEYS']} に保存してください。")
         bind_ward_keys()
-        self.stdout.write(f"いまの鍵で運用を続けます。開けない案件の鍵：{count_unopened():,}件")
+        self.stdout.write(f"現在の鍵で運用を続けます。開けない案件の鍵：{count_unopened():,}件")
 
 
 @transaction.atomic
@@ -49,8 +49,8 @@ def _rewrap() -> int:
         try:
             key.rewrap()
         except WardKeyMissing as refusal:
-            raise CommandError(f"{refusal}（{key}）どの鍵もかけ直していません。") from refusal
+            raise CommandError(f"{refusal}（{key}）どの鍵も再暗号化していません。") from refusal
     try:
         return len(case_keys) + rewrap_others()
     except WardKeyMissing as refusal:
-        raise CommandError(f"{refusal}どの鍵もかけ直していません。") from refusal
+        raise CommandError(f"{refusal}どの鍵も再暗号化していません。") from refusal

@@ -12,12 +12,12 @@ from history import keys, signing
 class Command(BaseCommand):
     """履歴に署名する鍵をつくる、公開する鍵を示す。"""
 
-    help = "履歴に署名する鍵を新しくつくる（new）、いまの鍵の公開鍵を示す（public）。"
+    help = "履歴に署名する鍵を作成します（new）。現在の鍵の公開鍵を表示します（public）。"
     requires_system_checks: list[str] = []  # they ask for the key that is being made
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """What to show."""
-        parser.add_argument("what", choices=["new", "public"], help="new: 新しい鍵。public: いまの鍵の公開鍵")
+        parser.add_argument("what", choices=["new", "public"], help="new: 新しい鍵。public: 現在の鍵の公開鍵")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """One line: the key."""

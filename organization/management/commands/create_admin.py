@@ -19,14 +19,14 @@ from organization.models import Department, DepartmentKind, Role, User
 class Command(ProjectCommand):
     """管理者を作る。 Asks for the password twice. Exit codes: 0 done, 1 refused (the reasons, one a line)."""
 
-    help = "管理者の利用者を作ります。パスワードは画面でたずねます。"
+    help = "管理者の利用者を作成します。パスワードは実行時に入力します。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """Who, and where; the department may be new only in a database that has none."""
         parser.add_argument("username", metavar="USERNAME", help="利用者名（例: kanri）")
         parser.add_argument("name", metavar="NAME", help="氏名・表示名（例: 情報公開課 管理者）")
-        parser.add_argument("--department", help="所属（初期値: 区長、市長などの首長）。組織がまだなければ作ります")
-        parser.add_argument("--municipality", help="自治体の名称（例: 札幌市）。あとから画面でも入力できます")
+        parser.add_argument("--department", help="所属（初期値: 区長、市長などの首長）。組織が未登録の場合は作成します")
+        parser.add_argument("--municipality", help="自治体の名称（例: 札幌市）。後から画面でも入力できます")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Ask, check, write user and charge together."""
@@ -42,12 +42,12 @@ class Command(ProjectCommand):
                 services.assign(added, department, Role.ADMIN, actor=SYSTEM)
         except ValidationError as error:
             raise CommandError("\n".join(error.messages)) from error
-        self.stdout.write(f"管理者「{user.name}」を作りました。利用者名は {user.username} です。")
+        self.stdout.write(f"管理者「{user.name}」を作成しました。利用者名は {user.username} です。")
 
     def _ask_password(self, user: User) -> str:
         password = getpass.getpass("パスワード: ")
         if password != getpass.getpass("パスワード（もう一度）: "):
-            raise CommandError("二つのパスワードが違います。")
+            raise CommandError("パスワードが一致しません。")
         validate_password(password, user)
         return password
 

@@ -11,13 +11,13 @@ from organization import permission_matrix
 class Command(BaseCommand):
     """権限表を docs/permissions.md に書き出す."""
 
-    help = "だれが何をできるか（権限表）を docs/permissions.md に書き出します。"
+    help = "権限表を docs/permissions.md に出力します。"
     requires_system_checks = ()
 
     def handle(self, *args: Any, **options: Any) -> None:
         """The same text for the same table."""
         if settings.IS_INSTALLED:
-            raise CommandError("このコマンドは、リポジトリの中でのみ使えます。")
+            raise CommandError("このコマンドは、リポジトリの中でのみ使用できます。")
         page = settings.BASE_DIR / "docs" / "permissions.md"
         page.write_text(permission_matrix.written())
-        self.stdout.write(f"{page} を書き出しました。")
+        self.stdout.write(f"{page} を出力しました。")

@@ -26,16 +26,16 @@ REASONS: dict[type[OSError], str] = {
 class Command(ProjectCommand):
     """様式を印刷する。 Exit codes: 0 done, 2 wrong call, 3 no such sheet or row, 4 not printable, 5 not written."""
 
-    help = "様式をPDFで書き出します。--list で、印刷できるものの一覧をJSONで示します。"
+    help = "様式をPDFで出力します。--list で、印刷できる記録の一覧をJSONで出力します。"
     requires_system_checks = [checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The options of architecture.md §5."""
         parser.add_argument("code", nargs="?", metavar="CODE", help="様式（例: linkage-record）")
         parser.add_argument("id", nargs="?", metavar="ID", help="記録の版の番号")
-        parser.add_argument("--out", metavar="FILE", type=Path, help="書き出すPDFファイル")
-        parser.add_argument("--list", action="store_true", help="印刷できるものの一覧（CODE を指定すればその様式だけ）")
-        parser.add_argument("--allow-missing", action="store_true", help="字体にない文字を〓で印刷する")
+        parser.add_argument("--out", metavar="FILE", type=Path, help="出力先のPDFファイル")
+        parser.add_argument("--list", action="store_true", help="印刷できる記録の一覧（CODE を指定すればその様式だけ）")
+        parser.add_argument("--allow-missing", action="store_true", help="外字・未対応文字を〓で印刷する")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """List, or print one row."""
@@ -68,13 +68,13 @@ class Command(ProjectCommand):
             raise CommandError("CODE、ID、--out FILE の三つを指定してください。", returncode=USAGE)
         sheet = sheets.get(code)
         if not (number.isascii() and number.isdigit()):
-            raise CommandError(f"ID は数字で指定してください（いまの値: {number}）。", returncode=USAGE)
+            raise CommandError(f"ID は数字で指定してください（現在の値: {number}）。", returncode=USAGE)
         row = sheet.queryset().filter(pk=int(number)).first() if len(number) < 19 else None
         if row is None:
-            raise CommandError(f"{sheet.title}に番号 {number} のものはありません。", returncode=NOT_FOUND)
+            raise CommandError(f"{sheet.title}に番号 {number} の記録はありません。", returncode=NOT_FOUND)
         pdf = output.print_rows(sheet, [row], today=timezone.localdate(), allow_missing=options["allow_missing"])
         _write(out, pdf)
-        self.stdout.write(f"{out} に書き出しました。")
+        self.stdout.write(f"{out} に出力しました。")
 
 
 def _write(path: Path, content: bytes) -> None:

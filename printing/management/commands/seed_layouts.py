@@ -12,7 +12,7 @@ from printing.rewording import MODEL_WARD, PLACEHOLDER
 class Command(ProjectCommand):
     """様式の版を登録する。 Exit code 0: every sheet that the application knows has its layouts."""
 
-    help = "新しい様式の版を登録します。自治体が直した文言は変えません。何度行っても結果は同じです。"
+    help = "新しい様式の版を登録します。自治体が編集した文言は変更しません。何度実行しても結果は同じです。"
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Write what is missing, and name it."""

@@ -13,7 +13,7 @@ HEADER = "業務登録番号,業務の名称"
     [
         ("cp932", "CP932（Windowsの日本語、Shift_JIS）"),
         ("utf-8", "UTF-8（BOMなし）"),
-        ("utf-8-sig", "UTF-8（BOMつき）"),
+        ("utf-8-sig", "UTF-8（BOM付き）"),
     ],
 )
 def test_the_encoding_is_found_and_named(encoding, label):
@@ -131,7 +131,7 @@ def test_one_broken_byte_does_not_turn_utf8_into_another_encoding():
 
 
 def test_a_broken_byte_after_the_mark_of_utf8_is_named():
-    with pytest.raises(TableError, match="UTF-8（BOMつき）のようですが、2行目に読み取れない文字（0x93）"):
+    with pytest.raises(TableError, match="UTF-8（BOM付き）のようですが、2行目に読み取れない文字（0x93）"):
         read_table("a.csv", b"\xef\xbb\xbfa,b\n" + "日".encode("cp932"))
 
 
@@ -143,7 +143,7 @@ def test_half_width_kana_of_cp932_are_no_euc():
     ("name", "words"),
     [
         ("業務.xls", "古いExcelの形式"),
-        ("業務.xlsm", "マクロつき"),
+        ("業務.xlsm", "マクロ付き"),
         ("業務.ods", "LibreOffice"),
         ("業務.exe", "この種類のファイル（.exe）"),
         ("業務", "この種類のファイル（拡張子なし）"),

@@ -141,6 +141,8 @@ def _is_pending(request: HttpRequest, change: AccessChange | None) -> bool:
 class AssignmentForm(forms.ModelForm):
     """担当, with the reason that a new one needs for a watched role."""
 
+    optional_notes = {"change_reason": "役割により必須"}
+
     change_reason = forms.CharField(
         label="理由",
         required=False,

@@ -87,7 +87,7 @@ def _column(master: Master, name: str) -> Column:
     field = master.model._meta.get_field(name)
     label = str(field.verbose_name)
     if field.choices:
-        return Column(label, f"get_{name}_display")
+        return Column(label, f"get_{name}_display", "nowrap")
     if isinstance(field, models.BooleanField):
         return Column(label, lambda row: _yes_or_no(getattr(row, name)))
     if isinstance(field, models.DateField):

@@ -56,7 +56,7 @@ def after_migrate(using: str, **kwargs: Any) -> None:
         update_reference_data()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         sys.stderr.write(
-            "鍵が合わないため、開示等請求の基礎データは更新していません。鍵を設定して migrate を実行してください。\n"
+            "鍵が合わないため、開示等請求のマスタは更新していません。鍵を設定して migrate を実行してください。\n"
         )
     for warning in policy_warnings():
         sys.stderr.write(f"{warning}\n")

@@ -9,7 +9,10 @@ from history.writing import Actor
 from notices import jobs
 from notices.models import JobState
 
-BROKEN_OFF = "取込みの途中で、一括処理のプログラムが停止しました。何も取り込まれていません。再確認するか、取込みを中止してください。"
+BROKEN_OFF = (
+    "取込みの途中で、一括処理のプログラムが停止しました。何も取り込まれていません。"
+    "再確認するか、取込みを中止してください。"
+)
 
 
 def is_broken_off(run: ImportRun) -> bool:

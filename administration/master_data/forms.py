@@ -57,10 +57,10 @@ class MasterForm(WardFormMixin, forms.ModelForm):
     def _prepare_select(self, name: str, field: Any) -> None:
         """Words for the empty choice; the only choice of a required field is chosen."""
         empty = "選択してください" if field.required else "指定しない"
-        if isinstance(field, forms.ModelChoiceField):
+        if hasattr(field, "queryset"):
             keys = [key.name for key in field.queryset.model._meta.fields if key.is_relation]
             field.queryset, field.empty_label = field.queryset.select_related(*keys), empty
-            field.label_from_instance = _choice_label  # type: ignore[method-assign,assignment]
+            field.label_from_instance = _choice_label
             offered = list(field.queryset.values_list("pk", flat=True)[:2]) if field.required else []
         else:
             field.choices = [(key, empty if set(str(label)) == {"-"} else label) for key, label in field.choices]

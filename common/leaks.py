@@ -73,11 +73,11 @@ _ACT_FROM = date(2023, 4, 1)
 _MY_NUMBER_FROM = date(2022, 4, 1)
 
 HEADS = (
-    Head("rule43-1", Law.ACT, "規則第43条第1号", "要配慮個人情報がふくまれる", _ACT_FROM),
+    Head("rule43-1", Law.ACT, "規則第43条第1号", "要配慮個人情報が含まれる", _ACT_FROM),
     Head("rule43-2", Law.ACT, "規則第43条第2号", "不正に利用されて財産的被害が生じるおそれがある", _ACT_FROM),
     Head("rule43-3", Law.ACT, "規則第43条第3号", "不正の目的をもって行われたおそれがある", _ACT_FROM, is_long=True),
-    Head("rule43-4", Law.ACT, "規則第43条第4号", "本人の数が100人をこえる", _ACT_FROM, more_than=100),
-    Head("rule43-5", Law.ACT, "規則第43条第5号", "条例要配慮個人情報がふくまれる", _ACT_FROM, by_ordinance=True),
+    Head("rule43-4", Law.ACT, "規則第43条第4号", "本人の数が100人を超える", _ACT_FROM, more_than=100),
+    Head("rule43-5", Law.ACT, "規則第43条第5号", "条例要配慮個人情報が含まれる", _ACT_FROM, by_ordinance=True),
     Head("rule7-1", Law.MEDICAL, "規則第7条第1号", "要配慮個人情報が含まれる", _ACT_FROM, counterpart="rule43-1"),
     Head(
         "rule7-2", Law.MEDICAL, "規則第7条第2号", "不正に利用されて財産的被害が生じるおそれがある", _ACT_FROM,
@@ -105,7 +105,7 @@ HEADS = (
     ),
     Head(
         "mynumber-4", Law.MY_NUMBER, "特定個人情報の規則第2条第4号",
-        "特定個人情報の本人の数が100人をこえる", _MY_NUMBER_FROM, more_than=100,
+        "特定個人情報の本人の数が100人を超える", _MY_NUMBER_FROM, more_than=100,
     ),
 )  # fmt: skip
 BY_CODE = {head.code: head for head in HEADS}

@@ -17,7 +17,7 @@ class SharedName(DomainError):
 
     def __init__(self, name: str, bearers: Iterable[str]) -> None:
         words = "、".join(f"「{bearer}」" for bearer in bearers)
-        super().__init__(f"「{name}」という課がいくつもあります。つぎのように書いてください：{words}")
+        super().__init__(f"「{name}」という課が複数あります。つぎのように入力してください：{words}")
 
 
 @dataclass(frozen=True)

@@ -35,7 +35,7 @@ class PublicationPolicyForm(forms.ModelForm):
     """公表の基準: the heads of the law are ticked by their words."""
 
     at_once_heads = forms.MultipleChoiceField(
-        label="すぐに公表する号",
+        label="直ちに公表する号",
         choices=[(head.code, f"{head.article}　{head.words}") for head in leaks.HEADS],
         widget=forms.CheckboxSelectMultiple,
         required=False,

@@ -13,7 +13,7 @@ from incidents.models import ActorKind, CauseCode, IncidentKind, IncidentStatus
 from incidents.narrowing import UNKNOWN
 from web.filters import select_box
 
-LABELS = {"kind": "種別", "status": "状態", "year": "年度", "cause": "原因", "actor": "起こした者"}
+LABELS = {"kind": "種別", "status": "状態", "year": "年度", "cause": "原因", "actor": "発生元"}
 # The parts of the statement have the columns what, number, words and place.
 _KINDS = IncidentKind.objects.order_by().values_list(Value("kind"), "pk", "name", "position")
 _CAUSES = CauseCode.objects.order_by().values_list(Value("cause"), "pk", "name", "position")

@@ -25,17 +25,17 @@ from incidents.told import Told
 
 CHUNK = 500  # keys a statement
 NONE_OF_THIS_NUMBER = f"この管理番号の事故はありません。新しい事故は空欄にしてください。{OWN_NUMBERS}"
-SEVERAL = "同じ内容の事故がいくつもあります（管理番号{keys}）。どの事故の行か、管理番号を書いてください。"
-_WAYS_OUT = "直すときは管理番号を書き、新しい事故のときは番号を空欄にするか、番号の列を取り込まないでください。"
+SEVERAL = "同じ内容の事故が複数あります（管理番号{keys}）。どの事故の行か、管理番号を入力してください。"
+_WAYS_OUT = "修正する場合は管理番号を入力し、新しい事故のときは番号を空欄にするか、番号の列を取り込まないでください。"
 RENUMBERED = (
-    "番号の変わった行がある表です。{number}番だった事故（管理番号{key}）を直す行か、"
-    "内容の近い事故（管理番号{near}）を直す行か、別の事故の行かが分かりません。" + _WAYS_OUT
+    "番号の変わった行がある表です。{number}番だった事故（管理番号{key}）を修正する行か、"
+    "内容の近い事故（管理番号{near}）を修正する行か、別の事故の行かが分かりません。" + _WAYS_OUT
 )
 OTHER_DEPARTMENT = (
     "番号と内容が同じ事故（管理番号{key}）の、所管の訂正と読みました。課ごとの一覧にある別の事故のときは、"
     "「列の対応」で番号の列を取り込まないようにしてください。"
 )
-UNSURE = "{number}番の事故（管理番号{key}、{told}）を直す行か、別の事故の行かが分かりません。" + _WAYS_OUT
+UNSURE = "{number}番の事故（管理番号{key}、{told}）を修正する行か、別の事故の行かが分かりません。" + _WAYS_OUT
 MOVED = "番号が変わった、同じ内容の事故（管理番号{key}）と読みました。"
 ONLY_NUMBER = "{number}番の事故（管理番号{key}）とは内容が異なるため、別の事故として取り込みます。"
 SIMILAR = 0.6  # how much of two texts is the same where one corrects the other
@@ -46,7 +46,7 @@ _TELLING = frozenset({"text", "date", "departments"})
 
 
 def with_parts(rows: QuerySet[Incident]) -> QuerySet[Incident]:
-    """The cases with their kind, the code of their cause, `shares` (所管) and `counts` (影響のあった数)."""
+    """The cases with their kind, the code of their cause, `shares` (所管) and `counts` (対象数)."""
     shares = Prefetch("departments", IncidentDepartment.objects.filter(is_removed=False), to_attr="shares")
     affected = Quantity.objects.filter(is_removed=False, counted=Counted.AFFECTED)
     parts = (shares, Prefetch("quantities", affected, to_attr="counts"))

@@ -77,7 +77,7 @@ class _Reader:
         try:
             found, rest = _dated(typed, self._day)
         except DateTextError as fault:
-            self.faults.append(f"{number}行め：{fault}")
+            self.faults.append(f"{number}行目：{fault}")
             return
         if found is not None:
             self._begin(number, found)
@@ -87,12 +87,12 @@ class _Reader:
     def end(self) -> None:
         """After the last line, and before each date."""
         if self._waiting:
-            self.faults.append(f"{self._waiting}行め：日付のあとに、内容がありません。")
+            self.faults.append(f"{self._waiting}行目：日付の後に、内容がありません。")
 
     def _begin(self, number: int, day: PartialDate) -> None:
         self.end()
         if self._is_dated and _goes_back(self._day, day):
-            words = f"{number}行め（{day.display()}）は、上の行（{self._day.display()}）より前の日です。"
+            words = f"{number}行目（{day.display()}）は、上の行（{self._day.display()}）より前の日です。"
             self.doubts.append(words)
         self._day, self._is_dated, self._waiting = day, True, number
 
@@ -106,13 +106,13 @@ class _Reader:
 
 def _fault(number: int, is_dated: bool, time: str, told: str) -> str:
     if not is_dated:
-        return f"{number}行め：はじめの行は、日付から書いてください。例：R3.11.30 午後4時40分 保護者から連絡"
+        return f"{number}行目：最初の行は、日付から入力してください。例：R3.11.30 午後4時40分 保護者から連絡"
     if not is_time(time):
-        return f"{number}行め：「{time}」という時刻はありません。"
+        return f"{number}行目：「{time}」という時刻はありません。"
     if not told:
-        return f"{number}行め：時刻のあとに、内容がありません。"
+        return f"{number}行目：時刻の後に、内容がありません。"
     if len(told) > LONGEST_TEXT:
-        return f"{number}行め：内容は{LONGEST_TEXT:,}文字以内で入力してください。"
+        return f"{number}行目：内容は{LONGEST_TEXT:,}文字以内で入力してください。"
     return ""
 
 

@@ -89,7 +89,7 @@ def by_cause(rows: QuerySet, year: int) -> Division:
 
 
 def divisions(rows: QuerySet, year: int) -> list[Division]:
-    """種別, 原因, 起こした者 and 所管 of the cases of the year, the most frequent first; four statements."""
+    """種別, 原因, 発生元 and 所管 of the cases of the year, the most frequent first; four statements."""
     kept = {"year": str(year)}
     actors = rows.order_by().values_list("actor").annotate(number=Count("pk"))
     shares = IncidentDepartment.objects.filter(incident__in=rows.order_by().values("pk"), is_removed=False)
@@ -98,7 +98,7 @@ def divisions(rows: QuerySet, year: int) -> list[Division]:
         by_cause(rows, year),
         Division(
             "actor",
-            "起こした者",
+            "発生元",
             [Tally(str(ActorKind(code).label), number, kept | {"actor": code}) for code, number in _most(actors)],
         ),
         Division(

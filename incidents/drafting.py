@@ -4,6 +4,7 @@ In a 速報 what is unknown reads 「調査中」. What no fact of the case can 
 filled in.
 """
 
+import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -11,7 +12,17 @@ from typing import Any
 from common.leaks import DATA_NAMES, Law
 from common.wareki import BLANK, format_date
 from incidents import printed_rows
-from incidents.models import Audience, CauseCertainty, Counted, Means, NoticeExemption, StatementKind, Strand, Telling
+from incidents.models import (
+    Audience,
+    CauseCertainty,
+    Counted,
+    Means,
+    NoticeExemption,
+    SecondaryDamage,
+    StatementKind,
+    Strand,
+    Telling,
+)
 from incidents.outgoing import LAW, UNKNOWN_YET
 from incidents.printed_rows import Entry
 from incidents.statement_facts import Facts
@@ -22,6 +33,20 @@ from printing.prose.filling import TO_FILL
 DETAILS = ("report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media", "events")
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 _ONCE = ("when", "contact")  # sections that several incidents of one release share
+_DAMAGE = {
+    SecondaryDamage.HAPPENED.value: "二次被害が発生しています。",
+    SecondaryDamage.FEARED.value: "二次被害が発生するおそれがあります。",
+    SecondaryDamage.NONE.value: "現時点で、二次被害は確認されていません。",
+}
+# What earlier releases drafted, and today's words for the same facts.
+_REWORDED = {  # released
+    "ふくまれる": "含まれる",
+    "をこえる": "を超える",
+    "すぐに公表": "直ちに公表",
+    "・　": "・",
+    "扱っていた数": "取扱数",
+    "で、代わりの措置をとる": "なため、代替措置を講じる",
+}
 Spec = Mapping[str, Any]
 Wording = Mapping[str, Any]
 
@@ -64,6 +89,21 @@ def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Word
         text = "\n".join(filter(None, [*parts, spec.get("text", "")]))
         found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
     return found
+
+
+def says_the_same(key: str, drafted: str, now: str) -> bool:
+    """Whether two drafts of a section tell the same facts, though an earlier release worded the first."""
+    return _in_todays_words(key, drafted) == _in_todays_words(key, now)
+
+
+def _in_todays_words(key: str, text: str) -> str:
+    if key == "secondary_damage":
+        first, end, rest = text.partition("\n")
+        sentences = {str(choice.label): _DAMAGE[choice] for choice in SecondaryDamage}
+        return sentences.get(first, first) + end + rest
+    for old, new in _REWORDED.items():
+        text = text.replace(old, new)
+    return text
 
 
 def _label(number: int, facts: Facts) -> str:
@@ -138,7 +178,7 @@ def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
     rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day)
     if spec["style"] == "timeline":
         return printed_rows.written(rows)
-    return "\n".join(f"{spec.get('mark', '')}{row.when}　{row.text}" for row in rows)
+    return "\n".join(spec.get("mark", "") + "　".join(filter(None, [row.when, row.text])) for row in rows)
 
 
 def _is_said(telling: Telling, facts: Facts) -> bool:
@@ -149,10 +189,12 @@ def _is_said(telling: Telling, facts: Facts) -> bool:
 
 
 def _told(telling: Telling) -> str:
-    """「文教委員会で当該事案を報告」, 「本人（36名）に通知」."""
+    """「文教委員会で当該事案を報告」, 「本人（36名）に通知」, 「個人情報保護委員会に報告（速報）」."""
     to = telling.name or telling.get_audience_display()
     if telling.means == Means.MEETING:
         return f"{to}で当該事案を報告"
+    if telling.means == Means.FORM and (report := re.search("[速確]報", telling.note)):
+        return f"{to}に報告（{report[0]}）"
     number = f"（{telling.persons:,}名）" if telling.persons else ""
     return f"{to}{number}に{'通知' if telling.audience == Audience.PERSONS else '報告'}"
 
@@ -182,7 +224,7 @@ def _data_items(facts: Facts, spec: Spec, wording: Wording) -> str:
 def _persons(facts: Facts, spec: Spec, wording: Wording) -> str:
     """The affected; what was only handled stands apart, in its own words."""
     affected, handled = (facts.figures[counted] for counted in (Counted.AFFECTED, Counted.HANDLED))
-    words = [*affected, *([f"（扱っていた数：{'、'.join(handled)}）"] if handled and affected else [])]
+    words = [*affected, *([f"（取扱数：{'、'.join(handled)}）"] if handled and affected else [])]
     return "\n".join(words)
 
 
@@ -194,7 +236,9 @@ def _cause(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 def _damage(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
-    return "\n".join(filter(None, [incident.get_secondary_damage_display(), incident.secondary_damage_note]))
+    is_worded = wording.get("letterhead") and incident.secondary_damage
+    said = _DAMAGE[incident.secondary_damage] if is_worded else incident.get_secondary_damage_display()
+    return "\n".join(filter(None, [said, incident.secondary_damage_note]))
 
 
 def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:

@@ -97,7 +97,7 @@ def _figures(line: str, unit: str) -> list[Figure]:
     if not found:
         raise _unreadable(line)
     if any(len(one.of_what) > LONGEST_WHAT for one in found):
-        raise ValueError(f"数えたものの名称は、{LONGEST_WHAT}文字以内にしてください（「{line[:20]}…」）。")
+        raise ValueError(f"対象の名称は、{LONGEST_WHAT}文字以内にしてください（「{line[:20]}…」）。")
     return found
 
 

@@ -1,4 +1,4 @@
-"""年度の表の「種別」: 「誤送付 (6)」 stands in the first row of a kind, with how many rows it has (§5.1)."""
+"""年度別一覧の「種別」: 「誤送付 (6)」 stands in the first row of a kind, with how many rows it has (§5.1)."""
 
 import re
 from collections.abc import Sequence
@@ -60,6 +60,6 @@ def _heading(cell: str) -> tuple[str, int | None]:
 
 def _lost(name: str, count: int, more: int) -> str:
     return (
-        f"「{name} ({count})」は{count}件ですが、この行から{more}件、種別のない行がつづきます。"
-        f"種別の見出しが失われていませんか。この行の種別に「種別の名称 ({more})」と書いてください。"
+        f"「{name} ({count})」は{count}件ですが、この行から{more}件、種別のない行が続きます。"
+        f"種別の見出しが失われていませんか。この行の種別に「種別の名称 ({more})」と入力してください。"
     )

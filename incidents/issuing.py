@@ -24,11 +24,11 @@ ITEMS: Mapping[str, Sequence[str]] = {
     **dict.fromkeys(LEAK_REPORTS, LEAK_ITEMS),
     StatementKind.NOTICE: NOTICE_ITEMS,
 }
-UNHEADED = {"to": "あて名", "lead": "前文", "basis": "根拠"}
+UNHEADED = {"to": "宛名", "lead": "前文", "basis": "根拠"}
 # A gap that is named with its reason.
 _NAMED_GAP = re.compile(r"不明\(理由:(.*)\)[。\s]*", re.DOTALL)
 # What stands in for an answer in a final report, but for 「です」 and the like behind it.
-_FILLERS = frozenset(
+_FILLERS = frozenset(  # released
     {
         "未定",
         "確認中",
@@ -43,6 +43,7 @@ _FILLERS = frozenset(
         "同前",
     }
 )
+_NOTHING = frozenset({"なし", "特になし", "該当なし"})
 _ENDINGS = re.compile("(?:です|である|でした|となっています)$")
 
 
@@ -65,7 +66,7 @@ def missing_parts(statement: Statement, sections: Sequence[StatementSection], *,
         if row.pk is None:
             found.append(Missing(label, "様式に追加された項目です。確認して保存してください", field))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
-            found.append(Missing(label, "答えがありません", field))
+            found.append(Missing(label, "内容の入力が必要です", field))
         elif is_unfilled(row.text):
             found.append(Missing(label, f"「{TO_FILL}」が残っています", field))
     return found
@@ -99,6 +100,12 @@ def gaps(kind: str, sections: Iterable[StatementSection]) -> list[str]:
 def unfilled(sections: Iterable[StatementSection]) -> list[str]:
     """The headings of the sections in which words were left to be filled in."""
     return [str(row) for row in sections if not row.is_removed and is_unfilled(row.text)]
+
+
+def states_a_fact(text: str) -> bool:
+    """Whether an answer says more than that something is not known, or that there is none."""
+    is_gap = _NAMED_GAP.fullmatch(unicodedata.normalize("NFKC", text).strip())
+    return _says_something(text) and not (is_gap or is_unfilled(text) or letters(text) in _NOTHING)
 
 
 def _is_required(kind: str, row: StatementSection) -> bool:

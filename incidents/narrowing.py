@@ -82,7 +82,7 @@ def _of_department(rows: QuerySet, text: str) -> QuerySet:
 
 def bearer_words(name: str, department: Department | None) -> str:
     """「教育振興部 学務課」 of one of several that bear the name."""
-    return department.full_name if department else f"{name}（どの課か不明）"
+    return department.full_name if department else f"{name}（課不明）"
 
 
 def _department_words(text: str) -> str:
@@ -93,9 +93,9 @@ def _department_words(text: str) -> str:
 
 
 def month_words(month: str) -> str:
-    """「令和3年5月」; 「月が分からない」."""
+    """「令和3年5月」; 「月不明」."""
     if month == UNKNOWN:
-        return "月が分からない"
+        return "月不明"
     year, number = month.split("-")
     words = format_date(date(int(year), int(number), 1))
     return words[: words.index("月") + 1]

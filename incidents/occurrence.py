@@ -25,7 +25,7 @@ _JANUARY_TO_MARCH = (1, 2, 3)
 def parse(text: str, year: int | None = None) -> PartialDate:
     """The date of a text; `year` is the fiscal year of a text that names none (5月14日). ValueError in Japanese."""
     if len(text) > MAX_TYPED:
-        raise ValueError(f"日付は{MAX_TYPED}文字までで書いてください。")
+        raise ValueError(f"日付は{MAX_TYPED}文字以内で入力してください。")
     bare = _bare(text)
     if unknown := _UNKNOWN.fullmatch(bare):
         said = year_of(wareki.parse(unknown["year"])) if unknown["year"] else None
@@ -35,10 +35,12 @@ def parse(text: str, year: int | None = None) -> PartialDate:
         try:
             return _date(text, year)
         except UnreadableError as refusal:
-            raise ValueError(f"{refusal}期間は「令和3年5月～7月」、分からないときは「不明」と書きます。") from refusal
+            raise ValueError(f"{refusal}期間は「令和3年5月～7月」、不明な場合は「不明」と入力します。") from refusal
     first, last = ends
     if first.start is None or last.end is None or last.end < first.start:
-        raise ValueError(f"「{text}」は期間として読めません。早い日を先に、例えば「令和3年5月～6月」と書いてください。")
+        raise ValueError(
+            f"「{text}」は期間として読めません。早い日を先に、「令和3年5月～6月」のように入力してください。"
+        )
     found = PartialDate(first.start, last.end, first.precision, text)
     # The text must say its year by itself when it is read again.
     return found if year is None else replace(found, text=f"{_plain(first)}～{_plain(last)}")

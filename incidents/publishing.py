@@ -12,6 +12,7 @@ from common.leaks import Head
 from common.municipality import KINDS
 from incidents.duties import found_heads
 from incidents.duties.asking import likely
+from incidents.duties.standing import Duties
 from incidents.models import Counted, Incident, IncidentStatus, Publication, PublicationPolicy
 
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
@@ -33,7 +34,7 @@ _BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|�
 
 @dataclass(frozen=True)
 class Suggestion:
-    """公表の方法の案: what the criteria in force say of a case, and why; no way (None) before it is judged."""
+    """公表方法の案: what the criteria in force say of a case, and why; no way (None) before it is judged."""
 
     way: Publication | None
     why: str
@@ -58,32 +59,31 @@ def policy_on(day: date) -> PublicationPolicy | None:
     return PublicationPolicy.objects.as_of(day).first()
 
 
-def suggestion(incident: Incident, policy: PublicationPolicy | None) -> Suggestion | None:
-    """公表の方法の案; None without a policy."""
+def suggestion(incident: Incident, policy: PublicationPolicy | None, duties: Duties | None = None) -> Suggestion | None:
+    """公表方法の案; None without a policy. With the case's `duties` of today it costs no query."""
     if policy is None:
         return None
-    heads = [head for head in found_heads(incident) if policy.names(head)]
+    heads = [head for head in (duties.found if duties else found_heads(incident)) if policy.names(head)]
     if heads:
-        return Suggestion(Publication.AT_ONCE, f"{_articles(heads)}にあたる事故は、すぐに公表します。")
-    if heads := unjudged(incident, policy):
-        return Suggestion(
-            None, f"記録された事実では{_articles(heads)}にあたります。さきに報告の義務を判断してください。"
-        )
+        return Suggestion(Publication.AT_ONCE, f"{_articles(heads)}に該当する事故は、直ちに公表します。")
+    if heads := unjudged(incident, policy, duties):
+        return Suggestion(None, f"事案の内容では{_articles(heads)}に該当します。先に報告義務を判定してください。")
     return Suggestion(
-        Publication.BATCH, f"すぐに公表する号にあたらない事故は、{policy.batch_months}か月ごとにまとめて公表します。"
+        Publication.BATCH, f"直ちに公表する号に該当しない事故は、{policy.batch_months}か月ごとにまとめて公表します。"
     )
 
 
-def unjudged(incident: Incident, policy: PublicationPolicy | None) -> list[Head]:
+def unjudged(incident: Incident, policy: PublicationPolicy | None, duties: Duties | None = None) -> list[Head]:
     """判断待ちの号 that would have the case published at once, and that apply by its facts."""
-    return [head for head in likely(incident) if policy is not None and policy.names(head)]
+    heads = [one.head for one in duties.questions if one.is_likely] if duties and duties.is_known else likely(incident)
+    return [head for head in heads if policy is not None and policy.names(head)]
 
 
 def _articles(heads: Iterable[Head]) -> str:
     return "、".join(f"{head.article}（{head.words}）" for head in heads)
 
 
-def overtaken(incident: Incident, policy: PublicationPolicy | None) -> Suggestion | None:
+def overtaken(incident: Incident, policy: PublicationPolicy | None, duties: Duties | None = None) -> Suggestion | None:
     """変わった案: what the criteria say now of a case that is not published yet and was decided on otherwise.
 
     A decision with a ground of its own stands: it was taken against them, or beside them.
@@ -91,7 +91,7 @@ def overtaken(incident: Incident, policy: PublicationPolicy | None) -> Suggestio
     is_settled = not incident.published_on.is_blank or bool(incident.publication_ground.strip())
     if incident.publication not in PUBLISHING or is_settled:
         return None
-    told = suggestion(incident, policy)
+    told = suggestion(incident, policy, duties)
     return told if told is not None and told.way != incident.publication else None
 
 
@@ -115,7 +115,7 @@ def public_texts(
     return [
         ("「公表する内容」", public_words(incident)),
         ("「原因」", incident.cause),
-        ("「起こした者の補足」", incident.actor_note),
+        ("「発生元の補足」", incident.actor_note),
         *(("「件数・人数」", words) for words in figures),
         *((_SHARED, name) for name in departments),
     ]
@@ -144,7 +144,7 @@ def published(rows: QuerySet, day: date) -> QuerySet:
 
 
 def waiting(rows: QuerySet, period: Period) -> QuerySet:
-    """まとめて公表するのを待っている事故 that occurred by the end of the period, in the order of the table."""
+    """一括公表を待っている事故 that occurred by the end of the period, in the order of the table."""
     found = rows.filter(status__in=_HANDLED, publication=Publication.BATCH, published_on__start="")
     found = found.filter(occurred_on__start__lte=period.last.isoformat())
     return found.order_by("kind__position", "kind", "occurred_on__start", "pk")

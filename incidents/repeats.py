@@ -1,4 +1,4 @@
-"""繰返しの回数: how often the same happened in the months up to a case — 「BCCの設定誤り：24か月で4回目」."""
+"""再発回数: how often the same happened in the months up to a case — 「BCCの設定誤り：24か月で4回目」."""
 
 from calendar import monthrange
 from collections.abc import Sequence

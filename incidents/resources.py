@@ -50,14 +50,14 @@ from incidents.told import EXAMPLE, Told
 from organization.models import Department
 
 CAUSE_CODE = "原因の分類"
-NAMED = "公表した事故です。名前に見える言葉（{names}）があるため、表からは直せません。事故の画面で直してください。"
+NAMED = "公表した事故です。名前と思われる語（{names}）があるため、事故の画面で修正してください。"
 NO_FIGURES = (
     "最後に件数・人数を（ ）で書くか、「件数」または「人数」の列を指定してください。例：（2名分）、（件数不明）"
 )
-NOT_YET = "{day}は、まだ来ていません。令和でなければ、元号を書いてください。"
+NOT_YET = "{day}は、未来の日付です。令和でなければ、元号を入力してください。"
 NOT_IN_USE = "「{kind}」は、{day}には使われていない種別です。種別の適用期間を確認してください。"
-UNDER_WAY = "この事故は「{state}」です。表から直せるのは終了した事故だけです。事故の画面で直してください。"
-LEAVES_ANSWER = "報告の義務の判断と合わなくなります。{words}事故の画面で対応中にもどし、数を直してください。"
+UNDER_WAY = "この事故は「{state}」です。表から修正できるのは終了した事故だけです。事故の画面で修正してください。"
+LEAVES_ANSWER = "報告義務の判定と合わなくなります。{words}事故の画面で対応中に戻し、数を修正してください。"
 # Which column tells what the table of cases refuses.
 _COLUMN_OF = {
     "summary": "told", "occurred_on": "told", "actor_note": "told", "cause": "cause", "title": "departments",
@@ -73,13 +73,13 @@ def _part(attribute: str, heading: str, note: str, *also: str) -> Column:
 class IncidentResource(RegisterResource):
     """事故の表: one row is one case."""
 
-    id = Column("id", ID, note="このシステムの番号。書き出した事故を直すときに使います。年度の表では要りません")
+    id = Column("id", ID, note="このシステムの番号。出力した事故を修正する場合に使います。年度別一覧では不要です")
     number = Column(
-        "number", NUMBER, NumberCell(), note="表の中の番号。なくても構いません",
+        "number", NUMBER, NumberCell(), note="表の中の番号。省略できます",
         also=("No", "No.", "項番", "連番", "通番", "通し番号", "整理番号", "事案番号", "事故番号"),
     )  # fmt: skip
     kind = Column(
-        "kind", KIND, KindCell(), required=True, note="例：誤送付 (6)。つづく行は空欄で構いません",
+        "kind", KIND, KindCell(), required=True, note="例：誤送付 (6)。続く行は空欄で構いません",
         also=("種類", "類型", "区分", "分類", "態様", "事故種別", "事故の種別", "事故の種類", "事故区分", "事故類型",
               "事故の類型", "事案の種類", "事案の類型", "事案区分"),
     )  # fmt: skip
@@ -90,11 +90,11 @@ class IncidentResource(RegisterResource):
               "事案内容"),
     )  # fmt: skip
     cause = Column(
-        "cause", CAUSE, CauseCell(), required=True, note="「同上」は、上の行の原因に直します",
+        "cause", CAUSE, CauseCell(), required=True, note="「同上」は、上の行の原因に置き換えます",
         also=("発生原因", "事故の原因", "事故原因", "主な原因", "要因", "発生要因"),
     )  # fmt: skip
     cause_code = Column(
-        "cause_code", CAUSE_CODE, CauseCodeCell(), note="登録してある分類の名称。なくても構いません",
+        "cause_code", CAUSE_CODE, CauseCodeCell(), note="登録してある分類の名称。省略できます",
         also=("原因分類", "原因区分"),
     )  # fmt: skip
     departments = Column(
@@ -115,7 +115,7 @@ class IncidentResource(RegisterResource):
     fiscal = _part("fiscal", YEAR, "発生日が不明の行と、日付に年のない行に使います", "発生年度")
     source = _part(
         "source", ACTOR, "例：直営、受託事業者、指定管理者、外部提供先",
-        "起こした者", "発生主体", "行為者", "直営・委託の別",
+        "起こした者", "発生主体", "行為者", "直営・委託の別",  # released
     )  # fmt: skip
     persons = _part(
         "persons", "人数", "例：2、約100、不明",
@@ -229,8 +229,8 @@ class IncidentResource(RegisterResource):
             return {"id": [STRANGER.format(name=draft.standing.summary[:60])]}
         asked = {
             "told": (draft.target("told").figures, NO_FIGURES),
-            "cause": (draft.target("cause"), "原因を書いてください。"),
-            "departments": (draft.target("departments"), "所管を書いてください。"),
+            "cause": (draft.target("cause"), "原因を入力してください。"),
+            "departments": (draft.target("departments"), "所管を入力してください。"),
         }
         missing = {name: [words] for name, (there, words) in asked.items() if not there}
         faults = missing or self._day_faults(draft) or self._kind_faults(draft)

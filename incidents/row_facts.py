@@ -83,7 +83,7 @@ def _date(row: RowFacts, heading: str, cell: str, year: int | None) -> PartialDa
 def _noticed(row: RowFacts, cell: str, year: int | None) -> PartialDate:
     day = _date(row, NOTICED, cell, year)
     if occurrence.ends_of(day):
-        row.faults[NOTICED] = ValueError("発覚日には、最初に気付いた日を1つだけ書いてください。")
+        row.faults[NOTICED] = ValueError("発覚日には、最初に事態を知った日を1つだけ入力してください。")
     return BLANK if occurrence.is_unknown(day) else day
 
 

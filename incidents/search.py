@@ -104,7 +104,7 @@ def _parts(identities: Collection[int]) -> Mapping[int, list[Line]]:
         for row in model.objects.filter(**standing).order_by("position", "pk"):
             found[row.incident_id].append(Line(label, row.text))
     for row in Telling.objects.filter(**standing).order_by("told_on", "pk"):
-        found[row.incident_id].append(Line("知らせ", "\n".join(filter(None, [row.name, row.asked, row.note]))))
+        found[row.incident_id].append(Line("報告・通知先", "\n".join(filter(None, [row.name, row.asked, row.note]))))
     return found
 
 

@@ -1,4 +1,4 @@
-"""似た事故: other cases like one — of its departments, cause, partner, kind, or with its rare words — and why."""
+"""類似の事故: other cases like one — of its departments, cause, partner, kind, or with its rare words — and why."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ REASONS = {
     "cause": "同じ原因",
     "partner": "同じ相手方",
     "kind": "同じ種別",
-    "words": "同じことば",
+    "words": "同じ語句",
 }
 # A word tells something when at most one case in ten, and no more than this, hold it.
 MOST_HOLDERS, FEWEST_HOLDERS, ONE_IN = 50, 3, 10
@@ -31,15 +31,19 @@ COMMONPLACE = "個人情報"  # every case is about it, however few say so
 
 @dataclass(frozen=True)
 class Likeness:
-    """似た事故 of one case: the others, the likest and then the newest first, and what they share with it."""
+    """類似の事故 of one case: the others, the likest and then the newest first, and what they share with it."""
 
     incident: Incident
     shares: Sequence[IncidentDepartment]
     words: Mapping[int, list[str]]
     rows: QuerySet[Incident]
 
+    def exported_reasons(self, row: Any) -> str:
+        """`reasons` in the released words of the exported file."""
+        return self.reasons(row).replace(REASONS["words"], "同じことば", 1)  # released
+
     def reasons(self, row: Any) -> str:
-        """「同じ課・同じ原因・同じことば（電子証明書）」, of one of `rows` with its `shares` read (`with_parts`)."""
+        """「同じ課・同じ原因・同じ語句（電子証明書）」, of one of `rows` with its `shares` read (`with_parts`)."""
         words = self.words.get(row.pk, [])
         shared = {
             "department": any(is_same(mine, share) for mine in self.shares for share in row.shares),

@@ -6,7 +6,7 @@ school, and the inquiry is read by everybody who is asked.
 
 from incidents.models import Incident
 
-TO_WRITE = "（書き入れてください）"
+TO_WRITE = "（記入してください）"
 
 
 def draft(incident: Incident) -> tuple[str, str]:
@@ -15,14 +15,14 @@ def draft(incident: Incident) -> tuple[str, str]:
     cause = incident.cause_code.name if incident.cause_code else TO_WRITE
     channel = [f"経路：{incident.get_channel_display()}"] if incident.channel else []
     lines = [
-        "個人情報に係るつぎの事務処理ミスがありました。同様の事態がないかを確かめ、回答してください。",
+        "個人情報に係るつぎの事務処理ミスがありました。同様の事態がないかを確認し、回答してください。",
         "",
         f"種別：{kind}",
         *channel,
         f"原因：{cause}",
         "",
-        "確かめること",
-        f"・同じ原因により、同様の事態（{kind}）が起きていないか。",
-        "・起きていたときは、いつ、どの業務で、何件・何人分か。",
+        "確認事項",
+        f"・同じ原因により、同様の事態（{kind}）が発生していないか。",
+        "・発生していた場合は、いつ、どの業務で、何件・何人分か。",
     ]
     return f"{kind}についての横展開の照会", "\n".join(lines)

@@ -37,7 +37,9 @@ class NamesStaff(DomainError):
 
     def __init__(self, found: Iterable[NameFound]) -> None:
         places = "、".join(f"{one.place}の「{one.name}」" for one in found)
-        super().__init__(f"職員の氏名があります：{places}。氏名は外に出しません。「保育士Ａ」のように書いてください。")
+        super().__init__(
+            f"職員の氏名があります：{places}。氏名は公表できません。「保育士Ａ」のように入力してください。"
+        )
 
 
 def require_no_staff_names(places: Iterable[tuple[str, str]]) -> None:

@@ -39,7 +39,7 @@ class NumberCell(Text):
         """The text. ValueError for what is no number."""
         text = plain(value)
         if text and not label_of(text):
-            raise ValueError(f"番号は数字で書いてください（{LONGEST_NUMBER}文字以内。例：14、R3-14）。")
+            raise ValueError(f"番号は数字で入力してください（{LONGEST_NUMBER}文字以内。例：14、R3-14）。")
         return text
 
     def same(self, old: Any, new: Any) -> bool:
@@ -153,7 +153,7 @@ class CauseCell(TableCell):
         """The words that are meant; from where they come is remarked. ValueError for 「同上」 under nothing."""
         found = self.rows[draft.line]
         if found.cause.text is None:
-            raise ValueError("「同上」の上に、原因の書かれた行がありません。原因を書いてください。")
+            raise ValueError("「同上」の上に、原因の書かれた行がありません。原因を入力してください。")
         if found.above is not None:
             draft.remarks.append(_expansion(found, found.above))
         return _as_known(found.cause.text, draft.state.get("cause", ""))
@@ -172,7 +172,7 @@ class DepartmentsCell(TableCell):
         if known and names_key(self.render(known)) == names_key(self.render(found)):
             return known
         if any(is_ditto(one.name) for one in found):
-            raise ValueError("「同上」は、他の名称と並べて書けません。所管の名称を書いてください。")
+            raise ValueError("「同上」は、他の名称と並べて書けません。所管の名称を入力してください。")
         spelt = self.directory.spelt(found, known, self.rows[draft.line].told)
         if names_key(self.render(spelt)) != names_key(self.render(found)):
             words = f"「{plain(value)[:60]}」は「{'、'.join(one.name for one in spelt)}」と読みました。"

@@ -1,4 +1,4 @@
-"""年度の表の「内容」: 【3年5月】 (委託事業者)…を紛失（2名分）, from the cell to its facts and back (§5.1)."""
+"""年度別一覧の「内容」: 【3年5月】 (委託事業者)…を紛失（2名分）, from the cell to its facts and back (§5.1)."""
 
 import re
 import unicodedata
@@ -49,7 +49,7 @@ def read(text: str, *, needs_date: bool = True, year: int | None = None, any_uni
     actor, note, rest = _by(rest)
     rest, counted = _counted(rest, any_unit)
     if not rest:
-        raise ValueError(f"何があったかが書かれていません。例：{EXAMPLE}")
+        raise ValueError(f"事故の内容がありません。例：{EXAMPLE}")
     return Told(day, rest, actor, note, counted)
 
 
@@ -83,7 +83,7 @@ def _dated(text: str, needs_date: bool, year: int | None) -> tuple[PartialDate, 
     dated = _DATED.fullmatch(text)
     try:
         if dated is None:
-            raise ValueError(f"はじめに発生した年月を【】で書くか、「発生日」の列を指定してください。例：{EXAMPLE}")
+            raise ValueError(f"先頭に発生した年月を【】で書くか、「発生日」の列を指定してください。例：{EXAMPLE}")
         day = day_in(dated["day"], year)
         if day.is_open or (day.is_blank and not occurrence.is_unknown(day)):
             raise ValueError(f"【{dated['day'].strip()}】は、発生した年月として読めません。例：【3年5月】")

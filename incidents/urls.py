@@ -67,6 +67,11 @@ urlpatterns = [
         path(
             "<int:pk>/statements/<int:number>/issue/", statements.IssueStatementView.as_view(), name="issue_statement"
         ),
+        path(
+            "<int:pk>/statements/<int:number>/complete/",
+            statements.CompleteStatementView.as_view(),
+            name="complete_statement",
+        ),
         path("<int:pk>/statements/<int:number>/drop/", statements.DropStatementView.as_view(), name="drop_statement"),
     ),
     *in_menu(

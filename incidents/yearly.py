@@ -71,7 +71,7 @@ def by_kind(found: Iterable[Line]) -> list[Group]:
 
 
 def by_actor(found: Iterable[Line]) -> list[Group]:
-    """起こした者ごとの小計."""
+    """発生元ごとの小計."""
     rows = _grouped(found, lambda row: (row.actor, row.get_actor_display()))
     return sorted(rows, key=lambda group: list(ActorKind.values).index(group.key))
 

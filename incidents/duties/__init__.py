@@ -1,4 +1,4 @@
-"""報告の義務の読み: under which heads of the law a case falls, and by when what goes out (domain §3.5).
+"""報告義務の読み: under which heads of the law a case falls, and by when what goes out (domain §3.5).
 
 `facts` suggests, `answers` knows what was answered by a day, `clocks` counts, `standing` puts a case together.
 """

@@ -15,11 +15,11 @@ from incidents.models import DutyReply, Incident, LeakPolicy, Quantity
 
 # In plain words, as the page asks.
 QUESTIONS = {
-    "rule43-1": "要配慮個人情報（人種、信条、病歴、障害、犯罪の経歴など）がふくまれますか。",
+    "rule43-1": "要配慮個人情報（人種、信条、病歴、障害、犯罪の経歴など）が含まれますか。",
     "rule43-2": "不正に利用されて、財産的被害が生じるおそれがありますか。",
-    "rule43-3": "不正の目的をもって行われたおそれがありますか。取得しようとしていた情報もふくみます。",
-    "rule43-4": "本人の数は、100人をこえますか。",
-    "rule43-5": "条例で定める条例要配慮個人情報がふくまれますか。",
+    "rule43-3": "不正の目的をもって行われたおそれがありますか。取得しようとしていた情報も含みます。",
+    "rule43-4": "本人の数は、100人を超えますか。",
+    "rule43-5": "条例で定める条例要配慮個人情報が含まれますか。",
     "rule7-1": "要配慮個人情報（病歴、診療の記録、健康診断の結果、障害など）が含まれますか。",
     "rule7-2": "不正に利用されて、財産的被害が生じるおそれがありますか。",
     "rule7-3": "不正の目的をもって行われたおそれがありますか。",
@@ -27,11 +27,11 @@ QUESTIONS = {
     "mynumber-1": "情報提供ネットワークシステム、または個人番号の利用事務・関係事務のシステムの特定個人情報ですか。",
     "mynumber-2": "不正の目的による漏えい、利用または提供のおそれがありますか。",
     "mynumber-3": "電磁的方法により、不特定多数の者に閲覧され、またはそのおそれがありますか。",
-    "mynumber-4": "特定個人情報の本人の数は、100人をこえますか。",
+    "mynumber-4": "特定個人情報の本人の数は、100人を超えますか。",
 }
 
 _OFFICE_KNEW = localize_lazy("情報公開課が知った日")
-_WHY = localize_lazy("区または委託先などのだれかが、はじめに気付いた、または知った日から数えます。")
+_WHY = localize_lazy("区または委託先などが最初に事態を知った日から起算します。")
 
 
 class Knowing(NamedTuple):
@@ -63,7 +63,7 @@ def knowing(incident: Incident) -> Knowing:
     counted = f"最も早い{format_date(earliest, 'weekday')}を1日目として数えています。"
     if any(other.precision == Precision.DAY and other.start == earliest for _, other in recorded):
         return Knowing(earliest, counted, True, earliest)
-    words = f"{label}が「{day.text}」までしか分かりません。{counted}日を記入してください。"
+    words = f"{label}が「{day.text}」までしか分かりません。{counted}年月日を入力してください。"
     return Knowing(earliest, words, False, day.end)
 
 
@@ -79,17 +79,15 @@ def _by_proof(incident: Incident) -> Knowing:
     """知った日 of a case where none is written down: at the latest the day by which its report proves it."""
     by = _known_by(incident)
     if incident.filed_on is None or by is None:
-        return Knowing(None, "所管課が知った日が記入されていません。期限を数えるには日が必要です。", False, by)
-    words = (
-        f"報告や公表から、おそくとも{format_date(by, 'weekday')}には知っていたため、この日を1日目として数えています。"
-    )
-    return Knowing(by, f"{words}はじめに気付いた日、または所管課が知った日を記入してください。", False, by)
+        return Knowing(None, "発覚日が未入力のため、期限を計算できません。", False, by)
+    words = f"報告や公表から、遅くとも{format_date(by, 'weekday')}には知っていたため、この日を1日目として数えています。"
+    return Knowing(by, f"{words}発覚日を入力してください。", False, by)
 
 
 def _recorded(incident: Incident) -> list[tuple[str, PartialDate]]:
     """The days of knowing in the order in which they follow each other (`Incident.clean`)."""
     return [
-        ("気付いた日", incident.noticed_on),
+        ("発覚日", incident.noticed_on),
         ("所管課が知った日", incident.department_knew_on),
         (str(_OFFICE_KNEW), incident.office_knew_on),
     ]
@@ -171,13 +169,18 @@ class Question:
         return self.suggestion.reply != DutyReply.UNKNOWN or self.answer.suggested == self.reply
 
     @property
+    def is_likely(self) -> bool:
+        """Whether it applies by the facts, and nobody has judged it, or not since they changed."""
+        return (not self.is_settled or self.is_overtaken) and self.suggestion.reply == DutyReply.YES
+
+    @property
     def contradiction(self) -> str:
         """What the facts say now against what was answered, in words; "" where nothing does."""
         is_against = self.is_settled and self.suggestion.reply not in (self.reply, DutyReply.UNKNOWN)
         if not is_against and not self.is_overtaken:
             return ""
-        words = f"{self.head.article}は「{self.reply.label}」と判断されていますが、{self.suggestion.why}"
-        return f"{words}判断を改めるか、理由を書き直してください。" if self.is_overtaken else words
+        words = f"{self.head.article}は「{self.reply.label}」と判定されていますが、{self.suggestion.why}"
+        return f"{words}判定を変更するか、理由を修正してください。" if self.is_overtaken else words
 
 
 @dataclass(frozen=True)
@@ -228,8 +231,7 @@ def likely(incident: Incident) -> list[Head]:
         row = answers.get(head.code)
         answer = Answer(DutyReply(row.reply), row.reason, row.answered_on, row.suggested) if row else None
         question = Question(head, suggest(head, incident, quantities), answer)
-        is_open = not question.is_settled or question.is_overtaken
-        if is_open and question.suggestion.reply == DutyReply.YES and (since is None or head.first <= since):
+        if question.is_likely and (since is None or head.first <= since):
             found.append(head)
     laws = read_scope(incident, is_answered=bool(answers)).laws if found else ()
     return [head for head in found if head.law in laws]
@@ -246,7 +248,7 @@ def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPar
     names_care = any(policy.names_ordinance_care for policy in read.policies if policy.in_force(known_on))
     asked = [head for head in in_force if names_care or not head.by_ordinance]
     left_out = "、".join(head.article for head in in_force if head not in asked)
-    words = f"{left_out}は、条例要配慮個人情報を定める条例がないため問いません。" if left_out else ""
+    words = f"{left_out}は、条例要配慮個人情報を定める条例がないため対象外です。" if left_out else ""
     questions = [
         Question(head, suggest(head, incident, read.quantities), read.answers.get(head.code)) for head in asked
     ]

@@ -1,4 +1,4 @@
-"""報告の期限の進み: each report that is owed, how far its time has run on a day, and whether it went out."""
+"""報告期限の進み: each report that is owed, how far its time has run on a day, and whether it went out."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -15,7 +15,7 @@ _PRESSING = 2  # days left; as the chip of the days (`{% due %}`) turns red
 
 @dataclass(frozen=True)
 class Deadline:
-    """ひとつの報告の期限, as it stands on `day`. `first`: the day from which a 速報 is in good time; 確報 has none."""
+    """ひとつの報告期限, as it stands on `day`. `first`: the day from which a 速報 is in good time; 確報 has none."""
 
     law: Law
     kind: StatementKind
@@ -64,7 +64,7 @@ class Deadline:
 
     @property
     def day_number(self) -> int:
-        """「きょうは4日目」: the day of knowing is the first."""
+        """「本日は4日目」: the day of knowing is the first."""
         return (self.day - self.known_on).days + 1
 
     @property

@@ -10,6 +10,13 @@ from incidents.models.quantities import PERSONS
 
 # 「約」 is taken to be right to a fifth: 約100名分 may be 80 or 120, 約36名分 is no 101.
 _ABOUT = 5
+# By head, the field of the incident that speaks to it, and its words.
+_WRONGFUL = ("is_wrongful", "不正の目的をもって行われたおそれ")
+_FEARED = {
+    "rule43-2": ("risks_property", "不正に利用されて財産的被害が生じるおそれ"),
+    "rule43-3": _WRONGFUL,
+    "mynumber-2": _WRONGFUL,
+}
 
 
 class Suggestion(NamedTuple):
@@ -63,39 +70,43 @@ def _most(row: Quantity) -> int | None:
 
 
 def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> Suggestion:
-    """What the facts say to `head`. Whether somebody may gain or meant harm is for people to judge (確認中)."""
+    """What the facts say to `head`. Whether somebody may gain or meant harm is taken from the report alone."""
     if head.law == Law.MY_NUMBER and not incident.has_my_number:
         if incident.has_my_number is None:
-            return Suggestion(DutyReply.UNKNOWN, "特定個人情報をふくむかどうかが、まだ分かりません。")
-        return Suggestion(DutyReply.NO, "特定個人情報をふくみません。")
+            return Suggestion(DutyReply.UNKNOWN, "特定個人情報を含むかどうかが未確認です。")
+        return Suggestion(DutyReply.NO, "特定個人情報を含みません。")
     if incident.is_encrypted:
         return Suggestion(DutyReply.NO, f"高度な暗号化等をしています（{ENCRYPTED_ARTICLES[head.law]}）。")
     if head.more_than is not None:
         return _by_number(head.more_than, persons_of(quantities))
     if "rule43-1" in (head.code, head.counterpart):
         return _by_care(incident)
-    return Suggestion(DutyReply.UNKNOWN, "記録された事実だけでは決まりません。判断が必要です。")
+    if (feared := _FEARED.get(head.counterpart or head.code)) and (is_so := getattr(incident, feared[0])) is not None:
+        if is_so:
+            return Suggestion(DutyReply.YES, f"{feared[1]}があります。")
+        return Suggestion(DutyReply.NO, f"{feared[1]}はありません。")
+    return Suggestion(DutyReply.UNKNOWN, "事案の内容だけでは判定できません。")
 
 
 def _by_care(incident: Incident) -> Suggestion:
     if incident.has_special_care is None:
-        return Suggestion(DutyReply.UNKNOWN, "要配慮個人情報をふくむかどうかが、まだ分かりません。")
+        return Suggestion(DutyReply.UNKNOWN, "要配慮個人情報を含むかどうかが未確認です。")
     if not incident.has_special_care:
-        return Suggestion(DutyReply.NO, "要配慮個人情報をふくみません。")
-    unsure = "高度な暗号化等をしていたかどうかは、まだ分かりません。" if incident.is_encrypted is None else ""
-    return Suggestion(DutyReply.YES, f"要配慮個人情報をふくみます。{unsure}")
+        return Suggestion(DutyReply.NO, "要配慮個人情報を含みません。")
+    unsure = "高度な暗号化等をしていたかどうかは未確認です。" if incident.is_encrypted is None else ""
+    return Suggestion(DutyReply.YES, f"要配慮個人情報を含みます。{unsure}")
 
 
 def _by_number(limit: int, persons: Persons | None) -> Suggestion:
     if persons is None:
-        return Suggestion(DutyReply.UNKNOWN, "本人の数（名分）が、まだ分かりません。")
+        return Suggestion(DutyReply.UNKNOWN, "本人の数（名分）が未確認です。")
     if persons.least > limit:
-        return Suggestion(DutyReply.YES, f"本人の数は{persons.words}です（{limit:,}人をこえます）。")
+        return Suggestion(DutyReply.YES, f"本人の数は{persons.words}です（{limit:,}人を超えます）。")
     if persons.beside:
         words = f"本人の数は{persons.words}ですが、ほかに{persons.beside}があります。"
-        return Suggestion(DutyReply.UNKNOWN, f"{words}あわせて{limit:,}人を超えるかどうかを確かめてください。")
+        return Suggestion(DutyReply.UNKNOWN, f"{words}合計で{limit:,}人を超えるかどうかを確認してください。")
     if persons.most is not None and persons.most <= limit:
         return Suggestion(DutyReply.NO, f"本人の数は{persons.words}です（{limit:,}人以下）。")
     return Suggestion(
-        DutyReply.UNKNOWN, f"本人の数は{persons.words}です。{limit:,}人を超えるかどうかを確かめてください。"
+        DutyReply.UNKNOWN, f"本人の数は{persons.words}です。{limit:,}人を超えるかどうかを確認してください。"
     )

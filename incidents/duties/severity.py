@@ -37,7 +37,7 @@ def severity_of(incident: Incident, quantities: Iterable[Quantity], replies: Map
     if incident.is_serious or (incident.is_serious is False and is_current):
         return Severity(incident.is_serious, incident.serious_reason, found.ground if found else "")
     if found is not None and incident.is_serious is False:
-        return replace(found, why=f"{found.why}「該当しない」と判断した後に、事実が変わりました。")
+        return replace(found, why=f"{found.why}「該当しない」と判定した後に、事案の内容が変わりました。")
     return found
 
 
@@ -46,7 +46,7 @@ def by_the_facts(incident: Incident, quantities: Iterable[Quantity], replies: Ma
     if incident.has_my_number is False:
         return None
     if replies.get(_INTENT.code) == DutyReply.YES:
-        return Severity(True, f"「{_INTENT.words}」にあたると判断されています。", _INTENT.code)
+        return Severity(True, f"「{_INTENT.words}」に該当すると判定されています。", _INTENT.code)
     by_number = _by_number(incident, quantities, replies.get(_BY_NUMBER.code, ""))
     possible = [head for head in _POSSIBLE if replies.get(head.code) == DutyReply.YES]
     if not possible or (by_number and by_number.is_serious):
@@ -58,14 +58,14 @@ def by_the_facts(incident: Incident, quantities: Iterable[Quantity], replies: Ma
 
 def _by_number(incident: Incident, quantities: Iterable[Quantity], reply: str) -> Severity | None:
     if reply == DutyReply.YES:
-        return Severity(True, f"「{_BY_NUMBER.words}」にあたると判断されています。", _BY_NUMBER.code)
+        return Severity(True, f"「{_BY_NUMBER.words}」に該当すると判定されています。", _BY_NUMBER.code)
     persons, limit = persons_of(quantities), _BY_NUMBER.more_than or 0
     if reply == DutyReply.NO or (persons and persons.most is not None and persons.most <= limit):
         return None
     if persons and persons.least > limit:
         if incident.has_my_number:
             return Severity(True, f"本人の数は{persons.words}です。", _BY_NUMBER.code)
-        return Severity(None, "特定個人情報を含むかどうかを、確かめてください。", UNKNOWN_DATA)
+        return Severity(None, "特定個人情報を含むかどうかを確認してください。", UNKNOWN_DATA)
     if incident.has_my_number:
-        return Severity(None, f"本人の数が{limit}人を超えるかどうかを、確かめてください。", "unknown-number")
+        return Severity(None, f"本人の数が{limit}人を超えるかどうかを確認してください。", "unknown-number")
     return None

@@ -1,4 +1,4 @@
-"""報告の義務の状況: a case on a day — what is asked, what was answered, which clocks run, what is still owed.
+"""報告義務の状況: a case on a day — what is asked, what was answered, which clocks run, what is still owed.
 
 Nothing is counted from today alone: `day` is given, and what was answered or went out after it is not yet there.
 The facts themselves are those recorded now.
@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Law, clocks
+from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
 from common.wareki import format_date
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
@@ -60,7 +60,7 @@ class GuidelineReport:
 
 @dataclass(frozen=True)
 class Duties:
-    """報告の義務 of a case on `day`."""
+    """報告義務 of a case on `day`."""
 
     day: date
     knowing: Knowing
@@ -100,6 +100,11 @@ class Duties:
         return [*self.questions, *self.strays]
 
     @property
+    def found(self) -> list[Head]:
+        """The heads that were found to apply."""
+        return [question.head for question in self.answerable if question.reply == DutyReply.YES]
+
+    @property
     def unsettled(self) -> list[Question]:
         """What is not answered, or still being looked into."""
         return [question for question in self.questions if not question.is_settled]
@@ -124,13 +129,11 @@ class Duties:
     def _stray_words(self, question: Question) -> str:
         known = self.knowing.day
         why = (
-            f"{format_date(known)}に知った事故では問いません。"
-            if known
-            else "知った日がないため、期限を数えられません。"
+            f"{format_date(known)}に発覚した事故は対象外です。" if known else "発覚日がないため、期限を計算できません。"
         )
         if question.head.law not in self.scope.laws:
-            why = f"この所管には{question.head.law.label}が適用されません。判断を「あたらない」に改めてください。"
-        return f"{question.head.article}は「あたる」と判断されていますが、{why}"
+            why = f"この所管には{question.head.law.label}が適用されません。判定を「非該当」に変更してください。"
+        return f"{question.head.article}は「該当」と判定されていますが、{why}"
 
     @property
     def running(self) -> list[Deadline]:
@@ -156,16 +159,16 @@ class Duties:
     @property
     def open_points(self) -> list[str]:
         """What stands in the way of closing the case, in words."""
-        found = ["気付いた日または所管課が知った日（日まで、きょうまでの日）"] if self.lacks_the_day else []
+        found = ["発覚日（本日以前の年月日）"] if self.lacks_the_day else []
         if self.strays:
             articles = "、".join(question.head.article for question in self.strays)
-            found.append(f"「あたる」とされているのに期限のない号の判断（{articles}）")
+            found.append(f"対象外で「該当」となっている号の判定（{articles}）")
         if overtaken := [question for question in self.questions if question.is_overtaken]:
             articles = "、".join(question.head.article for question in overtaken)
-            found.append(f"事実の変わった号の判断（{articles}）")
+            found.append(f"事案の変更に伴う再判定（{articles}）")
         if self.unsettled:
             articles = "、".join(question.head.article for question in self.unsettled)
-            found.append(f"報告の義務の判断（{articles}）")
+            found.append(f"報告義務の判定（{articles}）")
         found += [deadline.title for deadline in self.running]
         if self.lacks_guideline_report:
             found.append(f"特定個人情報の漏えい等報告（{GUIDELINE}）")
@@ -175,7 +178,7 @@ class Duties:
 
 
 def duties_of(incident: Incident, day: date) -> Duties:
-    """報告の義務 of one case on `day`."""
+    """報告義務 of one case on `day`."""
     return duties_of_all([incident], day)[0]
 
 
@@ -186,7 +189,7 @@ def owing(incidents: Sequence[Incident], day: date) -> list[tuple[Incident, Duti
 
 
 def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
-    """報告の義務 of each case on `day`, in five queries for all; one more where a notice was excused later."""
+    """報告義務 of each case on `day`, in five queries for all; one more where a notice was excused later."""
     numbers = [incident.pk for incident in incidents]
     answers, excused = _answers(numbers, day), _excused(incidents, day)
     policies = list(LeakPolicy.objects.all())
@@ -274,7 +277,7 @@ def _guideline_report(
 def _warnings(incident: Incident, laws: Sequence[LawPart], *, is_report_waived: bool) -> list[str]:
     if is_report_waived:
         return [
-            f"終了した時点の判断を表示しています。特定個人情報の漏えい等は、号に該当しなくても報告します（{GUIDELINE}）。"
+            f"終了した時点の判定を表示しています。特定個人情報の漏えい等は、号に該当しなくても報告します（{GUIDELINE}）。"
             "未報告の場合は、終了を取り消して報告してください。"
         ]
     is_asked = any(part.law == Law.MY_NUMBER and part.questions and not part.found for part in laws)

@@ -22,14 +22,27 @@ _FOR_OFFICE = ("office_knew_on", "reported_on", "departments")
 
 
 class ReportIncidentForm(IncidentForm):
-    """事故の報告: few boxes first; whoever knows more unfolds the rest."""
+    """事故の報告: what decides whether a 速報 is owed comes first; whoever knows more unfolds the rest."""
+
+    SECTIONS = (
+        (
+            "詳細（判明している場合に入力）",
+            (
+                "department_knew_on", "handled", "channel", "recipient", "recovery", "secondary_damage",
+                "secondary_damage_note", "identifiability", "is_encrypted", "loss_record_kept", "cause_code", "cause",
+                "cause_certainty", "actor_note", "partner", "activity", "outsourcing", "provision", "personal_file",
+            ),
+        ),
+    )  # fmt: skip
 
     department = forms.ModelChoiceField(label="報告する課", queryset=Department.objects.none(), empty_label=None)
     token = forms.UUIDField(widget=forms.HiddenInput)
-    field_order = ("department", "title", "kind", "actor")
+    field_order = ("title", "department", "kind", "occurred_on", "noticed_on", "summary", "quantities", "data_items")
 
-    def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if may_accept:
+            self.fields["accept"] = forms.BooleanField(label="報告と同時に受け付ける", required=False, initial=True)
         sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
         mine = rules.permitted(sections, actor, "report_incident")
         self.fields["department"].queryset = mine
@@ -47,6 +60,7 @@ class ReportIncidentForm(IncidentForm):
             "figures": given["quantities"],
             "handled": given["handled"],
             "token": given["token"],
+            "accept": given.get("accept", False),
         }
 
 
@@ -61,16 +75,16 @@ class EditIncidentForm(IncidentForm):
         label="所管",
         widget=area(2),
         validators=[reason_text],
-        help_text="1行に1課。連名の順に書きます。役割は課の後ろに書きます。"
-        "例：福祉部高齢社会対策課（指導監督）、健康推進課（委託元）。書かないときは「発生」です。",
+        help_text="1行に1課。連名の順に、役割は課名の後に入力します。"
+        "例：福祉部高齢社会対策課（指導監督）、健康推進課（委託元）。省略時は「発生」です。",
     )
-    names_checked = forms.BooleanField(label="学校または個人の名前に見える言葉は、名前ではない", required=False)
+    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
     reason = forms.CharField(
         label="訂正の理由",
         required=False,
         widget=area(2),
         validators=[reason_text],
-        help_text="公表した事故の、公表している内容（種別、発生した日、起こした者、内容、原因、件数・人数、所管）を変えるときに書きます。",
+        help_text="公表した事故の、公表している内容（種別、発生日、発生元、内容、原因、件数・人数、所管）を変更する場合に入力します。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = (

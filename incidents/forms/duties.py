@@ -1,4 +1,4 @@
-"""報告の義務の判断と、本人に通知しない場合の入力らん."""
+"""報告義務の判定と、本人に通知しない場合の入力らん."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
@@ -14,7 +14,7 @@ from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
 from web.forms import CaseForm, area
 
-_STRAY = "「あたる」とされていますが、この知った日と所管では問わない号です。事実か判断を改めないと、終了にできません。"
+_STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事案または判定を修正してください。"
 
 
 class Part(NamedTuple):
@@ -27,7 +27,7 @@ class Part(NamedTuple):
 
 
 class AnswerDutiesForm(CaseForm):
-    """報告の義務の判断: each head a question, with what the facts suggest; what is left open stays open."""
+    """報告義務の判定: each head a question, with what the facts suggest chosen; what is left open stays open."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -41,9 +41,10 @@ class AnswerDutiesForm(CaseForm):
                 label=f"{article}　{question.words}",
                 choices=DutyReply,
                 required=False,
+                initial=None if question.suggestion.reply == DutyReply.UNKNOWN else question.suggestion.reply,
                 widget=forms.RadioSelect,
                 # What was counted is typed by people: it is escaped here, since help texts are not.
-                help_text=format_html("見立て：{}　{}", question.suggestion.reply.label, question.suggestion.why),
+                help_text=format_html("判定（参考）：{}　{}", question.suggestion.reply.label, question.suggestion.why),
             )
             self.fields[f"reason_{code}"] = forms.CharField(
                 label=f"{article}の理由",
@@ -66,14 +67,14 @@ class AnswerDutiesForm(CaseForm):
         for law in self.duties.laws:
             yield Part(law.law, law.law.label, law.not_asked, self._boxes(law.questions))
         if self.duties.strays:
-            yield Part("strays", "期限のない号", _STRAY, self._boxes(self.duties.strays))
+            yield Part("strays", "対象外の号", _STRAY, self._boxes(self.duties.strays))
 
     def _boxes(self, questions: Iterable[Question]) -> list[tuple[BoundField, BoundField]]:
         codes = [question.head.code for question in questions]
         return [(self[f"reply_{code}"], self[f"reason_{code}"]) for code in codes]
 
     def clean(self) -> dict[str, Any]:
-        """A reason for each 「あたらない」 (that of the facts, where they say so, too), and a reply for each reason."""
+        """A reason for each 「非該当」 (that of the facts, where they say so, too), and a reply for each reason."""
         given: dict[str, Any] = super().clean() or self.cleaned_data
         for question in self.duties.answerable:
             code, article = question.head.code, question.head.article
@@ -81,9 +82,9 @@ class AnswerDutiesForm(CaseForm):
             if reply == DutyReply.NO and reason == "" and question.suggestion.reply == DutyReply.NO:
                 given[f"reason_{code}"] = question.suggestion.why
             elif reply == DutyReply.NO and reason == "":
-                self.add_error(f"reason_{code}", f"{article}にあたらない理由を入力してください。")
+                self.add_error(f"reason_{code}", f"{article}に該当しない理由を入力してください。")
             if reply == "" and reason:
-                self.add_error(f"reply_{code}", f"{article}にあたるかどうかを選んでください。")
+                self.add_error(f"reply_{code}", f"{article}に該当するかどうかを選択してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:
@@ -99,8 +100,8 @@ class AnswerDutiesForm(CaseForm):
 
 def _need(question: Question) -> str:
     if question.suggestion.reply == DutyReply.NO:
-        return "「あたらない」の場合、空欄なら見立ての理由"
-    return "「あたらない」には必須"
+        return "判定（参考）のとおりであれば不要"
+    return "「非該当」の場合は必須"
 
 
 class ExemptNoticeForm(CaseForm):
@@ -119,7 +120,7 @@ class ExemptNoticeForm(CaseForm):
         required=False,
         widget=area(3),
         validators=[reason_text],
-        help_text=localize_lazy("例：区のホームページに事故の概要と問い合わせ先を掲載する"),
+        help_text=localize_lazy("例：区のホームページに事故の概要と問合せ先を掲載する"),
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -141,7 +142,7 @@ class ExemptNoticeForm(CaseForm):
 
 
 class SettleSeverityForm(CaseForm):
-    """重大事故の判断."""
+    """重大事故の判定."""
 
     is_serious = forms.TypedChoiceField(
         label="特定個人情報に関する重大事故",

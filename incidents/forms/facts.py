@@ -27,14 +27,22 @@ from incidents.models import (
 from incidents.services.reporting import EDITABLE
 from web.forms import ECHO, CaseForm, area
 
-NOT_KNOWN = ("", "（まだ分からない）")
+NOT_KNOWN = ("", "（未確認）")
 _KNOWN = {"": None, "yes": True, "no": False}
 # What may be true, false or not known yet, and how one says each.
 OPEN_QUESTIONS = {
-    "has_special_care": ("要配慮個人情報", "ふくむ", "ふくまない"),
-    "has_my_number": ("特定個人情報", "ふくむ", "ふくまない"),
-    "is_encrypted": ("高度な暗号化等", "されている", "されていない"),
-    "loss_record_kept": ("持出し・使用の記録", "ある", "ない"),
+    "has_special_care": ("要配慮個人情報", "含む", "含まない"),
+    "has_my_number": ("特定個人情報", "含む", "含まない"),
+    "risks_property": ("財産的被害のおそれ", "あり", "なし"),
+    "is_wrongful": ("不正の目的のおそれ", "あり", "なし"),
+    "is_encrypted": ("高度な暗号化等", "あり", "なし"),
+    "loss_record_kept": ("持出し・使用の記録", "あり", "なし"),
+}
+_EXAMPLES = {
+    "has_special_care": "病歴、障害、犯罪の経歴など",
+    "has_my_number": "個人番号（マイナンバー）を含む個人情報",
+    "risks_property": "クレジットカード番号などが不正に利用されるおそれ",
+    "is_wrongful": "盗難、不正アクセス、不正な持出しなど",
 }
 
 
@@ -82,8 +90,8 @@ class IncidentForm(CaseForm):
         (
             "個人情報",
             (
-                "data_items", "identifiability", "has_special_care", "has_my_number", "is_encrypted",
-                "loss_record_kept",
+                "data_items", "identifiability", "has_special_care", "has_my_number", "risks_property", "is_wrongful",
+                "is_encrypted", "loss_record_kept",
             ),
         ),
         ("原因", ("cause_code", "cause", "cause_certainty")),
@@ -96,48 +104,47 @@ class IncidentForm(CaseForm):
     title = forms.CharField(label="件名", max_length=200, help_text="例：就学援助の通知の誤送付")
     kind = forms.ModelChoiceField(label="種別", queryset=IncidentKind.objects.none(), empty_label="選んでください")
     occurred_on = OccurrenceField(
-        label="発生した日",
+        label="発生日",
         widget=forms.TextInput(attrs={"data-date-echo": reverse_lazy("occurrence_echo")}),
-        help_text="分かるところまで。例：令和3年11月30日、令和3年11月、令和3年5月～7月、不明",
+        help_text="判明している範囲で入力します。例：令和3年11月30日、令和3年11月、令和3年5月～7月、不明",
     )
     noticed_on = day_box(
-        "気付いた日",
-        help_text=localize_lazy(
-            "区または委託先などのだれかが、はじめに気付いた日。報告の期限は、この日を1日めとして数えます。"
-        ),
+        "発覚日",
+        help_text=localize_lazy("区または委託先などが最初に事態を知った日。報告期限の起算日です。"),
     )
-    department_knew_on = day_box(
-        "所管課が知った日", help_text="気付いた日が空欄のときは、この日を1日めとして数えます。"
-    )
+    department_knew_on = day_box("所管課が知った日", help_text="発覚日が空欄の場合は、この日から起算します。")
     summary = forms.CharField(
-        label="内容", widget=area(5), validators=[long_text], help_text="いつ・どこで・何を・だれに。氏名は書きません。"
+        label="内容",
+        widget=area(5),
+        validators=[long_text],
+        help_text="日時、場所、対象、漏えい先を入力します。氏名は入力しないでください。",
     )
-    quantities = _figures(
-        "件数・人数", "影響のあった数と単位。例：2名分、約100件、8世帯11名分、延べ120名分、2箱、件数不明"
-    )
-    handled = _figures("扱っていた数", "影響のあった数と別のとき。例：提出されたリーフレット276件")
+    quantities = _figures("件数・人数", "対象の数と単位。例：2名分、約100件、8世帯11名分、延べ120名分、2箱、件数不明")
+    handled = _figures("取扱数", "件数・人数と異なる場合。例：提出されたリーフレット276件")
     channel = choice("経路", Channel)
-    recipient = choice("わたった先", Recipient)
+    recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
     secondary_damage = choice("二次被害", SecondaryDamage)
     secondary_damage_note = _lines("二次被害の内容", 2)
     data_items = _lines("個人情報の項目", 2, "例：氏名、住所")
-    identifiability = choice("本人が分かるか", Identifiability)
+    identifiability = choice("本人の識別", Identifiability)
     cause_code = forms.ModelChoiceField(
         label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
     )
-    cause = _lines("原因", 3, "氏名は書きません。")
-    cause_certainty = choice("原因の確からしさ", CauseCertainty)
-    actor = forms.ChoiceField(label="起こした者", choices=ActorKind, initial=ActorKind.WARD)
+    cause = _lines("原因", 3, "氏名は入力しないでください。")
+    cause_certainty = choice("原因の確度", CauseCertainty)
+    actor = forms.ChoiceField(label="発生元", choices=ActorKind, initial=ActorKind.WARD)
     actor_note = forms.CharField(
-        label="起こした者の補足", required=False, max_length=80, help_text=localize_lazy("例：区内病院")
+        label="発生元の補足", required=False, max_length=80, help_text=localize_lazy("例：区内病院")
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for name, (label, yes, no) in OPEN_QUESTIONS.items():
             answers = [NOT_KNOWN, ("yes", yes), ("no", no)]
-            self.fields[name] = forms.ChoiceField(label=label, choices=answers, required=False)
+            self.fields[name] = forms.ChoiceField(
+                label=label, choices=answers, required=False, help_text=_EXAMPLES.get(name, "")
+            )
         self.fields |= registered_fields()
         today = timezone.localdate()
         # What the case bears already stays a choice when the ward no longer distinguishes it.
@@ -162,4 +169,6 @@ class IncidentForm(CaseForm):
     def values(self) -> dict[str, Any]:
         """What a service takes of EDITABLE."""
         given = {name: value for name, value in self.cleaned_data.items() if name in EDITABLE}
-        return given | {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS}
+        unsent = [name for name in ("risks_property", "is_wrongful") if name not in self.data]  # by an older client
+        given |= {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS}
+        return {name: value for name, value in given.items() if name not in unsent}

@@ -14,17 +14,17 @@ from web.forms import ECHO, CaseForm, area
 
 
 class MeasureForm(CaseForm):
-    """再発防止策の記入."""
+    """再発防止策の登録."""
 
     text = forms.CharField(label="措置", widget=area(3), validators=[reason_text])
     by_whom = forms.CharField(
-        label="だれが",
+        label="実施者",
         required=False,
         max_length=80,
-        help_text="職名か課名（保育士Ａ、教育指導課）。氏名は書きません。",
+        help_text="職名か課名（保育士Ａ、教育指導課）。氏名は入力しないでください。",
     )
     due_on = WholeDateField(label="期限", required=False, widget=forms.TextInput(attrs=ECHO))
-    done_on = WholeDateField(label="済んだ日", required=False, widget=forms.TextInput(attrs=ECHO))
+    done_on = WholeDateField(label="完了日", required=False, widget=forms.TextInput(attrs=ECHO))
 
     def __init__(self, *args: Any, on: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -3,27 +3,28 @@
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 
 from common.formfields import WholeDateField
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
-from common.wareki import Precision
+from common.wareki import Precision, format_date
 from incidents.models import Incident, Publication
 from incidents.services.publishing import is_published
 from web.forms import ECHO, CaseForm, area
 
 
 class DecidePublicationForm(CaseForm):
-    """公表の方法の決定."""
+    """公表方法の決定."""
 
-    publication = forms.ChoiceField(label="公表の方法", choices=Publication, widget=forms.RadioSelect)
+    publication = forms.ChoiceField(label="公表方法", choices=Publication, widget=forms.RadioSelect)
     publication_ground = forms.CharField(
-        label="公表の方法の理由",
+        label="公表方法の理由",
         required=False,
         widget=area(2),
         validators=[reason_text],
         help_text=localize_lazy(
-            "基準とちがう方法にするとき（区長の判断ですぐに公表するときなど）、公表しないときに書きます。"
+            "基準と異なる方法とする場合（区長の判断で直ちに公表する場合など）や、公表しない場合に入力します。"
         ),
     )
     public_summary = forms.CharField(
@@ -31,17 +32,17 @@ class DecidePublicationForm(CaseForm):
         required=False,
         widget=area(5),
         validators=[long_text],
-        help_text="だれでも読みます。個人の氏名、学校の名称、本人が分かる事情は書きません。空欄のときは、事故の「内容」を公表します。",
+        help_text="一般に公開されます。個人の氏名、学校の名称、本人を識別できる事情は入力しないでください。空欄のときは、事故の「内容」を公表します。",
     )
-    names_checked = forms.BooleanField(label="学校または個人の名前に見える言葉は、名前ではない", required=False)
+    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
     reason = forms.CharField(
         label="訂正の理由",
         required=False,
         widget=area(2),
         validators=[reason_text],
-        help_text="すでに公表した内容を直すときに書きます。",
+        help_text="公表済みの内容を訂正する場合に入力します。",
     )
-    published_on = WholeDateField(label="公表した日", widget=forms.TextInput(attrs=ECHO))
+    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = ("publication", "publication_ground", "public_summary", "names_checked", "published_on", "reason")
 
@@ -69,19 +70,19 @@ class DecidePublicationForm(CaseForm):
 class PublishForm(CaseForm):
     """事故の公表."""
 
-    published_on = WholeDateField(label="公表した日", widget=forms.TextInput(attrs=ECHO))
+    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
         """What the boxes show."""
-        return {"lock": incident.lock}
+        return {"lock": incident.lock, "published_on": format_date(timezone.localdate())}
 
 
 class PublishBatchForm(CaseForm):
-    """まとめた公表."""
+    """一括公表."""
 
-    published_on = WholeDateField(label="公表した日", widget=forms.TextInput(attrs=ECHO))
+    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
     # The cases that the page showed: nobody publishes one that they have not seen.
     incidents = forms.TypedMultipleChoiceField(coerce=int, widget=forms.MultipleHiddenInput)
 
@@ -92,3 +93,4 @@ class PublishBatchForm(CaseForm):
         # What was shown and waits no more is refused by the service, which says why.
         self.fields["incidents"].choices = [(key, key) for key in {*keys, *map(int, filter(str.isdecimal, shown))}]
         self.fields["incidents"].initial = keys
+        self.fields["published_on"].initial = format_date(timezone.localdate())

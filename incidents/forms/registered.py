@@ -26,7 +26,7 @@ class OneActivityField(ActivityLinesField):
         """The business; ValidationError for more than one."""
         found = super().clean(value)
         if len(found) > 1:
-            raise ValidationError("業務は1つだけ書いてください。")
+            raise ValidationError("業務は1つだけ入力してください。")
         return found[0] if found else None
 
     def prepare_value(self, value: Any) -> Any:
@@ -56,7 +56,7 @@ class RegisteredField(forms.CharField):
     """
 
     def __init__(self, name: str, *, label: str, of_what: str) -> None:
-        help_text = f"台帳にある{of_what}。一部でもかまいません。"
+        help_text = f"台帳にある{of_what}。一部でも検索できます。"
         super().__init__(label=label, help_text=help_text, required=False, max_length=300)
         self.register = REGISTERS[name]
 
@@ -70,7 +70,7 @@ class RegisteredField(forms.CharField):
             raise ValidationError(f"「{text[:40]}」は登録されていません。")
         if len(found) > 1:
             offered = [self._line(version) for version in found[:MOST]]
-            raise ValidationError(["いくつかあります。つぎのどれかを、そのまま書いてください。", *offered])
+            raise ValidationError(["候補が複数あります。つぎのいずれかを入力してください。", *offered])
         return getattr(found[0], self.register.identity)
 
     def prepare_value(self, value: Any) -> Any:

@@ -28,24 +28,24 @@ class OpenSpreadForm(CaseForm):
         label="本文",
         widget=area(12),
         validators=[long_text],
-        help_text="照会先のすべてが読みます。個人の氏名、学校や施設の名称は書きません。",
+        help_text="すべての照会先に表示されます。個人の氏名、学校や施設の名称は入力しないでください。",
     )
     due_on = WholeDateField(label="回答期限", widget=forms.TextInput(attrs=ECHO))
     all_departments = forms.BooleanField(
-        label="すべての課", required=False, help_text="事故を報告した課と、照会する課は入りません。"
+        label="すべての課", required=False, help_text="事故を報告した課と、照会する課は除きます。"
     )
     units = forms.MultipleChoiceField(
-        label="課を部ごとに選ぶ", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
+        label="部単位で選択", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
     all_partners = forms.BooleanField(label="外部委託の相手方すべて", required=False)
     names = forms.CharField(
-        label="そのほかの照会先",
+        label="その他の照会先",
         required=False,
         widget=area(4),
         validators=[long_text],
         help_text=localize_lazy(
-            "学校、相手方などを1行に1つ。課と相手方は、台帳と同じ名称で書くとつながります。"
-            "課のほかの回答は、情報公開課が記入します。"
+            "学校、相手方などを1行に1つ。課と相手方は、台帳と同じ名称で入力すると関連付けられます。"
+            "課以外の回答は、情報公開課が入力します。"
         ),
     )
     token = forms.UUIDField(widget=forms.HiddenInput)
@@ -86,11 +86,11 @@ class AnswerSpreadForm(CaseForm):
 
     reply = forms.ChoiceField(label="同様の事態", choices=SpreadReply, widget=forms.RadioSelect)
     note = forms.CharField(
-        label="確認したこと",
+        label="確認内容",
         required=False,
         widget=area(5),
         validators=[reason_text],
-        help_text="「あり」のときは、いつ、どの業務で、何件・何人分かを書きます。氏名は書きません。",
+        help_text="「あり」のときは、いつ、どの業務で、何件・何人分かを入力します。氏名は入力しないでください。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
     optional_notes = {"note": "「あり」のときは必須"}
@@ -104,19 +104,19 @@ class AnswerSpreadForm(CaseForm):
         """「あり」 needs a word."""
         given = self.cleaned_data
         if given.get("reply") == SpreadReply.FOUND and given.get("note") == "":
-            self.add_error("note", "「あり」のときは、確認したことを入力してください。")
+            self.add_error("note", "「あり」のときは、確認内容を入力してください。")
         return given
 
 
 class EnterSpreadAnswerForm(AnswerSpreadForm):
-    """回答の記入 by the office; an answer that was entered by mistake can be taken back."""
+    """回答の入力 by the office; an answer that was entered by mistake can be taken back."""
 
     reply = forms.ChoiceField(
         label="同様の事態",
-        choices=[*SpreadReply.choices, ("", "まだ回答がない")],
+        choices=[*SpreadReply.choices, ("", "未回答")],
         required=False,
         widget=forms.RadioSelect,
     )
-    answered_on = WholeDateField(label="回答した日", required=False, widget=forms.TextInput(attrs=ECHO))
+    answered_on = WholeDateField(label="回答日", required=False, widget=forms.TextInput(attrs=ECHO))
     field_order = ("reply", "note", "answered_on")
-    optional_notes = AnswerSpreadForm.optional_notes | {"reply": "", "answered_on": "空欄はきょう"}
+    optional_notes = AnswerSpreadForm.optional_notes | {"reply": "", "answered_on": "空欄の場合は本日"}

@@ -8,25 +8,40 @@ from django import forms
 from django.utils import timezone
 
 from common.formfields import WholeDateField
-from common.validators import long_text
+from common.validators import long_text, reason_text
 from common.wareki import format_date
+from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
-from incidents.issuing import UNHEADED
+from incidents.duties.facts import persons_of
+from incidents.forms.tellings import MOST_PERSONS
+from incidents.issuing import UNHEADED, missing_parts
 from incidents.joint_releases import candidates
-from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, StatementSection, Style
-from incidents.services.statement_checks import sections_to_edit
-from incidents.services.statements import Words
+from incidents.models import (
+    LEAK_REPORTS,
+    Incident,
+    Means,
+    SecondaryDamage,
+    Statement,
+    StatementKind,
+    StatementSection,
+    Style,
+)
+from incidents.outgoing import UNKNOWN_YET
+from incidents.services.completing import unknown_facts
+from incidents.services.statement_checks import has_letterhead, sections_to_edit
+from incidents.services.statements import RECIPIENTS, Words
 from printing.letterhead import NO_SEAL, SEALS
 from printing.prose.cleaning import clean
 from web.forms import ECHO, CaseForm, area
 
 _HINTS = {
     Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",
-    Style.LIST: "1行に1つ。「・」や「（１）」も書きます。",
+    Style.LIST: "1行に1つ。「・」や「（１）」も入力します。",
 }
 _HELP = {
     "finder": "例：職員、委託先、本人、本人以外の住民。氏名は入力しません。",
     "media": "例：紙、電子メール、USBメモリ",
+    "other": "ない場合は「なし」と入力します。",
     "events": "時系列で、1行に1つ入力します。",
 }
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
@@ -37,14 +52,14 @@ class DraftStatementForm(CaseForm):
     """書類の作成."""
 
     kind = forms.ChoiceField(label="種類", choices=StatementKind)
-    law = forms.ChoiceField(label="法律", required=False, help_text="漏えい等報告のときだけ選びます。")
+    law = forms.ChoiceField(label="法律", required=False, help_text="漏えい等報告の場合に選択します。")
     paper_day = WholeDateField(
         label="書類の日付",
         widget=forms.TextInput(attrs=ECHO),
-        help_text="様式の版は、この日のものになります。この日までの事実から作ります。",
+        help_text="この日の様式で、この日までの事案の内容から作成します。",
     )
     others = forms.ModelMultipleChoiceField(
-        label="あわせて発表する事故",
+        label="併せて発表する事故",
         queryset=Incident.objects.none(),
         required=False,
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
@@ -55,6 +70,9 @@ class DraftStatementForm(CaseForm):
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["law"].choices = [("", "（なし）"), *((law.value, law.label) for law in owed_laws(incident))]
+        laws = self.fields["law"].choices
+        if len(laws) == 2 and not self.initial.get("law"):
+            self.initial["law"] = laws[1][0]
         self.fields["paper_day"].initial = format_date(timezone.localdate())
         self.fields["token"].initial = uuid.uuid4
         others = self.fields["others"]
@@ -75,8 +93,8 @@ class DraftStatementForm(CaseForm):
 
     def _no_law(self) -> str:
         if len(self.fields["law"].choices) > 1:
-            return "どの法律の報告か、選んでください。"
-        return "報告の義務にあたる号がありません。さきに「報告の義務」で、あたる号を答えてください。"
+            return "報告の根拠となる法律を選択してください。"
+        return "報告対象に該当する号がありません。先に報告義務を判定してください。"
 
 
 class StatementForm(CaseForm):
@@ -128,24 +146,116 @@ class StatementForm(CaseForm):
         return {name: given[name] for name in ("title", "issuer", "paper_day", "lock", *sent)} | {"words": words}
 
 
+class CompleteStatementForm(CaseForm):
+    """必要事項の入力: only what keeps a draft from being issued; what reads 調査中 in a 速報 is folded away."""
+
+    number = forms.CharField(label="文書番号", max_length=40, required=False)
+    paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO))
+    seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
+    issuer = forms.CharField(label="発出者", max_length=200, required=False)
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, statement: Statement, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.statement, sections, is_headed = statement, sections_to_edit(statement), has_letterhead(statement)
+        self.needed = frozenset(one.field for one in missing_parts(statement, sections, has_letterhead=is_headed))
+        if not is_headed:
+            del self.fields["number"], self.fields["seal"]
+        if "issuer" not in self.needed:
+            del self.fields["issuer"]
+        facts, first = unknown_facts(statement), set(self.fields)
+        for section in sections:
+            if f"text_{section.key}" in self.needed or section.text == UNKNOWN_YET:
+                self._ask(section, is_fact=section.key in facts)
+        if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
+            self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
+            first.add("text_secondary_damage")
+        folded = tuple(name for name in self.fields if name not in first | self.needed)
+        self.SECTIONS = (("調査中の項目（判明している場合に入力）", folded),)
+
+    def _ask(self, section: StatementSection, *, is_fact: bool) -> None:
+        name = section.heading or UNHEADED.get(section.key, "本文")
+        hint = _HELP.get(section.key) or _HINTS.get(Style(section.style), "")
+        if is_fact:
+            hint = f"{'1行に1つ入力します。' if section.key == 'measures' else ''}事案にも登録されます。"
+        if is_fact and section.key == "secondary_damage":
+            self.fields["secondary_damage"] = forms.ChoiceField(
+                label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect
+            )
+            name = "二次被害の内容"
+        self.fields[f"text_{section.key}"] = forms.CharField(
+            label=name,
+            required=False,
+            widget=area(max(2, section.text.count("\n") + 1)),
+            validators=[reason_text if is_fact else long_text],
+            help_text=hint,
+        )
+
+    @classmethod
+    def of(cls, statement: Statement) -> dict[str, Any]:
+        """The initial values."""
+        return StatementForm.of(statement)
+
+    def clean_text_cause(self) -> str:
+        """The case refuses 「同上」 as its cause."""
+        cause: str = self.cleaned_data["text_cause"]
+        if is_ditto(cause):
+            raise forms.ValidationError("「同上」ではなく、この事故の原因を入力してください。")
+        return cause
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments; what was not sent at all stays as it is."""
+        given = {name: value for name, value in self.cleaned_data.items() if name in self.data}
+        texts = {name.removeprefix("text_"): clean(given.pop(name)) for name in list(given) if name.startswith("text_")}
+        if given.get("secondary_damage") and texts.get("secondary_damage") == UNKNOWN_YET:
+            texts["secondary_damage"] = ""
+        return {"issuer": self.statement.issuer, **given, "texts": texts}
+
+
 class IssueForm(CaseForm):
     """書類の発出."""
 
-    issued_on = WholeDateField(label="発出した日", widget=forms.TextInput(attrs=ECHO))
+    SECTIONS = (("外字・未対応文字がある場合", ("allow_missing",)),)
+
+    issued_on = WholeDateField(label="発出日", widget=forms.TextInput(attrs=ECHO))
     allow_missing = forms.BooleanField(
-        label="字体にない文字を〓で印刷する", required=False, help_text="字体にない文字があると言われたときだけ。"
+        label="外字・未対応文字を〓で印刷する",
+        required=False,
+        help_text="印刷できない文字があると表示された場合に選択します。",
     )
-    facts_checked = forms.BooleanField(label="事実の変更を確かめた", required=False)
+    facts_checked = forms.BooleanField(label="事案の変更を確認した", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, behind: Sequence[StatementSection], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, statement: Statement, behind: Sequence[StatementSection], **kwargs: Any) -> None:
         """`behind`: the sections whose facts have changed since they were drafted."""
         super().__init__(*args, **kwargs)
         if behind:
             changed = "、".join(map(str, behind))
-            self.fields["facts_checked"].help_text = f"作ったあとで、もとの事実が変わった節があります：{changed}"
+            self.fields["facts_checked"].help_text = f"下書きの作成後に、事案の内容が変わった項目があります：{changed}"
         else:
             del self.fields["facts_checked"]
+        if statement.kind in RECIPIENTS:
+            self._ask_about_telling(statement)
+
+    def _ask_about_telling(self, statement: Statement) -> None:
+        is_report = statement.kind in LEAK_REPORTS
+        self.fields["records_telling"] = forms.BooleanField(
+            label="個人情報保護委員会への報告を記録する" if is_report else "本人への通知を記録する",
+            required=False,
+            initial=True,
+            help_text="発出日の日付で「報告・通知先」に記録します。別の日に行う場合は、チェックを外してください。",
+        )
+        if not is_report:
+            counted = persons_of(statement.incident.quantities.filter(is_removed=False))
+            means = [(one.value, one.label) for one in (Means.LETTER, Means.MAIL, Means.VISIT, Means.OTHER)]
+            self.fields["means"] = forms.ChoiceField(label="通知方法", choices=means, required=False)
+            self.fields["persons"] = forms.IntegerField(
+                label="通知した人数",
+                required=False,
+                min_value=1,
+                max_value=MOST_PERSONS,
+                initial=counted.least if counted and counted.least == counted.most else None,
+            )
 
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:

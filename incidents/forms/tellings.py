@@ -1,4 +1,4 @@
-"""だれに知らせたかの入力らん."""
+"""報告・通知先の入力らん."""
 
 from datetime import date
 from typing import Any
@@ -18,28 +18,30 @@ MOST_PERSONS = 999_999_999
 
 
 class EditTellingForm(CaseForm):
-    """知らせの編集: all but the letter that went out."""
+    """報告・通知先の編集: all but the letter that went out."""
 
     audience = forms.ChoiceField(label="相手", choices=[("", "選んでください"), *Audience.choices])
     name = forms.CharField(
         label="相手の名称",
         required=False,
         max_length=80,
-        help_text="例：文教委員会、臨時校長会。本人の氏名は書きません。",
+        help_text="例：文教委員会、臨時校長会。本人の氏名は入力しないでください。",
     )
-    told_on = day_box("知らせた日", required=True, help_text="分かるところまで。例：令和3年12月3日、令和3年12月")
+    told_on = day_box(
+        "報告・通知日", required=True, help_text="判明している範囲で入力します。例：令和3年12月3日、令和3年12月"
+    )
     by_whom = forms.CharField(
-        label="だれが",
+        label="実施者",
         required=False,
         max_length=80,
-        help_text="職名か課名（保育士Ａ、教育指導課長）。氏名は書きません。",
+        help_text="職名か課名（保育士Ａ、教育指導課長）。氏名は入力しないでください。",
     )
-    means = forms.ChoiceField(label="方法", choices=[("", "（未記入）"), *Means.choices], required=False)
+    means = forms.ChoiceField(label="方法", choices=[("", "（未入力）"), *Means.choices], required=False)
     persons = forms.IntegerField(
-        label="知らせた人数", required=False, min_value=1, max_value=MOST_PERSONS, help_text="本人などに知らせたとき"
+        label="通知した人数", required=False, min_value=1, max_value=MOST_PERSONS, help_text="本人などに通知した場合"
     )
     asked = forms.CharField(
-        label="相手に求めたこと",
+        label="依頼事項",
         required=False,
         widget=area(2),
         validators=[reason_text],
@@ -65,14 +67,14 @@ class EditTellingForm(CaseForm):
 
 
 class TellingForm(EditTellingForm):
-    """知らせの記入."""
+    """報告・通知先の登録."""
 
     lock = None  # type: ignore[assignment]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["letter"] = CheckedFileField(label="送った文書", purpose=LETTER, required=False)
-        self.fields["letter"].help_text += "あとから取りかえることはできません。"
+        self.fields["letter"] = CheckedFileField(label="送付文書", purpose=LETTER, required=False)
+        self.fields["letter"].help_text += "登録後は差し替えできません。"
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

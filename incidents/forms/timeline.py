@@ -15,16 +15,16 @@ from web.forms import CaseForm, area
 
 
 class EnterLinesForm(CaseForm):
-    """経緯を足す: 「日付 時刻 内容」, a line each."""
+    """経緯を追加: 「日付 時刻 内容」, a line each."""
 
     lines = forms.CharField(
         label="経緯",
         widget=area(5),
         validators=[long_text],
         help_text="1行に「日付 時刻 内容」。例：R3.11.30 午後4時40分 保護者から連絡。"
-        "日付のない行は上の行と同じ日、年のない日付は上の行と同じ年になります。氏名は書かず、「保育士Ａ」のように書きます。",
+        "日付のない行は上の行と同じ日、年のない日付は上の行と同じ年になります。氏名は使わず、「保育士Ａ」のように入力します。",
     )
-    strand = forms.ChoiceField(label="筋", choices=Strand, initial=Strand.COURSE, required=False)
+    strand = forms.ChoiceField(label="区分", choices=Strand, initial=Strand.COURSE, required=False)
     told: Told
 
     def __init__(self, *args: Any, after: PartialDate, **kwargs: Any) -> None:
@@ -44,7 +44,7 @@ class EnterLinesForm(CaseForm):
 
 
 class EditEventForm(CaseForm):
-    """経緯の一行の編集."""
+    """経緯の編集."""
 
     day = day_box("年月日", required=True)
     time = forms.CharField(
@@ -54,10 +54,13 @@ class EditEventForm(CaseForm):
         help_text="例：午後4時40分～午後6時、午後7時30分頃から翌日",
     )
     text = forms.CharField(
-        label="内容", widget=area(4), validators=[reason_text], help_text="氏名は書かず、「保育士Ａ」のように書きます。"
+        label="内容",
+        widget=area(4),
+        validators=[reason_text],
+        help_text="氏名は使わず、「保育士Ａ」のように入力します。",
     )
-    strand = forms.ChoiceField(label="筋", choices=Strand)
-    is_key = forms.BooleanField(label="節目", required=False)
+    strand = forms.ChoiceField(label="区分", choices=Strand)
+    is_key = forms.BooleanField(label="重要", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def clean_time(self) -> str:

@@ -1,4 +1,4 @@
-"""年度の表の入力らん."""
+"""年度別一覧の入力らん."""
 
 from typing import Any
 
@@ -11,19 +11,19 @@ from web.forms import ECHO, CaseForm, area
 
 
 class YearlyTableForm(CaseForm):
-    """年度の表の編集."""
+    """年度別一覧の編集."""
 
     breaks = forms.CharField(
-        label="原因を略さない行",
+        label="原因を省略しない行",
         required=False,
         max_length=200,
-        help_text="原因を「同上」と略さない行の番号。例：4,13,21,27,28。通常は空欄です。ページは自動で分かれます。",
+        help_text="原因を「同上」と省略しない行の番号。例：4,13,21,27,28。通常は空欄です。ページは自動で分かれます。",
     )
     issued_on = WholeDateField(
-        label="公表した日",
+        label="公表日",
         required=False,
         widget=forms.TextInput(attrs=ECHO),
-        help_text="入力すると、表の内容がいまのまま固定され、公表のページにのります。",
+        help_text="過去の日付で公表を記録する場合や、公表日を訂正する場合に入力します。",
     )
     note = forms.CharField(label="注記", required=False, max_length=300)
     reason = forms.CharField(
@@ -31,15 +31,24 @@ class YearlyTableForm(CaseForm):
         required=False,
         widget=area(2),
         validators=[reason_text],
-        help_text="公表した表を直すときに書きます。",
+        help_text="公表済みの表を訂正する場合に入力します。",
     )
     public_reason = forms.CharField(
         label="公表する訂正の理由",
         required=False,
         max_length=200,
-        help_text="公表した表の内容が変わるとき、「○月○日訂正」とともにだれでも読みます。空欄でもかまいません。",
+        help_text="表の内容が変わる場合に、「○月○日訂正」とともに公開されます。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, is_published: bool, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if not is_published:
+            del self.fields["reason"], self.fields["public_reason"]
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {"reason": ""} | self.cleaned_data
 
     @classmethod
     def of(cls, table: YearlyTable) -> dict[str, Any]:

@@ -36,15 +36,15 @@ class Recipient(models.TextChoices):
     OTHER_PERSON = "other_person", "別人"
     OTHER_DEPARTMENT = "other_department", "他部署"
     UNSPECIFIED = "unspecified", "不特定"
-    NOBODY = "nobody", "わたっていない"
+    NOBODY = "nobody", "漏えいなし"
 
 
 class Identifiability(models.TextChoices):
-    """わたった情報から本人が分かるか."""
+    """わたった情報から本人の識別."""
 
-    IDENTIFIABLE = "identifiable", "本人が分かる"
-    WITH_OTHER_DATA = "with_other_data", "ほかの情報とあわせると分かる"
-    NOT_IDENTIFIABLE = "not_identifiable", "本人は分からない"
+    IDENTIFIABLE = "identifiable", "識別できる"
+    WITH_OTHER_DATA = "with_other_data", "他の情報との照合により識別できる"
+    NOT_IDENTIFIABLE = "not_identifiable", "識別できない"
 
 
 class SecondaryDamage(models.TextChoices):
@@ -56,9 +56,9 @@ class SecondaryDamage(models.TextChoices):
 
 
 class Publication(models.TextChoices):
-    """公表の方法."""
+    """公表方法."""
 
-    AT_ONCE = "at_once", "すぐに公表"
+    AT_ONCE = "at_once", "直ちに公表"
     BATCH = "batch", "半期ごとにまとめて公表"
     WITHHELD = "withheld", "公表しない"
 
@@ -66,8 +66,8 @@ class Publication(models.TextChoices):
 class NoticeExemption(models.TextChoices):
     """本人に通知しないことのできる場合 (法第68条第2項ただし書)."""
 
-    DIFFICULT = "difficult", "本人への通知が困難で、代わりの措置をとる（第1号）"
-    NOT_DISCLOSABLE = "not_disclosable", "不開示情報がふくまれる（第2号）"
+    DIFFICULT = "difficult", "本人への通知が困難なため、代替措置を講じる（第1号）"
+    NOT_DISCLOSABLE = "not_disclosable", "不開示情報が含まれる（第2号）"
 
 
 class ActorKind(models.TextChoices):
@@ -81,7 +81,7 @@ class ActorKind(models.TextChoices):
 
 
 class CauseCertainty(models.TextChoices):
-    """原因の確からしさ."""
+    """原因の確度."""
 
     CONFIRMED = "confirmed", "確定"
     PRESUMED = "presumed", "推定"
@@ -91,7 +91,7 @@ class CauseCertainty(models.TextChoices):
 class Recovery(models.TextChoices):
     """回収の状況."""
 
-    ALL = "all", "すべて回収した"
-    PART = "part", "一部を回収した"
-    NONE = "none", "回収していない"
-    NOT_APPLICABLE = "not_applicable", "回収するものがない"
+    ALL = "all", "全部回収済"
+    PART = "part", "一部回収済"
+    NONE = "none", "未回収"
+    NOT_APPLICABLE = "not_applicable", "回収対象なし"

@@ -38,7 +38,7 @@ class IncidentDepartment(DepartmentScoped, TrackedModel):
                 name="incidentdepartment_once",
                 fields=["incident", "name"],
                 condition=Q(is_removed=False),
-                violation_error_message="この課は、すでに入っています。",
+                violation_error_message="この課は、登録済みです。",
             ),
         ]
 

@@ -1,4 +1,4 @@
-"""報告の義務: what the office answered to each head of the law, and the ward's own part of it (domain §3.5)."""
+"""報告義務: what the office answered to each head of the law, and the ward's own part of it (domain §3.5)."""
 
 from datetime import date
 from typing import Self
@@ -25,7 +25,7 @@ class PolicyQuerySet(TrackedQuerySet):
 class Policy(TrackedModel):
     """区の方針: a period of validity and what it rests on."""
 
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     basis = models.CharField("根拠", max_length=300, help_text="要綱、決裁などの名称")
 
@@ -43,7 +43,7 @@ class Policy(TrackedModel):
             models.UniqueConstraint(
                 name="%(class)s_one_per_start",
                 fields=["valid_from"],
-                violation_error_message="同じ日に始まる方針がすでにあります。",
+                violation_error_message="適用開始日が同じ方針が既にあります。",
             ),
         ]
 
@@ -59,7 +59,7 @@ class Policy(TrackedModel):
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if type(self)._default_manager.filter(later, earlier).exclude(pk=self.pk).exists():
-            raise ValidationError({"valid_from": "ほかの方針と、適用する期間が重なっています。"})
+            raise ValidationError({"valid_from": "他の方針と、適用する期間が重なっています。"})
 
 
 class LeakPolicy(Policy):
@@ -76,9 +76,9 @@ class PublicationPolicy(Policy):
     """公表の基準: which cases are published at once, and every how many months the others together."""
 
     at_once_heads = models.CharField(
-        "すぐに公表する号", max_length=120, blank=True, help_text="コンマで区切ります。例：rule43-1,rule43-2"
+        "直ちに公表する号", max_length=120, blank=True, help_text="カンマで区切ります。例：rule43-1,rule43-2"
     )
-    by_decision = models.BooleanField(localize_lazy("区長の判断ですぐに公表できる"), default=True)
+    by_decision = models.BooleanField(localize_lazy("区長の判断で直ちに公表できる"), default=True)
     batch_months = models.PositiveSmallIntegerField(
         "まとめて公表する月数", default=6, help_text="6なら上期と下期です。"
     )
@@ -92,7 +92,7 @@ class PublicationPolicy(Policy):
             models.CheckConstraint(
                 name="publicationpolicy_months_divide_a_year",
                 condition=Q(batch_months__in=[1, 2, 3, 4, 6, 12]),
-                violation_error_message="月数は1、2、3、4、6、12のどれかです。",
+                violation_error_message="月数は1、2、3、4、6、12のいずれかです。",
             ),
         ]
 
@@ -115,8 +115,8 @@ class PublicationPolicy(Policy):
 class DutyReply(models.TextChoices):
     """号にあたるか."""
 
-    YES = "yes", "あたる"
-    NO = "no", "あたらない"
+    YES = "yes", "該当"
+    NO = "no", "非該当"
     UNKNOWN = "unknown", "確認中"
 
 
@@ -125,26 +125,26 @@ class DutyAnswer(TrackedModel):
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="duty_answers", verbose_name="事故")
     head = models.CharField("号", max_length=16)
-    reply = models.CharField("判断", max_length=8, choices=DutyReply)
+    reply = models.CharField("判定", max_length=8, choices=DutyReply)
     reason = models.TextField("理由", blank=True, validators=[reason_text])
-    answered_on = models.DateField("判断した日")
+    answered_on = models.DateField("判定日")
     # What the facts said then: an answer against them was given knowingly, one that they left is answered anew.
-    suggested = models.CharField("判断したときの見立て", max_length=8, choices=DutyReply, blank=True)
+    suggested = models.CharField("判定時の判定（参考）", max_length=8, choices=DutyReply, blank=True)
 
     class Meta:
-        verbose_name = "報告の義務の判断"
-        verbose_name_plural = "報告の義務の判断"
+        verbose_name = "報告義務の判定"
+        verbose_name_plural = "報告義務の判定"
         ordering = ["pk"]
         constraints = [
             models.UniqueConstraint(
                 name="dutyanswer_once_a_head",
                 fields=["incident", "head"],
-                violation_error_message="この号の判断はすでにあります。",
+                violation_error_message="この号は判定済みです。",
             ),
             models.CheckConstraint(
                 name="dutyanswer_no_has_reason",
                 condition=~Q(reply="no") | ~Q(reason=""),
-                violation_error_message="「あたらない」には、その理由が必要です。",
+                violation_error_message="「非該当」には、その理由が必要です。",
             ),
         ]
 

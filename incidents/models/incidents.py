@@ -94,9 +94,12 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
         Department, models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="報告した課"
     )
     status = models.CharField("状態", max_length=12, choices=IncidentStatus, default=IncidentStatus.REPORTED)
+    # 受付番号 (incidents.services.receipts); null until it is accepted, and of a case taken over from a table.
+    receipt_year = models.PositiveSmallIntegerField("受付年度", null=True, blank=True, editable=False)
+    receipt_serial = models.PositiveIntegerField("受付番号", null=True, blank=True, editable=False)
     # Also a range or 不明 (incidents.occurrence); without days only where not even its 年度 is known.
-    occurred_on = PartialDateField("発生した日", blank=True)
-    noticed_on = PartialDateField("気付いた日", blank=True)
+    occurred_on = PartialDateField("発生日", blank=True)
+    noticed_on = PartialDateField("発覚日", blank=True)
     department_knew_on = PartialDateField("所管課が知った日", blank=True)
     office_knew_on = PartialDateField(localize_lazy("情報公開課が知った日"), blank=True)
     # When its department wrote the report: by then it knew. Null: taken over from a table.
@@ -104,29 +107,31 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
     reported_on = PartialDateField(
         localize_lazy("区の外へ報告した日"), blank=True, help_text="議会の委員会、個人情報保護委員会など"
     )
-    published_on = PartialDateField("公表した日", blank=True)
+    published_on = PartialDateField("公表日", blank=True)
     # When something that everybody reads of the case was last put right.
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
     channel = models.CharField("経路", max_length=16, choices=Channel, blank=True)
-    recipient = models.CharField("わたった先", max_length=20, choices=Recipient, blank=True)
+    recipient = models.CharField("漏えい先", max_length=20, choices=Recipient, blank=True)
     # In the words of the yearly table, without its month, （委託事業者） and （2名分）: those are facts of their own.
     summary = models.TextField("内容", validators=[long_text])
     cause_code = models.ForeignKey(
         CauseCode, models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="原因の分類"
     )
     cause = models.TextField("原因", blank=True, validators=[reason_text])
-    cause_certainty = models.CharField("原因の確からしさ", max_length=12, choices=CauseCertainty, blank=True)
-    actor = models.CharField("起こした者", max_length=16, choices=ActorKind, default=ActorKind.WARD)
-    actor_note = models.CharField("起こした者の補足", max_length=80, blank=True)  # 区内病院
+    cause_certainty = models.CharField("原因の確度", max_length=12, choices=CauseCertainty, blank=True)
+    actor = models.CharField("発生元", max_length=16, choices=ActorKind, default=ActorKind.WARD)
+    actor_note = models.CharField("発生元の補足", max_length=80, blank=True)  # 区内病院
     partner = models.ForeignKey(
         Partner, models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="相手方の台帳"
     )
     data_items = models.TextField("個人情報の項目", blank=True, validators=[reason_text])
     has_special_care = models.BooleanField("要配慮個人情報", null=True, blank=True)  # null: not known yet
     has_my_number = models.BooleanField("特定個人情報", null=True, blank=True)
+    risks_property = models.BooleanField("財産的被害のおそれ", null=True, blank=True)
+    is_wrongful = models.BooleanField("不正の目的のおそれ", null=True, blank=True)
     # 高度な暗号化その他の権利利益を保護するために必要な措置 (規則第43条第1号); null: not known yet.
     is_encrypted = models.BooleanField("高度な暗号化等", null=True, blank=True)
-    identifiability = models.CharField("本人が分かるか", max_length=20, choices=Identifiability, blank=True)
+    identifiability = models.CharField("本人の識別", max_length=20, choices=Identifiability, blank=True)
     loss_record_kept = models.BooleanField("持出し・使用の記録", null=True, blank=True)
     recovery = models.CharField("回収の状況", max_length=16, choices=Recovery, blank=True)
     secondary_damage = models.CharField("二次被害", max_length=12, choices=SecondaryDamage, blank=True)
@@ -155,11 +160,11 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
     # The codes of the laws that were asked, with commas; empty unless it was closed here (incidents.duties.scope).
     closed_under = models.CharField("終了時に適用した法律", max_length=40, blank=True, editable=False)
     # The office's decision, with the ground that the facts gave then (incidents.duties.severity); null: none.
-    is_serious = models.BooleanField("重大事故の判断", null=True, blank=True)
-    serious_reason = models.TextField("重大事故の判断の理由", blank=True, validators=[reason_text])
-    serious_ground = models.CharField("重大事故の判断の対象", max_length=40, blank=True, editable=False)
-    publication = models.CharField("公表の方法", max_length=8, choices=Publication, blank=True)
-    publication_ground = models.TextField("公表の方法の理由", blank=True, validators=[reason_text])
+    is_serious = models.BooleanField("重大事故の判定", null=True, blank=True)
+    serious_reason = models.TextField("重大事故の判定の理由", blank=True, validators=[reason_text])
+    serious_ground = models.CharField("重大事故の判定の対象", max_length=40, blank=True, editable=False)
+    publication = models.CharField("公表方法", max_length=8, choices=Publication, blank=True)
+    publication_ground = models.TextField("公表方法の理由", blank=True, validators=[reason_text])
     # Whom the public list names in the words of the ward; empty: `summary`.
     public_summary = models.TextField("公表する内容", blank=True, validators=[long_text])
     cancel_reason = models.TextField("取消の理由", blank=True, validators=[reason_text])
@@ -185,6 +190,11 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
             models.Index(fields=["id"], condition=MY_NUMBER_OR_SERIOUS, name="incident_of_my_number"),
         ]
         constraints = [
+            models.UniqueConstraint(
+                name="incident_receipt_once",
+                fields=["receipt_year", "receipt_serial"],
+                violation_error_message="この受付番号は、使用済みです。",
+            ),
             models.CheckConstraint(
                 name="incident_cancelled_has_reason",
                 condition=~Q(status="cancelled") | ~Q(cancel_reason=""),
@@ -198,7 +208,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
             models.CheckConstraint(
                 name="incident_exemption_has_measure",
                 condition=~Q(notice_exemption="difficult") | ~Q(substitute_measure=""),
-                violation_error_message="本人に通知しないときは、代わりの措置が必要です。",
+                violation_error_message="本人に通知しないときは、代替措置が必要です。",
             ),
         ]
 
@@ -221,6 +231,11 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
         """The state as pages show it."""
         status = IncidentStatus(self.status)
         return ShownState(_LOOKS[status], status.label)  # a list asks for each of its rows
+
+    @property
+    def receipt_number(self) -> str:
+        """「令和8年度第14号」; empty for a case without one."""
+        return f"{fiscal_year.label(self.receipt_year)}第{self.receipt_serial}号" if self.receipt_year else ""
 
     @property
     def actor_words(self) -> str:
@@ -262,9 +277,9 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
             if _is_before(day, before)
         }
         if is_ditto(self.cause):
-            wrong["cause"] = "「同上」ではなく、この事故の原因を書いてください。"
+            wrong["cause"] = "「同上」ではなく、この事故の原因を入力してください。"
         if self.occurred_on.is_blank and not occurrence.is_unknown(self.occurred_on):
-            wrong["occurred_on"] = "発生した日を入力してください。年か月まででもかまいません。"
+            wrong["occurred_on"] = "発生日を入力してください。年または月までの入力も可能です。"
         if wrong:
             raise ValidationError(wrong)
 

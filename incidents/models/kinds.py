@@ -22,7 +22,7 @@ class IncidentKind(TrackedModel):
 
     name = models.CharField("種別", max_length=40)
     position = models.PositiveSmallIntegerField("表での順")
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
@@ -36,13 +36,13 @@ class IncidentKind(TrackedModel):
             models.UniqueConstraint(
                 name="incidentkind_name_once",
                 fields=["name", "valid_from"],
-                violation_error_message="この種別はすでにあります。",
+                violation_error_message="この種別は既にあります。",
             ),
             models.UniqueConstraint(
                 name="incidentkind_one_first",
                 fields=["name"],
                 condition=Q(valid_from=None),
-                violation_error_message="この種別はすでにあります。",
+                violation_error_message="この種別は既にあります。",
             ),
             models.CheckConstraint(
                 name="incidentkind_period_is_not_empty",
@@ -60,7 +60,7 @@ class CauseCode(TrackedModel):
 
     name = models.CharField("原因の分類", max_length=60)
     position = models.PositiveSmallIntegerField("順")
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
@@ -74,13 +74,13 @@ class CauseCode(TrackedModel):
             models.UniqueConstraint(
                 name="causecode_name_once",
                 fields=["name", "valid_from"],
-                violation_error_message="この分類はすでにあります。",
+                violation_error_message="この分類は既にあります。",
             ),
             models.UniqueConstraint(
                 name="causecode_one_first",
                 fields=["name"],
                 condition=Q(valid_from=None),
-                violation_error_message="この分類はすでにあります。",
+                violation_error_message="この分類は既にあります。",
             ),
             models.CheckConstraint(
                 name="causecode_period_is_not_empty",

@@ -17,8 +17,8 @@ PERSONS = "名分"
 class Counted(models.TextChoices):
     """何の数か: 276 submitted sheets were handled, 36 persons were affected."""
 
-    AFFECTED = "affected", "影響のあった数"
-    HANDLED = "handled", "扱っていた数"
+    AFFECTED = "affected", "対象数"
+    HANDLED = "handled", "取扱数"
 
 
 class Certainty(models.TextChoices):
@@ -31,10 +31,10 @@ class Certainty(models.TextChoices):
 
 
 class MixedUnits(DomainError):
-    """単位のちがう数の合計: 名分 and 件 are not one number."""
+    """単位の異なる数の合計: 名分 and 件 are not one number."""
 
     def __init__(self, units: Iterable[str]) -> None:
-        super().__init__(f"単位のちがう数は合計できません（{'、'.join(sorted(units))}）。")
+        super().__init__(f"単位の異なる数は合計できません（{'、'.join(sorted(units))}）。")
 
 
 class QuantityQuerySet(TrackedQuerySet):
@@ -51,15 +51,15 @@ class Quantity(TrackedModel):
     """件数・人数: 2名分, 1件, 発信履歴28件."""
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="quantities", verbose_name="事故")
-    counted = models.CharField("何の数か", max_length=8, choices=Counted, default=Counted.AFFECTED)
+    counted = models.CharField("区分", max_length=8, choices=Counted, default=Counted.AFFECTED)
     # Null: 件数不明.
     value = models.PositiveIntegerField("数", null=True, blank=True, validators=[MinValueValidator(1)])
     # 名分, 件, 世帯, 通, 枚; 「発信履歴」 stands before its 件.
     unit = models.CharField("単位", max_length=20)
-    of_what = models.CharField("数えたもの", max_length=40, blank=True)
+    of_what = models.CharField("対象", max_length=40, blank=True)
     # 延べ: one person may be counted more than once; such a figure is no number of persons.
     is_gross = models.BooleanField("延べ", default=False)
-    certainty = models.CharField("確からしさ", max_length=8, choices=Certainty, default=Certainty.EXACT)
+    certainty = models.CharField("確度", max_length=8, choices=Certainty, default=Certainty.EXACT)
     position = models.PositiveSmallIntegerField("順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
@@ -76,7 +76,7 @@ class Quantity(TrackedModel):
             models.CheckConstraint(
                 name="quantity_unknown_has_no_value",
                 condition=Q(certainty="unknown", value=None) | ~Q(certainty="unknown") & Q(value__isnull=False),
-                violation_error_message="数が分からないときは「件数不明」と書いてください。",
+                violation_error_message="数が不明な場合は「件数不明」と入力してください。",
             ),
             models.CheckConstraint(
                 name="quantity_has_unit", condition=~Q(unit=""), violation_error_message="数には単位が必要です。"

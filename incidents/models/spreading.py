@@ -33,9 +33,9 @@ class Spread(TrackedModel):
     title = models.CharField("件名", max_length=200)
     text = models.TextField("本文", validators=[long_text])
     status = models.CharField("状態", max_length=8, choices=SpreadStatus, default=SpreadStatus.OPEN)
-    opened_on = models.DateField("照会した日")
+    opened_on = models.DateField("照会日")
     due_on = models.DateField("回答期限")
-    closed_on = models.DateField("締め切った日", null=True, blank=True)
+    closed_on = models.DateField("締切日", null=True, blank=True)
     token = models.UUIDField("送信票", unique=True, editable=False)
 
     class Meta:
@@ -46,13 +46,13 @@ class Spread(TrackedModel):
             models.CheckConstraint(
                 name="spread_due_after_opening",
                 condition=Q(due_on__gte=F("opened_on")),
-                violation_error_message="回答期限は、照会した日より前にはできません。",
+                violation_error_message="回答期限は、照会日より前にはできません。",
             ),
             models.CheckConstraint(
                 name="spread_closed_has_day",
                 condition=Q(status="open", closed_on__isnull=True)
                 | Q(status="closed", closed_on__isnull=False, closed_on__gte=F("opened_on")),
-                violation_error_message="締め切った照会には、照会した日以後の締め切った日が必要です。",
+                violation_error_message="締め切った照会には、照会日以後の締切日が必要です。",
             ),
         ]
 
@@ -112,13 +112,13 @@ class SpreadAnswer(CountedSaves, DepartmentScoped, TrackedModel):
     )
     name = models.CharField("照会した先", max_length=200)
     reply = models.CharField("同様の事態", max_length=8, choices=SpreadReply, blank=True)
-    note = models.TextField("確認したこと", blank=True, validators=[reason_text])
-    answered_on = models.DateField("回答した日", null=True, blank=True)
+    note = models.TextField("確認内容", blank=True, validators=[reason_text])
+    answered_on = models.DateField("回答日", null=True, blank=True)
     # The case that was found in this way.
     found = models.ForeignKey(
         Incident, models.PROTECT, null=True, blank=True, related_name="found_by", verbose_name="見つかった事故"
     )
-    reminded_on = models.DateField("督促した日", null=True, blank=True)
+    reminded_on = models.DateField("督促日", null=True, blank=True)
     position = models.PositiveSmallIntegerField("順", default=0)
     lock = models.PositiveIntegerField("保存回数", default=0)
 
@@ -132,17 +132,17 @@ class SpreadAnswer(CountedSaves, DepartmentScoped, TrackedModel):
             models.UniqueConstraint(
                 name="spreadanswer_once",
                 fields=["spread", "name"],
-                violation_error_message="この照会先は、すでに入っています。",
+                violation_error_message="この照会先は、登録済みです。",
             ),
             models.CheckConstraint(
                 name="spreadanswer_reply_has_day",
                 condition=Q(reply="", answered_on__isnull=True) | ~Q(reply="") & Q(answered_on__isnull=False),
-                violation_error_message="回答には、回答した日が必要です。",
+                violation_error_message="回答には、回答日が必要です。",
             ),
             models.CheckConstraint(
                 name="spreadanswer_found_has_note",
                 condition=~Q(reply="found") | ~Q(note=""),
-                violation_error_message="「あり」には、確認したことが必要です。",
+                violation_error_message="「あり」には、確認内容が必要です。",
             ),
         ]
 

@@ -74,7 +74,8 @@ class Statement(CountedSaves, FrozenOnceIssued):
     # Of a paper whose layout has a letterhead.
     number = models.CharField("文書番号", max_length=40, blank=True)
     seal = models.CharField("公印", max_length=8, choices=SEALS, blank=True)
-    issued_on = models.DateField("発出した日", null=True, blank=True)
+    receipt_number = models.CharField("受付番号", max_length=40, blank=True, editable=False)
+    issued_on = models.DateField("発出日", null=True, blank=True)
     # The sheet as it went out.
     file = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発出した書類"
@@ -94,7 +95,7 @@ class Statement(CountedSaves, FrozenOnceIssued):
             models.CheckConstraint(
                 name="statement_issued_has_day",
                 condition=Q(status="issued", issued_on__isnull=False) | ~Q(status="issued") & Q(issued_on__isnull=True),
-                violation_error_message="発出した書類には、発出した日が必要です。",
+                violation_error_message="発出した書類には、発出日が必要です。",
             ),
             models.CheckConstraint(
                 name="statement_dropped_has_reason",
@@ -118,20 +119,20 @@ class Statement(CountedSaves, FrozenOnceIssued):
 
 
 class JointIncident(TrackedModel):
-    """あわせて発表する事故: a further incident of a press release, which belongs to the one it was drafted from."""
+    """併せて発表する事故: a further incident of a press release, which belongs to the one it was drafted from."""
 
     statement = models.ForeignKey(Statement, models.PROTECT, related_name="joint", verbose_name="書類")
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="joint_releases", verbose_name="事故")
 
     class Meta:
-        verbose_name = "あわせて発表する事故"
-        verbose_name_plural = "あわせて発表する事故"
+        verbose_name = "併せて発表する事故"
+        verbose_name_plural = "併せて発表する事故"
         ordering = ["pk"]
         constraints = [
             models.UniqueConstraint(
                 name="jointincident_once",
                 fields=["statement", "incident"],
-                violation_error_message="この事故は、すでに入っています。",
+                violation_error_message="この事故は、登録済みです。",
             ),
         ]
 
@@ -152,24 +153,24 @@ class StatementSection(TrackedModel):
     """書類の節: its heading and its text; `drafted` is what the facts gave when they were last taken over."""
 
     statement = models.ForeignKey(Statement, models.PROTECT, related_name="sections", verbose_name="書類")
-    key = models.CharField("節", max_length=24)
+    key = models.CharField("項目", max_length=24)
     heading = models.CharField("見出し", max_length=120, blank=True)
-    style = models.CharField("形", max_length=8, choices=Style, default=Style.PROSE)
+    style = models.CharField("形式", max_length=8, choices=Style, default=Style.PROSE)
     text = models.TextField("本文", blank=True, validators=[long_text])
-    drafted = models.TextField("事実から作った文", blank=True)
+    drafted = models.TextField("下書き作成時の本文", blank=True)
     position = models.PositiveSmallIntegerField("順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
     class Meta:
-        verbose_name = "書類の節"
-        verbose_name_plural = "書類の節"
+        verbose_name = "書類の項目"
+        verbose_name_plural = "書類の項目"
         ordering = ["position", "pk"]
         constraints = [
             models.UniqueConstraint(
                 name="statementsection_once",
                 fields=["statement", "key"],
                 condition=Q(is_removed=False),
-                violation_error_message="この節はすでにあります。",
+                violation_error_message="この項目は登録済みです。",
             ),
         ]
 
@@ -197,14 +198,14 @@ class YearlyTableQuerySet(TrackedQuerySet):
 
 
 class YearlyTable(CountedSaves, TrackedModel):
-    """年度の表: 個人情報に係る事務処理ミス of a fiscal year, with the page breaks of the table that was issued."""
+    """年度の表: 個人情報に係る事務処理ミス of a fiscal year, and what it said when it was issued."""
 
     fiscal_year = models.PositiveSmallIntegerField("年度", unique=True)
-    # Numbers of the rows before which the printed table begins anew; 同上 never refers across such a break.
+    # Numbers of the rows whose cause is written out, never as 同上.
     breaks = models.CharField(
-        "改ページ", max_length=200, blank=True, help_text="新しい表が始まる番号。例：4,13,21,27,28。空欄は自動です。"
+        "原因を省略しない行", max_length=200, blank=True, help_text="原因を「同上」と省略しない行の番号。例：4,13,21"
     )
-    issued_on = models.DateField("公表した日", null=True, blank=True)
+    issued_on = models.DateField("公表日", null=True, blank=True)
     note = models.CharField("注記", max_length=300, blank=True)
     # What the table said when it was issued (incidents.sheets.yearly_table.values); null: not issued yet.
     printed = models.JSONField("公表した内容", null=True, blank=True, editable=False)
@@ -214,8 +215,8 @@ class YearlyTable(CountedSaves, TrackedModel):
     objects = YearlyTableQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "事故の年度の表"
-        verbose_name_plural = "事故の年度の表"
+        verbose_name = "事故の年度別一覧"
+        verbose_name_plural = "事故の年度別一覧"
         ordering = ["-fiscal_year"]
 
     def __str__(self) -> str:
@@ -230,4 +231,4 @@ class YearlyTable(CountedSaves, TrackedModel):
         """Numbers in ascending order, each once (ValidationError)."""
         parts = [part.strip() for part in self.breaks.split(",") if part.strip()]
         if not all(part.isdecimal() for part in parts) or self.break_numbers != sorted({*self.break_numbers}):
-            raise ValidationError({"breaks": "行の番号を、小さい順にコンマで区切ってください。例：4,13,21"})
+            raise ValidationError({"breaks": "行の番号を、小さい順にカンマで区切ってください。例：4,13,21"})

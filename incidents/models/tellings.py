@@ -1,4 +1,4 @@
-"""だれに知らせたか: committees, persons concerned, police, the state; by whom, how, when, and what they were asked."""
+"""報告・通知先: committees, persons concerned, police, the state; by whom, how, when, and what they were asked."""
 
 from datetime import date
 from typing import Self
@@ -35,6 +35,7 @@ class Means(models.TextChoices):
     MAIL = "mail", "電子メール"
     MEETING = "meeting", "会議での報告"
     WEB = "web", "ホームページ"
+    FORM = "form", "報告フォーム"
     OTHER = "other", "その他"
 
 
@@ -56,22 +57,24 @@ class Telling(TrackedModel):
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="tellings", verbose_name="事故")
     audience = models.CharField("相手", max_length=20, choices=Audience)
     name = models.CharField("相手の名称", max_length=80, blank=True, help_text="例：文教委員会、臨時校長会")
-    told_on = PartialDateField("知らせた日")
-    by_whom = models.CharField("だれが", max_length=80, blank=True, help_text="職名か課名。氏名は書きません。")
+    told_on = PartialDateField("報告・通知日")
+    by_whom = models.CharField(
+        "実施者", max_length=80, blank=True, help_text="職名か課名。氏名は入力しないでください。"
+    )
     means = models.CharField("方法", max_length=12, choices=Means, blank=True)
-    persons = models.PositiveIntegerField("知らせた人数", null=True, blank=True)
-    asked = models.TextField("相手に求めたこと", blank=True, validators=[reason_text])
+    persons = models.PositiveIntegerField("通知した人数", null=True, blank=True)
+    asked = models.TextField("依頼事項", blank=True, validators=[reason_text])
     note = models.TextField("内容", blank=True, validators=[reason_text])
     letter = models.ForeignKey(
-        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="送った文書"
+        StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="送付文書"
     )
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = TellingQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "知らせ"
-        verbose_name_plural = "知らせ"
+        verbose_name = "報告・通知先"
+        verbose_name_plural = "報告・通知先"
         ordering = ["told_on", "pk"]
 
     def __str__(self) -> str:

@@ -38,12 +38,12 @@ class TimelineEvent(TrackedModel):
     """経緯の一行: a day or month, a time as told, and what happened; the order is the one in which it was entered."""
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="events", verbose_name="事故")
-    strand = models.CharField("筋", max_length=8, choices=Strand, default=Strand.COURSE)
+    strand = models.CharField("区分", max_length=8, choices=Strand, default=Strand.COURSE)
     day = PartialDateField("年月日", blank=True)
     # As told: 「午後4時40分～午後6時」, 「午後７時30分頃から翌日」; it orders nothing.
     time = models.CharField("時刻", max_length=40, blank=True)
     text = models.TextField("内容", validators=[reason_text])
-    is_key = models.BooleanField("節目", default=False)
+    is_key = models.BooleanField("重要", default=False)
     # The one order of the lines; a line without a day belongs to the day of the line before it.
     position = models.PositiveSmallIntegerField("順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
@@ -80,9 +80,11 @@ class Measure(TrackedModel):
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="measures", verbose_name="事故")
     text = models.TextField("措置", validators=[reason_text])
-    by_whom = models.CharField("だれが", max_length=80, blank=True, help_text="職名か課名。氏名は書きません。")
+    by_whom = models.CharField(
+        "実施者", max_length=80, blank=True, help_text="職名か課名。氏名は入力しないでください。"
+    )
     due_on = models.DateField("期限", null=True, blank=True)
-    done_on = models.DateField("済んだ日", null=True, blank=True)
+    done_on = models.DateField("完了日", null=True, blank=True)
     position = models.PositiveSmallIntegerField("順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
@@ -100,4 +102,4 @@ class Measure(TrackedModel):
         """A measure cannot have been done before the case occurred (ValidationError)."""
         begun = self.incident.occurred_on.start if self.incident_id else None
         if self.done_on and begun and self.done_on < begun:
-            raise ValidationError({"done_on": "済んだ日が、事故の発生より前です。"})
+            raise ValidationError({"done_on": "完了日が、事故の発生より前です。"})

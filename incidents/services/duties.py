@@ -1,4 +1,4 @@
-"""報告の義務の判断と、本人への通知の例外: what is answered to each head of the law, and who is not told."""
+"""報告義務の判定と、本人への通知の例外: what is answered to each head of the law, and who is not told."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -18,14 +18,14 @@ class NotAsked(DomainError):
     """問われていない号: the day of knowing is missing, or the law did not hold then."""
 
     def __init__(self, why: str) -> None:
-        super().__init__(f"報告の義務は判断できません。{why}")
+        super().__init__(f"報告義務は判定できません。{why}")
 
 
 class NoticeNotOwed(DomainError):
     """通知の義務なし: what is not owed needs no exception."""
 
     def __init__(self) -> None:
-        super().__init__("報告の義務があるとされた号がないため、本人への通知の例外は記録できません。")
+        super().__init__("報告義務に該当する号がないため、本人への通知の例外は記録できません。")
 
 
 class NoMyNumber(DomainError):
@@ -41,10 +41,10 @@ class NoMyNumber(DomainError):
 def answer_duties(
     incident: Incident, *, answers: Mapping[str, tuple[DutyReply, str]], lock: int, on: date, actor: Actor
 ) -> Incident:
-    """報告の義務の判断: to each head, by its code, a reply and its reason; heads left out stay as they are.
+    """報告義務の判定: to each head, by its code, a reply and its reason; heads left out stay as they are.
 
     What was answered before stays in the history. The same answer with the same reason is none anew: one that the facts
-    have left since stays so. Raises StaleEdit, NotAsked, ValidationError (「あたらない」 without a reason).
+    have left since stays so. Raises StaleEdit, NotAsked, ValidationError (「非該当」 without a reason).
     """
     incident = locked(incident, actor, "answer_duties")
     incident.check_lock(lock)

@@ -19,7 +19,7 @@ MEASURE_FIELDS = ("text", "by_whom", "due_on", "done_on")
 
 @transaction.atomic
 def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, actor: Actor) -> Measure:
-    """再発防止策の記入: one more, `values` of MEASURE_FIELDS, at the end. `on`: today.
+    """再発防止策の登録: one more, `values` of MEASURE_FIELDS, at the end. `on`: today.
 
     The same again (two clicks) gives the first back. Raises ValidationError: done before the case, or on a day to come.
     """
@@ -57,4 +57,4 @@ def remove_measure(row: Measure, *, actor: Actor) -> Measure:
 def _check(row: Measure, on: date) -> None:
     """What is still to come is no measure that is done (ValidationError)."""
     if row.done_on and row.done_on > on:
-        raise ValidationError({"done_on": f"済んだ日（{format_date(row.done_on)}）は、まだ来ていません。"})
+        raise ValidationError({"done_on": f"完了日（{format_date(row.done_on)}）は、未来の日付です。"})

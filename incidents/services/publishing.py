@@ -30,23 +30,23 @@ class GroundRequired(DomainError):
     """理由の未記入: the way differs from what the criteria say, or the case is not published."""
 
     def __init__(self) -> None:
-        super().__init__("公表の基準とちがう方法にするとき、公表しないときは、その理由を書いてください。")
+        super().__init__("公表基準と異なる方法とする場合や公表しない場合は、理由を入力してください。")
 
 
 class NoDecisionByHead(DomainError):
     """区長の判断によらない: the criteria in force publish nothing at once but for their heads."""
 
     def __init__(self) -> None:
-        super().__init__("いまの公表の基準では、すぐに公表する号にあたらない事故を、すぐに公表できません。")
+        super().__init__("現在の公表基準では、直ちに公表する号に該当しない事故は、直ちに公表できません。")
 
 
 class LooksLikeName(DomainError):
-    """名前に見える言葉: the words for everybody may name a school or a person."""
+    """名前と思われる語: the words for everybody may name a school or a person."""
 
     def __init__(self, names: Collection[str]) -> None:
         super().__init__(
-            f"学校または個人の名前に見える言葉があります（{'、'.join(names)}）。"
-            "名前でないことを確かめて、「名前ではない」に印をつけてください。"
+            f"学校名・個人名と思われる語があります（{'、'.join(names)}）。"
+            "名前でない場合は、確認欄にチェックを入れてください。"
         )
 
 
@@ -55,7 +55,7 @@ class AlreadyPublished(DomainError):
 
     def __init__(self) -> None:
         super().__init__(
-            "すでに公表した事故です。公表の方法は変えられません。公表した内容と日は、理由を書いて訂正できます。"
+            "既に公表した事故です。公表方法は変更できません。公表内容と公表日は、理由を入力して訂正できます。"
         )
 
 
@@ -69,26 +69,26 @@ class PressReleaseIsOut(DomainError):
 
 
 class NotDecided(DomainError):
-    """公表の方法の未決定: published is only what was decided to be."""
+    """公表方法の未決定: published is only what was decided to be."""
 
     def __init__(self, way: Publication) -> None:
-        super().__init__(f"公表の方法が「{way.label}」に決まっていません。")
+        super().__init__(f"公表方法が「{way.label}」に決まっていません。")
 
 
 class FutureDay(DomainError):
     """先の日: what is written down has happened."""
 
     def __init__(self, on: date) -> None:
-        super().__init__(f"公表した日は、きょう（{format_date(on)}）までの日にしてください。")
+        super().__init__(f"公表日は、本日（{format_date(on)}）までの日にしてください。")
 
 
 class CriteriaSayAtOnce(DomainError):
-    """すぐに公表する事故: what became known since the decision puts it under a head that is published at once."""
+    """直ちに公表する事故: what became known since the decision puts it under a head that is published at once."""
 
     def __init__(self, incidents: Collection[Incident]) -> None:
         super().__init__(
-            f"公表の基準では、すぐに公表する事故があります（{'、'.join(map(str, incidents))}）。"
-            "公表の方法を決め直すか、まとめて公表する理由を書いてください。"
+            f"公表基準では、直ちに公表する事故があります（{'、'.join(map(str, incidents))}）。"
+            "公表方法を変更するか、一括公表とする理由を入力してください。"
         )
 
 
@@ -97,8 +97,8 @@ class NotJudged(DomainError):
 
     def __init__(self, incidents: Collection[Incident]) -> None:
         super().__init__(
-            f"報告の義務を判断していない事故があります（{'、'.join(map(str, incidents))}）。"
-            "記録された事実では、すぐに公表する号にあたります。さきに報告の義務を判断してください。"
+            f"報告義務を判定していない事故があります（{'、'.join(map(str, incidents))}）。"
+            "事案の内容では、直ちに公表する号に該当します。先に報告義務を判定してください。"
         )
 
 
@@ -107,7 +107,7 @@ class OtherCases(DomainError):
 
     def __init__(self) -> None:
         super().__init__(
-            "まとめて公表する事故が、この画面を開いたあとに変わりました。一覧を見て、もう一度公表してください。"
+            "まとめて公表する事故が、この画面を開いた後に変わりました。一覧を確認して、再度公表してください。"
         )
 
 
@@ -125,7 +125,7 @@ def decide_publication(
     actor: Actor,
     published_on: date | None = None,
 ) -> Incident:
-    """公表の方法の決定 under the criteria of the day `on`, with the words for everybody (empty: those of the case).
+    """公表方法の決定 under the criteria of the day `on`, with the words for everybody (empty: those of the case).
 
     Of a published case only the words and the day (`published_on`; None: as it is) are corrected, with a reason. Raises
     GroundRequired, NotJudged, PressReleaseIsOut, NoDecisionByHead, NamesStaff, LooksLikeName, AlreadyPublished,
@@ -172,7 +172,7 @@ def publish_incident(incident: Incident, *, published_on: date, lock: int, on: d
 def publish_batch(
     period: Period, *, incidents: Collection[int], published_on: date, on: date, actor: Actor
 ) -> list[Incident]:
-    """まとめた公表 of all cases that wait at the end of the period: exactly `incidents`, all or none.
+    """一括公表 of all cases that wait at the end of the period: exactly `incidents`, all or none.
 
     Raises OtherCases, NotJudged, CriteriaSayAtOnce, FutureDay, NamesStaff, ValidationError (a day before a case was
     known).

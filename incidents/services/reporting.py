@@ -18,6 +18,7 @@ from incidents.figures import Figure, of
 from incidents.models import Counted, Incident, IncidentStatus, Quantity, SpreadStatus
 from incidents.publishing import PUBLISHING, public_words
 from incidents.services.publishing import is_published, require_public_words
+from incidents.services.receipts import save_numbered
 from incidents.services.rows import count, locked, name_departments
 from incidents.sharing import Shared
 from notices.services import tell
@@ -30,6 +31,7 @@ EDITABLE = (
     "channel", "recipient", "summary", "cause_code", "cause", "cause_certainty", "actor", "actor_note", "partner",
     "data_items", "has_special_care", "has_my_number", "is_encrypted", "identifiability", "loss_record_kept",
     "recovery", "secondary_damage", "secondary_damage_note", "activity", "personal_file", "outsourcing", "provision",
+    "risks_property", "is_wrongful",
 )  # fmt: skip
 
 
@@ -37,14 +39,14 @@ class StillOpen(DomainError):
     """足りない事実: a case is not closed while something that its table prints is missing, or the law still asks."""
 
     def __init__(self, missing: Sequence[str]) -> None:
-        super().__init__(f"終了にするには、つぎのものが必要です：{'、'.join(missing)}")
+        super().__init__(f"終了するには、つぎの項目が必要です：{'、'.join(missing)}")
 
 
 class StillAsked(DomainError):
     """回答待ちの横展開: others are still asked about the case."""
 
     def __init__(self) -> None:
-        super().__init__("横展開の照会が回答待ちです。さきに照会を締め切ってから、事故を取り消してください。")
+        super().__init__("横展開の照会が回答待ちです。先に照会を締め切ってから、事故を取り消してください。")
 
 
 class PublishedWords(DomainError):
@@ -52,7 +54,7 @@ class PublishedWords(DomainError):
 
     def __init__(self, changed: Sequence[str]) -> None:
         super().__init__(
-            f"公表した事故です。公表している内容（{'、'.join(changed)}）を変えるには、訂正の理由を書いてください。"
+            f"公表した事故です。公表している内容（{'、'.join(changed)}）を変更するには、訂正の理由を入力してください。"
         )
 
 
@@ -67,11 +69,13 @@ def report_incident(
     actor: Actor,
     handled: Sequence[Figure] = (),
     source_note: str = "",
+    accept: bool = False,
 ) -> Incident:
     """事故の報告 by a department, which is the first of its 所管; the office is told that there is one, not of what.
 
     The same `token` again gives the first one back. `values` of EDITABLE; `figures`: what was affected, `handled`: what
-    was at hand; `on`: today. Raises ValidationError (days in the wrong order or to come), AlreadySent.
+    was at hand; `on`: today; `accept`: the office that reports takes it over in the same step.
+    Raises ValidationError (days in the wrong order or to come), AlreadySent.
     """
     rules.require(actor, "report_incident", department)
     incident = Incident(department=department, token=token, filed_on=on, source_note=source_note, **values)
@@ -91,7 +95,7 @@ def report_incident(
     count(incident, handled, Counted.HANDLED, actor, "report_incident")
     for user in holders([Role.OFFICE], on):
         tell(user, "事故の報告があります。", incident.get_absolute_url())
-    return incident
+    return accept_incident(incident, actor=actor) if accept else incident
 
 
 @transaction.atomic
@@ -144,7 +148,7 @@ def accept_incident(incident: Incident, *, actor: Actor) -> Incident:
     incident = locked(incident, actor, "accept_incident")
     incident.status = IncidentStatus.OPEN
     incident.full_clean()
-    return incident.save_as(actor, action="accept_incident")
+    return save_numbered(incident, actor, "accept_incident")
 
 
 @transaction.atomic
@@ -154,22 +158,24 @@ def close_incident(incident: Incident, *, on: date, actor: Actor) -> Incident:
     not answered, a report is owed, or the persons are neither told nor is that excused.
     """
     incident = locked(incident, actor, "close_incident")
-    missing = [
-        label
-        for label, is_there in (
-            ("原因", bool(incident.cause)),
-            ("件数・人数", incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED).exists()),
-            ("所管", incident.departments.filter(is_removed=False).exists()),
-        )
-        if not is_there
-    ]
     duties = duties_of(incident, on)
+    missing = missing_facts(
+        incident,
+        has_figures=incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED).exists(),
+        has_departments=incident.departments.filter(is_removed=False).exists(),
+    )
     missing += duties.open_points
     if missing:
         raise StillOpen(missing)
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
     incident.full_clean()
     return incident.save_as(actor, action="close_incident")
+
+
+def missing_facts(incident: Incident, *, has_figures: bool, has_departments: bool) -> list[str]:
+    """The labels of what the yearly table prints and the case lacks; it is not closed without them."""
+    facts = {"原因": bool(incident.cause), "件数・人数": has_figures, "所管": has_departments}
+    return [label for label, is_there in facts.items() if not is_there]
 
 
 @transaction.atomic
@@ -199,8 +205,8 @@ def _public_facts(incident: Incident) -> dict[str, object]:
     figures = incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
     return {
         "種別": incident.kind_id,
-        "発生した日": incident.occurred_on,
-        "起こした者": incident.actor_words,
+        "発生日": incident.occurred_on,
+        "発生元": incident.actor_words,
         "内容": public_words(incident),
         "原因": incident.cause,
         "件数・人数": [str(row) for row in figures],
@@ -220,7 +226,7 @@ def _check(incident: Incident, on: date) -> None:
     days = [(name, getattr(incident, name)) for name in EDITABLE if name.endswith("_on")]
     if coming := {name: day for name, day in days if occurrence.is_after(day, on)}:
         today = format_date(on)
-        raise ValidationError({name: f"{day.text}は、きょう（{today}）より後です。" for name, day in coming.items()})
+        raise ValidationError({name: f"{day.text}は、本日（{today}）より後です。" for name, day in coming.items()})
 
 
 def _require_same_figures(incident: Incident, figures: Sequence[Figure], handled: Sequence[Figure]) -> None:

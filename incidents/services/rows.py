@@ -20,7 +20,7 @@ class RowGone(DomainError):
     """取り消された行: somebody took it out meanwhile."""
 
     def __init__(self) -> None:
-        super().__init__("この行は、ほかの人が取り消しました。")
+        super().__init__("この行は、他の利用者が取り消しました。")
 
 
 def locked(incident: Incident, actor: Actor, action: str) -> Incident:

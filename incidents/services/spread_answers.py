@@ -14,24 +14,26 @@ from organization import rules
 
 
 class CaseStands(DomainError):
-    """報告ずみの事故: an answer that led to a case stays 「あり」 while the case stands."""
+    """報告済の事故: an answer that led to a case stays 「あり」 while the case stands."""
 
     def __init__(self) -> None:
-        super().__init__("この回答から報告された事故があるため、「あり」のほかにはできません。事故の取消が先です。")
+        super().__init__(
+            "この回答から報告された事故があるため、「あり」以外には変更できません。先に事故を取り消してください。"
+        )
 
 
 class NothingFound(DomainError):
     """「あり」でない回答: only what was found is reported."""
 
     def __init__(self) -> None:
-        super().__init__("「あり」と回答したものだけが、事故の報告につながります。")
+        super().__init__("事故を報告できるのは、「あり」と回答した場合に限ります。")
 
 
 class AlreadyReported(DomainError):
-    """報告ずみ: the answer has its case."""
+    """報告済: the answer has its case."""
 
     def __init__(self) -> None:
-        super().__init__("この回答の事故は、すでに報告されています。")
+        super().__init__("この回答の事故は、既に報告されています。")
 
 
 @transaction.atomic
@@ -48,14 +50,14 @@ def answer_spread(answer: SpreadAnswer, *, reply: str, note: str, lock: int, act
 def enter_spread_answer(
     answer: SpreadAnswer, *, reply: str, note: str, answered_on: date | None, lock: int, actor: Actor, on: date
 ) -> SpreadAnswer:
-    """回答の記入 by the office, of a school, a partner, or anybody; an empty `reply` takes an answer back.
+    """回答の入力 by the office, of a school, a partner, or anybody; an empty `reply` takes an answer back.
 
     `answered_on`: when it came (None: today). Raises StaleEdit, CaseStands, ValidationError.
     """
     answer = _locked(answer, actor, "enter_spread_answer")
     day = (answered_on or on) if reply else None
     if day is not None and not answer.spread.opened_on <= day <= on:
-        raise ValidationError({"answered_on": "回答した日は、照会した日からきょうまでの日にしてください。"})
+        raise ValidationError({"answered_on": "回答日は、照会日から本日までの日にしてください。"})
     return _write(answer, reply, note, day, lock, actor, "enter_spread_answer")
 
 

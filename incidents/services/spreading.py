@@ -60,7 +60,7 @@ def open_spread(
 def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
     """督促: to the departments that have not answered, once a day. Raises NobodyToRemind."""
     spread = locked_spread(spread, actor, "remind_spread")
-    words = f"横展開の照会に、まだ回答がありません。{due_words(spread.due_on, on)}"
+    words = f"横展開の照会が未回答です。{due_words(spread.due_on, on)}"
     waiting = spread.answers.waiting().filter(department__isnull=False)
     return remind(waiting, words, action="remind_spread", actor=actor, on=on)
 

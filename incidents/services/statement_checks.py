@@ -1,9 +1,11 @@
 """書類の検査: whether a sheet about an incident is owed, of what day it is, and what keeps it from going out."""
 
+import unicodedata
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
+from common import fiscal_year
 from common.wareki import PartialDate, format_date
 from history.errors import DomainError
 from incidents import drafting, issuing, joint_releases, outgoing
@@ -21,6 +23,7 @@ from incidents.models import (
 from incidents.sheets.statements import code_of
 from incidents.staff_names import require_no_staff_names
 from incidents.statement_facts import Facts, facts_of
+from organization.municipality import organ_name
 from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
@@ -30,18 +33,16 @@ class NotOwed(DomainError):
     """義務のない報告: no head of this law was found."""
 
     def __init__(self) -> None:
-        super().__init__(
-            "この法律の報告の対象にあたる号がありません。さきに「報告の義務」で、あたる号を答えてください。"
-        )
+        super().__init__("この法律の報告対象に該当する号がありません。先に報告義務を判定してください。")
 
 
 class Incomplete(DomainError):
     """答えのない項目: what the law asks for is not in the sheet."""
 
     def __init__(self, headings: Sequence[str], kind: str) -> None:
-        words = "分からないときは「不明（理由：…）」" if kind == StatementKind.FINAL else "分からないときは「調査中」"
+        words = "不明な場合は「不明（理由：…）」" if kind == StatementKind.FINAL else "不明な場合は「調査中」"
         super().__init__(
-            f"つぎの項目に答えがないため、発出できません：{'、'.join(headings)}。{words}と書いてください。"
+            f"つぎの項目に回答がないため、発出できません：{'、'.join(headings)}。{words}と入力してください。"
         )
 
 
@@ -60,20 +61,20 @@ class PartsMissing(DomainError):
 
 
 class WrongIssueDay(DomainError):
-    """発出した日の誤り: before the case was known, or still to come."""
+    """発出日の誤り: before the case was known, or still to come."""
 
     def __init__(self, known: PartialDate, on: date) -> None:
-        first = f"事故を知った日（{known.text}）から" if known else ""
-        super().__init__(f"発出した日は、{first}きょう（{format_date(on)}）までの日にしてください。")
+        first = f"発覚日（{known.text}）から" if known else ""
+        super().__init__(f"発出日は、{first}本日（{format_date(on)}）までの日にしてください。")
 
 
 class FactsChanged(DomainError):
-    """事実とちがう節: the facts were changed after the sheet was drafted from them."""
+    """事案の内容と異なる項目: the facts were changed after the sheet was drafted from them."""
 
     def __init__(self, sections: Sequence[StatementSection]) -> None:
         super().__init__(
-            f"作ったあとで、もとの事実が変わった節があります：{'、'.join(map(str, sections))}。"
-            "文を確かめて、「事実の変更を確かめた」に印をつけるか、事実から作りなおしてください。"
+            f"下書きの作成後に、事案の内容が変わった項目があります：{'、'.join(map(str, sections))}。"
+            "本文を確認して「事案の変更を確認した」にチェックを入れるか、再作成してください。"
         )
 
 
@@ -89,12 +90,12 @@ class OtherLayout(DomainError):
 
     def __init__(self, day: date) -> None:
         super().__init__(
-            f"{format_date(day)}の書類は、節のちがう様式になります。この日付の書類は、新しく作ってください。"
+            f"{format_date(day)}の書類は、項目の異なる様式になります。この日付の書類は、新規に作成してください。"
         )
 
 
 class NotJoinable(DomainError):
-    """あわせて発表できない事故."""
+    """併せて発表できない事故."""
 
 
 def require_joinable(kind: str, others: Sequence[Incident]) -> None:
@@ -108,7 +109,7 @@ def require_joinable(kind: str, others: Sequence[Incident]) -> None:
         if is_withheld or other.status not in (IncidentStatus.OPEN, IncidentStatus.CLOSED):
             state = other.get_publication_display() if is_withheld else other.get_status_display()
             raise NotJoinable(
-                f"「{other}」は「{state}」のため、あわせて発表できません。この事故を除いて、書類を作成してください。"
+                f"「{other}」は「{state}」のため、併せて発表できません。この事故を除いて、書類を作成してください。"
             )
 
 
@@ -131,6 +132,25 @@ def require_fit(statement: Statement) -> None:
 def missing_parts(statement: Statement) -> list[issuing.Missing]:
     """What keeps a draft from being issued, each with its field."""
     return issuing.missing_parts(statement, sections_to_edit(statement), has_letterhead=has_letterhead(statement))
+
+
+def with_same_number(statement: Statement) -> Statement | None:
+    """An issued paper of the same 実施機関 and fiscal year with the same 文書番号; it does not bar issuing."""
+    if not (number := _plain(statement.number)):
+        return None
+    year = fiscal_year.of(statement.paper_day)
+    days = (fiscal_year.first_day(year), fiscal_year.last_day(year))
+    sent = Statement.objects.filter(status=StatementStatus.ISSUED, paper_day__range=days).exclude(pk=statement.pk)
+    same = (row for row in sent if _plain(row.number) == number)
+    return next((row for row in same if _organ(row) == _organ(statement)), None)
+
+
+def _plain(number: str) -> str:
+    return "".join(unicodedata.normalize("NFKC", number).split())
+
+
+def _organ(statement: Statement) -> str:
+    return organ_name(outgoing.sender(statement))
 
 
 def has_letterhead(statement: Statement) -> bool:
@@ -169,7 +189,7 @@ def require_known(incident: Incident, paper_day: date) -> None:
     """Raise WrongPaperDay for a day on which nobody knew of the case yet."""
     known = known_day(incident)
     if known.start and paper_day < known.start:
-        raise WrongPaperDay(f"事故を知った日（{known.text}）から")
+        raise WrongPaperDay(f"発覚日（{known.text}）から")
 
 
 def require_same_sections(statement: Statement, day: date) -> None:
@@ -201,7 +221,7 @@ def behind_the_facts(statement: Statement) -> list[StatementSection]:
     now = {one.key: one.text for one in drafted_now(statement)}
     for row in sections:
         row.now = now.get(row.key, row.drafted)
-    return [row for row in sections if row.now != row.drafted]
+    return [row for row in sections if not drafting.says_the_same(row.key, row.drafted, row.now)]
 
 
 def known_day(incident: Incident) -> PartialDate:

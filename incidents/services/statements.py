@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
@@ -18,13 +18,16 @@ from incidents import drafting, outgoing
 from incidents.joint_releases import incidents_of
 from incidents.models import (
     LEAK_REPORTS,
+    Audience,
     Incident,
     JointIncident,
+    Means,
     Statement,
     StatementKind,
     StatementSection,
     StatementStatus,
 )
+from incidents.services.receipts import receipt_number_of
 from incidents.services.statement_checks import (
     FactsChanged,
     WrongIssueDay,
@@ -43,6 +46,7 @@ from incidents.services.statement_checks import (
     sections_to_edit,
     wording_of,
 )
+from incidents.services.tellings import edit_tellings
 from incidents.sheets.statements import code_of
 from incidents.statement_facts import facts_of
 from incidents.statement_files import STATEMENT
@@ -50,6 +54,13 @@ from organization import rules
 from organization.municipality import organ_name
 from printing import imprint, output, sheets
 from printing.letterhead import NO_SEAL
+
+_COMMISSION = {"audience": Audience.STATE, "name": "個人情報保護委員会", "means": Means.FORM}
+# Whom a kind of paper tells, as values of a Telling.
+RECIPIENTS: Mapping[str, dict[str, Any]] = {
+    **dict.fromkeys(LEAK_REPORTS, _COMMISSION),
+    StatementKind.NOTICE: {"audience": Audience.PERSONS, "means": Means.LETTER},
+}
 
 
 class Words(NamedTuple):
@@ -63,21 +74,21 @@ class NoLongerDraft(DomainError):
     """発出または取りやめのあと: such a sheet stays as it is."""
 
     def __init__(self, statement: Statement) -> None:
-        super().__init__(f"この書類は「{statement.get_status_display()}」です。下書きのときだけできる操作です。")
+        super().__init__(f"この書類は「{statement.get_status_display()}」です。この操作は下書きに限ります。")
 
 
 class NoSuchSection(DomainError):
     """ない節: the layout of the paper's day has none of this key, or the sheet has none."""
 
     def __init__(self) -> None:
-        super().__init__("この節は、いまの様式にありません。")
+        super().__init__("この項目は、現在の様式にありません。")
 
 
 class SectionRefused(DomainError):
     """作れない節: what the facts give does not fit into a section."""
 
     def __init__(self, section: StatementSection, refusal: ValidationError) -> None:
-        super().__init__(f"「{section}」を事実から作れません。{''.join(refusal.messages)}")
+        super().__init__(f"「{section}」を事案の内容から作成できません。{''.join(refusal.messages)}")
 
 
 @transaction.atomic
@@ -113,6 +124,7 @@ def draft_statement(
     row.title = drafting.joint_title(len(facts), wording) if facts[1:] else drafting.title_of(facts[0], law, wording)
     if wording.get("letterhead"):
         row.issuer, row.seal = outgoing.signer(row), NO_SEAL
+        row.receipt_number = receipt_number_of(incident, actor, "draft_statement")
     else:
         row.issuer = _issuer(row, drafting.issuer_of(*facts))
     row.full_clean()
@@ -169,6 +181,8 @@ def edit_statement(
     row.issuer = outgoing.signer(row) if follows_day else issuer
     row.number = row.number if number is None else number
     row.seal = row.seal if seal is None else seal
+    if not row.receipt_number and has_letterhead(row):
+        row.receipt_number = receipt_number_of(row.incident, actor, "edit_statement")
     row.full_clean()
     row.save_as(actor, action="edit_statement")
     for place, section in enumerate(sections_to_edit(row)):
@@ -183,7 +197,7 @@ def edit_statement(
 
 @transaction.atomic
 def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statement:
-    """事実から作りなおす: the text of one section anew; what was typed there stays in the history.
+    """事案の内容から再作成: the text of one section anew; what was typed there stays in the history.
 
     Raises NoLongerDraft, NoSuchSection, SectionRefused.
     """
@@ -210,10 +224,14 @@ def issue_statement(
     actor: Actor,
     allow_missing: bool = False,
     facts_checked: bool = False,
+    records_telling: bool = False,
+    means: str = "",
+    persons: int | None = None,
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
-    `facts_checked`: somebody has seen that facts changed since it was drafted. Raises NoLongerDraft, StaleEdit,
+    `facts_checked`: somebody has seen that facts changed since it was drafted. `records_telling`: the recipient of a
+    速報, 確報 or 本人通知 was told on that day; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
     WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
     MissingGlyphs.
     """
@@ -228,7 +246,7 @@ def issue_statement(
     for incident in incidents:
         require_known(incident, row.paper_day)
     if row.paper_day > issued_on:
-        raise WrongPaperDay(f"発出した日（{format_date(issued_on)}）まで")
+        raise WrongPaperDay(f"発出日（{format_date(issued_on)}）まで")
     require_fit(row)
     if not facts_checked and (behind := behind_the_facts(row)):
         raise FactsChanged(behind)
@@ -239,6 +257,10 @@ def issue_statement(
     row.full_clean()
     if row.kind in LEAK_REPORTS:
         _note_report(row.incident, issued_on, actor)
+    if records_telling and row.kind in RECIPIENTS:
+        told = RECIPIENTS[row.kind] | {"told_on": PartialDate.of(issued_on), "persons": persons}
+        told |= {"means": means or told["means"], "note": f"{row.get_kind_display()}　{row.number}".strip()}
+        edit_tellings(row.incident, values=told, on=on, actor=actor)
     return row.save_as(actor, action="issue_statement")
 
 

@@ -1,4 +1,4 @@
-"""だれに知らせたか: entered, put right, and taken out with a reason; the letter that went out is never exchanged."""
+"""報告・通知先: entered, put right, and taken out with a reason; the letter that went out is never exchanged."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -25,7 +25,7 @@ TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", 
 def edit_tellings(
     incident: Incident, *, values: Mapping[str, Any], on: date, actor: Actor, letter: Upload | None = None
 ) -> Telling:
-    """知らせの記入: `values` of TELLING_FIELDS; `letter`: the PDF that went out, kept as it is. `on`: today.
+    """報告・通知先の登録: `values` of TELLING_FIELDS; `letter`: the PDF that went out, kept as it is. `on`: today.
 
     The same again (two clicks) gives the first back. Raises ValidationError (told before there was anything to tell,
     or on a day to come), FileRefused.
@@ -44,7 +44,7 @@ def edit_tellings(
 
 @transaction.atomic
 def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int, actor: Actor) -> Telling:
-    """知らせの編集: all but the letter. Raises StaleEdit, RowGone, ValidationError."""
+    """報告・通知先の編集: all but the letter. Raises StaleEdit, RowGone, ValidationError."""
     row = locked_row(row, actor, "edit_telling")
     check_stamp(row, lock)
     for name, value in values.items():
@@ -56,7 +56,7 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
 
 @transaction.atomic
 def remove_telling(row: Telling, *, reason: str, actor: Actor) -> Telling:
-    """知らせの取消し: it stays in the trail, with its letter. Raises ReasonRequired, RowGone."""
+    """報告・通知先の取消し: it stays in the trail, with its letter. Raises ReasonRequired, RowGone."""
     row = locked_row(row, actor, "remove_telling")
     if not reason.strip():
         raise ReasonRequired(rules.RULES["remove_telling"].label)
@@ -75,8 +75,8 @@ def _check(row: Telling, on: date) -> None:
     """Nothing is told before it happened or was known, nor before the day has come (ValidationError)."""
     incident = row.incident
     told = row.told_on
-    for label, day in (("発生した日", incident.occurred_on), ("所管課が知った日", incident.department_knew_on)):
+    for label, day in (("発生日", incident.occurred_on), ("所管課が知った日", incident.department_knew_on)):
         if told.end and day.start and told.end < day.start:
-            raise ValidationError({"told_on": f"知らせた日（{told.text}）が、{label}（{day.text}）より前です。"})
+            raise ValidationError({"told_on": f"報告・通知日（{told.text}）が、{label}（{day.text}）より前です。"})
     if told.start and told.start > on:
-        raise ValidationError({"told_on": f"知らせた日（{told.text}）は、まだ来ていません。"})
+        raise ValidationError({"told_on": f"報告・通知日（{told.text}）は、未来の日付です。"})

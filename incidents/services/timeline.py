@@ -44,7 +44,7 @@ def edit_timeline(
 
 @transaction.atomic
 def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, actor: Actor) -> TimelineEvent:
-    """経緯の一行の編集: `values` of EVENT_FIELDS; it stays in its place. Raises StaleEdit, RowGone."""
+    """経緯の編集: `values` of EVENT_FIELDS; it stays in its place. Raises StaleEdit, RowGone."""
     event = locked_row(event, actor, "edit_event")
     check_stamp(event, lock)
     for name, value in values.items():
@@ -55,7 +55,7 @@ def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, ac
 
 @transaction.atomic
 def move_event(event: TimelineEvent, *, up: bool, actor: Actor) -> TimelineEvent:
-    """経緯の並べかえ: before the one above, or behind the one below; at the end nothing happens. Raises RowGone."""
+    """経緯の並べ替え: before the one above, or behind the one below; at the end nothing happens. Raises RowGone."""
     event = locked_row(event, actor, "move_event")
     rows = list(event.incident.events.in_use())
     dated = _give_days(rows)
@@ -69,7 +69,7 @@ def move_event(event: TimelineEvent, *, up: bool, actor: Actor) -> TimelineEvent
 
 @transaction.atomic
 def remove_event(event: TimelineEvent, *, actor: Actor) -> TimelineEvent:
-    """経緯の一行の取消し: out of the timeline, kept in the trail. Raises RowGone."""
+    """経緯の取消し: out of the timeline, kept in the trail. Raises RowGone."""
     event = locked_row(event, actor, "remove_event")
     rows = list(event.incident.events.in_use())
     dated = _give_days(rows)

@@ -1,4 +1,4 @@
-"""年度の表の編集: which causes it writes out and when it was issued; what was issued stays as it was."""
+"""年度別一覧の編集: which causes it writes out and when it was issued; what was issued stays as it was."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
@@ -50,7 +50,7 @@ def edit_yearly_table(
     actor: Actor,
     public_reason: str = "",
 ) -> YearlyTable:
-    """年度の表の編集 on the day `on`; with `issued_on` the table is frozen as the facts are now.
+    """年度別一覧の編集 on the day `on`; with `issued_on` the table is frozen as the facts are now.
 
     What was issued is corrected with a reason, and then says what the facts are now, and that it was corrected
     (`public_reason`: why, for everybody). Raises ReasonRequired, NotReady, NamesStaff, StaleEdit, ValidationError.
@@ -135,7 +135,7 @@ def _unready(lines: Iterable[yearly.Line]) -> list[Obstacle]:
 
 def _texts(rows: Iterable[Mapping[str, Any]]) -> list[tuple[str, str]]:
     """(Where, text) of all that was typed for the table."""
-    places = (("内容", "summary"), ("原因", "cause"), ("起こした者", "actor"))
+    places = (("内容", "summary"), ("原因", "cause"), ("発生元", "actor"))
     lists = (("件数・人数", "figures"), ("所管", "departments"))
     found = [(f"{row['number']}番の{label}", row[key]) for row in rows for label, key in places]
     return found + [(f"{row['number']}番の{label}", "\n".join(row[key])) for row in rows for label, key in lists]
@@ -149,6 +149,6 @@ def _check(table: YearlyTable, rows: int, on: date) -> None:
     if table.issued_on and table.issued_on <= fiscal_year.last_day(table.fiscal_year):
         wrong["issued_on"] = _TOO_EARLY
     elif table.issued_on and table.issued_on > on:
-        wrong["issued_on"] = f"公表した日は、きょう（{format_date(on)}）までの日にしてください。"
+        wrong["issued_on"] = f"公表日は、本日（{format_date(on)}）までの日にしてください。"
     if wrong:
         raise ValidationError(wrong)

@@ -26,15 +26,16 @@ NUMBERS = {"half": "1234567890", "full": "１２３４５６７８９", "kanji":
 
 
 def values(statement: Statement) -> Mapping[str, Any]:
-    """mark (下書き, 取りやめ, none of what went out), day, title, number, seal, issuers [line] and sections [{key,
+    """mark (下書き, 取りやめ, none of what went out), day, title, number, receipt_number, seal, issuers [line] and
 
-    heading, style, text}] in their order.
+    sections [{key, heading, style, text}] in their order.
     """
     return {
         "mark": "" if statement.status == StatementStatus.ISSUED else statement.get_status_display(),
         "day": statement.paper_day,
         "title": statement.title,
         "number": statement.number,
+        "receipt_number": statement.receipt_number,
         "seal": statement.seal,
         "issuers": [line for line in statement.issuer.split("／") if line],
         "sections": [
@@ -80,6 +81,7 @@ def _as_letter(plain: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
     contact = next((one["text"] for one in values.get("sections", ()) if one["key"] == "contact"), "")
     sections = [one for one in plain["sections"] if one["key"] != "contact"]
     leads = list(takewhile(lambda one: not one["heading"], sections))
+    receipt = values.get("receipt_number")
     head = Letterhead(
         number=values.get("number", ""),
         day=plain["dated"],
@@ -88,9 +90,15 @@ def _as_letter(plain: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
         to_name="\n".join(plain["addressees"]),
         issuer="　".join(plain["issuers"]),
         seal=values.get("seal") or NO_SEAL,
-        contact=contact,
+        contact="\n".join(filter(None, [contact, f"受付番号　{receipt}" if receipt else ""])),
     )
-    return {"head": head, "leads": [one for one in leads if one["pieces"]], "sections": sections[len(leads) :]}
+    items = [one | {"pieces": [_flush(piece) for piece in one["pieces"]]} for one in sections[len(leads) :]]
+    return {"head": head, "leads": [one for one in leads if one["pieces"]], "sections": items}
+
+
+def _flush(piece: Piece) -> Piece:
+    """Below 記 sentences and bare words alternate, and all begin at one edge."""
+    return replace(piece, kind="line") if piece.kind == "prose" else piece
 
 
 def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) -> list[dict[str, Any]]:

@@ -30,13 +30,13 @@ _EDITORS = {"events": "edit_timeline", "tellings": "edit_tellings", "measures": 
 
 
 def with_parts(rows: QuerySet[Incident]) -> QuerySet[Incident]:
-    """The cases with `shares` (their 所管) and `counts` (影響のあった数), in two statements for all."""
+    """The cases with `shares` (their 所管) and `counts` (対象数), in two statements for all."""
     shares = Prefetch("departments", SHARES.select_related("department"), to_attr="shares")
     counts = Prefetch("quantities", COUNTS.all(), to_attr="counts")
     return rows.select_related("kind", "partner", "department").prefetch_related(shares, counts)
 
 
-# With their parts, `handled` (扱っていた数) and what they are about, of the registers.
+# With their parts, `handled` (取扱数) and what they are about, of the registers.
 INCIDENTS = with_parts(Incident.objects.select_related("cause_code", "activity")).prefetch_related(
     Prefetch("quantities", Quantity.objects.filter(is_removed=False, counted=Counted.HANDLED), to_attr="handled")
 )

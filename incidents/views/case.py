@@ -1,17 +1,24 @@
 """事故: the page of one case, a department's report, and what the office does with it."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common import fiscal_year
+from history import changes
+from incidents.duties.standing import duties_of
 from incidents.forms.case import EditIncidentForm, ReportIncidentForm
+from incidents.joint_releases import readable
 from incidents.links import linked
-from incidents.models import Incident
+from incidents.models import Incident, IncidentStatus, Statement
+from incidents.publishing import policy_on
 from incidents.services import reporting as services
+from incidents.steps import Progress, tab_url
 from incidents.views.answering import INCIDENTS, IncidentFormView, find_incident
 from incidents.views.characters import characters_panel
 from incidents.views.duties import duties_panel
@@ -30,44 +37,86 @@ from web.forms import ReasonForm
 _ACTIONS = [
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
+    "draft_statement", "decide_publication", "publish_incident",
 ]  # fmt: skip
-# What each panel of the page shows beside the case itself: its part of the template's context.
+_TABS = {
+    "steps": "対応状況",
+    "facts": "事案の詳細",
+    "duties": "報告義務・公表",
+    "timeline": "経緯",
+    "statements": "書類",
+    "tellings": "報告・通知先",
+    "spreads": "横展開",
+    "history": "変更履歴",
+}
+# What each panel of a tab shows beside the case itself: its part of the template's context.
 Panel = Callable[[HttpRequest, Incident], dict[str, Any]]
-PANELS: Sequence[Panel] = (
-    timeline_panel, characters_panel, duties_panel, tellings_panel, measures_panel, statements_panel,
-    publication_panel, spreads_panel, similar_panel,
-)  # fmt: skip
+PANELS: Mapping[str, Sequence[Panel]] = {
+    "steps": (similar_panel,),
+    "facts": (characters_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
+    "duties": (duties_panel, publication_panel),
+    "timeline": (timeline_panel,),
+    "tellings": (tellings_panel,),
+    "spreads": (spreads_panel,),
+}
 
 
 @require_GET
 def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
-    """事故: what is known of the case, and what may be done next."""
+    """事故: its steps, or the tab that `?tab=` names; `?as_of=` alone asks for the duties of that day."""
     incident = find_incident(request, "view_incident", pk)
+    tabs = {key: label for key, label in _TABS.items() if key != "spreads" or rules.may(request.user, "view_spread")}
+    tab = request.GET.get("tab") or ("duties" if "as_of" in request.GET else "steps")
+    tab = tab if tab in tabs else "steps"
+    papers, may = list(readable(incident, request.user)), rules.allowed(request.user, _ACTIONS, incident)
+    if papers:
+        tabs["statements"] += f" {len(papers)}"
     occurred = incident.occurred_on
     context: dict[str, Any] = {
         "incident": incident,
-        "may": rules.allowed(request.user, _ACTIONS, incident),
-        "links": linked(incident),
+        "may": may,
+        "tab": tab,
+        "tabs": [(label, tab_url(incident, key), key == tab) for key, label in tabs.items()],
         "year_label": fiscal_year.label(fiscal_year.of_span(occurred.start, occurred.end)) if occurred.start else "",
     }
-    for panel in PANELS:
+    if tab == "steps" and incident.status != IncidentStatus.CANCELLED:
+        today = timezone.localdate()
+        duties = duties_of(incident, today)
+        context |= {"duties": duties, "steps": Progress(incident, duties, papers, policy_on(today), may).steps()}
+    elif tab == "statements":
+        context |= statements_panel(incident, papers)
+    elif tab == "history":
+        context["entries"] = _history(incident, papers)
+    for panel in PANELS.get(tab, ()):
         context |= panel(request, incident)
     return render(request, "incidents/incident.html", context)
 
 
+def _history(incident: Incident, papers: Sequence[Statement]) -> list[changes.Entry]:
+    """Of the case and its parts; a joint release's belongs to the case that it was drafted from."""
+    subjects: dict[Any, str] = {incident: ""}
+    subjects |= {paper: paper.get_kind_display() for paper in papers if paper.incident_id == incident.pk}
+    for name in ("departments", "quantities", "events", "duty_answers", "tellings", "measures"):
+        subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}
+    return [replace(entry, subject=entry.subject.strip("、")) for entry in changes.entries(subjects, subjects)]
+
+
 class ReportIncidentView(IncidentFormView):
     form_class = ReportIncidentForm
-    form_takes = {"actor": "user"}
     service = services.report_incident
     heading = "事故の報告"
-    submit_label = "報告する"
+    submit_label = "報告"
     queryset = None
+    success_message = "事故を報告しました。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"actor": self.user, "may_accept": rules.may(self.user, "accept_incident")}
 
 
 class EditIncidentView(IncidentFormView):
     form_class = EditIncidentForm
     service = services.edit_incident
-    heading = "事故の編集"
+    heading = "事案の編集"
 
     def form_options(self) -> dict[str, Any]:
         return {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
@@ -82,18 +131,18 @@ class AcceptIncidentView(ActionView):
 class CloseIncidentView(ActionView):
     queryset = INCIDENTS
     service = services.close_incident
-    success_message = "終了にしました。"
+    success_message = "対応を終了しました。"
 
 
 class ReopenIncidentView(IncidentFormView):
     form_class = ReasonForm
     service = services.reopen_incident
     heading = "終了の取消し"
-    submit_label = "対応中にもどす"
+    submit_label = "対応中に戻す"
 
 
 class CancelIncidentView(IncidentFormView):
     form_class = ReasonForm
     service = services.cancel_incident
-    heading = "事故の取消"
-    submit_label = "取り消す"
+    heading = "事故の取消し"
+    submit_label = "取消し"

@@ -17,7 +17,7 @@ from incidents.views.years import year_choices
 from organization import rules
 
 COLUMNS = [
-    Column("分け方", lambda row: row[0].heading),
+    Column("分け方", lambda row: "起こした者" if row[0].key == "actor" else row[0].heading),  # released
     Column("区分", lambda row: row[1].label),
     Column("件数", lambda row: str(row[1].cases)),
 ]

@@ -16,7 +16,7 @@ def occurrence_echo(request: HttpRequest) -> HttpResponse:
     except ValueError as refusal:
         return render(request, "ui/_date_echo.html", {"error": str(refusal)})
     if occurrence.is_unknown(day):
-        precision = "" if day else "気付いた日の年度に数えます"
+        precision = "" if day else "発覚日の年度に計上します"
     elif occurrence.ends_of(day):
         precision = "期間"
     else:

@@ -1,4 +1,4 @@
-"""報告の義務と期限: the panel on a case's page, the guided questions, and whom the ward does not tell."""
+"""報告義務と期限: the panel on a case's page, the guided questions, and whom the ward does not tell."""
 
 from typing import Any
 
@@ -15,9 +15,9 @@ from incidents.views.answering import IncidentFormView
 
 
 def duties_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
-    """報告の期限 as it stood on the day of `?as_of=`; what was cancelled has none."""
+    """報告期限 as it stood on the day of `?as_of=`; what was cancelled has none."""
     asked = as_of(request)
-    day = "きょう" if asked.day == timezone.localdate() else format_date(asked.day)
+    day = "本日" if asked.day == timezone.localdate() else format_date(asked.day)
     duties = None if incident.status == IncidentStatus.CANCELLED else duties_of(incident, asked.day)
     return {"duties": duties, "duties_as_of": asked, "duties_day": day}
 
@@ -25,7 +25,9 @@ def duties_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
 class AnswerDutiesView(IncidentFormView):
     form_class = AnswerDutiesForm
     service = services.answer_duties
-    heading = "報告の義務の判断"
+    heading = "報告義務の判定"
+    submit_label = "この判定で確定"
+    success_message = "報告義務の判定を保存しました。"
     template_name = "incidents/answer_duties.html"
 
     def form_options(self) -> dict[str, Any]:
@@ -41,7 +43,7 @@ class ExemptNoticeView(IncidentFormView):
 class SettleSeverityView(IncidentFormView):
     form_class = SettleSeverityForm
     service = services.settle_severity
-    heading = "重大事故の判断"
+    heading = "重大事故の判定"
     explanation = (
         "重大事故に該当すると、同じ実施機関のすべての事務で評価書の修正と提出が必要になり、"
         "1年間はしきい値判断にも反映されます（特定個人情報保護評価に関する規則第6条第1項、第14条第1項）。"

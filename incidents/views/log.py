@@ -39,7 +39,7 @@ class IncidentListView(ListView):
 
     template_name = "incidents/incident_list.html"
     title = "事故"
-    caption = "事故の一覧。新しい発生の順。"
+    caption = "事故の一覧。発生日の新しい順。"
     queryset = Incident.objects.order_by("-occurred_on__start", "-pk")
     shown = queryset.only("title", "occurred_on", "actor", "actor_note", "status").annotate(kind_name=F("kind__name"))
     columns = [
@@ -48,12 +48,12 @@ class IncidentListView(ListView):
         replace(OCCURRED_COLUMN, css="nowrap"),
         SHARES_COLUMN,
         COUNTS_COLUMN,
-        Column("起こした者", "actor_words"),
+        Column("発生元", "actor_words", export_label="起こした者"),
         state_column(css="nowrap"),
     ]
     filters = [SearchFilter(label="件名、内容、原因、所管、経緯などから探す")]
     has_as_of = True
-    create = ("report_incident", "事故を報告する")
+    create = ("report_incident", "事故を報告")
 
     @cached_property
     def wanted(self) -> dict[str, str]:

@@ -33,7 +33,7 @@ class EditMeasuresView(IncidentFormView):
     form_takes = {"on": "today"}
     service = services.edit_measures
     heading = "再発防止策"
-    submit_label = "加える"
+    submit_label = "追加"
     template_name = "incidents/edit_measures.html"
 
     def page_context(self, form: Any) -> dict[str, Any]:

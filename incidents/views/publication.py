@@ -62,21 +62,21 @@ def _overtaken_words(incident: Incident, policy: PublicationPolicy | None) -> st
         return ""
     if told.way is None:
         return told.why
-    return f"いまの基準では「{told.way.label}」です。{told.why}公表の方法を決め直すか、理由を書いてください。"
+    return f"現在の基準では「{told.way.label}」です。{told.why}公表方法を変更するか、理由を入力してください。"
 
 
 class DecidePublicationView(IncidentFormView):
     form_class = DecidePublicationForm
     form_takes = {"incident": "object"}
     service = services.decide_publication
-    heading = "公表の方法の決定"
-    submit_label = "決定する"
+    heading = "公表方法の決定"
+    submit_label = "決定"
 
     def get_form(self, form_class: Any = None) -> Any:
         """With what the criteria say, which is chosen until something is decided."""
         form = super().get_form(form_class)
         if told := publishing.suggestion(self.object, publishing.policy_on(self.today)):
-            proposed = f"公表の基準では「{told.way.label}」。" if told.way else ""
+            proposed = f"公表基準では「{told.way.label}」。" if told.way else ""
             form.fields["publication"].help_text = f"{proposed}{told.why}"
             if told.way and not self.object.publication:
                 form.initial["publication"] = told.way
@@ -87,11 +87,11 @@ class PublishIncidentView(IncidentFormView):
     form_class = PublishForm
     service = services.publish_incident
     heading = "事故の公表"
-    submit_label = "公表した日を記録する"
+    submit_label = "公表日を登録"
 
 
 def publish_batch(request: HttpRequest) -> HttpResponse:
-    """まとめた公表: the cases that wait at the end of a period, with the words that everybody will read."""
+    """一括公表: the cases that wait at the end of a period, with the words that everybody will read."""
     today = timezone.localdate()
     policy = publishing.policy_on(today)
     periods = publishing.periods(today, policy.batch_months) if policy else []

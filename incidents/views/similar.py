@@ -1,4 +1,4 @@
-"""似た事故のページ: the panel on a case's page, and the list of all that are like it."""
+"""類似の事故のページ: the panel on a case's page, and the list of all that are like it."""
 
 from typing import Any
 
@@ -22,16 +22,16 @@ from incidents.views.answering import (
 from web.columns import Column
 from web.lists import ListView
 
-FEW = 5
+FEW = 3
 
 
 def similar_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
-    """似た事故: the likest few with the reasons, how many more there are, and how often the same happened."""
+    """類似の事故: the likest few with the reasons, how many more there are, and how often the same happened."""
     found = similar_to(incident, incident.shares, request.user)
     return {
         "similar": [(row, found.reasons(row)) for row in with_parts(found.rows)[:FEW]],
         "similar_more": max(0, found.rows.count() - FEW),
-        "repeats": repeats(incident, incident.shares, request.user),
+        "repeats": [one for one in repeats(incident, incident.shares, request.user) if one.times > 1],
     }
 
 
@@ -39,8 +39,8 @@ class SimilarIncidentListView(ListView):
     """Of a case, the likest first; the repeats in the months of `?months=`."""
 
     template_name = "incidents/similar_incident_list.html"
-    title = "似た事故"
-    caption = "似た事故の一覧。似ている点の多い順、つぎに新しい発生の順。"
+    title = "類似の事故"
+    caption = "類似の事故の一覧。共通点の多い順、発生日の新しい順。"
     only = ["title", "occurred_on", "kind__name", "cause_code", "partner"]
 
     @cached_property
@@ -52,7 +52,9 @@ class SimilarIncidentListView(ListView):
         return with_parts(self.likeness.rows).select_related(None).select_related("kind")
 
     def get_columns(self) -> list[Column]:
-        reasons = Column("似ている点", self.likeness.reasons)
+        reasons = Column(
+            "共通点", self.likeness.reasons, export_label="似ている点", export_value=self.likeness.exported_reasons
+        )
         return [TITLE_COLUMN, reasons, KIND_COLUMN, OCCURRED_COLUMN, SHARES_COLUMN, COUNTS_COLUMN]
 
     def page_context(self, page: ListPage) -> dict[str, Any]:

@@ -24,7 +24,7 @@ class SpreadAnswerListView(ListView):
     """自課への横展開の照会: what waits for an answer first, each by its due day, the latest first."""
 
     title = "横展開の照会"
-    caption = "自課への横展開の照会。回答を待っているものが先。"
+    caption = "自課への横展開の照会。未回答を先に表示。"
     queryset = SpreadAnswer.objects.select_related("spread").alias(
         waits=Q(pk__in=SpreadAnswer.objects.waiting().values("pk"))
     )
@@ -33,10 +33,10 @@ class SpreadAnswerListView(ListView):
     columns = [
         Column("件名", "spread.title", link=link_to("view_spreadanswer")),
         Column("照会先", "name"),
-        Column("照会した日", "spread.opened_on", "num"),
+        Column("照会日", "spread.opened_on", "num", export_label="照会した日"),
         Column("回答期限", "spread.due_on", "num"),
         state_column("同様の事態"),
-        Column("回答した日", "answered_on", "num"),
+        Column("回答日", "answered_on", "num", export_label="回答した日"),
     ]
 
 
@@ -72,13 +72,13 @@ class AnswerSpreadView(AnswerFormView):
     form_class = AnswerSpreadForm
     service = services.answer_spread
     heading = "横展開への回答"
-    submit_label = "回答する"
+    submit_label = "回答"
 
 
 class EnterSpreadAnswerView(AnswerFormView):
     form_class = EnterSpreadAnswerForm
     service = services.enter_spread_answer
-    heading = "回答の記入"
+    heading = "回答の入力"
 
     def get_next_url(self, result: Any) -> Any:
         return self.object.spread
@@ -89,7 +89,7 @@ class ReportFoundView(AnswerFormView):
     form_takes = {"actor": "user"}
     service = services.report_found
     heading = "見つかった事故の報告"
-    submit_label = "報告する"
+    submit_label = "報告"
     opens_result = True
 
     def perform(self, form: Any) -> Any:

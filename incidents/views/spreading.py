@@ -40,7 +40,7 @@ class SpreadListView(ListView):
     columns = [
         Column("件名", "title", link=True),
         Column("事故", "incident.title", link=link_to("view_incident", "incident_id")),
-        Column("照会した日", "opened_on", "num"),
+        Column("照会日", "opened_on", "num", export_label="照会した日"),
         Column("回答期限", "due_on", "num"),
         state_column(),
         Column("なし", lambda row: str(row.none_count), NUMBER),
@@ -59,7 +59,7 @@ class OpenSpreadView(IncidentFormView):
     form_takes = {"incident": "object"}
     service = services.open_spread
     heading = "横展開の照会"
-    submit_label = "照会する"
+    submit_label = "照会"
 
 
 class ViewSpreadView(ListView):
@@ -70,10 +70,10 @@ class ViewSpreadView(ListView):
     columns = [
         Column("照会先", "name", link=link_to("view_spreadanswer")),
         state_column("同様の事態"),
-        Column("確認したこと", "note", html=lambda row: linebreaksbr(row.note)),
-        Column("回答した日", "answered_on", "num"),
+        Column("確認内容", "note", html=lambda row: linebreaksbr(row.note), export_label="確認したこと"),
+        Column("回答日", "answered_on", "num", export_label="回答した日"),
         Column("見つかった事故", "found", link=lambda row: row.found and row.found.get_absolute_url()),
-        Column("督促した日", "reminded_on", "num"),
+        Column("督促日", "reminded_on", "num", export_label="督促した日"),
     ]
     filters = [
         ChipFilter(
@@ -131,18 +131,18 @@ class SpreadStepView(ServiceFormView):
 
 class RemindSpreadView(SpreadStepView):
     service = services.remind_spread
-    submit_label = "督促する"
+    submit_label = "督促"
     explanation = (
-        "まだ回答していない課の担当と課長に、お知らせを送ります。同じ日に二度は送りません。"
-        "学校や相手方には、画面の外で督促してください。"
+        "未回答の課の担当と課長に、お知らせを送ります。同じ日に二度は送りません。"
+        "学校や相手方には、別途督促してください。"
     )
     success_message = "{result}"
 
 
 class CloseSpreadView(SpreadStepView):
     service = services.close_spread
-    submit_label = "締め切る"
-    explanation = "締め切ったあとは、回答を受け付けません。回答していない照会先は「未回答のまま締切」として残ります。"
+    submit_label = "締切り"
+    explanation = "締切り後は、回答を受け付けません。回答していない照会先は「未回答のまま締切」として残ります。"
     success_message = "締め切りました。"
     is_destructive = True
 
@@ -150,14 +150,14 @@ class CloseSpreadView(SpreadStepView):
 class MoveSpreadDueView(SpreadStepView):
     form_class = MoveDueForm
     service = services.move_spread_due
-    submit_label = "回答期限を変える"
-    explanation = "まだ回答していない課に、新しい期限を知らせます。理由は記録に残り、お知らせには書かれません。"
-    success_message = "回答期限を変えました。"
+    submit_label = "回答期限の変更"
+    explanation = "未回答の課に、新しい期限を通知します。理由は履歴に残り、お知らせには記載されません。"
+    success_message = "回答期限を変更しました。"
 
 
 class ReopenSpreadView(SpreadStepView):
     form_class = MoveDueForm
     service = services.reopen_spread
-    submit_label = "締切りを取り消す"
-    explanation = "新しい期限まで、回答できるようになり、まだ回答していない課に知らせます。"
+    submit_label = "締切りの取消し"
+    explanation = "新しい期限まで、回答を受け付け、未回答の課に通知します。"
     success_message = "締切りを取り消しました。"

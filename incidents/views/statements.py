@@ -2,23 +2,28 @@
 
 from typing import Any
 
+from django.contrib import messages
+from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
 from incidents import issuing, outgoing
 from incidents.comparing import compare, told_figures
-from incidents.forms.statements import DraftStatementForm, IssueForm, StatementForm
+from incidents.forms.statements import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
 from incidents.joint_releases import incidents_of, readable
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementStatus
 from incidents.services import statements as services
+from incidents.services.completing import complete_statement
 from incidents.services.statement_checks import (
     NotJoinable,
     behind_the_facts,
     has_letterhead,
     missing_parts,
     sections_to_edit,
+    with_same_number,
 )
 from incidents.sheets.statements import code_of
 from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
@@ -30,18 +35,17 @@ from web.forms import ReasonForm
 from web.sheets import sheet_html, sheet_pdf
 from web.word import sheet_word
 
-_ACTIONS = ["edit_statement", "redraft_section", "issue_statement", "drop_statement"]
+_ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
 
 
-def statements_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
+def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any]:
     """書類: each with its state and what it lacks, and whether the figures stand in all that went out."""
-    rows = list(readable(incident, request.user).select_related("file").prefetch_related("sections"))
+    prefetch_related_objects(rows, "sections")
     issued = [row for row in rows if row.status == StatementStatus.ISSUED]
     drafts = {row.pk for row in rows if row.status == StatementStatus.DRAFT}
     return {
         "statements": [(row, _lacking(row) if row.pk in drafts else []) for row in rows],
         "may_compare": len(issued) > 1,
-        "may_draft": rules.may_on(request.user, "draft_statement", incident),
         "told_figures": told_figures(incident.counts, issued) if issued else [],
     }
 
@@ -56,11 +60,27 @@ class DraftStatementView(IncidentFormView):
     form_takes = {"incident": "object"}
     service = services.draft_statement
     heading = "書類の作成"
-    submit_label = "事実から作る"
+    submit_label = "下書き作成"
     error_fields = {NotJoinable: "others"}
 
     def get_initial(self) -> dict[str, Any]:
         return {name: self.request.GET.get(name, "") for name in ("kind", "law")}
+
+    def get_success_message(self, result: Any) -> str:
+        return "事案の内容から下書きを作成しました。"
+
+    def get_next_url(self, result: Any) -> Any:
+        return _next_page(result) if _is_from_steps(self.request) else result
+
+
+def _is_from_steps(request: HttpRequest) -> bool:
+    """Whether the form asks to be led on to the next step, not to the paper's own page."""
+    return "lead_on" in request.POST
+
+
+def _next_page(draft: Statement) -> str:
+    route = "complete_statement" if missing_parts(draft) else "issue_statement"
+    return reverse(route, args=[draft.incident_id, draft.pk])
 
 
 @require_GET
@@ -80,6 +100,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
         "missing": missing_parts(statement) if is_draft else [],
         "is_leak_report": statement.kind in LEAK_REPORTS,
+        "twin": with_same_number(statement) if is_draft and rules.may(request.user, "issue_statement") else None,
         "behind": behind_the_facts(statement) if visible == incidents else [],
     }
     return render(request, "incidents/statement.html", context)
@@ -137,9 +158,27 @@ class EditStatementView(StatementView, ServiceFormView):
         return {"sections": sections_to_edit(self.object), "has_letterhead": has_letterhead(self.object)}
 
 
+class CompleteStatementView(StatementView, ServiceFormView):
+    form_class = CompleteStatementForm
+    form_takes = {"statement": "object"}
+    service = complete_statement
+    heading = "必要事項の入力"
+    submit_label = "保存して確認"
+    template_name = "incidents/complete_statement.html"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"statement": self.object, "fragment": sheet_html(code_of(self.object), self.object)}
+
+    def succeed(self, result: Statement) -> HttpResponse:
+        if missing := missing_parts(result):
+            parts = "、".join(f"{part.label}（{part.why}）" for part in missing)
+            messages.warning(self.request, f"保存しました。発出するには、つぎの項目の入力が必要です：{parts}")
+        return go_to(self.request, _next_page(result))
+
+
 class RedraftSectionView(StatementView, ActionView):
     service = services.redraft_section
-    success_message = "節を事実から作りなおしました。前の文は履歴に残ります。"
+    success_message = "項目を事案の内容から再作成しました。変更前の文は履歴に残ります。"
 
     def perform(self) -> Any:
         return self.call_service(key=self.request.POST.get("key", ""))
@@ -149,11 +188,17 @@ class IssueStatementView(StatementView, ServiceFormView):
     form_class = IssueForm
     service = services.issue_statement
     heading = "書類の発出"
-    submit_label = "発出する"
+    submit_label = "発出"
     template_name = "incidents/issue_statement.html"
 
     def form_options(self) -> dict[str, Any]:
-        return {"behind": behind_the_facts(self.object)}
+        return {"statement": self.object, "behind": behind_the_facts(self.object)}
+
+    def get_success_message(self, result: Any) -> str:
+        return f"{result.get_kind_display()}を発出しました。"
+
+    def get_next_url(self, result: Any) -> Any:
+        return result.incident if _is_from_steps(self.request) else result
 
     def page_context(self, form: Any) -> dict[str, Any]:
         """The page as it will go out, without the mark of a draft."""
@@ -164,6 +209,8 @@ class IssueStatementView(StatementView, ServiceFormView):
             "fragment": sheets.render_fragment(sheet, {**sheet.values(statement), "mark": ""}, layout),
             "missing": missing_parts(statement) if statement.status == StatementStatus.DRAFT else [],
             "may": {"edit_statement"},
+            "is_leak_report": statement.kind in LEAK_REPORTS,
+            "twin": with_same_number(statement),
         }
 
 
@@ -171,7 +218,7 @@ class DropStatementView(StatementView, ServiceFormView):
     form_class = ReasonForm
     service = services.drop_statement
     heading = "書類の取りやめ"
-    submit_label = "取りやめる"
+    submit_label = "取りやめ"
 
 
 @require_GET

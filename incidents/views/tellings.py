@@ -1,4 +1,4 @@
-"""だれに知らせたかのページ."""
+"""報告・通知先のページ."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ from web.forms import ReasonForm
 
 
 def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
-    """だれに知らせたか by the day asked, the first told first; a day given only as a month stays where it begins."""
+    """報告・通知先 by the day asked, the first told first; a day given only as a month stays where it begins."""
     asked = request.GET.get("as_of", "")
     rows = incident.tellings.as_of(as_of(request).day) if asked else incident.tellings.in_use()
     return {"tellings": rows.select_related("letter")}
@@ -23,8 +23,8 @@ class EditTellingsView(IncidentFormView):
     form_class = TellingForm
     form_takes = {"on": "today"}
     service = services.edit_tellings
-    heading = "だれに知らせたか"
-    submit_label = "加える"
+    heading = "報告・通知先"
+    submit_label = "追加"
     template_name = "incidents/edit_tellings.html"
 
     def get_initial(self) -> dict[str, Any]:
@@ -41,13 +41,13 @@ class EditTellingView(PartFormView):
     form_class = EditTellingForm
     form_takes = {"on": "today"}
     service = services.edit_telling
-    heading = "知らせの編集"
+    heading = "報告・通知先の編集"
     parts = "tellings"
 
 
 class RemoveTellingView(PartFormView):
     form_class = ReasonForm
     service = services.remove_telling
-    heading = "知らせの取消し"
-    submit_label = "取り消す"
+    heading = "報告・通知先の取消し"
+    submit_label = "取消し"
     parts = "tellings"

@@ -10,6 +10,7 @@ from incidents.chronicle import last_day, shown
 from incidents.forms.timeline import EditEventForm, EnterLinesForm
 from incidents.models import Incident
 from incidents.services import timeline as services
+from incidents.steps import tab_url
 from incidents.views.answering import PartActionView, PartFormView, find_incident
 
 
@@ -29,8 +30,8 @@ def edit_timeline(request: HttpRequest, pk: int) -> HttpResponse:
     is_right, do = form.is_bound and form.is_valid(), request.POST.get("do", "preview")
     if is_right and (do == "save" or (do == "enter" and not form.told.doubts)):
         new = services.edit_timeline(incident, actor=request.user, **form.arguments())
-        messages.success(request, f"経緯に{len(new)}行を足しました。")
-        return go_to(request, f"{incident.get_absolute_url()}#timeline" if do == "enter" else request.path)
+        messages.success(request, f"経緯に{len(new)}行を追加しました。")
+        return go_to(request, tab_url(incident, "timeline") if do == "enter" else request.path)
     context = {
         **timeline_panel(request, incident),
         "incident": incident,
@@ -43,7 +44,7 @@ def edit_timeline(request: HttpRequest, pk: int) -> HttpResponse:
 class EditEventView(PartFormView):
     form_class = EditEventForm
     service = services.edit_event
-    heading = "経緯の一行の編集"
+    heading = "経緯の編集"
     parts = "events"
 
 

@@ -52,7 +52,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
         "units": units,
         "divisions": [
             ("種別", [_line(group, units, year, "kind") for group in yearly.by_kind(lines)]),
-            ("起こした者", [_line(group, units, year, "actor") for group in yearly.by_actor(lines)]),
+            ("発生元", [_line(group, units, year, "actor") for group in yearly.by_actor(lines)]),
         ],
         "total": {"cases": len(lines), "url": _log(year=year), "figures": _all_figures(lines, units)},
         "may": may,
@@ -63,14 +63,14 @@ def incident_year(request: HttpRequest) -> HttpResponse:
 
 @require_GET
 def print_incident_year(request: HttpRequest, year: int) -> HttpResponse:
-    """年度の表の印刷."""
+    """年度別一覧の印刷."""
     table = YearlyTable.objects.of_year(_real(year))
     return sheet_pdf(request, sheet.CODE, table, f"incidents-{year}", back=_page(year))
 
 
 @require_GET
 def export_incident_year(request: HttpRequest, year: int) -> HttpResponse:
-    """年度の表の出力（Word）: every cause in words, since Word makes its own pages."""
+    """年度別一覧の出力（Word）: every cause in words, since Word makes its own pages."""
     table = YearlyTable.objects.of_year(_real(year))
     fragment = sheet.fragment(table, {**sheet.values(table), "in_full": True}, timezone.localdate())
     return word_response(fragment, str(table), title=str(table), day=table.issued_on)
@@ -92,8 +92,11 @@ class YearlyTableView(ServiceView):
 class EditYearlyTableView(YearlyTableView, ServiceFormView):
     form_class = YearlyTableForm
     service = services.edit_yearly_table
-    heading = "年度の表の編集"
+    heading = "年度別一覧の編集"
     template_name = "incidents/edit_yearly_table.html"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"is_published": self.object.issued_on is not None}
 
 
 class PublishYearlyTableView(YearlyTableView, ActionView):

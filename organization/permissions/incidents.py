@@ -23,14 +23,14 @@ _ALSO_CLOSED = {**_OWN, **_office(REPORTED, OPEN, CLOSED)}
 INCIDENTS: dict[str, Rule] = {
     "incident_list": Rule("事故の一覧", _SEE),
     "view_incident": Rule("事故の閲覧", _SEE),
-    "similar_incident_list": Rule("類似事故の一覧", _SEE),
+    "similar_incident_list": Rule("類似の事故の一覧", _SEE),
     "report_incident": Rule(
         "事故の報告",
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()},
     ),
     "occurrence_echo": page("発生日の読み取り", *DEPARTMENT, Role.OFFICE),
     "edit_incident": Rule(
-        "事故の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}
+        "事案の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}
     ),
     "edit_timeline": Rule("経緯の編集", _OWN_OR_OFFICE),
     "edit_event": Rule("経緯の行の編集", _OWN_OR_OFFICE),
@@ -39,15 +39,15 @@ INCIDENTS: dict[str, Rule] = {
     "edit_tellings": Rule("報告・通知先の登録", _OWN_OR_OFFICE),
     "edit_telling": Rule("報告・通知先の編集", _OWN_OR_OFFICE),
     "remove_telling": Rule("報告・通知先の取消し", _OWN_OR_OFFICE, needs_reason=True),
-    "edit_measures": Rule("再発防止策の記入", _ALSO_CLOSED),
+    "edit_measures": Rule("再発防止策の登録", _ALSO_CLOSED),
     "edit_measure": Rule("再発防止策の編集", _ALSO_CLOSED),
     "remove_measure": Rule("再発防止策の取消し", _ALSO_CLOSED),
     "accept_incident": Rule("事故の受付", _office(REPORTED)),
     "answer_duties": Rule(
-        "報告義務の判断", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}
+        "報告義務の判定", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}
     ),
     "exempt_notice": Rule("本人通知を行わない理由の登録", _office(OPEN)),
-    "settle_severity": Rule("重大事故の判断", _office(REPORTED, OPEN, CLOSED), needs_reason=True),
+    "settle_severity": Rule("重大事故の判定", _office(REPORTED, OPEN, CLOSED), needs_reason=True),
     "close_incident": Rule("事故の終了", _office(OPEN)),
     "reopen_incident": Rule("事故の終了の取消し", _office(CLOSED), needs_reason=True),
     "incident_figures": Rule("事故の件数", _SEE),
@@ -57,7 +57,7 @@ INCIDENTS: dict[str, Rule] = {
     "export_incident_year": Rule("事故の年度別一覧のWord出力", _SEE_ALL),
     "edit_yearly_table": Rule("事故の年度別一覧の編集", _office()),
     "publish_yearly_table": Rule("事故の年度別一覧の公表", _office()),
-    "decide_publication": Rule("事故の公表の方法の決定", _office(OPEN, CLOSED)),
+    "decide_publication": Rule("事故の公表方法の決定", _office(OPEN, CLOSED)),
     "publish_incident": Rule("事故の公表", _office(OPEN, CLOSED)),
     "publish_batch": Rule("事故の一括公表", _office(OPEN, CLOSED)),
     "cancel_incident": Rule("事故の取消し", _office(REPORTED, OPEN), needs_reason=True),
@@ -68,7 +68,8 @@ INCIDENTS: dict[str, Rule] = {
     "copy_statement": Rule("漏えい等報告の転記", _SEE),
     "compare_statements": Rule("書類の比較", _SEE),
     "edit_statement": Rule("書類の編集", _office(OPEN)),
-    "redraft_section": Rule("節の下書きの再作成", _office(OPEN)),
+    "complete_statement": Rule("書類の必要事項の入力", _office(OPEN)),
+    "redraft_section": Rule("書類の項目の再作成", _office(OPEN)),
     "issue_statement": Rule("書類の発出", _office(OPEN)),
     "drop_statement": Rule("書類の取りやめ", _office(OPEN), needs_reason=True),
 }
@@ -85,7 +86,7 @@ INCIDENTS |= {
     "close_spread": Rule("横展開の締切り", _office(OPEN)),
     "move_spread_due": Rule("横展開の回答期限の変更", _office(OPEN), needs_reason=True),
     "reopen_spread": Rule("横展開の締切りの取消し", _office(CLOSED), needs_reason=True),
-    "enter_spread_answer": Rule("横展開の回答の記入", _office(OPEN)),
+    "enter_spread_answer": Rule("横展開の回答の入力", _office(OPEN)),
     "spread_answer_list": page("自課への横展開の照会の一覧", *DEPARTMENT),
     "view_spreadanswer": Rule("横展開の回答の閲覧", {**_READ_SPREADS, **_ASKED}),
     "answer_spread": Rule("横展開への回答", {**_ASKED_WHILE_OPEN, Role.SYSTEM: ward(OPEN)}),

@@ -121,7 +121,15 @@ def incidents():
         Page("answer_duties", "kokai-tanto", [owed.pk]),
         Page("exempt_notice", "kokai-tanto", [owed.pk]),
         Page("settle_severity", "kokai-tanto", [owed.pk]),
-        *[Page(f"{name}_statement", "kokai-tanto", [owed.pk, report.pk]) for name in ("copy", "issue")],
+        *[Page(f"{name}_statement", "kokai-tanto", [owed.pk, report.pk]) for name in ("copy", "complete", "issue")],
+        *[
+            Page("view_incident", "kokai-tanto", [owed.pk], query=f"?tab={tab}")
+            for tab in ("duties", "statements", "spreads")
+        ],
+        *[
+            Page("view_incident", "kokai-tanto", [incident.pk], query=f"?tab={tab}")
+            for tab in ("facts", "timeline", "tellings", "history")
+        ],
         Page("cancel_incident", "kokai-tanto", [incident.pk]),
         Page("edit_timeline", "suishin-tanto", [incident.pk]),
         Page("edit_event", "suishin-tanto", [incident.pk, event.pk]),

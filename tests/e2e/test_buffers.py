@@ -15,7 +15,7 @@ def form(ward):
     """The form of an incident in another browser, after the first was closed in the middle of it."""
     first = ward.window("suishin-tanto")
     first.goto("/incidents/")
-    first.get_by_role("link", name="事故を報告する").click()
+    first.get_by_role("link", name="事故を報告").click()
     field(first, "件名").fill(TITLE)
     field(first, "種別").select_option("誤送信")
     return reopened(ward, first, SUMMARY)
@@ -36,11 +36,11 @@ def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
     ward.picture(form, "buffer")
     form.get_by_role("button", name="一時保存を復元").click()
     expect(field(form, "内容")).to_have_value(SUMMARY)
-    form.get_by_role("button", name="報告する").click()
+    form.get_by_role("button", name="報告", exact=True).click()
     expect(form.get_by_role("alert")).to_be_visible()  # the day is missing
     form.context.add_cookies([{"name": "csrftoken", "value": "a" * 32, "url": ward.address}])  # as a new sign-in does
-    field(form, "発生した日").fill(day(1))
-    form.get_by_role("button", name="報告する").click()
+    field(form, "発生日").fill(day(1))
+    form.get_by_role("button", name="報告", exact=True).click()
     expect(heading(form)).to_have_text(TITLE)
     ward.settle()
     assert not FormBuffer.objects.exists()
@@ -56,7 +56,7 @@ def test_it_is_thrown_away_by_who_does_not_want_it(ward, form):
 def test_it_does_not_take_the_place_of_what_somebody_saved_since(ward):
     clerk, office = ward.window("suishin-tanto"), ward.window("kokai-tanto")
     report(clerk, "2名分")
-    clerk.get_by_role("link", name="事実を直す").click()
+    clerk.get_by_role("link", name="事案を編集").click()
     clerk = reopened(ward, clerk, "担当の書きかけ")
     office.goto(clerk.url)
     field(office, "内容").fill("情報公開課が直した内容")

@@ -300,7 +300,7 @@ def carry_an_incident(city, clerk, office):
     ):
         incident.draft(office, kind, under)
         incident.fill_gaps(office, "なし")
-        assert words in city.paper(office, "PDF"), kind
+        assert words in city.paper(office, "PDF出力"), kind
         incident.issue(office)
 
 

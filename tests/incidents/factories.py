@@ -71,7 +71,7 @@ def known(day: str = "R6.5.10", **values: Any) -> Incident:
 
 
 def answered(incident: Incident, on: date, **replies: str) -> Incident:
-    """`incident` with all that is asked about it answered 「あたらない」, but for `replies` (rule43_4="yes")."""
+    """`incident` with all that is asked about it answered 「非該当」, but for `replies` (rule43_4="yes")."""
     given = {code.replace("_", "-"): DutyReply(reply) for code, reply in replies.items()}
     asked = [question.head.code for question in duties_of(incident, on).questions]
     answers = {code: (given.get(code, DutyReply.NO), "確かめたため") for code in asked}
@@ -96,6 +96,6 @@ def sent(incident: Incident, kind: str, on: date, law: str = "", file: StoredFil
 def spread(incident: Incident | None = None, on: date | None = None, **given: Any) -> Spread:
     """An inquiry about an accepted case, to all departments unless `given` says otherwise; due in a week."""
     on = on or timezone.localdate()
-    asked = {"title": "誤送付についての横展開の照会", "text": "同様の事態がないかを確かめてください。"}
+    asked = {"title": "誤送付についての横展開の照会", "text": "同様の事態がないかを確認してください。"}
     asked |= {"due_on": on + timedelta(days=7), "whom": Whom(all_departments=True), "token": uuid.uuid4()} | given
     return open_spread(incident or known(), actor=SYSTEM, on=on, **asked)

@@ -17,3 +17,15 @@ def boxes(client, url):
     form = client.get(url).context["form"]
     shown = {name: form[name].value() for name in form.fields}
     return {name: "" if value is None else str(getattr(value, "text", value)) for name, value in shown.items()}
+
+
+RELEASED = {
+    "発生元": "起こした者", "共通点": "似ている点", "照会日": "照会した日", "回答日": "回答した日",
+    "督促日": "督促した日", "確認内容": "確認したこと",
+}  # fmt: skip
+
+
+def as_released(table):
+    """The rows of a page in the words that its exported file keeps."""
+    rows = [[cell.replace("同じ語句", "同じことば") for cell in row] for row in table[1:]]
+    return [[RELEASED.get(heading, heading) for heading in table[0]], *rows]

@@ -1,4 +1,4 @@
-"""報告の義務の判断: each head is asked by the law of the day of knowing, answered with reasons, and kept as it was."""
+"""報告義務の判定: each head is asked by the law of the day of knowing, answered with reasons, and kept as it was."""
 
 from datetime import date
 
@@ -16,6 +16,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, LeakPolicy
 from incidents.services import reporting
 from incidents.services.duties import NotAsked, answer_duties
+from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, edited, known, reported, sent
@@ -51,7 +52,7 @@ def policy(*, names_care, since=None, until=None):
         ("R4.3.31", 0, ["施行前：令和5年4月1日から適用されます。", "施行前：令和4年4月1日から適用されます。"]),
         ("R4.4.1", 4, ["施行前：令和5年4月1日から適用されます。", ""]),
         ("R5.3.31", 4, ["施行前：令和5年4月1日から適用されます。", ""]),
-        ("R5.4.1", 8, ["規則第43条第5号は、条例要配慮個人情報を定める条例がないため問いません。", ""]),
+        ("R5.4.1", 8, ["規則第43条第5号は、条例要配慮個人情報を定める条例がないため対象外です。", ""]),
     ],
 )
 def test_only_the_heads_that_held_on_the_day_of_knowing_are_asked(day, count, words):
@@ -83,8 +84,8 @@ def test_the_count_begins_with_the_first_day_on_which_anybody_of_the_ward_notice
 
 def test_the_page_says_from_which_day_it_counts_and_why():
     incident = known("R6.5.2", noticed_on="R6.5.2", department_knew_on="", office_knew_on="R6.5.18")
-    page = signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
-    assert "気付いた日（1日目）は令和6年5月2日（木）です。区または委託先などのだれかが、はじめに気付いた" in page
+    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    assert "発覚日（1日目）は令和6年5月2日（木）です。区または委託先などが最初に事態を知った" in page
 
 
 def test_a_report_with_the_required_boxes_alone_is_counted_from_its_own_day_until_a_day_is_written():
@@ -93,7 +94,7 @@ def test_a_report_with_the_required_boxes_alone_is_counted_from_its_own_day_unti
         incident = edited(incident, "2名分", office_knew_on=office_knew_on)
         duties = duties_of(incident, today)
         assert (duties.knowing.day, duties.lacks_the_day, len(duties.reference)) == (today, True, 2)
-    page = signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
+    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
     assert "には知っていたため、この日を1日目として数えています。" in page
 
 
@@ -101,7 +102,7 @@ def test_a_case_of_a_table_without_a_day_of_knowing_is_not_counted():
     incident = known("R6.5.10", department_knew_on="")
     incident.filed_on = None
     knowing = duties_of(incident, DAY).knowing
-    assert (knowing.day, "期限を数えるには日が必要です" in knowing.words) == (None, True)
+    assert (knowing.day, "期限を計算できません" in knowing.words) == (None, True)
 
 
 def test_of_a_month_the_earliest_day_that_it_can_have_been_is_counted_and_the_day_asked_for():
@@ -117,12 +118,12 @@ def test_a_department_answers_what_it_knows_and_the_rest_stays_open():
     incident = reported(department, "101名分", occurred_on="R6.5.10", department_knew_on="R6.5.10")
     clerk = signed_in(Role.CLERK, department)
     page = clerk.get(url(incident)).content.decode()
-    assert "本人の数は101名分です（100人をこえます）。" in page
+    assert "本人の数は101名分です（100人を超えます）。" in page
     answer = clerk.post(url(incident), typed(clerk, incident, **{"reply_rule43-4": "yes", "reply_rule43-2": "unknown"}))
     assert answer.status_code == 303
     assert [head.code for head in found_heads(incident)] == ["rule43-4"]
     assert DutyAnswer.objects.count() == 2
-    shown = clerk.get(incident.get_absolute_url()).content.decode()
+    shown = clerk.get(tab_url(incident, "duties")).content.decode()
     assert ("規則第43条第4号" in shown, "速報" in shown, "本人への通知が必要です" in shown) == (True, True, True)
 
 
@@ -134,7 +135,7 @@ def test_a_no_needs_its_reason_and_what_was_typed_stays():
     )
     refused = office.post(url(incident), given)
     words = refused.content.decode()
-    assert (refused.status_code, "規則第43条第3号にあたらない理由を入力してください" in words) == (422, True)
+    assert (refused.status_code, "規則第43条第3号に該当しない理由を入力してください" in words) == (422, True)
     assert "名簿のため</textarea>" in words
     assert not DutyAnswer.objects.exists()
 
@@ -145,7 +146,8 @@ def test_a_no_that_the_facts_say_themselves_takes_their_reason():
     heads = [f"mynumber-{number}" for number in (1, 2, 3, 4)]
     given = typed(office, incident, **{f"reply_{code}": "no" for code in heads})
     assert office.post(url(incident), given).status_code == 303
-    assert set(DutyAnswer.objects.values_list("reply", "reason")) == {("no", "特定個人情報をふくみません。")}
+    answers = DutyAnswer.objects.filter(head__in=heads)
+    assert list(answers.values_list("reply", "reason")) == [("no", "特定個人情報を含みません。")] * 4
 
 
 def test_a_refused_answer_leaves_none_of_the_others():
@@ -194,7 +196,7 @@ def test_facts_that_grew_after_an_answer_are_held_against_it():
     assert duties_of(incident, DAY).contradictions == []
     incident = edited(incident, "101名分")
     (words,) = duties_of(incident, DAY).contradictions
-    assert "規則第43条第4号は「あたらない」と判断されていますが、本人の数は101名分です" in words
+    assert "規則第43条第4号は「非該当」と判定されていますが、本人の数は101名分です" in words
     assert words in signed_in(Role.AUDITOR).get(incident.get_absolute_url()).content.decode()
 
 
@@ -204,7 +206,7 @@ def test_an_answer_to_a_head_that_no_longer_held_when_the_day_was_put_right_is_t
     incident.full_clean()
     incident.save_as(SYSTEM, action="edit_incident")
     duties = duties_of(incident, DAY)
-    assert "令和5年3月31日に知った事故では問いません" in duties.contradictions[0]
+    assert "令和5年3月31日に発覚した事故は対象外です" in duties.contradictions[0]
     assert duties.deadlines == []
 
 
@@ -253,12 +255,12 @@ def test_the_page_shows_the_clocks_as_they_stood_on_a_day():
     )
     assert ("令和5年12月3日は4日目" in early, "報告済" in early) == (True, False)
     assert ("30日目の12月29日（金）は閉庁日のため翌開庁日" in later, "報告済" in later) == (True, True)
-    assert "まだ知られていません" in office.get(f"{incident.get_absolute_url()}?as_of=R5.11.29").content.decode()
+    assert "発覚していません" in office.get(f"{incident.get_absolute_url()}?as_of=R5.11.29").content.decode()
 
 
 def test_a_case_before_the_law_shows_its_days_for_reference_only():
     incident = known("R3.11.30")
-    page = signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
+    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
     assert "参考（施行前の事案）" in page
     assert "令和4年1月4日（火）まで" in page
     assert url(incident) not in page
@@ -298,8 +300,8 @@ def test_the_page_of_a_case_and_its_questions_ask_the_same_for_many_answers_as_f
 
 def test_a_cancelled_case_shows_no_clock():
     incident = reporting.cancel_incident(answered(known(), DAY, rule43_4="yes"), reason="事故ではない", actor=SYSTEM)
-    page = signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
-    assert ("期限は数えません" in page, "本人への通知が必要です" in page) == (True, False)
+    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    assert ("期限はありません" in page, "本人への通知が必要です" in page) == (True, False)
 
 
 def test_the_questions_stand_under_their_law_with_why_some_are_not_asked():

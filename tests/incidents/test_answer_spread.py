@@ -80,7 +80,7 @@ def test_a_department_answers_and_puts_its_answer_right(asked, role):
 
 
 def test_found_needs_a_word_and_nothing_is_saved_without(asked):
-    with pytest.raises(ValidationError, match="確認したこと"):
+    with pytest.raises(ValidationError, match="確認内容"):
         answer(asked, "found", "")
     asked.refresh_from_db()
     assert (asked.reply, asked.lock) == ("", 0)
@@ -128,7 +128,7 @@ def test_the_office_enters_the_answer_of_a_school_with_the_day_on_which_it_came_
 
 @pytest.mark.parametrize("day", [TODAY - timedelta(days=1), LATER + timedelta(days=1)])
 def test_no_answer_comes_before_the_question_or_on_a_day_to_come(school, day):
-    with pytest.raises(ValidationError, match="回答した日は"):
+    with pytest.raises(ValidationError, match="回答日は"):
         enter(school, answered_on=day)
 
 

@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from incidents.models import Incident
+from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
@@ -20,7 +21,7 @@ def test_they_are_kept_as_typed_and_the_page_tells_which_a_cp932_file_replaces()
     typed = boxes(office, url) | {"summary": f"{SUMMARY}（齐）", "cause": "⑴確認不足"}
     assert office.post(url, typed).status_code == 303
     assert Incident.objects.get(pk=case.pk).summary == f"{SUMMARY}（齐）"
-    for page in (case.get_absolute_url(), url):
+    for page in (tab_url(case, "facts"), url):
         assert "CP932のCSVでは〓に置き換わる文字：齐、𠮷、⑴（" in office.get(page).content.decode(), page
     refused = office.post(url, typed | {"occurred_on": "R6.13"})
     assert refused.status_code == 422
@@ -29,7 +30,7 @@ def test_they_are_kept_as_typed_and_the_page_tells_which_a_cp932_file_replaces()
 
 def test_a_case_that_a_cp932_file_can_hold_says_nothing():
     case = reported(summary="一斉送信〜")
-    assert "CP932" not in signed_in(Role.OFFICE).get(case.get_absolute_url()).content.decode()
+    assert "CP932" not in signed_in(Role.OFFICE).get(tab_url(case, "facts")).content.decode()
 
 
 @pytest.mark.parametrize("items", ["", "all"])

@@ -57,12 +57,12 @@ def test_a_date_without_a_year_is_kept_with_its_year():
 @pytest.mark.parametrize(
     ("text", "words"),
     [
-        ("保護者から連絡", "1行め：はじめの行は、日付から"),
-        ("R3.2.30 通知", "1行め：令和3年2月30日という日はありません"),
-        ("R3.12.1 通知\n12月2日（月） 返却", "2行め：令和3年12月2日は木曜日です"),
-        ("R3.12.1\nR3.12.2 返却", "1行め：日付のあとに、内容がありません"),
-        ("R3.12.1 午後4時", "1行め：時刻のあとに、内容がありません"),
-        ("R3.12.1 25:99 通知", "1行め：「25:99」という時刻はありません"),
+        ("保護者から連絡", "1行目：最初の行は、日付から"),
+        ("R3.2.30 通知", "1行目：令和3年2月30日という日はありません"),
+        ("R3.12.1 通知\n12月2日（月） 返却", "2行目：令和3年12月2日は木曜日です"),
+        ("R3.12.1\nR3.12.2 返却", "1行目：日付の後に、内容がありません"),
+        ("R3.12.1 午後4時", "1行目：時刻の後に、内容がありません"),
+        ("R3.12.1 25:99 通知", "1行目：「25:99」という時刻はありません"),
         ("R3.12.1 午前10時〜25時 会議", "という時刻はありません"),
         ("R3.12.1 9時75分 会議", "という時刻はありません"),
         (f"R3.12.1 {'長' * 2001}", "2,000文字以内"),
@@ -76,7 +76,7 @@ def test_each_line_that_cannot_be_understood_is_named(text, words):
 def test_a_day_before_the_one_above_is_told_but_taken():
     found = read("R3.12.28 通知\n1/5 返却\nR3.1 配布\nR3.1.20 会議")
     assert [line.day.display(dense=True) for line in found.lines] == ["R3.12.28", "R3.1.5", "R3.1", "R3.1.20"]
-    assert [words[:3] for words in found.doubts] == ["2行め"]
+    assert [words[:3] for words in found.doubts] == ["2行目"]
 
 
 DAYS = st.dates(min_value=date(1990, 1, 1), max_value=date(2040, 12, 31))

@@ -78,12 +78,12 @@ def test_a_case_known_before_the_law_is_not_asked(day):
 @pytest.mark.parametrize("day", ["", "令和6年5月", "令和6年"])
 def test_a_case_whose_day_of_knowing_is_not_known_to_the_day_stays_open(day):
     words = refusal(ready(department_knew_on=day))
-    assert "所管課が知った日（日まで" in words
+    assert "発覚日（本日以前" in words
 
 
 def test_a_day_of_knowing_that_is_still_to_come_asks_nothing_and_closes_nothing():
     incident = ready("R6.6.8")
-    assert "所管課が知った日" in refusal(incident, on=LATER)
+    assert "発覚日" in refusal(incident, on=LATER)
     assert closed(answered(incident, date(2024, 6, 8)), on=date(2024, 6, 8))
 
 
@@ -108,10 +108,10 @@ def test_a_head_that_is_no_longer_asked_is_answered_anew_before_the_case_is_clos
     incident = answered(ready("R5.5.1"), DAY, rule43_4="yes")
     incident.occurred_on = incident.department_knew_on = "R4.3.30"
     incident.save_as(SYSTEM, action="edit_incident")
-    assert "期限のない号の判断（規則第43条第4号）" in refusal(incident)
+    assert "「該当」となっている号の判定（規則第43条第4号）" in refusal(incident)
     office = signed_in(Role.OFFICE)
     url = reverse("answer_duties", args=[incident.pk])
-    assert "期限のない号" in office.get(url).content.decode()
+    assert "対象外の号" in office.get(url).content.decode()
     given = boxes(office, url) | {"reply_rule43-4": "no", "reason_rule43-4": "知った日の誤り"}
     assert office.post(url, given).status_code == 303
     assert closed(incident, on=timezone.localdate())
@@ -121,8 +121,8 @@ def test_a_case_whose_figures_left_an_answer_is_closed_when_it_was_answered_anew
     incident = answered(ready(figures="100名分"), DAY)
     incident = reopen_incident(close_incident(incident, on=LATER, actor=SYSTEM), reason="追加の判明", actor=SYSTEM)
     incident = edited(incident, "5,000名分")
-    assert refusal(incident).endswith("事実の変わった号の判断（規則第43条第4号）")
-    assert "事実の変わった" in refusal(answered(Incident.objects.get(), LATER))  # the same words again
+    assert refusal(incident).endswith("事案の変更に伴う再判定（規則第43条第4号）")
+    assert "再判定" in refusal(answered(Incident.objects.get(), LATER))  # the same words again
     given = {"rule43-4": (DutyReply.NO, "未開封のまま、すべて戻ったため")}
     incident = Incident.objects.get()
     answer_duties(incident, answers=given, lock=incident.lock, on=LATER, actor=SYSTEM)
@@ -132,7 +132,7 @@ def test_a_case_whose_figures_left_an_answer_is_closed_when_it_was_answered_anew
 
 def test_an_answer_that_the_facts_no_longer_bear_out_is_looked_at_again():
     incident = edited(answered(ready(figures="36名分"), DAY), "約100名分")
-    assert "事実の変わった号の判断（規則第43条第4号）" in refusal(incident)
+    assert "事案の変更に伴う再判定（規則第43条第4号）" in refusal(incident)
 
 
 def test_only_the_office_closes_and_only_what_it_has_accepted():

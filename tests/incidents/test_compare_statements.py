@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from incidents.comparing import compare
 from incidents.models import Incident, Statement
+from incidents.steps import tab_url
 from organization.models import User
 from tests.wards import standing_ward
 
@@ -84,11 +85,11 @@ def test_the_page_shows_them_side_by_side(both):
     turned = client.get(url, {"one": both[1].pk, "other": both[0].pk})
     assert (turned.context["one"], turned.context["other"]) == (both[1], both[0])
     assert client.get(url, {"one": "x", "other": "999999"}).context["one"] == both[0]
-    assert "見くらべる" in client.get(incident.get_absolute_url()).content.decode()
+    assert "比較" in client.get(tab_url(incident, "statements")).content.decode()
 
 
 def test_a_case_without_papers_has_nothing_to_compare():
     client = Client()
     client.force_login(User.objects.get(username="kansa"))
     url = reverse("compare_statements", args=[Incident.objects.filter(statements=None).first().pk])
-    assert "見くらべる書類がありません" in client.get(url).content.decode()
+    assert "比較する書類がありません" in client.get(url).content.decode()

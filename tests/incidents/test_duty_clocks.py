@@ -1,4 +1,4 @@
-"""報告の期限の進み: on any day after the case was known; nothing is counted from today."""
+"""報告期限の進み: on any day after the case was known; nothing is counted from today."""
 
 from datetime import date, timedelta
 from itertools import pairwise

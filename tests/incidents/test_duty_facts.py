@@ -15,7 +15,9 @@ YES, NO, UNKNOWN = DutyReply.YES, DutyReply.NO, DutyReply.UNKNOWN
 
 
 def case(*, care=None, number=None, encrypted=None):
-    return SimpleNamespace(has_special_care=care, has_my_number=number, is_encrypted=encrypted)
+    return SimpleNamespace(
+        has_special_care=care, has_my_number=number, is_encrypted=encrypted, risks_property=None, is_wrongful=None
+    )
 
 
 def persons(value, **given):

@@ -11,6 +11,7 @@ from bench.visitors import Visitor
 from common.wareki import parse
 from history.writing import SYSTEM
 from incidents.models import CauseCode, Counted, Incident, Part
+from incidents.steps import tab_url
 from organization.models import Role
 from records.kinds import OUTSOURCING, PROVISION
 from records.models import Partner
@@ -51,7 +52,7 @@ def figures(incident, counted):
 def test_the_report_asks_for_little_and_folds_the_rest_away():
     form = signed_in(Role.CLERK).get(reverse("report_incident")).context["form"]
     needed = [field.name for field in form.first_fields if field.field.required]
-    assert needed == ["department", "title", "kind", "actor", "occurred_on", "summary"]
+    assert needed == ["title", "department", "kind", "occurred_on", "summary", "actor"]
     assert not any(section.is_open for section in form.sections)
     shown = [field.name for field in form.first_fields] + [one.name for part in form.sections for one in part.fields]
     assert sorted(shown) == sorted(field.name for field in form.visible_fields())
@@ -62,7 +63,9 @@ def test_a_folded_section_in_which_something_is_wrong_is_open():
     clerk = signed_in(Role.CLERK, department)
     url = reverse("report_incident")
     answer = clerk.post(url, boxes(clerk, url) | {"department": department.pk, "activity": "9999-99"})
-    assert [part.heading for part in answer.context["form"].sections if part.is_open] == ["相手方と台帳"]
+    assert [part.heading for part in answer.context["form"].sections if part.is_open] == [
+        "詳細（判明している場合に入力）"
+    ]
     assert "という業務は登録されていません" in answer.content.decode()
 
 
@@ -71,8 +74,8 @@ def test_what_was_handled_stands_beside_what_was_affected():
     assert edited(incident, handled="リーフレット276件\n延べ300人").status_code == 303
     assert figures(incident, Counted.HANDLED) == ["リーフレット276件", "延べ300名分"]
     assert figures(incident, Counted.AFFECTED) == ["36名分"]
-    words = signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
-    assert all(one in words for one in ("扱っていた数", "リーフレット276件", "延べ300名分", "36名分"))
+    words = signed_in(Role.OFFICE).get(tab_url(incident, "facts")).content.decode()
+    assert all(one in words for one in ("取扱数", "リーフレット276件", "延べ300名分", "36名分"))
     assert edited(incident).status_code == 303
     assert incident.quantities.count() == 3  # what stands already is not written again
 
@@ -127,7 +130,7 @@ def test_the_case_is_tied_to_what_the_registers_hold_by_words():
     assert incident.provision == provision.provision
     assert incident.personal_file == personal_file.file
     assert incident.partner == partner
-    words = signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
+    words = signed_in(Role.OFFICE).get(tab_url(incident, "facts")).content.decode()
     assert all(word in words for word in ("封入封かんの委託", "就学援助ファイル", "株式会社印刷"))
     assert edited(incident).status_code == 303  # what the boxes show of them is read back alike
     assert (incident.personal_file, incident.outsourcing) == (personal_file.file, outsourcing.outsourcing)
@@ -181,8 +184,8 @@ def test_all_facts_are_kept_and_shown():
     }
     assert edited(incident, **facts).status_code == 303
     assert (incident.is_encrypted, incident.loss_record_kept, incident.has_my_number) == (False, True, None)
-    words = signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
-    for shown in ("メール（CCに設定）", "ほかの情報とあわせると分かる", "迷惑メールのおそれ", "R6.6.1"):
+    words = signed_in(Role.OFFICE).get(tab_url(incident, "facts")).content.decode()
+    for shown in ("メール（CCに設定）", "他の情報との照合により識別できる", "迷惑メールのおそれ", "R6.6.1"):
         assert shown in words
 
 

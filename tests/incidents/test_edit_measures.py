@@ -13,6 +13,7 @@ from incidents.services import reporting
 from incidents.services.measures import edit_measure, edit_measures, remove_measure
 from incidents.services.rows import RowGone
 from incidents.stamps import stamp
+from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import edited, reported
@@ -44,7 +45,7 @@ def test_a_clerk_writes_a_measure_and_says_later_that_it_is_done(incident):
     assert clerk.post(edit, boxes(clerk, edit) | {"due_on": "R6.6.30", "done_on": "R6.6.20"}).status_code == 303
     measure.refresh_from_db()
     assert measure.done_on == date(2024, 6, 20)
-    assert "令和6年6月20日に済み" in clerk.get(incident.get_absolute_url()).content.decode()
+    assert "令和6年6月20日に完了" in clerk.get(tab_url(incident, "facts")).content.decode()
 
 
 def test_open_measures_come_first_and_late_ones_are_marked_as_of_the_day_asked(incident):
@@ -54,15 +55,15 @@ def test_open_measures_come_first_and_late_ones_are_marked_as_of_the_day_asked(i
     office = signed_in(Role.OFFICE)
 
     def on(day):
-        answer = office.get(f"{incident.get_absolute_url()}?as_of={day}")
+        answer = office.get(f"{incident.get_absolute_url()}?tab=facts&as_of={day}")
         return [(row.measure.text, row.is_done, row.days_left) for row in answer.context["measures"]]
 
     assert on("R6.6.30") == [("遅れた措置", False, -2), ("期限のない措置", False, None), ("済んだ措置", True, None)]
     assert [is_done for _, is_done, _ in on("R6.6.1")] == [False, False, False]
-    assert "日超過" in office.get(f"{incident.get_absolute_url()}?as_of=R6.6.30").content.decode()
+    assert "日超過" in office.get(f"{incident.get_absolute_url()}?tab=facts&as_of=R6.6.30").content.decode()
 
 
-@pytest.mark.parametrize(("day", "words"), [(date(2024, 5, 9), "より前です"), (date(2024, 7, 2), "まだ来ていません")])
+@pytest.mark.parametrize(("day", "words"), [(date(2024, 5, 9), "より前です"), (date(2024, 7, 2), "未来の日付です")])
 def test_a_measure_is_done_after_the_case_and_not_in_days_to_come(incident, day, words):
     with pytest.raises(ValidationError, match=words) as refusal:
         a_measure(incident, done_on=day)

@@ -1,4 +1,4 @@
-"""だれに知らせたか: by whom, how, when; the letter that went out is kept and never exchanged."""
+"""報告・通知先: by whom, how, when; the letter that went out is kept and never exchanged."""
 
 from datetime import date
 
@@ -17,6 +17,7 @@ from incidents.services import reporting
 from incidents.services.rows import RowGone
 from incidents.services.tellings import TELLING_FIELDS, edit_telling, edit_tellings, remove_telling
 from incidents.stamps import stamp
+from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.files.conftest import SAMPLES
@@ -54,7 +55,7 @@ def test_a_clerk_writes_down_the_letter_to_the_persons_before_the_act(incident):
     assert [clerk.post(url, sent()).status_code for _click in range(2)] == [303, 303]
     telling = Telling.objects.get()
     assert (telling.persons, telling.asked, telling.letter.name) == (36, "パスワードの変更", "謝罪文.pdf")
-    words = clerk.get(incident.get_absolute_url()).content.decode()
+    words = clerk.get(tab_url(incident, "tellings")).content.decode()
     assert "謝罪文.pdf" in words
     assert "36人" in words
     letter = reverse("download_file", args=[telling.letter_id])
@@ -65,10 +66,10 @@ def test_a_clerk_writes_down_the_letter_to_the_persons_before_the_act(incident):
 @pytest.mark.parametrize(
     ("told_on", "words"),
     [
-        ("R3.11.18", "発生した日"),
+        ("R3.11.18", "発生日"),
         ("R3.11.29", "所管課が知った日"),
-        ("R3.10", "発生した日"),
-        ("R3.12.21", "まだ来ていません"),
+        ("R3.10", "発生日"),
+        ("R3.12.21", "未来の日付です"),
     ],
 )
 def test_nobody_is_told_before_it_happened_or_was_known_or_in_days_to_come(incident, told_on, words):

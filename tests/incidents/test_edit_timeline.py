@@ -12,6 +12,7 @@ from incidents.models import TimelineEvent
 from incidents.services import reporting
 from incidents.services.rows import RowGone
 from incidents.services.timeline import edit_event, edit_timeline, move_event, remove_event
+from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import reported
@@ -47,7 +48,7 @@ def test_a_clerk_types_the_course_checks_what_was_understood_and_saves_it(incide
     assert not TimelineEvent.objects.exists()
     assert clerk.post(page(incident), typed | {"do": "save"}).status_code == 303
     assert texts(incident) == ["依頼", "判明", "通知"]
-    words = clerk.get(incident.get_absolute_url()).content.decode()
+    words = clerk.get(tab_url(incident, "timeline")).content.decode()
     assert "知った日（1日目）" in words
     assert "12月1日（水）" in words
 
@@ -55,7 +56,7 @@ def test_a_clerk_types_the_course_checks_what_was_understood_and_saves_it(incide
 def test_a_line_added_on_the_page_of_the_case_is_saved_at_once_unless_its_day_is_in_doubt(incident):
     clerk = signed_in(Role.CLERK, incident.department)
     quick = clerk.post(page(incident), {"lines": "12/1 通知", "do": "enter"})
-    assert quick.headers["Location"] == f"{incident.get_absolute_url()}#timeline"
+    assert quick.headers["Location"] == tab_url(incident, "timeline")
     doubtful = clerk.post(page(incident), {"lines": "12/28 返却\n1/5 会議", "do": "enter"})
     assert "より前の日です" in doubtful.content.decode()
     assert texts(incident) == ["通知"]
@@ -65,7 +66,7 @@ def test_what_cannot_be_understood_is_named_by_its_line_and_stays_in_the_box(inc
     clerk = signed_in(Role.CLERK, incident.department)
     answer = clerk.post(page(incident), {"lines": "R3.11.31 判明\nR3.12.1", "do": "save"})
     words = answer.content.decode()
-    assert (answer.status_code, "1行め" in words, "2行め" in words, "R3.11.31 判明" in words) == (422, True, True, True)
+    assert (answer.status_code, "1行目" in words, "2行目" in words, "R3.11.31 判明" in words) == (422, True, True, True)
     assert not TimelineEvent.objects.exists()
 
 
@@ -173,9 +174,9 @@ def test_others_and_later_states_are_refused(incident):
 def test_lines_after_the_day_asked_are_plans_and_the_page_asks_as_much_for_many_as_for_few(incident):
     enter(incident, "12/1 通知")
     office = Visitor(person(Role.OFFICE))
-    urls = [incident.get_absolute_url(), page(incident)]
+    urls = [tab_url(incident, "timeline"), page(incident)]
     few = [statements(lambda url=url: office.get(url)) for url in urls]
     enter(incident, "\n".join(f"12/{number} 会議{number}" for number in range(2, 20)))
     assert [statements(lambda url=url: office.get(url)) for url in urls] == few
-    answer = signed_in(Role.OFFICE).get(f"{incident.get_absolute_url()}?as_of=R3.12.5")
+    answer = signed_in(Role.OFFICE).get(f"{incident.get_absolute_url()}?tab=timeline&as_of=R3.12.5")
     assert [line.is_plan for line in answer.context["timeline"]] == [False] * 5 + [True] * 14

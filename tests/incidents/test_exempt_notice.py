@@ -12,6 +12,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, NoticeExemption
 from incidents.services.duties import NoticeNotOwed, exempt_notice
 from incidents.services.reporting import cancel_incident
+from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, known, sent
@@ -41,12 +42,12 @@ def test_the_office_excuses_the_notice_with_a_measure_and_takes_it_back():
     incident, office = owed(), signed_in(Role.OFFICE)
     given = {"exemption": "difficult", "measure": "ホームページで公表"}
     assert office.post(url(incident), boxes(office, url(incident)) | given).status_code == 303
-    page = office.get(incident.get_absolute_url()).content.decode()
-    assert ("本人に通知しない：" in page, "代わりの措置：ホームページで公表" in page) == (True, True)
+    page = office.get(tab_url(incident, "duties")).content.decode()
+    assert ("本人に通知しない：" in page, "代替措置：ホームページで公表" in page) == (True, True)
     assert office.post(url(incident), boxes(office, url(incident)) | {"exemption": ""}).status_code == 303
     incident = Incident.objects.get()
     assert (incident.notice_exemption, incident.substitute_measure) == ("", "")
-    assert "本人への通知が必要です" in office.get(incident.get_absolute_url()).content.decode()
+    assert "本人への通知が必要です" in office.get(tab_url(incident, "duties")).content.decode()
     assert [row.notice_exemption for row in incident.history.order_by("history_id")][-2:] == ["difficult", ""]
 
 
@@ -54,7 +55,7 @@ def test_a_difficult_notice_needs_its_measure():
     incident, office = owed(), signed_in(Role.OFFICE)
     refused = office.post(url(incident), boxes(office, url(incident)) | {"exemption": "difficult"})
     assert (refused.status_code, "通知に代わる措置を入力してください" in refused.content.decode()) == (422, True)
-    with pytest.raises(ValidationError, match="代わりの措置が必要"):
+    with pytest.raises(ValidationError, match="代替措置が必要"):
         exempted(incident, measure="")
     assert Incident.objects.get().notice_exemption == ""
 
@@ -63,7 +64,7 @@ def test_what_is_not_owed_is_not_excused():
     incident = answered(known(), DAY)
     with pytest.raises(NoticeNotOwed):
         exempted(incident)
-    assert "本人への通知が必要です" not in signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
+    assert "本人への通知が必要です" not in signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
 
 
 def test_the_notice_is_owed_under_each_law_until_it_went_out():

@@ -103,7 +103,7 @@ def test_figures_of_different_units_are_never_added():
         Quantity(value=28, unit="件", of_what="発信履歴"),
     ]
     assert total(rows[:1] * 2) == 34
-    with pytest.raises(MixedUnits, match="単位のちがう数は合計できません"):
+    with pytest.raises(MixedUnits, match="単位の異なる数は合計できません"):
         total(rows[:2])
     with pytest.raises(MixedUnits):
         total(rows[1:])
@@ -120,7 +120,7 @@ def test_a_figure_that_counts_persons_twice_is_not_added_to_one_of_persons():
 def test_what_was_handled_is_never_added_to_what_was_affected():
     rows = [Quantity(value=276, unit="名分", counted=Counted.HANDLED), Quantity(value=36, unit="名分")]
     for adding in (total, totals):
-        with pytest.raises(MixedUnits, match="扱っていた数"):
+        with pytest.raises(MixedUnits, match="取扱数"):
             adding(rows)
 
 

@@ -14,7 +14,7 @@ from incidents.services.reporting import accept_incident, cancel_incident
 from organization.models import Role
 from tests.ending import end_transaction
 from tests.incidents.factories import IncidentKindFactory, reported
-from tests.incidents.pages import signed_in
+from tests.incidents.pages import as_released, signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.web.test_exports import exported, shown
 
@@ -183,4 +183,4 @@ def test_the_list_and_its_file_agree(two):
     office = Visitor(person(Role.OFFICE))
     page = shown(office, reverse(LIST))
     assert len(page) == 3
-    assert exported(office, reverse(LIST), "csv-utf8") == page
+    assert exported(office, reverse(LIST), "csv-utf8") == as_released(page)

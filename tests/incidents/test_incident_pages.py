@@ -95,7 +95,7 @@ def test_a_report_to_the_outside_before_the_office_knew_is_refused():
         ({"department_knew_on": "令和6年4月"}, "より前です"),
         ({"quantities": "36"}, "単位がありません"),
         ({"occurred_on": "令和6年2月30日"}, "2月30日"),
-        ({"occurred_on": ""}, "発生した日を入力してください"),
+        ({"occurred_on": ""}, "発生日を入力してください"),
         ({"summary": "<script>alert(1)</script>"}, "HTMLのタグ"),
     ],
 )
@@ -152,9 +152,9 @@ def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved():
     url = reverse("edit_incident", args=[incident.pk])
     mine, hers = boxes(clerk, url), boxes(office, url)
     assert office.post(url, hers | {"cause": "確認が不十分であったため"}).status_code == 303
-    refused = clerk.post(url, mine | {"cause": "まだ分からない"})
+    refused = clerk.post(url, mine | {"cause": "未確認"})
     words = refused.content.decode()
-    assert (refused.status_code, "確認が不十分であったため" in words, "まだ分からない" in words) == (422, True, True)
+    assert (refused.status_code, "確認が不十分であったため" in words, "未確認" in words) == (422, True, True)
 
 
 def test_whoever_saves_second_sees_the_departments_and_figures_of_the_first():
@@ -169,7 +169,7 @@ def test_whoever_saves_second_sees_the_departments_and_figures_of_the_first():
     assert told == {
         "所管": ("国保年金課\n福祉部管理課", "国保年金課"),
         "件数・人数": ("約36名分", "2名分"),
-        "起こした者": ("区直営", "委託事業者"),
+        "発生元": ("区直営", "委託事業者"),
     }
 
 
@@ -237,7 +237,7 @@ def test_a_cause_that_points_at_another_case_is_refused_beside_its_box(cause):
     department = DepartmentFactory()
     clerk = signed_in(Role.CLERK, department)
     answer = clerk.post(reverse("report_incident"), typed(clerk, department=department.pk, cause=cause))
-    assert (answer.status_code, "この事故の原因を書いてください" in answer.content.decode()) == (422, True)
+    assert (answer.status_code, "この事故の原因を入力してください" in answer.content.decode()) == (422, True)
 
 
 @pytest.mark.parametrize("month", ["0000-05", "1800-05", "1868-01", "2021-13"])

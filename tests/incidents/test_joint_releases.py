@@ -12,6 +12,7 @@ from incidents.services import statements as services
 from incidents.services.publishing import PressReleaseIsOut, decide_publication
 from incidents.services.reporting import cancel_incident
 from incidents.services.statement_checks import NotJoinable, behind_the_facts
+from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import edited, known
 from tests.incidents.pages import signed_in
@@ -51,7 +52,7 @@ def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_
     assert signed_in(Role.CLERK, first.department).get(release.get_absolute_url()).status_code == 404
 
     release = issued(release)
-    assert page in clerk.get(second.get_absolute_url()).content.decode()
+    assert page in clerk.get(tab_url(second, "statements")).content.decode()
     pdf = b"".join(clerk.get(reverse("download_file", args=[release.file_id])))
     assert fold("事案１　通知の誤送付 通知を別人に送付した。事案２　名簿の紛失 名簿を紛失した。") in fold(text_of(pdf))
     edited(first, summary="後で分かったこと")

@@ -15,6 +15,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, IncidentStatus, Publication, PublicationPolicy
 from incidents.services.duties import exempt_notice
 from incidents.services.reporting import StillOpen, close_incident, reopen_incident
+from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import answered, edited, known, sent
 from tests.incidents.pages import signed_in
@@ -43,7 +44,7 @@ def asked(incident, day=DAY):
 
 
 def page(incident):
-    return signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
+    return signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
 
 
 def closed(incident, day=DAY):
@@ -69,7 +70,7 @@ def test_row_36_one_my_number_under_no_head_is_reported_before_the_incident_is_c
 def test_the_office_sees_that_report_on_the_page_and_the_dashboard():
     incident = answered(leak(has_my_number=True), DAY)
     said = page(incident)
-    assert ("要報告" in said, "報告の義務はありません" in said) == (True, False)
+    assert ("要報告" in said, "報告義務はありません" in said) == (True, False)
     (clocks,) = groups(person(Role.OFFICE), DAY, {"view_incident"})
     assert "特定個人情報の漏えい等報告" in clocks.rows[0].detail
 

@@ -1,4 +1,4 @@
-"""漏えい等報告の期限: from the day of knowing to the last day of each report, with the days off of the calendar."""
+"""漏えい等報告期限: from the day of knowing to the last day of each report, with the days off of the calendar."""
 
 import json
 from datetime import date, timedelta
@@ -84,7 +84,7 @@ def test_each_law_has_its_own_clock_and_the_earliest_final_day_is_told_first():
 def test_without_a_head_nothing_is_owed():
     told = json.loads(run("--known-on", "R5.12.1", "--format", "json"))
     assert told == {"prompt_by": None, "final_by": None, "why": []}
-    assert run("--known-on", "令和5年12月1日") == "報告の義務はありません。\n"
+    assert run("--known-on", "令和5年12月1日") == "報告義務はありません。\n"
 
 
 def test_a_leak_of_my_numbers_under_no_head_is_reported_without_a_deadline():

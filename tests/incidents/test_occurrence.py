@@ -9,6 +9,7 @@ from incidents import occurrence, yearly
 from incidents.counts import by_years
 from incidents.models import Incident, YearlyTable
 from incidents.sheets.yearly_table import month_words
+from incidents.steps import tab_url
 from organization.models import Role
 from reports import incident_table
 from tests.incidents.factories import IncidentKindFactory, edited, reported
@@ -51,8 +52,8 @@ def test_a_department_reports_an_incident_of_unknown_date_and_number():
     typed["token"] = uuid.uuid4()
     assert [clerk.post(reverse("report_incident"), typed).status_code for _ in range(2)] == [303, 303]
     case = Incident.objects.get()
-    page = clerk.get(case.get_absolute_url()).content.decode()
-    assert all(words in page for words in ("令和3年度の表", "人数不明", "外部提供先"))
+    page = clerk.get(tab_url(case, "facts")).content.decode()
+    assert all(words in page for words in ("令和3年度の一覧", "人数不明", "外部提供先"))
     (row,) = map(incident_table.data_of, incident_table.texts(YearlyTable(fiscal_year=2021)))
     assert (row["month"], row["actor"]) == ("", "外部提供先")
     assert row["quantities"][1] == {"value": None, "unit": "名分", "certainty": "不明"}

@@ -122,6 +122,6 @@ def test_a_line_without_a_day_moves_with_the_line_above_it():
 
 
 def test_a_line_break_in_an_event_is_no_new_row():
-    (row,) = by_column([Entry(wareki.parse("令和3年12月3日"), "", "一行め\n二行め")])
-    assert row.text == "一行め二行め"
+    (row,) = by_column([Entry(wareki.parse("令和3年12月3日"), "", "一行目\n二行目")])
+    assert row.text == "一行目二行目"
     assert wareki.parse("令和3年12月3日").precision == Precision.DAY

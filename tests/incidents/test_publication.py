@@ -19,6 +19,7 @@ from incidents.models import DutyAnswer, Incident, Publication, PublicationPolic
 from incidents.services import publishing as services
 from incidents.services.reporting import PublishedWords, accept_incident, cancel_incident
 from incidents.staff_names import NamesStaff
+from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, answered, edited, reported, sent
@@ -205,21 +206,21 @@ def test_periods_are_over_and_follow_each_other_without_a_gap(day, months):
 
 def test_the_office_decides_and_publishes_on_the_pages():
     incident, office = opened(occurred_on="R6.5.1"), signed_in(Role.OFFICE)
-    page = office.get(incident.get_absolute_url()).content.decode()
+    page = office.get(tab_url(incident, "duties")).content.decode()
     assert "まとめて公表します" in page
     url = reverse("decide_publication", args=[incident.pk])
     given = boxes(office, url)
     assert given["publication"] == Publication.BATCH
     given |= {"names_checked": "", "publication": Publication.AT_ONCE}
     refused = office.post(url, given)
-    assert (refused.status_code, "その理由を書いてください" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "理由を入力してください" in refused.content.decode()) == (422, True)
     assert office.post(url, given | {"publication_ground": "区長の判断による"}).status_code == 303
     url = reverse("publish_incident", args=[incident.pk])
     given = boxes(office, url)
     assert office.post(url, given | {"published_on": "R6.4.1"}).status_code == 422
     assert office.post(url, given | {"published_on": "R6.6.1"}).status_code == 303
-    assert "公表済" in office.get(incident.get_absolute_url()).content.decode()
-    assert "令和6年6月1日" in office.get(incident.get_absolute_url()).content.decode()
+    assert "公表済" in office.get(tab_url(incident, "duties")).content.decode()
+    assert "令和6年6月1日" in office.get(tab_url(incident, "duties")).content.decode()
 
 
 def test_the_batch_is_published_on_its_page_and_a_case_that_came_since_is_shown_first():
@@ -230,7 +231,7 @@ def test_the_batch_is_published_on_its_page_and_a_case_that_came_since_is_shown_
     assert form.fields["incidents"].initial == [first.pk]
     second = decided(opened(occurred_on="R6.6.1"))
     refused = office.post(url, {"published_on": "R6.11.1", "incidents": [first.pk]})
-    assert (refused.status_code, "開いたあとに変わりました" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "開いた後に変わりました" in refused.content.decode()) == (422, True)
     done = office.post(url, {"published_on": "R6.11.1", "incidents": [first.pk, second.pk]})
     assert done.status_code == 303
     assert "公表を待っている事故はありません" in office.get(url).content.decode()
@@ -242,11 +243,11 @@ def test_a_case_that_applies_by_its_facts_is_neither_proposed_for_the_batch_nor_
     incident = edited(incident, "101名分")
     batch = f"{reverse('publish_batch')}?period=2024-09"
     refused = office.post(batch, {"published_on": "R6.11.1", "incidents": [incident.pk]})
-    assert (refused.status_code, "さきに報告の義務を判断してください" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "先に報告義務を判定してください" in refused.content.decode()) == (422, True)
     assert Incident.objects.get().published_on.is_blank
     other = accept_incident(reported(figures="101名分", occurred_on="R6.5.1"), actor=SYSTEM)
-    page = office.get(other.get_absolute_url()).content.decode()
-    assert ("記録された事実では規則第43条第4号" in page, "まとめて公表します" in page) == (True, False)
+    page = office.get(tab_url(other, "duties")).content.decode()
+    assert ("事案の内容では規則第43条第4号" in page, "まとめて公表します" in page) == (True, False)
     url = reverse("decide_publication", args=[other.pk])
     assert boxes(office, url)["publication"] == ""
     batched = {"names_checked": "", "publication": Publication.BATCH, "publication_ground": "影響のため"}
@@ -376,7 +377,7 @@ def test_a_person_typed_as_a_department_is_not_published_unseen():
     url = reverse("edit_incident", args=[incident.pk])
     given = boxes(office, url) | {"names_checked": "", "departments": "石神井保健相談所\n山田花子"}
     refused = office.post(url, given)
-    assert (refused.status_code, "見える言葉があります（山田花子）" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "思われる語があります（山田花子）" in refused.content.decode()) == (422, True)
     person(Role.CLERK, name="山田 花子")
     refused = office.post(url, given | {"names_checked": "on"})
     assert (refused.status_code, "「所管」の「山田 花子」" in refused.content.decode()) == (422, True)
@@ -411,13 +412,13 @@ def test_a_case_that_fell_under_a_head_since_its_decision_is_not_published_with_
     incident = decided(opened())
     falls_under(incident)
     given = {"incidents": [incident.pk], "published_on": ON, "on": ON, "actor": SYSTEM}
-    page = signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
-    assert "いまの基準では「すぐに公表」です。" in page
+    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    assert "現在の基準では「直ちに公表」です。" in page
     with pytest.raises(services.CriteriaSayAtOnce, match="通知の誤送付"):
         services.publish_batch(FIRST_HALF, **given)
     assert Incident.objects.get().published_on.is_blank
     decided(Incident.objects.get(), publication_ground="関係者への影響を考えたため")
-    assert "いまの基準では" not in signed_in(Role.OFFICE).get(incident.get_absolute_url()).content.decode()
+    assert "現在の基準では" not in signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
     (incident,) = services.publish_batch(FIRST_HALF, **given)
     assert not incident.published_on.is_blank
 
@@ -426,7 +427,7 @@ def test_the_administrator_ticks_the_heads_by_their_words(client, policy):
     client.force_login(person(Role.ADMIN))
     address = reverse("admin:incidents_publicationpolicy_change", args=[policy.pk])
     shown = client.get(address)
-    assert "本人の数が100人をこえる" in shown.text
+    assert "本人の数が100人を超える" in shown.text
     assert shown.context["adminform"].form["at_once_heads"].value() == policy.head_codes
     typed = {"basis": "基準", "batch_months": 6, "at_once_heads": ["rule43-1", "mynumber-2"], "change_reason": "改正"}
     assert client.post(address, typed).status_code == 302

@@ -1,4 +1,4 @@
-"""似た事故: the likest first, with the reasons, only what the reader may see; and how often the same happened."""
+"""類似の事故: the likest first, with the reasons, only what the reader may see; and how often the same happened."""
 
 import uuid
 from datetime import date
@@ -20,7 +20,7 @@ from organization.models import Role
 from records.models import Partner
 from tests.ending import end_transaction
 from tests.incidents.factories import IncidentKindFactory, edited, reported
-from tests.incidents.pages import signed_in
+from tests.incidents.pages import as_released, signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.web.test_exports import exported, shown
 
@@ -79,7 +79,7 @@ def test_cases_are_ranked_by_what_they_share_and_the_reasons_are_told(department
         ("原因", "同じ原因"),
         ("相手方", "同じ相手方"),
         ("課だけ", "同じ課"),
-        ("ことば", "同じことば（電子証明書）"),
+        ("ことば", "同じ語句（電子証明書）"),
         ("種別だけ", "同じ種別"),
     ]
 
@@ -99,7 +99,7 @@ def test_a_word_that_many_cases_hold_says_nothing_and_neither_does_the_name_of_t
     for number in range(4):
         case(f"{number}件め", departments[1], summary="個人情報と銀行口座。誤送付ではない")
     case("一件だけ", departments[1], summary="医療費通知の個人情報を渡した")
-    assert alike(incident) == [("一件だけ", "同じことば（医療費通知）")]
+    assert alike(incident) == [("一件だけ", "同じ語句（医療費通知）")]
 
 
 def test_a_shared_department_counts_by_its_printed_name_too(departments):
@@ -192,14 +192,14 @@ def test_months_go_back_by_whole_months_and_never_past_the_end_of_one(day, month
     assert months_before(day, months + more) <= found
 
 
-def test_the_panel_shows_five_and_how_many_more_and_leads_to_the_whole_list(departments):
+def test_the_panel_shows_three_and_how_many_more_and_leads_to_the_whole_list(departments):
     incident = case("一つめ", departments[0], cause_code=cause())
     for number in range(7):
         case(f"{number}件め", departments[1], cause_code=cause())
     office = signed_in(Role.OFFICE)
     answer = office.get(incident.get_absolute_url())
     words = answer.content.decode()
-    assert (len(answer.context["similar"]), "ほか2件" in words, "同じ原因" in words) == (5, True, True)
+    assert (len(answer.context["similar"]), "ほか4件" in words, "同じ原因" in words) == (3, True, True)
     assert "BCCの設定誤り：24か月で8回目" in words
     page = office.get(reverse("similar_incident_list", args=[incident.pk]))
     assert len(page.context["rows"]) == 7
@@ -229,4 +229,4 @@ def test_pages_and_files_agree_and_ask_the_same_for_many_as_for_few(departments)
     assert [statements(lambda url=url: office.get(url)) for url in urls] == few
     assert max(few[:3]) <= 15  # three of them: what is known of the case itself
     rows = shown(office, page)
-    assert exported(office, page, "csv-utf8")[: len(rows)] == rows
+    assert exported(office, page, "csv-utf8")[: len(rows)] == as_released(rows)

@@ -12,9 +12,10 @@ from incidents.addressees import Whom
 from incidents.models import Incident, Spread, SpreadAnswer
 from incidents.services.spread_answers import answer_spread
 from incidents.services.spreading import close_spread
+from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import IncidentKindFactory, known, spread
-from tests.incidents.pages import boxes, signed_in
+from tests.incidents.pages import as_released, boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.web.test_exports import exported, shown
 
@@ -50,7 +51,7 @@ def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(dep
     assert [answer.headers["Location"] for answer in answers] == [made.get_absolute_url()] * 2
     assert made.answers.filter(name="第一小学校").count() == 1
     assert made.answers.filter(department=department).count() == 1
-    assert f"未回答 {made.answers.count()}" in text(office, incident.get_absolute_url())
+    assert f"未回答 {made.answers.count()}" in text(office, tab_url(incident, "spreads"))
 
 
 @pytest.mark.parametrize(
@@ -58,7 +59,7 @@ def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(dep
     [
         ({"text": ""}, "本文を入力してください"),
         ({"title": ""}, "件名を入力してください"),
-        ({"due_on": "R3.1.1"}, "きょう以後の日"),
+        ({"due_on": "R3.1.1"}, "以後の日にしてください"),
         ({"due_on": ""}, "回答期限を入力してください"),
         ({"names": ""}, "照会先がありません"),
         ({"names": "あ" * 201}, "200文字以内"),
@@ -84,16 +85,16 @@ def test_a_department_answers_on_its_own_page_which_shows_nothing_of_the_case(de
     address = row.get_absolute_url()
     pages = [text(clerk, one) for one in (address, url("answer_spread", row.pk), url("spread_answer_list"))]
     assert [("児童名簿" in page, incident.get_absolute_url() in page) for page in pages] == [(False, False)] * 3
-    assert "同様の事態がないかを確かめてください。" in pages[0]
+    assert "同様の事態がないかを確認してください。" in pages[0]
     assert clerk.get(incident.get_absolute_url()).status_code == 404
     assert clerk.get(row.spread.get_absolute_url()).status_code == 403
     given = boxes(clerk, url("answer_spread", row.pk))
     refused = clerk.post(url("answer_spread", row.pk), given | {"reply": "found", "note": ""})
-    assert (refused.status_code, "確認したことを入力してください" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "確認内容を入力してください" in refused.content.decode()) == (422, True)
     assert clerk.post(url("answer_spread", row.pk), given | {"reply": ""}).status_code == 422
     saved = clerk.post(url("answer_spread", row.pk), given | {"reply": "none"})
     assert saved.headers["Location"] == address
-    assert "回答を直す" in text(clerk, address)
+    assert "回答を修正" in text(clerk, address)
 
 
 def test_found_leads_to_the_report_of_the_case_and_the_answer_is_tied_to_it(department):
@@ -163,7 +164,7 @@ def test_the_answers_stand_open_first_with_their_counts_and_are_narrowed_and_exp
     for query, rows in (("", 3), ("?reply=open", 1), ("?reply=found", 1), ("?reply=none", 1), ("?reply=x", 3)):
         table = shown(office, made.get_absolute_url() + query)
         assert len(table) == rows + 1
-        assert exported(office, made.get_absolute_url() + query, "csv-utf8") == table
+        assert exported(office, made.get_absolute_url() + query, "csv-utf8") == as_released(table)
 
 
 def test_a_list_asks_the_same_for_many_as_for_few_and_is_paged(department):
@@ -172,7 +173,7 @@ def test_a_list_asks_the_same_for_many_as_for_few_and_is_paged(department):
     made = spread(incident)
     seen = [(clerk, url("spread_answer_list")), (office, url("spread_list")), (office, made.get_absolute_url())]
     seen += [(who, f"{address}?export=csv-utf8") for who, address in seen]
-    seen += [(office, incident.get_absolute_url()), (office, url("home")), (clerk, url("home"))]
+    seen += [(office, tab_url(incident, "spreads")), (office, url("home")), (clerk, url("home"))]
     few = [statements(lambda who=who, address=address: who.get(address)) for who, address in seen]
     for number in range(60):
         DepartmentFactory(name=f"第{number}課", parent=department.parent)
@@ -189,9 +190,9 @@ def test_a_list_asks_the_same_for_many_as_for_few_and_is_paged(department):
         page = office.get(f"{made.get_absolute_url()}?page=2").context["list"]["pager"]
     assert len(page.rows) == 10
     table = shown(clerk, url("spread_answer_list"))
-    assert exported(clerk, url("spread_answer_list"), "csv-utf8") == table
+    assert exported(clerk, url("spread_answer_list"), "csv-utf8") == as_released(table)
     listed = shown(office, url("spread_list"))
-    assert exported(office, url("spread_list"), "csv-utf8") == listed
+    assert exported(office, url("spread_list"), "csv-utf8") == as_released(listed)
     assert len(listed) == 5
 
 
@@ -218,7 +219,7 @@ def test_the_cases_own_department_does_not_see_whom_the_office_asked(department)
     incident = known()
     made = spread(incident)
     clerk = signed_in(Role.CLERK, incident.department)
-    assert made.title not in text(clerk, incident.get_absolute_url())
+    assert made.title not in text(clerk, tab_url(incident, "spreads"))
 
 
 def test_an_address_with_another_case_leads_nowhere():

@@ -36,6 +36,7 @@ from incidents.services.reporting import accept_incident
 from incidents.services.rows import count
 from incidents.services.statements import Words
 from incidents.staff_names import NamesStaff
+from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from printing.errors import MissingGlyphs
@@ -159,7 +160,7 @@ def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_be
     ]
     told = texts(statement)
     assert (told["persons"], told["cause"], told["publication"]) == ("101名分", "確認不足", "調査中")
-    assert told["heads"] == "規則第43条第4号（本人の数が100人をこえる）"
+    assert told["heads"] == "規則第43条第4号（本人の数が100人を超える）"
     printed = fold(text_of(content_of(issued(edited(statement, reporter="区長", contact="情報公開課")).file)))
     assert "個人情報保護委員会御中" in printed
     assert printed.index("一概要") < printed.index("五二次被害") < printed.index("九その他参考となる事項調査中")
@@ -332,7 +333,7 @@ def test_the_page_shows_what_no_longer_agrees_with_the_facts_and_takes_it_over()
     assert texts(statement)["overview"] == "手で書いた概要"
     assert checks.behind_the_facts(Statement.objects.get()) == []
     client.post(page("redraft_section", statement), {"key": "nothing"})
-    assert "いまの様式にありません" in client.get(statement.get_absolute_url()).content.decode()
+    assert "現在の様式にありません" in client.get(statement.get_absolute_url()).content.decode()
 
 
 def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved():
@@ -359,28 +360,28 @@ def test_the_office_drafts_edits_and_issues_on_the_pages():
     form = client.get(draft_page).context["form"]
     given = {"kind": "leak-report-prompt", "law": "", "paper_day": "R6.5.12", "token": form["token"].value()}
     refused = client.post(draft_page, given)
-    assert (refused.status_code, "どの法律の報告か" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "根拠となる法律" in refused.content.decode()) == (422, True)
     answer = client.post(draft_page, given | {"law": "act"})
     statement = Statement.objects.get()
     assert answer.headers["Location"] == statement.get_absolute_url()
-    panel = client.get(incident.get_absolute_url()).content.decode()
+    panel = client.get(tab_url(incident, "statements")).content.decode()
     assert "漏えい等報告（速報）" in panel
     assert "不足 3" in panel  # 文書番号, and the blanks of 報告者 and 問合せ先
     issue = {"issued_on": "R6.5.12", "lock": str(complete(statement).lock)}
     refused = client.post(page("issue_statement", statement), issue | {"issued_on": "R6.5.9"})
-    assert (refused.status_code, "知った日" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "発覚日" in refused.content.decode()) == (422, True)
     assert client.post(page("issue_statement", statement), issue).status_code == 303
-    assert "発出済" in client.get(incident.get_absolute_url()).content.decode()
+    assert "発出済" in client.get(tab_url(incident, "statements")).content.decode()
 
 
 def test_the_panel_counts_what_a_paper_lacks_and_holds_the_figures_against_the_papers():
     incident, client = case(), office()
     drafted(incident, StatementKind.FINAL, "act")
-    assert re.search(r"不足 [1-9]", client.get(incident.get_absolute_url()).content.decode())
+    assert re.search(r"不足 [1-9]", client.get(tab_url(incident, "statements")).content.decode())
     issued(edited(drafted(incident), overview="１０１名分の通知を誤って送付した。"))
-    assert "発出した書類のすべてにあります" in client.get(incident.get_absolute_url()).content.decode()
+    assert "発出したすべての書類に記載済み" in client.get(tab_url(incident, "statements")).content.decode()
     issued(edited(drafted(incident), overview="通知1010通のうち一部を誤って送付した。"))
-    assert "この数がありません" in client.get(incident.get_absolute_url()).content.decode()
+    assert "に記載がありません" in client.get(tab_url(incident, "statements")).content.decode()
 
 
 @pytest.mark.parametrize("kind", ["edit_statement", "issue_statement", "drop_statement"])
@@ -416,7 +417,7 @@ def test_pages_ask_the_same_for_many_papers_as_for_few():
     incident = case()
     visitor = Visitor(person(Role.OFFICE))
     issued(drafted(incident))
-    pages = [incident.get_absolute_url(), reverse("compare_statements", args=[incident.pk])]
+    pages = [tab_url(incident, "statements"), reverse("compare_statements", args=[incident.pk])]
     pages.append(drafted(incident).get_absolute_url())
     issued(drafted(incident))
     end_transaction()
@@ -447,9 +448,9 @@ def test_facts_that_changed_since_are_looked_at_before_the_paper_goes_out():
     client, address = office(), page("issue_statement", statement)
     given = {"issued_on": "R6.5.10", "lock": statement.lock}
     refused = client.post(address, given)
-    assert (refused.status_code, "事実の変更を確かめた" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "事案の変更を確認した" in refused.content.decode()) == (422, True)
     assert client.post(address, given | {"facts_checked": "on"}).status_code == 303
-    assert "事実の変更を確かめた" not in client.get(page("issue_statement", drafted())).content.decode()
+    assert "事案の変更を確認した" not in client.get(page("issue_statement", drafted())).content.decode()
 
 
 def test_the_first_report_that_goes_out_is_the_day_of_reporting_to_the_outside():
@@ -460,10 +461,10 @@ def test_the_first_report_that_goes_out_is_the_day_of_reporting_to_the_outside()
 
 
 def test_the_day_on_a_paper_lies_between_the_day_of_knowing_and_the_day_of_issue():
-    with pytest.raises(checks.WrongPaperDay, match="事故を知った日（令和6年5月10日）から"):
+    with pytest.raises(checks.WrongPaperDay, match="発覚日（令和6年5月10日）から"):
         drafted(day=KNOWN - timedelta(days=1))
     statement = drafted(day=KNOWN + timedelta(days=2))  # a paper for the day after tomorrow
-    with pytest.raises(checks.WrongPaperDay, match="発出した日（令和6年5月10日）まで"):
+    with pytest.raises(checks.WrongPaperDay, match="発出日（令和6年5月10日）まで"):
         issued(statement)
     given = {"title": statement.title, "issuer": statement.issuer, "words": {}, "lock": statement.lock}
     with pytest.raises(checks.WrongPaperDay):
@@ -476,7 +477,7 @@ def test_a_day_with_a_layout_of_other_sections_is_refused_and_drops_none():
     statement = drafted(old, day=date(2013, 1, 17))
     before = texts(statement)
     given = {"title": statement.title, "issuer": statement.issuer, "words": {}, "lock": statement.lock}
-    with pytest.raises(checks.OtherLayout, match="令和4年1月24日の書類は、節のちがう様式"):
+    with pytest.raises(checks.OtherLayout, match="令和4年1月24日の書類は、項目の異なる様式"):
         services.edit_statement(statement, paper_day=date(2022, 1, 24), actor=SYSTEM, **given)
     moved = services.edit_statement(statement, paper_day=date(2013, 1, 18), actor=SYSTEM, **given)
     assert (moved.paper_day, texts(moved)) == (date(2013, 1, 18), before)
@@ -495,7 +496,7 @@ def test_a_course_of_events_too_long_for_a_section_is_named():
     incident = case()
     for _event in range(8):
         event(incident, "令和6年5月10日", "長" * 1500)
-    with pytest.raises(services.SectionRefused, match=r"経緯.*を事実から作れません"):
+    with pytest.raises(services.SectionRefused, match=r"経緯.*を事案の内容から作成できません"):
         drafted(incident)
     assert not Statement.objects.exists()
 

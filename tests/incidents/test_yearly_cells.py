@@ -1,4 +1,4 @@
-"""年度の表のセル: 同上, 種別 with its count, 内容 and 所管 are read as printed, and written back as they were."""
+"""年度別一覧のセル: 同上, 種別 with its count, 内容 and 所管 are read as printed, and written back as they were."""
 
 import pytest
 from hypothesis import assume, given

@@ -123,7 +123,7 @@ def test_a_department_counts_its_own_and_the_auditor_all(cases):
 def test_a_case_without_a_month_is_counted_as_such():
     reported(occurred_on="令和6年度")
     office = signed_in(Role.OFFICE)
-    number, url = cells(office.get(f"{reverse('incident_figures')}?year=2024"), "month")["月が分からない"]
+    number, url = cells(office.get(f"{reverse('incident_figures')}?year=2024"), "month")["月不明"]
     assert (number, len(office.get(url).context["rows"])) == (1, 1)
 
 
@@ -206,7 +206,7 @@ def test_a_corrected_table_says_when_and_why_and_the_office_reads_the_one_before
     (before,) = office.get(page).context["formers"]
     former = office.get(f"{page}&issue={before.history_id}")
     assert former.context["fragment"].count('id="row-') == 3
-    assert "前に公表した版です" in former.content.decode()
+    assert "過去に公表した版です" in former.content.decode()
     hidden = auditor.get(f"{page}&issue={before.history_id}")
     assert (hidden.context["former"], hidden.context["formers"]) == (None, [])
 
@@ -229,7 +229,7 @@ def test_the_table_uses_the_words_for_the_public_and_of_a_case_kept_back_says_on
         ({"breaks": "1"}, "2から3まで"),
         ({"breaks": "3,2"}, "小さい順に"),
         ({"issued_on": date(2025, 3, 31)}, "年度が終わる前"),
-        ({"issued_on": date(2025, 6, 2)}, "きょう"),
+        ({"issued_on": date(2025, 6, 2)}, "本日"),
     ],
 )
 def test_breaks_without_rows_and_wrong_days_are_refused(cases, given, words):

@@ -1,4 +1,4 @@
-"""漏えい等報告の期限: by when a case has to be reported, and why (architecture.md §5)."""
+"""漏えい等報告期限: by when a case has to be reported, and why (architecture.md §5)."""
 
 import json
 from argparse import ArgumentParser
@@ -18,9 +18,9 @@ _REMINDER = "特定個人情報を含む場合は、号に該当しなくても�
 
 
 class Command(ProjectCommand):
-    """漏えい等報告の期限を示す。 Exit codes: 0 done, 2 wrong call."""
+    """漏えい等報告期限を示す。 Exit codes: 0 done, 2 wrong call."""
 
-    help = "知った日と、あてはまる号から、速報と確報の期限を法律ごとに示します（docs/leak-report.md）。"
+    help = "知った日と、該当する号から、速報と確報の期限を法律ごとに示します（docs/leak-report.md）。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The options of architecture.md §5."""
@@ -28,7 +28,7 @@ class Command(ProjectCommand):
             "--known-on", required=True, metavar="DATE", help="事態を知った日（2023-12-01、R5.12.1 など）"
         )
         parser.add_argument(
-            "--heads", nargs="*", default=[], metavar="HEAD", help=f"あてはまる号：{'、'.join(leaks.BY_CODE)}"
+            "--heads", nargs="*", default=[], metavar="HEAD", help=f"該当する号：{'、'.join(leaks.BY_CODE)}"
         )
         parser.add_argument(
             "--my-number", action="store_true", help="特定個人情報を含む（高度な暗号化等をしたものを除く）"
@@ -36,7 +36,7 @@ class Command(ProjectCommand):
         parser.add_argument(
             "--body", choices=Body.values, help="所管の区別（medical：病院・診療所、assembly：議会）。号を検査します"
         )
-        parser.add_argument("--format", choices=["text", "json"], default="text", help="書き出す形式（初期値: text）")
+        parser.add_argument("--format", choices=["text", "json"], default="text", help="出力形式（初期値: text）")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Days as ISO 8601 in JSON; without a head nothing is owed: empty `why`, null days."""
@@ -49,7 +49,7 @@ class Command(ProjectCommand):
         if unknown := [code for code in options["heads"] if code not in leaks.BY_CODE]:
             known_codes = "、".join(leaks.BY_CODE)
             raise CommandError(
-                f"「{'、'.join(unknown)}」という号はありません。使えるもの：{known_codes}", returncode=USAGE
+                f"「{'、'.join(unknown)}」という号はありません。指定できる号：{known_codes}", returncode=USAGE
             )
         heads = [leaks.BY_CODE[code] for code in options["heads"]]
         if options["body"]:
@@ -67,7 +67,7 @@ class Command(ProjectCommand):
             self.stdout.write(json.dumps(data, ensure_ascii=False, indent=2))
             return
         lines = _lines(found) + ([_WITHOUT_HEAD] if by_guideline else [])
-        self.stdout.write("\n".join(lines) or "報告の義務はありません。")
+        self.stdout.write("\n".join(lines) or "報告義務はありません。")
         if may_be_owed and not lines:
             self.stderr.write(_REMINDER)
 
@@ -77,7 +77,7 @@ def _require_binding(heads: Sequence[leaks.Head], body: Body) -> None:
     if foreign := "、".join(head.code for head in heads if head.law not in laws):
         usable = "、".join(head.code for head in leaks.HEADS if head.law in laws)
         why = leaks.OUTSIDE_68.get(body, "")
-        raise CommandError(f"「{foreign}」は、この所管には使えません。{why}使えるもの：{usable}", returncode=USAGE)
+        raise CommandError(f"「{foreign}」は、この所管には使えません。{why}指定できる号：{usable}", returncode=USAGE)
 
 
 def _guideline_entry() -> dict[str, Any]:

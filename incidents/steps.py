@@ -1,0 +1,271 @@
+"""対応の手順 of an incident, from the predicates that its services enforce and from what the user may do."""
+
+import uuid
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from django.urls import reverse
+
+from common.leaks import Head, Law
+from common.municipality import localize
+from common.wareki import format_date, month_day
+from incidents import publishing
+from incidents.duties.clocks import Deadline
+from incidents.duties.standing import Duties
+from incidents.models import (
+    LEAK_REPORTS,
+    DutyReply,
+    Incident,
+    IncidentStatus,
+    Publication,
+    PublicationPolicy,
+    Statement,
+    StatementKind,
+    StatementStatus,
+)
+from incidents.services.publishing import is_published
+from incidents.services.reporting import missing_facts
+from web.steps import Button, Link, Step
+
+_PAPERS = {
+    StatementKind.PROMPT: "速報",
+    StatementKind.FINAL: "確報",
+    StatementKind.NOTICE: "通知文",
+    StatementKind.PRESS_RELEASE: "プレスリリース",
+}
+_REPORT = "個人情報保護委員会への{}"
+
+
+def tab_url(incident: Incident, tab: str) -> str:
+    """One tab of the incident's page."""
+    return f"{incident.get_absolute_url()}?tab={tab}"
+
+
+@dataclass(frozen=True)
+class Progress:
+    """An incident that is not cancelled, with `shares` and `counts`, as it stands today; `may`: the user's actions."""
+
+    incident: Incident
+    duties: Duties
+    statements: Sequence[Statement]
+    policy: PublicationPolicy | None
+    may: Collection[str]
+
+    def steps(self) -> list[Step]:
+        """In the order in which they fall due."""
+        return [
+            self._acceptance(),
+            *self._of_the_department(),
+            self._judgement(),
+            *self._severity(),
+            *self._reports(StatementKind.PROMPT),
+            *self._guideline_report(),
+            self._notice(),
+            self._publication(),
+            *self._reports(StatementKind.FINAL),
+            self._closing(),
+        ]
+
+    def _url(self, action: str) -> str:
+        return reverse(action, args=[self.incident.pk])
+
+    def _button(self, label: str, action: str, *, post: bool = False) -> Button | None:
+        return Button(label, self._url(action), post=post) if action in self.may else None
+
+    def _links(self, label: str, action: str) -> list[Link]:
+        return [Link(label, self._url(action))] if action in self.may else []
+
+    @property
+    def _is_closed(self) -> bool:
+        return self.incident.status == IncidentStatus.CLOSED
+
+    @property
+    def _waiting(self) -> str:
+        """Why a step of the office has no button."""
+        is_accepted = self.incident.status != IncidentStatus.REPORTED
+        return localize("情報公開課が行います。" if is_accepted else "受付後に、情報公開課が行います。")
+
+    def _acceptance(self) -> Step:
+        incident = self.incident
+        known, filed = incident.first_known_on.told(), incident.filed_on
+        told = [f"{known}発覚" if known else "", f"{month_day(filed)}報告" if filed else ""]
+        note = "、".join(filter(None, told))
+        if incident.status != IncidentStatus.REPORTED:
+            return Step("受付", done=True, note=note)
+        button = self._button("受付", "accept_incident", post=True)
+        return Step("受付", note=note if button else localize("情報公開課の受付を待っています。"), button=button)
+
+    def _of_the_department(self) -> Iterator[Step]:
+        """What the reporting department adds while the office does the rest."""
+        if "edit_timeline" not in self.may or "cancel_incident" in self.may:
+            return
+        yield Step(
+            "経緯の入力",
+            done=self.incident.events.in_use().exists(),
+            note="発生から現在までの経過と対応を、時系列で入力します。",
+            button=self._button("経緯を入力", "edit_timeline"),
+        )
+        yield Step(
+            "再発防止策の入力",
+            done=self.incident.measures.in_use().exists(),
+            button=self._button("再発防止策を入力", "edit_measures"),
+        )
+
+    def _judgement(self) -> Step:
+        duties, title = self.duties, "報告義務の判定"
+        links = [Link("判定の内容", tab_url(self.incident, "duties"))]
+        if duties.is_before_the_law and not duties.strays:
+            return Step(title, unneeded=True, note="報告義務の施行前の事案です。", links=links)
+        if not duties.answerable:
+            button = self._button("発覚日を入力", "edit_incident")
+            return Step(title, unneeded=self._is_closed, note=duties.knowing.words, button=button)
+        if duties.lacks_the_day:
+            links += self._links("発覚日を入力", "edit_incident")
+        needs_review = bool(duties.strays) or any(question.is_overtaken for question in duties.questions)
+        if not duties.unsettled and not needs_review:
+            return Step(title, done=True, note=_applying(duties.found), links=links)
+        # A report that is owed already does not wait for the other heads.
+        is_urgent = duties.notice.is_open or any(one.kind == StatementKind.PROMPT for one in duties.running)
+        step = Step(title, optional=is_urgent or self._is_closed, links=links)
+        suggested = {question.head: question.suggestion.reply for question in duties.unsettled}
+        likely = [*duties.found, *(head for head, reply in suggested.items() if reply == DutyReply.YES)]
+        unknown = list(suggested.values()).count(DutyReply.UNKNOWN)
+        if needs_review or unknown:
+            note = "判定後に事案の内容が変わりました。" if needs_review else f"確認が必要な号が{unknown}件あります。"
+            note = f"判定（参考）：{_applying(likely)}。{note}" if likely else note
+            return replace(step, note=note, button=self._button("報告義務を判定", "answer_duties"))
+        fields = {"lock": self.incident.lock, **{f"reply_{head.code}": reply for head, reply in suggested.items()}}
+        confirm = Button("この判定で確定", self._url("answer_duties"), post=True, fields=fields)
+        return replace(
+            step,
+            note=f"判定（参考）：{_applying(likely)}",
+            links=[*links, *self._links("判定を変更", "answer_duties")],
+            button=confirm if "answer_duties" in self.may else None,
+        )
+
+    def _severity(self) -> Iterator[Step]:
+        if (severity := self.duties.severity) is None:
+            return
+        words = {True: "重大事故に該当します。評価書の修正と提出が必要です。", False: "重大事故に該当しません。"}
+        is_done = severity.is_serious is not None
+        yield Step(
+            "重大事故の判定",
+            done=is_done,
+            optional=True,
+            note=severity.why if severity.is_serious is None else words[severity.is_serious],
+            button=None if is_done else self._button("重大事故を判定", "settle_severity"),
+        )
+
+    def _undecided(self, title: str, due: date | None = None) -> Step:
+        """A step that nothing is known to ask for."""
+        if self._is_closed or self.duties.is_before_the_law or (self.duties.questions and not self.duties.unsettled):
+            return Step(title, unneeded=True)
+        return Step(title, note="報告義務に該当する場合に行います。", due=due)
+
+    def _reports(self, kind: StatementKind) -> Iterator[Step]:
+        title = _REPORT.format(_PAPERS[kind])
+        owed = [deadline for deadline in self.duties.deadlines if deadline.kind == kind]
+        for deadline in owed:
+            yield self._report(title if len(owed) == 1 else f"{title}（{deadline.law.label}）", deadline)
+        if not owed and not self.duties.guideline_report:
+            yield self._undecided(title, next((one.last for one in self.duties.awaited if one.kind == kind), None))
+
+    def _report(self, title: str, deadline: Deadline) -> Step:
+        if deadline.met_on:
+            kind = StatementKind.FINAL if deadline.is_met_by_final else deadline.kind
+            return self._sent(title, deadline.met_on, [kind], deadline.law)
+        note = f"{month_day(deadline.last)}まで{'が目安' if deadline.first else ''}。"
+        if not deadline.first and not self.incident.cause:
+            note += "原因と再発防止策の入力が必要です。"
+        return replace(self._to_send(title, note, deadline.kind, deadline.law), due=deadline.last)
+
+    def _guideline_report(self) -> Iterator[Step]:
+        if (report := self.duties.guideline_report) is None:
+            return
+        title = _REPORT.format("報告（特定個人情報）")
+        if report.met_on:
+            yield self._sent(title, report.met_on, LEAK_REPORTS, Law.MY_NUMBER)
+        else:
+            note = "特定個人情報の漏えい等は、各号に該当しない場合も報告します。"
+            yield self._to_send(title, note, StatementKind.PROMPT, Law.MY_NUMBER)
+
+    def _notice(self) -> Step:
+        notice, title = self.duties.notice, "本人への通知"
+        if notice.issued_on:
+            return self._sent(title, notice.issued_on, [StatementKind.NOTICE])
+        if not notice.articles:
+            return self._undecided(title)
+        links = self._links("通知しない場合", "exempt_notice")
+        if not notice.is_open:
+            return Step(title, unneeded=True, note=notice.exemption, links=links)
+        note = f"{'、'.join(notice.unexcused)}。状況に応じて速やかに通知します。"
+        note += "この通知は、不開示情報を理由に省略できません。" if notice.exemption else ""
+        return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
+
+    def _papers(self, status: str, kinds: Collection[str], law: str) -> list[Statement]:
+        return [row for row in self.statements if row.status == status and row.kind in kinds and row.law == law]
+
+    def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
+        links = []
+        for row in self._papers(StatementStatus.ISSUED, kinds, law)[:1]:
+            pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
+            links = [Link(f"発出した{_PAPERS[StatementKind(row.kind)]}", row.get_absolute_url()), Link("PDF出力", pdf)]
+        return Step(title, done=True, note=f"{month_day(day)}発出", links=links)
+
+    def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
+        if "draft_statement" not in self.may:
+            return Step(title, note=f"{note}{self._waiting}")
+        if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
+            url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
+            return Step(
+                title, note=f"{note}下書きは作成済みです。", button=Button(f"{_PAPERS[kind]}を確認して発出", url)
+            )
+        today = format_date(self.duties.day)
+        fields = {"kind": kind, "law": law, "paper_day": today, "token": uuid.uuid4(), "lead_on": "1"}
+        button = Button(f"{_PAPERS[kind]}を作成", self._url("draft_statement"), post=True, fields=fields)
+        return Step(title, note=note, button=button)
+
+    def _publication(self) -> Step:
+        incident, title = self.incident, "公表"
+        if is_published(incident):
+            return Step(title, done=True, note=f"{incident.published_on.told()}公表")
+        if incident.publication == Publication.WITHHELD:
+            return Step(title, unneeded=True, note="公表しないことに決定しています。")
+        # Closing does not wait for it, and the reports that the law asks for come first.
+        step = Step(title, optional=self._is_closed or bool(self.duties.open_points))
+        decide = self._button("公表方法を決定", "decide_publication")
+        if changed := publishing.overtaken(incident, self.policy, self.duties):
+            return replace(step, note=f"公表方法の見直しが必要です。{changed.why}", button=decide)
+        if incident.publication == Publication.BATCH:
+            links = [Link("一括公表", reverse("publish_batch"))] if decide else []
+            return replace(step, note="期間の終了後に、一括して公表します。", links=links)
+        if incident.publication == Publication.AT_ONCE:
+            url = f"{self._url('draft_statement')}?kind={StatementKind.PRESS_RELEASE}"
+            links = [Link("プレスリリースを作成", url)] if "draft_statement" in self.may else []
+            button = self._button("公表日を登録", "publish_incident")
+            return replace(step, note="直ちに公表することに決定しています。", links=links, button=button)
+        told = publishing.suggestion(incident, self.policy, self.duties)
+        note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""
+        return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)
+
+    def _closing(self) -> Step:
+        incident, title = self.incident, "終了"
+        if self._is_closed:
+            return Step(title, done=True)
+        facts = missing_facts(incident, has_figures=bool(incident.counts), has_departments=bool(incident.shares))  # type: ignore[attr-defined]
+        facts += ["発覚日"] if self.duties.lacks_the_day else []
+        lacking = f"{'、'.join(facts)}の入力が必要です。" if facts else ""
+        if len(self.duties.open_points) > self.duties.lacks_the_day:
+            links = self._links("事案を編集", "edit_incident") if facts else []
+            return Step(title, note=f"判定、報告および通知の完了後に終了できます。{lacking}", links=links)
+        if facts:
+            return Step(title, note=lacking, button=self._button("不足項目を入力", "edit_incident"))
+        button = self._button("対応を終了", "close_incident", post=True)
+        return Step(title, note="" if button else self._waiting, button=button)
+
+
+def _applying(heads: Sequence[Head]) -> str:
+    if not heads:
+        return "いずれの号にも非該当"
+    return f"{'、'.join(f'{head.article}（{head.words}）' for head in heads)}に該当"

@@ -1,0 +1,119 @@
+"""The steps of an incident lead to what its services accept, and its papers are complete."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from history.writing import SYSTEM
+from incidents import drafting
+from incidents.models import Incident, StatementKind
+from incidents.services import statement_checks as checks
+from organization.models import Role
+from tests.incidents.factories import edited, known, reported, sent
+from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_statements import case, complete, drafted, issued, page, texts
+from tests.printing.papers import fold
+from tests.seeds import seed_layouts
+from tests.web.test_exports import exported
+from web.steps import current
+
+pytestmark = pytest.mark.django_db
+
+CLEAR = {"has_special_care": False, "has_my_number": False, "risks_property": False, "is_wrongful": False}
+
+
+def step(client, incident):
+    return current(client.get(incident.get_absolute_url()).context["steps"])
+
+
+def press(client, incident, label):
+    button = step(client, incident).button
+    assert (button.label, button.post) == (label, True)
+    return client.post(button.url, button.fields)
+
+
+def test_one_click_confirms_what_the_facts_suggest_unless_they_changed_meanwhile():
+    incident = reported(figures="150名分", occurred_on="R6.5.9", noticed_on="R6.5.10", **CLEAR)
+    office, clerk = signed_in(Role.OFFICE), signed_in(Role.CLERK, incident.department)
+    assert step(clerk, incident).button.label == "経緯を入力"
+    press(office, incident, "受付")
+    stale = step(office, incident).button
+    edited(Incident.objects.get(), "150名分", is_wrongful=True)
+    assert office.post(stale.url, stale.fields).status_code == 422
+    press(office, incident, "この判定で確定")
+    assert set(incident.duty_answers.filter(reply="yes").values_list("head", flat=True)) == {"rule43-3", "rule43-4"}
+    assert step(office, incident).button.label == "速報を作成"
+    sent(incident, "leak-report-prompt", timezone.localdate(), law="act")
+    assert step(office, incident).button.label == "通知文を作成"
+    assert step(signed_in(Role.AUDITOR), incident) is None
+
+
+def test_what_the_facts_leave_open_is_asked_and_does_not_hold_up_a_report_that_is_owed():
+    incident, office = known(figures="150名分"), signed_in(Role.OFFICE)
+    button = step(office, incident).button
+    assert (button.label, button.post) == ("報告義務を判定", False)
+    office.post(button.url, boxes(office, button.url))
+    assert list(incident.duty_answers.values_list("head", "reply")) == [("rule43-4", "yes")]
+    assert step(office, incident).button.label == "速報を作成"
+
+
+def test_an_edit_of_the_released_fields_keeps_the_new_facts():
+    incident, office = known(**CLEAR), signed_in(Role.OFFICE)
+    url = reverse("edit_incident", args=[incident.pk])
+    released = {name: value for name, value in boxes(office, url).items() if name != "is_wrongful"}
+    assert office.post(url, released).status_code == 303
+    assert Incident.objects.get().is_wrongful is False
+
+
+@pytest.mark.both_engines
+def test_incidents_are_numbered_as_they_are_accepted_and_every_tab_opens():
+    first, waiting, second = known(), reported(), known()
+    assert [one.receipt_serial for one in (first, waiting, second)] == [1, None, 2]
+    office = signed_in(Role.OFFICE)
+    for _, url, _ in office.get(second.get_absolute_url()).context["tabs"]:
+        said = office.get(url).content.decode()
+        assert (f'href="{url}" aria-current' in said, second.receipt_number in said) == (True, True)
+    assert "事故の受付" in said
+
+
+def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_was_told():
+    seed_layouts(SYSTEM)
+    incident, office = case(cause=""), signed_in(Role.OFFICE)
+    notice = drafted(incident, StatementKind.NOTICE)
+    url, issue = page("complete_statement", notice), page("issue_statement", notice)
+    given = boxes(office, url) | {"text_cause": "確認不足", "text_data_items": "氏名", "secondary_damage": "none"}
+    assert "text_overview" not in given
+    assert office.post(url, given | {"text_cause": "同上"}).status_code == 422
+    assert office.post(url, given).headers["Location"] == url
+    rest = {"number": "6総第1号", "text_other": "なし", "text_contact": "収納課"}
+    assert office.post(url, boxes(office, url) | rest).headers["Location"] == issue
+    incident.refresh_from_db()
+    assert (incident.cause, incident.data_items, incident.secondary_damage) == ("確認不足", "氏名", "none")
+    assert texts(notice)["secondary_damage"] == "現時点で、二次被害は確認されていません。"
+    assert fold(f"受付番号　{incident.receipt_number}") in fold(office.get(issue).content.decode())
+    assert office.post(issue, boxes(office, issue) | {"means": "letter"}).status_code == 303
+    told = incident.tellings.get()
+    assert (told.audience, told.persons, told.told_on.start) == ("persons", 101, timezone.localdate())
+
+
+def test_a_reused_document_number_is_warned_of_and_no_telling_is_recorded_unasked():
+    seed_layouts(SYSTEM)
+    first = issued(complete(drafted(kind=StatementKind.PROMPT, law="act")))
+    second = complete(drafted(first.incident, StatementKind.NOTICE))
+    assert not first.incident.tellings.exists()
+    assert "同じ文書番号" in signed_in(Role.OFFICE).get(page("issue_statement", second)).content.decode()
+    second.number = "6練総情第13号"
+    assert checks.with_same_number(second) is None
+
+
+def test_a_draft_in_the_words_of_an_earlier_release_is_behind_only_where_the_facts_changed():
+    now = "現時点で、二次被害は確認されていません。\n回収済み"
+    assert drafting.says_the_same("secondary_damage", "確認されていない\n回収済み", now)
+    assert not drafting.says_the_same("secondary_damage", "おそれがある\n回収済み", now)
+    assert drafting.says_the_same("heads", "本人の数が100人をこえる", "本人の数が100人を超える")
+
+
+def test_the_file_of_the_figures_keeps_its_released_words():
+    known()
+    rows = exported(signed_in(Role.OFFICE), f"{reverse('incident_figures')}?year=2024", "csv-utf8")
+    assert ["起こした者", "区直営", "1"] in rows

@@ -46,8 +46,17 @@ def complete_statement(
     rules.require(actor, "complete_statement", statement.incident)
     headings = {section.key: section.heading for section in sections_to_edit(statement)}
     words = {key: Words(headings[key], text) for key, text in texts.items() if key in headings}
-    head = {"title": statement.title, "issuer": issuer, "paper_day": paper_day}
-    row = edit_statement(statement, words=words, lock=lock, actor=actor, number=number, seal=seal, **head)
+    row = edit_statement(
+        statement,
+        title=statement.title,
+        issuer=issuer,
+        paper_day=paper_day,
+        words=words,
+        lock=lock,
+        actor=actor,
+        number=number,
+        seal=seal,
+    )
     row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
     told = {key: text for key, text in texts.items() if issuing.states_a_fact(text)}
     if secondary_damage:

@@ -30,6 +30,8 @@ NOTICES = {
 IN_THE_PROCEEDINGS = (PartyRole.APPELLANT, PartyRole.PARTICIPANT)
 _UPHELD = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
 _NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
+_WON = Q(ruling__in=_UPHELD, is_by_third_party=False, outcome__isnull=False)
+NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on"))
 
 
 def objectors(appeal: Appeal) -> list[ThirdParty]:
@@ -74,6 +76,14 @@ def results_after(appeal: Appeal) -> list[OutcomeKind]:
     return [*shown, OutcomeKind.REFUSED] if is_unexamined else shown
 
 
+def corrects() -> Q:
+    """The appeals whose ruling leads to a 訂正; after a 却下 only the new decision says so (`results_after`)."""
+    told = Letter.objects.filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
+    accepted = Exists(told.filter(layout_code__endswith=f"-{OutcomeKind.ACCEPTED}"))
+    is_examined = Q(outcome__kind__in=(OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED))
+    return _WON & Q(case__kind=RequestKind.CORRECTION) & (is_examined | Q(accepted))
+
+
 def not_carried_out() -> Q:
     """The appeals that were won and that neither a new notice nor an execution has followed.
 
@@ -84,9 +94,7 @@ def not_carried_out() -> Q:
     same_day = Q(executed_on=OuterRef("ruled_on")) & ~Q(outcome__kind__in=SHOWING)
     since = Q(executed_on__gt=OuterRef("ruled_on")) | same_day
     shown = Execution.objects.standing().filter(since, outcome=OuterRef("outcome"))
-    won = Q(ruling__in=_UPHELD, is_by_third_party=False, outcome__isnull=False)
-    runs = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on"))
-    return won & ~Q(outcome__kind=OutcomeKind.TRANSFERRED) & runs & ~Q(Exists(told)) & ~Q(Exists(shown))
+    return _WON & ~Q(outcome__kind=OutcomeKind.TRANSFERRED) & NOT_CLOSED_SINCE & ~Q(Exists(told)) & ~Q(Exists(shown))
 
 
 def holds_back(party: AppealParty) -> bool:

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
-from disclosures.appeal_rules import IN_THE_PROCEEDINGS, not_carried_out
+from disclosures.appeal_rules import IN_THE_PROCEEDINGS, NOT_CLOSED_SINCE, corrects, not_carried_out
 from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
     Appeal,
@@ -25,6 +25,7 @@ from disclosures.models import (
     Ruling,
 )
 from disclosures.outcomes import ACCEPTING
+from disclosures.recipients import untold
 
 _WITHDRAWN = Q(status=RequestStatus.WITHDRAWN)
 _NEVER = Q(pk__in=[])
@@ -76,7 +77,7 @@ POINTS: Sequence[OpenPoint] = (
     ),
     OpenPoint(
         "granted", "裁決に基づく決定",
-        "認容の裁決に基づく決定を通知していません（「通知書等」の「作る」で作成してください）",
+        "認容の裁決に基づく決定を通知していません",
         Appeal, not_carried_out(), Q(authority_lost_on__isnull=False),
     ),
     OpenPoint(
@@ -84,9 +85,10 @@ POINTS: Sequence[OpenPoint] = (
         Outcome, Q(kind__in=ACCEPTING, case__kind=RequestKind.CORRECTION) & ~Q(Exists(_LISTED)),
     ),
     OpenPoint(
-        "recipient", "提供先への通知", "通知していない提供先があります",
-        RecipientNotice, Q(notified_on=None, needless_reason=""),
+        "ruled_recipients", "提供先の確認", "裁決により訂正した情報の提供先を確認していません",
+        Appeal, corrects() & NOT_CLOSED_SINCE & ~Q(Exists(_LISTED)),
     ),
+    OpenPoint("recipient", "提供先への通知", "通知していない提供先があります", RecipientNotice, untold()),
 )  # fmt: skip
 UNDECIDED, DONE = "undecided", "done"
 WAITS = {point.code: point.waits for point in POINTS} | {UNDECIDED: "決定", DONE: "終了"}

@@ -4,10 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
+from disclosures.appeal_rules import NOT_CLOSED_SINCE, corrects
 from disclosures.kinds import RequestKind
-from disclosures.models import DisclosureRequest, Outcome
+from disclosures.models import Appeal, DisclosureRequest
 from disclosures.outcomes import ACCEPTING
 from organization.models import Department
 from records.models import Linkage, LinkageVersion, Provision, ProvisionVersion
@@ -36,11 +37,19 @@ class Recipient:
         return f"{self.name}（{record._meta.verbose_name}、{self.business}）" if record else self.name
 
 
-def correction_of(case: DisclosureRequest) -> Outcome | None:
-    """The decision to correct; None for every other request."""
+def corrected_on(case: DisclosureRequest) -> date | None:
+    """The day of the last decision or ruling to correct; None where nothing is corrected."""
     if case.kind != RequestKind.CORRECTION:
         return None
-    return case.outcomes.standing().filter(kind__in=ACCEPTING).order_by("-decided_on").first()
+    decided = case.outcomes.standing().filter(kind__in=ACCEPTING).values_list("decided_on", flat=True)
+    ruled = case.appeals.standing().filter(corrects()).values_list("ruled_on", flat=True)
+    return max([*decided, *ruled], default=None)
+
+
+def untold() -> Q:
+    """The recipients who are owed a notice: the first, or another because a ruling corrected more since."""
+    since = Appeal.objects.standing().filter(case=OuterRef("case"), ruled_on__gt=OuterRef("notified_on"))
+    return Q(notified_on=None, needless_reason="") | Q(Exists(since.filter(corrects(), NOT_CLOSED_SINCE)))
 
 
 def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:

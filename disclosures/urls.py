@@ -80,6 +80,7 @@ urlpatterns += [
     path("referrals/", referring.ReferralListView.as_view(), name="referral_list"),
     path("referrals/<int:pk>/", referring.view_referral, name="view_referral"),
     path("referrals/<int:pk>/answer/", referring.AnswerReferralView.as_view(), name="answer_referral"),
+    path("referrals/<int:pk>/person/", referring.IdentifyPersonView.as_view(), name="identify_person"),
     path("referrals/<int:pk>/return/", referring.ReturnReferralView.as_view(), name="return_referral"),
     path("referrals/<int:pk>/remove/", referring.RemoveReferralView.as_view(), name="remove_referral"),
     path("<int:pk>/refer/", referring.ReferRequestView.as_view(), name="refer_request"),

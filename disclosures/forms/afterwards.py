@@ -1,15 +1,16 @@
 """決定のあとの入力らん: third parties, the execution with its fee, and who is told of a correction."""
 
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 
 from django import forms
 from django.core import signing
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from common.validators import long_text
 from disclosures.copies import FitCopy, UnfitCopy, fit_copy
-from disclosures.forms.parts import day_box, text_box
+from disclosures.forms.parts import day_box, suggest_due, text_box
 from disclosures.forms.redaction import RedactionForm
 from disclosures.models import DisclosureRequest, Method, Outcome, SpecialBasis
 from disclosures.recipients import Recipient, recipients_of
@@ -54,7 +55,7 @@ class AskThirdPartyForm(CaseForm):
         titles = [(key, row.opened("title")) for key, row in self.documents.items()]
         self.fields["document"].choices = [("", "すべての文書"), *titles]
         self.fields["asked_on"].initial = on
-        self.fields["due_on"].initial = on + timedelta(days=_DAYS_TO_OBJECT)
+        suggest_due(self.fields["due_on"], _DAYS_TO_OBJECT, on=on, decide_by=case.due_on)
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -64,7 +65,7 @@ class AskThirdPartyForm(CaseForm):
 class AnswerThirdPartyForm(CaseForm):
     """第三者の意見."""
 
-    answered_on = day_box("意見書の届いた日")
+    answered_on = day_box("意見書の届いた日", initial=timezone.localdate)
     opposes = forms.TypedChoiceField(
         label="反対の有無",
         choices=[("no", "反対しない"), ("yes", "反対する")],
@@ -102,6 +103,7 @@ class ExecuteDisclosureForm(RedactionForm, CaseForm):
         self.findings: list[Finding] = []
         self.fields["file"].required = False
         self.fields["executed_on"].initial = on
+        self.fields["method"].initial = outcome.case.wished_method
 
     def clean_file(self) -> FitCopy | None:
         """The copy once it has been found fit; what was found stands in `findings`."""

@@ -4,6 +4,7 @@ from datetime import date
 from typing import Any, cast
 
 from django import forms
+from django.utils import timezone
 
 from disclosures.appeal_rules import NOTICES, owed
 from disclosures.forms.parts import day_box, text_box
@@ -54,7 +55,7 @@ class PersonForm(CaseForm):
 class FileInactionAppealForm(CaseForm):
     """不作為についての審査請求の受付."""
 
-    filed_on = day_box("審査請求のあった日")
+    filed_on = day_box("審査請求のあった日", initial=timezone.localdate)
     organ = forms.ChoiceField(label="審査庁", help_text="情報を保有する実施機関が複数あります。")
     claim = text_box("審査請求の趣旨", required=False)
     grounds = text_box("審査請求の理由", required=False)
@@ -115,11 +116,16 @@ class ConsultAppealForm(CaseForm):
     consulted_on = day_box("諮問した日")
     number = forms.CharField(label="諮問番号", max_length=20)
 
+    @staticmethod
+    def of(appeal: Appeal) -> dict[str, Any]:
+        """An issued 諮問書 has registered its day already."""
+        return {"consulted_on": appeal.consulted_on or timezone.localdate(), "number": appeal.consultation_number}
+
 
 class RuleAppealForm(CaseForm):
     """裁決."""
 
-    ruled_on = day_box("裁決した日")
+    ruled_on = day_box("裁決した日", initial=timezone.localdate)
     ruling = forms.ChoiceField(label="裁決", choices=Ruling, widget=forms.RadioSelect)
     grants_all = forms.BooleanField(
         label="請求の全部に応じる（全部開示、訂正または利用停止）こととする", required=False

@@ -1,12 +1,14 @@
 """入力らんの部品 that the forms of several steps share."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django import forms
 
 from common.formfields import WholeDateField
 from common.validators import reason_text
+from common.wareki import format_date
+from common.working_days import is_closed, rolled
 from disclosures.models import DisclosureRequest, Phrase
 from disclosures.services.documents import grounds_of
 from web.forms import ECHO, CaseForm, area
@@ -20,6 +22,17 @@ def day_box(label: str, **given: Any) -> WholeDateField:
 def text_box(label: str, rows: int = 3, **given: Any) -> forms.CharField:
     """A text of several lines that is kept encrypted."""
     return forms.CharField(label=label, widget=area(rows), validators=[reason_text], **given)
+
+
+def suggest_due(field: forms.Field, days: int, *, on: date, decide_by: date | None) -> None:
+    """Default a reply's due date to `days` from now, but leave half the time to the decision for the decision."""
+    day = rolled(on + timedelta(days=days))
+    if decide_by is not None:
+        field.help_text = f"決定の期限は{format_date(decide_by, 'weekday')}です。"
+        day = max(on, min(day, on + (decide_by - on) // 2))
+        while day > on and is_closed(day):
+            day -= timedelta(days=1)
+    field.initial = day
 
 
 def phrases_of(case: DisclosureRequest) -> list[Phrase]:

@@ -50,5 +50,5 @@ class LookForm(CaseForm):
     """請求者を見る目的."""
 
     purpose = forms.CharField(
-        label="見る目的", max_length=200, help_text="例：電話での連絡、通知書の発送。見た人と日時とともに残ります。"
+        label="閲覧の目的", max_length=200, help_text="閲覧者および日時とともに、閲覧履歴に記録されます。"
     )

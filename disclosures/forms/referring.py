@@ -1,14 +1,13 @@
 """所管課への照会の入力らん."""
 
 from collections.abc import Iterable
-from datetime import date, timedelta
+from datetime import date
 from itertools import groupby
 from typing import Any
 
 from django import forms
 
-from common.working_days import rolled
-from disclosures.forms.parts import day_box, text_box
+from disclosures.forms.parts import day_box, suggest_due, text_box
 from organization.models import Department
 from web.forms import CaseForm
 
@@ -23,12 +22,12 @@ class ReferRequestForm(CaseForm):
         "照会の内容",
         5,
         required=False,
-        help_text="請求する情報の内容は、所管課の画面に出ます。請求者の氏名と住所は出ません。探すために必要なときだけ、ここに書きます。",
+        help_text="請求の内容は所管課にも表示されます。本人の氏名と住所は、回答までの間、所管課が閲覧できます。",
     )
     due_on = day_box("回答期限")
     optional_notes = {"second": "ほかにもあるとき", "third": "ほかにもあるとき"}
 
-    def __init__(self, *args: Any, on: date, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, on: date, decide_by: date | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         sections = Department.objects.sections().as_of(on).select_related("parent").order_by("parent", "pk")
         self.known = {str(section.pk): section for section in sections}
@@ -36,7 +35,7 @@ class ReferRequestForm(CaseForm):
         for number, name in enumerate(_BOXES, start=1):
             self.fields[name] = forms.ChoiceField(label=f"照会する課{number}", choices=choices, required=number == 1)
         self.order_fields([*_BOXES, "question", "due_on"])
-        self.fields["due_on"].initial = rolled(on + timedelta(days=_DAYS_TO_ANSWER))
+        suggest_due(self.fields["due_on"], _DAYS_TO_ANSWER, on=on, decide_by=decide_by)
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -51,6 +50,10 @@ class ReturnReferralForm(CaseForm):
 
     reason = text_box("差戻しの理由", help_text="所管課だけが読みます。")
     due_on = day_box("新しい回答期限")
+
+    def __init__(self, *args: Any, on: date, decide_by: date | None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        suggest_due(self.fields["due_on"], _DAYS_TO_ANSWER, on=on, decide_by=decide_by)
 
 
 def _by_division(sections: Iterable[Department]) -> list[tuple[str, list[tuple[str, str]]]]:

@@ -18,9 +18,13 @@ from disclosures.services.closing import AlreadyErased, NotFinished
 from disclosures.services.rows import locked
 from disposal.models import DisposalItem
 from files import issued
+from files.models import KeptPaper
 from history.errors import DomainError
 from history.sealed import SealedField
 from history.writing import Actor
+
+
+SHEET = "erasure"
 
 
 class StillKept(DomainError):
@@ -71,7 +75,17 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
     case.erased_on = on
     case.lock += 1
     case.full_clean()
-    return case.save_as(actor, action=action)
+    case.save_as(actor, action=action)
+    _keep_certificate(erasure, actor, is_one_of_many=action != "erase_request")
+    return case
+
+
+def _keep_certificate(erasure: Erasure, actor: Actor, *, is_one_of_many: bool) -> None:
+    """A year's disposal erases hundreds of requests, so their PDFs are printed that night or on first download."""
+    if is_one_of_many:
+        KeptPaper(sheet=SHEET, row=erasure.pk, title=str(erasure)).save_as(actor, action=issued.ACTION)
+    else:
+        issued.keep(SHEET, erasure, actor=actor)
 
 
 def _sealed(case: DisclosureRequest) -> Iterator[tuple[str, list[str]]]:

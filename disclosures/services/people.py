@@ -80,6 +80,17 @@ def edit_requester(
     return case.save_as(actor, action="edit_requester")
 
 
+def read_data_subject(case: DisclosureRequest, *, purpose: str, actor: Actor, action: str) -> dict[str, str]:
+    """Name, reading and address of the person whose data is asked for; never of a representative. A logged look.
+
+    The caller has locked the request and checked `action`.
+    """
+    person = _read(case, purpose, actor, action)
+    if case.requester_kind.is_representative:
+        return {"name": person["principal_name"], "kana": "", "address": person["principal_address"]}
+    return {name: person[name] for name in ("name", "kana", "address")}
+
+
 def _read(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reason: str = "") -> dict[str, str]:
     refuse_names(case, **{"reason" if reason else "purpose": purpose})
     look = Look(case=case, user_id=actor.pk, looked_at=timezone.now(), purpose=purpose)

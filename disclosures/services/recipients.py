@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from disclosures.models import DisclosureRequest, RecipientNotice
-from disclosures.recipients import Recipient, correction_of
+from disclosures.recipients import Recipient, corrected_on
 from disclosures.services.entries import enter, write
 from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked, locked_row, require_day
@@ -30,7 +30,7 @@ def list_recipients(
 ) -> DisclosureRequest:
     """提供先の記入: each once, or how one knows that there is none. Raises NothingCorrected, ValidationError."""
     case = locked(case, actor, "list_recipients")
-    if correction_of(case) is None:
+    if corrected_on(case) is None:
         raise NothingCorrected
     if bool(recipients) == bool(none_reason.strip()):
         raise ValidationError(
@@ -57,7 +57,6 @@ def tell_recipient(
     refuse_names(row.case, needless_reason=needless_reason)
     if notified_on is not None:
         require_day(row.case, "通知した日", notified_on, on)
-        decision = correction_of(row.case)
-        if decision is not None and notified_on < decision.decided_on:
+        if notified_on < (corrected_on(row.case) or date.min):
             raise ValidationError({"notified_on": "通知した日が、訂正を決定した日より前です。"})
     return write(row, actor, "tell_recipient", {"notified_on": notified_on, "needless_reason": needless_reason}, {})

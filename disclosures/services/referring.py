@@ -12,6 +12,7 @@ from common.wareki import format_date
 from disclosures.models import DisclosureRequest, Referral
 from disclosures.services.documents import Found, write_documents
 from disclosures.services.entries import enter, take_back, write
+from disclosures.services.people import read_data_subject
 from disclosures.services.rows import RowTakenBack, locked, require
 from history.errors import DomainError
 from history.writing import Actor
@@ -35,6 +36,13 @@ class NotAnswered(DomainError):
 
     def __init__(self) -> None:
         super().__init__("この照会には、まだ回答がありません。")
+
+
+class NoLongerAsked(DomainError):
+    """A department that has answered has no need to know whose records they are."""
+
+    def __init__(self) -> None:
+        super().__init__("回答済みの照会では、対象者を表示できません。")
 
 
 class DocumentsDecided(DomainError):
@@ -63,6 +71,20 @@ def refer_request(
         if is_new:
             tell_department(row, f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。", on)
     return case
+
+
+def may_identify(referral: Referral) -> bool:
+    """Whether the department is still looking for the records."""
+    return referral.answered_on is None
+
+
+@transaction.atomic
+def identify_person(referral: Referral, *, purpose: str, actor: Actor) -> dict[str, str]:
+    """照会の対象者の閲覧 by the department that is asked; logged with its purpose. Raises NoLongerAsked."""
+    referral = _locked(referral, actor, "identify_person")
+    if not may_identify(referral):
+        raise NoLongerAsked
+    return read_data_subject(referral.case, purpose=purpose, actor=actor, action="identify_person")
 
 
 @transaction.atomic

@@ -8,9 +8,11 @@ from typing import Any
 
 from common.wareki import format_date
 from disclosures.models import Erasure
+from disclosures.services.erasing import SHEET
+from files import issued
 from printing.sheets import Sheet, register
 
-CODE = "erasure"
+CODE = SHEET
 
 
 def values(erasure: Erasure) -> Mapping[str, Any]:
@@ -56,3 +58,4 @@ def register_erasure() -> None:
             label=str,
         )
     )
+    issued.register(CODE, issued_on=lambda erasure: erasure.case.erased_on, numbers_unkept=True)

@@ -3,6 +3,7 @@
 from typing import Any
 
 from disclosures.forms import afterwards as forms
+from disclosures.recipients import corrected_on
 from disclosures.services import executing, recipients, third_parties
 from disclosures.views.answering import RequestFormView
 from disclosures.views.rows import DayFormView, RemovalView, RowFormView
@@ -68,8 +69,7 @@ class ListRecipientsView(RequestFormView):
 
     def form_options(self) -> dict[str, Any]:
         """Those in force on the day of the decision are proposed."""
-        decision = recipients.correction_of(self.object)
-        return {"case": self.object, "day": decision.decided_on if decision else self.today}
+        return {"case": self.object, "day": corrected_on(self.object) or self.today}
 
 
 class TellRecipientView(RowFormView):

@@ -15,7 +15,7 @@ from django.utils import timezone
 from disclosures.appeal_rules import discloses_more
 from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, ThirdParty
 from disclosures.outcomes import SHOWING, words_of
-from disclosures.recipients import correction_of
+from disclosures.recipients import corrected_on
 from disclosures.services.deadlines import deadline_of, policy_of
 from disclosures.services.third_parties import concerns, is_told
 from disclosures.terms import execution_earliest
@@ -92,7 +92,7 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
     granted = {one.row.outcome_id for one in appeals if discloses_more(one.row)}
     outcomes = _outcomes(case, documents, granted, reads=reads)
     third_parties = _third_parties(case, outcomes, reads=reads)
-    correction = correction_of(case)
+    correction = corrected_on(case)
     return {
         "sees_course": True,
         "documents": documents,

@@ -9,6 +9,7 @@ from django.views.decorators.http import require_GET
 
 from disclosures.forms.documents import AnswerReferralForm
 from disclosures.forms.parts import RemovalForm
+from disclosures.forms.people import LookForm
 from disclosures.forms.referring import ReferRequestForm, ReturnReferralForm
 from disclosures.models import Referral
 from disclosures.services import referring as services
@@ -41,15 +42,18 @@ class ReferralListView(ConfidentialMixin, ListView):
 @require_GET
 def view_referral(request: HttpRequest, pk: int) -> HttpResponse:
     """照会と回答: what is asked for, the question and one department's answer; nothing of who asks."""
-    referral = _find(request, "view_referral", pk)
+    return _page(request, _find(request, "view_referral", pk))
+
+
+def _page(request: HttpRequest, referral: Referral, person: dict[str, str] | None = None) -> HttpResponse:
     may = rules.allowed(request.user, ["answer_referral", "return_referral", "remove_referral"], referral)
     may.discard("answer_referral" if referral.answered_on else "return_referral")
-    return render(request, "disclosures/referral.html", _context(request, referral) | {"may": may})
+    return render(request, "disclosures/referral.html", _context(request, referral) | {"may": may, "person": person})
 
 
 class ReferRequestView(RequestFormView):
     form_class = ReferRequestForm
-    form_takes = {"on": "today"}
+    form_takes = {"on": "today", "decide_by": "object.due_on"}
     service = services.refer_request
     heading = "所管課への照会"
     submit_label = "照会する"
@@ -79,8 +83,24 @@ class AnswerReferralView(ReferralFormView):
         return self.object.get_absolute_url()
 
 
+class IdentifyPersonView(ReferralFormView):
+    form_class = LookForm
+    service = services.identify_person
+    heading = "対象者の表示"
+    submit_label = "対象者を表示"
+    http_method_names = ["post"]  # the form is on the page of the referral
+
+    def succeed(self, result: Any) -> HttpResponse:
+        """The response itself shows the person; no URL does."""
+        return _page(self.request, self.object, result)
+
+    def get_back_url(self) -> str:
+        return self.object.get_absolute_url()
+
+
 class ReturnReferralView(ReferralFormView):
     form_class = ReturnReferralForm
+    form_takes = {"on": "today", "decide_by": "object.case.due_on"}
     service = services.return_referral
     heading = "回答の差戻し（{object.department.name}）"
     submit_label = "差し戻す"
@@ -103,7 +123,9 @@ def _context(request: HttpRequest, referral: Referral) -> dict:
     """What both sides read of a referral; an auditor reads the days alone."""
     reads = rules.may(request.user, "answer_referral") or rules.may(request.user, "return_referral")
     texts = {name: opened(referral, name, reads=reads) for name in ("question", "opinion", "return_reason")}
+    identifies = services.may_identify(referral) and rules.may_on(request.user, "identify_person", referral)
     return {
+        "look_form": LookForm(auto_id="id_look_%s", initial={"purpose": "対象文書の検索"}) if identifies else None,
         "referral": referral,
         "subject": opened(referral.case, "subject", reads=reads),
         "texts": texts,

@@ -62,6 +62,8 @@ DISCLOSURES |= {
     "referral_list": page("自課への開示等請求の照会の一覧", Role.CLERK, Role.HEAD),
     "refer_request": Rule("所管課への照会", _office(OPEN)),
     "answer_referral": Rule("開示等請求の照会への回答", _ANSWER),
+    # Until the department has answered (disclosures.services.referring.may_identify).
+    "identify_person": Rule("照会の対象者の閲覧", {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN)}),
     "return_referral": Rule("照会への回答の差戻し", _office(OPEN)),
     "remove_referral": Rule("所管課への照会の取消し", _office(OPEN), needs_reason=True),
     "edit_documents": Rule("対象文書の編集", _office(OPEN)),

@@ -185,6 +185,7 @@ EXCUSED = {
     "remove_saved_list": "answers a POST and leads to the list",
     "repeat_request": "answers a POST with the form of receive_request: tests/disclosures/test_receive_page.py",
     "edit_requester": "answers a POST; its form stands on the page of a look: tests/disclosures/test_requester_page.py",
+    "identify_person": "answers a POST with the page of the referral: tests/disclosures/test_identify_person.py",
     "print_erasure": "a PDF",
     "draw_up_disposal": "answers a POST and leads to the list",
     "refresh_disposal": "answers a POST and leads to the list",

@@ -8,12 +8,14 @@ from django import forms
 
 from common.regime import Regime
 from common.wareki import format_date
+from disclosures.forms.conditional import AskingRadios, ConditionalForm
 from disclosures.forms.parts import day_box, phrases_of, text_box
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, OutcomeKind, Phrase, SpecialBasis, Unheard
 from disclosures.outcomes import REASONED, SHOWING, outcomes_of
 from disclosures.services.deciding import Particulars, Scope
-from disclosures.services.documents import grounds_of, undecided
+from disclosures.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, undecided, withholds
+from disclosures.special_rules import is_barred
 from organization.models import Department, DepartmentKind
 from web.forms import CaseForm
 
@@ -43,10 +45,10 @@ class ScopeForm(CaseForm):
         return [self.documents[key] for key in self.cleaned_data.get("documents", [])]
 
 
-class DecideRequestForm(ScopeForm):
+class DecideRequestForm(ScopeForm, ConditionalForm):
     """開示決定等: the results are those that the request may have."""
 
-    kind = forms.ChoiceField(label="決定", widget=forms.RadioSelect, choices=[])
+    kind = forms.ChoiceField(label="決定", widget=AskingRadios, choices=[])
     phrase = forms.ChoiceField(label="理由の文例", required=False, choices=[])
     reason = text_box("理由", required=False, help_text="通知書に書く理由です。")
     decided_on = day_box("決定した日")
@@ -79,18 +81,29 @@ class DecideRequestForm(ScopeForm):
     conferred_on = day_box("移送の協議をした日", required=False)
     field_order = ("kind", "documents", "part", "leaves_rest", "phrase", "reason", "decided_on")
 
+    GROUPS = (
+        ("wishes", "開示の実施", ("is_as_wished",)),
+        ("transfer", "移送", ("transferred_to", "conferred_on")),
+    )
     SECTIONS = (
+        ("請求の一部のみを決定するとき", ("documents", "part", "leaves_rest")),
         ("実施機関を指定するとき", ("organ",)),
         ("裁量的開示などのとき", ("basis", "unheard")),
-        ("移送のとき", ("transferred_to", "conferred_on")),
     )
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
         super().__init__(*args, case=case, on=on, **kwargs)
         words = {kind: label for kind, label in outcomes_of(case).items() if kind != OutcomeKind.WITHDRAWN}
         self.fields["kind"].choices = list(words.items())
+        barred = {kind for kind in words if is_barred(case, kind)}
+        if OutcomeKind.PARTIAL in words and not withholds(self.documents.values()):
+            barred.add(OutcomeKind.PARTIAL)
+        self.partial_needs = PARTIAL_NEEDS_PARTS if OutcomeKind.PARTIAL in barred else ""
+        self.fields["kind"].widget.barred = frozenset(barred)
+        self.fields["kind"].widget.asks = dict.fromkeys(SHOWING, "wishes") | {OutcomeKind.TRANSFERRED: "transfer"}
         needing = "、".join(label for kind, label in words.items() if kind in REASONED)
-        self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須", "phrase": "任意"}
+        self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須"}
+        self.optional_notes |= dict.fromkeys(("transferred_to", "conferred_on"), "移送書に記載")
         self.phrases = {str(phrase.pk): phrase for phrase in phrases_of(case)}
         if case.kind != RequestKind.DISCLOSURE:  # these grounds are offered nowhere else
             worded = {phrase.ground_id for phrase in self.phrases.values()}

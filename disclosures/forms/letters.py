@@ -9,6 +9,7 @@ from django.utils import timezone
 from common.formfields import WholeDateField
 from common.validators import long_text, reason_text
 from common.wareki import format_date
+from disclosures.forms.conditional import ConditionalForm
 from disclosures.letters.drafting import Words
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
@@ -33,7 +34,7 @@ class DraftLetterForm(CaseForm):
         self.fields["paper_day"].initial = format_date(timezone.localdate())
 
 
-class LetterForm(CaseForm):
+class LetterForm(ConditionalForm):
     """通知書等の編集: number, day, addressee, and the text of each section."""
 
     number = forms.CharField(
@@ -48,7 +49,8 @@ class LetterForm(CaseForm):
     lead = forms.CharField(label="前文", widget=area(3), validators=[long_text])
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, words: Words, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, words: Words, to_fill: Sequence[str] = (), **kwargs: Any) -> None:
+        """`to_fill`: the fields with gaps; where there are some, the others are folded away."""
         super().__init__(*args, **kwargs)
         if words["seal"] not in dict(SEALS):  # the layout's own
             self.fields["seal"].choices = [(words["seal"], words["seal"] or "表示しない"), *SEALS]
@@ -62,8 +64,11 @@ class LetterForm(CaseForm):
                 required=False,
                 widget=area(min(max(3, len(section["text"]) // 25 + section["text"].count("\n")), 14)),
                 validators=[long_text],
-                help_text=f"1行に1つ、「{BAR.join(columns)}」と書きます。" if columns else "",
+                help_text=f"1行に1つ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
             )
+        if to_fill:
+            filled = tuple(name for name in self.fields if name not in {*to_fill, "number", "paper_day", "lock"})
+            self.SECTIONS = (("入力済みの項目（宛先、発出者、本文）", filled),)
 
     @classmethod
     def of(cls, letter: Letter) -> dict[str, Any]:

@@ -14,16 +14,22 @@ from common.municipality import localize_lazy
 from common.rows import Column, RowsFormField
 from common.validators import long_text, reason_text
 from common.wareki import format_date
+from disclosures.forms.conditional import AskingSelect, ConditionalForm
 from disclosures.forms.fields import EarlierRequestField
 from disclosures.forms.people import PersonFields
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, RequesterKind
 from disclosures.services.people import PERSON, Proof
 from disclosures.services.receiving import EDITABLE, Received
-from web.forms import ECHO, CaseForm, area
+from web.forms import ECHO, area
 
 _RESIDENT = {"yes": True, "no": False}
 _CHOOSE = "選んでください"
+_ASKED_BY_KIND = {
+    RequestKind.DISCLOSURE.value: "wishes",
+    RequestKind.CORRECTION.value: "disclosed",
+    RequestKind.SUSPENSION.value: "disclosed",
+}
 _SAME_PERSON = [("yes", "同じ人の請求"), ("no", "別の人の請求")]
 
 
@@ -32,7 +38,7 @@ def day_box(label: str, *, required: bool = True, **options: Any) -> WholeDateFi
     return WholeDateField(label=label, required=required, widget=forms.TextInput(attrs=ECHO), **options)
 
 
-class RequestForm(CaseForm):
+class RequestForm(ConditionalForm):
     """請求書 without who asks: what one may put right later too."""
 
     SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = (
@@ -44,7 +50,7 @@ class RequestForm(CaseForm):
     received_on = day_box("請求のあった日")
     intake = forms.ChoiceField(label="受付の方法", choices=Intake)
     requester_kind = forms.ModelChoiceField(
-        label="請求者の区分", queryset=RequesterKind.objects.none(), empty_label=_CHOOSE
+        label="請求者の区分", queryset=RequesterKind.objects.none(), empty_label=_CHOOSE, widget=AskingSelect
     )
     is_resident = forms.ChoiceField(
         label="住所による区分",
@@ -87,6 +93,7 @@ class RequestForm(CaseForm):
         self.fields["requester_kind"].queryset = RequesterKind.objects.filter(
             chosen | Q(pk__in=RequesterKind.objects.as_of(today))
         )
+        self.optional_notes = {"proofs": "窓口での請求は必須"}
         self._papers = {str(kind.pk): kind for kind in ProofKind.objects.all()}
         columns = [
             Column("kind", "書類", needed=True, choices={key: kind.name for key, kind in self._papers.items()}),
@@ -96,6 +103,7 @@ class RequestForm(CaseForm):
         self.fields["proofs"] = RowsFormField(
             label="確認した書類",
             columns=columns,
+            blank_rows=3,
             help_text="写しはとりません。確認した日が空欄のときは、請求のあった日とします。作成日は、委任状、戸籍謄本などに要ります。"
             "郵送の請求には、住民票の写し等も必要です。",
         )
@@ -133,15 +141,21 @@ class RequestForm(CaseForm):
 class ReceiveRequestForm(PersonFields, RequestForm):
     """請求の受付."""
 
-    SECTIONS = (("代理人による請求のとき", ("principal_name", "principal_address")), *RequestForm.SECTIONS)
+    GROUPS = (
+        ("principal", "本人（代理人による請求）", ("principal_name", "principal_address")),
+        ("disclosed", "請求の対象となる開示", ("disclosed_on", "disclosure", "information")),
+        ("wishes", "開示の実施の希望", ("wished_method", "wished_on")),
+    )
+    SECTIONS = RequestForm.SECTIONS[-1:]
+    needed = frozenset({"principal_name", "disclosed_on"})
 
     ASKED_LATER = ("is_same", *RequestForm.ASKED_LATER)
 
-    kind = forms.ChoiceField(label="請求の種類")
+    kind = forms.ChoiceField(label="請求の種類", initial=RequestKind.DISCLOSURE, widget=AskingSelect)
     is_same = forms.ChoiceField(label="まえの請求と", required=False, choices=_SAME_PERSON, widget=forms.RadioSelect)
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = (
-        "received_on", "kind", "intake", "requester_kind", "name", "kana", "postcode", "address", "phone",
+        "received_on", "intake", "kind", "requester_kind", "name", "kana", "address", "postcode", "phone",
         "is_resident", "subject", "proofs",
     )  # fmt: skip
 
@@ -152,6 +166,11 @@ class ReceiveRequestForm(PersonFields, RequestForm):
         self.fields["received_on"].initial = today
         self.fields["token"].initial = uuid4
         self.fields["kind"].choices = _kinds(today)
+        self.fields["kind"].widget.asks = _ASKED_BY_KIND
+        who = self.fields["requester_kind"]
+        kinds = list(who.queryset)
+        who.widget.asks = {str(one.pk): "principal" for one in kinds if one.is_representative}
+        who.initial = next((one.pk for one in kinds if not one.is_representative), None)
         self.order_fields(self.field_order)
 
     def arguments(self) -> dict[str, Any]:
@@ -210,4 +229,4 @@ def _kinds(today: Any) -> list[Any]:
     """請求の種類 of today, and apart from them those of earlier days, for papers that are entered late."""
     present = kinds_on(today)
     earlier = [(kind.value, kind.label) for kind in RequestKind if kind not in present]
-    return [("", _CHOOSE), *((kind.value, kind.label) for kind in present), ("まえの制度の請求", earlier)]
+    return [*((kind.value, kind.label) for kind in present), ("旧条例による請求", earlier)]

@@ -22,7 +22,7 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.outcomes import outcomes_of, words_of
-from disclosures.services.third_parties import opponents
+from disclosures.services.third_parties import concerns
 from organization.municipality import organ_name
 from printing.models import SheetLayout
 
@@ -103,20 +103,21 @@ def _on_the_way(case: DisclosureRequest) -> Iterator[Subject]:
     if case.mass_notified_on is not None:
         yield Subject(LetterKind.MASS)
     for number, party in enumerate(case.third_parties.standing(), 1):
-        words = f"{number}人目、{format_date(party.asked_on)}照会"
+        words = f"第三者{number}、{format_date(party.asked_on)}照会"
         yield Subject(LetterKind.THIRD_PARTY, words, third_party=party)
 
 
 def _decided(case: DisclosureRequest) -> Iterator[Subject]:
-    numbers = {party.pk: number for number, party in enumerate(case.third_parties.standing(), 1)}
+    heard = list(case.third_parties.standing().select_related("document"))
     for outcome in case.outcomes.standing().exclude(kind=OutcomeKind.WITHDRAWN):
         decided = f"{format_date(outcome.decided_on)}決定"
         yield Subject(LetterKind.DECISION, f"{words_of(outcome)}、{decided}", outcome=outcome)
         if outcome.kind == OutcomeKind.TRANSFERRED:
             yield Subject(LetterKind.TRANSFER, decided, outcome=outcome)
-        for party in opponents(outcome):
-            words = f"{numbers[party.pk]}人目、{decided}"
-            yield Subject(LetterKind.THIRD_PARTY_TOLD, words, outcome=outcome, third_party=party)
+        for number, party in enumerate(heard, 1):
+            if party.opposes and concerns(party, outcome):
+                words = f"第三者{number}、{decided}"
+                yield Subject(LetterKind.THIRD_PARTY_TOLD, words, outcome=outcome, third_party=party)
 
 
 def _complaints(case: DisclosureRequest) -> Iterator[Subject]:

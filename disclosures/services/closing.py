@@ -1,14 +1,15 @@
 """請求の終了: when nothing is left to do, with the years for which the ward keeps it."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from datetime import date
+from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
 from disclosures.letters.drafting import tells_disclosure
-from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, RequestStatus
+from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind, RequestStatus
 from disclosures.open_points import refusals
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
@@ -19,6 +20,18 @@ from history.errors import DomainError
 from history.writing import Actor
 
 MOST_YEARS = 100
+
+
+class AwaitedExecution(NamedTuple):
+    """A disclosure that was notified and not carried out; `apply_by`: the last day of the 申出, if there is one."""
+
+    outcome: Outcome
+    apply_by: date | None
+    follows_ruling: bool
+
+    def is_due(self, on: date) -> bool:
+        """Whether the person may still apply for it, which keeps the request from being closed."""
+        return self.apply_by is not None and on <= self.apply_by
 
 
 class NotFinished(DomainError):
@@ -51,25 +64,31 @@ def close_request(case: DisclosureRequest, *, retention_years: int, on: date, ac
 
 def unfinished(case: DisclosureRequest, on: date) -> list[str]:
     """What only the days tell: a disclosure that the person may still ask for, and letters that never went out."""
-    found = []
-    shown = case.outcomes.standing().filter(kind__in=SHOWING, notified_on__isnull=False, case__authority_lost_on=None)
-    for outcome in shown.exclude(executions__in=case.executions.standing()):
-        last = application_deadline(policy_of(case), outcome.notified_on)
-        if last is not None and on <= last:
-            found.append(f"開示の実施がまだです（申出は{format_date(last)}まで）")
-    found += _awaited_after_rulings(case, on)
+    found = [
+        f"{'裁決に基づく' if one.follows_ruling else ''}開示を実施していません（申出は{format_date(one.apply_by)}まで）"
+        for one in awaited_executions(case)
+        if one.apply_by and one.is_due(on)
+    ]
     if case.letters.filter(status=LetterStatus.DRAFT).exists():
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
-    return found
+    return list(dict.fromkeys(found))
 
 
-def _awaited_after_rulings(case: DisclosureRequest, on: date) -> Iterator[str]:
-    told = case.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal__is_removed=False)
-    for letter in filter(tells_disclosure, told.filter(case__authority_lost_on=None)):
-        last = application_deadline(policy_of(case), letter.paper_day)
-        shown = case.executions.standing().filter(outcome=letter.outcome_id, executed_on__gte=letter.paper_day)
-        if last is not None and on <= last and not shown.exists():
-            yield f"裁決に基づく開示の実施がまだです（申出は{format_date(last)}まで）"
+def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
+    """The disclosures that were notified and not carried out, those after a ruling last."""
+    if case.authority_lost_on is not None:
+        return []
+    executions = case.executions.standing()
+    shown = case.outcomes.standing().filter(kind__in=SHOWING, notified_on__isnull=False)
+    told = [(outcome, outcome.notified_on, False) for outcome in shown.exclude(executions__in=executions)]
+    anew = case.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal__is_removed=False)
+    for letter in filter(tells_disclosure, anew):
+        if not executions.filter(outcome=letter.outcome_id, executed_on__gte=letter.paper_day).exists():
+            told.append((letter.outcome, letter.paper_day, True))
+    if not told:
+        return []
+    policy = policy_of(case)
+    return [AwaitedExecution(outcome, application_deadline(policy, day), is_anew) for outcome, day, is_anew in told]
 
 
 @transaction.atomic

@@ -14,7 +14,7 @@ from disclosures.holders import Holders, Organ
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, SpecialBasis, Unheard
 from disclosures.outcomes import ACCEPTING, REASONED, SHOWING, WITHOUT_DOCUMENTS, outcomes_of
 from disclosures.services.deadlines import save_recounted
-from disclosures.services.documents import undecided
+from disclosures.services.documents import PARTIAL_NEEDS_PARTS, undecided, withholds
 from disclosures.services.entries import enter, take_back, write
 from disclosures.services.names import refuse_names
 from disclosures.services.people import unproven
@@ -288,7 +288,7 @@ def _concerned(case: DisclosureRequest, scope: Scope) -> list[Document]:
 
 def _check_documents(kind: OutcomeKind, documents: Sequence[Document]) -> None:
     """What is withheld has to fit the result. Raises ValidationError."""
-    withheld = [document for document in documents if document.withholdings.standing().exists()]
+    withheld = withholds(documents)
     if kind in WITHOUT_DOCUMENTS and documents:
         raise ValidationError(
             {"kind": "対象の文書があります。不存在や存否応答拒否は、どの部分についてかを書くか、文書を除いてください。"}
@@ -296,9 +296,7 @@ def _check_documents(kind: OutcomeKind, documents: Sequence[Document]) -> None:
     if kind == OutcomeKind.FULL and withheld:
         raise ValidationError({"kind": "開示しない部分のある文書は、全部開示にできません。"})
     if kind == OutcomeKind.PARTIAL and not withheld:
-        raise ValidationError(
-            {"kind": "部分開示には、開示しない部分と理由が必要です。さきに、対象文書に書いてください。"}
-        )
+        raise ValidationError({"kind": PARTIAL_NEEDS_PARTS})
 
 
 def _refuse_used(outcome: Outcome, **used: str) -> None:

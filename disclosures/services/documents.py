@@ -1,6 +1,6 @@
 """対象文書: what a department or the office found, and which parts of it are withheld, on which ground and why."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from itertools import zip_longest
 
@@ -14,6 +14,8 @@ from disclosures.services.entries import write
 from disclosures.services.rows import locked
 from history.errors import DomainError
 from history.writing import Actor
+
+PARTIAL_NEEDS_PARTS = "部分開示には、対象文書と、その開示しない部分および理由の入力が必要です。"
 
 
 class NoSuchGround(DomainError):
@@ -51,6 +53,11 @@ def grounds_of(case: DisclosureRequest) -> QuerySet:
 def undecided(case: DisclosureRequest) -> QuerySet:
     """対象文書 about which nothing is decided yet."""
     return case.documents.standing().filter(outcome=None)
+
+
+def withholds(documents: Iterable[Document]) -> bool:
+    """Whether any of them has a part that is withheld, as a 部分開示 needs."""
+    return Withholding.objects.standing().filter(document__in=documents).exists()
 
 
 @transaction.atomic

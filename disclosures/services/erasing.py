@@ -23,7 +23,6 @@ from history.errors import DomainError
 from history.sealed import SealedField
 from history.writing import Actor
 
-
 SHEET = "erasure"
 
 

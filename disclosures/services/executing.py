@@ -79,6 +79,17 @@ def earliest(outcome: Outcome) -> date | None:
     return execution_earliest(policy_of(outcome.case), max(days)) if days else None
 
 
+def why_not_executable(outcome: Outcome, on: date) -> str:
+    """What `execute_disclosure` would refuse for today, as a sentence; else empty."""
+    try:
+        _check_decision(outcome, on, on)
+    except DomainError as refusal:
+        return str(refusal)
+    except ValidationError as refusal:
+        return "".join(refusal.messages)
+    return ""
+
+
 def _overruled(outcome: Outcome) -> list[AppealParty]:
     """The third parties against whom a ruling on this decision discloses."""
     return [party for appeal in rulings_on(outcome) for party in parties_of(appeal) if holds_back(party)]

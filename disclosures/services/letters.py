@@ -21,12 +21,12 @@ from disclosures.letters.facts import apply_by
 from disclosures.letters.gaps import gaps_of, unfilled, why_outdated
 from disclosures.letters.naming import Telling, telling
 from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, Subject, subjects_of
-from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
 from disclosures.services.appeal_parties import notify_party
 from disclosures.services.appeals import consult_appeal
 from disclosures.services.deciding import notify_outcome
 from disclosures.services.people import look_at_requester
-from disclosures.services.rows import locked, require_day
+from disclosures.services.rows import WrongDay, locked, require_day
 from disclosures.services.third_parties import is_told, tell_third_party
 from files import issued
 from history.errors import DomainError
@@ -105,6 +105,13 @@ def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor:
     _seal(letter, words)
     letter.full_clean()
     return letter.save_as(actor, action="draft_letter")
+
+
+def draft_first_notice(outcome: Outcome, *, on: date, actor: Actor) -> Letter:
+    """The first letter that a new decision needs: the 移送書 of a 移送, else its notice. Raises as `draft_letter`."""
+    kind = LetterKind.TRANSFER if outcome.kind == OutcomeKind.TRANSFERRED else LetterKind.DECISION
+    about = next((one.key for one in subjects_of(outcome.case) if (one.kind, one.outcome) == (kind, outcome)), "")
+    return draft_letter(outcome.case, about=about, paper_day=on, actor=actor)
 
 
 @transaction.atomic
@@ -233,6 +240,20 @@ def gaps(words: Words) -> list[str]:
     return [gap.label for gap in unfilled(words)]
 
 
+def why_wrong_day(letter: Letter, on: date) -> str:
+    """What `issue_letter` would refuse about the day of a draft, as a sentence; else empty."""
+    try:
+        require_day(letter.case, "書類の日付", letter.paper_day, on)
+        _check_day(letter)
+    except (WrongDay, OtherDay) as refusal:
+        return str(refusal)
+    except ValidationError as refusal:
+        return "".join(refusal.messages)
+    except NothingToTell:  # no other day would mend it
+        pass
+    return ""
+
+
 def _seal(letter: Letter, words: Words) -> None:
     letter.seal(words=json.dumps(words, ensure_ascii=False))
 
@@ -274,34 +295,54 @@ def _texts(words: Words) -> list[tuple[str, str]]:
     return [("前文", words["lead"]), *((one["heading"], one["text"]) for one in words["sections"])]
 
 
-def _settle_day(letter: Letter, on: date, actor: Actor) -> None:
-    """What the letter tells counts as told on its day: as it is registered, else the step itself is taken.
-
-    So a letter is refused whatever the page of that step refuses.
-    """
+def _check_day(letter: Letter) -> None:
+    """The day of a letter fits what it tells of. Raises NothingToTell, OtherDay, ValidationError."""
     if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
         raise NothingToTell
-    if letter.kind == LetterKind.OWN:
-        return
     if letter.kind == LetterKind.TRANSFER:
         _require_after_decision(letter)
     elif letter.follows_ruling:
         _require_after_ruling(letter)
         _require_day_of_first(letter)
-    elif letter.kind == LetterKind.DECISION and len(writers := Holders(letter.case).of_outcome(letter.outcome)) > 1:
+    elif _shared_writers(letter):
+        _require_after_decision(letter)
+        _require_day_of_first(letter)
+        if letter.paper_day > (letter.outcome.notified_on or date.max):
+            raise OtherDay(letter.outcome.notified_on)
+    elif letter.kind != LetterKind.OWN and (day := _registered_day(letter)) not in (None, letter.paper_day):
+        raise OtherDay(day)
+
+
+def _shared_writers(letter: Letter) -> Sequence[Organ]:
+    """The 実施機関 of a decision that several of them notify; else none."""
+    writers = Holders(letter.case).of_outcome(letter.outcome) if letter.kind == LetterKind.DECISION else []
+    return writers if len(writers) > 1 else []
+
+
+def _registered_day(letter: Letter) -> Any:
+    row, name = _told(letter)
+    is_of_earlier_decision = letter.kind == LetterKind.THIRD_PARTY_TOLD and not is_told(row, letter.outcome)
+    return None if is_of_earlier_decision else getattr(row, name)
+
+
+def _settle_day(letter: Letter, on: date, actor: Actor) -> None:
+    """What the letter tells counts as told on its day: as it is registered, else the step itself is taken.
+
+    So a letter is refused whatever the page of that step refuses.
+    """
+    _check_day(letter)
+    if letter.kind in (LetterKind.OWN, LetterKind.TRANSFER) or letter.follows_ruling:
+        return
+    if writers := _shared_writers(letter):
         _settle_shared_decision(letter, writers, on, actor)
-    else:
+    elif _registered_day(letter) is None:
         _settle_step(letter, on, actor)
 
 
 def _settle_step(letter: Letter, on: date, actor: Actor) -> None:
     row, name = _told(letter)
-    day = getattr(row, name)
-    if letter.kind == LetterKind.THIRD_PARTY_TOLD and not is_told(row, letter.outcome):
+    if letter.kind == LetterKind.THIRD_PARTY_TOLD:
         tell_third_party(row, told_on=letter.paper_day, on=on, actor=actor, outcome=letter.outcome)
-    elif day is not None:
-        if day != letter.paper_day:
-            raise OtherDay(day)
     elif letter.kind == LetterKind.DECISION:
         notify_outcome(row, notified_on=letter.paper_day, on=on, actor=actor)
     elif letter.kind == LetterKind.CONSULTATION:
@@ -315,11 +356,7 @@ def _settle_step(letter: Letter, on: date, actor: Actor) -> None:
 
 def _settle_shared_decision(letter: Letter, writers: Sequence[Organ], on: date, actor: Actor) -> None:
     """A decision of several 実施機関 counts as told when the last of their letters has gone out."""
-    _require_after_decision(letter)
-    _require_day_of_first(letter)
     outcome = letter.outcome
-    if outcome.notified_on is not None and letter.paper_day > outcome.notified_on:
-        raise OtherDay(outcome.notified_on)
     days = {one.organ: one.paper_day for one in (*_sent(letter).select_related("organ"), letter)}
     if outcome.notified_on is None and set(writers) <= set(days):
         notify_outcome(outcome, notified_on=max(days.values()), on=on, actor=actor)

@@ -44,6 +44,11 @@ class RequestFormView(ConfidentialMixin, ServiceFormView):
     def get_object(self) -> Any:
         return find_request(self.request, self.url_name, self.kwargs["pk"])
 
+    @property
+    def then(self) -> str:
+        """The step that follows this form, where the user came from the steps (disclosures.steps.progress)."""
+        return self.request.GET.get("then", "")
+
     def get_breadcrumbs(self) -> list[str]:
         steps = [self.list_page[0], reverse(self.list_page[1])]
         return steps if self.subject is None else [*steps, self.subject.number, self.subject.get_absolute_url()]

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import date
 
-from disclosures.appeal_rules import NOTICES, holds_back, is_won, not_carried_out, owed, parties_of
+from disclosures.appeal_rules import NOTICES, holds_back, owed, parties_of
 from disclosures.forms import appeals as forms
 from disclosures.forms.parts import RemovalForm
 from disclosures.models import Appeal, AppealParty, DisclosureRequest
@@ -32,7 +32,6 @@ class ShownAppeal:
     claim: str
     parties: list[ShownParty]
     earliest: date | None
-    is_to_carry_out: bool = False
 
 
 def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
@@ -44,8 +43,7 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
         if row.ruled_on and any(map(holds_back, parties)):
             earliest = execution_earliest(policy_of(case), row.ruled_on)
         shown = [_party(party, reads=reads) for party in parties]
-        is_to_carry_out = is_won(row) and case.appeals.filter(not_carried_out(), pk=row.pk).exists()
-        found.append(ShownAppeal(row, opened(row, "claim", reads=reads), shown, earliest, is_to_carry_out))
+        found.append(ShownAppeal(row, opened(row, "claim", reads=reads), shown, earliest))
     return found
 
 

@@ -82,10 +82,7 @@ def referrals_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, 
 
 
 def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
-    """対象文書、決定、第三者、実施、審査請求、提供先; nothing for who was only asked."""
-    sees = rules.may(request.user, "view_request_outcome")
-    if not sees:
-        return {"sees_course": False}
+    """対象文書、決定、第三者、実施、審査請求、提供先, for whoever has `view_request_outcome`."""
     reads = rules.may(request.user, "decide_request")
     documents = documents_shown(case, case.documents.standing(), reads=reads)
     appeals = appeals_shown(case, reads=reads)
@@ -94,7 +91,6 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
     third_parties = _third_parties(case, outcomes, reads=reads)
     correction = corrected_on(case)
     return {
-        "sees_course": True,
         "documents": documents,
         "outcomes": outcomes,
         "third_parties": third_parties,

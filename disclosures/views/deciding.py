@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
+from django.urls import reverse
 
 from common.wareki import format_date
 from disclosures import special_rules
@@ -10,11 +11,14 @@ from disclosures.forms.deciding import DecideRequestForm, WithdrawRequestForm
 from disclosures.forms.documents import EditDocumentsForm
 from disclosures.forms.parts import DayForm, RemovalForm
 from disclosures.holders import Holders
+from disclosures.models import RequestStatus
 from disclosures.services import deciding as services
-from disclosures.services import documents, representation
+from disclosures.services import documents, letters, representation
+from disclosures.steps.progress import TO_DECISION, TO_ISSUE, TO_LETTER
 from disclosures.views.answering import RequestFormView
 from disclosures.views.reading import documents_shown
 from disclosures.views.rows import DayFormView, RowFormView
+from web.refusals import refusals_as_message
 
 
 class EditDocumentsView(RequestFormView):
@@ -25,15 +29,35 @@ class EditDocumentsView(RequestFormView):
     template_name = "disclosures/edit_documents.html"
     context_object_name = "case"
 
+    def get_back_url(self) -> str:
+        if self.then != TO_DECISION:
+            return super().get_back_url()
+        return f"{reverse('decide_request', args=[self.object.pk])}?then={TO_LETTER}"
+
+    def get_next_url(self, result: Any) -> Any:
+        """Deleting the last undecided document can leave nothing to decide."""
+        return self.get_back_url() if result.status == RequestStatus.OPEN else result
+
 
 class DecideRequestView(RequestFormView):
     form_class = DecideRequestForm
     form_takes = {"case": "object", "on": "today"}
     service = services.decide_request
     heading = "決定"
-    submit_label = "決定する"
     template_name = "disclosures/decide_request.html"
     context_object_name = "case"
+
+    @property
+    def submit_label(self) -> str:  # type: ignore[override]
+        return "決定して通知書を作成" if self.then == TO_LETTER else "決定"
+
+    def get_next_url(self, result: Any) -> Any:
+        """The decision is saved also where its letter cannot be drafted."""
+        if self.then == TO_LETTER:
+            with refusals_as_message(self.request):
+                letter = letters.draft_first_notice(result, on=self.today, actor=self.user)
+                return f"{reverse('edit_letter', args=[letter.case_id, letter.pk])}?then={TO_ISSUE}"
+        return super().get_next_url(result)
 
     def perform(self, form: Any) -> Any:
         outcome, due_on = super().perform(form), self.object.due_on
@@ -43,6 +67,7 @@ class DecideRequestView(RequestFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {
+            "documents_url": f"{reverse('edit_documents', args=[self.object.pk])}?then={TO_DECISION}",
             "waits": services.waits(self.object, self.today),
             "special_notes": special_rules.notes(self.object, Holders(self.object).bodies()),
             "documents": documents_shown(self.object, documents.undecided(self.object), reads=True),

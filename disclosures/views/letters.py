@@ -4,6 +4,7 @@ from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
@@ -12,7 +13,7 @@ from disclosures.forms.letters import DraftLetterForm, IssueLetterForm, LetterFo
 from disclosures.holders import is_outside_the_act
 from disclosures.letters import cautions
 from disclosures.letters.drafting import Words
-from disclosures.letters.gaps import gaps_of, why_outdated
+from disclosures.letters.gaps import Gap, gaps_of, why_outdated
 from disclosures.letters.naming import Telling
 from disclosures.letters.subjects import ABOUT, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
@@ -22,6 +23,7 @@ from disclosures.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.sheets.letters import ADDRESS, LETTER
 from disclosures.sheets.request_form import OTHER_FORMS, blank_forms
 from disclosures.special_rules import ASSEMBLY_NOTE
+from disclosures.steps.progress import TO_EDITOR, TO_ISSUE
 from disclosures.views.answering import RequestFormView, find_request
 from disclosures.views.guarding import ConfidentialMixin, confidential
 from organization import rules
@@ -52,11 +54,22 @@ class DraftLetterView(RequestFormView):
     form_class = DraftLetterForm
     service = services.draft_letter
     heading = "通知書等の作成"
-    submit_label = "下書きを作る"
+    submit_label = "下書き作成"
+    success_message = "下書きを作成しました。"
     opens_result = True
 
     def form_options(self) -> dict[str, Any]:
         return {"subjects": subjects_of(self.object)}
+
+    def get_initial(self) -> dict[str, Any]:
+        """The latest thing to tell."""
+        told = [one.key for one in subjects_of(self.object) if one.kind != LetterKind.OWN]
+        return {"about": told[-1]} if told else {}
+
+    def get_next_url(self, result: Any) -> Any:
+        if self.then != TO_EDITOR:
+            return result
+        return f"{reverse('edit_letter', args=[result.case_id, result.pk])}?then={TO_ISSUE}"
 
 
 @confidential
@@ -77,6 +90,11 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     return render(request, "disclosures/letter.html", context)
 
 
+def _gaps(letter: Letter, words: Words) -> list[Gap]:
+    why = services.why_wrong_day(letter, timezone.localdate())
+    return [*gaps_of(letter, words), *([Gap("paper_day", "書類の日付", why)] if why else [])]
+
+
 def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dict[str, Any]:
     """What keeps a draft from going out, and what its signer should know."""
     notes = []
@@ -87,7 +105,7 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
     if words["issuer"] == organ_name(letter.organ):
         notes.append("発出者に長の氏名がありません。マスタ管理の「実施機関の長」に登録すると、下書きに入ります。")
     return {
-        "gaps": gaps_of(letter, words),
+        "gaps": _gaps(letter, words),
         "outdated": why_outdated(letter, words),
         "telling": telling,
         "notes": notes,
@@ -153,18 +171,32 @@ class EditLetterView(LetterFormView):
     form_class = LetterForm
     service = services.edit_letter
     heading = "通知書等の編集"
+    template_name = "disclosures/edit_letter.html"
+
+    @property
+    def submit_label(self) -> str:  # type: ignore[override]
+        return "保存して確認" if self.then == TO_ISSUE else "保存"
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("issue_letter", args=[result.case_id, result.pk]) if self.then == TO_ISSUE else result
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        is_draft = self.object.status == LetterStatus.DRAFT
+        return {"outdated": why_outdated(self.object, services.words_of(self.object)) if is_draft else ""}
 
     def get_form_kwargs(self) -> dict[str, Any]:
         """The look is written down before the boxes are filled."""
         words = services.open_letter(self.object, purpose="編集", actor=self.user)
-        return super().get_form_kwargs() | {"words": words}
+        needed = [gap.field for gap in _gaps(self.object, words)] if self.then == TO_ISSUE else []
+        return super().get_form_kwargs() | {"words": words, "to_fill": needed}
 
 
 class IssueLetterView(LetterFormView):
     form_class = IssueLetterForm
     service = services.issue_letter
     heading = "通知書等の発出"
-    submit_label = "発出する"
+    submit_label = "発出"
+    success_message = "発出しました。PDFを印刷して送付してください。"
     template_name = "disclosures/issue_letter.html"
 
     @cached_property

@@ -19,7 +19,9 @@ _ERROR_FIELDS = {TooLongAfterDisclosure: "is_late_checked", PerhapsSame: "is_sam
 class ReceiveRequestView(RequestFormView):
     form_class = ReceiveRequestForm
     heading = "開示等請求の受付"
-    submit_label = "受け付ける"
+    submit_label = "受付"
+    success_message = "{result.number}として受け付けました。"
+    template_name = "disclosures/conditional_form.html"
     error_fields = _ERROR_FIELDS
     subject = None
 

@@ -1,0 +1,32 @@
+"""The steps of a request (対応の手順), from the predicates that its services enforce."""
+
+from collections.abc import Collection
+from datetime import date
+
+from disclosures.models import DisclosureRequest
+from disclosures.steps import afterwards, appeals, handling
+from disclosures.steps.progress import Progress
+from web.steps import Step
+
+
+def steps_of(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:
+    """In the order of the work; `may`: the actions that the reader has on this request. No step quotes sealed text."""
+    progress = Progress(case, may, today)
+    recipients = list(afterwards.recipients(progress))
+    is_ruled = any(appeal.ruled_on for appeal in progress.appeals)
+    return [
+        *handling.receipt(progress),
+        *handling.corrections(progress),
+        *handling.search(progress),
+        *handling.third_parties(progress),
+        *handling.longer_term(progress),
+        *handling.decision(progress),
+        *afterwards.notices(progress),
+        *afterwards.execution(progress),
+        *([] if is_ruled else recipients),
+        *appeals.appeals(progress),
+        *afterwards.execution_after_ruling(progress),
+        *(recipients if is_ruled else []),
+        *afterwards.fees(progress),
+        *afterwards.closing(progress),
+    ]

@@ -1,0 +1,94 @@
+"""The rows of one request, each read once, and the buttons and links that the reader may use."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import cached_property
+
+from django.urls import reverse
+
+from common.wareki import format_date
+from disclosures.letters.subjects import Subject, subjects_of
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
+from disclosures.services.closing import AwaitedExecution, awaited_executions
+from organization.municipality import organ_name
+from web.steps import Button, Link, Step
+
+# `?then=…` on a form's URL: go on to the next step instead of back to the request.
+TO_DECISION, TO_LETTER, TO_EDITOR, TO_ISSUE = "decide", "letter", "edit", "issue"
+
+
+def day_text(day: date) -> str:
+    """A day in a step's note."""
+    return format_date(day, "weekday")
+
+
+class Progress:
+    """How far a request has come."""
+
+    def __init__(self, case: DisclosureRequest, may: Collection[str], today: date) -> None:
+        self.case, self.may, self.today = case, may, today
+        self.is_open = case.status == RequestStatus.OPEN
+        self.is_closed = case.status == RequestStatus.CLOSED
+        self.outcomes = list(case.outcomes.standing())
+        self.appeals = list(case.appeals.standing().select_related("outcome"))
+        self.letters = list(case.letters.exclude(status=LetterStatus.DROPPED))
+        self._subjects = subjects_of(case)
+
+    @cached_property
+    def awaited(self) -> list[AwaitedExecution]:
+        """The disclosures that were notified and not carried out."""
+        return awaited_executions(self.case)
+
+    def button(self, label: str, action: str, *rows: int, then: str = "") -> Button | None:
+        """None for a reader who may not."""
+        return Button(label, self._url(action, *rows, then=then)) if action in self.may else None
+
+    def links(self, label: str, action: str, *rows: int) -> list[Link]:
+        """One link, or none for a reader who may not."""
+        return [Link(label, self._url(action, *rows))] if action in self.may else []
+
+    def subjects(self, kind: LetterKind, **rows: object) -> list[Subject]:
+        """The letters of a kind that can be written about these rows: one for each 実施機関."""
+        return [one for one in self._subjects if one.kind == kind and rows.items() <= one.rows.items()]
+
+    def letter(self, subject: Subject, status: LetterStatus) -> Letter | None:
+        """The latest letter about `subject` in that state."""
+        found = [one for one in self.letters if one.status == status and subject.is_told_by(one)]
+        if subject.is_one_of_several:
+            found = [one for one in found if one.organ_id == (subject.organ and subject.organ.pk)]
+        return found[-1] if found else None
+
+    def letter_step(
+        self,
+        title: str,
+        subject: Subject,
+        *,
+        told_on: date | None = None,
+        paper_day: date | None = None,
+        paper: str = "通知書",
+        note: str = "",
+        links: Sequence[Link] = (),
+    ) -> Step:
+        """Done once the letter is issued or `told_on` is registered. `paper_day`: the day that it must bear."""
+        title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
+        sent = self.letter(subject, LetterStatus.ISSUED)
+        if sent is not None and paper_day in (None, sent.paper_day):
+            shown = self.links(f"{paper}を表示", "view_letter", sent.pk)
+            return Step(title, done=True, note=f"{day_text(sent.paper_day)}発出", links=shown)
+        if told_on is not None:
+            return Step(title, done=True, note=day_text(told_on))
+        step = Step(title, note=note, links=links)
+        if draft := self.letter(subject, LetterStatus.DRAFT):
+            action, then = ("issue_letter", "") if draft.number else ("edit_letter", TO_ISSUE)
+            button = self.button(f"{paper}を確認して発出", action, draft.pk, then=then)
+            return replace(step, note="下書きを作成済みです。", button=button)
+        if "draft_letter" not in self.may:
+            return step
+        fields = {"about": subject.key, "paper_day": (paper_day or self.today).isoformat()}
+        url = self._url("draft_letter", then=TO_EDITOR)
+        return replace(step, button=Button(f"{paper}を作成", url, post=True, fields=fields))
+
+    def _url(self, action: str, *rows: int, then: str = "") -> str:
+        url = reverse(action, args=[self.case.pk, *rows])
+        return f"{url}?then={then}" if then else url

@@ -45,7 +45,7 @@ def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bo
     if ruling in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
         return ""
     if ruling != Ruling.UPHELD:
-        return "裁決は答申のあとです。"
+        return "裁決は、答申の後に行います。"
     if objectors(appeal):
         return "反対意見書が提出されているため、全部を認容するときも諮問が必要です（法第105条第1項第2号）。"
     if appeal.is_by_third_party or (appeal.outcome_id is None and not grants_all):

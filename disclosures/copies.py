@@ -19,7 +19,7 @@ class UnfitCopy(DomainError):
 
     def __init__(self, findings: Sequence[Finding]) -> None:
         self.findings = findings
-        super().__init__(f"このPDFは交付できません。取り出せるものが{len(findings)}か所に残っています。")
+        super().__init__(f"このPDFは交付できません。抽出できる情報が{len(findings)}か所に残っています。")
 
 
 @dataclass(frozen=True)

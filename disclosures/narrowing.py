@@ -9,7 +9,7 @@ from disclosures.models import RequestStatus
 from disclosures.numbers import Number
 
 KEPT_ENOUGH = "kept"  # closed, and its retention period is over
-STATES = [*RequestStatus.choices, (KEPT_ENOUGH, "保存年限のすぎたもの")]
+STATES = [*RequestStatus.choices, (KEPT_ENOUGH, "保存年限経過")]
 
 
 def by_urgency(rows: QuerySet, state: str = "status") -> QuerySet:

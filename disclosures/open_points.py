@@ -54,15 +54,15 @@ class OpenPoint:
 
 POINTS: Sequence[OpenPoint] = (
     OpenPoint(
-        "correction", "補正", "補正が済んでいません", RequestCorrection, Q(corrected_on=None), _WITHDRAWN
+        "correction", "補正", "補正が完了していません", RequestCorrection, Q(corrected_on=None), _WITHDRAWN
     ),
     OpenPoint("referral", "所管課の回答", "回答のない照会があります", Referral, Q(answered_on=None), _WITHDRAWN),
-    OpenPoint("document", "文書の決定", "結果のない文書があります", Document, Q(outcome=None), _WITHDRAWN),
+    OpenPoint("document", "文書の決定", "未決定の文書があります", Document, Q(outcome=None), _WITHDRAWN),
     OpenPoint(
         "notice", "決定の通知", "通知していない決定があります",
         Outcome, Q(notified_on=None) & ~Q(kind=OutcomeKind.WITHDRAWN), Q(authority_lost_on__isnull=False),
     ),
-    OpenPoint("fee", "費用", "受け取っていない費用があります", Execution, Q(fee__gt=0, paid_on=None)),
+    OpenPoint("fee", "費用", "未受領の費用があります", Execution, Q(fee__gt=0, paid_on=None)),
     OpenPoint(
         "consultation_notice", "諮問の通知", "諮問をした旨を通知していない関係人がいます", AppealParty,
         Q(appeal__is_removed=False, appeal__consulted_on__isnull=False, consultation_told_on=None)
@@ -81,7 +81,7 @@ POINTS: Sequence[OpenPoint] = (
         Appeal, not_carried_out(), Q(authority_lost_on__isnull=False),
     ),
     OpenPoint(
-        "recipients", "提供先の確認", "訂正した情報の提供先を確かめていません",
+        "recipients", "提供先の確認", "訂正した情報の提供先を確認していません",
         Outcome, Q(kind__in=ACCEPTING, case__kind=RequestKind.CORRECTION) & ~Q(Exists(_LISTED)),
     ),
     OpenPoint(

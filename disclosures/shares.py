@@ -19,7 +19,7 @@ def register_shares() -> None:
         Share("department", "開示等請求の照会への回答", Way.FOLLOWS, _answered, view, str),
     )
     for model in (Outcome, Appeal, Letter):
-        reassignment.exempt(model, "organ", "決定や通知をした実施機関は、そのときの名称のまま残ります")
+        reassignment.exempt(model, "organ", "決定や通知をした実施機関は、当時の名称のまま残ります")
 
 
 def _referrals(departments: Collection[int]) -> QuerySet:

@@ -203,7 +203,7 @@ def _check_corrections(policy: TermPolicy, facts: Facts, last: date) -> None:
     before: date | None = facts.received_on
     for correction in facts.corrections:
         if before is None or correction.asked_on < before:
-            raise CorrectionOutOfOrder("補正を求めた日が、請求のあった日、または前の補正が済んだ日より前です。")
+            raise CorrectionOutOfOrder("補正を求めた日が、請求のあった日、または前の補正が完了した日より前です。")
         if correction.corrected_on is not None and correction.corrected_on < correction.asked_on:
             raise CorrectionOutOfOrder("補正された日が、補正を求めた日より前です。")
         longest = last

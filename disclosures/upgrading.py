@@ -22,6 +22,18 @@ ACTION, REASON = "edit_reference", "法令の条文に合わせた更新"
 # Model, field, the text as it was seeded, and today's.
 _CORRECTIONS: list[tuple[Any, str, str, str]] = [
     (ProofKind, "source_note", "見本（令第22条）", "令第22条第1項第1号"),
+    (Phrase, "title", "ほかの個人の氏名など", "他の個人の氏名など"),  # released
+    *(
+        (model, field, text.format("こえる"), text.format("超える"))  # released
+        for model, field, text in (
+            (Ground, "words", "利用目的の達成に必要な範囲を{}訂正"),
+            (Ground, "words", "個人情報の適正な取扱いを確保するために必要な限度を{}利用停止"),
+            (Phrase, "title", "利用目的に必要な範囲を{}"),
+            (Phrase, "title", "必要な限度を{}"),
+            (Phrase, "text", "請求された訂正が、保有個人情報の利用目的の達成に必要な範囲を{}ため。"),
+            (Phrase, "text", "請求された利用停止が、個人情報の適正な取扱いを確保するために必要な限度を{}ため。"),
+        )
+    ),
     (Phrase, "source_note", "見本（法第92条の文言）", "法第92条"),
     (Phrase, "source_note", "見本（法第100条の文言）", "法第100条"),
     (Phrase, "source_note", "見本（法第100条ただし書の文言）", "法第100条ただし書"),

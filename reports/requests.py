@@ -23,7 +23,7 @@ def request_figures(found: Figures | None) -> dict[str, Any]:
             "outcomes": _outcomes(found),
         },
         "days": days | {"total": sum(days.values())} if days else None,
-        "checks": [{"rule": check.rule, "holds": check.holds} for check in checks(found)],
+        "checks": [{"rule": check.released_rule, "holds": check.holds} for check in checks(found)],
     }
 
 

@@ -23,7 +23,7 @@ from web.forms import CaseForm
 MOST_PAGES = 100  # what can be examined while somebody waits
 _DAYS_TO_OBJECT = 14
 _LONGEST_NAME = 200
-_NAMES_HELP = "1行に1つ。個人の氏名は書きません。"
+_NAMES_HELP = "1行に1件ずつ入力します。個人の氏名は入力しないでください。"
 
 
 def _figure(label: str, most: int) -> forms.IntegerField:
@@ -53,7 +53,7 @@ class AskThirdPartyForm(CaseForm):
         super().__init__(*args, **kwargs)
         self.documents = {str(row.pk): row for row in undecided(case)}
         titles = [(key, row.opened("title")) for key, row in self.documents.items()]
-        self.fields["document"].choices = [("", "すべての文書"), *titles]
+        self.fields["document"].choices = [("", "全ての文書"), *titles]
         self.fields["asked_on"].initial = on
         suggest_due(self.fields["due_on"], _DAYS_TO_OBJECT, on=on, decide_by=case.due_on)
 
@@ -84,17 +84,17 @@ class ExecuteDisclosureForm(RedactionForm, CaseForm):
 
     method = forms.ChoiceField(label="実施の方法", choices=Method, widget=forms.RadioSelect)
     applied_on = day_box("申出のあった日", required=False)
-    is_late_excused = forms.BooleanField(label="申出が期限のあとになった、正当な理由がある", required=False)
+    is_late_excused = forms.BooleanField(label="申出が期限後となったことに正当な理由がある", required=False)
     executed_on = day_box("実施した日")
     sheets = _figure("写しの枚数", 99_999)
     fee = _figure("費用（円）", 9_999_999)
-    paid_on = day_box("費用を受け取った日", required=False)
+    paid_on = day_box("費用の受領日", required=False)
     examined = forms.CharField(required=False, widget=forms.HiddenInput)
     field_order = ("method", "applied_on", "executed_on", "is_late_excused", "sheets", "fee", "paid_on", "file")
     optional_notes = {
-        "file": "電子データの提供のときは必須。印刷して渡すときも、検査できます",
+        "file": "電子データの提供のときは必須。紙で交付するときも検査できます",
         "fee": "ないときは空欄",
-        "paid_on": "あとでも書けます",
+        "paid_on": "後で登録できます",
     }
 
     def __init__(self, *args: Any, outcome: Outcome, on: date, **kwargs: Any) -> None:
@@ -131,7 +131,7 @@ class ExecuteDisclosureForm(RedactionForm, CaseForm):
         return copy
 
     def _tell_examined(self) -> None:
-        self["file"].help_text = "検査ずみのPDFがあります。ほかのPDFにするときだけ選びます。"
+        self["file"].help_text = "検査済みのPDFがあります。差し替える場合のみ選択してください。"
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -147,7 +147,7 @@ class ListRecipientsForm(CaseForm):
         label="外部提供と電算結合の相手方", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
     names = forms.CharField(
-        label="そのほかの提供先",
+        label="その他の提供先",
         required=False,
         widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}),
         validators=[long_text],
@@ -155,7 +155,7 @@ class ListRecipientsForm(CaseForm):
     )
 
     none_reason = text_box(
-        "提供先がないとき、そのことが分かる理由", required=False, help_text="例：外部に提供していない業務の記録のため。"
+        "提供先がない場合の理由", required=False, help_text="例：外部に提供していない業務の記録のため。"
     )
 
     def __init__(self, *args: Any, case: DisclosureRequest, day: date, **kwargs: Any) -> None:
@@ -187,5 +187,5 @@ class TellRecipientForm(CaseForm):
     """提供先への通知: the day, or why none is needed."""
 
     notified_on = day_box("通知した日", required=False)
-    needless_reason = text_box("通知しない理由", required=False, help_text="通知しないときだけ書きます。")
-    optional_notes = {"notified_on": "どちらか一つ", "needless_reason": "どちらか一つ"}
+    needless_reason = text_box("通知しない理由", required=False, help_text="通知しない場合のみ入力します。")
+    optional_notes = {"notified_on": "いずれか一方", "needless_reason": "いずれか一方"}

@@ -19,7 +19,7 @@ from disclosures.special_rules import is_barred
 from organization.models import Department, DepartmentKind
 from web.forms import CaseForm
 
-_PART_HELP = "文書ではなく言葉で分けるときに書きます。請求のすべてについてなら、文書も選ばず、空欄にします。"
+_PART_HELP = "文書の単位で区分できないときに入力します。請求の全部が対象のときは、文書を選択せず、空欄にします。"
 
 
 class ScopeForm(CaseForm):
@@ -29,7 +29,7 @@ class ScopeForm(CaseForm):
         label="対象の文書", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
     part = text_box("対象の部分", 2, required=False, help_text=_PART_HELP)
-    optional_notes = {"documents": "選ばないときはすべて", "part": "一部だけのとき"}
+    optional_notes = {"documents": "未選択のときは全部", "part": "一部のみのとき"}
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -50,9 +50,9 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
 
     kind = forms.ChoiceField(label="決定", widget=AskingRadios, choices=[])
     phrase = forms.ChoiceField(label="理由の文例", required=False, choices=[])
-    reason = text_box("理由", required=False, help_text="通知書に書く理由です。")
+    reason = text_box("理由", required=False, help_text="通知書に記載されます。")
     decided_on = day_box("決定した日")
-    leaves_rest = forms.BooleanField(label="請求の残りは、あとで決定する", required=False)
+    leaves_rest = forms.BooleanField(label="残りの部分は後日決定する", required=False)
     is_as_wished = forms.TypedChoiceField(
         label="請求者の希望どおりの実施",
         required=False,
@@ -66,7 +66,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         required=False,
         queryset=Department.objects.filter(kind=DepartmentKind.ORGAN),
         empty_label="所管課の回答のとおり",
-        help_text="照会をせずに決定するときなど、保有する実施機関が回答から分からないときに選びます。",
+        help_text="照会をせずに決定するときなど、保有する実施機関が回答から特定できないときに選択します。",
     )
     basis = forms.ChoiceField(
         label="開示の根拠",
@@ -111,7 +111,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
                 self.phrases[f"ground-{ground.pk}"] = Phrase(ground=ground, title=ground.words, text=ground.words)
         if self.phrases:
             rows = [(key, f"{one.ground.article}：{one.title}") for key, one in self.phrases.items()]
-            self.fields["phrase"].choices = [("", "選ばない"), *rows]
+            self.fields["phrase"].choices = [("", "選択しない"), *rows]
         else:
             del self.fields["phrase"]
         self.fields["decided_on"].initial = on

@@ -47,10 +47,10 @@ class DocumentsForm(CaseForm):
         return [*columns, Column("reason", "理由", needed=not self.grounds)]
 
     def _help(self) -> str:
-        words = "「文書の行」は、対象文書の何行目かです。文書が1件のときは空欄で構いません。"
+        words = "「文書の行」には、上の対象文書の行番号を入力します（文書が1件のときは省略可）。"
         if self.has_assembly:
-            words += "議会の文書は、条文を選ばず、理由だけを入力します。"
-        return f"{words}文例を選ぶと、理由は空欄で構いません。" if self.phrases else words
+            words += "議会の文書は、条文を選択せず、理由のみを入力します。"
+        return f"{words}文例を選択したときは、理由を省略できます。" if self.phrases else words
 
     @staticmethod
     def rows_of(documents: Iterable[Document]) -> dict[str, Any]:
@@ -121,7 +121,7 @@ class AnswerReferralForm(DocumentsForm):
         coerce=lambda value: value == "yes",
         widget=forms.RadioSelect,
     )
-    opinion = text_box("意見", required=False, help_text="開示してよいか、注意することなど。")
+    opinion = text_box("意見", required=False, help_text="開示の可否、留意事項などを入力します。")
     field_order = ("is_held", "documents", "withheld", "opinion")
     optional_notes = DocumentsForm.optional_notes | {"documents": "保有しているときは必須"}
 
@@ -166,7 +166,7 @@ def _pages(text: str) -> int | None:
 def _place(text: str, documents: int) -> int:
     """The row of the document that is meant; the only one where none was typed."""
     if not documents:
-        raise ValidationError("さきに、対象文書を入力してください。")
+        raise ValidationError("先に対象文書を入力してください。")
     if not text and documents == 1:
         return 1
     return _number(text, "文書の行", documents)

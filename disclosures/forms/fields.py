@@ -22,7 +22,7 @@ class EarlierRequestField(forms.CharField):
             return None
         number = read(text)
         if number is None or number.fiscal_year is None or number.serial is None:
-            raise forms.ValidationError("番号を年度から書いてください（例：R6-12、令和6年度第12号）。")
+            raise forms.ValidationError("番号は年度から入力してください（例：R6-12、令和6年度第12号）。")
         rows = DisclosureRequest.objects.filter(serial=number.serial, **self._among).select_related("key")
         found = rows.in_fiscal_year(number.fiscal_year).first()
         if found is None:

@@ -24,7 +24,7 @@ class DraftLetterForm(CaseForm):
 
     about = forms.ChoiceField(label="種類")
     paper_day = WholeDateField(
-        label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。あとで直せます。"
+        label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。後で変更できます。"
     )
 
     def __init__(self, *args: Any, subjects: Sequence[Subject], **kwargs: Any) -> None:
@@ -41,7 +41,7 @@ class LetterForm(ConditionalForm):
         label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。例：6総第123号"
     )
     paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。")
-    to_name = forms.CharField(label="あて名", max_length=200, help_text="敬称も書きます。")
+    to_name = forms.CharField(label="宛名", max_length=200, help_text="敬称も入力します。")
     to_postcode = forms.CharField(label="郵便番号", max_length=10, required=False)
     to_address = forms.CharField(label="住所", required=False, max_length=400, widget=area(2))
     issuer = forms.CharField(label="発出者", max_length=100, help_text="決定をした実施機関です。")
@@ -64,7 +64,7 @@ class LetterForm(ConditionalForm):
                 required=False,
                 widget=area(min(max(3, len(section["text"]) // 25 + section["text"].count("\n")), 14)),
                 validators=[long_text],
-                help_text=f"1行に1つ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
+                help_text=f"1行に1件ずつ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
             )
         if to_fill:
             filled = tuple(name for name in self.fields if name not in {*to_fill, "number", "paper_day", "lock"})
@@ -93,12 +93,12 @@ class IssueLetterForm(CaseForm):
     """通知書等の発出: and why words that a third party reads do not tell who asks, if there are such."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
-    is_harmless = forms.BooleanField(label="上の言葉は、請求者を示すものではない")
+    is_harmless = forms.BooleanField(label="上記の語句は、請求者を示すものではない")
     harmless = forms.CharField(
-        label="そう判断した理由",
+        label="判断の理由",
         widget=area(2),
         validators=[reason_text],
-        help_text="履歴に残ります。氏名、住所、文書の件名は書きません。",
+        help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。",
     )
 
     def __init__(self, *args: Any, asks: bool, **kwargs: Any) -> None:

@@ -56,5 +56,5 @@ class RemovalForm(CaseForm):
         label="取消しの理由",
         widget=area(3),
         validators=[reason_text],
-        help_text="履歴に残ります。氏名、住所、文書の件名は書きません。",
+        help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。",
     )

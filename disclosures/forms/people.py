@@ -27,7 +27,7 @@ class EditRequesterForm(PersonFields, CaseForm):
     """請求者の氏名・住所の編集."""
 
     same_as = EarlierRequestField(
-        label="同じ人の別の請求の番号", help_text="年度の請求者数で、一人として数えます。例：R6-12"
+        label="同じ請求者の別の請求の番号", help_text="年度の請求者数では1人として集計します。例：R6-12"
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -37,7 +37,7 @@ class EditRequesterForm(PersonFields, CaseForm):
 
     def of(self, case: DisclosureRequest) -> dict[str, Any]:
         """What the boxes show of the request as somebody else has saved it; that is a look as any other."""
-        seen = look_at_requester(case, purpose="ほかの人が保存した内容との見くらべ", actor=self._actor)
+        seen = look_at_requester(case, purpose="他の職員が保存した内容との比較", actor=self._actor)
         return seen | {"lock": case.lock}
 
     def arguments(self) -> dict[str, Any]:

@@ -21,4 +21,4 @@ class TermPolicyForm(forms.ModelForm):
             try:
                 deadline_of(case, self.instance)
             except WrongTerm as refusal:
-                self.add_error(None, f"{case.number}の期限を数えられなくなります。{refusal}")
+                self.add_error(None, f"{case.number}の期限を計算できなくなります。{refusal}")

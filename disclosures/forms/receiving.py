@@ -30,7 +30,7 @@ _ASKED_BY_KIND = {
     RequestKind.CORRECTION.value: "disclosed",
     RequestKind.SUSPENSION.value: "disclosed",
 }
-_SAME_PERSON = [("yes", "同じ人の請求"), ("no", "別の人の請求")]
+_SAME_PERSON = [("yes", "同一人の請求"), ("no", "別人の請求")]
 
 
 def day_box(label: str, *, required: bool = True, **options: Any) -> WholeDateField:
@@ -57,11 +57,11 @@ class RequestForm(ConditionalForm):
         choices=[("", _CHOOSE), ("yes", localize_lazy("区民")), ("no", localize_lazy("区民以外"))],
     )
     subject = forms.CharField(
-        label="請求する個人情報の内容", widget=area(4), validators=[long_text], help_text="請求書のとおりに書きます。"
+        label="請求する個人情報の内容", widget=area(4), validators=[long_text], help_text="請求書のとおりに入力します。"
     )
     disclosed_on = day_box("開示を受けた日", required=False)
     disclosure = EarlierRequestField(
-        label="もとの開示請求の番号",
+        label="元の開示請求の番号",
         among={"kind": RequestKind.DISCLOSURE},
         help_text=localize_lazy("この区で受けた開示のとき。例：R6-12"),
     )
@@ -80,11 +80,11 @@ class RequestForm(ConditionalForm):
         label="移送元",
         required=False,
         max_length=100,
-        help_text="期限は、移送元が受け付けた日から数えます。その日を「請求のあった日」に入力してください。",
+        help_text="期限は、移送元が受け付けた日から起算します。その日を「請求のあった日」に入力してください。",
     )
     transferred_on = day_box("移送を受けた日", required=False)
     is_exchange_record = forms.BooleanField(label="情報提供等記録についての請求である", required=False)
-    is_late_checked = forms.BooleanField(label="期限をすぎていることを確かめた", required=False)
+    is_late_checked = forms.BooleanField(label="期限を経過していることを確認した", required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -104,7 +104,7 @@ class RequestForm(ConditionalForm):
             label="確認した書類",
             columns=columns,
             blank_rows=3,
-            help_text="写しはとりません。確認した日が空欄のときは、請求のあった日とします。作成日は、委任状、戸籍謄本などに要ります。"
+            help_text="書類の写しは保存しません。確認した日が空欄のときは、請求のあった日とします。作成日は、委任状、戸籍謄本などの場合に入力します。"
             "郵送の請求には、住民票の写し等も必要です。",
         )
 
@@ -152,7 +152,9 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     ASKED_LATER = ("is_same", *RequestForm.ASKED_LATER)
 
     kind = forms.ChoiceField(label="請求の種類", initial=RequestKind.DISCLOSURE, widget=AskingSelect)
-    is_same = forms.ChoiceField(label="まえの請求と", required=False, choices=_SAME_PERSON, widget=forms.RadioSelect)
+    is_same = forms.ChoiceField(
+        label="以前の請求との関係", required=False, choices=_SAME_PERSON, widget=forms.RadioSelect
+    )
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = (
         "received_on", "intake", "kind", "requester_kind", "name", "kana", "address", "postcode", "phone",

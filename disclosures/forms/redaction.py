@@ -17,7 +17,7 @@ class RedactionForm(WardForm):
     file = forms.FileField(
         label="交付するPDF",
         widget=forms.FileInput(attrs={"accept": ".pdf", "data-limit": MOST_BYTES}),
-        help_text=f"墨塗りをすませた、交付するそのままのPDF。{MOST_BYTES // MEGABYTE}MBまで。",
+        help_text=f"墨塗り後の、実際に交付するPDF。{MOST_BYTES // MEGABYTE}MBまで。",
         error_messages={"empty": "ファイルが空です。"},
     )
 

@@ -25,7 +25,7 @@ class ReferRequestForm(CaseForm):
         help_text="請求の内容は所管課にも表示されます。本人の氏名と住所は、回答までの間、所管課が閲覧できます。",
     )
     due_on = day_box("回答期限")
-    optional_notes = {"second": "ほかにもあるとき", "third": "ほかにもあるとき"}
+    optional_notes = {"second": "複数の課に照会するとき", "third": "複数の課に照会するとき"}
 
     def __init__(self, *args: Any, on: date, decide_by: date | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -48,7 +48,7 @@ class ReferRequestForm(CaseForm):
 class ReturnReferralForm(CaseForm):
     """回答の差戻し."""
 
-    reason = text_box("差戻しの理由", help_text="所管課だけが読みます。")
+    reason = text_box("差戻しの理由", help_text="この所管課にのみ伝えます。")
     due_on = day_box("新しい回答期限")
 
     def __init__(self, *args: Any, on: date, decide_by: date | None, **kwargs: Any) -> None:

@@ -13,7 +13,7 @@ from web.forms import CaseForm, area
 class AskCorrectionForm(CaseForm):
     """補正を求める."""
 
-    asked_on = day_box("補正を求めた日", help_text="この日から補正された日までは、期限に数えません。")
+    asked_on = day_box("補正を求めた日", help_text="この日から補正された日までの日数は、決定の期間に算入しません。")
     due_on = day_box("補正の期限", required=False)
     text = forms.CharField(label="補正を求める内容", widget=area(4), validators=[reason_text])
 
@@ -46,7 +46,7 @@ class ExtendForm(_LockedForm):
         help_text="期限の方針の日数を上限に、この請求に必要な日数にします。",
     )
     extension_reason = forms.CharField(
-        label="延長の理由", widget=area(3), validators=[reason_text], help_text="氏名は書きません。"
+        label="延長の理由", widget=area(3), validators=[reason_text], help_text="氏名は入力しないでください。"
     )
 
     needed = frozenset({"extension_days"})
@@ -63,7 +63,7 @@ class MassForm(_LockedForm):
     """期限の特例の通知."""
 
     mass_notified_on = day_box("期限の特例を通知した日", help_text="期限までに通知します。")
-    rest_by = day_box("残りの期限", help_text="相当の部分のあと、残りを決定する日。")
+    rest_by = day_box("残りの期限", help_text="相当の部分の決定後、残りの部分を決定する期限です。")
     mass_reason = forms.CharField(
-        label="期限の特例の理由", widget=area(3), validators=[reason_text], help_text="氏名は書きません。"
+        label="期限の特例の理由", widget=area(3), validators=[reason_text], help_text="氏名は入力しないでください。"
     )

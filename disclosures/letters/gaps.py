@@ -11,7 +11,7 @@ from disclosures.models import Letter, LetterKind
 from organization.municipality import organ_name, signature
 from printing.prose.filling import is_unfilled, letters
 
-_HEAD = {"to_name": "あて名", "issuer": "発出者", "lead": "前文"}
+_HEAD = {"to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
 class Gap(NamedTuple):
@@ -28,7 +28,7 @@ def unfilled(words: Words) -> list[Gap]:
     parts.append(("to_address", "住所", words["to_address"], False))
     parts += [(f"text_{one['key']}", one["heading"], one["text"], one["is_required"]) for one in words["sections"]]
     return [
-        Gap(field, label, "記入していない箇所があります")
+        Gap(field, label, "未記入の箇所があります")
         for field, label, text, is_required in parts
         if _has_blank(text) or (is_required and not letters(text))
     ]

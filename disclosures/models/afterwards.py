@@ -30,7 +30,7 @@ class ThirdParty(AboutRequest, TrackedModel):
     opposes = models.BooleanField("開示に反対", null=True, blank=True)
     opinion = SealedField("意見", blank=True, longest=MAX_REASON)
     # 法第86条第3項: who opposed is told at once that it will be shown nevertheless.
-    told_on = models.DateField("開示決定を知らせた日", null=True, blank=True)
+    told_on = models.DateField("開示決定を通知した日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = StandingQuerySet.as_manager()
@@ -43,7 +43,7 @@ class ThirdParty(AboutRequest, TrackedModel):
             models.CheckConstraint(
                 name="thirdparty_answer_says_whether_opposed",
                 condition=Q(answered_on=None, opposes=None) | Q(answered_on__isnull=False, opposes__isnull=False),
-                violation_error_message="意見書には、届いた日と、反対かどうかの両方が必要です。",
+                violation_error_message="意見書には、届いた日と、反対の有無の両方が必要です。",
             ),
             models.CheckConstraint(
                 name="thirdparty_days_in_order",
@@ -66,7 +66,7 @@ class Execution(AboutRequest, TrackedModel):
     executed_on = models.DateField("実施した日")
     sheets = models.PositiveIntegerField("写しの枚数", null=True, blank=True)
     fee = models.PositiveIntegerField("費用（円）", default=0)
-    paid_on = models.DateField("費用を受け取った日", null=True, blank=True)
+    paid_on = models.DateField("費用の受領日", null=True, blank=True)
     # The copy that was examined for what its black boxes hide, by its digest; the copy itself is not kept.
     copy_digest = models.CharField("検査した写し（SHA-256）", max_length=64, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
@@ -198,12 +198,12 @@ class RecipientNotice(AboutRequest, TrackedModel):
             models.CheckConstraint(
                 name="recipientnotice_is_done_or_needless",
                 condition=Q(notified_on=None) | Q(needless_reason=""),
-                violation_error_message="通知した日と、通知しない理由の、どちらかだけを記入してください。",
+                violation_error_message="通知した日と、通知しない理由の、いずれか一方を入力してください。",
             ),
             models.CheckConstraint(
                 name="recipientnotice_has_one_record",
                 condition=Q(provision=None) | Q(linkage=None),
-                violation_error_message="外部提供と電算結合の、どちらかだけを選んでください。",
+                violation_error_message="外部提供と電算結合の、いずれか一方を選択してください。",
             ),
         ]
 

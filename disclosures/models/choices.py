@@ -7,7 +7,7 @@ class RequestStatus(models.TextChoices):
     """請求の状態. What is waited for (補正, a department) follows from the rows of the request."""
 
     OPEN = "open", "対応中"
-    DECIDED = "decided", "決定ずみ"
+    DECIDED = "decided", "決定済"
     CLOSED = "closed", "終了"
     WITHDRAWN = "withdrawn", "取下げ"
 

@@ -26,7 +26,7 @@ class Dated(TrackedModel):
     """A row of reference data in its own order, in force from a day up to another."""
 
     position = models.PositiveSmallIntegerField("並び順", default=0)
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 

@@ -21,7 +21,7 @@ class EndReminder(AboutRequest, TrackedModel):
     # A deadline that moves is another end, of which the office is told anew.
     ends_on = models.DateField("期限")
     step = models.CharField("時期", max_length=8, choices=EndStep)
-    told_on = models.DateField("知らせた日")
+    told_on = models.DateField("通知した日")
 
     class Meta:
         verbose_name = "期限の通知"
@@ -31,7 +31,7 @@ class EndReminder(AboutRequest, TrackedModel):
             models.UniqueConstraint(
                 name="endreminder_once_a_step",
                 fields=["case", "ends_on", "step"],
-                violation_error_message="この期限は、すでに知らせています。",
+                violation_error_message="この期限は通知済みです。",
             ),
         ]
 

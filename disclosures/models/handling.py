@@ -37,7 +37,7 @@ class RequestCorrection(AboutRequest, TrackedModel):
                 name="requestcorrection_one_open",
                 fields=["case"],
                 condition=Q(corrected_on=None, is_removed=False),
-                violation_error_message="補正を待っています。さきに、済んだ日を記入してください。",
+                violation_error_message="完了していない補正があります。先に補正の完了を登録してください。",
             ),
             models.CheckConstraint(
                 name="requestcorrection_days_in_order",
@@ -78,12 +78,12 @@ class Referral(CountedSaves, AboutRequest, TrackedModel):
                 name="referral_once_a_department",
                 fields=["case", "department"],
                 condition=Q(is_removed=False),
-                violation_error_message="この課には、すでに照会しています。",
+                violation_error_message="この課には照会済みです。",
             ),
             models.CheckConstraint(
                 name="referral_answer_says_whether_held",
                 condition=Q(answered_on=None, is_held=None) | Q(answered_on__isnull=False, is_held__isnull=False),
-                violation_error_message="回答には、保有しているかどうかが必要です。",
+                violation_error_message="回答には、保有の有無が必要です。",
             ),
             models.CheckConstraint(
                 name="referral_days_in_order",

@@ -34,7 +34,7 @@ class LetterStatus(models.TextChoices):
     """通知書等の状態."""
 
     DRAFT = "draft", "下書き"
-    ISSUED = "issued", "発出ずみ"
+    ISSUED = "issued", "発出済"
     DROPPED = "dropped", "取りやめ"
 
 

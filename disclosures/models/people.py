@@ -51,9 +51,9 @@ class Look(AboutRequest, TrackedModel):
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="looks", verbose_name="開示等請求")
     user = models.ForeignKey(
-        "organization.User", models.PROTECT, null=True, related_name="+", verbose_name="見た人"
+        "organization.User", models.PROTECT, null=True, related_name="+", verbose_name="閲覧者"
     )  # null: the system
-    looked_at = models.DateTimeField("見た日時")
+    looked_at = models.DateTimeField("閲覧日時")
     purpose = models.CharField("目的", max_length=200)
 
     objects = LookQuerySet.as_manager()

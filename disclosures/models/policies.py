@@ -94,11 +94,11 @@ class TermPolicy(TrackedModel):
         help_text="条例は30日より短い期限を定めることができます。確認するまで、期限には「法の上限」と表示されます。",
     )
     reminder_days = models.PositiveSmallIntegerField(
-        "期限の何日前に知らせるか",
+        "期限の事前通知（日前）",
         default=7,
-        help_text=localize_lazy("情報公開課へのお知らせ。期限をすぎたときは、もういちど知らせます。"),
+        help_text=localize_lazy("情報公開課へのお知らせ。期限を経過したときは、再度通知します。"),
     )
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     basis = models.CharField("根拠", max_length=300, help_text="法律、条例、規則、決裁などの名称")
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
@@ -123,13 +123,13 @@ class TermPolicy(TrackedModel):
             models.UniqueConstraint(
                 name="termpolicy_one_per_start",
                 fields=["kind", "valid_from"],
-                violation_error_message="同じ日に始まる、この種類の方針がすでにあります。",
+                violation_error_message="この種類には、適用開始日が同じ方針が既にあります。",
             ),
             models.UniqueConstraint(
                 name="termpolicy_one_first",
                 fields=["kind"],
                 condition=Q(valid_from=None),
-                violation_error_message="「はじめから」の、この種類の方針がすでにあります。",
+                violation_error_message="この種類には、適用開始日が空欄の方針が既にあります。",
             ),
         ]
 
@@ -174,6 +174,6 @@ class TermPolicy(TrackedModel):
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if TermPolicy.objects.filter(later, earlier, kind=self.kind).exclude(pk=self.pk).exists():
-            wrong["valid_from"] = "この種類のほかの方針と、適用する期間が重なっています。"
+            wrong["valid_from"] = "この種類の他の方針と、適用する期間が重なっています。"
         if wrong:
             raise ValidationError(wrong)

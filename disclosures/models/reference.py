@@ -95,7 +95,7 @@ class CountingPolicy(Dated):
     In force on the first day of a fiscal year: its tables are counted so. Of several rows the last one to begin holds.
     """
 
-    counted_by = models.CharField("数えるもの", max_length=8, choices=CountedBy)
+    counted_by = models.CharField("集計の単位", max_length=8, choices=CountedBy)
 
     class Meta(Dated.Meta):
         verbose_name = "件数の数え方"
@@ -133,7 +133,7 @@ class DayBand(Dated):
             models.CheckConstraint(
                 name="dayband_days_have_an_end",
                 condition=models.Q(kind="days", up_to__isnull=False) | ~models.Q(kind="days") & models.Q(up_to=None),
-                violation_error_message="日数の区分には、何日目までかを入れます。ほかの区分には入れません。",
+                violation_error_message="日数の区分には、何日目までかを入力します。他の区分では空欄にします。",
             ),
         ]
 

@@ -115,7 +115,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     # 訂正 and 利用停止 follow a disclosure (法第90条第3項, 第98条第3項): when that was, and its request, if it is here.
     disclosed_on = models.DateField("開示を受けた日", null=True, blank=True)
     disclosure = models.ForeignKey(
-        "self", models.PROTECT, null=True, blank=True, related_name="later_requests", verbose_name="もとの開示請求"
+        "self", models.PROTECT, null=True, blank=True, related_name="later_requests", verbose_name="元の開示請求"
     )
     information = SealedField("開示を受けた保有個人情報", blank=True, longest=MAX_REASON)
     # 令第23条: what a request for disclosure may ask about its execution.
@@ -155,7 +155,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
             models.UniqueConstraint(
                 name="request_number_once",
                 fields=["fiscal_year", "serial"],
-                violation_error_message="この受付番号は、すでに使われています。",
+                violation_error_message="この受付番号は使用済みです。",
             ),
             models.CheckConstraint(
                 name="request_extension_is_whole",
@@ -198,7 +198,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     def shown_state(self) -> ShownState:
         """The state as pages show it; of rows read `with_state_on` a day, that of the day."""
         if self.erased_on:
-            return ShownState("ended", "消去ずみ")
+            return ShownState("ended", "消去済")
         status = RequestStatus(getattr(self, "state", self.status))
         return ShownState(_LOOKS[status], status.label)
 

@@ -110,7 +110,7 @@ def notify_party(party: AppealParty, *, days: Mapping[str, date], on: date, acto
     party = locked_row(party, actor, "notify_party")
     due = {} if party.appeal.is_removed else owed(party)
     if not days:
-        raise ValidationError("通知した日を入力してください。" if due else "この関係人への通知は、まだありません。")
+        raise ValidationError("通知した日を入力してください。" if due else "この関係人に必要な通知はありません。")
     for name, day in days.items():
         if name not in due:
             raise ValidationError(f"この関係人への「{NOTICES[name]}」はありません。")

@@ -94,7 +94,7 @@ def consult_appeal(appeal: Appeal, *, consulted_on: date, number: str, on: date,
     """審査会への諮問 with its number. Raises OutOfTurn, WrongDay, ValidationError."""
     row = _running(appeal, actor, "consult_appeal")
     if row.reported_on is not None:
-        raise OutOfTurn("答申のあとに、諮問は直せません。")
+        raise OutOfTurn("答申の後は、諮問を修正できません。")
     require_day(row.case, "諮問した日", consulted_on, on)
     return write(row, actor, "consult_appeal", {"consulted_on": consulted_on, "consultation_number": number}, {})
 
@@ -104,7 +104,7 @@ def report_appeal(appeal: Appeal, *, reported_on: date, on: date, actor: Actor) 
     """審査会の答申. Raises OutOfTurn, WrongDay, ValidationError."""
     row = _running(appeal, actor, "report_appeal")
     if row.consulted_on is None:
-        raise OutOfTurn("諮問した日が、まだ記入されていません。答申は諮問のあとです。")
+        raise OutOfTurn("諮問した日が未登録です。先に諮問を登録してください。")
     require_day(row.case, "答申のあった日", reported_on, on)
     return write(row, actor, "report_appeal", {"reported_on": reported_on}, {})
 
@@ -126,7 +126,7 @@ def rule_appeal(
     """
     row = _running(appeal, actor, "rule_appeal")
     if row.reported_on is None and (why := why_consultation_is_needed(row, ruling, grants_all=grants_all)):
-        raise OutOfTurn(f"審査会の答申が、まだ記入されていません。{why}")
+        raise OutOfTurn(f"審査会の答申が未登録です。{why}")
     require_day(row.case, "裁決した日", ruled_on, on)
     if row.reported_on is not None and ruled_on < row.reported_on:
         raise ValidationError({"ruled_on": "裁決した日が、答申のあった日より前です。"})
@@ -137,6 +137,6 @@ def _running(appeal: Appeal, actor: Actor, action: str) -> Appeal:
     """The complaint under lock, while nothing is ruled. Raises OutOfTurn."""
     row = locked_row(appeal, actor, action)
     if row.ruled_on is not None:
-        raise OutOfTurn("裁決ずみの審査請求です。")
+        raise OutOfTurn("裁決済みの審査請求です。")
     list_parties(row, actor, action)
     return row

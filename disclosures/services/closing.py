@@ -37,15 +37,15 @@ class AwaitedExecution(NamedTuple):
 class NotFinished(DomainError):
     """残っていることのある請求: neither closed nor erased until it is done, named in words."""
 
-    def __init__(self, points: Sequence[str], refused: str = "終了に") -> None:
-        super().__init__(f"まだ{refused}できません。{'。'.join(points)}。")
+    def __init__(self, points: Sequence[str], refused: str = "終了") -> None:
+        super().__init__(f"{refused}できません。{'。'.join(points)}。")
 
 
 class AlreadyErased(DomainError):
     """消去した請求: its content is gone for good."""
 
     def __init__(self) -> None:
-        super().__init__("この請求の内容は、保存年限がすぎて消去しました。")
+        super().__init__("この請求の内容は、保存年限の経過により消去済みです。")
 
 
 @transaction.atomic

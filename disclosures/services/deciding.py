@@ -29,14 +29,14 @@ class NotYetDecidable(DomainError):
     """まだ決定できない請求: something that the decision rests on is still waited for."""
 
     def __init__(self, waits: Sequence[str]) -> None:
-        super().__init__(f"まだ決定できません。{''.join(waits)}")
+        super().__init__(f"決定できません。{''.join(waits)}")
 
 
 class OutcomeInUse(DomainError):
     """もとになっている決定: an execution, a complaint or a notice to a recipient rests on it."""
 
     def __init__(self, what: str) -> None:
-        super().__init__(f"この決定には{what}があります。さきに、それを取り消してください。")
+        super().__init__(f"この決定には{what}があります。先にその登録を取り消してください。")
 
 
 class NothingToNotify(DomainError):
@@ -74,7 +74,7 @@ def waits(case: DisclosureRequest, on: date) -> list[str]:
     """決定できない理由, a sentence each: 補正, proof of the person, departments and third parties still to answer."""
     found = []
     if case.corrections.standing().filter(corrected_on=None).exists():
-        found.append("補正を待っています。")
+        found.append("補正が完了していません。")
     if missing := unproven(case):
         found.append(f"{'と、'.join(missing)}を確認した書類がありません。")
     asked = case.referrals.standing().filter(answered_on=None).select_related("department")
@@ -224,7 +224,7 @@ def _spare_if_over(case: DisclosureRequest, on: date) -> None:
 def _check_kind(case: DisclosureRequest, kind: OutcomeKind, reason: str) -> None:
     words = outcomes_of(case)
     if kind not in words or kind == OutcomeKind.WITHDRAWN:
-        raise ValidationError({"kind": f"{case.get_kind_display()}を、このようには決定できません。"})
+        raise ValidationError({"kind": f"{case.get_kind_display()}には、この決定を選択できません。"})
     if is_barred(case, kind):
         raise ValidationError({"kind": EXCHANGE_RECORD_NOTE})
     if kind in REASONED and not reason.strip():
@@ -251,7 +251,7 @@ def _check_basis(
             raise ValidationError({"basis": "意見照会をしない理由を選んだときは、開示の根拠も選んでください。"})
         return
     if kind not in SHOWING:
-        raise ValidationError({"basis": "この根拠は、開示する決定のときだけ選びます。"})
+        raise ValidationError({"basis": "この根拠は、開示する決定の場合のみ選択します。"})
     if not reason.strip():
         raise ValidationError({"reason": "この根拠により開示する理由を入力してください。"})
     if given.unheard == Unheard.NOBODY and given.basis != SpecialBasis.DISCRETION:
@@ -268,7 +268,7 @@ def _check_basis(
 def _check_transfer(case: DisclosureRequest, kind: OutcomeKind, decided_on: date, given: Particulars) -> None:
     """法第85条第1項, 第96条第1項: the 協議 comes first. Raises ValidationError."""
     if kind != OutcomeKind.TRANSFERRED and (given.transferred_to or given.conferred_on):
-        raise ValidationError({"transferred_to": "移送先と協議をした日は、移送のときだけ入力します。"})
+        raise ValidationError({"transferred_to": "移送先と協議をした日は、移送の場合のみ入力します。"})
     if given.conferred_on is not None and not case.received_on <= given.conferred_on <= decided_on:
         raise ValidationError({"conferred_on": "協議をした日は、請求のあった日から移送を決定した日までの日です。"})
     refuse_names(case, transferred_to=given.transferred_to)
@@ -278,11 +278,13 @@ def _concerned(case: DisclosureRequest, scope: Scope) -> list[Document]:
     """The documents that the result is about, those of `scope` or all that are left. Raises ValidationError."""
     left = list(undecided(case))
     if scope.leaves_rest and not scope.documents and not scope.part.strip():
-        raise ValidationError({"part": "残りがあるときは、対象の文書を選ぶか、どの部分かを書いてください。"})
+        raise ValidationError(
+            {"part": "一部のみを決定するときは、対象の文書を選択するか、対象の部分を入力してください。"}
+        )
     if not scope.documents:
         return [] if scope.part.strip() else left
     if not set(scope.documents) <= set(left):
-        raise ValidationError({"documents": "選んだ文書のなかに、すでに決定したものがあります。"})
+        raise ValidationError({"documents": "選択した文書に、決定済みの文書が含まれています。"})
     return [document for document in left if document in scope.documents]
 
 
@@ -290,9 +292,7 @@ def _check_documents(kind: OutcomeKind, documents: Sequence[Document]) -> None:
     """What is withheld has to fit the result. Raises ValidationError."""
     withheld = withholds(documents)
     if kind in WITHOUT_DOCUMENTS and documents:
-        raise ValidationError(
-            {"kind": "対象の文書があります。不存在や存否応答拒否は、どの部分についてかを書くか、文書を除いてください。"}
-        )
+        raise ValidationError({"kind": "対象の文書があります。対象の部分を入力するか、対象文書を削除してください。"})
     if kind == OutcomeKind.FULL and withheld:
         raise ValidationError({"kind": "開示しない部分のある文書は、全部開示にできません。"})
     if kind == OutcomeKind.PARTIAL and not withheld:

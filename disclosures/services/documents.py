@@ -23,7 +23,7 @@ class NoSuchGround(DomainError):
 
     def __init__(self, ground: Ground) -> None:
         super().__init__(
-            f"「{ground.article}」は、この請求に応じない理由にできません。示された条文から選んでください。"
+            f"「{ground.article}」は、この請求に応じない理由にできません。一覧の条文から選択してください。"
         )
 
 

@@ -30,8 +30,8 @@ class StillKept(DomainError):
     """保存年限の途中: the ward keeps the request for some time yet."""
 
     def __init__(self, first: date | None) -> None:
-        unknown = "保存年限が決まっていません。終了を取り消して、終了にするときに入力してください。"
-        told = f"保存年限の途中です。消去できるのは、{format_date(first)}からです。" if first else unknown
+        unknown = "保存年限が未設定です。終了を取り消し、改めて終了する際に入力してください。"
+        told = f"保存年限が経過していません。消去できるのは、{format_date(first)}からです。" if first else unknown
         super().__init__(told)
 
 

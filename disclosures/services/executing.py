@@ -34,7 +34,8 @@ class LateApplication(DomainError):
 
     def __init__(self, last: date) -> None:
         super().__init__(
-            f"申出の期限（{format_date(last, 'weekday')}）を過ぎています。正当な理由があるときは、印を付けてください。"
+            f"申出の期限（{format_date(last, 'weekday')}）を経過しています。"
+            "正当な理由があるときは、チェックを付けてください。"
         )
 
 
@@ -107,19 +108,19 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     if outcome.kind not in SHOWING and executed_on < (_granted_on(outcome) or date.max):
         raise NotExecutable("開示しない決定には、実施はありません。")
     if outcome.notified_on is None:
-        raise NotExecutable("決定を通知した日が、まだ記入されていません。通知のあとに実施します。")
+        raise NotExecutable("決定を通知した日が未登録です。通知の後に実施してください。")
     require_day(outcome.case, "実施した日", executed_on, on)
     if executed_on < outcome.notified_on:
         raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
     if not all(is_told(row, outcome) for row in opponents(outcome)):
-        raise NotExecutable("反対した第三者に、まだ開示決定を知らせていません（法第86条第3項）。")
+        raise NotExecutable("反対した第三者に、開示決定を通知していません（法第86条第3項）。")
     if opponents(outcome):
         _require_wait(outcome, outcome.decided_on, executed_on, "法第86条第3項")
     for party in _overruled(outcome):
         if party.appeal.ruled_on <= executed_on:
             _require_wait(outcome, party.appeal.ruled_on, executed_on, "法第107条第1項")
             if party.disclosure_told_on is None or party.disclosure_told_on > executed_on:
-                raise NotExecutable("裁決により開示する旨を、第三者にまだ通知していません（法第107条第1項）。")
+                raise NotExecutable("裁決により開示する旨を、第三者に通知していません（法第107条第1項）。")
 
 
 def _require_wait(outcome: Outcome, since: date, executed_on: date, article: str) -> None:
@@ -144,8 +145,8 @@ def _check_payment(row: Outcome | Execution, fee: int, paid_on: date | None, on:
     if paid_on is None:
         return
     if not fee:
-        raise ValidationError({"paid_on": "費用がないため、受け取った日は記入しません。"})
-    require_day(row.case, "費用を受け取った日", paid_on, on)
+        raise ValidationError({"paid_on": "費用がないため、受領日は空欄にしてください。"})
+    require_day(row.case, "費用の受領日", paid_on, on)
     outcome = row if isinstance(row, Outcome) else row.outcome
     if paid_on < outcome.decided_on:
-        raise ValidationError({"paid_on": "費用を受け取った日が、開示を決定した日より前です。"})
+        raise ValidationError({"paid_on": "費用の受領日が、開示を決定した日より前です。"})

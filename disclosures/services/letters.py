@@ -43,22 +43,21 @@ class NothingToTell(DomainError):
     """もとになる事実なし: what the letter would tell is not registered, or was taken back."""
 
     def __init__(self) -> None:
-        super().__init__("この通知書のもとになる決定などが、登録されていないか、取り消されています。")
+        super().__init__("この通知書の基になる決定などが、登録されていないか、取り消されています。")
 
 
 class NoLongerDraft(DomainError):
     """発出または取りやめのあと: such a letter stays as it is."""
 
     def __init__(self, letter: Letter) -> None:
-        state = "発出済" if letter.status == LetterStatus.ISSUED else letter.get_status_display()
-        super().__init__(f"この通知書は「{state}」です。下書きのときだけできる操作です。")
+        super().__init__(f"この通知書は「{letter.get_status_display()}」です。この操作は、下書きの場合のみ可能です。")
 
 
 class Incomplete(DomainError):
     """書かれていない項目: what the letter must say, or words to be filled in."""
 
     def __init__(self, headings: list[str]) -> None:
-        super().__init__(f"つぎの項目が書かれていないため、発出できません：{'、'.join(headings)}")
+        super().__init__(f"つぎの項目が未記入のため、発出できません：{'、'.join(headings)}")
 
 
 class Outdated(DomainError):
@@ -73,7 +72,7 @@ class OtherDay(DomainError):
 
     def __init__(self, day: date) -> None:
         told = format_date(day)
-        super().__init__(f"{told}に通知したと登録されています。書類の日付を{told}にするか、登録を直してください。")
+        super().__init__(f"{told}に通知したと登録されています。書類の日付を{told}にするか、登録を修正してください。")
 
 
 class TellsWhoAsks(DomainError):
@@ -82,8 +81,8 @@ class TellsWhoAsks(DomainError):
     def __init__(self, found: Sequence[Telling]) -> None:
         places = "、".join(dict.fromkeys(one.place for one in found))
         super().__init__(
-            f"第三者への通知に、請求者の氏名または住所と同じ言葉があります：{places}。"
-            "編集して除くか、請求者を示すものでないことを確かめてください。"
+            f"第三者への通知に、請求者の氏名または住所と同じ語句があります：{places}。"
+            "編集して削除するか、請求者を示す語句でないことを確認してください。"
         )
 
 
@@ -286,7 +285,7 @@ def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
     if found and not harmless.strip():
         raise TellsWhoAsks(found)
     if telling([("理由", harmless)], person):
-        raise ValidationError({"harmless": "履歴に残るため、請求者の氏名や住所と同じ言葉は、理由に書けません。"})
+        raise ValidationError({"harmless": "履歴に残るため、請求者の氏名や住所と同じ語句は、理由に入力できません。"})
     return harmless if found else ""
 
 

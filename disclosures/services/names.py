@@ -22,7 +22,7 @@ def refuse_names(case: DisclosureRequest, **texts: str) -> None:
     if told and (pattern := _pattern(case)) is not None:
         found = [name for name, text in told.items() if pattern.search(key_of(text))]
         if found:
-            words = "請求者の氏名、住所、電話番号は書かないでください。ここに書いたことは、暗号化されずに残ります。"
+            words = "請求者の氏名、住所、電話番号は入力しないでください。この欄の内容は、暗号化されずに保存されます。"
             raise ValidationError(dict.fromkeys(found, words))
 
 

@@ -154,7 +154,7 @@ def write_proofs(case: DisclosureRequest, proofs: Sequence[Proof], on: date, act
 def _check_proof(case: DisclosureRequest, proof: Proof, on: date) -> None:
     """Raise ValidationError for a paper seen in the future, or made too long before the request (令第22条)."""
     if proof.seen_on > on:
-        raise ValidationError({"proofs": f"「{proof.kind}」を確認した日が、きょうより後です。"})
+        raise ValidationError({"proofs": f"「{proof.kind}」を確認した日が、本日より後です。"})
     if proof.made_on is not None and proof.made_on > proof.seen_on:
         raise ValidationError({"proofs": f"「{proof.kind}」の作成日が、確認した日より後です。"})
     if proof.kind.fresh_days is None:

@@ -44,7 +44,7 @@ class NumberTaken(DomainError):
     """番号の取り合い: several people register at the same moment."""
 
     def __init__(self) -> None:
-        super().__init__("ほかの人が同時に受け付けています。もういちど押してください。")
+        super().__init__("他の職員が同時に受付を行っています。もう一度「受付」を押してください。")
 
 
 @dataclass(frozen=True)
@@ -124,7 +124,7 @@ def edit_request(
     if person is not None:
         write_person(case, person, actor, "edit_request")
     elif case.requester_kind.is_representative and not case.identity.principal_name:
-        raise ValidationError({"requester_kind": "さきに、「請求者を見る」で本人の氏名を入力してください。"})
+        raise ValidationError({"requester_kind": "先に「請求者を表示」で本人の氏名を入力してください。"})
     if proofs is not None:
         write_proofs(case, proofs, on, actor, "edit_request")
     return case
@@ -134,7 +134,7 @@ def _check_facts(case: DisclosureRequest, on: date, *, is_late_checked: bool) ->
     """Raise ValidationError, at its field, for what cannot be on the day of the request; TooLongAfterDisclosure."""
     wrong = {}
     if case.received_on > on:
-        wrong["received_on"] = f"請求のあった日は、きょう（{format_date(on)}）までの日にしてください。"
+        wrong["received_on"] = f"請求のあった日は、本日（{format_date(on)}）までの日にしてください。"
     elif case.kind not in kinds_on(case.received_on):
         wrong["kind"] = f"{format_date(case.received_on)}には、「{case.get_kind_display()}」の制度がありません。"
     if not RequesterKind.objects.as_of(case.received_on).filter(pk=case.requester_kind_id).exists():
@@ -145,7 +145,7 @@ def _check_facts(case: DisclosureRequest, on: date, *, is_late_checked: bool) ->
         wrong["disclosed_on"] = "開示を受けた日が、請求のあった日より後です。"
     if case.pk and (done := first_step(case)) is not None and done < case.received_on:
         wrong["received_on"] = (
-            f"{format_date(done)}に、この請求について決定または照会をしています。それまでの日にしてください。"
+            f"{format_date(done)}に、この請求について決定または照会をしています。その日以前の日にしてください。"
         )
     wrong |= _wrong_wishes(case) | _wrong_transfer(case, on)
     if wrong:
@@ -161,7 +161,7 @@ def _check_facts(case: DisclosureRequest, on: date, *, is_late_checked: bool) ->
 def _wrong_wishes(case: DisclosureRequest) -> dict[str, str]:
     if case.kind != RequestKind.DISCLOSURE:
         given = [name for name in ("wished_method", "wished_on") if getattr(case, name)]
-        return dict.fromkeys(given, "開示の実施の希望は、開示請求のときだけ入力します。")
+        return dict.fromkeys(given, "開示の実施の希望は、開示請求の場合のみ入力します。")
     if case.wished_on is not None and case.wished_on < case.received_on:
         return {"wished_on": "希望する日が、請求のあった日より前です。"}
     return {}
@@ -172,7 +172,7 @@ def _wrong_transfer(case: DisclosureRequest, on: date) -> dict[str, str]:
     if not case.transferred_from and case.transferred_on is None:
         return {}
     if OutcomeKind.TRANSFERRED not in OUTCOMES[case.regime].get(case.kind, {}):
-        return {"transferred_from": "移送があるのは、法による開示請求と訂正請求だけです（法第85条、第96条）。"}
+        return {"transferred_from": "移送の対象は、法による開示請求と訂正請求に限られます（法第85条、第96条）。"}
     if case.is_exchange_record:
         return {"transferred_from": EXCHANGE_RECORD_NOTE}
     if not case.transferred_from:

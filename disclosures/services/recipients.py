@@ -33,9 +33,7 @@ def list_recipients(
     if corrected_on(case) is None:
         raise NothingCorrected
     if bool(recipients) == bool(none_reason.strip()):
-        raise ValidationError(
-            "提供先を選ぶか名称を入力してください。提供先がないときだけ、その理由を入力してください。"
-        )
+        raise ValidationError("提供先を選択するか、名称を入力してください。理由は、提供先がない場合のみ入力します。")
     refuse_names(case, none_reason=none_reason)
     if none_reason.strip():
         values = {"name": NOBODY, "needless_reason": none_reason}

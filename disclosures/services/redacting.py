@@ -97,7 +97,7 @@ def _work_check(job: Job, progress: Progress, key: str) -> None:
     _keep_findings(folder, findings)
     if not findings:
         note_fit(content)
-    job.message = f"取り出せるものが{len(findings)}か所に残っています。" if findings else "問題は見つかりませんでした。"
+    job.message = f"抽出できる情報が{len(findings)}か所に残っています。" if findings else "問題は見つかりませんでした。"
     job.result_url = reverse("view_redaction", args=[key])
 
 

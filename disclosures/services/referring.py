@@ -26,16 +26,14 @@ class AlreadyAnswered(DomainError):
     """回答ずみ: an answer changes only after the office has given it back."""
 
     def __init__(self) -> None:
-        super().__init__(
-            localize("この照会には、すでに回答しています。直すときは、情報公開課に差戻しを頼んでください。")
-        )
+        super().__init__(localize("この照会は回答済みです。修正するときは、情報公開課に差戻しを依頼してください。"))
 
 
 class NotAnswered(DomainError):
     """回答のない照会: there is nothing to give back."""
 
     def __init__(self) -> None:
-        super().__init__("この照会には、まだ回答がありません。")
+        super().__init__("この照会は未回答です。")
 
 
 class NoLongerAsked(DomainError):
@@ -49,7 +47,7 @@ class DocumentsDecided(DomainError):
     """決定ずみの文書: what has been decided upon is not taken from under the decision."""
 
     def __init__(self) -> None:
-        super().__init__("この課の文書について、すでに決定しています。さきに決定を取り消してください。")
+        super().__init__("この課の文書は決定済みです。先に決定を取り消してください。")
 
 
 @transaction.atomic
@@ -100,9 +98,9 @@ def answer_referral(
         raise AlreadyAnswered
     referral.check_lock(lock)
     if found and not is_held:
-        raise ValidationError({"documents": "保有していないときは、文書を書きません。"})
+        raise ValidationError({"documents": "保有していないときは、対象文書を空欄にしてください。"})
     if is_held and not found:
-        raise ValidationError({"documents": "保有している文書を、1件以上書いてください。"})
+        raise ValidationError({"documents": "保有している文書を、1件以上入力してください。"})
     case = referral.case
     write_documents(case, found, referral.documents.standing(), actor, "answer_referral", referral)
     values = {"is_held": is_held, "answered_on": on}
@@ -147,13 +145,13 @@ def remove_referral(referral: Referral, *, reason: str, on: date, actor: Actor) 
 def spare_departments(case: DisclosureRequest, on: date) -> None:
     """回答の不要の知らせ, once the request is over, to the departments that had still to answer."""
     for referral in case.referrals.standing().filter(answered_on=None).select_related("department"):
-        _spare(referral, f"{_named(case)}の処理は終わりました（{case.get_status_display()}）。", on)
+        _spare(referral, f"{_named(case)}の処理は終了しました（{case.get_status_display()}）。", on)
 
 
 def _spare(referral: Referral, words: str, on: date) -> None:
     """The notice leads to the first page: the referral is out of sight, or can no longer be answered."""
     for user in holders([Role.CLERK, Role.HEAD], on, referral.department):
-        tell(user, f"{words}照会への回答はいりません。", reverse("home"))
+        tell(user, f"{words}照会への回答は不要です。", reverse("home"))
 
 
 def _locked(referral: Referral, actor: Actor, action: str) -> Referral:

@@ -63,5 +63,5 @@ def _step(case: DisclosureRequest, ends_on: date, day: date) -> EndStep | None:
 
 def _words(case: DisclosureRequest, ends_on: date, step: EndStep, note: str) -> str:
     if step == EndStep.OVER:
-        return f"開示等請求{case.number}の決定の期限（{format_date(ends_on)}）をすぎました{note}。"
+        return f"開示等請求{case.number}の決定の期限（{format_date(ends_on)}）を経過しました{note}。"
     return f"開示等請求{case.number}の決定の期限は、{format_date(ends_on, 'weekday')}です{note}。"

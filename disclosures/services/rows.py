@@ -16,7 +16,7 @@ class RowTakenBack(DomainError):
     """取り消された行: somebody took it back meanwhile."""
 
     def __init__(self) -> None:
-        super().__init__("この行は、ほかの人が取り消しました。")
+        super().__init__("この登録は、他の職員が取り消しました。")
 
 
 class OtherState(rules.NotPermitted):
@@ -25,7 +25,7 @@ class OtherState(rules.NotPermitted):
     def __init__(self, action: str, case: DisclosureRequest) -> None:
         super().__init__(action)
         label, state = rules.RULES[action].label, case.get_status_display()
-        self.args = (f"この請求は、いま「{state}」のため、「{label}」はできません。保存していません。",)
+        self.args = (f"この請求は、現在「{state}」のため、「{label}」はできません。保存していません。",)
 
 
 class WrongDay(DomainError):
@@ -74,4 +74,4 @@ def require_day(case: DisclosureRequest, what: str, day: date, on: date) -> None
     if day < case.received_on:
         raise WrongDay(f"{what}（{format_date(day)}）が、請求のあった日（{format_date(case.received_on)}）より前です。")
     if day > on:
-        raise WrongDay(f"{what}（{format_date(day)}）は、きょう（{format_date(on)}）より後です。")
+        raise WrongDay(f"{what}（{format_date(day)}）は、本日（{format_date(on)}）より後です。")

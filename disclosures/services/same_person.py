@@ -19,7 +19,7 @@ class PerhapsSame(DomainError):
     def __init__(self, earlier: DisclosureRequest) -> None:
         received = format_date(earlier.received_on)
         super().__init__(
-            f"氏名と住所が、{earlier.number}（{received}受付）と同じです。同じ人の請求かどうかを選んでください。"
+            f"氏名と住所が、{earlier.number}（{received}受付）と同じです。同一人の請求かどうかを選択してください。"
         )
 
 

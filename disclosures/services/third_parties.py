@@ -18,7 +18,7 @@ class NothingShown(DomainError):
     """開示決定なし: a third party is told of a decision that shows something."""
 
     def __init__(self) -> None:
-        super().__init__("開示の決定がまだないため、第三者に知らせた日は記入できません。")
+        super().__init__("開示の決定がないため、第三者に通知した日は登録できません。")
 
 
 @transaction.atomic
@@ -78,9 +78,9 @@ def tell_third_party(
     decided = [one.decided_on for one in outcomes if concerns(row, one)]
     if not decided:
         raise NothingShown
-    require_day(row.case, "知らせた日", told_on, on)
+    require_day(row.case, "通知した日", told_on, on)
     if told_on < min(decided):
-        raise ValidationError({"told_on": "知らせた日が、開示を決定した日より前です。"})
+        raise ValidationError({"told_on": "通知した日が、開示を決定した日より前です。"})
     return write(row, actor, "tell_third_party", {"told_on": told_on}, {})
 
 

@@ -13,14 +13,19 @@ class Check:
     rule: str
     holds: bool
 
+    @property
+    def released_rule(self) -> str:
+        """The rule as the JSON of `annual_report` has always spelt it."""
+        return self.rule.replace("超えない", "こえない").replace("含む", "ふくむ")  # released
+
 
 def checks(figures: Figures) -> list[Check]:
     """The rules for this year; those about 表3 only where the ward has bands for it."""
     persons, asked, done = figures.requesters.total, figures.requests.total, figures.handled
     timed = sum(row.count for row in figures.days)
     found = [
-        Check("請求者数は、請求の件数をこえない", persons <= asked),
-        Check("請求の件数は、処理の件数（処理中をふくむ）をこえない", asked <= done),
+        Check("請求者数は、請求の件数を超えない", persons <= asked),
+        Check("請求の件数は、処理の件数（処理中を含む）を超えない", asked <= done),
     ]
     if figures.days:
         rule = "処理の結果の件数は、決定した件数と取下げの件数の合計と同じ"

@@ -39,4 +39,4 @@ def rate_words(year: int) -> str:
     """開示率の説明."""
     refused = outcome_words(OutcomeKind.REFUSED, RequestKind.DISCLOSURE, regime_of(year))
     decided = f"全部開示、部分開示、{refused}および存否応答拒否"
-    return f"{decided}のうち、開示したものの割合です。不存在と取下げは、ふくみません。"
+    return f"{decided}のうち、開示したものの割合です。不存在と取下げは含みません。"

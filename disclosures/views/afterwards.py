@@ -27,7 +27,7 @@ class TellThirdPartyView(DayFormView):
     service = third_parties.tell_third_party
     heading = "第三者への開示決定の通知"
     rows = "third_parties"
-    day_field = ("told_on", "知らせた日")
+    day_field = ("told_on", "通知した日")
 
 
 class RemoveThirdPartyView(RemovalView):
@@ -51,9 +51,9 @@ class ExecuteDisclosureView(RowFormView):
 
 class PayFeeView(DayFormView):
     service = executing.pay_fee
-    heading = "費用の受取り"
+    heading = "費用の受領"
     rows = "executions"
-    day_field = ("paid_on", "費用を受け取った日")
+    day_field = ("paid_on", "費用の受領日")
 
 
 class RemoveExecutionView(RemovalView):
@@ -65,7 +65,7 @@ class ListRecipientsView(RequestFormView):
     form_class = forms.ListRecipientsForm
     service = recipients.list_recipients
     heading = "訂正した情報の提供先"
-    submit_label = "加える"
+    submit_label = "追加"
 
     def form_options(self) -> dict[str, Any]:
         """Those in force on the day of the decision are proposed."""

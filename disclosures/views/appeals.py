@@ -80,7 +80,7 @@ class RemoveParticipantView(RowFormView):
     form_class = RemovalForm
     service = appeal_parties.remove_participant
     heading = "参加人の取消し"
-    submit_label = "取り消す"
+    submit_label = "取消しを確定"
     rows = "appeal_parties"
 
 

@@ -19,7 +19,7 @@ class CloseRequestView(RequestFormView):
     form_class = CloseForm
     service = closing.close_request
     heading = "開示等請求の終了"
-    submit_label = "終了にする"
+    submit_label = "終了"
     template_name = "disclosures/close_request.html"
     is_confidential = False
 
@@ -36,7 +36,7 @@ class ReopenRequestView(RequestFormView):
     form_class = ReasonForm
     service = closing.reopen_request
     heading = "終了の取消し"
-    submit_label = "終了を取り消す"
+    submit_label = "終了の取消し"
     is_confidential = False
 
 
@@ -44,7 +44,7 @@ class EraseRequestView(RequestFormView):
     form_class = EraseForm
     service = erasing.erase_request
     heading = "開示等請求の消去"
-    submit_label = "消去する"
+    submit_label = "消去"
     is_confidential = False
 
 

@@ -62,7 +62,7 @@ class DecideRequestView(RequestFormView):
     def perform(self, form: Any) -> Any:
         outcome, due_on = super().perform(form), self.object.due_on
         if due_on is not None and outcome.decided_on > due_on:
-            messages.warning(self.request, f"決定の期限（{format_date(due_on)}）を過ぎた決定です。")
+            messages.warning(self.request, f"決定の期限（{format_date(due_on)}）を経過した後の決定です。")
         return outcome
 
     def page_context(self, form: Any) -> dict[str, Any]:
@@ -79,7 +79,7 @@ class WithdrawRequestView(RequestFormView):
     form_takes = {"case": "object", "on": "today"}
     service = services.withdraw_request
     heading = "取下げ"
-    submit_label = "取下げにする"
+    submit_label = "取下げを登録"
 
 
 class ReportAuthorityLossView(RequestFormView):
@@ -99,7 +99,7 @@ class RevokeAuthorityLossView(RequestFormView):
     form_class = RemovalForm
     service = representation.revoke_authority_loss
     heading = "代理人の資格喪失の届出の取消し"
-    submit_label = "取り消す"
+    submit_label = "取消しを確定"
 
 
 class NotifyOutcomeView(DayFormView):
@@ -113,5 +113,5 @@ class RemoveOutcomeView(RowFormView):
     form_class = RemovalForm
     service = services.remove_outcome
     heading = "決定の取消し"
-    submit_label = "取り消す"
+    submit_label = "取消しを確定"
     rows = "outcomes"

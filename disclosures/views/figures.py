@@ -38,7 +38,7 @@ COLUMNS = [
     Column("表", lambda row: row.table),
     Column("請求の種類", lambda row: row.part),
     Column("区分", lambda row: row.label),
-    Column("数えるもの", lambda row: row.unit),
+    Column("数えるもの", lambda row: row.unit),  # released
     Column("数", lambda row: str(row.cell.count)),
     Column("前年度", lambda row: "" if row.cell.before is None else str(row.cell.before)),
 ]

@@ -1,6 +1,7 @@
 """開示等請求の一覧: numbers and days alone; who asks and for what, no list says."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import Min, QuerySet, Value
@@ -33,6 +34,10 @@ class FigureFilter(LinkFilter):
         return rows.filter(pk__in=requests_behind(value))
 
 
+def _released_state(row: Any) -> str:
+    return str(row.shown_state.label).replace("済", "ずみ")  # released
+
+
 class RequestListView(ListView):
     """Those received by the 基準日, in the state of that day."""
 
@@ -42,9 +47,9 @@ class RequestListView(ListView):
     queryset = DisclosureRequest.objects.all()
     has_as_of = True
     only = ["fiscal_year", "serial", "kind", "received_on", "status", "erased_on", "due_on"]
-    create = ("receive_request", "請求を受け付ける")
+    create = ("receive_request", "請求を受付")
     filters = [
-        SearchFilter(label="番号から探す（例：R6-12）"),
+        SearchFilter(label="番号で検索（例：R6-12）"),
         SelectFilter("status", "状態", narrowing.STATES),
         SelectFilter("kind", "種類", RequestKind.choices),
         SelectFilter("year", "年度", field="fiscal_year", pattern="[0-9]{4}"),
@@ -57,8 +62,8 @@ class RequestListView(ListView):
             Column("番号", "number", "nowrap", link=link_to("view_disclosurerequest")),
             Column("種類", "get_kind_display", "nowrap"),
             Column("請求のあった日", "received_on", "nowrap"),
-            state_column(css="nowrap"),
-            Column("待っていること", lambda row: WAITS.get(row.waits_for, ""), "nowrap"),
+            replace(state_column(css="nowrap"), export_value=_released_state),
+            Column("未了の事項", lambda row: WAITS.get(row.waits_for, ""), "nowrap", export_label="待っていること"),
             Column("決定の期限", "due_on", "nowrap"),
             days_left_column("残り", self.days_left),
             Column("期限の根拠", lambda row: STATUTORY_MAXIMUM if row.is_statutory_maximum else "", "nowrap"),

@@ -16,20 +16,20 @@ from web.routes import link_to
 
 
 class LookListView(ListView):
-    title = "閲覧の記録"
-    caption = "個人情報の閲覧の記録、新しい順"
+    title = "閲覧履歴"
+    caption = "個人情報の閲覧履歴。新しい順。"
     keyset = True
     only = ["looked_at", "purpose", "user__name", "case__fiscal_year", "case__serial"]
     columns = [
-        Column("見た日時", "looked_at", DATE),
-        Column("見た人", lambda row: row.user or "システム"),
+        Column("閲覧日時", "looked_at", DATE, export_label="見た日時"),
+        Column("閲覧者", lambda row: row.user or "システム", export_label="見た人"),
         Column("開示等請求", "case.number", "nowrap", link=link_to("view_disclosurerequest", "case_id")),
-        Column("見たもの", "what", "nowrap"),
+        Column("閲覧対象", "what", "nowrap", export_label="見たもの"),
         Column("目的", "purpose"),
     ]
     filters = [
-        SearchFilter(label="請求の番号、見た人、目的から探す"),
-        SelectFilter("what", "見たもの", [("names", "氏名・住所"), ("contents", "請求の内容")]),
+        SearchFilter(label="請求の番号、閲覧者、目的で検索"),
+        SelectFilter("what", "閲覧対象", [("names", "氏名・住所"), ("contents", "請求の内容")]),
         SelectFilter("year", "年度"),
     ]
 

@@ -23,8 +23,8 @@ def requester_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, 
 class LookAtRequesterView(RequestFormView):
     form_class = LookForm
     service = services.look_at_requester
-    heading = "請求者を見る"
-    submit_label = "見る"
+    heading = "請求者の表示"
+    submit_label = "表示"
 
     def succeed(self, result: Any) -> HttpResponse:
         """Name and address are the answer itself: no address shows them again."""

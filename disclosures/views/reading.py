@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 from disclosures.models import DisclosureRequest, Outcome, Withholding
 from history.casekeys import CaseKeyErased
 
-ERASED = "（消去ずみ）"
+ERASED = "（消去済）"
 
 
 def opened(row: Any, name: str, *, reads: bool) -> str:

@@ -46,7 +46,7 @@ class RepeatRequestView(ReceiveRequestView):
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "token" in request.POST:
             return super().post(request, *args, **kwargs)
-        shown = look_at_requester(self.object, purpose="同じ人の別の請求の受付", actor=self.user) | {
+        shown = look_at_requester(self.object, purpose="同じ請求者の別の請求の受付", actor=self.user) | {
             "requester_kind": self.object.requester_kind,
             "is_resident": "yes" if self.object.is_resident else "no",
         }

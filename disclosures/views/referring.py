@@ -24,7 +24,7 @@ from web.routes import link_to
 
 class ReferralListView(ConfidentialMixin, ListView):
     title = "開示等請求の照会"
-    caption = "自課への開示等請求の照会。回答を待っているものが先。"
+    caption = "自課への開示等請求の照会。回答待ちの照会から表示します。"
     queryset = Referral.objects.select_related("case", "department")
     ordering = [F("answered_on").desc(nulls_first=True), "due_on", "pk"]
     only = ["case__fiscal_year", "case__serial", "case__kind", "department__name", "asked_on", "due_on", "answered_on"]
@@ -56,7 +56,7 @@ class ReferRequestView(RequestFormView):
     form_takes = {"on": "today", "decide_by": "object.due_on"}
     service = services.refer_request
     heading = "所管課への照会"
-    submit_label = "照会する"
+    submit_label = "照会"
 
 
 class ReferralFormView(RequestFormView):
@@ -73,7 +73,7 @@ class AnswerReferralView(ReferralFormView):
     form_takes = {"case": "object.case"}
     service = services.answer_referral
     heading = "照会への回答"
-    submit_label = "回答する"
+    submit_label = "回答"
     template_name = "disclosures/answer_referral.html"
 
     def page_context(self, form: Any) -> dict[str, Any]:
@@ -103,7 +103,7 @@ class ReturnReferralView(ReferralFormView):
     form_takes = {"on": "today", "decide_by": "object.case.due_on"}
     service = services.return_referral
     heading = "回答の差戻し（{object.department.name}）"
-    submit_label = "差し戻す"
+    submit_label = "差戻し"
     opens_result = True
 
 
@@ -111,7 +111,7 @@ class RemoveReferralView(ReferralFormView):
     form_class = RemovalForm
     service = services.remove_referral
     heading = "照会の取消し（{object.department.name}）"
-    submit_label = "取り消す"
+    submit_label = "取消しを確定"
 
 
 def _find(request: HttpRequest, action: str, pk: int) -> Referral:

@@ -37,7 +37,7 @@ class RemovalView(RowFormView):
     """Takes a row back, with a reason."""
 
     form_class = RemovalForm
-    submit_label = "取り消す"
+    submit_label = "取消しを確定"
     is_confidential = False
 
     def perform(self, form: Any) -> Any:

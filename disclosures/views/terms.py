@@ -62,7 +62,7 @@ class TakeBackRequestCorrectionView(RowFormView):
     form_class = ReasonForm
     service = corrections.take_back_request_correction
     heading = "補正の取消し"
-    submit_label = "取り消す"
+    submit_label = "取消しを確定"
     rows = "corrections"
     is_confidential = False
 
@@ -71,7 +71,7 @@ class ExtendRequestView(RequestFormView):
     form_class = ExtendForm
     service = extending.extend_request
     heading = "決定の期限の延長"
-    submit_label = "延長する"
+    submit_label = "延長"
     error_fields = {WrongExtensionDays: "extension_days"}
     is_confidential = False
 
@@ -94,5 +94,5 @@ class TakeBackExtensionView(RequestFormView):
     form_class = ReasonForm
     service = extending.take_back_extension
     heading = "延長・期限の特例の取消し"
-    submit_label = "取り消す"
+    submit_label = "取消しを確定"
     is_confidential = False

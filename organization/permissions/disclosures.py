@@ -76,7 +76,7 @@ DISCLOSURES |= {
         "代理人の資格喪失の届出の取消し", _office(OPEN, DECIDED, WITHDRAWN), needs_reason=True
     ),
     "ask_third_party": Rule("第三者への意見照会", _office(OPEN)),
-    "answer_third_party": Rule("第三者の意見の記入", _RUNNING),
+    "answer_third_party": Rule("第三者の意見の登録", _RUNNING),
     "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING),
     "remove_third_party": Rule("第三者への意見照会の取消し", _RUNNING, needs_reason=True),
     "execute_disclosure": Rule("開示の実施", _RUNNING),
@@ -91,7 +91,7 @@ DISCLOSURES |= {
     "report_appeal": Rule("審査請求の答申", _AFTERWARDS),
     "rule_appeal": Rule("審査請求の裁決", _AFTERWARDS),
     "remove_appeal": Rule("審査請求の取消し", _AFTERWARDS, needs_reason=True),
-    "list_recipients": Rule("訂正した情報の提供先の記入", _AFTERWARDS),
+    "list_recipients": Rule("訂正した情報の提供先の登録", _AFTERWARDS),
     "tell_recipient": Rule("訂正した情報の提供先への通知", _AFTERWARDS),
     "remove_recipient": Rule("提供先の取消し", _AFTERWARDS, needs_reason=True),
 }

@@ -70,7 +70,7 @@ def correction(case):
     [
         (document, "結果のない文書"), (notice, "通知していない決定"), (fee, "受け取っていない費用"),
         (appeal, "裁決のない審査請求"),
-        (recipient, "通知していない提供先"), (referral, "回答のない照会"), (correction, "補正が済んでいません"),
+        (recipient, "通知していない提供先"), (referral, "回答のない照会"), (correction, "補正が完了していません"),
     ],
 )  # fmt: skip
 def test_what_is_left_to_do_is_named(left, words):

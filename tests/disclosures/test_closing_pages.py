@@ -7,6 +7,8 @@ from django.urls import reverse
 
 from disclosures.models import Document
 from disclosures.services.erasing import erase_request
+from files import issued
+from files.models import KeptPaper
 from history.writing import SYSTEM
 from organization.models import Role
 from printing import output, sheets
@@ -26,7 +28,7 @@ def test_what_is_left_to_do_is_listed_and_the_years_stay_typed():
     case, office = decided(), signed_in(Role.OFFICE)
     document = row_of(case, Document, {"title": "健康相談票"})
     page = office.get(url("close_request", case)).content.decode()
-    assert "結果のない文書があります" in page
+    assert "未決定の文書があります" in page
     refused = office.post(url("close_request", case), {"retention_years": "７"})
     assert refused.status_code == 422
     assert 'value="７"' in refused.content.decode()
@@ -47,7 +49,7 @@ def test_too_early_an_erasure_is_refused_on_the_page():
     case, office = closed(years=99), signed_in(Role.OFFICE)
     assert office.post(url("erase_request", case), {"is_understood": ""}).status_code == 422
     refused = office.post(url("erase_request", case), {"is_understood": "on"})
-    assert "保存年限の途中" in refused.content.decode()
+    assert "保存年限が経過していません" in refused.content.decode()
 
 
 def test_an_erased_request_shows_number_days_and_outcomes():
@@ -73,5 +75,6 @@ def test_the_certificate_says_what_when_by_whom_and_why():
     for words in (case.number, "令和12年4月1日", "令和6年7月1日", "システム", "第66条", case.erasure.digest):
         assert words in text
     assert PERSON["name"] not in text
-    assert output.print_one(sheet, case.erasure, date(2030, 4, 1), allow_missing=False).startswith(b"%PDF")
-    assert auditor.get(url("print_erasure", case)).headers["Content-Type"] == "application/pdf"
+    pdf = auditor.get(url("print_erasure", case)).content
+    assert pdf == issued.content_of(KeptPaper.objects.get(sheet="erasure", row=case.erasure.pk))
+    assert pdf == output.print_one(sheet, case.erasure, date(2031, 4, 1), allow_missing=False)

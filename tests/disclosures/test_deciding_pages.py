@@ -21,6 +21,7 @@ from files.storage import digest_of
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.factories import PERSON, SUBJECT, ground, received, reference
+from tests.disclosures.pages import whole_page
 from tests.disclosures.standing import again, closed
 from tests.disclosures.steps import (
     ON,
@@ -77,8 +78,8 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it():
     }  # fmt: skip
     assert clerk.post(url("answer_referral", referral.pk), answer).status_code == 303
     assert "回答待ちの開示等請求の照会" not in text(clerk, "/")
-    page = text(office, case.get_absolute_url())
-    assert all(words in page for words in ("回答ずみ", TITLE, "3枚", REASON, "法第78条第1項第2号"))
+    page = whole_page(office, case)
+    assert all(words in page for words in ("回答済", TITLE, "3枚", REASON, "法第78条第1項第2号"))
 
 
 @pytest.mark.parametrize(
@@ -89,7 +90,7 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it():
         ({"withheld.document": "2"}, "1行目：「文書の行」は、1から1まで"),
         ({"withheld.reason": ""}, "1行目：「理由」を入力するか、文例を選んでください。"),
         ({"withheld.ground": "99"}, "選択肢の中から選んでください"),
-        ({"is_held": "no"}, "保有していないときは、文書を書きません。"),
+        ({"is_held": "no"}, "保有していないときは、対象文書を空欄にしてください。"),
         ({"is_held": ""}, "保有の有無を選んでください。"),
     ],
 )
@@ -125,8 +126,8 @@ def test_the_office_decides_and_is_told_what_is_missing_and_what_is_late():
     answered(referral)
     late = timezone.localdate().isoformat()
     assert office.post(url("decide_request", case.pk), typed | {"decided_on": late}).status_code == 303
-    page = text(office, case.get_absolute_url())
-    assert all(words in page for words in ("過ぎた決定です", "全部開示", "期限のあと", "決定ずみ"))
+    page = whole_page(office, case)
+    assert all(words in page for words in ("過ぎた決定です", "全部開示", "期限後の決定", "決定済"))
 
 
 def test_a_phrase_stands_in_the_reason_with_its_article():
@@ -190,7 +191,7 @@ def test_a_copy_found_fit_is_not_asked_for_again_when_another_box_is_refused():
     outcome, office, copy = notified(), signed_in(Role.OFFICE), written()
     refused = send(office, outcome, copy, executed_on="きのうの夜")
     token = refused.context["form"]["examined"].value()
-    assert (refused.status_code, "検査ずみのPDFがあります" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "検査済みのPDFがあります" in refused.content.decode()) == (422, True)
     assert send(office, outcome, None, examined=f"{token}x").status_code == 422
     assert send(office, outcome, None, examined=token).status_code == 303
     assert Execution.objects.get().copy_digest == digest_of(copy)
@@ -210,11 +211,10 @@ def test_an_auditor_sees_numbers_days_and_results_and_no_sealed_text():
     answered(case.referrals.get(), Found("所管課の票"), opinion="意見の文")
     notified(case, kind=OutcomeKind.PARTIAL, reason="理由の文")
     auditor = signed_in(Role.AUDITOR)
-    for address in (case.get_absolute_url(), url("view_referral", case.referrals.get().pk)):
-        page = text(auditor, address)
+    for page in (whole_page(auditor, case), text(auditor, url("view_referral", case.referrals.get().pk))):
         hidden = (SUBJECT, TITLE, "所管課の票", "相談に同席した人", REASON, "理由の文", "意見の文", *PERSON.values())
         assert not [words for words in hidden if words in page]
-    assert all(words in text(auditor, case.get_absolute_url()) for words in ("部分開示", "令和6年6月13日", "10日目"))
+    assert all(words in whole_page(auditor, case) for words in ("部分開示", "令和6年6月13日", "10日目"))
 
 
 def test_a_department_finds_its_own_answer_on_the_page_and_nothing_of_the_decision():
@@ -223,7 +223,7 @@ def test_a_department_finds_its_own_answer_on_the_page_and_nothing_of_the_decisi
     answered(first, Found("健康推進課の票"))
     answered(second, Found("収納課の票"))
     notified(case)
-    page = text(signed_in(Role.CLERK, second.department), case.get_absolute_url())
+    page = whole_page(signed_in(Role.CLERK, second.department), case)
     assert "収納課" in page
     assert not [words for words in ("健康推進課", TITLE, "全部開示") if words in page]
 
@@ -235,7 +235,7 @@ def test_a_department_still_reads_the_days_of_what_it_answered_once_the_request_
     executed(notified(case), paid_on=ON)
     erase_request(closed(again(case)), on=date(2030, 4, 1), actor=SYSTEM)
     page = text(signed_in(Role.CLERK, department), referral.get_absolute_url())
-    assert ("（消去ずみ）" in page, case.number in page) == (True, True)
+    assert ("（消去済）" in page, case.number in page) == (True, True)
 
 
 def test_the_page_asks_no_more_for_more_documents_and_results():
@@ -246,7 +246,7 @@ def test_the_page_asks_no_more_for_more_documents_and_results():
             notified(case, kind=OutcomeKind.PARTIAL, documents=[document])
         office.get(case.get_absolute_url())
         with CaptureQueriesContext(connection) as queries:
-            text(office, case.get_absolute_url())
+            whole_page(office, case)
         asked_for.append(len(queries))
     assert asked_for[0] == asked_for[1]
 
@@ -257,10 +257,10 @@ def test_recipients_are_told_from_the_page_of_a_correction():
     typed = {"names": "東京都（見本）\r\n\r\n東京都（見本）"}
     assert office.post(url("list_recipients", case.pk), typed).status_code == 303
     notice = case.recipient_notices.get()
-    assert "まだ通知していません" in text(office, case.get_absolute_url())
+    assert "未通知" in whole_page(office, case)
     told = {"notified_on": ON.isoformat(), "needless_reason": ""}
     assert office.post(url("tell_recipient", case.pk, notice.pk), told).status_code == 303
-    assert "令和6年6月13日に通知" in text(office, case.get_absolute_url())
+    assert "令和6年6月13日に通知" in whole_page(office, case)
 
 
 @pytest.mark.parametrize("role", [Role.CLERK, Role.AUDITOR])
@@ -299,7 +299,7 @@ def test_what_was_typed_stays_when_the_request_was_withdrawn_meanwhile():
         url("decide_request", case.pk), {"kind": "refused", "decided_on": "R6.6.13", "reason": REASON}
     )
     page = refused.content.decode()
-    assert (refused.status_code, "いま「取下げ」のため" in page, REASON in page) == (422, True, True)
+    assert (refused.status_code, "現在「取下げ」のため" in page, REASON in page) == (422, True, True)
     assert office.get(url("decide_request", case.pk)).status_code == 403
 
 
@@ -308,7 +308,7 @@ def test_a_correction_is_not_closed_before_its_recipients_are_looked_for():
     notified(case, kind=OutcomeKind.ACCEPTED)
     closing = {"retention_years": "5"}
     refused = office.post(url("close_request", case.pk), closing)
-    assert "提供先を確かめていません" in refused.content.decode()
+    assert "提供先を確認していません" in refused.content.decode()
     none = {"names": "", "none_reason": "外部に提供していない業務の記録のため。"}
     assert office.post(url("list_recipients", case.pk), none).status_code == 303
     assert office.post(url("close_request", case.pk), closing).status_code == 303

@@ -47,7 +47,7 @@ def test_not_a_day_earlier():
 def test_a_complaint_that_came_after_the_closing_is_settled_first():
     case = closed()
     row_of(case, Appeal, outcome=case.outcomes.get(), filed_on=date(2024, 8, 1))
-    with pytest.raises(NotFinished, match="まだ消去できません。裁決のない審査請求"):
+    with pytest.raises(NotFinished, match="消去できません。裁決のない審査請求"):
         erase_request(case, on=FIRST, actor=SYSTEM)
 
 

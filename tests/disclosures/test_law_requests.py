@@ -39,6 +39,7 @@ from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.letters import LATER, drafted, edited, issued, own_layout, text, ward
+from tests.disclosures.pages import whole_page
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, asked, correction, decided, documented, executed, heard, name_withheld, notified
 from tests.incidents.pages import boxes, signed_in
@@ -278,7 +279,7 @@ def test_everybody_concerned_is_told_of_the_consultation_and_the_ruling_has_its_
     remove_participant(joined, reason="誤り", actor=SYSTEM)
     ruled(appeal, Ruling.REJECTED, ON)
     assert refusals(case) == ["諮問をした旨を通知していない関係人がいます", "裁決書を送付していない関係人がいます"]
-    assert "未了" in office.get(case.get_absolute_url()).content.decode()
+    assert "未了" in whole_page(office, case)
     notices = [issued(drafted(case, LetterKind.CONSULTATION_TOLD, party=one)) for one in appeal.parties.standing()]
     assert [letters.words_of(one)["to_name"] for one in notices] == ["不服法人　様", "見本　花子　様", "反対法人　様"]
     assert PERSON["name"] not in page(notices[0])
@@ -337,7 +338,7 @@ def test_who_wins_an_appeal_is_told_and_shown_before_the_request_is_closed(rulin
     )
     assert [words for words in said if words not in paper] == []
     assert ("元の理由" in paper, bool(enclosure_of(letter))) == (False, True)
-    with pytest.raises(NotFinished, match="裁決に基づく開示の実施がまだ"):
+    with pytest.raises(NotFinished, match="裁決に基づく開示を実施していません"):
         close_request(case, **closing)
     executed(outcome, on=day + 30 * DAY, applied_on=day + 30 * DAY, fee=0)
     assert close_request(case, **closing | {"on": day + 30 * DAY}).status == "closed"
@@ -376,7 +377,7 @@ def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_p
     )
     issued(first)
     office = signed_in(Role.OFFICE)
-    assert "練馬区教育委員会の決定期間延長通知書が未発出" in office.get(case.get_absolute_url()).text
+    assert "練馬区教育委員会の決定期間延長通知書が未発出" in whole_page(office, case)
     assert list(cautions.warnings_of(second, letters.words_of(second))) == []
     other = edited(drafted(decided(received()).case), number="６総第１号")
     shown = office.get(reverse("issue_letter", args=[other.case_id, other.pk])).text

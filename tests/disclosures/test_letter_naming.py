@@ -51,12 +51,12 @@ def letter():
 def test_the_page_names_the_words_and_sends_nothing_without_a_tick_and_its_reason(letter):
     office, url = signed_in(Role.OFFICE), reverse("issue_letter", args=[letter.case_id, letter.pk])
     for page in (url, letter.get_absolute_url()):
-        assert "「見本　花子」は、請求者の氏名または住所と同じ言葉です" in office.get(page).content.decode()
+        assert "「見本　花子」は、請求者の氏名または住所と同じ語句です" in office.get(page).content.decode()
     typed = boxes(office, url)
     reason = "同姓同名の別の人であることを、所管課に確かめた。"
     for given, words in [
-        ({}, "「上の言葉は、請求者を示すものではない」にチェックを入れてください。"),
-        ({"is_harmless": "on"}, "そう判断した理由を入力してください。"),
+        ({}, "「上記の語句は、請求者を示すものではない」にチェックを入れてください。"),
+        ({"is_harmless": "on"}, "判断の理由を入力してください。"),
         ({"is_harmless": "on", "harmless": "見本さんとは別の人"}, "請求者の氏名や住所と同じ言葉は、理由に書けません"),
     ]:
         answer = office.post(url, typed | {"is_harmless": ""} | given)

@@ -13,6 +13,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.factories import RECEIVED_ON
 from tests.disclosures.letters import LATER, asked, decided, drafted, edited, issued, on_the_way, row, text, ward
+from tests.disclosures.pages import whole_page
 from tests.incidents.pages import boxes, signed_in
 
 pytestmark = pytest.mark.django_db
@@ -75,7 +76,7 @@ def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carri
     execute_disclosure(outcomes[0], **given)
     with pytest.raises(NotExecutable, match="まだ開示決定を知らせていません"):
         execute_disclosure(outcomes[1], **given)
-    page = signed_in(Role.OFFICE).get(case.get_absolute_url()).content.decode()
+    page = whole_page(signed_in(Role.OFFICE), case)
     assert reverse("tell_third_party", args=[case.pk, party.pk]) in page
     issued(drafted(case, LetterKind.THIRD_PARTY_TOLD, DECIDED_ON, outcome=outcomes[1]))
     party.refresh_from_db()

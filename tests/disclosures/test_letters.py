@@ -20,6 +20,7 @@ from printing.prose.filling import TO_FILL
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received, terms
 from tests.disclosures.letters import LATER, asked, decided, drafted, edited, issued, on_the_way, text, ward
+from tests.disclosures.pages import whole_page
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
@@ -179,14 +180,14 @@ def test_who_does_not_work_on_the_request_reads_no_letter(role):
 def test_on_screen_from_the_request_to_the_letter_that_went_out():
     case = decided().case
     office = signed_in(Role.OFFICE)
-    page = office.get(case.get_absolute_url()).content.decode()
+    page = whole_page(office, case)
     assert reverse("draft_letter", args=[case.pk]) in page
     url = reverse("draft_letter", args=[case.pk])
     sent = boxes(office, url) | {"about": subjects_of(case)[0].key, "paper_day": "R6.6.25"}
     letter_url = office.post(url, sent).headers["Location"]
     letter = case.letters.get()
     assert letter_url == letter.get_absolute_url()
-    assert "開示する保有個人情報の利用目的" in office.get(letter_url).content.decode().split("発出の前に")[1]
+    assert "開示する保有個人情報の利用目的" in office.get(letter_url).content.decode().split("要修正")[1]
     url = reverse("edit_letter", args=[case.pk, letter.pk])
     sent = boxes(office, url) | {"number": "6練総情第999号", "text_purpose": "健康相談のため（見本）"}
     sent = {name: value.replace(TO_FILL, "見本") for name, value in sent.items()}
@@ -195,7 +196,7 @@ def test_on_screen_from_the_request_to_the_letter_that_went_out():
     assert office.post(url, boxes(office, url)).headers["Location"] == letter_url
     letter.refresh_from_db()
     assert (letter.status, letter.number) == (LetterStatus.ISSUED, "6練総情第999号")
-    page = office.get(case.get_absolute_url()).content.decode()
+    page = whole_page(office, case)
     assert "発出済" in page
     assert PERSON["name"] not in page
 

@@ -76,7 +76,7 @@ def test_a_correction_of_the_91st_day_gets_a_box_that_lets_it_in(office):
     given = typed(office, kind="correction", disclosed_on=late)
     assert "is_late_checked" not in text_of(office.get(reverse(URL)))
     refused = office.post(reverse(URL), given)
-    assert "期限をすぎていることを確かめた" in text_of(refused)
+    assert "期限を経過していることを確認した" in text_of(refused)
     assert "90日以内" in text_of(refused)
     assert office.post(reverse(URL), given | {"is_late_checked": "on"}).status_code == 303
 
@@ -109,7 +109,7 @@ def test_the_same_person_again_is_one_requester_and_a_look(office):
     shown = office.post(url)
     form = shown.context["form"]
     assert PERSON["name"] in text_of(shown)
-    assert first.looks.at_names().get().purpose == "同じ人の別の請求の受付"
+    assert first.looks.at_names().get().purpose == "同じ請求者の別の請求の受付"
     sent = typed(office, token=str(form["token"].value()))
     assert office.post(url, sent).status_code == 303
     assert DisclosureRequest.objects.exclude(pk=first.pk).get().requester == first.requester

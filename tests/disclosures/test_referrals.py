@@ -50,7 +50,7 @@ def test_two_clicks_ask_once_and_a_second_question_to_the_same_department_is_ref
     asked(case, department)
     asked(case, department)
     assert case.referrals.count() == 1
-    with pytest.raises(ValidationError, match="すでに照会しています"):
+    with pytest.raises(ValidationError, match="照会済み"):
         asked(case, department, question="別の問い")
 
 

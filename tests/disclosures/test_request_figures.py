@@ -69,7 +69,7 @@ def test_the_page_shows_the_three_tables_beside_the_year_before(cases):
     text = page.content.decode()
     assert "保有個人情報の開示等請求件数は3件で、請求者は3人だった。" in text
     assert "※ 訂正請求および利用停止請求については請求実績なし" in text
-    assert text.count("あっています") == 4
+    assert text.count("一致しています") == 4
 
 
 def test_a_year_without_one_before_compares_nothing(cases):
@@ -89,7 +89,7 @@ def test_a_year_that_nobody_knows_gives_the_newest_that_is_over(cases):
 
 def test_without_requests_the_page_says_so_and_offers_no_file():
     page = signed_in(Role.OFFICE).get(f"{URL}&export=csv-utf8")
-    assert "開示等請求は、まだ登録されていません。" in page.content.decode()
+    assert "開示等請求は登録されていません。" in page.content.decode()
     assert not DisclosureRequest.objects.exists()
 
 

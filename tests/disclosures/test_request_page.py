@@ -5,6 +5,7 @@ from django.urls import reverse
 
 from organization.models import Role
 from tests.disclosures.factories import PERSON, received
+from tests.disclosures.pages import whole_page
 from tests.incidents.pages import signed_in
 
 pytestmark = pytest.mark.django_db
@@ -22,7 +23,7 @@ def test_only_who_has_to_do_with_it_opens_it(role, status):
 
 
 def test_it_says_by_when_and_why_and_names_nobody():
-    page = signed_in(Role.OFFICE).get(received().get_absolute_url()).content.decode()
+    page = whole_page(signed_in(Role.OFFICE), received())
     assert "令和6年7月3日" in page
     assert "法第83条第1項" in page
     assert not [text for text in PERSON.values() if text in page]

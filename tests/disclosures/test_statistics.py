@@ -162,7 +162,7 @@ def test_the_words_are_those_of_the_regime():
 def test_a_request_that_is_over_without_an_outcome_breaks_a_rule_instead_of_vanishing():
     found = figures(2024, [case(FULL), case()], bands=BANDS, counted_by=CountedBy.REQUEST)
     broken = [check.rule for check in checks(found) if not check.holds]
-    assert broken == ["請求の件数は、処理の件数（処理中をふくむ）をこえない", "表1、表2および表3の件数の合計は同じ"]
+    assert broken == ["請求の件数は、処理の件数（処理中を含む）を超えない", "表1、表2および表3の件数の合計は同じ"]
 
 
 def _outcomes(kind):

@@ -7,6 +7,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from organization.models import Role
 from tests.disclosures.factories import received
+from tests.disclosures.pages import whole_page
 from tests.disclosures.standing import again
 from tests.incidents.pages import boxes, signed_in
 
@@ -33,7 +34,7 @@ def test_a_correction_is_asked_settled_and_taken_back(case, office):
     assert refused.status_code == 422
     assert "日付が読めません" in refused.content.decode()
     assert office.post(ask, boxes(office, ask) | {"text": "日付が読めません"}).status_code == 303
-    page = office.get(case.get_absolute_url()).content.decode()
+    page = whole_page(office, case)
     assert "補正を待っています" in page
     row = case.corrections.get()
     settle = url("settle_request_correction", case.pk, row.pk)
@@ -57,12 +58,12 @@ def test_an_extension_is_told_and_taken_back(case, office):
     assert office.post(url("take_back_extension", case.pk), {"reason": "誤り"}).status_code == 303
     both = boxes(office, mass) | {"rest_by": "R20.3.31", "mass_reason": "大量"}
     assert office.post(mass, both).status_code == 303
-    page = office.get(case.get_absolute_url()).content.decode()
+    page = whole_page(office, case)
     assert "相当の部分" in page
     assert "令和20年3月31日" in page
 
 
 def test_a_day_is_shown_with_the_days_left(case, office):
-    page = office.get(case.get_absolute_url()).content.decode()
+    page = whole_page(office, case)
     assert "あと<b>30</b>日" in page
     assert format_date(case.due_on, "weekday") in page

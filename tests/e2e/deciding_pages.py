@@ -71,6 +71,7 @@ def _carried_out():
     }
     return [
         Page("view_disclosurerequest", "kokai-tanto", [case.pk]),
+        Page("view_disclosurerequest", "kokai-tanto", [case.pk], query="?tab=course"),
         *[Page(name, "kokai-tanto", [case.pk, row.pk]) for row, names in rows.items() for name in names],
     ]
 

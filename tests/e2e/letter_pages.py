@@ -10,6 +10,7 @@ def letters():
     letter: Letter = drafted(decided().case)
     return [
         Page("view_disclosurerequest", "kokai-tanto", [letter.case_id]),
+        Page("view_disclosurerequest", "kokai-tanto", [letter.case_id], query="?tab=letters"),
         Page("draft_letter", "kokai-tanto", [letter.case_id]),
         *[
             Page(name, "kokai-tanto", [letter.case_id, letter.pk])

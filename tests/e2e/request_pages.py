@@ -36,6 +36,7 @@ def requests():
         Page("receive_request", office),
         *[Page(name, office, [running.pk]) for name in of_a_running_one],
         *[Page(name, office, [running.pk, correction.pk]) for name in of_the_correction],
+        Page("view_disclosurerequest", office, [running.pk], query="?tab=course"),
         Page("view_disclosurerequest", auditor, [extended.pk]),
         Page("unlock_requester", auditor, [extended.pk]),
         Page("take_back_extension", office, [extended.pk]),

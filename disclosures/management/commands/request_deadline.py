@@ -40,7 +40,7 @@ class Command(ProjectCommand):
         parser.add_argument("--received-on", required=True, metavar="DATE", help="請求のあった日")
         parser.add_argument(
             "--correction", nargs="+", action="append", default=[], metavar="DATE",
-            help="補正を求めた日と、補正された日（まだのときは求めた日だけ）。くり返し書けます",
+            help="補正を求めた日と、補正された日（未了のときは求めた日のみ）。複数指定できます",
         )  # fmt: skip
         parser.add_argument("--extended-on", metavar="DATE", help="延長を通知した日")
         parser.add_argument("--extension-days", metavar="N", help="延長する日数（初期値: 期限の方針の日数）")
@@ -49,7 +49,7 @@ class Command(ProjectCommand):
             "--disclosed-on", metavar="DATE", help="開示を受けた日（訂正請求・利用停止請求の期限を示します）"
         )
         parser.add_argument("--mass", nargs=2, metavar="DATE", help="期限の特例を通知した日と、残りの期限")
-        parser.add_argument("--format", choices=["text", "json"], default="text", help="書き出す形式（初期値: text）")
+        parser.add_argument("--format", choices=["text", "json"], default="text", help="出力形式（初期値: text）")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Days as ISO 8601 in JSON; null while a 補正 is open."""
@@ -83,7 +83,7 @@ def _day(text: str) -> date:
     except ValueError as refusal:
         raise CommandError(str(refusal), returncode=USAGE) from refusal
     if read.start is None or read.start != read.end:
-        raise CommandError(f"「{text}」は日まで決まりません。", returncode=USAGE)
+        raise CommandError(f"「{text}」は、年月日で指定してください。", returncode=USAGE)
     return read.start
 
 
@@ -129,7 +129,7 @@ def _data(found: Deadline, terms: dict[str, date | None]) -> dict[str, Any]:
 
 
 def _lines(found: Deadline, terms: dict[str, date | None]) -> list[str]:
-    head = f"決定の期限：{format_date(found.day, 'weekday')}" if found.day else "決定の期限：まだ決まりません"
+    head = f"決定の期限：{format_date(found.day, 'weekday')}" if found.day else "決定の期限：未確定（補正待ち）"
     lines = [head, found.why, *found.notes]
     for key, day in terms.items():
         label, article = _PERSONS_TERMS[key]

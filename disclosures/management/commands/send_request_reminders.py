@@ -11,9 +11,9 @@ from disclosures.services.reminding import remind_request_ends
 class Command(ProjectCommand):
     """`bin/manage send_request_reminders`: tell the office which requests must be decided soon; nobody twice."""
 
-    help = "決定の期限が近い、またはすぎた開示等請求を、担当課に番号で知らせます。前とあとに一度ずつです。"
+    help = "決定の期限が近い、または期限を経過した開示等請求を、担当課に番号で通知します。期限の前後に1回ずつです。"
 
     def handle(self, *args: Any, **options: Any) -> None:
         """As of today."""
         told = remind_request_ends(timezone.localdate())
-        self.stdout.write(f"{told}件の開示等請求について知らせました。")
+        self.stdout.write(f"{told}件の開示等請求について通知しました。")

@@ -1,0 +1,164 @@
+"""The steps of a request: the next one is the one that the services take, and one that waits says why."""
+
+from datetime import timedelta
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, Ruling
+from disclosures.recipients import Recipient
+from disclosures.services import appeals
+from disclosures.services.closing import NotFinished, close_request
+from disclosures.services.corrections import ask_request_correction, settle_request_correction
+from disclosures.services.deciding import Particulars
+from disclosures.services.documents import Found
+from disclosures.services.extending import extend_request
+from disclosures.services.recipients import list_recipients, tell_recipient
+from disclosures.steps import steps_of
+from history.writing import SYSTEM
+from organization import rules
+from organization.models import Role
+from organization.permissions.disclosures import DISCLOSURES
+from tests.disclosures.factories import received
+from tests.disclosures.letters import LATER, drafted, issued, ward
+from tests.disclosures.pages import whole_page
+from tests.disclosures.standing import again
+from tests.disclosures.steps import (
+    ON,
+    answered,
+    asked,
+    correction,
+    decided,
+    documented,
+    executed,
+    heard,
+    name_withheld,
+    notified,
+)
+from tests.disclosures.test_law_requests import won
+from tests.incidents.pages import signed_in
+from tests.organization.factories import DepartmentFactory
+from tests.wards import shared
+from web.steps import current
+
+pytestmark = pytest.mark.django_db
+
+BY = {"on": LATER, "actor": SYSTEM}
+DAY = timedelta(days=1)
+_rows, _ward = shared(ward)
+
+
+def steps(case, on=ON):
+    return steps_of(again(case), rules.allowed(SYSTEM, DISCLOSURES, case), on)
+
+
+def next_step(case, on=ON):
+    step = current(steps(case, on))
+    return step and step.title
+
+
+def note(case, title, on=ON):
+    return next(step.note for step in steps(case, on) if step.title == title)
+
+
+def send(case, on=ON):
+    """Draft the next step's letter by its button, and issue it."""
+    button = current(steps(case, on)).button
+    response = signed_in(Role.OFFICE).post(button.url, button.fields)
+    letter = Letter.objects.latest("pk")
+    assert response.url == f"{reverse('edit_letter', args=[case.pk, letter.pk])}?then=issue"
+    return issued(letter)
+
+
+def test_before_the_decision_each_step_names_what_it_waits_for():
+    assert next_step(received(values={"intake": Intake.POST})) == "本人確認"
+    case = received()
+    assert next_step(case) == "所管課への照会"
+    row = ask_request_correction(case, text="年度", asked_on=ON, due_on=None, **BY)
+    assert (next_step(case), note(case, "決定")) == ("補正の求め", "補正が完了していません。")
+    assert send(case, ON + DAY).paper_day == ON
+    assert next_step(case) == "補正"
+    settle_request_correction(row, corrected_on=ON, **BY)
+    (referral,) = asked(case)
+    assert (next_step(case), note(case, "決定")) == (None, "健康推進課の回答を待っています。")
+    extend_request(case, extended_on=ON, extension_reason="大量のため", lock=again(case).lock, **BY)
+    assert send(case).kind == LetterKind.EXTENSION
+    answered(referral)
+    assert next_step(case) == "決定"
+
+
+def test_two_holders_each_notify_and_an_objection_holds_the_execution_back():
+    case, board = received(), DepartmentFactory(kind="organ", name="教育委員会", parent=None)
+    for referral in asked(case, DepartmentFactory(name="収納課"), DepartmentFactory(name="指導課", parent=board)):
+        answered(referral)
+    heard(case)
+    outcome = decided(case)
+    for title in ("決定の通知（練馬区長）", "決定の通知（練馬区教育委員会）", "反対した第三者への通知（練馬区長）"):
+        assert next_step(case) == title
+        send(case)
+    assert next_step(case) is None
+    assert "令和6年6月28日（金）から" in note(case, "開示の実施")
+    assert next_step(case, ON + 15 * DAY) == "開示の実施"
+    executed(outcome, on=ON + 15 * DAY)
+    assert (next_step(case, LATER), note(case, "終了", LATER)) == ("費用の受領", "未受領の費用があります。")
+
+
+def test_a_transfer_goes_to_the_other_body_first():
+    given = Particulars(transferred_to="見本県知事", conferred_on=ON)
+    case = decided(received(), OutcomeKind.TRANSFERRED, reason="作成者のため", particulars=given).case
+    assert [send(case).kind, send(case).kind, next_step(case)] == [LetterKind.TRANSFER, LetterKind.DECISION, "終了"]
+
+
+def test_an_appeal_is_led_to_its_ruling():
+    outcome = notified(kind=OutcomeKind.ABSENT, reason="作成していないため")
+    case, appeal = outcome.case, appeals.file_appeal(outcome, filed_on=ON, claim="開示を求める", **BY)
+    assert [send(case).kind, send(case).kind] == [LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD]
+    assert next_step(case) == "審査会の答申"
+    appeals.report_appeal(appeal, reported_on=ON, **BY)
+    assert next_step(case) == "裁決"
+    appeals.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.REJECTED, **BY)
+    assert (send(case).kind, next_step(case)) == (LetterKind.RULING, "終了")
+
+
+def test_a_correction_won_on_appeal_is_told_to_the_recipients():
+    outcome = notified(correction(), kind=OutcomeKind.DECLINED, reason="理由")
+    case = outcome.case
+    assert next_step(case) == "終了"
+    won(outcome)
+    send(case, ON + DAY)
+    assert next_step(case) == "提供先への通知"
+    with pytest.raises(NotFinished, match="提供先を確認していません"):
+        close_request(case, retention_years=1, **BY)
+    list_recipients(case, recipients=[Recipient("見本県")], actor=SYSTEM)
+    with pytest.raises(ValidationError, match="訂正を決定した日より前"):
+        tell_recipient(case.recipient_notices.get(), notified_on=ON, needless_reason="", **BY)
+
+
+def test_a_recipient_is_told_again_of_what_a_ruling_adds():
+    outcome = notified(correction(), kind=OutcomeKind.PARTLY_ACCEPTED, reason="理由")
+    case = list_recipients(outcome.case, recipients=[Recipient("見本県")], actor=SYSTEM)
+    notice = tell_recipient(case.recipient_notices.get(), notified_on=ON, needless_reason="", **BY)
+    won(outcome)
+    send(case, ON + DAY)
+    assert next_step(case) == "提供先への通知（見本県）"
+    tell_recipient(notice, notified_on=ON + DAY, needless_reason="", **BY)
+    assert next_step(case) == "終了"
+
+
+def test_the_form_says_beforehand_that_a_partial_disclosure_needs_documents():
+    case, office = received(), signed_in(Role.OFFICE)
+    url, editor = (reverse(name, args=[case.pk]) for name in ("decide_request", "edit_documents"))
+    page = office.get(url)
+    assert f'<a href="{editor}?then=decide">対象文書を入力' in page.text
+    assert [one.data["value"] for one in page.context["form"]["kind"] if one.data["attrs"]["disabled"]] == ["partial"]
+    case = documented(case, Found("相談票", 1, [name_withheld()]))
+    assert "disabled" not in str(office.get(url).context["form"]["kind"])
+
+
+def test_a_wrong_day_is_named_before_issuing_and_an_auditor_has_no_button():
+    case = notified().case
+    letter = drafted(case, paper_day=ON + DAY)
+    page = signed_in(Role.OFFICE).get(reverse("issue_letter", args=[case.pk, letter.pk])).text
+    assert "書類の日付を令和6年6月13日にするか" in page
+    assert "btn-p" not in whole_page(signed_in(Role.AUDITOR), case)

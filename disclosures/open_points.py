@@ -28,6 +28,11 @@ from disclosures.outcomes import ACCEPTING
 from disclosures.recipients import untold
 
 _WITHDRAWN = Q(status=RequestStatus.WITHDRAWN)
+# 却下 and 取下げ wait for no 補正 and no answer, and none can be registered after them.
+_CUT_SHORT = Outcome.objects.standing().filter(
+    case=OuterRef("pk"), kind__in=(OutcomeKind.DISMISSED, OutcomeKind.WITHDRAWN)
+)
+_ENDED_EARLY = _WITHDRAWN | (~Q(status=RequestStatus.OPEN) & Q(Exists(_CUT_SHORT)))
 _NEVER = Q(pk__in=[])
 _LISTED = RecipientNotice.objects.standing().filter(case=OuterRef("case"))
 
@@ -54,9 +59,9 @@ class OpenPoint:
 
 POINTS: Sequence[OpenPoint] = (
     OpenPoint(
-        "correction", "補正", "補正が完了していません", RequestCorrection, Q(corrected_on=None), _WITHDRAWN
+        "correction", "補正", "補正が完了していません", RequestCorrection, Q(corrected_on=None), _ENDED_EARLY
     ),
-    OpenPoint("referral", "所管課の回答", "回答のない照会があります", Referral, Q(answered_on=None), _WITHDRAWN),
+    OpenPoint("referral", "所管課の回答", "回答のない照会があります", Referral, Q(answered_on=None), _ENDED_EARLY),
     OpenPoint("document", "文書の決定", "未決定の文書があります", Document, Q(outcome=None), _WITHDRAWN),
     OpenPoint(
         "notice", "決定の通知", "通知していない決定があります",

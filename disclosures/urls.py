@@ -76,18 +76,20 @@ urlpatterns = [
 ]
 
 # 所管課への照会.
-urlpatterns += [
-    path("referrals/", referring.ReferralListView.as_view(), name="referral_list"),
+urlpatterns += [path("referrals/", referring.ReferralListView.as_view(), name="referral_list")]
+urlpatterns += in_menu(
+    "referral_list request_list",
     path("referrals/<int:pk>/", referring.view_referral, name="view_referral"),
     path("referrals/<int:pk>/answer/", referring.AnswerReferralView.as_view(), name="answer_referral"),
     path("referrals/<int:pk>/person/", referring.IdentifyPersonView.as_view(), name="identify_person"),
     path("referrals/<int:pk>/return/", referring.ReturnReferralView.as_view(), name="return_referral"),
     path("referrals/<int:pk>/remove/", referring.RemoveReferralView.as_view(), name="remove_referral"),
-    path("<int:pk>/refer/", referring.ReferRequestView.as_view(), name="refer_request"),
-]
+)
 
 # 対象文書と決定.
-urlpatterns += [
+urlpatterns += in_menu(
+    "request_list",
+    path("<int:pk>/refer/", referring.ReferRequestView.as_view(), name="refer_request"),
     path("<int:pk>/documents/", deciding.EditDocumentsView.as_view(), name="edit_documents"),
     path("<int:pk>/decide/", deciding.DecideRequestView.as_view(), name="decide_request"),
     path("<int:pk>/withdraw/", deciding.WithdrawRequestView.as_view(), name="withdraw_request"),
@@ -95,10 +97,11 @@ urlpatterns += [
     path("<int:pk>/authority-loss/revoke/", deciding.RevokeAuthorityLossView.as_view(), name="revoke_authority_loss"),
     path("<int:pk>/outcomes/<int:row>/notify/", deciding.NotifyOutcomeView.as_view(), name="notify_outcome"),
     path("<int:pk>/outcomes/<int:row>/remove/", deciding.RemoveOutcomeView.as_view(), name="remove_outcome"),
-]
+)
 
 # 第三者, 実施, 審査請求, 提供先.
-urlpatterns += [
+urlpatterns += in_menu(
+    "request_list",
     path("<int:pk>/third-parties/new/", afterwards.AskThirdPartyView.as_view(), name="ask_third_party"),
     path(
         "<int:pk>/third-parties/<int:row>/answer/", afterwards.AnswerThirdPartyView.as_view(), name="answer_third_party"
@@ -122,4 +125,4 @@ urlpatterns += [
     path("<int:pk>/recipients/new/", afterwards.ListRecipientsView.as_view(), name="list_recipients"),
     path("<int:pk>/recipients/<int:row>/tell/", afterwards.TellRecipientView.as_view(), name="tell_recipient"),
     path("<int:pk>/recipients/<int:row>/remove/", afterwards.RemoveRecipientView.as_view(), name="remove_recipient"),
-]
+)

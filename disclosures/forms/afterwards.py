@@ -90,6 +90,7 @@ class ExecuteDisclosureForm(RedactionForm, CaseForm):
     fee = _figure("費用（円）", 9_999_999)
     paid_on = day_box("費用の受領日", required=False)
     examined = forms.CharField(required=False, widget=forms.HiddenInput)
+    SECTIONS = (("申出が期限後のとき", ("is_late_excused",)),)
     field_order = ("method", "applied_on", "executed_on", "is_late_excused", "sheets", "fee", "paid_on", "file")
     optional_notes = {
         "file": "電子データの提供のときは必須。紙で交付するときも検査できます",

@@ -37,6 +37,8 @@ ACT_CITATION = re.compile(
     r"(?:第\d+[条項号](?:の\d+)?|ただし書|[イロハニホヘト](?![ァ-ー])|において準用する同条)+"
 )
 _PLACE = re.compile(r"\{(\w+)\}")
+# An assembly is a body of members; which person stands for it in court, its signer must say.
+_REPRESENTATIVE = re.compile(r"(?<=を代表する者は、)[^。]+(?=です。)")
 _ASSEMBLY_RULE = f"議会の条例{TO_FILL}"
 # These rest on no article of either regime, so they have today's layout for every request.
 _OF_ANY_REGIME = (LetterKind.RULING, LetterKind.OWN)
@@ -206,6 +208,8 @@ def _cite_the_assembly(words: Words, rule: str) -> None:
     for section in words["sections"]:
         if section["key"] not in ("subject", "claim", "grounds"):
             section["text"] = ACT_CITATION.sub(lambda _: rule, section["text"])
+        if section["key"] == APPEAL:
+            section["text"] = _REPRESENTATIVE.sub(TO_FILL, section["text"])
 
 
 def _with_address(contact: str, facts: Facts) -> str:

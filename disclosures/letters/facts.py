@@ -39,7 +39,7 @@ from printing.prose.filling import TO_FILL
 Facts = dict[str, str]
 _ACT = "個人情報の保護に関する法律"
 _DATA = {Regime.ORDINANCE: "自己情報", Regime.ACT: "保有個人情報"}
-_HEARING_HEADS = {SpecialBasis.EXCEPTION: "法第86条第2項第1号", SpecialBasis.DISCRETION: "法第86条第2項第2号"}
+_HEARING_HEADS = {SpecialBasis.EXCEPTION: "同法第86条第2項第1号", SpecialBasis.DISCRETION: "同法第86条第2項第2号"}
 # What a ruling that upholds an appeal orders differs from case to case.
 _RULINGS = {
     Ruling.REJECTED: "本件審査請求を棄却する。",

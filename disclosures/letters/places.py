@@ -38,7 +38,7 @@ PLACES = {
     "ward_telephone": Place("担当課の電話番号"),
     "office": Place("担当課の名称"),
     "due": Place("決定の期限", _LATER),
-    "first_due": Place("延長する前の期限", _DAY),
+    "first_due": Place("延長前の期限", _DAY),
     "extension_days": Place("延長する日数", "○"),
     "extension_article": Place("延長の根拠条文", "個人情報の保護に関する法律第83条第2項"),
     "extension_reason": Place("延長の理由", "文書の確認に時間を要するため。（見本）"),

@@ -10,6 +10,7 @@ from common.wareki import format_date
 from disclosures.models import Erasure
 from disclosures.services.erasing import SHEET
 from files import issued
+from organization.municipality import signature
 from printing.sheets import Sheet, register
 
 CODE = SHEET
@@ -28,6 +29,7 @@ def values(erasure: Erasure) -> Mapping[str, Any]:
         "by": "　".join(filter(None, (written.actor_department, written.actor_name))),
         "texts": "、".join(erasure.items.splitlines()) or f"{erasure.texts}項目",
         "digest": erasure.digest,
+        "issuer": signature(None, case.erased_on),
     }
 
 
@@ -36,6 +38,8 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     labels, phrases = layout["wording"]["labels"], layout["wording"]["phrases"]
     return {
         "sheet": {"code": layout["code"], "title": layout["title"], "form_label": layout["form_label"]},
+        "day": values.get("erased", ""),
+        "certifier": phrases.get("certifier", "").replace("{issuer}", values.get("issuer", "")),
         "lead": phrases["lead"],
         "rows": [(name, label, values.get(name, "")) for name, label in labels.items()],
         "basis_label": phrases["basis_label"],
@@ -56,6 +60,7 @@ def register_erasure() -> None:
             context=context,
             form_date=lambda erasure: erasure.case.erased_on,
             label=str,
+            part_labels={"certifier": "証明者"},
         )
     )
     issued.register(CODE, issued_on=lambda erasure: erasure.case.erased_on, numbers_unkept=True)

@@ -58,7 +58,7 @@ def search(progress: Progress) -> Iterator[Step]:
         links += progress.links("照会先を追加", "refer_request")
         yield Step(title, done=not awaited, unneeded=bool(awaited) and not progress.is_open, links=links, due=due)
     if count or progress.is_open:
-        note = f"{count}件。" if count else "所管課の回答から登録されます。"
+        note = f"{count}件　" if count else "所管課の回答から登録されます。"
         if progress.is_open and case.kind == RequestKind.DISCLOSURE and not withholds(undecided(case)):
             note += PARTIAL_NEEDS_PARTS
         button = progress.button("対象文書を編集" if count else "対象文書を入力", "edit_documents")

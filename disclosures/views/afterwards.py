@@ -44,6 +44,7 @@ class ExecuteDisclosureView(RowFormView):
     heading = "開示の実施"
     rows = "outcomes"
     template_name = "disclosures/execute_disclosure.html"
+    error_fields = {executing.LateApplication: "is_late_excused"}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"earliest": executing.earliest(self.object)}

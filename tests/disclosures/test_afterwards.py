@@ -37,7 +37,7 @@ def test_who_objects_is_told_and_has_two_weeks():
     with pytest.raises(NothingShown):
         tell_third_party(row, told_on=ON, on=ON, actor=SYSTEM)
     outcome = notified(case)
-    with pytest.raises(NotExecutable, match="知らせていません"):
+    with pytest.raises(NotExecutable, match="通知していません"):
         executed(outcome)
     tell_third_party(row, told_on=ON, on=ON, actor=SYSTEM)
     with pytest.raises(NotExecutable, match="令和6年6月28日"):
@@ -111,9 +111,9 @@ def test_a_complaint_goes_to_the_council_and_is_ruled_upon_in_this_order():
     outcome = notified(kind=OutcomeKind.REFUSED, reason="理由")
     appeal = file_appeal(outcome, filed_on=ON, claim="開示を求める。", on=ON, actor=SYSTEM)
     given = {"on": ON + 9 * DAY, "actor": SYSTEM}
-    with pytest.raises(OutOfTurn, match="諮問のあと"):
+    with pytest.raises(OutOfTurn, match="先に諮問"):
         report_appeal(appeal, reported_on=ON, **given)
-    with pytest.raises(OutOfTurn, match="答申のあと"):
+    with pytest.raises(OutOfTurn, match="答申の後"):
         rule_appeal(appeal, ruled_on=ON, ruling=Ruling.REJECTED, **given)
     consult_appeal(appeal, consulted_on=ON + DAY, number="令和6年度第1号", **given)
     report_appeal(appeal, reported_on=ON + 3 * DAY, **given)
@@ -122,7 +122,7 @@ def test_a_complaint_goes_to_the_council_and_is_ruled_upon_in_this_order():
     with pytest.raises(ValidationError, match="答申のあった日より前"):
         rule_appeal(appeal, ruled_on=ON + 2 * DAY, ruling=Ruling.REJECTED, **given)
     assert rule_appeal(appeal, ruled_on=ON + 4 * DAY, ruling=Ruling.REJECTED, **given).ruling == Ruling.REJECTED
-    with pytest.raises(OutOfTurn, match="裁決ずみ"):
+    with pytest.raises(OutOfTurn, match="裁決済み"):
         report_appeal(appeal, reported_on=ON + 3 * DAY, **given)
 
 
@@ -154,7 +154,7 @@ def test_only_a_correction_has_recipients_and_each_is_told_or_not_with_a_reason(
         tell_recipient(first, notified_on=None, needless_reason="", **given)
     with pytest.raises(ValidationError, match="より前"):
         tell_recipient(first, notified_on=ON - DAY, needless_reason="", **given)
-    with pytest.raises(ValidationError, match="どちらかだけ"):
+    with pytest.raises(ValidationError, match="いずれか一方"):
         tell_recipient(first, notified_on=ON, needless_reason="提供を終えたため", **given)
     assert tell_recipient(first, notified_on=ON, needless_reason="", **given).notified_on == ON
     assert tell_recipient(second, notified_on=None, needless_reason="提供していない項目", **given)

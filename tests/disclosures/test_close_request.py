@@ -68,7 +68,7 @@ def correction(case):
 @pytest.mark.parametrize(
     ("left", "words"),
     [
-        (document, "結果のない文書"), (notice, "通知していない決定"), (fee, "受け取っていない費用"),
+        (document, "未決定の文書"), (notice, "通知していない決定"), (fee, "未受領の費用"),
         (appeal, "裁決のない審査請求"),
         (recipient, "通知していない提供先"), (referral, "回答のない照会"), (correction, "補正が完了していません"),
     ],

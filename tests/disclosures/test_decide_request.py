@@ -120,7 +120,7 @@ def test_a_late_decision_is_taken():
     ("kind", "withheld", "words"),
     [
         (OutcomeKind.FULL, [True], "全部開示にできません"),
-        (OutcomeKind.PARTIAL, [False], "開示しない部分と理由"),
+        (OutcomeKind.PARTIAL, [False], "開示しない部分および理由"),
         (OutcomeKind.ABSENT, [False], "対象の文書があります"),
     ],
 )
@@ -138,7 +138,7 @@ def test_what_is_still_waited_for_is_named_and_only_a_dismissal_does_not_wait():
     ask_third_party(case, document=None, name="第三者", address="", asked_on=ON, due_on=ON, on=ON, actor=SYSTEM)
     with pytest.raises(NotYetDecidable) as refusal:
         decided(case)
-    for words in ("補正を待っています", "本人であること", "収納課の回答", "第三者の意見書"):
+    for words in ("補正が完了していません", "本人であること", "収納課の回答", "第三者の意見書"):
         assert words in str(refusal.value)
     assert decided(case, OutcomeKind.DISMISSED, reason="補正に応じなかったため。")
 
@@ -154,7 +154,7 @@ def test_a_withdrawn_request_is_not_decided_and_nobody_has_to_answer_for_it():
     clerk = person(Role.CLERK, referral.department)
     withdraw_request(case, withdrawn_on=ON, on=ON, actor=SYSTEM)
     assert state(case) == RequestStatus.WITHDRAWN
-    assert "回答はいりません" in Notice.objects.get(user=clerk).text
+    assert "回答は不要です" in Notice.objects.get(user=clerk).text
     with pytest.raises(NotPermitted):
         decided(case)
     with pytest.raises(NotPermitted):

@@ -127,7 +127,7 @@ def test_the_office_decides_and_is_told_what_is_missing_and_what_is_late():
     late = timezone.localdate().isoformat()
     assert office.post(url("decide_request", case.pk), typed | {"decided_on": late}).status_code == 303
     page = whole_page(office, case)
-    assert all(words in page for words in ("過ぎた決定です", "全部開示", "期限後の決定", "決定済"))
+    assert all(words in page for words in ("経過した後の決定です", "全部開示", "期限後の決定", "決定済"))
 
 
 def test_a_phrase_stands_in_the_reason_with_its_article():

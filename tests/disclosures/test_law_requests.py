@@ -301,7 +301,7 @@ def test_after_a_ruling_against_a_third_party_two_weeks_and_a_notice_come_again(
         appeal = appeals.file_appeal(outcome, filed_on=ON, claim="", **BY)
         join_appeal(appeal, person=Person(third), joined_on=ON, opposes=True, **BY)
     ruled(appeal, Ruling.REJECTED if by_third_party else Ruling.UPHELD, day)
-    for after, words in ((14, "10月16日"), (15, "まだ通知していません")):
+    for after, words in ((14, "10月16日"), (15, "第三者に通知していません")):
         with pytest.raises(NotExecutable, match=words):
             executed(outcome, on=day + after * DAY)
     assert text(issued(drafted(case, LetterKind.RULING_TOLD, day)), "execute_on") == "令和6年10月16日以後"

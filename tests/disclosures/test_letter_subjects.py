@@ -74,7 +74,7 @@ def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carri
     values = {"method": "reading", "applied_on": None, "executed_on": LATER, "sheets": None, "fee": 0, "paid_on": None}
     given = {"values": values, "copy": None, "on": LATER, "actor": SYSTEM}
     execute_disclosure(outcomes[0], **given)
-    with pytest.raises(NotExecutable, match="まだ開示決定を知らせていません"):
+    with pytest.raises(NotExecutable, match="開示決定を通知していません"):
         execute_disclosure(outcomes[1], **given)
     page = whole_page(signed_in(Role.OFFICE), case)
     assert reverse("tell_third_party", args=[case.pk, party.pk]) in page
@@ -138,7 +138,7 @@ def test_a_complaint_that_is_ruled_upon_is_put_to_nobody():
     appeal = case.appeals.get()
     appeal.ruled_on, appeal.ruling = LATER, "withdrawn"
     appeal.save_as(SYSTEM, action="rule_appeal")
-    assert "裁決ずみの審査請求です" in refusal(letter, LATER)
+    assert "裁決済みの審査請求です" in refusal(letter, LATER)
 
 
 def test_an_extension_that_was_taken_back_is_not_told():

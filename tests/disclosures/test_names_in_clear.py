@@ -26,7 +26,7 @@ pytestmark = pytest.mark.django_db
     ],
 )
 def test_a_name_an_address_and_a_number_are_refused(text):
-    with pytest.raises(ValidationError, match="書かないで"):
+    with pytest.raises(ValidationError, match="入力しないで"):
         refuse_names(received(), purpose=text)
 
 

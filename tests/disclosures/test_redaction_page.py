@@ -35,7 +35,7 @@ def test_what_can_be_lifted_off_is_told_with_its_place(role):
 def test_a_clean_copy_is_told_to_be_one_and_pictures_are_left_to_the_eye():
     words = send(signed_in(Role.OFFICE), written()).content.decode()
     assert "見つかりませんでした" in words
-    assert "画像の中の文字は、目で確かめてください" in words
+    assert "画像の中の文字は、目視で確認してください" in words
 
 
 @pytest.mark.parametrize(

@@ -98,7 +98,7 @@ def test_a_rule_that_does_not_hold_is_told(cases):
     case.status = "decided"
     case.save_as(SYSTEM, action="edit_reference", reason="試験のため")
     page = signed_in(Role.OFFICE).get(URL)
-    assert page.content.decode().count("あいません") == 2
+    assert page.content.decode().count("一致しません") == 2
 
 
 def test_the_file_has_every_figure_of_the_page(cases):

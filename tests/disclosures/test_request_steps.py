@@ -104,6 +104,15 @@ def test_two_holders_each_notify_and_an_objection_holds_the_execution_back():
     assert (next_step(case, LATER), note(case, "終了", LATER)) == ("費用の受領", "未受領の費用があります。")
 
 
+def test_a_request_dismissed_for_want_of_a_correction_can_be_closed():
+    case = received()
+    asked(case)
+    ask_request_correction(case, text="年度", asked_on=ON, due_on=None, **BY)
+    notified(case, kind=OutcomeKind.DISMISSED, reason="補正がないため")
+    assert next_step(case) == "終了"
+    assert close_request(case, retention_years=1, **BY).closed_on == LATER
+
+
 def test_a_transfer_goes_to_the_other_body_first():
     given = Particulars(transferred_to="見本県知事", conferred_on=ON)
     case = decided(received(), OutcomeKind.TRANSFERRED, reason="作成者のため", particulars=given).case

@@ -14,7 +14,7 @@ def test_a_clerk_makes_confirms_and_downloads_the_copy(ward, clerk):
     clerk.get_by_label("交付するPDF").set_input_files(
         {"name": "写し.pdf", "mimeType": "application/pdf", "buffer": content}
     )
-    clerk.get_by_role("button", name="検査する").click()
+    clerk.get_by_role("button", name="検査", exact=True).click()
     expect(clerk.get_by_text("交付できません")).to_be_visible()
     assert axe_findings(clerk) == []
     ward.picture(clerk, "redaction-found")

@@ -81,7 +81,7 @@ def test_what_cannot_be_is_refused_and_the_deadline_stays(given, error):
 def test_one_is_settled_before_the_next():
     case = received()
     asked(case)
-    with pytest.raises(ValidationError, match="補正を待っています"):
+    with pytest.raises(ValidationError, match="完了していない補正"):
         asked(case)
 
 

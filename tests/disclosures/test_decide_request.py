@@ -98,7 +98,7 @@ def test_each_regime_has_its_results_and_its_words():
 
 @pytest.mark.parametrize("kind", [OutcomeKind.ACCEPTED, OutcomeKind.WITHDRAWN])
 def test_a_result_that_the_request_cannot_have_is_refused(kind):
-    with pytest.raises(ValidationError, match="決定できません"):
+    with pytest.raises(ValidationError, match="この決定を選択できません"):
         decided(received(), kind)
 
 

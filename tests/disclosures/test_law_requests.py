@@ -211,7 +211,7 @@ def test_a_disclosure_on_a_special_basis_follows_the_mandatory_hearing():
     given = {"document": None, "name": "第三者", "address": "", "asked_on": ON, "due_on": ON}
     third = ask_third_party(case, **given, basis="discretion", basis_reason="保護のため。", **BY)
     hearing = drafted(case, LetterKind.THIRD_PARTY, ON, third_party=third)
-    assert text(hearing, "hearing") == "法第86条第2項第2号\n保護のため。"
+    assert text(hearing, "hearing") == "同法第86条第2項第2号\n保護のため。"
     assert "開示に反対する" in enclosure_html(hearing, letters.words_of(hearing))
     assert "法第80条" in text(drafted(decided(case, on=ON + DAY, **special).case), "special")
     assert decided(received(), reason="理由", particulars=Particulars(basis="exception", unheard="not_found")).pk

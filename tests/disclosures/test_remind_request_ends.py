@@ -32,7 +32,7 @@ def test_each_end_is_told_once_before_and_once_after_it():
     assert (first.text, first.url) == (
         "開示等請求令和6年度第1号の決定の期限は、令和6年7月3日（水）です（法の上限）。", case.get_absolute_url()
     )  # fmt: skip
-    assert "すぎました" in second.text
+    assert "経過しました" in second.text
     assert not [text for text in (*PERSON.values(), SUBJECT) if text in first.text + second.text]
 
 

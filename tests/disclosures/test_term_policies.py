@@ -125,7 +125,7 @@ def test_the_demo_ward_counts_by_the_rows_of_its_sources():
 @pytest.mark.parametrize(
     ("arguments", "words"),
     [
-        (["--kind", "disclosure", "--received-on", "令和6年6月"], "日まで決まりません"),
+        (["--kind", "disclosure", "--received-on", "令和6年6月"], "年月日で指定"),
         (["--kind", "disclosure", "--received-on", "2024-02-30"], "2月30日"),
         (["--kind", "correction", "--received-on", "2024-06-03"], "期限の方針がありません"),
         (["--kind", "disclosure", "--received-on", "2024-06-03", "--extended-on", "2024-07-01"], "延長の定め"),
@@ -155,5 +155,5 @@ def test_a_policy_that_is_put_right_moves_the_ends_of_its_requests_and_breaks_no
     assert row.history.latest().history_change_reason == "日数の誤り"
     assert again(case).due_on == date(2024, 7, 23)
     refused = admin.post(address, typed | {"extension_days": "", "extension_article": ""})
-    assert f"{case.number}の期限を数えられなくなります" in refused.content.decode()
+    assert f"{case.number}の期限を計算できなくなります" in refused.content.decode()
     assert TermPolicy.objects.get().days == 20

@@ -1,4 +1,4 @@
-"""閲覧の記録: whoever has the personal data of a request before them is written down, and 監査 finds it again."""
+"""閲覧履歴: whoever has the personal data of a request before them is written down, and 監査 finds it again."""
 
 import pytest
 from django.urls import reverse

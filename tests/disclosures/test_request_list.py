@@ -117,7 +117,9 @@ def test_the_list_and_its_file_agree():
     office = Visitor(person(Role.OFFICE))
     page = shown(office, reverse(LIST))
     assert len(page) == 4
-    assert exported(office, reverse(LIST), "csv-utf8") == page
+    released = {"未了の事項": "待っていること", "決定済": "決定ずみ"}
+    assert set(released) <= {cell for row in page for cell in row}
+    assert exported(office, reverse(LIST), "csv-utf8") == [[released.get(cell, cell) for cell in row] for row in page]
 
 
 def test_a_day_of_the_past_shows_the_states_of_that_day():

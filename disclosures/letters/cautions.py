@@ -10,11 +10,6 @@ from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStat
 from organization.municipality import organ_name
 
 
-def unset_contact() -> str:
-    """「所在地と電話番号」: what the municipality's settings lack for a 問合せ先."""
-    return "と".join(label for label, text in _contact().items() if not text)
-
-
 def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """About a draft, a sentence each."""
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)

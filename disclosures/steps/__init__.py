@@ -17,16 +17,16 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date) -> list
     return [
         *handling.receipt(progress),
         *handling.corrections(progress),
+        *handling.longer_term(progress),
         *handling.search(progress),
         *handling.third_parties(progress),
-        *handling.longer_term(progress),
         *handling.decision(progress),
         *afterwards.notices(progress),
         *afterwards.execution(progress),
+        *afterwards.fees(progress),
         *([] if is_ruled else recipients),
         *appeals.appeals(progress),
         *afterwards.execution_after_ruling(progress),
         *(recipients if is_ruled else []),
-        *afterwards.fees(progress),
         *afterwards.closing(progress),
     ]

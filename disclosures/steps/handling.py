@@ -62,7 +62,13 @@ def search(progress: Progress) -> Iterator[Step]:
         if progress.is_open and case.kind == RequestKind.DISCLOSURE and not withholds(undecided(case)):
             note += PARTIAL_NEEDS_PARTS
         button = progress.button("対象文書を編集" if count else "対象文書を入力", "edit_documents")
-        yield Step("対象文書の特定", done=bool(count), optional=True, note=note, button=button)
+        yield Step(
+            "対象文書の特定",
+            done=bool(count) and not (awaited and progress.is_open),
+            optional=True,
+            note=note,
+            button=button,
+        )
 
 
 def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:

@@ -30,6 +30,7 @@ from organization import rules
 from organization.municipality import organ_name
 from printing import glyphs, output, pdf, sheets
 from printing.answering import answer_pdf
+from printing.letterhead import unset_contact
 from web.editing import ActionView
 from web.sheets import sheet_html, sheet_pdf
 from web.word import word_response
@@ -110,7 +111,7 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
         "telling": telling,
         "notes": notes,
         "warnings": list(cautions.warnings_of(letter, words)),
-        "unset": cautions.unset_contact(),
+        "unset": unset_contact(),
     }
 
 

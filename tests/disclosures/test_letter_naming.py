@@ -57,7 +57,10 @@ def test_the_page_names_the_words_and_sends_nothing_without_a_tick_and_its_reaso
     for given, words in [
         ({}, "「上記の語句は、請求者を示すものではない」にチェックを入れてください。"),
         ({"is_harmless": "on"}, "判断の理由を入力してください。"),
-        ({"is_harmless": "on", "harmless": "見本さんとは別の人"}, "請求者の氏名や住所と同じ語句は、理由に入力できません"),
+        (
+            {"is_harmless": "on", "harmless": "見本さんとは別の人"},
+            "請求者の氏名や住所と同じ語句は、理由に入力できません",
+        ),
     ]:
         answer = office.post(url, typed | {"is_harmless": ""} | given)
         assert (answer.status_code, words in answer.content.decode()) == (422, True)

@@ -5,7 +5,9 @@ Should that fail, the first download prints it, or the nightly housekeeping (doc
 """
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from datetime import date, datetime
 from functools import partial
 from typing import Any
@@ -33,6 +35,7 @@ PLAIN, SEALED = "issued-paper", "issued-paper-sealed"
 _TITLE_LENGTH = 200
 
 _ISSUED_ON: dict[str, Callable[[Any], date | None]] = {}
+_prints_at_commit = ContextVar("prints_at_commit", default=True)
 
 
 def register_keeping() -> None:
@@ -71,8 +74,19 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
     paper = KeptPaper(sheet=code, row=row.pk, title=sheets.get(code).label(row)[:_TITLE_LENGTH], key=key)
     paper.full_clean()
     paper.save_as(actor, action=ACTION)
-    transaction.on_commit(lambda: _print_owed(paper), robust=True)
+    if _prints_at_commit.get():
+        transaction.on_commit(lambda: _print_owed(paper), robust=True)
     return paper
+
+
+@contextmanager
+def printed_later() -> Iterator[None]:
+    """What is kept inside gets its PDF from `print_owed`, or when it is first requested, not at the commit."""
+    token = _prints_at_commit.set(False)
+    try:
+        yield
+    finally:
+        _prints_at_commit.reset(token)
 
 
 def is_kept(code: str, row: Any) -> bool:

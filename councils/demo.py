@@ -97,7 +97,7 @@ def _load_follow_up(minutes: Minutes, item: Mapping[str, Any], ward: DemoWard, n
         utterance=said,
         department=named[0] if named else None,
         token=uuid.uuid5(minutes.meeting.token, item["passage"]),
-        source_note=note if named else f"{note}。所管課（{item['section']}）は、組織の見本にない",
+        source_note=note if named else f"{note}。所管課（{item['section']}）は、見本の組織に含まれない",
         actor=SYSTEM,
     )
 

@@ -75,7 +75,7 @@ def _samples(plan: Mapping[str, Any], data: Mapping[str, Any]) -> Iterator[Sampl
     for place, (is_resident, (kind, outcome)) in enumerate(zip(residents, ends, strict=True)):
         least, most = (WITHDRAWN_AFTER, WITHDRAWN_AFTER) if outcome == OutcomeKind.WITHDRAWN else next(lengths)
         days = timedelta(days=least + place % (most - least + 1))
-        received_on = _open_day(plan["fiscal_year"], place / len(ends), days)
+        received_on = open_day(plan["fiscal_year"], place / len(ends), days)
         person = asked[is_resident] % len(people[is_resident])
         asked[is_resident] += 1
         texts = _texts(person, is_resident, data)
@@ -89,7 +89,7 @@ def spread(shares: Sequence[tuple[Value, int]]) -> list[Value]:
     return [value for _, value in sorted(places, key=itemgetter(0))]
 
 
-def _open_day(year: int, part: float, days: timedelta) -> date:
+def open_day(year: int, part: float, days: timedelta) -> date:
     """A day about `part` through the year on which the offices are open, as they are `days` later."""
     first, last = fiscal_year.first_day(year), fiscal_year.last_day(year)
     day = first + timedelta(days=int(part * ((last - first).days - LEFT_AT_THE_END)))

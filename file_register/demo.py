@@ -46,7 +46,7 @@ def _load_file(item: Mapping[str, Any], department: Department, used: list[Activ
         activities=used,
         token=token,
         actor=SYSTEM,
-        source_note=f"{SAMPLE}：名称をふくむすべての項目。{item['note']}",
+        source_note=f"{SAMPLE}：名称を含むすべての項目。{item['note']}",
     )
     version = services.submit_personal_file(version, actor=SYSTEM, on=starts)
     version = services.register_personal_file(version, on=starts, actor=SYSTEM)

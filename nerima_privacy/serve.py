@@ -42,7 +42,7 @@ def prepare(*, is_new_ward: bool = False) -> None:
     if is_new_ward:
         make_administrator()
     elif not checks.is_production():
-        call_command("load_demo", if_empty=True)
+        call_command("load_demo", if_empty=True, in_background=True)
     if not checks.is_production():  # there the application does it, however it is started
         checks.note_keys()
     call_command("seed_layouts", stdout=StringIO())

@@ -79,7 +79,7 @@ def _files(departments: Iterable[Department], item: Mapping[str, Any], on: date)
             form_date=on,
             retention=retention,
             token=uuid.uuid5(_TOKENS, f"file/{department.full_name}"),
-            source_note=f"{SAMPLE}：件名をふくむすべての項目。{item['note']}",
+            source_note=f"{SAMPLE}：件名を含むすべての項目。{item['note']}",
         )
         for department in sorted(departments, key=lambda department: department.pk)
     }

@@ -60,7 +60,7 @@ def _load_file(
         department=department,
         token=token("survey-file", file),
         actor=SYSTEM,
-        source_note=f"{SAMPLE}：件名をふくむすべての項目。状況調査の内訳のためにつくったもの",
+        source_note=f"{SAMPLE}：件名を含むすべての項目。状況調査の内訳として作成したもの",
     )
     for number, record in enumerate(file["records"]):
         kind = KINDS[record["kind"]]
@@ -90,7 +90,7 @@ def _values(
     record: Mapping[str, Any], item: Mapping[str, Any], departments: Mapping[str, Department]
 ) -> dict[str, Any]:
     values: dict[str, Any] = {
-        "purpose": f"{MARK}状況調査の内訳のためにつくった記録",
+        "purpose": f"{MARK}対象者の要件を確認するため",
         "period_from": item["period_from"],
         "period_to": item["period_to"],
         "kinds": record["kinds"],
@@ -108,7 +108,7 @@ def _values(
     return values | {
         "partner_name": record["partner_name"],
         "items": f"{MARK}氏名、住所",
-        "demanded_measures": f"{MARK}目的のほかに使わないこと",
+        "demanded_measures": f"{MARK}目的外の利用の禁止",
     }
 
 

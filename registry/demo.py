@@ -18,7 +18,7 @@ from registry.migrating import migrate_activities
 
 MARK = "見本："
 FIRST_NUMBER = 9001  # no number of the papers begins with 9
-ALL_FIELDS_NOTE = f"{SAMPLE}：名称をふくむすべての項目。"
+ALL_FIELDS_NOTE = f"{SAMPLE}：名称を含むすべての項目。"
 
 
 @dataclass(frozen=True)
@@ -45,13 +45,13 @@ def load_samples(data: Mapping[str, Any], departments: Mapping[str, Department])
     counts = (wanted["in_force"], wanted["ended_before"], wanted["begun_later"])
     made = [
         (sample, _life(sample, index, counts, departments, data["note"]))
-        for index, sample in enumerate(islice(_samples(data), sum(counts)))
+        for index, sample in enumerate(islice(samples(data), sum(counts)))
     ]
     migrate_activities([life for _, life in made], actor=SYSTEM, reason=SAMPLE)
     return made
 
 
-def _samples(data: Mapping[str, Any]) -> Iterator[Sample]:
+def samples(data: Mapping[str, Any]) -> Iterator[Sample]:
     """Work by work through all themes, so that the first entries are of every department."""
     serials = dict.fromkeys(data["themes"], 0)
     groups = {key: FIRST_NUMBER + place for place, key in enumerate(data["themes"])}

@@ -17,6 +17,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 
+from home.demo import loading
 from records.demo import DatabaseFilled, database_is_empty, load_ward
 from tests import rows
 from tests.ending import end_transaction
@@ -34,6 +35,15 @@ def copy_ward(name: str) -> None:
     made = kept(f"{name}-{connection.vendor}", _state(), partial(_load_and_keep, name))
     if database_is_empty():
         rows.restore(pickle.loads(made.read_bytes()))
+
+
+def add_samples() -> None:
+    """Make the copied ward 練馬区 what `load_demo` gives today. Takes some eight seconds, and keeps an anchor."""
+    today = timezone.localdate()
+    loading.load_samples("nerima", today)
+    with transaction.atomic():
+        end_transaction()
+    loading.finish.call("nerima", today.isoformat())
 
 
 def _load_and_keep(name: str, path: Path) -> None:

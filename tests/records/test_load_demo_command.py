@@ -24,8 +24,8 @@ def test_a_filled_database_is_refused_and_stays_as_it_is(capsys):
 
 
 def test_if_empty_loads_into_an_empty_database():
-    call_command("load_demo", if_empty=True)
-    assert Ward.objects.get().name == "練馬区"
+    call_command("load_demo", if_empty=True, papers_only=True)
+    assert (Ward.objects.get().name, Ward.objects.get().address) == ("練馬区", "")
 
 
 def test_a_loading_that_fails_leaves_nothing(monkeypatch):

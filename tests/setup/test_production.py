@@ -182,7 +182,11 @@ def demo_ward(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
         connection.execute(f"CREATE DATABASE {name} TEMPLATE {migrated.template()}")
     variables["DATABASE_URL"] = url.replace("@/ward?", f"@/{name}?")
     environment = production(**variables)
-    for command in (["migrate", "--verbosity=0"], ["load_demo"], ["collectstatic", "--noinput", "--verbosity=0"]):
+    for command in (
+        ["migrate", "--verbosity=0"],
+        ["load_demo", "--papers-only"],
+        ["collectstatic", "--noinput", "--verbosity=0"],
+    ):
         done = run("manage.py", *command, environment=environment)
         assert done.returncode == 0, done.stderr
     return environment

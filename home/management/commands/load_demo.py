@@ -1,4 +1,4 @@
-"""見本データの取込み: fills an empty database with a demo ward (architecture.md §5)."""
+"""見本データの取込み: fills an empty database with a demo ward."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -6,6 +6,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from common.commands import ProjectCommand
+from home.demo.loading import load_demo
 from organization import demo
 from records.demo import DatabaseFilled, load_ward
 
@@ -13,13 +14,23 @@ from records.demo import DatabaseFilled, load_ward
 class Command(ProjectCommand):
     """見本データを取り込む。 Exit codes: 0 done (or nothing to do with --if-empty), 1 the database is not empty."""
 
-    help = "空のデータベースに見本の区を取り込みます。"
+    help = "空のデータベースに見本データを取り込みます。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of architecture.md §5, and two for bin/serve."""
+        """Which ward, how much of it, and what bin/serve needs."""
         parser.add_argument("--ward", choices=demo.WARDS, default="nerima", help="取り込む区（初期値: nerima）")
-        parser.add_argument("--if-empty", action="store_true", help="空でないデータベースでは、何もせずに正常に終わる")
-        parser.add_argument("--accounts", action="store_true", help="見本の利用者の一覧を示すだけ")
+        parser.add_argument(
+            "--if-empty", action="store_true", help="データベースが空でない場合は、何もせず正常終了する"
+        )
+        parser.add_argument(
+            "--papers-only",
+            action="store_true",
+            help="公表資料に基づくデータのみ取り込む（本日を基準とする見本は除く）",
+        )
+        parser.add_argument(
+            "--in-background", action="store_true", help="前年度の運用状況の発行と履歴の検証を db_worker で行う"
+        )
+        parser.add_argument("--accounts", action="store_true", help="見本の利用者の一覧のみ表示する")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Load, or list the accounts."""
@@ -27,7 +38,10 @@ class Command(ProjectCommand):
             self._list_accounts()
             return
         try:
-            load_ward(options["ward"])
+            if options["papers_only"]:
+                load_ward(options["ward"])
+            else:
+                load_demo(options["ward"], in_background=options["in_background"])
         except DatabaseFilled as error:
             if options["if_empty"]:
                 return

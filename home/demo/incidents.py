@@ -1,0 +1,108 @@
+"""Sample incidents: closed ones of last year and this, and an open one at each stage."""
+
+from collections.abc import Iterator, Mapping
+from datetime import date, timedelta
+from typing import Any
+
+from common import fiscal_year
+from common.wareki import PartialDate
+from common.working_days import rolled
+from history.writing import SYSTEM
+from home.demo.scenario import Scenario, token
+from incidents.duties.standing import duties_of
+from incidents.figures import parse
+from incidents.models import (
+    CauseCode,
+    DutyReply,
+    Identifiability,
+    IncidentKind,
+    Publication,
+    Recipient,
+    SecondaryDamage,
+)
+from incidents.services import duties, reporting
+from incidents.sharing import Shared
+from incidents.taking_over import TableCase, closed_case, take_over
+from organization.demo import SAMPLE
+from registry.demo import MARK
+
+DAYS_APART = 43
+DAYS_TO_CLOSE = 30
+
+
+def load_closed_incidents(scenario: Scenario) -> None:
+    """Spread over last year, and in another order over this year so far."""
+    items = scenario.data["closed_incidents"]
+    cases = [*_closed(scenario, scenario.last_year, items), *_closed(scenario, scenario.year, items[::-1])]
+    take_over(cases, actor=SYSTEM, reason=SAMPLE)
+
+
+def _closed(scenario: Scenario, year: int, items: list[Mapping[str, Any]]) -> Iterator[TableCase]:
+    kinds, causes = ({row.name: row for row in model.objects.all()} for model in (IncidentKind, CauseCode))
+    for place, item in enumerate(items):
+        day = rolled(fiscal_year.first_day(year) + timedelta(days=10 + place * DAYS_APART))
+        if day + timedelta(days=DAYS_TO_CLOSE) > scenario.today:
+            return
+        department = scenario.departments[item["department"]]
+        case = closed_case(
+            shared=[Shared(department.name)],
+            figures=parse(item["figures"]),
+            known={department.name: department},
+            token=token("incident", year, place),
+            source_note=SAMPLE,
+            kind=kinds[item["kind"]],
+            cause_code=causes[item["cause_code"]],
+            occurred_on=PartialDate.of(day),
+            channel=item["channel"],
+            summary=f"{MARK}{item['summary']}",
+            cause=item["cause"],
+            has_my_number=False,
+            publication=Publication.BATCH,
+            published_on=_published_on(day, scenario.today),
+        )
+        case.incident.title = f"{MARK}{case.incident.title}"
+        case.incident.full_clean(validate_constraints=False)
+        yield case
+
+
+def _published_on(day: date, today: date) -> PartialDate | str:
+    """With the batch after its half-year; empty where that is still to come."""
+    year = fiscal_year.of(day)
+    batch = rolled(date(year, 10, 20) if day < date(year, 10, 1) else date(year + 1, 4, 20))
+    return PartialDate.of(batch) if batch <= today else ""
+
+
+def load_open_incidents(scenario: Scenario) -> None:
+    """Reported by its department, or accepted and judged: a head applies where the facts say so."""
+    for item in scenario.data["open_incidents"]:
+        day = scenario.ago(item["days"])
+        incident = reporting.report_incident(
+            department=scenario.departments[item["department"]],
+            values=_values(item, day),
+            figures=parse(item["figures"]),
+            token=token("incident", item["values"]["title"]),
+            on=day,
+            actor=SYSTEM,
+            source_note=SAMPLE,
+        )
+        if item["stage"] == "judged":
+            incident = reporting.accept_incident(incident, actor=SYSTEM)
+            suggested = {one.head.code: one.suggestion.reply for one in duties_of(incident, day).answerable}
+            answers = {
+                head: (DutyReply.YES if reply == DutyReply.YES else DutyReply.NO, f"{MARK}所管課に確認した事実による")
+                for head, reply in suggested.items()
+            }
+            duties.answer_duties(incident, answers=answers, lock=incident.lock, on=day, actor=SYSTEM)
+
+
+def _values(item: Mapping[str, Any], day: date) -> dict[str, Any]:
+    return {
+        **item["values"],
+        **{name: f"{MARK}{item['values'][name]}" for name in ("title", "summary")},
+        **dict.fromkeys(("occurred_on", "noticed_on", "department_knew_on", "office_knew_on"), PartialDate.of(day)),
+        **dict.fromkeys(("has_special_care", "has_my_number", "is_encrypted"), False),
+        "kind": IncidentKind.objects.get(name=item["kind"]),
+        "recipient": Recipient.OTHER_PERSON,
+        "identifiability": Identifiability.IDENTIFIABLE,
+        "secondary_damage": SecondaryDamage.NONE,
+    }

@@ -1,0 +1,92 @@
+"""Loading a demo ward: the real papers, the samples around today, and what is left to finish after the commit."""
+
+import json
+import uuid
+from contextlib import nullcontext
+from datetime import date
+from pathlib import Path
+
+from django.conf import settings
+from django.db import transaction
+from django.utils import timezone
+from django_tasks import task
+
+from audits.models import TrailCheck
+from audits.services.trail_checks import check_trail
+from files import issued
+from history.writing import SYSTEM, request_id
+from home.demo import assessments, audits, council, incidents, proposals, registers, reports, requests, surveys
+from home.demo.scenario import Scenario
+from notices.models import Notice
+from organization.models import Ward
+from organization.services import save_ward
+from records.demo import load_ward
+
+
+def load_demo(ward: str, *, in_background: bool = False) -> None:
+    """The papers and the samples, whole or not at all; then `finish`.
+
+    `in_background` leaves that, and the PDFs of issued papers, to the worker. Raises DatabaseFilled.
+    """
+    today = timezone.localdate()
+    with transaction.atomic(), issued.printed_later() if in_background else nullcontext():
+        load_ward(ward)
+        if not _fixture(ward).exists():
+            return
+        load_samples(ward, today)
+        if in_background:
+            finish.enqueue(ward, today.isoformat())
+    if not in_background:
+        finish.call(ward, today.isoformat())
+
+
+@transaction.atomic
+def load_samples(ward: str, today: date) -> None:
+    """Add the samples to the demo ward `ward` as `records.demo.load_ward` has left it."""
+    scenario = _scenario(ward, today)
+    with request_id(uuid.uuid4().hex):
+        _give_address(scenario)
+        proposals.settle_old_proposals(scenario)
+        requests.finish_old_requests(scenario)
+        registers.load_records(scenario)
+        registers.load_files(scenario)
+        requests.load_finished_requests(scenario)
+        incidents.load_closed_incidents(scenario)
+        surveys.load_last_survey(scenario)
+        reports.carry_over_earlier_years(scenario)
+        Notice.objects.filter(read_at=None).update(read_at=timezone.now())  # of what is over
+
+        council.load_council(scenario, proposals.load_proposals(scenario))
+        proposals.load_activity(scenario)
+        assessments.load_assessments(scenario)
+        audits.load_audits(scenario)
+        surveys.load_open_survey(scenario)
+        requests.load_open_requests(scenario)
+        incidents.load_open_incidents(scenario)
+
+
+@task()
+def finish(ward: str, loaded_on: str) -> None:
+    """Issue last year's report and verify the trail. Both need the committed chain, and no first page needs them.
+
+    The queue may run it twice, and a user may be quicker: what is done already stays.
+    """
+    scenario = _scenario(ward, date.fromisoformat(loaded_on))
+    with request_id(uuid.uuid4().hex):
+        reports.issue_last_report(scenario)
+        if not TrailCheck.objects.exists():
+            check_trail(in_full=True, actor=SYSTEM, begun_at=timezone.now())
+
+
+def _give_address(scenario: Scenario) -> None:
+    ward = Ward.objects.get()
+    ward.address, ward.telephone = (scenario.data["ward"][name] for name in ("address", "telephone"))
+    save_ward(ward, actor=SYSTEM)
+
+
+def _scenario(ward: str, today: date) -> Scenario:
+    return Scenario(ward, json.loads(_fixture(ward).read_text(encoding="utf-8")), today)
+
+
+def _fixture(ward: str) -> Path:
+    return Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{ward}-today.json"

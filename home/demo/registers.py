@@ -1,0 +1,169 @@
+"""Sample records and files in force, written in bulk as an import of a former register is."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date, timedelta
+from itertools import islice
+from typing import Any
+
+from django.core.exceptions import ValidationError
+
+from common import fiscal_year
+from common.wareki import BLANK, PartialDate
+from exchange.lives import Life
+from file_register.defaults import organ_name
+from file_register.kinds import FileKind
+from file_register.migrating import migrate_files
+from file_register.services import bulk_publishing
+from history.writing import SYSTEM
+from home.demo.scenario import ACTION, Scenario, letter, token
+from organization.demo import SAMPLE
+from records.businesses import Business
+from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+from records.models import ActGround, Confirmation
+from records.partner_names import PartnerBook
+from records.services import migrating
+from registry.demo import ALL_FIELDS_NOTE, MARK
+from registry.models import ActivityVersion
+
+PROTECTION = f"{MARK}受託情報の取扱いに関する特記事項による"
+GROUND_REASON = f"{MARK}事務の遂行に必要な項目に限られ、本人の権利利益を不当に侵害するおそれがないため"
+# No sample may be in force on March 31, 2022, whose figures are the ward's own.
+FIRST_YEAR = 2022
+ACT_BEGINS = date(2023, 4, 1)
+ENDING = {5: 40, 9: 65, 26: 80}  # place in the register: days until the period ends
+LATE_INSPECTIONS = {4: 370, 13: 377}  # place in the register: days since the last inspection
+
+Values = dict[str, Any]
+
+
+def load_records(scenario: Scenario) -> None:
+    """As many 外部委託 and 電算結合 as the ward's scale still lacks, and the 目的外利用 and 外部提供 of the fixture."""
+    partners = PartnerBook()
+    for kind, made in ((OUTSOURCING, _outsourcings(scenario)), (LINKAGE, _linkages(scenario))):
+        lacking = scenario.data["in_force"][kind.code] - kind.model.objects.as_of(scenario.today).count()
+        _save(kind, list(islice(made, lacking)), partners, scenario.today)
+    _save(OUT_OF_PURPOSE, [_use(scenario, item) for item in scenario.data["uses"]], partners, scenario.today)
+    _save(PROVISION, [_provision(scenario, item) for item in scenario.data["provisions"]], partners, scenario.today)
+
+
+def _save(kind: RecordKind, rows: Sequence[Values], partners: PartnerBook, today: date) -> None:
+    records = [
+        migrating.build(kind, values, token=token(kind.code, place), today=today) for place, values in enumerate(rows)
+    ]
+    for record in records:
+        record.proposal.source_note = ALL_FIELDS_NOTE
+        if faults := migrating.faults_of(record, today):
+            raise ValidationError(faults)
+    migrating.save_records(records, partners, actor=SYSTEM, action=ACTION)
+
+
+def _mixed(scenario: Scenario, patterns: Sequence[Values]) -> Iterator[tuple[str, Values, ActivityVersion]]:
+    """Every theme with every pattern that it has an activity for; neighbours in a list differ in both."""
+    themes = list(dict.fromkeys(theme for theme, _ in scenario.activities))
+    for turn in range(len(patterns)):
+        for place, theme in enumerate(themes):
+            pattern = patterns[(turn + place) % len(patterns)]
+            if activity := scenario.activities.get((theme, pattern["work"])):
+                yield theme, pattern, activity
+
+
+def _outsourcings(scenario: Scenario) -> Iterator[Values]:
+    for place, (theme, pattern, activity) in enumerate(_mixed(scenario, scenario.data["outsourcings"])):
+        start = fiscal_year.first_day(FIRST_YEAR) if place in LATE_INSPECTIONS else _start(scenario, place)
+        inspected_on = scenario.today - timedelta(days=LATE_INSPECTIONS.get(place, 5 + place * 37 % 290))
+        yield _shared(activity, start) | {
+            "end": PartialDate.of(scenario.ahead(ENDING[place])) if place in ENDING else BLANK,
+            "subject": f"{MARK}{theme}{pattern['subject']}",
+            "purpose": f"{MARK}専門の事業者に委託し、{theme}の事務を効率的に行うため",
+            "work": f"{MARK}{pattern['content']}",
+            "partner_name": f"{MARK}{pattern['trade']}{letter(place % 3)}",
+            "items": activity.items,
+            "protection": PROTECTION,
+            "last_inspected_on": inspected_on if inspected_on >= start else None,
+        }
+
+
+def _linkages(scenario: Scenario) -> Iterator[Values]:
+    for place, (theme, pattern, activity) in enumerate(_mixed(scenario, scenario.data["linkages"])):
+        yield _shared(activity, _start(scenario, place)) | {
+            "purpose": f"{MARK}{theme}{pattern['purpose']}",
+            "partner_name": f"{MARK}{pattern['trade']}{letter(place % 3)}",
+            "provided_items": activity.items,
+            "received_items": activity.items,
+        }
+
+
+def _start(scenario: Scenario, place: int) -> date:
+    """Most began in the first year, one in thirty in each of the last three."""
+    back = place % 30
+    return fiscal_year.first_day(max(scenario.year - back, FIRST_YEAR) if back < 3 else FIRST_YEAR)
+
+
+def _use(scenario: Scenario, item: Mapping[str, Any]) -> Values:
+    provider = scenario.activity(item["from"])
+    return _with_ground(scenario, item, ActGround.INTERNAL) | {
+        "providing_business": _business(provider),
+        "providing_department": provider.department,
+        "confirmation": Confirmation.CONFIRMED,
+    }
+
+
+def _provision(scenario: Scenario, item: Mapping[str, Any]) -> Values:
+    return _with_ground(scenario, item, ActGround.PUBLIC_BODY) | {
+        "partner_name": f"{MARK}{item['to']}",
+        "items": scenario.activity(item["business"]).items,
+        "demanded_measures": f"{MARK}目的外の利用および第三者への提供の禁止",
+    }
+
+
+def _with_ground(scenario: Scenario, item: Mapping[str, Any], ground: ActGround) -> Values:
+    return _shared(scenario.activity(item["business"]), ACT_BEGINS) | {
+        "purpose": f"{MARK}{item['purpose']}",
+        "kinds": item["kinds"],
+        "grounds": [ground.value],
+        "ground_reason": GROUND_REASON,
+    }
+
+
+def _shared(activity: ActivityVersion, start: date) -> Values:
+    return {
+        "business": _business(activity),
+        "department": activity.department,
+        "responsible": activity.responsible,
+        "start": PartialDate.of(start),
+    }
+
+
+def _business(activity: ActivityVersion) -> Business:
+    return Business(activity.activity_id, activity.name, activity.activity.number or "")
+
+
+def load_files(scenario: Scenario) -> None:
+    """The files that residents look for most, published with every migrated file that still waited for it."""
+    migrate_files([_file(scenario, item) for item in scenario.data["files"]], actor=SYSTEM, reason=SAMPLE)
+    seen = bulk_publishing.digest(bulk_publishing.candidates(scenario.today))
+    bulk_publishing.publish_migrated_files(on=ACT_BEGINS, seen=seen, actor=SYSTEM)
+
+
+def _file(scenario: Scenario, item: Mapping[str, Any]) -> Life:
+    activity = scenario.activity(item["business"])
+    return Life(
+        values={
+            **{name: f"{MARK}{item[name]}" for name in ("name", "purpose", "scope")},
+            "department": activity.department,
+            "organ_name": organ_name(activity.department),
+            "section_name": activity.department.full_name,
+            "items": item["items"],
+            "collection_method": "本人からの届出",
+            "has_sensitive": item.get("sensitive", False),
+            "request_office": f"{MARK}総務部情報公開課",
+            "kind": FileKind.COMPUTER,
+            "has_manual_twin": False,
+            "source_note": ALL_FIELDS_NOTE,
+        },
+        registered_on=ACT_BEGINS,
+        extras={
+            "activities": [activity.activity_id],
+            "counts": [(ACT_BEGINS.isoformat(), f"{item['persons']:,}人", SAMPLE)],
+        },
+    )

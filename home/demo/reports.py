@@ -1,0 +1,43 @@
+"""Sample 運用状況: carried-over totals for the years that no sample fills, and last year's report, issued."""
+
+from django.db import transaction
+
+from history.writing import SYSTEM
+from home.demo.registers import FIRST_YEAR
+from home.demo.scenario import Scenario
+from incidents.models import YearlyTable
+from incidents.services.yearly_tables import edit_yearly_table
+from organization.demo import SAMPLE
+from registry.demo import MARK
+from reports.models import AnnualReport
+from reports.services.annual import issue_annual_report
+from reports.services.moving_in import record_carried_over
+
+ISSUED_AFTER = 61  # days into the next fiscal year
+NOTE = f"{MARK}実際の区の運用状況ではありません。"
+
+
+def carry_over_earlier_years(scenario: Scenario) -> None:
+    """So that last year has a year to be compared with, and the trends have no gap."""
+    for year in range(FIRST_YEAR, scenario.last_year):
+        step = year % 4
+        values = {
+            "requests": 126 + 9 * step,
+            "requesters": 104 + 5 * step,
+            "appeals": step % 2,
+            "out_of_purpose_persons": 1_580_000 + 31_000 * step,
+            "provision_persons": 362_000 + 8_000 * step,
+            "incidents": 9 + step,
+            "source": SAMPLE,
+        }
+        record_carried_over(year=year, values=values, on=scenario.today, actor=SYSTEM)
+
+
+@transaction.atomic
+def issue_last_report(scenario: Scenario) -> None:
+    """With its table of incidents; what somebody has begun to edit is left to them."""
+    year, day = scenario.last_year, scenario.into(scenario.year, ISSUED_AFTER)
+    if not YearlyTable.objects.filter(fiscal_year=year).exists():
+        edit_yearly_table(year, breaks="", note=NOTE, issued_on=day, reason="", lock=0, on=day, actor=SYSTEM)
+    if YearlyTable.objects.of_year(year).issued_on and not AnnualReport.objects.filter(fiscal_year=year).exists():
+        issue_annual_report(year, issued_on=day, remark=NOTE, lock=0, on=day, actor=SYSTEM)

@@ -1,0 +1,127 @@
+"""Sample 開示等請求: finished ones of last year and this, and an open one at each stage."""
+
+from collections.abc import Mapping
+from datetime import date, timedelta
+from typing import Any
+
+from django.db.models import Max
+
+from common import fiscal_year
+from common.working_days import rolled
+from disclosures.demo_requests import open_day, spread
+from disclosures.demo_samples import KEPT_YEARS, Sample, write_people, write_samples
+from disclosures.kinds import RequestKind
+from disclosures.models import (
+    DisclosureRequest,
+    Ground,
+    Intake,
+    Method,
+    OutcomeKind,
+    ProofKind,
+    RequesterKind,
+    RequestStatus,
+)
+from disclosures.services import closing, corrections, deciding, executing, receiving, referring
+from disclosures.services.documents import Found, Held
+from disclosures.services.people import Proof
+from history.writing import SYSTEM
+from home.demo.scenario import Scenario, letter, token
+from organization.demo import SAMPLE
+from registry.demo import MARK
+
+ADDRESS = {True: "練馬区見本町九丁目99番99号", False: "見本県見本市見本町99番99号"}
+SUBJECTS = ("健康診査の記録", "相談の記録", "保育所入所の審査の記録", "住民票の写しの交付申請書", "課税の記録")
+
+
+def finish_old_requests(scenario: Scenario) -> None:
+    """The samples with fixed dates go on to their end: answered, decided, carried out and closed."""
+    running = [RequestStatus.OPEN, RequestStatus.DECIDED]
+    for case in DisclosureRequest.objects.filter(status__in=running, received_on__lte=scenario.today).order_by("pk"):
+        day = min(rolled(case.received_on + timedelta(days=25)), scenario.today)
+        for correction in case.corrections.filter(corrected_on=None):
+            corrections.settle_request_correction(correction, corrected_on=day, on=day, actor=SYSTEM)
+        for referral in case.referrals.filter(answered_on=None):
+            referring.answer_referral(
+                referral, is_held=False, found=[], opinion="", lock=referral.lock, on=day, actor=SYSTEM
+            )
+        if outcome := case.outcomes.first():
+            values = {"method": Method.READING, "applied_on": day, "executed_on": day, "fee": 0, "paid_on": None}
+            executing.execute_disclosure(outcome, values=values, copy=None, on=day, actor=SYSTEM)
+        else:
+            deciding.withdraw_request(case, withdrawn_on=day, on=day, actor=SYSTEM)
+        closing.close_request(case, retention_years=KEPT_YEARS, on=day, actor=SYSTEM)
+
+
+def load_finished_requests(scenario: Scenario) -> None:
+    """Spread over last year, and over this year up to the open ones."""
+    outcomes = spread([(kind, count) for kind, count in scenario.data["requests_a_year"]])
+    for year in (scenario.last_year, scenario.year):
+        plan = []
+        for place, outcome in enumerate(outcomes):
+            taken = timedelta(days=5 + place * 7 % 11)
+            received_on = open_day(year, place / len(outcomes), taken)
+            if fiscal_year.of(received_on) == year and (year < scenario.year or received_on < scenario.ago(30)):
+                plan.append((received_on, min(received_on + taken, scenario.today), outcome))
+        samples = [
+            Sample(RequestKind.DISCLOSURE, person, place % 4 > 0, received_on, outcome, decided_on, _texts(place))
+            for place, ((received_on, decided_on, outcome), person) in enumerate(
+                zip(sorted(plan), write_people(len(plan), SAMPLE), strict=True)
+            )
+        ]
+        last = DisclosureRequest.objects.filter(fiscal_year=year).aggregate(last=Max("serial"))["last"] or 0
+        write_samples(samples, SAMPLE, first_serial=last + 1)
+
+
+def _texts(place: int) -> dict[str, str]:
+    subject = SUBJECTS[place % len(SUBJECTS)]
+    return {"name": f"見本　{letter(place)}", "address": ADDRESS[place % 4 > 0], "subject": f"{MARK}{subject}"}
+
+
+def load_open_requests(scenario: Scenario) -> None:
+    """Received in the order of their days, each taken as far as its stage."""
+    for place, item in enumerate(sorted(scenario.data["open_requests"], key=lambda item: -item["days"])):
+        day = scenario.ago(item["days"])
+        case = _receive(item, f"見本　{letter(place)}", day)
+        if item["stage"] == "correcting":
+            text = f"{MARK}対象となる年度を記入してください。"
+            due_on = scenario.ahead(10)
+            corrections.ask_request_correction(case, text=text, asked_on=day, due_on=due_on, on=day, actor=SYSTEM)
+        elif item["stage"] != "received":
+            _refer(scenario, case, item, day)
+
+
+def _receive(item: Mapping[str, Any], name: str, day: date) -> DisclosureRequest:
+    person = RequesterKind.objects.get(name="本人")
+    received = receiving.Received(
+        kind=RequestKind.DISCLOSURE,
+        values={"requester_kind": person, "is_resident": True, "received_on": day, "intake": Intake.COUNTER},
+        subject=f"{MARK}{item['subject']}",
+        person={"name": name, "address": ADDRESS[True]},
+        proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), day)],
+        source_note=SAMPLE,
+    )
+    return receiving.receive_request(received, token=token("request", item["stage"]), on=day, actor=SYSTEM)
+
+
+def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any], day: date) -> None:
+    referring.refer_request(
+        case,
+        departments=[scenario.departments[item["department"]]],
+        question=f"{MARK}{item['subject']}の有無と、不開示とすべき部分を回答してください。",
+        due_on=rolled(day + timedelta(days=14)),
+        on=day,
+        actor=SYSTEM,
+    )
+    if item["stage"] == "referred":
+        return
+    referral, day = case.referrals.get(), scenario.ago(item["days"] - 12)
+    ground = Ground.objects.get(code="78-1-2")
+    found = Found(f"{MARK}{item['subject']}", 4, [Held(f"{MARK}同席者の氏名", ground.words, ground)])
+    referring.answer_referral(
+        referral, is_held=True, found=[found], opinion="", lock=referral.lock, on=day, actor=SYSTEM
+    )
+    if item["stage"] == "decided":
+        day = scenario.ago(1)
+        deciding.decide_request(
+            case, kind=OutcomeKind.PARTIAL, decided_on=day, scope=deciding.Scope(), reason="", on=day, actor=SYSTEM
+        )

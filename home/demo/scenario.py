@@ -1,0 +1,70 @@
+"""What every part of the sample data needs: the day of loading, the fixture, and the rows that it names."""
+
+from collections.abc import Mapping
+from datetime import date, timedelta
+from functools import cached_property
+from typing import Any
+from uuid import UUID, uuid5
+
+from common import fiscal_year
+from common.working_days import is_closed, rolled
+from organization.demo import read_samples, read_ward
+from organization.models import Department
+from registry.demo import samples
+from registry.models import ActivityVersion
+
+ACTION = "load_demo"
+_TOKENS = UUID("8a1f5c52-6b0e-4d0b-9c57-2e4f7d3a9b61")
+
+
+def token(*parts: object) -> UUID:
+    """The same submission token in every loading."""
+    return uuid5(_TOKENS, "/".join(map(str, parts)))
+
+
+def letter(place: int) -> str:
+    """Ａ, Ｂ, …: what stands in the place of a name."""
+    return chr(ord("Ａ") + place % 26)
+
+
+class Scenario:
+    """The fixture `data` of the demo ward `ward`, to be placed around `today`."""
+
+    def __init__(self, ward: str, data: Mapping[str, Any], today: date) -> None:
+        self.ward, self.data, self.today = ward, data, today
+        self.year = fiscal_year.of(today)
+        self.last_year = self.year - 1
+
+    def ago(self, days: int) -> date:
+        """A working day about so long ago, but in this fiscal year: last year's report counts no open case."""
+        day = self.today - timedelta(days=days)
+        while is_closed(day):
+            day -= timedelta(days=1)
+        return max(day, fiscal_year.first_day(self.year))
+
+    def ahead(self, days: int) -> date:
+        """The first working day at least so far ahead."""
+        return rolled(self.today + timedelta(days=days))
+
+    def into(self, year: int, days: int) -> date:
+        """The first working day so far into a fiscal year; today where that has not come yet."""
+        return min(rolled(fiscal_year.first_day(year) + timedelta(days=days)), self.today)
+
+    @cached_property
+    def departments(self) -> dict[str, Department]:
+        """By the keys of the ward's fixture."""
+        by_name = {row.name: row for row in Department.objects.select_related("parent__parent")}
+        return {item["key"]: by_name[item["name"]] for item in read_ward(self.ward)["departments"]}
+
+    @cached_property
+    def activities(self) -> dict[tuple[str, str], ActivityVersion]:
+        """The sample activities in force since before April 2022, by theme and kind of work."""
+        rows = ActivityVersion.objects.as_of(self.today).filter(valid_from__lt=fiscal_year.first_day(2022))
+        by_name = {row.name: row for row in rows.select_related("activity", "department__parent__parent")}
+        made = samples(read_samples(self.ward))
+        return {(one.theme, one.work["word"]): by_name[one.name] for one in made if one.name in by_name}
+
+    def activity(self, key: list[str]) -> ActivityVersion:
+        """The activity that the fixture names as [theme, kind of work]."""
+        theme, work = key
+        return self.activities[theme, work]

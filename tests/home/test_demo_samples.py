@@ -1,0 +1,136 @@
+"""The samples that load_demo places around the day of loading."""
+
+import re
+from datetime import date
+
+import pytest
+from django.core.management import call_command
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import strip_tags
+
+from assessments.models import Assessment
+from audits.models import Audit, AuditStatus, TrailCheck
+from common import fiscal_year
+from councils.models import Meeting
+from disclosures.letters.subjects import subjects_of
+from disclosures.models import DisclosureRequest, LetterStatus, Referral, RequestStatus
+from disclosures.services.letters import draft_letter, issue_letter
+from history.links import Link
+from history.writing import SYSTEM
+from home.demo.loading import finish
+from home.due.sources import dues
+from incidents.models import Incident, IncidentStatus
+from organization.models import User
+from printing import sheets
+from records.kinds import KINDS
+from records.models import Proposal, Survey, SurveyStatus
+from records.papers.sheets import PAPER
+from records.states import UNDECIDED
+from registry.demo import MARK
+from reports.annual import annual_report
+from reports.corrections import corrections
+from reports.facts import stocks_on
+from reports.models import AnnualReport
+from tests.ending import end_transaction
+from tests.wards import add_samples, copy_ward
+
+pytestmark = pytest.mark.django_db
+ROLES = ["shuno-tanto", "shuno-kacho", "zeimu-tanto", "kokai-tanto", "shingikai", "kansa", "kanri"]
+# April 1, which is a Sunday too; March 31 at the end of a term; a New Year holiday; a leap day; ten years on.
+OTHER_DAYS = ["2029-04-01", "2028-03-31", "2027-01-02", "2028-02-29", "2036-06-15"]
+
+
+@pytest.fixture(
+    params=[
+        pytest.param(None, id="today", marks=pytest.mark.both_engines),
+        *(pytest.param(day, marks=[pytest.mark.sweep, pytest.mark.only_on("sqlite")]) for day in OTHER_DAYS),
+    ]
+)
+def today(request, monkeypatch, settings, tmp_path):
+    """The day of loading, with the ward of the papers in the database."""
+    settings.HISTORY_ANCHOR = tmp_path / "anchor.txt"
+    copy_ward("nerima")
+    if request.param:
+        now, ahead = timezone.now, date.fromisoformat(request.param) - timezone.localdate()
+        monkeypatch.setattr(timezone, "now", lambda: now() + ahead)
+    return timezone.localdate()
+
+
+def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_they_are(today):
+    real = list(Proposal.objects.exclude(title__startswith=MARK).values_list("pk", flat=True))
+    before = annual_report(2021), printed(real, today)
+
+    add_samples()
+
+    assert (annual_report(2021), printed(real, today)) == before
+    assert Proposal.objects.exclude(title__startswith=MARK).count() == len(real)
+    assert stocks_on(today)[today] == {"activities": 500, "files": 297, "outsourcings": 611, "linkages": 75}
+    check_open_cases(today)
+    check_homes(today)
+    check_report_and_public_pages(today)
+    check_a_second_loading(today)
+    case = DisclosureRequest.objects.get(status=RequestStatus.DECIDED)
+    letter = draft_letter(case, about=subjects_of(case)[0].key, paper_day=today, actor=SYSTEM)
+    assert issue_letter(letter, lock=letter.lock, on=today, actor=SYSTEM).status == LetterStatus.ISSUED
+
+
+def printed(proposals, today):
+    """The records and papers of these proposals as they print."""
+    fragments = []
+    for code in [*(kind.sheet_code for kind in KINDS.values()), PAPER]:
+        sheet = sheets.get(code)
+        found = list(sheet.queryset().filter(proposal__in=proposals).order_by("pk"))
+        if sheet.complete:
+            sheet.complete(found, today)
+        fragments += [
+            sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=today))
+            for row in found
+        ]
+    assert len(fragments) > 10
+    return fragments
+
+
+def check_open_cases(today):
+    assert set(UNDECIDED) <= set(Proposal.objects.filter(title__startswith=MARK).values_list("status", flat=True))
+    assert {one.status for one in Incident.objects.unfinished()} == {IncidentStatus.REPORTED, IncidentStatus.OPEN}
+    referral = Referral.objects.get(answered_on=None)
+    assert (referral.department.name, today <= referral.due_on < referral.case.due_on) == ("収納課", True)
+    meeting = Meeting.objects.get(held_on__gt=today)
+    assert (meeting.term.holds(today), meeting.attendances.seated().count()) == (True, 12)
+    assert Assessment.objects.running().count() == Audit.objects.filter(status=AuditStatus.PLANNED).count() == 1
+    assert Survey.objects.get(status=SurveyStatus.OPEN).due_on > today
+
+
+def check_homes(today):
+    for user in User.objects.filter(username__in=ROLES):
+        client = Client()
+        client.force_login(user)
+        page = client.get(reverse("home"))
+        late = re.findall(r"([\d,]+)\s*日超過", strip_tags(page.text))
+        assert (page.status_code, [days for days in late if int(days.replace(",", "")) > 60]) == (200, []), user
+        assert [due.title for due in dues(user, today) if (today - due.day).days > 60] == [], user
+
+
+def check_report_and_public_pages(today):
+    year, client = fiscal_year.of(today) - 1, Client()
+    report = AnnualReport.objects.get(fiscal_year=year)
+    assert (report.issued_on <= today, corrections(report)) == (True, [])
+    assert "見本：予防接種に関する事務" in client.get(reverse("public_report", args=[year])).text
+    found = strip_tags(client.get(reverse("public_search"), {"q": "特別区民税"}).text)
+    assert "見本：特別区民税・都民税課税台帳ファイル" in found
+    client.force_login(User.objects.get(username="kokai-tanto"))
+    page = client.get(reverse("annual_report"), {"year": year}).text
+    assert ("実際の区の運用状況ではありません" in page, "不明" in page) == (True, False)
+    check = TrailCheck.objects.get()
+    assert (check.is_full, check.fault_count, check.links > 9_000) == (True, 0, True)
+
+
+def check_a_second_loading(today):
+    end_transaction()
+    links = Link.objects.count()
+    call_command("load_demo", if_empty=True)
+    finish.call("nerima", today.isoformat())
+    end_transaction()
+    assert Link.objects.count() == links

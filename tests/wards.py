@@ -17,7 +17,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 
-from home.demo import loading
+from home.demo import loading, reports
 from records.demo import DatabaseFilled, database_is_empty, load_ward
 from tests import rows
 from tests.ending import end_transaction
@@ -40,8 +40,10 @@ def copy_ward(name: str) -> None:
 def add_samples() -> None:
     """Make the copied ward 練馬区 what `load_demo` gives today. Takes some eight seconds, and keeps an anchor."""
     today = timezone.localdate()
-    loading.load_samples("nerima", today)
-    with transaction.atomic():
+    with transaction.atomic():  # a test's transaction is never committed, and each step reads the chain before it
+        loading.load_samples("nerima", today)
+        end_transaction()
+        reports.issue_last_report(loading.scenario_of("nerima", today))
         end_transaction()
     loading.finish.call("nerima", today.isoformat())
 

@@ -43,7 +43,7 @@ def load_demo(ward: str, *, in_background: bool = False) -> None:
 @transaction.atomic
 def load_samples(ward: str, today: date) -> None:
     """Add the samples to the demo ward `ward` as `records.demo.load_ward` has left it."""
-    scenario = _scenario(ward, today)
+    scenario = scenario_of(ward, today)
     with request_id(uuid.uuid4().hex):
         _give_address(scenario)
         proposals.settle_old_proposals(scenario)
@@ -71,7 +71,7 @@ def finish(ward: str, loaded_on: str) -> None:
 
     The queue may run it twice, and a user may be quicker: what is done already stays.
     """
-    scenario = _scenario(ward, date.fromisoformat(loaded_on))
+    scenario = scenario_of(ward, date.fromisoformat(loaded_on))
     with request_id(uuid.uuid4().hex):
         reports.issue_last_report(scenario)
         if not TrailCheck.objects.exists():
@@ -84,7 +84,8 @@ def _give_address(scenario: Scenario) -> None:
     save_ward(ward, actor=SYSTEM)
 
 
-def _scenario(ward: str, today: date) -> Scenario:
+def scenario_of(ward: str, today: date) -> Scenario:
+    """The samples of a ward that has a fixture of them."""
     return Scenario(ward, json.loads(_fixture(ward).read_text(encoding="utf-8")), today)
 
 

@@ -15,8 +15,8 @@ from audits.models import Audit, AuditStatus, TrailCheck
 from common import fiscal_year
 from councils.models import Meeting
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import DisclosureRequest, LetterStatus, Referral, RequestStatus
-from disclosures.services.letters import draft_letter, issue_letter
+from disclosures.models import DisclosureRequest, Referral, RequestStatus
+from disclosures.services.letters import draft_letter, words_of
 from history.links import Link
 from history.writing import SYSTEM
 from home.demo.loading import finish
@@ -73,7 +73,7 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
     check_a_second_loading(today)
     case = DisclosureRequest.objects.get(status=RequestStatus.DECIDED)
     letter = draft_letter(case, about=subjects_of(case)[0].key, paper_day=today, actor=SYSTEM)
-    assert issue_letter(letter, lock=letter.lock, on=today, actor=SYSTEM).status == LetterStatus.ISSUED
+    assert "03-0000-0000" in str(words_of(letter))
 
 
 def printed(proposals, today):

@@ -32,9 +32,19 @@ DAYS_AHEAD = 24
 
 def load_council(scenario: Scenario, proposals: Sequence[Proposal]) -> None:
     """`proposals` are reported to the coming meeting."""
+    _end_known_term()
     term = _term(scenario)
     _held_meeting(scenario, term)
     _coming_meeting(scenario, term, proposals)
+
+
+def _end_known_term() -> None:
+    """No source says when it ended; without an end its real members would sit in today's council."""
+    term = Term.objects.get(body__key="council", number=KNOWN_TERM)
+    term.ends_on = fiscal_year.last_day(KNOWN_YEAR + TERM_YEARS - 1)
+    term.source_note += f"。{SAMPLE}：期の終期"
+    term.full_clean()
+    term.save_as(SYSTEM, action=ACTION)
 
 
 def _term(scenario: Scenario) -> Term:

@@ -30,8 +30,8 @@ GROUND_REASON = f"{MARK}事務の遂行に必要な項目に限られ、本人�
 # No sample may be in force on March 31, 2022, whose figures are the ward's own.
 FIRST_YEAR = 2022
 ACT_BEGINS = date(2023, 4, 1)
-ENDING = {5: 40, 9: 65, 26: 80}  # place in the register: days until the period ends
-LATE_INSPECTIONS = {4: 370, 13: 377}  # place in the register: days since the last inspection
+ENDING = {17: 40, 9: 65, 26: 80}  # place in the register: days until the period ends
+LATE_INSPECTIONS = {7: 370}  # place in the register: days since the last inspection
 
 Values = dict[str, Any]
 

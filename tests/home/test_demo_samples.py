@@ -13,7 +13,7 @@ from django.utils.html import strip_tags
 from assessments.models import Assessment
 from audits.models import Audit, AuditStatus, TrailCheck
 from common import fiscal_year
-from councils.models import Meeting
+from councils.models import Appointment, Meeting
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Referral, RequestStatus
 from disclosures.services.letters import draft_letter, words_of
@@ -99,6 +99,7 @@ def check_open_cases(today):
     assert (referral.department.name, today <= referral.due_on < referral.case.due_on) == ("収納課", True)
     meeting = Meeting.objects.get(held_on__gt=today)
     assert (meeting.term.holds(today), meeting.attendances.seated().count()) == (True, 12)
+    assert {seat.member.surname[:2] for seat in Appointment.objects.as_of(today)} == {"見本"}
     assert Assessment.objects.running().count() == Audit.objects.filter(status=AuditStatus.PLANNED).count() == 1
     assert Survey.objects.get(status=SurveyStatus.OPEN).due_on > today
 

@@ -60,15 +60,15 @@ def _ending_of(kind: RecordKind, user: User, action: str, today: date, within: i
     )
 
 
-def newest(user: User) -> list[Row]:
+def newest(user: User, today: date) -> list[Row]:
     """新しく効力が生じた記録: for people for whom nothing ever waits here; one statement for all kinds."""
-    parts = [_in_force_of(kind, user) for kind in KINDS.values()]
+    parts = [_in_force_of(kind, user, today) for kind in KINDS.values()]
     found = parts[0].union(*parts[1:], all=True).order_by("-valid_from", "-pk")[:SHOWN]
     return [_newest_row(each) for each in found]
 
 
-def _in_force_of(kind: RecordKind, user: User) -> QuerySet:
-    seen = rules.permitted(kind.model.objects.filter(valid_from__isnull=False), user, kind.view_page)
+def _in_force_of(kind: RecordKind, user: User, today: date) -> QuerySet:
+    seen = rules.permitted(kind.model.objects.filter(valid_from__lte=today), user, kind.view_page)
     rows = kind.model.objects.filter(pk__in=seen.order_by("-valid_from", "-pk").values("pk")[:SHOWN]).order_by()
     code = Value(kind.code, output_field=CharField())
     return rows.values("pk", "activity_name", "department_name", "status", "valid_from", kind_code=code)

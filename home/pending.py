@@ -63,7 +63,7 @@ _ROWS: dict[str, Any] = {
 
 def actions(user: User) -> set[str]:
     """Those of the dashboard's actions for which `user` has a row."""
-    asked = {
+    asked: dict[str, Any] = {
         action: Exists(rules.permitted(rows, user, action)) for action, rows in _ROWS.items() if rules.may(user, action)
     }
     if rules.may(user, "issue_annual_report"):

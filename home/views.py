@@ -37,7 +37,7 @@ def home(request: HttpRequest) -> HttpResponse:
         "lacks_meeting": lacks_meeting,
         "ending": ending,
         "watches_endings": not answers_endings,
-        "newest": [] if has_tasks else in_force.newest(user),
+        "newest": [] if has_tasks else in_force.newest(user, today),
         "may_see_year": rules.may(user, "year_so_far"),
         "may_see_meeting": rules.may(user, "next_meeting") and not lacks_meeting,
         "may_search_changes": rules.may(user, "change_list"),

@@ -17,7 +17,7 @@ def calendar_file(found: Iterable[Due], absolute: Callable[[str], str]) -> bytes
     from icalendar import Calendar, Event, Timezone  # seldom needed, and slow to load at each start
 
     calendar = Calendar()
-    calendar.add("prodid", "-//個人情報保護 台帳と審議//期限の暦//JA")
+    calendar.add("prodid", "-//個人情報保護 台帳と審議//期限の暦//JA")  # released
     calendar.add("version", "2.0")
     # A calendar needs at least one component (RFC 5545 §3.6), also when nothing is due.
     calendar.add_component(Timezone.from_tzid(timezone.get_current_timezone_name(), first_date=date(2000, 1, 1)))

@@ -151,6 +151,8 @@ def test_leaves_out_a_use_that_a_change_already_follows(department):
 def test_of_all_others_shows_the_newest_records_in_force(role):
     files.decided()
     files.submitted()
+    if role == Role.AUDITOR:
+        ending_on(timezone.localdate() + timedelta(days=260), files.section("税務課"))  # begins in 60 days
     page = opened(person(role))
     assert [row.title for row in page.context["newest"]] == [files.LINKAGE_VALUES["activity_name"]]
     assert "新たに効力が生じた記録票" in page.content.decode()

@@ -9,7 +9,7 @@ from django.http import QueryDict
 from django.urls import reverse
 
 from organization.models import User
-from records.kinds import kind_of
+from records.kinds import kind_of, sheet_name
 from records.models import EditBuffer, Paper, RecordVersion
 
 # Fields that the form has only while there are sheets beside this one.
@@ -46,6 +46,11 @@ class Unsaved:
     row: RecordVersion | Paper
     url: str
     saved_at: datetime
+
+    @property
+    def name(self) -> str:
+        """With its kind."""
+        return f"資料「{self.row}」" if isinstance(self.row, Paper) else sheet_name(self.row)
 
 
 def unsaved(user: User, rows: Iterable[RecordVersion | Paper]) -> list[Unsaved]:

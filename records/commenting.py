@@ -18,7 +18,7 @@ from records.forms import FORMS, EditProposalForm
 from records.forms.comments import offer_answers
 from records.forms.papers import paper_form
 from records.forms.record_ends import EditEndForm
-from records.kinds import kind_of
+from records.kinds import kind_of, sheet_name
 from records.models import CommentState, Paper, Proposal, ReviewComment
 from records.papers.sheets import PAPER, paper_values
 from records.presenting import sheet_fragment
@@ -41,7 +41,9 @@ def parts_of(proposal: Proposal) -> list[Part]:
 
 def words_of(part: Part) -> str:
     """What the list of the parts calls it."""
-    return "件名・起案の理由" if isinstance(part, Proposal) else str(part)
+    if isinstance(part, Proposal):
+        return "件名・起案の理由"
+    return f"資料「{part}」" if isinstance(part, Paper) else sheet_name(part)
 
 
 def places_of(part: Part) -> list[Place]:

@@ -35,7 +35,7 @@ def compared(record: RecordVersion) -> dict[str, Compared]:
 
 
 def mended(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordVersion, dict[str, Compared]]:
-    """差戻しのあとの直し: of each sheet, by field, what was written anew since its reviewer gave the file back.
+    """差戻し後の修正: of each sheet, by field, what was written anew since its reviewer gave the file back.
 
     The office never saw what a head gave back within the department. One statement for each kind of sheet.
     """
@@ -53,7 +53,9 @@ def _between(earlier: RecordVersion, record: RecordVersion) -> dict[str, Compare
     fields = [record._meta.get_field(name) for name in kind_of(record).editable]
     changed = [one for one in fields if one.value_from_object(record) != one.value_from_object(earlier)]
     texts = [(one, _text(earlier, one.name), _text(record, one.name)) for one in changed]
-    return {one.name: Compared.of(str(one.verbose_name), old, new) for one, old, new in texts if old != new}
+    return {
+        one.name: Compared.of(kind_of(record).label_of(one.name), old, new) for one, old, new in texts if old != new
+    }
 
 
 def _text(record: RecordVersion, name: str) -> str:

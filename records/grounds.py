@@ -136,7 +136,7 @@ def foreign_problems(record: Any) -> Iterator[str]:
         return
     country, article = record.foreign_country.strip(), foreign_article(record)
     if not country and (record.foreign_basis or record.foreign_information.strip()):
-        yield "「提供先のある外国」が空欄です。国名を入力するか、外国への提供の欄の記入を消してください。"
+        yield "「提供先のある外国」が空欄です。国名を入力するか、外国への提供の欄を空欄にしてください。"
     elif country in {"日本", "日本国", "国内"}:
         yield "提供先が国内にあるときは、「提供先のある外国」を空欄にしてください。"
     elif country and not record.foreign_basis and not _ENOUGH_ABROAD & set(record.grounds):

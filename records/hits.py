@@ -41,7 +41,7 @@ def state_of(version: Any, day: date) -> tuple[str, str]:
         return tuple(version.proposal.shown_state)
     if version.in_force(day):
         return "in_force", "有効"
-    return ("ended", "終了") if version.valid_from <= day else ("scheduled", "効力の始まる前")
+    return ("ended", "終了") if version.valid_from <= day else ("scheduled", "効力発生前")
 
 
 def alone(code: str) -> Callable[[User, Collection[int], Collection[int], date], Presented]:

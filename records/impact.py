@@ -30,14 +30,14 @@ from registry.impact import (
 PROVIDED = Group(
     "uses-providing",
     "目的外利用（させる側）",
-    "ほかの業務が、この情報を目的外に利用しています。",
+    "他の業務が、この情報を目的外に利用しています。",
     frozenset({"activity", "department", "file"}),
     20,
 )
 USED = Group(
     "uses-using",
-    "この{label}が利用しているほかの業務の情報",
-    "ほかの業務の情報を、目的外に利用しています（目的外利用をする側）。",
+    "この{label}が利用している他の業務の情報",
+    "他の業務の情報を、目的外に利用しています（目的外利用をする側）。",
     frozenset({"activity", "department"}),
     91,
     is_use=False,
@@ -59,7 +59,7 @@ OUTSOURCED = Group(
 GIVEN = Group(
     "provisions",
     "外部提供",
-    localize_lazy("区の外に、個人情報を提供しています。"),
+    localize_lazy("区の外部に、個人情報を提供しています。"),
     frozenset({"activity", "department", "file", "partner"}),
     31,
 )
@@ -84,7 +84,7 @@ def _partner(user: User, pk: int, day: date) -> Subject:
     in_force = LinkageVersion.objects.as_of(day).order_by().values_list("partner_name", flat=True).distinct()
     names = sorted({name for name in in_force if key and search_key(name) == key} | {record.partner_name})
     others = [name for name in names if name != record.partner_name]
-    note = f"「{'」「'.join(others)}」と記された記録票をふくみます。" if others else ""
+    note = f"「{'」「'.join(others)}」と記載された記録票を含みます。" if others else ""
     title = record.partner_name or "相手方の記入がない記録票"
     return Subject(
         "partner", record.pk, "相手方", title, record.get_absolute_url(), note, partners=names if key else ()

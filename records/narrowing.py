@@ -17,8 +17,8 @@ from records.models import OutOfPurposeUseVersion
 from registry.models import Activity
 
 # What a list shows of the records that have begun: those in force, unless one of these is asked for (`?state=`).
-STATES = {"ended": "終わったもの", "all": "すべて"}
-IN_FORCE = "有効なもの"
+STATES = {"ended": "終了済", "all": "すべて"}
+IN_FORCE = "有効"
 
 _SIDE_WORDS = {"using": "（する側）", "providing": "（させる側）"}
 _DEPARTMENTS = {"provider": "提供する課", "holder": "所管課"}

@@ -6,7 +6,6 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Model, QuerySet
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
@@ -24,7 +23,7 @@ from records.services import completing
 from records.services.completeness import missing_labels
 from records.services.remarks import remarks
 from records.sheets.values import written
-from records.states import WAITING, Route, Status
+from records.states import Status
 
 
 @dataclass(frozen=True)
@@ -173,75 +172,6 @@ def _answerable(user: User, records: Iterable[RecordVersion]) -> set[int]:
     return set(rules.permitted(rows, user, "confirm_provision").values_list("pk", flat=True))
 
 
-@dataclass(frozen=True)
-class Step:
-    """A step that is open to this person now: a button of the file's page."""
-
-    action: str
-    label: str
-    url: str
-    look: str
-
-
-# In the order of the way; the looks are those of the buttons in app.css (one primary, refusals red, the rest neutral).
-_STEPS = {
-    "request_approval": "btn-p",
-    "submit_proposal": "btn-n",
-    "approve_proposal": "btn-p",
-    "accept_proposal": "btn-p",
-    "decide_proposal": "btn-p",
-    "report_proposal": "btn-p",
-    "reject_proposal": "btn-d",
-    "send_back_proposal": "btn-d",
-    "return_proposal": "btn-d",
-    "comment_on_proposal": "btn-n",
-    "withdraw_proposal": "btn-n",
-    "undo_decision": "btn-n",
-}
-_LABELS = {
-    "submit_proposal": "提出する（自ら起案）",
-    "approve_proposal": "承認して提出する",
-    "send_back_proposal": "担当へ差し戻す",
-    "accept_proposal": "受理する",
-    "return_proposal": "差し戻す",
-    "comment_on_proposal": "らんにコメントする",
-    "decide_proposal": "審議会の決定を記入する",
-    "report_proposal": "審議会への報告を記入する",
-    "reject_proposal": "不承認を記入する",
-    "undo_decision": "結果を取り消す",
-    "withdraw_proposal": "取り下げる",
-}
-
-
-def open_steps(
-    user: User, proposal: Proposal, records: Iterable[RecordVersion], rights: Iterable[str] = ()
-) -> tuple[list[Step], set[str]]:
-    """The steps that `user` may take with `proposal` as it stands (`records`: its sheets), and those of the further
-    actions `rights` that they may do; one statement for all.
-    """
-    rights = set(rights)
-    open_now = rules.allowed(user, [*_STEPS, *rights], proposal)
-    granted, open_now = open_now & rights, open_now - rights
-    if "submit_proposal" in open_now and proposal.written_by_id not in user.writer_ids_today:
-        open_now.remove("submit_proposal")
-    settling = {
-        "decide_proposal": Route.CONSULTATION,
-        "reject_proposal": Route.CONSULTATION,
-        "report_proposal": Route.REPORT,
-    }
-    if open_now & settling.keys():
-        routes = {record.route for record in records if record.status in WAITING}
-        open_now -= {action for action, route in settling.items() if route not in routes}
-    if proposal.status in WAITING and all(record.status in WAITING for record in records):
-        open_now.discard("undo_decision")  # nothing has come of the file yet
-    steps = [
-        Step(action, _LABELS.get(action, rules.RULES[action].label), reverse(action, args=[proposal.pk]), look)
-        for action, look in _STEPS.items()
-        if action in open_now
-    ]
-    return steps, granted
-
-
 def sheet_fragment(record: RecordVersion, values: Any = None, *, marks_changes: bool = False) -> SafeString:
     """The official sheet of a record as HTML, from its own values or from those being typed.
 
@@ -281,8 +211,8 @@ def trail_subjects(proposal: Proposal) -> dict[Model, str]:
     its history calls it by.
     """
     kept = {one: f"{number}「{one}」" for number, one in enumerate(proposal.records(), start=1)}
-    removed = {one: f"取りやめた記録票「{one}」" for one in proposal.removed_records()}
-    answers = {one: f"点検「{RULES[one.rule].name}」への答え" for one in proposal.check_answers.all()}
+    removed = {one: f"削除した記録票「{one}」" for one in proposal.removed_records()}
+    answers = {one: f"点検「{RULES[one.rule].name}」への回答" for one in proposal.check_answers.all()}
     comments = {one: f"「{one.place}」へのコメント（{one.text}）" for one in proposal.comments.told()}
     return {proposal: "案件", **kept, **removed, **_paper_subjects(proposal), **answers, **comments}
 
@@ -295,7 +225,7 @@ def _paper_subjects(proposal: Proposal) -> dict[Model, str]:
     headings = headings_of(paper.layout_code for paper in papers)
     found: dict[Model, str] = {}
     for paper in papers:
-        words = f"{'取りやめた' if paper.is_removed else ''}資料「{paper}」"
+        words = f"{'削除した' if paper.is_removed else ''}資料「{paper}」"
         found[paper] = words
         for section in paper.sections.all():
             found[section] = f"{words}の「{headings.get((paper.layout_code, section.key), section.key)}」"

@@ -1,5 +1,6 @@
 """必要な手続: what a planned activity needs beside its 記録票, by the rules of the registers concerned."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
@@ -11,6 +12,8 @@ from file_register import publication
 from file_register.models import FilePolicy
 from organization.models import Department
 from records.kinds import RecordKind
+from records.models import Proposal, RecordVersion
+from records.states import Status
 from registry.models import ActivityVersion
 
 
@@ -88,6 +91,14 @@ def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
 def further_procedures(plan: Plan, day: date) -> list[Procedure]:
     """業務登録, 個人情報ファイル and 特定個人情報保護評価, each with its verdict."""
     return [_registration(plan), _file(plan, day), _assessment(plan)]
+
+
+def noted_for(proposal: Proposal, records: Iterable[RecordVersion]) -> list[Procedure]:
+    """What a proposal's page reminds its department of: a business to register, and what the answers called for."""
+    if proposal.status in (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED):
+        return []
+    is_unregistered = any(record.activity_name and not (record.activity_id or record.is_change) for record in records)
+    return [procedure(code, True) for code in ["activity"] * is_unregistered + proposal.further_procedures]
 
 
 def _registration(plan: Plan) -> Procedure:

@@ -24,19 +24,25 @@ class Successor:
 
 # Domain §3.3 (deduced there from the two texts, not stated by a source): what of the Act comes in question.
 _SUCCESSORS: dict[Ground, tuple[tuple[ActGround, ...], str]] = {
-    Ground.CONSENT: ((ActGround.CONSENT,), "本人の同意は、法第69条第2項第1号にあたります。"),
-    Ground.LAW: ((ActGround.LAW,), "法令の定めによるものは、法第69条第1項にあたります。"),
-    Ground.STATISTICS: ((ActGround.SPECIAL,), "専ら統計の作成の目的は、法第69条第2項第4号にあたります。"),
+    Ground.CONSENT: ((ActGround.CONSENT,), "本人の同意は、法第69条第2項第1号に該当します。"),
+    Ground.LAW: ((ActGround.LAW,), "法令の定めによるものは、法第69条第1項に該当します。"),
+    Ground.STATISTICS: ((ActGround.SPECIAL,), "専ら統計の作成の目的は、法第69条第2項第4号に該当します。"),
     Ground.COUNCIL: (
         (ActGround.INTERNAL, ActGround.PUBLIC_BODY),
-        "審議会の承認は、法の根拠になりません。相当の理由を、あらためて示してください。",
+        "審議会の承認は、法の根拠になりません。相当の理由を改めて示してください。",
     ),
     Ground.PREAPPROVED: (
         (ActGround.INTERNAL, ActGround.PUBLIC_BODY),
-        "事前一括承認基準は、法の根拠になりません。相当の理由を、あらためて示してください。",
+        "事前一括承認基準は、法の根拠になりません。相当の理由を改めて示してください。",
     ),
-    Ground.PUBLIC: ((), "法には、そのままあたるものがありません。第69条第2項第4号か、個別に確かめてください。"),
-    Ground.EMERGENCY: ((), "法には、そのままあたるものがありません。第69条第2項第4号か、個別に確かめてください。"),
+    Ground.PUBLIC: (
+        (),
+        "法には、直接対応する規定がありません。第69条第2項第4号に該当するかどうか、個別に確認してください。",
+    ),
+    Ground.EMERGENCY: (
+        (),
+        "法には、直接対応する規定がありません。第69条第2項第4号に該当するかどうか、個別に確認してください。",
+    ),
 }
 
 

@@ -44,7 +44,7 @@ def register_shares() -> None:
         _share("department", "提出した状況調査票", _answered_surveys, "view_surveysheet"),
     )
     reassignment.register_open_work(OpenWork("下書きの案件", _drafts, "view_proposal", str))
-    reassignment.register_open_work(OpenWork("保存していない書きかけ", _buffers, "", str))
+    reassignment.register_open_work(OpenWork("一時保存中の入力", _buffers, "", str))
 
 
 def _share(field: str, label: str, affected: object, view: str, *, needs_successor: bool = False) -> Share:

@@ -7,6 +7,7 @@ from records.kinds import KINDS, RecordKind
 from records.views import (
     checks,
     comments,
+    contracts,
     criteria,
     editor,
     endings,
@@ -80,6 +81,7 @@ urlpatterns = [
         path("records/<kind:kind>/<int:pk>/correct/", records.CorrectRecordView.as_view(), name="correct_record"),
         path("records/<kind:kind>/migrate/", migration.MigrateRecordView.as_view(), name="migrate_record"),
         path("records/<kind:kind>/<int:pk>/complete/", migration.CompleteRecordView.as_view(), name="complete_record"),
+        path("records/<kind:kind>/<int:pk>/contract/", contracts.RecordContractView.as_view(), name="record_contract"),
         path("records/incomplete/", migration.IncompleteRecordListView.as_view(), name="incomplete_record_list"),
         path("records/<kind:kind>/<int:pk>/end/", record_ends.EndRecordView.as_view(), name="end_record"),
         path("records/<kind:kind>/<int:pk>/edit-end/", record_ends.EditEndView.as_view(), name="edit_end"),

@@ -82,7 +82,7 @@ RECORDS = {
     "export_filing_text": Rule("起案文のテキスト出力", _SEE_PROPOSAL),
     "export_filing_word": Rule("起案文のWord出力", _SEE_PROPOSAL),
     "add_record": Rule("記録票の追加", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
-    "remove_record": Rule("記録票の取りやめ", _WRITE),
+    "remove_record": Rule("記録票の削除", _WRITE),
     "autosave_record": Rule("下書きの自動保存", _WRITE),
     "discard_buffer": Rule("一時保存の破棄", _WRITE),
     "edit_record": Rule("記録票の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}),
@@ -93,7 +93,7 @@ RECORDS = {
     "edit_paper": Rule("資料の編集", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}),
     "autosave_paper": Rule("資料の自動保存", _WRITE_PAPER),
     "discard_paper_buffer": Rule("資料の一時保存の破棄", _WRITE_PAPER),
-    "remove_paper": Rule("資料の取りやめ", _WRITE_PAPER),
+    "remove_paper": Rule("資料の削除", _WRITE_PAPER),
     "request_paper": Rule("資料の提出依頼", _council(*WAITING)),
     "cancel_paper_request": Rule("資料の提出依頼の取消し", _council(*WAITING)),
     "supplement_paper": Rule("受理後の資料の追加", {**dict.fromkeys(_WRITE, _REQUESTED), **_council(*WAITING)}),
@@ -113,7 +113,7 @@ RECORDS = {
     "comment_on_proposal": Rule("欄へのコメント", {Role.HEAD: own(AWAITING_HEAD), Role.OFFICE: ward(SUBMITTED)}),
     "answer_comments": Rule("コメントへの対応", _WRITE),
     "keep_templates": Rule("空欄の書式の引継ぎ", {Role.SYSTEM: ward(DRAFT)}),
-    "request_approval": Rule("課長の確認に出す", {Role.CLERK: own(DRAFT), Role.SYSTEM: ward(DRAFT)}),
+    "request_approval": Rule("承認依頼", {Role.CLERK: own(DRAFT), Role.SYSTEM: ward(DRAFT)}),
     "submit_proposal": Rule("自ら起案した案件の提出", {Role.HEAD: own(DRAFT)}),
     "approve_proposal": Rule("課長承認", {Role.HEAD: own(AWAITING_HEAD), Role.SYSTEM: ward(AWAITING_HEAD)}),
     "send_back_proposal": Rule("課内での差戻し", {Role.HEAD: own(AWAITING_HEAD)}, needs_reason=True),
@@ -255,3 +255,8 @@ RECORDS |= SUPERVISION
 
 # 期間の終わり: the question goes to the department, the answer comes from it.
 RECORDS["answer_ending"] = Rule("事業の継続の確認", {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE)})
+
+# The contract is signed, and the data are returned, after the acceptance.
+RECORDS["record_contract"] = Rule(
+    "委託の契約内容の登録", {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE), Role.OFFICE: ward(*_IN_FORCE)}
+)

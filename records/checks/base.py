@@ -12,7 +12,7 @@ from records.wording import is_model_ward
 class Level(Enum):
     """重さ: whether the file may go on without an answer."""
 
-    STOP = "直すまで進めません"
+    STOP = "要修正"
     WARNING = "注意"
 
 
@@ -50,7 +50,7 @@ class Rule:
     about: tuple[Facet, ...] = ()
     level: Level = Level.WARNING
     # What the parts of a finding are.
-    parts_label: str = "記載のないもの"
+    parts_label: str = "未記載の事項"
 
     def asks(self, reading: Reading) -> bool:
         """Whether the file has anything that the rule is about."""

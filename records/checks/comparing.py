@@ -40,8 +40,8 @@ class Comparison:
     def lines(self) -> Iterator[str]:
         """What differs, as sentences."""
         for words, rows in (
-            ("資料だけにある", [row for row in self.rows if row.in_record is False]),
-            ("記録票だけにある", [row for row in self.rows if row.in_paper is False]),
+            ("資料のみに記載", [row for row in self.rows if row.in_record is False]),
+            ("記録票のみに記載", [row for row in self.rows if row.in_paper is False]),
         ):
             if rows:
                 yield f"{self.title}：{words}項目　{'、'.join(row.text for row in rows)}"

@@ -13,7 +13,7 @@ from records.checks.base import Finding, Level, Passage, Rule
 from records.checks.comparing import comparisons
 from records.checks.reading import Facet, Reading, folded
 from records.checks.words import is_public_body
-from records.kinds import kind_of
+from records.kinds import kind_of, sheet_name
 from records.models import ActGround, Ground, OutOfPurposeUseVersion, RecordVersion
 from records.models.parts import WithPeriod
 from records.services.completeness import missing_labels
@@ -31,13 +31,13 @@ def _missing(reading: Reading) -> Finding | None:
     if not reading.records:
         return Finding(lines=("記録票が1枚もありません。",))
     labels = [(record, missing_labels(record)) for record in reading.records]
-    return _of_lines(f"{record}：{'、'.join(missing)}" for record, missing in labels if missing)
+    return _of_lines(f"{sheet_name(record)}：{'、'.join(missing)}" for record, missing in labels if missing)
 
 
 def _contradictory(reading: Reading) -> Finding | None:
     """Only of whole sheets: of half a sheet the dates would be asked that are not there yet."""
     whole = [record for record in reading.records if not missing_labels(record)]
-    return _of_lines(f"{record}：{problem}" for record in whole for problem in contradictions(record))
+    return _of_lines(f"{sheet_name(record)}：{problem}" for record in whole for problem in contradictions(record))
 
 
 def _one_period(reading: Reading) -> Finding | None:
@@ -99,20 +99,20 @@ def _sides(record: RecordVersion) -> Iterator[_Business]:
 def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) -> Iterator[str]:
     if side.activity_id is None:
         if number := side.number.strip():
-            yield f"{side.words}に、番号「{number}」のものがありません。"
+            yield f"{side.words}に、番号「{number}」に該当する業務がありません。"
         else:
-            yield f"{side.words}が選ばれていません。業務登録番号は、効力が生じるまでに必要です。"
+            yield f"{side.words}が選択されていません。業務登録番号は、効力が生じるまでに必要です。"
         return
     first, _ = kind_of(side.record).period(side.record)
     versions = registered.get(side.activity_id, [])
     standing = versions if first is None else [version for version in versions if version.in_force(first)]
     if not standing:
-        when = f"効力の始まる日（{format_date(first)}）に" if first else ""
+        when = f"効力発生日（{format_date(first)}）に" if first else ""
         yield f"{side.words}は、{when}効力がありません。"
     elif side.is_own and side.department_id not in {one.department_id for one in standing}:
-        yield f"{side.words}は、{standing[-1].department.name}のものです（案件の所管課とちがいます）。"
+        yield f"{side.words}は、{standing[-1].department.name}の所管です（案件の所管課と異なります）。"
     elif side.name and folded(side.name) not in {folded(one.name) for one in standing}:
-        yield f"業務の名称が、{side.words}の「{standing[-1].name}」と違います。"
+        yield f"業務の名称が、{side.words}の「{standing[-1].name}」と異なります。"
 
 
 def _basis_fits(reading: Reading) -> Finding | None:
@@ -139,10 +139,10 @@ def _of_criterion(record: RecordVersion, texts: list[str]) -> Iterator[str]:
     if not texts:
         return
     if not any(f"類型{record.criterion_type}" in text for text in texts):
-        yield f"{record}：資料が、記録票の類型{record.criterion_type}を挙げていません。"
+        yield f"{record}：資料が、記録票の類型{record.criterion_type}を記載していません。"
     wording = "".join(folded(record.criterion.wording).split())
     if not any(wording in text for text in texts):
-        yield f"{record}：資料にある類型{record.criterion_type}の文言が、承認基準の文言と違います。"
+        yield f"{record}：資料にある類型{record.criterion_type}の文言が、承認基準の文言と異なります。"
 
 
 def _responsible(reading: Reading) -> Finding | None:
@@ -187,36 +187,36 @@ def _because(words: str, source: str) -> tuple[Passage, ...]:
 _STOP = Level.STOP
 RULES = (
     Rule(
-        "F1", "記入もれ", "提出までに必要な項目があります。",
-        _because("様式のらんが空いたままでは、提出できません。", SHEET), _missing, level=_STOP,
+        "F1", "入力漏れ", "未入力の必須項目があります。",
+        _because("様式の必須項目が空欄のままでは、提出できません。", SHEET), _missing, level=_STOP,
     ),
     Rule(
-        "F2", "記載の矛盾", "記載が合いません。",
-        _because("期間、業務、根拠は、たがいに合っていなければなりません。", SHEET), _contradictory, level=_STOP,
+        "F2", "記載の矛盾", "記載内容に矛盾があります。",
+        _because("期間、業務、根拠は、互いに整合している必要があります。", SHEET), _contradictory, level=_STOP,
     ),
     Rule(
-        "F3", "期間は一方だけ", "期間と「以降継続」は一方だけを記入してください。",
-        _because("学校の目的外利用記録票では、期間の2つの行がどちらも記入されていました。", PAPERS),
+        "F3", "期間の重複入力", "期間と「以降継続」はどちらか一方のみ入力してください。",
+        _because("期間の2つの行の両方に記入すると、効力の終期が定まりません。", SHEET),
         _one_period, level=_STOP,
     ),
     Rule(
-        "F4", "承認基準の終了", "事前一括承認基準は、この事例に使えません。",
-        _because("法のもとで、種類による諮問はありません。", f"{ACT}第129条"),
+        "F4", "承認基準の終了", "事前一括承認基準は、この事例には適用できません。",
+        _because("法の適用後は、類型的な諮問は行いません。", f"{ACT}第129条"),
         _criteria_open, level=_STOP,
     ),
     Rule(
-        "F5", "記録票の注意", "記録票に、読む人が知っておくことがあります。",
-        _because("根拠文書の日付、決まっていない相手方など、審議のときに尋ねられることです。", SHEET),
+        "F5", "記録票の注意", "記録票に注意事項があります。",
+        _because("根拠文書の日付、未定の相手方など、審議の際に質問される事項です。", SHEET),
         _remarked, about=(Facet.PERIOD, Facet.PARTNER, Facet.GROUNDS),
     ),
     Rule(
-        "F6", "業務登録", "業務登録を確かめてください。",
+        "F6", "業務登録", "業務登録を確認してください。",
         (Passage("個人情報を取り扱う業務について、条例に定める手続を行っている", "個人情報保護に関する監査　項目ア"),),
         _registered, about=(Facet.PERIOD,),
     ),
     Rule(
-        "F7", "根拠と相手方", "根拠「ほかの行政機関等に提供」は、相手方が行政機関等のときのものです。",
-        _because("この根拠は、ほかの行政機関等への提供のためのものです。", f"{ACT}第69条第2項第3号"),
+        "F7", "根拠と相手方", "根拠「ほかの行政機関等に提供」は、相手方が行政機関等の場合に限られます。",
+        _because("この根拠は、他の行政機関等に提供する場合に適用されます。", f"{ACT}第69条第2項第3号"),
         _basis_fits, about=(Facet.PARTNER,),
     ),
     Rule(
@@ -225,17 +225,17 @@ RULES = (
         _criterion_wording, about=(Facet.GROUNDS,),
     ),
     Rule(
-        "F9", "個人情報保護管理責任者", "責任者の職名が、所管課の課長と違います。",
-        _because("責任者は、記録票をつくる課の課長です。", SHEET), _responsible,
+        "F9", "個人情報保護管理責任者", "責任者の職名が、所管課の課長と異なります。",
+        _because("責任者は、記録票を作成する課の課長です。", SHEET), _responsible,
     ),
     Rule(
-        "F10", "資料と記録票の項目", "資料と記録票の情報項目が違います。",
-        _because("審議会は資料を見て、記録票を承認します。順序とかっこの違いは問いません。", PAPERS),
+        "F10", "資料と記録票の項目", "資料と記録票の情報項目が異なります。",
+        _because("審議会は、資料に基づいて記録票を承認します。順序と括弧の違いは問いません。", PAPERS),
         _items_agree, fill_in=(Facet.ITEMS,), about=(Facet.ITEMS,),
     ),
     Rule(
-        "F11", "資料と記録票の相手方", "資料と記録票の相手方の名称が違います。",
-        _because("審議会は資料を見て、記録票を承認します。", PAPERS),
+        "F11", "資料と記録票の相手方", "資料と記録票の相手方の名称が異なります。",
+        _because("審議会は、資料に基づいて記録票を承認します。", PAPERS),
         _partner_agrees, fill_in=(Facet.PARTNER,), about=(Facet.PARTNER,),
     ),
 )  # fmt: skip

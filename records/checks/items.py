@@ -24,9 +24,9 @@ _TRAILING = re.compile(r"(?:等|など|[。.])+$")
 class Mark(Enum):
     """印: what a reader of the list should notice."""
 
-    SENSITIVE = "配慮の要る項目"
+    SENSITIVE = "配慮を要する項目"
     FREE_TEXT = "自由記載"
-    THIRD_PERSON = "本人以外の人"
+    THIRD_PERSON = "本人以外の者"
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@
 
 import re
 
-# 配慮の要る項目: the words of checks.md §2 (K7), and 不登校 (its hint for the 目的外利用 sheets).
+# 配慮を要する項目: the words of checks.md §2 (K7), and 不登校 (its hint for the 目的外利用 sheets).
 SENSITIVE = (
     "犯罪歴",
     "病歴",
@@ -18,7 +18,7 @@ SENSITIVE = (
 # 自由記載: under such a heading anything may be written; a bracket behind it says what is (「日誌（連絡帳記載内容）」).
 FREE_TEXT = ("備考", "日誌", "自由記載", "自由記述", "所見", "メモ")
 
-# 本人以外の人: items about somebody beside the person that the sheet is about (保育: 在園中のきょうだい名).
+# 本人以外の者: items about somebody beside the person that the sheet is about (保育: 在園中のきょうだい名).
 # 保護者 is none of them: for a child the parent acts.
 THIRD_PERSONS = (
     "きょうだい",

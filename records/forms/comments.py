@@ -21,10 +21,10 @@ class CommentsForm(WardForm):
     def __init__(self, *args: Any, places: Iterable[Place], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for place in places:
-            box = area(1)
+            box = area(2)
             box.attrs["data-box"] = place.box
             self.fields[place.name] = forms.CharField(
-                label=place.label, required=False, widget=box, validators=[reason_text]
+                label=f"{place.label}へのコメント", required=False, widget=box, validators=[reason_text]
             )
         self.optional_notes = dict.fromkeys(self.fields, "")
 

@@ -15,5 +15,5 @@ class EndingForm(WardForm):
         required=False,
         widget=area(3),
         validators=[reason_text],
-        help_text="例：調査は今年度で終わる。書かなくてもかまいません。",
+        help_text="例：調査は今年度で終了する。",
     )

@@ -32,9 +32,9 @@ class InquiryTextForm(TokenForm):
 class AskInquiryForm(TokenForm):
     """照会: whom, about what, and the question."""
 
-    asking = forms.ChoiceField(label="照会する側", widget=forms.RadioSelect(attrs={"class": "boxes-v"}))
+    asking = forms.ChoiceField(label="照会元", widget=forms.RadioSelect(attrs={"class": "boxes-v"}))
     asked = forms.ChoiceField(label="照会先", widget=forms.RadioSelect(attrs={"class": "boxes-v"}))
-    about = forms.ChoiceField(label="対象", required=False, help_text="案件全体のことなら、そのままにします。")
+    about = forms.ChoiceField(label="対象", required=False, help_text="案件全体についての照会は、変更不要です。")
     text = forms.CharField(label="照会の内容", widget=area(6), validators=[reason_text])
 
     field_order = ["asking", "asked", "about", "text"]
@@ -61,7 +61,7 @@ class AskInquiryForm(TokenForm):
         groups = []
         for number, record in enumerate(proposal.records(), start=1):
             kind = kind_of(record)
-            places = {name: str(record._meta.get_field(name).verbose_name) for name in typed_fields(kind)}
+            places = {name: kind.label_of(name) for name in typed_fields(kind)}
             base, words = f"record/{kind.code}/{record.pk}", f"{number}　{kind.label}「{record}」"
             groups.append((words, self._offer(base, Subject(record=record), places)))
         papers = list(proposal.papers.in_use().prefetch_related("sections"))
@@ -82,7 +82,7 @@ class AskInquiryForm(TokenForm):
         given = super().clean() or self.cleaned_data
         asking, asked = self._sides.get(given.get("asking", "")), self._asked.get(given.get("asked", ""))
         if asking and asked and asking.party == asked.party:
-            self.add_error("asked", "照会する側とは別の照会先を選んでください。")
+            self.add_error("asked", "照会元とは別の照会先を選んでください。")
         return given
 
     def arguments(self) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 
 from django import forms
 
+from records.forms.folding import BUSINESS, Fold
 from records.forms.parts import PARTNER_BOXES, PARTNER_HELP, OutsourcingField
 from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.kinds import LINKAGE
@@ -25,20 +26,26 @@ class LinkageForm(RecordForm):
     needed = frozenset(LINKAGE.required)
     optional_notes = {
         "activity_number": NUMBER_NOTE,
-        "changed_on": "変更のときだけ",
-        "linked_until": "終わりを定めるときだけ",
+        "changed_on": "変更の場合のみ",
+        "linked_until": "終期を定める場合のみ",
     }
+    folds = (
+        BUSINESS,
+        Fold("結合の末日・変更年月日", ("linked_until", "continuing_clause", "changed_on")),
+        Fold("他の事業者などを経由する場合", ("onward_partners", "over_outsourcing")),
+        Fold("事務処理の流れ・根拠文書", ("flow_steps", "ground_documents")),
+    )
 
     over_outsourcing = OutsourcingField(
         label="経由する外部委託",
         required=False,
-        help_text="ほかの課が委託した事業者をとおして結合するときに、その委託の件名を書きます。",
+        help_text="他の課が委託した事業者を経由して結合する場合に、その委託の件名を入力します。",
     )
 
     class Meta:
         model = LinkageVersion
         fields = typed_fields(LINKAGE)
-        labels = {"purpose": "電算結合の目的"}
+        labels = LINKAGE.labels
         widgets = {
             "activity_number": forms.TextInput(attrs=NUMBER_BOX),
             "purpose": area(4),
@@ -49,9 +56,9 @@ class LinkageForm(RecordForm):
         }
         help_texts = PARTNER_HELP | {
             "activity_number": "例：0701-01",
-            "linked_on": "R4.6、令和4年6月1日、令和6年1月初旬 のどれでも構いません。日が未定なら月まで。（規則第11条）",
-            "purpose": "何のために結合するかを、資料の「1 概要」と同じ言葉で書きます。（条例第17条）",
-            "responsible": "職名だけを書きます。",
+            "linked_on": "例：R4.6、令和4年6月1日、令和6年1月初旬。日が未定の場合は月まで入力します。（規則第11条）",
+            "purpose": "結合の目的を、資料の「1 概要」と同じ表現で入力します。（条例第17条）",
+            "responsible": "職名のみ入力します。",
             "provided_items": "区が相手方に提供する管理個人情報の項目",
             "received_items": "区が相手方から提供を受ける個人情報の項目",
         }

@@ -70,11 +70,11 @@ class MigrateRecordForm(_PartialRecordForm):
             "business": self._business_field("目的外利用する業務" if kind is OUT_OF_PURPOSE else "業務"),
             "department": forms.ModelChoiceField(departments, label="所管課", empty_label="選んでください"),
             "start": _date("開始年月日", "例：R3.4.1、平成12年4月", required=True),
-            "end": _date("終了年月日", "継続しているときは空欄にします。"),
+            "end": _date("終了年月日", "継続している場合は空欄にします。"),
             "registered_on": WholeDateField(
                 label="登録年月日",
                 required=False,
-                help_text="空欄のときは、開始年月日と同じになります。",
+                help_text="空欄の場合は、開始年月日と同じになります。",
                 widget=forms.TextInput(attrs=ECHO),
             ),
         }
@@ -84,12 +84,12 @@ class MigrateRecordForm(_PartialRecordForm):
             self.fields["last_inspected_on"] = WholeDateField(
                 label="前回の実地検査日",
                 required=False,
-                help_text="空欄のときは、次回の実地検査の期限を本日から数えます。",
+                help_text="空欄の場合は、次回の実地検査の期限を本日から数えます。",
                 widget=forms.TextInput(attrs=ECHO),
             )
         content, other = content_fields(kind), migrating.other_side_field(kind)
         self.needed = frozenset([other] if kind is OUTSOURCING else [other, *content])
-        self.optional_notes = self.optional_notes | dict.fromkeys(content, "件名、委託内容、委託理由のどれかは必須")
+        self.optional_notes = self.optional_notes | dict.fromkeys(content, "件名、委託内容、委託理由のいずれかは必須")
         first = ["business", "department", other, *content, "start", "end", "registered_on", *completing.COUNCIL_FIELDS]
         self.keep_only([*first, *(name for name in self.fields if name not in _REPLACED)])
 

@@ -6,7 +6,9 @@ from django import forms
 from django.utils import timezone
 
 from organization.models import Department
+from records.forms.folding import BUSINESS, Fold
 from records.forms.parts import (
+    CRITERIA,
     GROUND_BOXES,
     GROUND_HELP,
     GROUND_NOTES,
@@ -37,16 +39,17 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
     }
     needed = frozenset(OUT_OF_PURPOSE.required)
     optional_notes = PERIOD_NOTES | GROUND_NOTES | {"activity_number": NUMBER_NOTE}
+    folds = (
+        BUSINESS,
+        Fold("期間を定めない場合", ("continues_from",)),
+        CRITERIA,
+        Fold("根拠文書", ("ground_documents",)),
+    )
 
     class Meta:
         model = OutOfPurposeUseVersion
         fields = with_criterion(typed_fields(OUT_OF_PURPOSE, without=["providing_activity"]))
-        labels = {
-            "activity_number": "目的外利用する業務登録番号",
-            "department_name": "目的外利用する所管課名",
-            "activity_name": "目的外利用する業務の名称",
-            "purpose": "目的外利用する業務の目的",
-        }
+        labels = OUT_OF_PURPOSE.labels
         widgets = GROUND_WIDGETS | {
             "activity_number": forms.TextInput(attrs=NUMBER_BOX),
             "providing_number": forms.TextInput(attrs=NUMBER_BOX),
@@ -61,7 +64,7 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
                 "providing_number": "例：1303-02",
                 "providing_department": "提出すると、この課に確認を求めます。",
                 "ground_documents": PARTNER_HELP["ground_documents"],
-                "responsible": "利用する側の課の責任者。職名だけを書きます。",
+                "responsible": "利用する側の課の責任者。職名のみ入力します。",
             }
         )
 
@@ -71,9 +74,6 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
         field = self.fields["providing_department"]
         field.queryset = Department.objects.sections().as_of(today).select_related("parent")
         field.empty_label = "選んでください"
-        self.fields["kinds"].label = "目的外利用する管理個人情報の記録の種別"
-        self.fields["grounds"].label = "目的外利用の根拠"
-        self.fields["use_forms"].label = "目的外利用の形態"
 
     def clean_providing_number(self) -> str:
         """業務登録番号 of the providing business, kept as typed."""

@@ -4,7 +4,8 @@ from typing import Any
 
 from django import forms
 
-from records.forms.parts import PARTNER_BOXES, PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
+from records.forms.folding import BUSINESS, Fold
+from records.forms.parts import OPEN_ENDED, PARTNER_BOXES, PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
 from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.kinds import OUTSOURCING
 from records.models import OutsourcingVersion
@@ -26,17 +27,18 @@ class OutsourcingForm(PeriodForm, RecordForm):
     )
     needed = frozenset(OUTSOURCING.required)
     optional_notes = PERIOD_NOTES | {"activity_number": NUMBER_NOTE}
+    folds = (
+        BUSINESS,
+        Fold("再委託・その先の提供先がある場合", ("onward_partners", "subcontracts")),
+        OPEN_ENDED,
+        Fold("記録媒体・事務処理の流れ・根拠文書", ("media", "flow_steps", "ground_documents")),
+        Fold("契約の方法・期間", _CONTRACT),
+    )
 
     class Meta:
         model = OutsourcingVersion
         fields = typed_fields(OUTSOURCING)
-        labels = {
-            "purpose": "委託理由",
-            "partner_name": "委託先の名称",
-            "partner_address": "委託先の住所",
-            "period_from": "委託期間の初日",
-            "period_to": "委託期間の末日",
-        }
+        labels = OUTSOURCING.labels
         widgets = {
             "activity_number": forms.TextInput(attrs=NUMBER_BOX),
             "purpose": area(4),
@@ -53,13 +55,19 @@ class OutsourcingForm(PeriodForm, RecordForm):
             | PARTNER_HELP
             | {
                 "activity_number": "業務の番号です。外部委託に別の番号はありません。例：0102-01",
-                "subcontracts": "再委託先ごとに、何を再委託し、いつ承諾したかを書きます。",
+                "subcontracts": "再委託先ごとに、再委託する業務と承諾日を入力します。",
                 "contract_method": "例：公募型プロポーザル、指名競争入札",
-                "clauses_signed_on": "「個人情報の保護および管理に関する特記事項」を契約に付けた日",
+                "clauses_signed_on": "「個人情報の保護および管理に関する特記事項」を契約書に添付した日",
                 "return_certificate_on": "情報の返還・廃棄の証明書を受け取った日",
-                "responsible": "職名だけを書きます。",
+                "responsible": "職名のみ入力します。",
             }
         )
+
+    @property
+    def later_fields(self) -> tuple[str, ...]:
+        """A new outsourcing has no contract yet; records.services.contracts takes these after the acceptance."""
+        signed = () if self.instance.is_change else ("contract_number", "clauses_signed_on")
+        return (*signed, "return_certificate_on")
 
     def clean(self) -> dict[str, Any]:
         """The contract ends after it begins."""

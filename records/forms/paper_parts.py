@@ -24,7 +24,7 @@ class AttachmentForm(WardForm):
         strip=False,
         validators=[text_up_to(MAX_ATTACHMENT)],
         widget=forms.Textarea(attrs={"rows": 20, "class": "in-t"}),
-        help_text="図は、説明の文だけを書きます。",
+        help_text="図は、説明文のみ入力します。",
     )
     is_third_party = forms.BooleanField(label="相手方など第三者の文書", required=False)
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
@@ -49,8 +49,7 @@ class PoliciesForm(WardForm):
     def __init__(self, *args: Any, paper: Paper, policies: list[Policy], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["names"].choices = [
-            (policy.name, policy.name if policy.known else f"{policy.name}　— 内容はまだありません")
-            for policy in policies
+            (policy.name, policy.name if policy.known else f"{policy.name}　— 内容は未入力です") for policy in policies
         ]
         self.fields["lock"].initial = paper.lock
 

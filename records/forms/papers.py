@@ -35,11 +35,11 @@ class CreatePaperForm(TokenForm):
 
     layout = forms.ChoiceField(label="資料の種類", widget=forms.RadioSelect)
     copy_of = PaperChoice(
-        label="もとにする資料",
+        label="複写元の資料",
         queryset=Paper.objects.none(),
         required=False,
-        empty_label="新しくつくる",
-        help_text="選ぶと、その文を写してつくり、直したところが太字・下線で示されます。",
+        empty_label="新規に作成",
+        help_text="選択すると本文を複写し、変更箇所を太字・下線で示します。",
     )
 
     field_order = ["layout", "copy_of"]
@@ -59,7 +59,7 @@ class CreatePaperForm(TokenForm):
         given = super().clean()
         layout, copy_of = given.get("layout"), given.get("copy_of")
         if layout and copy_of and copy_of.layout_code != layout.code:
-            self.add_error("copy_of", "資料の種類が違います。同じ種類の資料を選んでください。")
+            self.add_error("copy_of", "資料の種類が異なります。同じ種類の資料を選んでください。")
         return given
 
 
@@ -83,22 +83,22 @@ class PaperForm(WardForm):
         required=False,
         max_length=300,
         widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}),
-        help_text="改行したところで、紙でも改行します。",
+        help_text="改行は印刷にも反映されます。",
     )
     marks_changes = forms.BooleanField(
         label="変更箇所を太字・下線で示す",
         required=False,
-        help_text="「変更前の文」と比べて、ちがうところに印が付きます。らんは、保存すると出ます。",
+        help_text="「変更前の文」と異なる箇所を示します。「変更前の文」の欄は、保存すると表示されます。",
     )
     baseline_name = forms.CharField(
-        label="どの内容からの変更か",
+        label="変更前の内容の名称",
         required=False,
         max_length=120,
         help_text="例：平成27年度第8回情報公開・個人情報保護審議会承認済。「…の内容からの変更箇所」の前に入ります。",
     )
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
-    optional_notes = {"title": "", "baseline_name": "変更のときだけ"}
+    optional_notes = {"title": "", "baseline_name": "変更の場合のみ"}
 
     def __init__(
         self,
@@ -121,7 +121,7 @@ class PaperForm(WardForm):
         self.optional_notes = {**self.optional_notes}
         for position, section in enumerate(self.wording["sections"], start=1):
             key = section["key"]
-            self.optional_notes[f"text_{key}"] = "なければ空欄" if section.get("optional") else ""
+            self.optional_notes[f"text_{key}"] = "該当がない場合は空欄" if section.get("optional") else ""
             self._add_section(position, section, texts.get(key, ""), old_texts.get(key, ""))
         for measure in measures:
             label = f"{measure} の種別"

@@ -7,6 +7,7 @@ from django import forms
 from django.db.models import Q
 
 from common.wareki import format_date
+from records.forms.folding import Fold
 from records.grounds import TO_THE_ASSEMBLY, families_by_body, families_of_kind, number_family
 from records.kinds import is_judged_by_act, kind_of
 from records.models import Criterion, Ground, Outsourcing, OutsourcingVersion, UseForm
@@ -15,23 +16,25 @@ from records.regimes import CRITERIA_CLOSED
 from registry.kinds import ItemKind
 from web.forms import area
 
-BOTH_PERIODS = "期間と「以降継続」は一方だけ記入してください。"
+BOTH_PERIODS = "期間と「以降継続」はどちらか一方のみ入力してください。"
 PERIOD_NOTES = {
-    "period_from": "「以降継続」でないとき",
-    "period_to": "「以降継続」でないとき",
-    "continues_from": "期間を定めないとき",
+    "period_from": "期間を定める場合は必須",
+    "period_to": "期間を定める場合は必須",
+    "continues_from": "期間を定めない場合は必須",
 }
 PERIOD_HELP = {
-    "period_to": "この日までふくみます。",
-    "continues_from": "終わりを定めないときは、こちらだけを書きます。",
+    "period_to": "この日を含みます。",
+    "continues_from": "期間を定めない場合は、期間の初日・末日を空欄にして、この欄に入力します。",
 }
 PARTNER_HELP = {
-    "partner_name": "台帳にある名称を書くと結びつきます。決まっていないときは「未定（…により決定する。）」と書きます。",
+    "partner_name": "台帳と同じ名称は台帳に関連付けます。未定の場合は「未定（…により決定する。）」と入力します。",
     "volume": "例：約20,000件、900〜1,100人",
-    "continuing_clause": "つぎの年度からも続くとき。例：次年度以降も、同様に行う。",
-    "onward_partners": "相手方の先にさらに渡るとき",
-    "ground_documents": "発出元、文書番号、日付などを、届いた文書のとおりに書きます。",
+    "continuing_clause": "次年度以降も継続する場合。例：次年度以降も、同様に行う。",
+    "onward_partners": "相手方から更に別の者に渡る場合",
+    "ground_documents": "発出元、文書番号、日付などを、受領した文書のとおりに入力します。",
 }
+OPEN_ENDED = Fold("期間を定めない場合・次年度以降も続く場合", ("continues_from", "continuing_clause"))
+CRITERIA = Fold("事前一括承認基準（旧条例）による場合", ("criterion", "applied_on"))
 PARTNER_BOXES = {"partner_name": "partner", "partner_address": "partner", "onward_partners": "partner"}
 
 
@@ -77,11 +80,11 @@ class OutsourcingField(forms.CharField):
         found = [row for row in newest.values() if words in (row.subject.split(), _words(row).split())]
         found = found or list(newest.values())
         if not found:
-            raise forms.ValidationError("この言葉の外部委託は、台帳にありません。")
+            raise forms.ValidationError("該当する外部委託が台帳にありません。件名を確認してください。")
         if len(found) > 1:
             some = "／".join(_words(row) for row in found[: self.NAMED])
             raise forms.ValidationError(
-                f"外部委託が1件に決まりません。所管課か業務登録番号もつづけて書いてください。例：{some}"
+                f"該当する外部委託が複数あります。所管課または業務登録番号も続けて入力してください。例：{some}"
             )
         return found[0].outsourcing
 
@@ -133,6 +136,8 @@ class GroundsForm(forms.ModelForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         kind = kind_of(self.instance)
+        for name in ("kinds", "grounds", "use_forms"):
+            self.fields[name].label = kind.label_of(name)
         current = self._current_grounds()
         former = [(f"{format_date(CRITERIA_CLOSED)}より前の根拠（旧条例）", _choices(Ground))]
         self.fields["grounds"].choices = current + former if is_judged_by_act(self.instance) else former + current
@@ -179,15 +184,15 @@ def _figures(criterion: Criterion | None) -> dict[str, int | None]:
 
 
 GROUND_NOTES = {
-    "applied_on": "事前一括承認基準のとき",
-    "criterion": "事前一括承認基準のとき",
-    "ground_law": "法令等、番号法第19条、議会の定めのとき",
-    "ground_reason": "法第69条第2項第2号から第4号までのとき",
+    "applied_on": "事前一括承認基準の場合",
+    "criterion": "事前一括承認基準の場合",
+    "ground_law": "法令等、番号法第19条、議会の定めの場合",
+    "ground_reason": "法第69条第2項第2号から第4号までの場合",
 }
 GROUND_HELP = {
     "number_data": "個人番号を含む情報は、番号法の根拠でなければ利用・提供できません。",
-    "applied_on": "この日から効力をもちます。審議会には後で報告します。",
-    "ground_reason": "なぜ相当の理由、特別の理由があるといえるのかを書きます。",
+    "applied_on": "この日から効力が生じます。審議会には事後に報告します。",
+    "ground_reason": "相当の理由または特別の理由があると判断した根拠を入力します。",
 }
 GROUND_WIDGETS = {"ground_reason": area(3)}
 GROUND_BOXES = {"use_forms": "forms", "use_forms_other": "forms_other", "applied_on": "", "criterion": "criterion_type"}

@@ -82,14 +82,14 @@ class QuestionsForm(WardForm):
         label="2　どの業務で行いますか", queryset=None, error_messages={"required": "業務を選択してください。"}
     )
     activity_name = forms.CharField(label="新しい業務の名称", required=False, max_length=200)
-    department = forms.ModelChoiceField(label="所管課", queryset=None, required=False, empty_label=None)
+    department: Any = forms.ModelChoiceField(label="所管課", queryset=None, required=False, empty_label=None)
     makes_file = _yes_or_no("3　個人を検索できる名簿やデータベースを新たに作成しますか", "紙の台帳も含みます。")
     uses_numbers = _yes_or_no("4　個人番号（マイナンバー）を取り扱いますか")
     persons = forms.ChoiceField(
         label="5　対象となる人は何人の見込みですか",
         choices=[(code, band.label) for code, band in PERSONS.items()],
         required=False,
-        widget=forms.RadioSelect,
+        widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
     )
 
     needed = frozenset({"activity_name", "department"})

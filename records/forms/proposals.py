@@ -45,10 +45,10 @@ class CopyProposalForm(CreateProposalForm):
     """前回の案件からの起案: which records become changes, and why."""
 
     as_change = forms.TypedChoiceField(
-        label="記録票の写しかた",
+        label="記録票の複写方法",
         choices=[
-            ("new", "新しい記録として写す（日付と契約は空欄から）"),
-            ("change", "効力のある記録の、変更として写す（効力のないものは新しい記録になります）"),
+            ("new", "新規の記録として複写（日付と契約は空欄になります）"),
+            ("change", "有効な記録の変更として複写（効力のない記録票は新規の記録になります）"),
         ],
         coerce=lambda value: value == "change",
         initial="new",
@@ -62,7 +62,7 @@ class CopyProposalForm(CreateProposalForm):
     )
 
     field_order = ["title", "department", "as_change", "reason"]
-    optional_notes = {"reason": "変更として写すときだけ"}
+    optional_notes = {"reason": "変更として複写する場合のみ"}
 
     def clean(self) -> dict[str, Any]:
         """A change says why."""
@@ -115,7 +115,7 @@ class AddRecordsForm(TokenForm):
         queryset=ActivityVersion.objects.none(),
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v pick"}),
         required=False,
-        help_text="選んだ業務ごとに1枚つくります。選ばないときは、業務が未記入の記録票を1枚つくります。",
+        help_text="選択した業務ごとに1枚作成します。選択しない場合は、業務が未入力の記録票を1枚作成します。",
     )
 
     field_order = ["kind", "activities"]

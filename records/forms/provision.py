@@ -4,11 +4,14 @@ from typing import Any
 
 from django import forms
 
+from records.forms.folding import BUSINESS, Fold
 from records.forms.parts import (
+    CRITERIA,
     GROUND_BOXES,
     GROUND_HELP,
     GROUND_NOTES,
     GROUND_WIDGETS,
+    OPEN_ENDED,
     PARTNER_BOXES,
     PARTNER_HELP,
     PERIOD_HELP,
@@ -39,22 +42,24 @@ class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
         | GROUND_NOTES
         | {
             "activity_number": NUMBER_NOTE,
-            "foreign_country": "提供先が外国にあるとき",
-            "foreign_basis": "提供先が外国にあるとき",
-            "foreign_information": "本人の同意によるとき",
+            "foreign_country": "提供先が外国にある場合",
+            "foreign_basis": "提供先が外国にある場合",
+            "foreign_information": "本人の同意による場合",
         }
+    )
+    folds = (
+        BUSINESS,
+        Fold("その先の提供先がある場合", ("onward_partners",)),
+        OPEN_ENDED,
+        CRITERIA,
+        Fold("提供先が外国にある場合", ("foreign_country", "foreign_basis", "foreign_information")),
+        Fold("事務処理の流れ・根拠文書", ("flow_steps", "ground_documents")),
     )
 
     class Meta:
         model = ProvisionVersion
         fields = with_criterion(typed_fields(PROVISION))
-        labels = {
-            "purpose": "外部提供の目的",
-            "partner_name": "外部提供先の名称",
-            "partner_address": "外部提供先の所在地",
-            "period_from": "提供期間の初日",
-            "period_to": "提供期間の末日",
-        }
+        labels = PROVISION.labels
         widgets = GROUND_WIDGETS | {
             "activity_number": forms.TextInput(attrs=NUMBER_BOX),
             "purpose": area(4),
@@ -74,13 +79,10 @@ class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
                 "foreign_country": "国または地域の名称",
                 "foreign_basis": "法令に基づく場合と、法第69条第2項第4号の場合は不要です（法第71条第1項）。",
                 "foreign_information": "その外国の個人情報の保護に関する制度と、提供先が講ずる措置（法第71条第2項）",
-                "responsible": "職名だけを書きます。",
+                "responsible": "職名のみ入力します。",
             }
         )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["kinds"].label = "外部提供する管理個人情報の記録の種別"
-        self.fields["grounds"].label = "外部提供の根拠"
         self.fields["foreign_basis"].choices = [("", "選択しない"), *ForeignBasis.choices]
-        self.fields["use_forms"].label = "外部提供の形態"

@@ -16,7 +16,7 @@ from web.forms import ECHO, area
 
 def _last_day() -> WholeDateField:
     return WholeDateField(
-        label="終了する日", widget=forms.TextInput(attrs=ECHO), help_text="利用・提供・委託・結合をする最後の日"
+        label="終了する日", widget=forms.TextInput(attrs=ECHO), help_text="利用・提供・委託・結合を行う最終日"
     )
 
 

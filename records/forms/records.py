@@ -10,6 +10,7 @@ from common.business_number import validate_business_number
 from common.forms import WardModelForm
 from common.rows import RowsWidget
 from common.validators import reason_text
+from records.forms.folding import Fold
 from records.kinds import RecordKind, kind_of
 from records.models import RecordVersion
 from records.wording import reworded
@@ -36,7 +37,7 @@ def evidence_field() -> forms.CharField:
         label="決定の内容を示す文書",
         required=False,
         max_length=MAX_EVIDENCE,
-        help_text="審議会に諮った内容（目的、項目、相手方、根拠、期間など）の書き誤りを直すときだけ書きます。"
+        help_text="審議会に諮った内容（目的、項目、相手方、根拠、期間など）の誤記を訂正する場合のみ入力します。"
         "例：令和4年2月1日の審議会の資料第3、会議録15ページ",
     )
 
@@ -50,6 +51,8 @@ class RecordForm(WardModelForm):
     boxes: dict[str, str] = {}
     # The field that asks for what stands under another name in the row.
     asked_as: dict[str, str] = {}
+    # What the editor folds away.
+    folds: tuple[Fold, ...] = ()
 
     def __init__(
         self, *args: Any, siblings: Mapping[int, RecordVersion] | None = None, asks_reason: bool = False, **kwargs: Any
@@ -74,13 +77,13 @@ class RecordForm(WardModelForm):
         differing = {number: one for number, one in siblings.items() if _differ(self.instance, one)}
         names = "、".join(f"{number}「{sibling}」" for number, sibling in differing.items())
         self.fields["same_for_all"] = forms.BooleanField(
-            label=f"{len(siblings) + 1}枚とも同じ内容に（業務のらんをのぞく）",
+            label=f"{len(siblings) + 1}枚とも同じ内容にする（業務の欄を除く）",
             required=False,
             initial=not differing,
-            help_text=f"内容のちがう記録票があります。印を付けて保存すると、上書きします：{names}" if differing else "",
+            help_text=f"内容の異なる記録票があります。選択して保存すると、上書きします：{names}" if differing else "",
         )
         self.fields["sibling_locks"] = forms.CharField(
-            label="ほかの記録票の保存回数",
+            label="他の記録票の保存回数",
             widget=forms.HiddenInput,
             required=False,
             initial=locks_text(siblings.values()),
@@ -90,6 +93,11 @@ class RecordForm(WardModelForm):
         """The locks by pk; nonsense counts as none, so that the sheets beside are not overwritten unseen."""
         pairs = re.findall(r"\b([0-9]{1,18}):([0-9]{1,18})\b", self.cleaned_data["sibling_locks"])
         return {int(pk): int(lock) for pk, lock in pairs}
+
+    @property
+    def later_fields(self) -> tuple[str, ...]:
+        """The fields that are asked for at a later stage than the draft."""
+        return ()
 
     def box_of(self, name: str) -> str:
         """The box of the sheet that shows the field `name`; empty when none does."""

@@ -104,7 +104,7 @@ class DecideForm(WithoutFieldsForm):
 
     council_date = WholeDateField(label="審議会の日付", widget=forms.TextInput(attrs=ECHO))
     consultation_number = forms.CharField(
-        label="諮問番号", max_length=20, help_text="数だけを書きます。例：第26号なら 26"
+        label="諮問番号", max_length=20, help_text="数字のみ入力します。例：第26号なら 26"
     )
     conditions = forms.CharField(
         label="付された条件",

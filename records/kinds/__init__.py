@@ -17,6 +17,7 @@ __all__ = [
     "RecordKind",
     "is_judged_by_act",
     "kind_of",
+    "sheet_name",
 ]
 
 # In the order in which pages show them.
@@ -27,6 +28,11 @@ _BY_MODEL = {kind.model: kind for kind in KINDS.values()}
 def kind_of(record: RecordVersion) -> RecordKind:
     """The kind of a record version."""
     return _BY_MODEL[type(record)]
+
+
+def sheet_name(record: RecordVersion) -> str:
+    """「外部委託記録票「収納に関する業務」」: tells the sheets of one business apart."""
+    return f"{kind_of(record).label}「{record}」"
 
 
 def is_judged_by_act(record: RecordVersion) -> bool:

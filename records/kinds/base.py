@@ -1,7 +1,7 @@
 """記録票の種類の形: what one kind of record says about itself, and what several kinds do alike."""
 
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 
 from django.db import models
@@ -67,6 +67,12 @@ class RecordKind:
     slips: frozenset[str] = frozenset()
     # Which criteria it may cite.
     criterion_scope: str = ""
+    # What this kind's editor calls a field, where that is not its column's name.
+    labels: Mapping[str, str] = field(default_factory=dict, compare=False)
+
+    def label_of(self, name: str) -> str:
+        """The label of a field, in the editor and wherever it is named."""
+        return self.labels.get(name) or str(self.model._meta.get_field(name).verbose_name)
 
     @property
     def shared_fields(self) -> tuple[str, ...]:
@@ -172,7 +178,7 @@ def applied_outside(record: RecordVersion, words: str) -> Iterator[str]:
     last = record.period_to.end if record.period_to else None
     applied = record.applied_on.start if record.applied_on and Ground.PREAPPROVED in record.grounds else None
     if applied is not None and (applied < first or (last is not None and applied > last)):
-        yield f"適用日は、{words}の期間の中の日にしてください。"
+        yield f"適用日は、{words}の期間内の日にしてください。"
 
 
 def from_applied_day(record: RecordVersion) -> Period:

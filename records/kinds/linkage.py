@@ -28,7 +28,7 @@ def _contradictions(record: LinkageVersion) -> Iterator[str]:
     over = record.over_outsourcing
     first, _ = _period(record)
     if over is not None and first is not None and not over.versions.as_of(first).exists():
-        yield f"経由する外部委託「{over}」は、結合の始まる日に効力がありません。"
+        yield f"経由する外部委託「{over}」は、結合の開始日に効力がありません。"
 
 
 LINKAGE = RecordKind(
@@ -63,6 +63,9 @@ LINKAGE = RecordKind(
         "responsible",
     ),
     slips=NAMES | {"partner_address"},
+    labels={
+        "purpose": "電算結合の目的",
+    },
     own_fields=OWN,
     required=(
         "department_name",

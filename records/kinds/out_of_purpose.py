@@ -40,7 +40,7 @@ def _contradictions(use: OutOfPurposeUseVersion) -> Iterator[str]:
     yield from applied_outside(use, "目的外利用")
     yield from _of_the_provider(use)
     if _is_itself(use):
-        yield "目的外利用する業務と、目的外利用させる業務が同じです。同じ業務の中の利用は、目的外利用ではありません。"
+        yield "目的外利用する業務と、目的外利用させる業務が同じです。同じ業務の中での利用は、目的外利用ではありません。"
 
 
 def _of_the_provider(use: OutOfPurposeUseVersion) -> Iterator[str]:
@@ -50,9 +50,9 @@ def _of_the_provider(use: OutOfPurposeUseVersion) -> Iterator[str]:
         versions = ActivityVersion.objects.filter(activity=use.providing_activity_id, valid_from__isnull=False)
         owner = versions.order_by("-valid_from").values_list("department", flat=True).first()
     if owner is not None and owner != use.providing_department_id:
-        yield "提供する課が、目的外利用させる業務の所管課と違います。"
+        yield "提供する課が、目的外利用させる業務の所管課と異なります。"
     elif owner is None and use.providing_department_id == use.proposal.department_id:
-        yield "提供する課に自課を選べるのは、目的外利用させる業務が自課の登録業務のときだけです。"
+        yield "提供する課に自課を選べるのは、目的外利用させる業務が自課の登録業務の場合に限られます。"
 
 
 def _is_itself(use: OutOfPurposeUseVersion) -> bool:
@@ -106,6 +106,15 @@ OUT_OF_PURPOSE = RecordKind(
         "responsible",
     ),
     slips=NAMES | {"providing_number", "providing_department_name", "providing_activity_name"},
+    labels={
+        "activity_number": "目的外利用する業務登録番号",
+        "department_name": "目的外利用する所管課名",
+        "activity_name": "目的外利用する業務の名称",
+        "purpose": "目的外利用する業務の目的",
+        "kinds": "目的外利用する管理個人情報の記録の種別",
+        "grounds": "目的外利用の根拠",
+        "use_forms": "目的外利用の形態",
+    },
     own_fields=OWN,
     required=(
         "department_name",

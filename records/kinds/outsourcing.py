@@ -18,6 +18,8 @@ from records.kinds.base import (
 )
 from records.models import Outsourcing, OutsourcingVersion
 
+CONTRACT_BACKWARDS = "契約期間の末日が、初日より前になっています。"
+
 
 def _derive(record: OutsourcingVersion) -> None:
     record.activity = own_activity(record)
@@ -30,15 +32,20 @@ def _period(record: OutsourcingVersion) -> Period:
     return first, None if record.continuing_clause.strip() else end
 
 
-def _contradictions(record: OutsourcingVersion) -> Iterator[str]:
+def has_backward_contract(record: OutsourcingVersion) -> bool:
+    """Whether the contract ends before it begins."""
     starts, ends = record.contract_from.start, record.contract_to.end
-    if starts and ends and ends < starts:
-        yield "契約期間の末日が、初日より前になっています。"
+    return bool(starts and ends and ends < starts)
+
+
+def _contradictions(record: OutsourcingVersion) -> Iterator[str]:
+    if has_backward_contract(record):
+        yield CONTRACT_BACKWARDS
     first, _ = _period(record)
     for number, row in enumerate(record.subcontracts, start=1):
         permitted = date_in(row, "permitted_on").end
         if permitted is not None and first is not None and permitted < first and record.replaces_id is None:
-            yield f"再委託{number}「{row['name']}」の承諾日が、委託の始まる日より前になっています。"
+            yield f"再委託{number}「{row['name']}」の承諾日が、委託の開始日より前になっています。"
 
 
 def _same_pair(record: OutsourcingVersion) -> Q | None:
@@ -88,6 +95,13 @@ OUTSOURCING = RecordKind(
         "responsible",
     ),
     slips=NAMES | {"partner_address", "contract_number", "clauses_signed_on", "return_certificate_on"},
+    labels={
+        "purpose": "委託理由",
+        "partner_name": "委託先の名称",
+        "partner_address": "委託先の住所",
+        "period_from": "委託期間の初日",
+        "period_to": "委託期間の末日",
+    },
     own_fields=OWN,
     required=(
         "department_name",

@@ -88,6 +88,16 @@ PROVISION = RecordKind(
         "responsible",
     ),
     slips=NAMES | {"partner_address"},
+    labels={
+        "purpose": "外部提供の目的",
+        "partner_name": "外部提供先の名称",
+        "partner_address": "外部提供先の所在地",
+        "period_from": "提供期間の初日",
+        "period_to": "提供期間の末日",
+        "kinds": "外部提供する管理個人情報の記録の種別",
+        "grounds": "外部提供の根拠",
+        "use_forms": "外部提供の形態",
+    },
     own_fields=OWN,
     required=(
         "department_name",

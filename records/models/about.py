@@ -45,7 +45,7 @@ class AboutPart(AboutRecord):
         "records.Paper", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="資料"
     )
     # The box or heading as it read when the row was written.
-    place = models.CharField("らん・項目", max_length=120, blank=True)
+    place = models.CharField("欄・項目", max_length=120, blank=True)
 
     class Meta:
         abstract = True

@@ -1,4 +1,4 @@
-"""点検への答え: why a warning of the pre-checks does not apply to a file."""
+"""点検への回答: why a warning of the pre-checks does not apply to a file."""
 
 from django.db import models
 
@@ -17,17 +17,17 @@ class CheckAnswer(TrackedModel):
     reason = models.TextField("該当しない理由", validators=[reason_text])
     # Null: taken over by the system.
     answered_by = models.ForeignKey(
-        User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="答えた人"
+        User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="回答者"
     )
-    answered_at = models.DateTimeField("答えた日時")
+    answered_at = models.DateTimeField("回答日時")
     # What the rule read when it was answered, as a digest: another one means that the text has changed since.
-    text_digest = models.CharField("答えたときの記載", max_length=64)
+    text_digest = models.CharField("回答時の記載", max_length=64)
     is_taken_back = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
 
     class Meta:
-        verbose_name = "点検への答え"
-        verbose_name_plural = "点検への答え"
+        verbose_name = "点検への回答"
+        verbose_name_plural = "点検への回答"
         constraints = [models.UniqueConstraint(name="checkanswer_one_a_rule", fields=["proposal", "rule"])]
 
     def __str__(self) -> str:

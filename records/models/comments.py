@@ -38,12 +38,12 @@ class ReviewComment(AboutPart, TrackedModel):
 
     proposal = models.ForeignKey(Proposal, models.PROTECT, related_name="comments", verbose_name="案件")
     # The field's name in the editor of the sheet, the paper or the file, where the department sees the comment.
-    field = models.CharField("らんの名前", max_length=60)
+    field = models.CharField("欄の名称", max_length=60)
     text = models.TextField("コメント", blank=True, validators=[reason_text])
     # What stood in the field, so that the next review sees what became of it.
-    wording = models.TextField("コメントしたときの記載", blank=True)
+    wording = models.TextField("コメント時の記載", blank=True)
     state = models.CharField("状態", max_length=10, choices=CommentState, default=CommentState.UNDER_REVIEW)
-    written_by = models.ForeignKey(User, models.PROTECT, related_name="+", verbose_name="記入した人")
+    written_by = models.ForeignKey(User, models.PROTECT, related_name="+", verbose_name="記入者")
 
     objects = CommentQuerySet.as_manager()
 

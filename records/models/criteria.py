@@ -39,7 +39,7 @@ class Criterion(TrackedModel):
     article = models.PositiveSmallIntegerField("承認基準の番号")
     number = models.PositiveSmallIntegerField("類型")
     wording = models.TextField("文言", validators=[long_text])
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
 
@@ -53,14 +53,14 @@ class Criterion(TrackedModel):
             models.UniqueConstraint(
                 name="criterion_one_a_start",
                 fields=["scope", "article", "number", "valid_from"],
-                violation_error_message="この類型には、同じ日に始まる文言がすでにあります。",
+                violation_error_message="この類型には、適用開始日が同じ文言が既にあります。",
             ),
             # Two empty dates are not equal for a database, so the first wording needs its own rule.
             models.UniqueConstraint(
                 name="criterion_one_first",
                 fields=["scope", "article", "number"],
                 condition=Q(valid_from=None),
-                violation_error_message="この類型には、適用開始日のない文言がすでにあります。",
+                violation_error_message="この類型には、適用開始日のない文言が既にあります。",
             ),
             models.CheckConstraint(
                 name="criterion_period_is_not_empty",

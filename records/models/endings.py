@@ -26,9 +26,9 @@ class ReminderDay(TrackedModel):
     """継続の確認の時期: how many days before the end a department is asked; the ward's choice, for a period."""
 
     days = models.PositiveSmallIntegerField(
-        "何日前", validators=[MinValueValidator(1), MaxValueValidator(MOST_DAYS)], help_text="例：90"
+        "満了の何日前", validators=[MinValueValidator(1), MaxValueValidator(MOST_DAYS)], help_text="例：90"
     )
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
 
     objects = ReminderDayQuerySet.as_manager()
@@ -62,17 +62,17 @@ class EndingAnswer(models.TextChoices):
 
 
 class PeriodEnd(AboutRecord, TrackedModel):
-    """期間の終わりの確認: of one record and one end, what the department was told of, and its answer."""
+    """期間満了の確認: of one record and one end, what the department was told of, and its answer."""
 
     # As on the record: the first day no longer in force. Another end is another question.
     until = models.DateField("効力を失う日")
-    told = models.JSONField("知らせた時期", default=list, blank=True)  # days before the end
+    told = models.JSONField("通知した時期", default=list, blank=True)  # days before the end
     answer = models.CharField("回答", max_length=8, choices=EndingAnswer, default=EndingAnswer.NONE, blank=True)
     note = models.TextField("回答の説明", blank=True, validators=[reason_text])
 
     class Meta:
-        verbose_name = "期間の終わりの確認"
-        verbose_name_plural = "期間の終わりの確認"
+        verbose_name = "期間満了の確認"
+        verbose_name_plural = "期間満了の確認"
         constraints = [
             models.CheckConstraint(name="periodend_of_one_record", condition=exactly_one()),
             *(

@@ -41,14 +41,14 @@ class Inquiry(AboutPart, OfProposal, TrackedModel):
     STATUS_PATH = "waits_for"
 
     proposal = models.ForeignKey(Proposal, models.PROTECT, related_name="inquiries", verbose_name="案件")
-    asking = models.CharField("照会する側", max_length=12, choices=Party)
+    asking = models.CharField("照会元", max_length=12, choices=Party)
     asked = models.CharField("照会先", max_length=12, choices=Party)
     # Of a file with several 目的外利用, which of the providing departments asks or is asked.
     provider = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, related_name="inquiries", verbose_name="提供課"
     )
     asked_by = models.ForeignKey(
-        User, models.PROTECT, null=True, blank=True, related_name="inquiries", verbose_name="照会した人"
+        User, models.PROTECT, null=True, blank=True, related_name="inquiries", verbose_name="照会者"
     )
     state = models.CharField("状態", max_length=10, choices=InquiryState, default=InquiryState.OPEN)
     waits_for = models.CharField("回答する側", max_length=12, choices=Party, blank=True)
@@ -68,12 +68,12 @@ class Inquiry(AboutPart, OfProposal, TrackedModel):
             models.CheckConstraint(
                 name="inquiry_not_to_oneself",
                 condition=~Q(asking=F("asked")),
-                violation_error_message="照会する側と照会先は、別にしてください。",
+                violation_error_message="照会元と照会先は、別にしてください。",
             ),
             models.CheckConstraint(
                 name="inquiry_provider_is_named",
                 condition=Q(provider__isnull=False) ^ ~(Q(asking=Party.PROVIDER) | Q(asked=Party.PROVIDER)),
-                violation_error_message="提供課との照会では、どの課かを選んでください。",
+                violation_error_message="提供課との照会では、対象の課を選択してください。",
             ),
             models.CheckConstraint(name="inquiry_about_one_thing", condition=at_most_one("paper")),
         ]
@@ -119,28 +119,26 @@ class Inquiry(AboutPart, OfProposal, TrackedModel):
 
 
 class EntryKind(models.TextChoices):
-    """照会のやりとり: a question or an answer."""
+    """照会の経過: a question or an answer."""
 
     QUESTION = "question", "照会"
     ANSWER = "answer", "回答"
 
 
 class InquiryEntry(TrackedModel):
-    """照会のやりとり: one question or answer of a thread, with who wrote it as it read then."""
+    """照会の経過: one question or answer of a thread, with who wrote it as it read then."""
 
     inquiry = models.ForeignKey(Inquiry, models.PROTECT, related_name="entries", verbose_name="照会")
     kind = models.CharField("種別", max_length=10, choices=EntryKind)
     text = models.TextField("内容", validators=[reason_text])
-    written_by = models.ForeignKey(
-        User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="記入した人"
-    )
+    written_by = models.ForeignKey(User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="記入者")
     writer = models.CharField("記入者", max_length=300)
     written_at = models.DateTimeField("記入日時")
     token = models.UUIDField("送信票", unique=True, editable=False)
 
     class Meta:
-        verbose_name = "照会のやりとり"
-        verbose_name_plural = "照会のやりとり"
+        verbose_name = "照会の経過"
+        verbose_name_plural = "照会の経過"
         ordering = ["pk"]
 
     def __str__(self) -> str:

@@ -64,7 +64,7 @@ class Paper(OfProposal, TrackedModel):
     """資料: one paper of a file, in one of the layouts of its kind (domain §6.3–6.5, §6.11)."""
 
     proposal = models.ForeignKey(Proposal, models.PROTECT, related_name="papers", verbose_name="案件")
-    position = models.PositiveSmallIntegerField("案件の中の順", default=0)
+    position = models.PositiveSmallIntegerField("案件内の順序", default=0)
     layout_code = models.SlugField("資料の種類", max_length=60)
     # Chooses the layout before the file has a 提出日; papers taken over keep the day that they have.
     made_on = models.DateField("作成日", null=True, blank=True)
@@ -74,10 +74,10 @@ class Paper(OfProposal, TrackedModel):
     marks_changes = models.BooleanField("変更箇所を示す", default=False)
     baseline_name = models.CharField("変更前の内容", max_length=120, blank=True)
     copied_from = models.ForeignKey(
-        "self", models.PROTECT, null=True, blank=True, related_name="copies", verbose_name="写しもとの資料"
+        "self", models.PROTECT, null=True, blank=True, related_name="copies", verbose_name="複写元の資料"
     )
     is_supplement = models.BooleanField("受理後の追加", default=False)
-    is_removed = models.BooleanField("取りやめ", default=False)
+    is_removed = models.BooleanField("削除", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
@@ -153,7 +153,7 @@ class ProtectiveMeasure(TrackedModel):
     number = models.CharField("番号", max_length=12, blank=True)
     wording = models.TextField("文言", validators=[long_text])
     category = models.CharField("種別", max_length=12, choices=MeasureKind, default=MeasureKind.OTHER)
-    is_removed = models.BooleanField("取りやめ", default=False)
+    is_removed = models.BooleanField("削除", default=False)
 
     objects = InUseQuerySet.as_manager()
 
@@ -221,10 +221,10 @@ class PaperAttachment(TrackedModel):
     paper = models.ForeignKey(Paper, models.PROTECT, related_name="attachments", verbose_name="資料")
     attachment = models.ForeignKey(Attachment, models.PROTECT, related_name="papers", verbose_name="添付資料")
     position = models.PositiveSmallIntegerField("順", default=0)
-    is_omitted = models.BooleanField("ほかの資料と同一のため省略", default=False)
+    is_omitted = models.BooleanField("他の資料と同一のため省略", default=False)
     # 「［図：…］」 in the text: printed where it stands, not behind the paper.
     in_text = models.BooleanField("本文の図", default=False)
-    is_removed = models.BooleanField("取りやめ", default=False)
+    is_removed = models.BooleanField("削除", default=False)
 
     objects = InUseQuerySet.as_manager()
 

@@ -34,7 +34,7 @@ FLOW_STEPS = (Column("step", "処理", needed=True),)
 EXACTLY_ONE_PERIOD = (~Q(period_from__start="") & ~Q(period_to__end="") & Q(continues_from__start="")) | (
     Q(period_from__start="") & Q(period_to__start="") & ~Q(continues_from__start="")
 )
-ONE_PERIOD_WORDS = "期間と「以降継続」は一方だけを記入してください。"
+ONE_PERIOD_WORDS = "期間と「以降継続」はどちらか一方のみ入力してください。"
 BACKWARDS_WORDS = "期間の末日は、初日より前にはできません。"
 
 

@@ -92,7 +92,11 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     paper_request = models.TextField("資料の提出依頼の内容", blank=True, validators=[reason_text])
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
+    # What 必要な手続を調べる found to be needed, or to be looked into, beside the records.
+    further_procedures = models.JSONField("関連する手続", default=list, blank=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
+
+    CODE_LISTS = {"further_procedures": {"file": "個人情報ファイルの登録", "assessment": "特定個人情報保護評価"}}
 
     objects = ProposalQuerySet.as_manager()
 

@@ -35,7 +35,7 @@ class RecordVersion(DepartmentScoped, VersionModel):
     IDENTITY: str
 
     proposal = models.ForeignKey("records.Proposal", models.PROTECT, related_name="%(class)ss", verbose_name="案件")
-    position = models.PositiveSmallIntegerField("案件の中の順", default=0)
+    position = models.PositiveSmallIntegerField("案件内の順序", default=0)
     # A copy of the proposal's state, kept in step by records.services.states: constraints and lists need it here.
     status = models.CharField("状態", max_length=16, choices=Status, default=Status.DRAFT)
     route = models.CharField("審議会への経路", max_length=16, choices=Route, default=Route.CONSULTATION)
@@ -141,27 +141,27 @@ def version_constraints(identity: str) -> list[models.BaseConstraint]:
             name="%(class)s_one_without_end",
             fields=[identity],
             condition=Q(valid_from__isnull=False, valid_to__isnull=True),
-            violation_error_message="この記録には、終わりのない版がすでにあります。",
+            violation_error_message="この記録には、終期のない版が既にあります。",
         ),
         models.UniqueConstraint(
             name="%(class)s_one_start",
             fields=[identity, "valid_from"],
-            violation_error_message="この記録には、同じ日に始まる版がすでにあります。",
+            violation_error_message="この記録には、効力発生日が同じ版が既にあります。",
         ),
         models.CheckConstraint(
             name="%(class)s_settled_has_start",
             condition=~Q(status__in=SETTLED) | Q(valid_from__isnull=False) | Q(ends_on__isnull=False),
-            violation_error_message="決定、報告または届出には、効力の始まる日が必要です。",
+            violation_error_message="決定、報告または届出には、効力発生日が必要です。",
         ),
         models.CheckConstraint(
             name="%(class)s_in_force_by_decision",
             # In force: decided, reported, notified, or accepted under a pre-approval criterion from its 適用日.
             condition=Q(valid_from__isnull=True) | Q(status__in=SETTLED) | Q(status__in=WAITING, route=Route.REPORT),
-            violation_error_message="決定または受理の前に、効力の始まる日は入りません。",
+            violation_error_message="決定または受理の前は、効力発生日を設定できません。",
         ),
         models.CheckConstraint(
             name="%(class)s_end_of_another",
             condition=Q(ends_on__isnull=True) | Q(replaces__isnull=False, valid_from__isnull=True),
-            violation_error_message="終了は、効力のある記録票を終わらせるもので、それ自体に効力はありません。",
+            violation_error_message="終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。",
         ),
     ]

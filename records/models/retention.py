@@ -22,7 +22,7 @@ class RetentionPeriod(TrackedModel):
 
     name = models.CharField("区分の名称", max_length=40, help_text="例：5年")
     years = models.PositiveSmallIntegerField("年数", null=True, blank=True, help_text="年数で定めない区分は空欄")
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
 
@@ -36,7 +36,7 @@ class RetentionPeriod(TrackedModel):
             models.UniqueConstraint(
                 name="retentionperiod_one_a_name",
                 fields=["name"],
-                violation_error_message="この名称の区分は、すでにあります。",
+                violation_error_message="この名称の区分は、既にあります。",
             ),
             models.CheckConstraint(
                 name="retentionperiod_period_is_not_empty",

@@ -33,12 +33,12 @@ SUPERVISION_KINDS = {
     kind.code: kind
     for kind in (
         SupervisionKind("manager", "業務責任者", "氏名、職名、常駐の有無"),
-        SupervisionKind("pledge", "誓約書", "だれの誓約書か、保管の場所", counts="人数"),
-        SupervisionKind("log_check", "ログ点検", "点検した範囲と結果", by_whom="点検した人"),
-        SupervisionKind("inspection", "立入調査", "調べた場所と結果", by_whom="調査した人"),
+        SupervisionKind("pledge", "誓約書", "誓約者、保管場所", counts="人数"),
+        SupervisionKind("log_check", "ログ点検", "点検した範囲と結果", by_whom="点検者"),
+        SupervisionKind("inspection", "立入調査", "調査した場所と結果", by_whom="調査者"),
         SupervisionKind("staff_change", "従事者の交代", "交代の理由と引継ぎ", counts="人数"),
         SupervisionKind("complaint", "苦情", "内容と対応", counts="件数"),
-        SupervisionKind("review", "年次検証", "検証の結果", by_whom="検証した人"),
+        SupervisionKind("review", "年次検証", "検証の結果", by_whom="検証者"),
     )
 }
 REVIEW = "review"
@@ -68,9 +68,9 @@ class SupervisionEntry(DepartmentScoped, TrackedModel):
     kind = models.CharField(
         "種類", max_length=16, choices=[(kind.code, kind.label) for kind in SUPERVISION_KINDS.values()]
     )
-    on = models.DateField("日", db_index=True)
+    on = models.DateField("実施日", db_index=True)
     count = models.PositiveIntegerField("人数・件数", null=True, blank=True)
-    by_whom = models.CharField("実施した人", max_length=100, blank=True)
+    by_whom = models.CharField("実施者", max_length=100, blank=True)
     text = models.TextField("内容・結果", validators=[long_text])
     is_struck = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)

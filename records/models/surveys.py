@@ -36,12 +36,12 @@ class SurveyPolicyQuerySet(TrackedQuerySet):
 class SurveyPolicy(TrackedModel):
     """状況調査の方針: from which difference to last year's figure a word of reason is asked for."""
 
-    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄は「はじめから」です。")
+    valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     jump_percent = models.PositiveSmallIntegerField(
         "理由を求める増減の割合（％）",
         validators=[MinValueValidator(1), MaxValueValidator(1000)],
-        help_text="前年度の延べ人数とくらべて、これをこえる増減に理由を求めます。",
+        help_text="前年度の延べ人数と比べて、これを超える増減に理由を求めます。",
     )
     basis = models.CharField("根拠", max_length=200, help_text="要綱、決裁などの名称")
 
@@ -65,19 +65,19 @@ class SurveyPolicy(TrackedModel):
             models.UniqueConstraint(
                 name="surveypolicy_one_per_start",
                 fields=["valid_from"],
-                violation_error_message="同じ日に始まる方針がすでにあります。",
+                violation_error_message="適用開始日が同じ方針が既にあります。",
             ),
         ]
 
     def __str__(self) -> str:
-        return f"{self.jump_percent}％をこえる増減"
+        return f"{self.jump_percent}％を超える増減"
 
     def clean(self) -> None:
         """Periods must not overlap (ValidationError)."""
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if SurveyPolicy.objects.filter(later, earlier).exclude(pk=self.pk).exists():
-            raise ValidationError({"valid_from": "ほかの方針と、適用する期間が重なっています。"})
+            raise ValidationError({"valid_from": "他の方針と、適用する期間が重なっています。"})
 
 
 class SurveyStatus(models.TextChoices):
@@ -94,7 +94,7 @@ class Survey(TrackedModel):
     status = models.CharField("状態", max_length=8, choices=SurveyStatus, default=SurveyStatus.OPEN)
     opened_on = models.DateField("開始日")
     due_on = models.DateField("回答期限")
-    closed_on = models.DateField("締め切った日", null=True, blank=True)
+    closed_on = models.DateField("締切日", null=True, blank=True)
     token = models.UUIDField("送信票", unique=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
@@ -112,7 +112,7 @@ class Survey(TrackedModel):
                 name="survey_closed_has_day",
                 condition=Q(status=SurveyStatus.OPEN, closed_on__isnull=True)
                 | Q(status=SurveyStatus.CLOSED, closed_on__isnull=False, closed_on__gte=F("opened_on")),
-                violation_error_message="締め切った調査には、開始日以後の締め切った日が必要です。",
+                violation_error_message="締め切った調査には、開始日以後の締切日が必要です。",
             ),
         ]
 
@@ -150,7 +150,7 @@ class SurveySheet(DepartmentScoped, TrackedModel):
     status = models.CharField("状態", max_length=12, choices=SheetStatus, default=SheetStatus.DRAFT)
     submitted_on = models.DateField("提出日", null=True, blank=True)
     return_reason = models.TextField("返却の理由", blank=True)
-    reminded_on = models.DateField("督促した日", null=True, blank=True)
+    reminded_on = models.DateField("督促日", null=True, blank=True)
 
     class Meta:
         verbose_name = "状況調査票"
@@ -162,7 +162,7 @@ class SurveySheet(DepartmentScoped, TrackedModel):
                 name="surveysheet_submitted_has_day",
                 condition=Q(status=SheetStatus.SUBMITTED, submitted_on__isnull=False)
                 | (~Q(status=SheetStatus.SUBMITTED) & Q(submitted_on__isnull=True)),
-                violation_error_message="提出した調査票だけが、提出日をもちます。",
+                violation_error_message="提出日は、提出済みの調査票にのみ設定できます。",
             ),
         ]
 
@@ -199,16 +199,16 @@ class SurveyRow(TrackedModel):
     activity_name = models.CharField("業務の名称", max_length=200, blank=True)
     counterpart = models.CharField("提供する業務・提供先", max_length=420, blank=True)
     grounds = models.CharField("根拠", max_length=600, blank=True)
-    starts_on = models.DateField("効力の始まった日")
+    starts_on = models.DateField("効力発生日")
     # 監査項目カ asks of what rests on another ground than 本人の同意; the others are listed apart.
-    by_consent = models.BooleanField("本人の同意だけによる", default=False)
+    by_consent = models.BooleanField("本人の同意のみによる", default=False)
     # False: a correction after the opening took the record out of the year; kept, not counted.
     in_scope = models.BooleanField("調査の対象", default=True)
     persons = models.PositiveBigIntegerField(
         "延べ人数", null=True, blank=True, validators=[MaxValueValidator(MOST_PERSONS)]
     )
     times = models.PositiveIntegerField("回数", null=True, blank=True, validators=[MaxValueValidator(MOST_TIMES)])
-    ended_on = models.DateField("終了した日", null=True, blank=True)
+    ended_on = models.DateField("終了日", null=True, blank=True)
     note = models.CharField("備考", max_length=200, blank=True)
     jump_reason = models.CharField("増減の理由", max_length=200, blank=True)
     lock = models.PositiveIntegerField("保存回数", default=0)
@@ -221,14 +221,14 @@ class SurveyRow(TrackedModel):
             models.CheckConstraint(
                 name="surveyrow_of_one_record",
                 condition=Q(use__isnull=False, provision__isnull=True) | Q(use__isnull=True, provision__isnull=False),
-                violation_error_message="目的外利用か外部提供の、どちらか一つの行です。",
+                violation_error_message="目的外利用または外部提供のいずれか一方を指定してください。",
             ),
             models.UniqueConstraint(name="surveyrow_one_a_use", fields=["survey", "use"]),
             models.UniqueConstraint(name="surveyrow_one_a_provision", fields=["survey", "provision"]),
             models.CheckConstraint(
                 name="surveyrow_ends_after_start",
                 condition=Q(ended_on__isnull=True) | Q(ended_on__gte=F("starts_on")),
-                violation_error_message="終了した日は、効力の始まった日より前にはできません。",
+                violation_error_message="終了日は、効力発生日より前にはできません。",
             ),
             models.CheckConstraint(
                 name="surveyrow_counts_within_reach",

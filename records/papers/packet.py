@@ -20,7 +20,7 @@ from records.models import Attachment, Paper, PaperAttachment, RecordVersion
 from records.papers.figures import for_print
 from records.papers.sheets import PAPER
 
-DISCARDED = "保存年限がすぎたため、廃棄しました。"
+DISCARDED = "保存年限が経過したため、廃棄しました。"
 
 Render = Callable[..., bytes | Order]
 

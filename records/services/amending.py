@@ -110,7 +110,7 @@ def correct_record(
     kind_of(record).derive(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most
     if was_offered and route not in offered_routes(record, record.proposal.form_date):
-        raise RouteDoesNotFit("訂正で、審議会への経路が変わる根拠には直せません。変更の案件をつくってください。")
+        raise RouteDoesNotFit("正誤では、審議会への経路が変わる根拠に訂正できません。変更の案件を作成してください。")
     changed = require_slip(record, before, evidence)
     if record.is_migrated:
         require_essentials(record)

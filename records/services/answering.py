@@ -50,7 +50,7 @@ class StaleAnswers(DomainError):
         names = "、".join(str(row) for row in rows[:_NAMED])
         super().__init__(
             f"記入しているあいだに、ほかの人が同じ行を保存しました（{names}）。"
-            "両方の内容を見くらべて、もう一度保存してください。"
+            "両方の内容を比較して、もう一度保存してください。"
         )
 
 
@@ -108,7 +108,7 @@ def faults(row: SurveyRow, values: Mapping[str, object], limits: Limits) -> Iter
     """(field, sentence) for what does not fit in the answer to one row; the form and the service ask the same."""
     ended_on = values.get("ended_on")
     if isinstance(ended_on, date) and ended_on < row.starts_on:
-        yield "ended_on", f"終了した日は、効力の始まった日（{format_date(row.starts_on)}）より前にはできません。"
+        yield "ended_on", f"終了日は、効力発生日（{format_date(row.starts_on)}）より前にはできません。"
     elif isinstance(ended_on, date) and not limits.first <= ended_on <= limits.last:
         span = f"{format_date(limits.first)}から{format_date(limits.last)}まで"
         yield "ended_on", f"終了した日は、調査の年度（{span}）の中の日にしてください。"
@@ -117,7 +117,7 @@ def faults(row: SurveyRow, values: Mapping[str, object], limits: Limits) -> Iter
     if jumped and not str(values.get("jump_reason") or "").strip():
         yield (
             "jump_reason",
-            f"前年度（{before:,}人）から{limits.jump_percent}％をこえて増減しています。理由を一言記入してください。",
+            f"前年度（{before:,}人）から{limits.jump_percent}％を超えて増減しています。理由を入力してください。",
         )
 
 

@@ -1,7 +1,13 @@
 """起案: who wrote into a file, as its trail says."""
 
 from collections.abc import Collection
+from functools import reduce
+from operator import or_
 
+from django.db.models import Exists, Q, Subquery
+
+from history.writing import Actor
+from organization.models import User
 from records.models import Proposal
 from records.services.trails import file_trails
 
@@ -19,3 +25,19 @@ def others_wrote(proposal: Proposal, writers: Collection[int]) -> bool:
     by_people = {"action__in": WRITING, "history_user_id__isnull": False}
     trails = file_trails(proposal)
     return any(trail.filter(**by_people).exclude(history_user_id__in=writers).exists() for trail in trails)
+
+
+def is_own_work(proposal: Proposal, actor: Actor) -> bool:
+    """Whether `actor` began the proposal, or took it over, and nobody else wrote into it."""
+    if not isinstance(actor, User) or proposal.written_by_id not in actor.writer_ids_today:
+        return False
+    return not others_wrote(proposal, actor.writer_ids_today)
+
+
+def edited_since_return(proposal: Proposal) -> bool:
+    """Whether anything of a returned proposal was written after its last return; one query."""
+    returns = Proposal.history.filter(id=proposal.pk, action__in=("send_back_proposal", "return_proposal"))
+    since = Subquery(returns.order_by("-history_id").values("history_date")[:1])
+    written = Q(action__in=(*WRITING, "answer_comments"), history_date__gte=since)
+    found = reduce(or_, (Exists(trail.filter(written)) for trail in file_trails(proposal)))
+    return Proposal.objects.filter(found, pk=proposal.pk).exists()

@@ -21,7 +21,7 @@ class NobodyToRemind(DomainError):
     """督促する相手なし: every department has answered or was reminded today, or has nobody who could be told."""
 
     def __init__(self, without: Sequence[str] = ()) -> None:
-        already = "回答していない課には、きょうすでに督促しています。"
+        already = "回答していない課には、本日既に督促しています。"
         super().__init__(f"督促する課がありません。{_without(without) or already}")
 
 
@@ -43,7 +43,7 @@ class DuePassed(DomainError):
     """過ぎた回答期限: nobody can keep a day that is over."""
 
     def __init__(self) -> None:
-        super().__init__("回答期限は、きょう以後の日にしてください。")
+        super().__init__("回答期限は、本日以降の日にしてください。")
 
 
 def require_due(due_on: date, on: date) -> None:

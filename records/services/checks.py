@@ -1,4 +1,4 @@
-"""点検への答え: a warning of the pre-checks is answered with 「該当なし」 and the reason."""
+"""点検への回答: a warning of the pre-checks is answered with 「該当なし」 and the reason."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -19,7 +19,7 @@ class NotAnswerable(DomainError):
     """答えられない項目: what must be mended before the file may go on cannot be answered away."""
 
     def __init__(self, name: str) -> None:
-        super().__init__(f"「{name}」には「該当なし」と答えられません。記載を直してください。")
+        super().__init__(f"「{name}」には「該当なし」と回答できません。記載を修正してください。")
 
 
 @transaction.atomic

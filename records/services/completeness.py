@@ -1,6 +1,6 @@
 """提出の点検: what must be on the paper before the file leaves the department."""
 
-from records.kinds import kind_of
+from records.kinds import kind_of, sheet_name
 from records.kinds.base import is_empty
 from records.models import RecordVersion
 from records.services.contradictions import contradictions
@@ -19,15 +19,15 @@ def missing_fields(record: RecordVersion) -> list[str]:
 
 def missing_labels(record: RecordVersion) -> list[str]:
     """The same in the words of the form."""
-    return [str(record._meta.get_field(name).verbose_name) for name in missing_fields(record)]
+    return [kind_of(record).label_of(name) for name in missing_fields(record)]
 
 
 def require_complete(records: list[RecordVersion]) -> None:
     """Raise NothingToSubmit, RecordIncomplete, CriteriaClosed or RecordContradictory unless every sheet is in order."""
     if not records:
         raise NothingToSubmit
-    if missing := [f"{record}の「{label}」" for record in records for label in missing_labels(record)]:
+    if missing := [f"{sheet_name(record)}の「{label}」" for record in records for label in missing_labels(record)]:
         raise RecordIncomplete(missing)
     require_open(records)
-    if problems := [f"{record}：{problem}" for record in records for problem in contradictions(record)]:
+    if problems := [f"{sheet_name(record)}：{problem}" for record in records for problem in contradictions(record)]:
         raise RecordContradictory(problems)

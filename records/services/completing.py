@@ -49,8 +49,7 @@ def missing_fields(record: RecordVersion) -> list[str]:
 
 def missing_labels(record: RecordVersion) -> list[str]:
     """The same, as the form calls them."""
-    labels = {field.name: str(field.verbose_name) for field in record._meta.fields}
-    return [labels[name] for name in missing_fields(record)]
+    return [kind_of(record).label_of(name) for name in missing_fields(record)]
 
 
 def open_fields(record: RecordVersion) -> list[str]:
@@ -106,9 +105,7 @@ def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: i
     if kind.has_grounds:
         derive_criterion(record, kind.criterion_scope)
     if kind.period(record)[0] != record.valid_from:
-        raise ValidationError(
-            {"grounds": "この根拠を選ぶと、効力の始まる日が適用日に変わります。正誤で訂正してください。"}
-        )
+        raise ValidationError({"grounds": "この根拠を選ぶと、効力発生日が適用日に変わります。正誤で訂正してください。"})
     record.save_as(actor, action=ACTION)
     copied = [name for name in filled if name in before]
     carry_into_change(record, copied, before, actor=actor, reason=rules.RULES[ACTION].label)

@@ -56,7 +56,7 @@ def _twice_in_the_file(record: RecordVersion, first: date, end: date | None) -> 
     for other in rows.exclude(**same_record).order_by("pk"):
         began, ended = kind.period(other)
         if began is not None and (ended is None or ended > first) and (end is None or end > began):
-            yield f"同じ業務と相手の記録票「{other}」がこの案件にもあり、期間が重なっています。一枚にまとめてください。"
+            yield f"業務と相手方が同じ記録票「{other}」が他にもあり、期間が重なっています。1枚にまとめてください。"
 
 
 def _of_the_business(record: RecordVersion) -> Iterator[str]:
@@ -68,7 +68,7 @@ def _of_the_business(record: RecordVersion) -> Iterator[str]:
     for activity, name in concerned:
         versions = ActivityVersion.objects.filter(activity=activity, valid_from__isnull=False)
         if activity is not None and versions.exists() and not versions.filter(still).exists():
-            yield f"業務「{name}」は、この記録の始まる日より前に廃止されています。"
+            yield f"業務「{name}」は、この記録の開始日より前に廃止されています。"
         elif activity is not None and (over := _abolished_on(versions)) is not None:
             _, end = kind_of(record).period(record)
             if over <= timezone.localdate() and (end is None or end > over):
@@ -88,9 +88,9 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     foreign = [code for code in record.grounds if (code in CURRENT_GROUNDS) != under_act]
     if foreign and under_act:
         article = open_families(record)[0].title
-        yield f"令和5年4月1日からの根拠は、{article}の中から選んでください。旧条例の根拠は使えません。"
+        yield f"令和5年4月1日からの根拠は、{article}の中から選んでください。旧条例の根拠は選択できません。"
     elif foreign:
-        yield "令和5年3月31日までの根拠は、旧条例の中から選んでください。法第69条は、まだ適用されていません。"
+        yield "令和5年3月31日までの根拠は、旧条例の中から選んでください。法第69条の適用前です。"
     if under_act and not _grounds_are_settled(record):
         yield from ground_problems(record)
     if under_act:
@@ -98,10 +98,10 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     for codes, other in OTHERS:
         if "other" not in getattr(record, codes) and getattr(record, other).strip():
             field = record._meta.get_field(codes).verbose_name
-            yield f"{field}の「その他」に印がないのに、その内容が書かれています。印を付けるか、内容を消してください。"
+            yield f"{field}の「その他」が未選択です。「その他」を選択するか、その内容を削除してください。"
     if Ground.PREAPPROVED in record.grounds and record.criterion_id is None:
         scope = CriterionScope(kind_of(record).criterion_scope).label
-        yield f"{scope}の事前一括承認基準に、適用日に使える類型{record.criterion_type}がありません。"
+        yield f"{scope}の事前一括承認基準に、適用日に有効な類型{record.criterion_type}がありません。"
 
 
 def _grounds_are_settled(record: Any) -> bool:

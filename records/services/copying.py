@@ -41,7 +41,7 @@ class NothingToChange(DomainError):
     """変更できる記録なし: no record of the old file is in force and free to be changed."""
 
     def __init__(self) -> None:
-        super().__init__("前回の案件に、いま変更できる効力のある記録票がありません。新しい記録として写してください。")
+        super().__init__("前回の案件に、現在変更できる有効な記録票がありません。新規の記録として複写してください。")
 
 
 def files_to_copy(user: User) -> QuerySet:
@@ -72,7 +72,7 @@ def copy_proposal(
     if existing is not None:
         return existing
     copy = create_proposal(
-        title=title, department=department, token=token, actor=actor, source_note=f"写しもと：{proposal.title}"[:200]
+        title=title, department=department, token=token, actor=actor, source_note=f"複写元：{proposal.title}"[:200]
     )
     records = [record for record in proposal.records() if not record.is_end]
     current = {record: _in_force(record) for record in records} if as_change else {}

@@ -33,7 +33,7 @@ class NothingEnds(DomainError):
     """終わりのない記録: without a last day to come, nothing is asked."""
 
     def __init__(self) -> None:
-        super().__init__("この記録票には、これから終わる期間がありません。")
+        super().__init__("この記録票には、今後満了する期間がありません。")
 
 
 def reminder_days(day: date) -> list[int]:
@@ -99,7 +99,7 @@ def _remind(record: RecordVersion, times: Iterable[int], day: date, actor: Actor
     end.full_clean()
     end.save_as(actor, action="send_reminders")
     kind = kind_of(record)
-    text = f"事業は継続しますか：{kind.short}「{record}」の期間が、{format_date(record.last_day)}に終わります。"
+    text = f"事業は継続しますか：{kind.short}「{record}」の期間が、{format_date(record.last_day)}に満了します。"
     for user in people:
         tell(user, text, reverse("answer_ending", args=[kind, record.pk]))
     return True

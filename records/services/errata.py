@@ -25,7 +25,7 @@ class NothingToCorrect(DomainError):
     """直したところのない正誤."""
 
     def __init__(self) -> None:
-        super().__init__("直したところがありません。")
+        super().__init__("訂正した箇所がありません。")
 
 
 class NotASlip(DomainError):
@@ -34,8 +34,8 @@ class NotASlip(DomainError):
     def __init__(self, labels: Collection[str]) -> None:
         self.labels = list(labels)
         super().__init__(
-            f"「{'」「'.join(labels)}」は、審議会に諮った内容です。内容が変わるときは、変更の案件をつくってください。"
-            "決定のときからそうであったものを書き誤っていたときは、それを示す文書を「決定の内容を示す文書」に書いてください。"
+            f"「{'」「'.join(labels)}」は、審議会に諮った内容です。内容が変わる場合は、変更の案件を作成してください。"
+            "決定の内容を誤記していた場合は、それを示す文書を「決定の内容を示す文書」に入力してください。"
         )
 
 
@@ -76,7 +76,7 @@ def require_slip(record: RecordVersion, before: Mapping[str, Any], evidence: str
     moved = {"activity"} if before["activity"] is None else set()
     beyond = [name for name in changed if name not in kind.slips and name not in moved]
     if beyond and not evidence.strip():
-        raise NotASlip([str(record._meta.get_field(name).verbose_name) for name in beyond])
+        raise NotASlip([kind_of(record).label_of(name) for name in beyond])
     return changed
 
 

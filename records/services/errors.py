@@ -11,37 +11,35 @@ class RecordIncomplete(DomainError):
 
     def __init__(self, missing: list[str]) -> None:
         self.missing = missing
-        super().__init__("つぎの項目を記入してください：" + "、".join(missing))
+        super().__init__("つぎの項目を入力してください：" + "、".join(missing))
 
 
 class RecordContradictory(DomainError):
     """記載の矛盾: the sheets are filled in, but what they say does not fit together."""
 
     def __init__(self, problems: list[str]) -> None:
-        super().__init__("つぎの記載が合いません：" + "／".join(problems))
+        super().__init__("つぎの記載に矛盾があります：" + "／".join(problems))
 
 
 class NothingToSubmit(DomainError):
     """記録票なし: a proposal without any record cannot be submitted."""
 
     def __init__(self) -> None:
-        super().__init__("記録票が1枚もありません。業務を選んで記録票を追加してください。")
+        super().__init__("記録票が1枚もありません。記録票を追加してください。")
 
 
 class WrittenByAnother(DomainError):
     """課長が起案していない案件: only what the head wrote may be submitted without a separate approval."""
 
     def __init__(self) -> None:
-        super().__init__(
-            "課長が直接提出できるのは、自ら起案した案件だけです。担当が「課長の確認に出す」を行ってください。"
-        )
+        super().__init__("課長が直接提出できるのは、自ら起案した案件だけです。担当が承認依頼を行ってください。")
 
 
 class ProviderNotAsked(DomainError):
     """提供課の確認待ち: a 目的外利用 is accepted only with the providing department's confirmation."""
 
     def __init__(self, names: list[str]) -> None:
-        super().__init__("提供する課の確認がまだです：" + "、".join(names))
+        super().__init__("提供する課の確認が済んでいません：" + "、".join(names))
 
 
 class RouteDoesNotFit(DomainError):
@@ -52,7 +50,7 @@ class NothingToUndo(DomainError):
     """取り消す結果なし: nothing of the file has been decided, refused or reported."""
 
     def __init__(self) -> None:
-        super().__init__("取り消す結果がありません。審議会の決定、不承認または報告がまだです。")
+        super().__init__("取り消す結果がありません。審議会の決定、不承認または報告は登録されていません。")
 
 
 class NothingToDecide(DomainError):
@@ -73,28 +71,28 @@ class NotATemplate(DomainError):
     """空欄の書式の誤り: a bracket that is not decided yet holds no date."""
 
     def __init__(self, text: str) -> None:
-        super().__init__(f"「{text}」は空欄の書式ではありません。審議会の日付は、決定のときに記入します。")
+        super().__init__(f"「{text}」は空欄の書式ではありません。審議会の日付は、決定の際に入力します。")
 
 
 class ConsultationNumberMissing(DomainError):
     """諮問番号の未記入: a decision without its number could never be found again."""
 
     def __init__(self) -> None:
-        super().__init__("諮問番号を記入してください。")
+        super().__init__("諮問番号を入力してください。")
 
 
 class AlreadySettled(DomainError):
     """決定・報告済み: what the council has dealt with cannot be taken back with the rest of its file."""
 
     def __init__(self) -> None:
-        super().__init__("一部の記録票がすでに決定または報告済みのため、取り下げられません。")
+        super().__init__("一部の記録票が既に決定または報告済みのため、取り下げられません。")
 
 
 class AlreadyChanged(DomainError):
     """変更済み: a later version took effect; only the latest can be changed."""
 
     def __init__(self) -> None:
-        super().__init__("この記録票にはすでに変更があります。最新の記録票から変更を起案してください。")
+        super().__init__("この記録票は既に変更されています。最新の記録票から変更を起案してください。")
 
 
 class ChangeTooEarly(DomainError):
@@ -102,7 +100,7 @@ class ChangeTooEarly(DomainError):
 
     def __init__(self, change: date, previous: date) -> None:
         super().__init__(
-            f"変更の始まる日（{format_date(change)}、期間の初日または「以降継続」の初日）は、変更前の効力が始まる日"
+            f"変更の開始日（{format_date(change)}、期間の初日または「以降継続」の初日）は、変更前の効力発生日"
             f"（{format_date(previous)}）より後の日にしてください。"
         )
 
@@ -113,7 +111,7 @@ class InForce(DomainError):
     def __init__(self, since: date) -> None:
         super().__init__(
             f"{format_date(since)}から効力のある記録票があるため、取り下げられません。"
-            "終わらせるときは、終了の案件をつくってください。"
+            "終了する場合は、終了の案件を作成してください。"
         )
 
 
@@ -128,21 +126,21 @@ class NotInForce(DomainError):
     """効力のない記録: only what is in force can be ended."""
 
     def __init__(self, names: list[str]) -> None:
-        super().__init__("いま効力がないため、終了の案件に入れられない記録票があります：" + "、".join(names))
+        super().__init__("現在効力がないため、終了の案件に含められない記録票があります：" + "、".join(names))
 
 
 class EndHasNoSheet(DomainError):
     """終了の編集: a 終了 has a day and a reason; the sheet itself stays that of the record."""
 
     def __init__(self) -> None:
-        super().__init__("終了の記録票は、終了する日と理由だけを直せます。")
+        super().__init__("終了の記録票は、終了する日と理由のみ編集できます。")
 
 
 class NotInForceYet(DomainError):
     """決定前の訂正: before the decision a record is mended by its department, not corrected by the office."""
 
     def __init__(self) -> None:
-        super().__init__("まだ効力のない記録票は訂正できません。所管課が直してください。")
+        super().__init__("効力発生前の記録票は訂正できません。所管課が修正してください。")
 
 
 class ImplausibleDate(DomainError):
@@ -153,7 +151,7 @@ class ConsultationNumberWrong(DomainError):
     """諮問番号の誤り: the form prints 「諮問第　号」 around a number."""
 
     def __init__(self, text: str) -> None:
-        super().__init__(f"諮問番号は数だけを書いてください（例：26）。いまの入力：{text}")
+        super().__init__(f"諮問番号は数字のみ入力してください（例：26）。入力された内容：{text}")
 
 
 class SamePairInForce(DomainError):
@@ -161,6 +159,6 @@ class SamePairInForce(DomainError):
 
     def __init__(self, other: object, since: date) -> None:
         super().__init__(
-            f"同じ業務と相手の記録票「{other}」（{format_date(since)}から）が、同じ時期に効力をもっています。"
-            "新しく起案せず、その記録票の変更を起案してください。"
+            f"業務と相手方が同じ記録票「{other}」（{format_date(since)}から）が、同じ時期に有効です。"
+            "新規に起案せず、その記録票の変更を起案してください。"
         )

@@ -38,7 +38,7 @@ class NotTheAsker(DomainError):
     """照会した側でない人: only the side that asked ends the question or asks again."""
 
     def __init__(self) -> None:
-        super().__init__("照会を終えること、重ねて照会することは、照会した側だけができます。")
+        super().__init__("照会の終了と再照会は、照会元のみ行えます。")
 
 
 class NotOfThisFile(DomainError):
@@ -52,7 +52,7 @@ class InquiryClosed(DomainError):
     """終わった照会: what was ended is not taken up again; a new question is a new 照会."""
 
     def __init__(self) -> None:
-        super().__init__("この照会は終わっています。あらたに照会してください。")
+        super().__init__("この照会は終了しています。新たに照会してください。")
 
 
 @dataclass(frozen=True)
@@ -174,7 +174,7 @@ def ask_again(inquiry: Inquiry, *, text: str, token: UUID, actor: User) -> Inqui
     inquiry.full_clean()
     inquiry.save_as(actor, action="ask_again")
     _write(inquiry, EntryKind.QUESTION, text, token, actor, "ask_again")
-    _tell(inquiry, inquiry.asked, "重ねて照会があります", actor)
+    _tell(inquiry, inquiry.asked, "再照会があります", actor)
     return inquiry
 
 

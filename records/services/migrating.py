@@ -47,7 +47,7 @@ class AlreadyRegistered(DomainError):
     """The register holds the record that was typed."""
 
     def __init__(self) -> None:
-        super().__init__("業務、所管課、相手方、内容、開始年月日が同じ記録票が、すでに登録されています。")
+        super().__init__("業務、所管課、相手方、内容、開始年月日が同じ記録票が、既に登録されています。")
 
 
 def bare_consultation_number(text: str) -> str:
@@ -153,7 +153,7 @@ def _missing_essentials(record: Any) -> Faults:
         other_side_field(kind): (other, "目的外利用させる業務" if kind is OUT_OF_PURPOSE else "相手方の名称"),
         "work" if kind is OUTSOURCING else "purpose": (
             content,
-            "件名、委託内容、委託理由のどれか" if kind is OUTSOURCING else "目的",
+            "件名、委託内容、委託理由のいずれか" if kind is OUTSOURCING else "目的",
         ),
         "start": (paper_period(record)[0], "開始年月日"),
     }
@@ -164,7 +164,7 @@ def _date_faults(record: Any, today: date) -> Faults:
     start, end = paper_period(record)
     faults: Faults = {}
     if end.is_open or (end and start.is_open):
-        faults["end"] = ["「以降継続」と終了年月日は、一方だけを記入してください。"]
+        faults["end"] = ["「以降継続」と終了年月日は、どちらか一方のみ入力してください。"]
     elif start and end and start.start > end.end:  # type: ignore[operator]  # neither is blank
         faults["end"] = [BACKWARDS_WORDS]
     elif record.valid_to is not None and record.valid_to <= record.valid_from:
@@ -176,7 +176,7 @@ def _date_faults(record: Any, today: date) -> Faults:
     }
     for name, day in past.items():
         if day is not None and day > today:
-            faults[name] = ["本日より後の日です。すでに行われた日を記入してください。"]
+            faults[name] = ["本日より後の日です。実施済みの日を入力してください。"]
     return faults
 
 

@@ -46,7 +46,7 @@ def edit_attachment(
 
 @transaction.atomic
 def own_attachment(row: PaperAttachment, *, actor: Actor) -> Attachment:
-    """この資料だけの添付にする: a copy of what the paper shares; the other papers keep theirs."""
+    """この資料専用にする: a copy of what the paper shares; the other papers keep theirs."""
     lock_proposal(row.paper.proposal)
     row = PaperAttachment.objects.select_related("paper__proposal", "attachment").get(pk=row.pk)
     rules.require(actor, "own_attachment", row.paper)

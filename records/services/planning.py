@@ -4,13 +4,14 @@ from typing import Any
 from uuid import UUID, uuid5
 
 from django.db import transaction
+from django.utils import timezone
 
 from history.errors import DomainError
 from history.writing import Actor
 from records.kinds import RecordKind
 from records.kinds.base import partner_named
 from records.models import OutsourcingVersion, Proposal
-from records.procedures import Plan
+from records.procedures import Plan, further_procedures
 from records.services import drafting
 from records.services.partners import create_partner
 
@@ -39,6 +40,10 @@ def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registe
     proposal = drafting.create_proposal(title=title, department=plan.department, token=token, actor=actor)
     if proposal.records():
         return proposal
+    found = [one.code for one in further_procedures(plan, timezone.localdate()) if one.is_needed is not False]
+    if codes := [code for code in found if code in Proposal.CODE_LISTS["further_procedures"]]:
+        proposal.further_procedures = codes
+        proposal.save_as(actor, action="create_proposal")
     if registers_partner and has_new_partner(plan):
         create_partner(values={"name": plan.partner_name}, token=uuid5(token, "partner"), actor=actor)
     known = _known(plan) | {"subject": title}

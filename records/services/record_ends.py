@@ -164,6 +164,6 @@ def _tell_department(proposal: Proposal) -> None:
     for charge in people.filter(user__is_active=True).select_related("user").order_by("user"):
         tell(
             charge.user,
-            f"{municipality.last_read().office}が、案件「{proposal.title}」の下書きをつくりました。",
+            f"{municipality.last_read().office}が、案件「{proposal.title}」の下書きを作成しました。",
             reverse("view_proposal", args=[proposal.pk]),
         )

@@ -17,7 +17,7 @@ def remarks(record: RecordVersion) -> list[str]:
     """Sentences to be shown beside the sheet."""
     found = [*_late_documents(record), *_of_the_grounds(record)]
     if isinstance(record, WithPartner) and record.partner_is_open:
-        found.append("相手方が未定です。決まったら、変更の案件をつくってください。")
+        found.append("相手方が未定です。決定後に、変更の案件を作成してください。")
     return found
 
 
@@ -38,7 +38,7 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     if record.status == Status.DRAFT:
         yield from _of_another_body(record)
         if seems_number_data(record):
-            yield "個人番号を含むときは、「特定個人情報」の欄で選んでください。選べる根拠が限られます。"
+            yield "個人番号を含む場合は、「特定個人情報」の欄で選んでください。選べる根拠が限られます。"
     if record.status == Status.DRAFT or record.is_migrated:
         if record.status == Status.DRAFT or record.number_data:
             yield from ground_problems(record)
@@ -49,13 +49,13 @@ def _of_another_body(record: RecordVersion) -> Iterator[str]:
     rules = record.proposal.department.rules_on(CRITERIA_CLOSED)
     if rules.regime is regime.Regime.ASSEMBLY:
         yield (
-            f"議会が保有する情報には、法第69条の根拠があてはまりません（{rules.outside_citation}）。"
-            "ほかの実施機関の情報を議会が利用するときは、その実施機関からの提供として同条によります。"
+            f"議会が保有する情報には、法第69条の根拠は適用されません（{rules.outside_citation}）。"
+            "他の実施機関の情報を議会が利用するときは、その実施機関からの提供として同条によります。"
         )
     elif rules.regime is regime.Regime.MEDICAL:
         yield (
             f"病院・診療所が保有する情報の目的外利用は{rules.use_provision}、提供は同法第27条によります。"
-            "ほかの課の情報を利用するときは、その課の側の根拠（法第69条）を選んでください。"
+            "他の課の情報を利用する場合は、その課の側の根拠（法第69条）を選んでください。"
         )
 
 
@@ -66,6 +66,6 @@ def _late_documents(record: RecordVersion) -> Iterator[str]:
         dated = date_in(row, "dated").start
         if dated is not None and starts is not None and dated > starts:
             yield (
-                f"根拠文書「{row['subject']}」の日付（{format_date(dated)}）が、効力の始まる日（{format_date(starts)}）"
-                "より後です。さかのぼった適用かどうか、確かめてください。"
+                f"根拠文書「{row['subject']}」の日付（{format_date(dated)}）が、効力発生日（{format_date(starts)}）"
+                "より後です。遡及適用かどうか、確認してください。"
             )

@@ -14,13 +14,13 @@ from records.models import Ground, RecordVersion
 from records.states import Route
 from records.wording import reworded
 
-_NOTIFY = "法のもとでは、種類による諮問は要りません（法第129条）。届出で足り、受理した日から手続が済みます。"
-_TELL = "審議会に報告するときに選びます。効力は、期間の初日または適用日からです。"
-_ASK = "庁内の管理運営会議に付議するときに選びます。"
+_NOTIFY = "法の下では、類型的な諮問は不要です（法第129条）。届出として、受理により手続が完了します。"
+_TELL = "審議会に報告する場合に選択します。効力は、期間の初日または適用日からです。"
+_ASK = "庁内の管理運営会議に付議する場合に選択します。"
 # No source says how an end was dealt with: the office decides.
-_NOTIFY_END = "終了は、法のもとで届出で足ります（種類による諮問は要りません。法第129条）。"
-_TELL_END = "終了を、審議会に報告するときに選びます。"
-_ASK_END = "終了についても審議会の意見を聴くときに選びます。"
+_NOTIFY_END = "法の下では、類型的な諮問は不要です（法第129条）。終了は届出として扱います。"
+_TELL_END = "終了を、審議会に報告する場合に選択します。"
+_ASK_END = "終了についても審議会の意見を聴く場合に選択します。"
 _NEW = {Route.NOTIFICATION: _NOTIFY, Route.REPORT: _TELL}
 _END = {Route.NOTIFICATION: _NOTIFY_END, Route.REPORT: _TELL_END}
 _ASK_BY_KIND = {
@@ -46,7 +46,7 @@ def offered_routes(record: RecordVersion, form_date: date) -> dict[Route, str]:
     if Ground.COUNCIL in record.grounds and (by_kind or _is_anybody_asked()):
         return {Route.CONSULTATION: "根拠が「審議会事項」のため、審議会に諮問します。"}
     if Ground.PREAPPROVED in record.grounds:
-        return {Route.REPORT: "事前一括承認基準にあたるため、諮問せずに報告します。効力は適用日からです。"}
+        return {Route.REPORT: "事前一括承認基準に該当するため、諮問せずに報告します。効力は適用日からです。"}
     if by_kind:
         return {Route.REPORT: "審議会事項でないため、諮問せずに報告します。"}
     return _under_the_act(_NEW)

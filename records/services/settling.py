@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date
 
 from django.db import transaction
@@ -46,7 +46,7 @@ def accept_proposal(
     rules.require(actor, "accept_proposal", proposal)
     records = proposal.records()
     require_complete(records)
-    _require_confirmed(records)
+    require_confirmed(records)
     for record in records:
         route = (routes or {}).get(record, record.route)
         _require_fitting(record, route, proposal.form_date)
@@ -158,7 +158,7 @@ def _require_plausible(council_day: date, proposal: Proposal, actor: Actor) -> N
     if isinstance(actor, SystemActor):
         return
     if council_day > timezone.localdate():
-        raise ImplausibleDate("審議会の日付が、きょうより先の日になっています。")
+        raise ImplausibleDate("審議会の日付が、本日より後の日になっています。")
     if council_day < proposal.form_date:
         raise ImplausibleDate(f"審議会の日付が、提出日（{format_date(proposal.form_date)}）より前になっています。")
 
@@ -171,8 +171,13 @@ def _fill_bracket(record: RecordVersion, council_date: PartialDate, number: str)
     setattr(record, number_field, number)
 
 
+def open_records(records: Iterable[RecordVersion], route: Route) -> list[RecordVersion]:
+    """Those that wait for the council by `route`."""
+    return [record for record in records if record.status in WAITING and record.route == route]
+
+
 def _open_records(proposal: Proposal, route: Route) -> list[RecordVersion]:
-    records = [record for record in proposal.records() if record.status in WAITING and record.route == route]
+    records = open_records(proposal.records(), route)
     if not records:
         raise NothingToDecide(Route(route).label)
     return records
@@ -187,16 +192,21 @@ def _settle(proposal: Proposal, actor: Actor, action: str, reason: str = "") -> 
     return proposal.save_as(actor, action=action, reason=reason)
 
 
-def _require_confirmed(records: list[RecordVersion]) -> None:
-    waiting = [
-        record.providing_department_name
+def awaiting_provider(records: Iterable[RecordVersion]) -> list[OutOfPurposeUseVersion]:
+    """The uses that their providing department has not confirmed."""
+    return [
+        record
         for record in records
         if isinstance(record, OutOfPurposeUseVersion)
         and not record.is_end  # nothing is asked of the provider any more
         and record.confirmation != Confirmation.CONFIRMED
     ]
-    if waiting:
-        raise ProviderNotAsked(waiting)
+
+
+def require_confirmed(records: Iterable[RecordVersion]) -> None:
+    """Raise ProviderNotAsked while a use awaits its providing department."""
+    if waiting := awaiting_provider(records):
+        raise ProviderNotAsked([use.providing_department_name for use in waiting])
 
 
 def _require_fitting(record: RecordVersion, route: Route, form_date: date) -> None:

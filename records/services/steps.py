@@ -9,9 +9,8 @@ from django.utils import timezone
 from common.municipality import localize
 from history.writing import Actor
 from organization import rules
-from organization.models import User
 from records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
-from records.services.authorship import others_wrote
+from records.services.authorship import is_own_work
 from records.services.comments import end_review
 from records.services.completeness import require_complete
 from records.services.errors import AlreadySettled, WrittenByAnother
@@ -75,9 +74,7 @@ def submit_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None)
     """自ら起案した案件の提出: what a head wrote, or took over; the trail says so. Raises WrittenByAnother."""
     proposal = lock_proposal(proposal)
     rules.require(actor, "submit_proposal", proposal)
-    if not isinstance(actor, User) or proposal.written_by_id not in actor.writer_ids_today:
-        raise WrittenByAnother
-    if others_wrote(proposal, actor.writer_ids_today):
+    if not is_own_work(proposal, actor):
         raise WrittenByAnother
     proposal.return_reason = ""
     return _submit(proposal, actor=actor, action="submit_proposal", on=on)

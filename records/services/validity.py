@@ -119,10 +119,10 @@ def end_problems(record: RecordVersion) -> list[str]:
     """What does not fit in a 終了: its day lies within the days on which the record is in force."""
     ended = record.replaces
     if ended.valid_from is None or record.ends_on < ended.valid_from:
-        since = format_date(ended.valid_from) if ended.valid_from else "まだ始まっていません"
-        return [f"終了する日は、効力の始まった日（{since}）以後の日にしてください。"]
+        since = format_date(ended.valid_from) if ended.valid_from else "未発生"
+        return [f"終了する日は、効力発生日（{since}）以後の日にしてください。"]
     if ended.last_day is not None and record.ends_on >= ended.last_day:
-        return [f"この記録は、{format_date(ended.last_day)}に期間が終わります。それより前の日にしてください。"]
+        return [f"この記録は、{format_date(ended.last_day)}に期間が満了します。それより前の日にしてください。"]
     return []
 
 

@@ -1,5 +1,6 @@
 """What the forms about a 案件 and its records share."""
 
+import re
 from typing import Any
 
 from django.db.models import QuerySet
@@ -15,12 +16,21 @@ from records.services.comments import answering_comments
 from records.views.closing import answer_closed
 from web.editing import ServiceFormView
 
+_PATH = re.compile(r"(?:/[a-z0-9-]{1,40}){1,8}/")
 PROPOSALS = Proposal.objects.select_related("department__parent", "written_by", "retention")
 
 
 def records_of(kind: RecordKind) -> QuerySet:
     """The records of a kind, with what every page of one names."""
     return kind.model.objects.select_related("proposal__department__parent", *kind.related)
+
+
+def chosen_url(request: HttpRequest, proposal: Proposal) -> str:
+    """Where an editor's `then` leads after saving: "proposal", or a path of this site; empty for anything else."""
+    then = request.POST.get("then", "")
+    if then == "proposal":
+        return proposal.get_absolute_url()
+    return then if _PATH.fullmatch(then) else ""
 
 
 class ProposalFormView(ServiceFormView):

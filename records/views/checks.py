@@ -50,11 +50,11 @@ def answer_check(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
         proposal = rules.find(_proposals(), request.user, "answer_check", pk=pk)
     except rules.NotPermitted as refusal:
         row = _proposals().get(pk=pk)
-        return answer_closed(request, row, "点検への答え", row, refusal, typed_in(form))
+        return answer_closed(request, row, "点検への回答", row, refusal, typed_in(form))
     if form.is_valid():
         with refusals_in(form):
             services.answer_check(proposal, rule=rule, actor=request.user, **form.cleaned_data)
-            messages.success(request, f"「{RULES[rule].name}」に該当なしと答えました。")
+            messages.success(request, f"「{RULES[rule].name}」に該当なしと回答しました。")
             return _back(proposal, rule)
     context = _context(request.user, proposal, {rule: form})
     return answer_form(request, "records/proposal_checks.html", context, invalid=True)
@@ -67,7 +67,7 @@ def take_back_answer(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
     lock = row_number(request.POST.get("lock", ""))
     with refusals_as_message(request):
         services.take_back_answer(proposal, rule=_known(rule), lock=-1 if lock is None else lock, actor=request.user)
-        messages.success(request, f"「{RULES[rule].name}」への答えを取り消しました。")
+        messages.success(request, f"「{RULES[rule].name}」への回答を取り消しました。")
     return _back(proposal, rule)
 
 

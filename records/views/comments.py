@@ -1,19 +1,21 @@
 """コメントのページ: a part of a file beside its paper, with a box for a comment at each field."""
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.contrib import messages
+from django.forms.boundfield import BoundField
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
 
 from common.boxes import typed_in
 from common.text import row_number
 from common.views import answer_form, go_to
 from organization import rules
-from records.commenting import fragment_of, parts_of, places_of, remarks_on, words_of
+from records.commenting import Remark, fragment_of, parts_of, places_of, remarks_on, words_of
 from records.forms.comments import CommentsForm
 from records.models import CommentState, Proposal
 from records.services import comments as services
-from records.services.comments import Part
+from records.services.comments import Part, Place
 from records.states import Status
 from records.views.closing import answer_closed
 
@@ -24,8 +26,20 @@ THEN = {
 }
 
 
+class Row(NamedTuple):
+    """A field with what was said of it; the input for a comment is folded unless `is_open`."""
+
+    place: Place
+    field: BoundField
+    remarks: list[Remark]
+    is_open: bool
+
+
 def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
-    """らんへのコメント on the part `?part=` of a file; when the file has moved on, what was typed is given back."""
+    """らんへのコメント on the part `?part=` of a file; when the file has moved on, what was typed is given back.
+
+    `&box=` keeps to the fields that one box of the sheet prints; comments.js asks for that form alone.
+    """
     try:
         proposal = rules.find(_proposals(), request.user, "comment_on_proposal", pk=pk)
     except rules.NotPermitted as refusal:
@@ -35,6 +49,8 @@ def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     parts = parts_of(proposal)
     part = _chosen(request, parts)
     places = places_of(part)
+    in_box = [place for place in places if place.box and place.box == request.GET.get("box")]
+    places = in_box or places
     comments = list(proposal.comments.with_subjects())
     said = [one for one in comments if one.is_about(part)]
     own = [one for one in said if one.state == CommentState.UNDER_REVIEW and one.written_by == request.user]
@@ -46,12 +62,21 @@ def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
             return go_to(request, pages[proposal.status], pk=pk)
         return go_to(request, request.get_full_path())
     others = [one for one in said if one not in own]
+    rows = [
+        Row(place, form[place.name], remarks_on(place, others), bool(in_box or form[place.name].value()))
+        for place in places
+    ]
+    if "HX-Request" in request.headers and request.method == "GET":
+        if not in_box:
+            return HttpResponse(status=204)
+        form.fields[in_box[0].name].widget.attrs["autofocus"] = True
+        return render(request, "records/_comment_dialog.html", {"words": words_of(part), "rows": rows})
     context = {
         "proposal": proposal,
         "words": words_of(part),
         "parts": [(words_of(one), sum(comment.is_about(one) for comment in comments), one == part) for one in parts],
         "form": form,
-        "rows": [(form[place.name], remarks_on(place, others)) for place in places],
+        "rows": rows,
         "fragment": fragment_of(part),
     }
     return answer_form(request, "records/comment_on_proposal.html", context, invalid=form.is_bound)

@@ -14,24 +14,26 @@ from common.views import answer_form, go_to
 from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
-from records import buffering
+from records import buffering, carrying
 from records.commenting import offer_comments
-from records.forms import FORMS
+from records.forms import FORMS, folding
 from records.forms.comments import take_answers
 from records.forms.records import RecordForm
 from records.kinds import RecordKind, kind_of
 from records.models import RecordVersion
 from records.presenting import sheet_fragment
 from records.previewing import Preview, preview, typed_texts
+from records.progress import after_saving, editor_url
 from records.services import drafting
 from records.services.comments import answering_comments
-from records.services.completeness import missing_fields
+from records.services.completeness import missing_fields, missing_labels
+from records.services.contradictions import contradictions
 from records.services.remarks import remarks, successor_grounds
 from records.stale import refuse
-from records.views.base import records_of
+from records.views.base import chosen_url, records_of
 from records.views.closing import answer_closed
 
-CLOSED = "この記録票は、いまは編集できません。入力した内容は保存していませんが、この画面に残っています。"
+CLOSED = "この記録票は、現在編集できません。入力した内容は保存していませんが、この画面に残っています。"
 
 
 def edit_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
@@ -51,9 +53,16 @@ def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
     siblings = record.proposal.records()
     buffer = buffering.find(request.user, record)
     data = buffering.as_form_data(buffer) if buffer else None
-    form = FORMS[kind.code](data, instance=copy(record), siblings=_beside(record, siblings))
+    source = None if buffer else carrying.source_of(record, siblings)
+    carried = carrying.carried_values(record, source) if source else {}
+    form = FORMS[kind.code](data, instance=copy(record), initial=carried, siblings=_beside(record, siblings))
+    for name, value in carried.items():
+        setattr(record, name, value)  # previewed, like a buffer, until the user saves it
     offer_comments(form, record)
-    return render(request, "records/edit_record.html", _context(kind, record, form, siblings, buffer, []))
+    context = _context(kind, record, form, siblings, buffer, [])
+    if source:
+        context |= {"source": kind_of(source).label, "carried": [kind.label_of(name) for name in carried]}
+    return render(request, "records/edit_record.html", context)
 
 
 def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion) -> HttpResponse:
@@ -65,7 +74,7 @@ def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
         answers, given = take_answers(form), form.cleaned_data
         try:
             with answering_comments(record.proposal, answers=answers, actor=request.user):
-                drafting.edit_record(
+                saved = drafting.edit_record(
                     record,
                     values=form.values(),
                     lock=given["lock"],
@@ -79,12 +88,27 @@ def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
             form.add_error(None, refusal.messages)
         else:
             buffering.forget(request.user, record)
-            messages.success(request, "記録票を保存しました。")
-            if request.POST.get("then") == "proposal":
-                return go_to(request, "view_proposal", pk=record.proposal_id)
-            return go_to(request, "edit_record", kind=kind, pk=record.pk)
+            return _go_on(request, saved)
     context = _context(kind, records_of(kind).get(pk=record.pk), form, siblings, None, stale)
     return answer_form(request, "records/edit_record.html", context, invalid=True)
+
+
+def _go_on(request: HttpRequest, record: RecordVersion) -> HttpResponse:
+    """After saving: `then` is "next", "proposal", or the link that was followed; an unfinished sheet has no next."""
+    then, saved = request.POST.get("then", ""), f"{kind_of(record).label}を保存しました。"
+    if then == "next" and (problems := _problems(record)):
+        messages.warning(request, f"{saved}{problems}")
+        return go_to(request, editor_url(record))
+    messages.success(request, saved)
+    if then == "next":
+        return go_to(request, after_saving(request.user, record))
+    return go_to(request, chosen_url(request, record.proposal) or editor_url(record))
+
+
+def _problems(record: RecordVersion) -> str:
+    if missing := missing_labels(record):
+        return f"次へ進むには、つぎの項目を入力してください：{'、'.join(missing)}"
+    return "".join(contradictions(record))
 
 
 def _beside(record: RecordVersion, records: list[RecordVersion]) -> dict[int, RecordVersion]:
@@ -114,7 +138,11 @@ def _context(
         "kind": kind,
         "record": record,
         "proposal": record.proposal,
+        "number": siblings.index(record) + 1,
         "form": form,
+        "sections": folding.sections(
+            form, form.folds, later=form.later_fields, urgent=[form.field_of(name) for name in sheet.missing]
+        ),
         "siblings": [
             (one, kind_of(one), sheet.missing or form.errors if one == record else missing_fields(one), one == record)
             for one in siblings
@@ -153,10 +181,10 @@ def autosave_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResp
 
 @require_POST
 def discard_buffer(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
-    """書きかけを捨てる: back to what was last saved."""
+    """一時保存を破棄: back to what was last saved."""
     record = rules.find(records_of(kind), request.user, "discard_buffer", pk=pk)
     buffering.forget(request.user, record)
-    messages.success(request, "書きかけを捨て、保存した内容に戻しました。")
+    messages.success(request, "一時保存を破棄し、保存済みの内容に戻しました。")
     return go_to(request, "edit_record", kind=kind, pk=pk)
 
 
@@ -165,5 +193,5 @@ def remove_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespon
     """記録票の取りやめ."""
     record = rules.find(records_of(kind), request.user, "remove_record", pk=pk)
     drafting.remove_record(record, actor=request.user)
-    messages.success(request, "記録票を1枚取りやめました。")
+    messages.success(request, "記録票を削除しました。")
     return go_to(request, "view_proposal", pk=record.proposal_id)

@@ -13,7 +13,7 @@ class AnswerEndingView(RecordFormView):
     form_class = EndingForm
     service = endings.answer_ending
     template_name = "records/answer_ending.html"
-    success_message = "「終了する」と記入しました。期間の末日まで効力があります。"
+    success_message = "「終了する」と回答しました。期間の末日まで効力があります。"
 
     def perform(self, form: Any) -> Any:
         return self.call_service(day=self.today, **form.cleaned_data)

@@ -17,9 +17,9 @@ class AskInquiryView(ProposalFormView):
     form_class = AskInquiryForm
     form_takes = {"proposal": "object", "actor": "user"}
     service = inquiries.ask_inquiry
-    submit_label = "照会する"
+    submit_label = "照会"
     template_name = "records/ask_inquiry.html"
-    success_message = "照会しました。照会先に知らせました。"
+    success_message = "照会先に照会を通知しました。"
     opens_result = True
 
     def get_object(self) -> Any:
@@ -48,20 +48,20 @@ class InquiryFormView(ServiceFormView):
 
 class AnswerInquiryView(InquiryFormView):
     service = inquiries.answer_inquiry
-    submit_label = "回答する"
+    submit_label = "回答"
     success_message = "回答しました。"
 
 
 class AskAgainView(InquiryFormView):
     service = inquiries.ask_again
-    submit_label = "重ねて照会する"
-    success_message = "重ねて照会しました。"
+    submit_label = "再照会"
+    success_message = "再照会しました。"
 
 
 class CloseInquiryView(ActionView):
     queryset = Inquiry.objects.all()
     service = inquiries.close_inquiry
-    success_message = "照会を終えました。"
+    success_message = "照会を終了しました。"
 
 
 def _context(request: HttpRequest, inquiry: Inquiry) -> dict[str, Any]:

@@ -43,9 +43,9 @@ class ProposalListView(ListView):
         Column("提出日", "form_date", "num"),
         state_column(),
     ]
-    filters = [SearchFilter(label="件名、所管課、資料の文から探す"), ChipFilter("status", choices=Status.choices)]
+    filters = [SearchFilter(label="件名、所管課、資料の本文で検索"), ChipFilter("status", choices=Status.choices)]
     keyset = True
-    create = ("create_proposal", "案件をつくる")
+    create = ("create_proposal", "案件を作成")
 
     def get_queryset(self) -> QuerySet:
         return _with_counts(super().get_queryset())
@@ -83,7 +83,7 @@ class RecordListView(BatchListView):
         self.kind, self.title, self.batch, self.list_route = kind, kind.short, BATCHES[kind.code], kind.list_page
         self.only = record_columns.FIELDS[kind.code]
         self.filters = [
-            SearchFilter(label=f"{kind.short}の番号、名称、内容から探す"),
+            SearchFilter(label=f"{kind.short}の番号、名称、内容で検索"),
             SelectFilter("holder", "所管課"),
             SelectFilter("state", "効力", [("", narrowing.IN_FORCE), *narrowing.STATES.items()]),
         ]

@@ -28,7 +28,7 @@ class MigrateRecordView(ServiceFormView):
     service = migrating.migrate_record
     explanation = (
         "これまでの台帳にある記録票を、承認の手続を経ずに当時の日付で登録します。"
-        "空欄のままの項目は、あとから所管課が補記できます。"
+        "空欄のままの項目は、後から所管課が補記できます。"
     )
     submit_label = "登録"
     success_message = "記録票を登録しました（移行）。"
@@ -55,8 +55,8 @@ class CompleteRecordView(RecordFormView):
     service = completing.complete_record
     heading = "移行した記録票の補記"
     explanation = (
-        "移行のときに空欄だった項目です。分かる項目から保存できます。"
-        "保存した項目を改めるときは、正誤または変更の案件によります。"
+        "移行の際に空欄だった項目です。分かる項目から保存できます。"
+        "保存した項目を改める場合は、正誤または変更の案件によります。"
     )
     success_message = "記録票に補記しました。"
 
@@ -83,7 +83,7 @@ class IncompleteRecordListView(ListView):
     """Of the user's departments; for the office, of all."""
 
     title = "未記入の項目がある記録票"
-    caption = "移行した記録票のうち、未記入の項目があるもの。所管課の順。"
+    caption = "移行した記録票のうち、未記入の項目がある記録票。所管課順。"
     ordering = ["department__name", "pk"]
     columns = [
         Column("件名", "proposal.title", link=_completion_url),
@@ -91,7 +91,7 @@ class IncompleteRecordListView(ListView):
         Column("所管課", "proposal.department.full_name"),
         Column("未記入の項目", lambda record: "、".join(completing.missing_labels(record))),
     ]
-    filters = [SearchFilter(label="件名で探す", fields=("title",)), SelectFilter("department", "所管課")]
+    filters = [SearchFilter(label="件名で検索", fields=("title",)), SelectFilter("department", "所管課")]
 
     def get_queryset(self) -> QuerySet:
         return completing.incomplete_proposals(self.user, self.today).select_related("department__parent")

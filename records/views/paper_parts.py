@@ -62,11 +62,11 @@ class EditAttachmentView(DraftFormView):
 
 @require_POST
 def own_attachment(request: HttpRequest, pk: int) -> HttpResponse:
-    """この資料だけの添付にする: what a paper shares with others becomes its own, to be changed or replaced."""
+    """この資料専用にする: what a paper shares with others becomes its own, to be changed or replaced."""
     row = get_object_or_404(PaperAttachment.objects.in_use().select_related("paper__proposal", "attachment"), pk=pk)
     rules.find(Paper.objects.in_use(), request.user, "own_attachment", pk=row.paper_id)
     own = services.own_attachment(row, actor=request.user)
-    messages.success(request, "この資料だけの添付にしました。ほかの資料の添付は変わりません。")
+    messages.success(request, "この資料専用の添付にしました。他の資料の添付は変わりません。")
     return go_to(request, "edit_attachment", pk=own.pk)
 
 
@@ -74,9 +74,9 @@ class AttachPoliciesView(ServiceFormView):
     form_class = PoliciesForm
     form_takes = {"paper": "object", "policies": "policies"}
     service = attach
-    submit_label = "添付する"
+    submit_label = "添付"
     template_name = "records/attach_policies.html"
-    success_message = "添付資料に加えました。"
+    success_message = "添付資料に追加しました。"
     queryset = Paper.objects.in_use().select_related("proposal__department__parent")
     context_object_name = "paper"
 

@@ -36,12 +36,12 @@ from records.services.comments import answering_comments
 from records.services.paper_errata import correct_paper as correct
 from records.services.policies import takes_policies
 from records.states import SETTLED
-from records.views.base import ProposalFormView
+from records.views.base import ProposalFormView, chosen_url
 from records.views.closing import answer_closed
 from web.editing import ActionView, ServiceFormView
 from web.word import sheet_word
 
-CLOSED = "この資料は、いまは編集できません。入力した内容は保存していませんが、この画面に残っています。"
+CLOSED = "この資料は、現在編集できません。入力した内容は保存していませんが、この画面に残っています。"
 MAX_NUMBER = 20  # characters of a 資料番号
 
 
@@ -73,9 +73,9 @@ def _errata(paper: Paper, layout: SheetLayout) -> list[Erratum]:
 class CorrectPaperView(ServiceFormView):
     form_class = CorrectPaperForm
     service = correct
-    submit_label = "正誤を記入する"
+    submit_label = "正誤を登録"
     template_name = "records/correct_paper.html"
-    success_message = "正誤を記入しました。"
+    success_message = "正誤を登録しました。"
     context_object_name = "paper"
 
     def get_object(self) -> Any:
@@ -91,7 +91,7 @@ class CorrectPaperView(ServiceFormView):
         response = super().succeed(result)
         for left in result.left:
             where = f"変更中の資料「{left}」（{left.proposal}）"
-            messages.warning(self.request, f"{where}には、写せないところがありました。所管課に伝えてください。")
+            messages.warning(self.request, f"{where}には、反映できない箇所がありました。所管課に連絡してください。")
         return response
 
     def page_context(self, form: Any) -> dict[str, Any]:
@@ -101,7 +101,7 @@ class CorrectPaperView(ServiceFormView):
 class CreatePaperView(ProposalFormView):
     form_class = CreatePaperForm
     service = services.create_paper
-    submit_label = "つくる"
+    submit_label = "作成"
     template_name = "records/create_paper.html"
     success_message = ""
 
@@ -149,7 +149,7 @@ def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
         else:
             buffering.forget(request.user, paper)
             messages.success(request, "資料を保存しました。")
-            return go_to(request, "edit_paper", pk=paper.pk)
+            return go_to(request, chosen_url(request, paper.proposal) or reverse("edit_paper", args=[paper.pk]))
     context = _context(paper, layout, form) | {"buffer": None, "differences": stale}
     return answer_form(request, "records/edit_paper.html", context, invalid=True)
 
@@ -194,17 +194,17 @@ def autosave_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def discard_paper_buffer(request: HttpRequest, pk: int) -> HttpResponse:
-    """書きかけを捨てる: back to what was last saved."""
+    """一時保存を破棄: back to what was last saved."""
     paper = rules.find(_papers(), request.user, "discard_paper_buffer", pk=pk)
     buffering.forget(request.user, paper)
-    messages.success(request, "書きかけを捨て、保存した内容に戻しました。")
+    messages.success(request, "一時保存を破棄し、保存済みの内容に戻しました。")
     return go_to(request, "edit_paper", pk=pk)
 
 
 class RemovePaperView(ActionView):
     queryset = Paper.objects.in_use()
     service = services.remove_paper
-    success_message = "資料を1つ取りやめました。"
+    success_message = "資料を削除しました。"
 
     @property
     def subject(self) -> Any:
@@ -266,6 +266,6 @@ def _preview_context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict
         "missing": shown.missing,
         "missing_boxes": " ".join(shown.missing),
         "missing_links": [(form[f"text_{key}"].id_for_label, form[f"text_{key}"].label) for key in shown.missing],
-        "missing_words": "未記入",
+        "missing_words": "未入力",
         "too_long": shown.too_long,
     }

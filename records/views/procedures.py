@@ -1,6 +1,6 @@
 """必要な手続を調べる: questions, then the procedures that follow, and the proposal for them."""
 
-from typing import Any
+from typing import Any, cast
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from common.views import answer_form, go_to
+from organization.models import User
 from records.forms.procedures import INTENTIONS, QuestionsForm, StartProposalForm
 from records.kinds import kind_of
 from records.models import Partner
@@ -37,7 +38,7 @@ def _result(request: HttpRequest, plan: Plan) -> HttpResponse:
     form = StartProposalForm(data, initial={"title": plan.title}, has_new_partner=planning.has_new_partner(plan))
     if form.is_valid():
         with refusals_in(form):
-            proposal = planning.start_proposal(plan, actor=request.user, **form.cleaned_data)
+            proposal = planning.start_proposal(plan, actor=cast(User, request.user), **form.cleaned_data)
             first = proposal.records()[0]
             messages.success(request, "案件を作成しました。記録票を入力してください。")
             return go_to(request, "edit_record", kind=kind_of(first), pk=first.pk)

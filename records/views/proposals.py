@@ -10,19 +10,18 @@ from django.urls import reverse
 
 from history import changes
 from organization import rules
-from records import buffering, mentions
+from records import buffering, mentions, procedures
 from records.forms import AddRecordsForm, CopyProposalForm, CreateProposalForm, EditProposalForm
 from records.inquiring import of_file
 from records.kinds import kind_of
 from records.models import Proposal
-from records.presenting import cards, open_steps, trail_subjects
+from records.presenting import cards, trail_subjects
+from records.progress import Progress, open_actions
 from records.services import copying, drafting
 from records.supervising import earlier_parts
 from records.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
 from web.editing import ServiceFormView
 
-# What else the page of a file offers, beside the steps.
-RIGHTS = ("edit_proposal", "ask_inquiry", "number_proposal", "request_paper", "supplement_paper", "submit_papers")
 # How many earlier files the page of a new one offers to begin from; the others are found in their list.
 EARLIER = 5
 
@@ -31,26 +30,31 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     """案件: its state, its sheets, and what may be done next."""
     proposal = rules.find(PROPOSALS.with_kinds(), request.user, "view_proposal", pk=pk)
     records = proposal.records()
-    steps, rights = open_steps(request.user, proposal, records, RIGHTS)
+    rights = open_actions(request.user, proposal, records)
     papers = list(proposal.papers.in_use())
     may_edit = "edit_proposal" in rights
+    sheets = cards(request.user, records)
+    unsaved = buffering.unsaved(request.user, [*records, *papers]) if may_edit else []
     context = {
         "proposal": proposal,
-        "cards": cards(request.user, records),
+        "cards": sheets,
         "papers": papers,
-        "steps": steps,
+        "steps": Progress(proposal, sheets, papers, unsaved, rights).steps(),
+        "further": procedures.noted_for(proposal, records) if _is_own(request.user, proposal) else [],
         "may_edit": may_edit,
-        "unsaved": buffering.unsaved(request.user, [*records, *papers]) if may_edit else [],
         "earlier_parts": earlier_parts(request.user, records),
         "inquiries": of_file(request.user, proposal, records),
         "mentions": mentions.shown(request.user, proposal),
         "may_number": "number_proposal" in rights,
         "rights": rights,
         "may_ask": "ask_inquiry" in rights,
-        "may_copy": proposal.department_id in request.user.department_ids_today
-        and rules.may(request.user, "copy_proposal"),
+        "may_copy": _is_own(request.user, proposal) and rules.may(request.user, "copy_proposal"),
     }
     return render(request, "records/proposal.html", context)
+
+
+def _is_own(user: Any, proposal: Proposal) -> bool:
+    return proposal.department_id in user.department_ids_today and rules.may(user, "find_procedures")
 
 
 def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
@@ -69,7 +73,7 @@ class CreateProposalView(ServiceFormView):
     form_class = CreateProposalForm
     form_takes = {"actor": "user"}
     service = drafting.create_proposal
-    submit_label = "つくって記録票へ"
+    submit_label = "作成して次へ"
     template_name = "records/create_proposal.html"
     success_message = ""
     list_page = ("案件", "proposal_list")
@@ -85,9 +89,9 @@ class CopyProposalView(ProposalFormView):
     form_class = CopyProposalForm
     form_takes = {"actor": "user"}
     service = copying.copy_proposal
-    submit_label = "写して下書きをつくる"
+    submit_label = "複写"
     template_name = "records/copy_proposal.html"
-    success_message = "前回の案件を写して、下書きをつくりました。"
+    success_message = "前回の案件を複写して、下書きを作成しました。"
     opens_result = True
 
     def get_initial(self) -> dict[str, Any]:
@@ -117,7 +121,7 @@ class AddRecordView(ProposalFormView):
     form_class = AddRecordsForm
     form_takes = {"department": "object.department"}
     service = drafting.add_records
-    submit_label = "追加する"
+    submit_label = "追加"
     template_name = "records/add_record.html"
     success_message = ""
 

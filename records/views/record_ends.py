@@ -12,14 +12,14 @@ from records.views.base import CommentedFormView, RecordFormView, records_of
 from registry.models import ActivityVersion
 from web.editing import ServiceFormView
 
-FILED = "終了の案件をつくりました。内容を確かめて、課長の確認に出してください。"
-FILED_FOR_ANOTHER = "終了の案件を、所管課の下書きとしてつくり、所管課に知らせました。"
+FILED = "終了の案件を作成しました。内容を確認して、承認依頼を行ってください。"
+FILED_FOR_ANOTHER = "終了の案件を、所管課の下書きとして作成し、所管課に通知しました。"
 
 
 class EndRecordView(RecordFormView):
     form_class = EndRecordForm
     service = record_ends.end_record
-    submit_label = "案件をつくる"
+    submit_label = "案件を作成"
     template_name = "records/end_record.html"
     success_message = FILED
     opens_result = True
@@ -32,7 +32,7 @@ class EndActivityRecordsView(ServiceFormView):
     form_class = EndActivityRecordsForm
     form_takes = {"records": "records"}
     service = record_ends.end_activity_records
-    submit_label = "案件をつくる"
+    submit_label = "案件を作成"
     template_name = "records/end_activity_records.html"
     queryset = ActivityVersion.objects.select_related("activity", "department__parent")
     context_object_name = "activity"
@@ -58,7 +58,7 @@ class EndActivityRecordsView(ServiceFormView):
 def _first_words(activity: ActivityVersion) -> dict[str, Any]:
     """A business that is abolished has its day already: the records end with the day before."""
     return {
-        "title": f"{activity.name}の廃止にともなう記録の終了"[:200],
+        "title": f"{activity.name}の廃止に伴う記録の終了"[:200],
         "ends_on": activity.last_day,
         "reason": activity.abolition_reason or "業務の廃止",
     }
@@ -68,7 +68,7 @@ class EditEndView(CommentedFormView, RecordFormView):
     form_class = EditEndForm
     service = record_ends.edit_end
     template_name = "records/edit_end.html"
-    submit_label = "保存する"
+    submit_label = "保存"
     success_message = "終了の内容を保存しました。"
 
     def get_object(self) -> Any:

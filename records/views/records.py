@@ -20,7 +20,7 @@ from records.forms import FORMS, ReviseForm
 from records.kinds import RecordKind
 from records.models import RecordVersion
 from records.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
-from records.services import amending
+from records.services import amending, contracts
 from records.services.completing import missing_labels
 from records.services.remarks import remarks
 from records.services.supervision import is_supervised
@@ -33,7 +33,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     record = rules.find(records_of(kind), request.user, kind.view_page, pk=pk)
     marks = request.GET.get("changes") == "1"
     entries = changes.entries([record])
-    actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision"]
+    actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, actions, record)
     context = {
         "record": record,
@@ -48,6 +48,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "may_revise": record.in_force(timezone.localdate()) and "revise_record" in allowed,
         "may_end": record.in_force(timezone.localdate()) and "end_record" in allowed,
         "may_correct": not record.is_end and "correct_record" in allowed,
+        "contract_fields": _contract_fields(record) if "record_contract" in allowed else {},
         "may_complete": "complete_record" in allowed,
         "missing": missing_labels(record) if record.is_migrated else [],
         "may_supervise": record.valid_from is not None and is_supervised(record) and "supervision" in allowed,
@@ -55,6 +56,12 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "may_open_proposal": rules.may_on(request.user, "view_proposal", record.proposal),
     }
     return render(request, "records/record.html", context)
+
+
+def _contract_fields(record: RecordVersion) -> dict[str, list[str]]:
+    """What is still to be entered of an outsourcing's contract, by stage."""
+    stages = {"signing": contracts.SIGNING, "ending": contracts.ENDING} if contracts.has_contract(record) else {}
+    return {stage: contracts.open_fields(record, names) for stage, names in stages.items()}
 
 
 def _trail(record: RecordVersion) -> str:
@@ -81,9 +88,9 @@ def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespons
 class ReviseRecordView(RecordFormView):
     form_class = ReviseForm
     service = amending.revise_record
-    submit_label = "変更の案件をつくる"
+    submit_label = "変更の案件を作成"
     template_name = "records/revise_record.html"
-    success_message = "変更の案件をつくりました。"
+    success_message = "変更の案件を作成しました。"
     opens_result = True
 
     def get_initial(self) -> dict[str, Any]:
@@ -92,9 +99,9 @@ class ReviseRecordView(RecordFormView):
 
 class CorrectRecordView(RecordFormView):
     service = amending.correct_record
-    submit_label = "正誤を記入する"
+    submit_label = "正誤を登録"
     template_name = "records/correct_record.html"
-    success_message = "正誤を記入しました。"
+    success_message = "正誤を登録しました。"
 
     def get_form_class(self) -> Any:
         return FORMS[self.kwargs["kind"].code]

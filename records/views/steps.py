@@ -11,10 +11,11 @@ from django.db.models import QuerySet
 from django.forms import Textarea
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.urls import URLPattern, path
+from django.urls import URLPattern, path, reverse
 
 from common.municipality import localize
 from common.views import answer_form, go_to
+from history.errors import DomainError
 from organization import rules
 from organization.models import User
 from records import buffering
@@ -34,9 +35,15 @@ from records.forms import (
 from records.kinds import kind_of
 from records.models import CommentState, OutOfPurposeUseVersion, Proposal, RecordVersion, ReviewComment
 from records.presenting import sheet_fragment
+from records.progress import editor_url
 from records.services import inquiries, settling, steps, undoing
+from records.services.authorship import is_own_work
+from records.services.completeness import missing_fields, require_complete
+from records.services.contradictions import contradictions
+from records.services.errors import ProviderNotAsked, WrittenByAnother
 from records.services.locks import file_version, require_version
 from web.refusals import refusals_in
+from web.steps import Link
 
 
 @dataclass(frozen=True)
@@ -52,55 +59,64 @@ class StepPage:
     refuses: bool = False
 
 
+@dataclass(frozen=True)
+class Obstacle:
+    """Why a step cannot be taken, and where the user can remove the cause."""
+
+    words: str
+    remedy: Link | None = None
+
+
 PROPOSAL_STEPS = [
     StepPage(
-        "request_approval", steps.request_approval, WithoutFieldsForm, "課長の確認に出す",
-        "所管課の課長に確認を求めます。承認されるまで、内容は変えられません。", "課長の確認に出しました。",
+        "request_approval", steps.request_approval, WithoutFieldsForm, "承認依頼",
+        "内容を確認して、課長に承認を依頼します。依頼後は、差し戻されない限り編集できません。",
+        "課長に承認を依頼しました。",
     ),
     StepPage(
-        "submit_proposal", steps.submit_proposal, WithoutFieldsForm, "提出する",
-        "自ら起案した案件を、課長として直接提出します。その旨が履歴に残ります。", "情報公開課へ提出しました。",
+        "submit_proposal", steps.submit_proposal, WithoutFieldsForm, "提出",
+        "自ら起案した案件を、課長として直接提出します。その旨が変更履歴に残ります。", "情報公開課へ提出しました。",
     ),
     StepPage(
-        "approve_proposal", steps.approve_proposal, WithoutFieldsForm, "承認して提出する",
-        "個人情報保護管理責任者として承認し、情報公開課へ提出します。目的外利用は、提供する課にも見えるようになります。",
+        "approve_proposal", steps.approve_proposal, WithoutFieldsForm, "承認",
+        "個人情報保護管理責任者として承認し、情報公開課へ提出します。目的外利用は、提供する課にも表示されます。",
         "承認し、情報公開課へ提出しました。",
     ),
     StepPage(
-        "send_back_proposal", steps.send_back_proposal, ReasonForm, "担当へ差し戻す",
+        "send_back_proposal", steps.send_back_proposal, ReasonForm, "差戻し",
         "理由を添えて、課の担当に戻します。", "担当へ差し戻しました。", refuses=True,
     ),
     StepPage(
-        "return_proposal", steps.return_proposal, ReasonForm, "差し戻す",
-        "理由を添えて、所管課に戻します。直したあと、課長がもう一度承認します。",
+        "return_proposal", steps.return_proposal, ReasonForm, "差戻し",
+        "理由を添えて、所管課に戻します。修正後は、改めて課長の承認が必要です。",
         "所管課へ差し戻しました。", refuses=True,
     ),
     StepPage(
-        "accept_proposal", settling.accept_proposal, AcceptForm, "受理する",
-        "審議会への経路を確かめて受理します。報告する記録票は、適用日から効力をもちます。", "受理しました。",
+        "accept_proposal", settling.accept_proposal, AcceptForm, "受理",
+        "審議会への経路を確認して受理します。報告する記録票は、適用日から効力が生じます。", "受理しました。",
     ),
     StepPage(
-        "decide_proposal", settling.decide_proposal, DecideForm, "決定を記入する",
-        "諮問した記録票に、審議会の日付と諮問番号を書き込みます。", "審議会の決定を記入しました。",
+        "decide_proposal", settling.decide_proposal, DecideForm, "決定を登録",
+        "諮問した記録票に、審議会の日付と諮問番号を記載します。", "審議会の決定を登録しました。",
     ),
     StepPage(
-        "reject_proposal", settling.reject_proposal, RejectForm, "不承認を記入する",
-        "諮問した記録票に、審議会の日付と諮問番号を書き込み、不承認とします。効力は生じません。",
-        "審議会の不承認を記入しました。", refuses=True,
+        "reject_proposal", settling.reject_proposal, RejectForm, "不承認を登録",
+        "諮問した記録票に、審議会の日付と諮問番号を記載し、不承認とします。効力は生じません。",
+        "審議会の不承認を登録しました。", refuses=True,
     ),
     StepPage(
-        "report_proposal", settling.report_proposal, ReportForm, "報告済にする",
-        "事前一括承認基準などにより報告した記録票を、報告済にします。審議会事項のらんは空欄のままです。",
-        "報告済にしました。",
+        "report_proposal", settling.report_proposal, ReportForm, "報告を登録",
+        "事前一括承認基準などにより報告した記録票を、報告済みにします。審議会事項の欄は空欄のままです。",
+        "審議会への報告を登録しました。",
     ),
     StepPage(
-        "undo_decision", undoing.undo_decision, ReasonForm, "結果を取り消す",
-        "誤って記入した審議会の結果を取り消します。書き込んだ日付と諮問番号は消え、案件は審議会を待つ状態に戻ります。"
-        "取り消したことと理由は、履歴に残ります。", "審議会の結果を取り消しました。", refuses=True,
+        "undo_decision", undoing.undo_decision, ReasonForm, "結果の取消し",
+        "誤って登録した審議会の結果を取り消します。日付と諮問番号は削除され、審議待ちに戻ります。"
+        "取消しとその理由は、変更履歴に残ります。", "審議会の結果を取り消しました。", refuses=True,
     ),
     StepPage(
-        "withdraw_proposal", steps.withdraw_proposal, ReasonForm, "取り下げる",
-        "この案件を取り下げます。もとに戻すことはできません。", "取り下げました。", refuses=True,
+        "withdraw_proposal", steps.withdraw_proposal, ReasonForm, "取下げ",
+        "この案件を取り下げます。元に戻すことはできません。", "取り下げました。", refuses=True,
     ),
 ]  # fmt: skip
 
@@ -118,12 +134,12 @@ SETTLING = {"accept_proposal", "decide_proposal", "reject_proposal", "report_pro
 
 PROVIDER_STEPS = [
     StepPage(
-        "confirm_provision", steps.confirm_provision, ConfirmForm, "確認する",
-        "提供する側の課として、この目的外利用に支障がないことを確認します。", "提供課の確認を記入しました。",
+        "confirm_provision", steps.confirm_provision, ConfirmForm, "確認",
+        "提供する側の課として、この目的外利用に支障がないことを確認します。", "提供課の確認を登録しました。",
     ),
     StepPage(
-        "object_to_provision", steps.object_to_provision, ObjectForm, "異議を出す",
-        "提供する側の課として、異議とその理由を情報公開課に伝えます。", "異議を記入しました。", refuses=True,
+        "object_to_provision", steps.object_to_provision, ObjectForm, "異議の申出",
+        "提供する側の課として、異議とその理由を情報公開課に伝えます。", "異議を申し出ました。", refuses=True,
     ),
 ]  # fmt: skip
 
@@ -163,6 +179,7 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
         context["comments"] = comments
         waiting = [one for one in comments if one.state == CommentState.OPEN]
         context["heeded"] = [one for one in waiting if one.field in since_return.get(one.record, {})]
+        context["fresh"] = [one for one in comments if one.state == CommentState.UNDER_REVIEW]
         context["may_comment"] = rules.may_on(request.user, "comment_on_proposal", proposal)
     if page.action in HANDING_ON:
         context["unsaved"] = buffering.unsaved(request.user, [*records, *proposal.papers.in_use()])
@@ -170,9 +187,33 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
         context["checks"] = checks = check_file(proposal)
         if page.refuses and request.GET.get("copy") == "checks":
             form.initial["reason"] = "\n".join(filter(None, [initial["reason"], _open_warnings(checks)]))
+        if not page.refuses:
+            context["obstacle"] = _obstacle(page, proposal, records, checks, request.user)
     context["otherwise"] = REVIEWS.get(page.action)
     template = "records/review.html" if page.action in REVIEWS else "records/step.html"
     return answer_form(request, template, context, invalid=form.is_bound)
+
+
+def _obstacle(
+    page: StepPage, proposal: Proposal, records: list[RecordVersion], checks: Checks, user: User
+) -> Obstacle | None:
+    """What the step's service would refuse, said in place of its button."""
+    try:
+        if page.action == "submit_proposal" and not is_own_work(proposal, user):
+            raise WrittenByAnother
+        if checks.stops:
+            require_complete(records)
+        if page.action == "accept_proposal":
+            settling.require_confirmed(records)
+    except (WrittenByAnother, ProviderNotAsked) as refusal:
+        return Obstacle(str(refusal))
+    except DomainError as refusal:
+        if page.action not in HANDING_ON:
+            return Obstacle(str(refusal))
+        faulty = (one for one in records if missing_fields(one) or contradictions(one))
+        url = editor_url(next(faulty, records[0])) if records else reverse("add_record", args=[proposal.pk])
+        return Obstacle(str(refusal), Link("記録票を修正" if records else "記録票を追加", url))
+    return None
 
 
 def _sheets(
@@ -194,8 +235,8 @@ def _sheets(
             kind_of(record),
             sheet_fragment(record, marks_changes=True),
             [
-                ("差戻しのあとの直し", "差戻しのとき", boxes(record, since_return.get(record, {}))),
-                ("前回承認との比べ", "前回承認", boxes(record, compared(record))),
+                ("差戻し後の修正", "差戻し時", boxes(record, since_return.get(record, {}))),
+                ("前回承認との比較", "前回承認", boxes(record, compared(record))),
             ],
         )
         for record in records

@@ -2,16 +2,18 @@
 //
 //   data-autosave-url      where the form's fields are posted, 300 ms after a pause in typing
 //   data-preview-target    selector of the element that takes the answer (a fragment of HTML; hx-swap-oob works in it)
+//   data-save-before       selector of links that save the form first; their path is sent as `then`
+//   data-unsaved           the form holds input that is not saved; set by the server or by typing
 //   [data-saved]           the line (role=status) that says when it was saved, or that it was not
 //
 // The answer: 2xx or 422 with the fragment. 409 with words: no longer to be edited; they are shown, nothing is tried again.
 // A redirect, 401 or 403 means that the session has ended: the text stays.
-import { markSaved, PATIENCE_MS, refreshToken } from "./guard.js";
+import { markSaved, PATIENCE_MS, refreshToken, sendAfter } from "./guard.js";
 import { element, NOT_SAVED, RETRY_MS, savedNow } from "./saving.js";
 import { afterPause, typedBefore } from "./typing.js";
 
 const SESSION_ENDED =
-  "ログインの期限が切れました。入力した内容はこの画面に残っています。別のタブでログインしてから、「再度保存」を押してください。";
+  "ログインの期限が切れました。入力した内容はこの画面に残っています。別のタブでログインしてから、「再試行」を押してください。";
 const busy = new WeakMap(); // form -> "sending" | "again": one request at a time, so that an older one cannot win
 
 const line = () => document.querySelector("[data-saved]");
@@ -26,7 +28,7 @@ const say = (text, kind, ...more) => {
 const sessionEnded = (form) => {
   form.dataset.sessionEnded = "yes";
   const login = element("a", "ログイン画面を開く", { href: "/", target: "_blank" });
-  const again = element("button", "再度保存", { type: "button", className: "btn btn-s" });
+  const again = element("button", "再試行", { type: "button", className: "btn btn-s" });
   again.addEventListener("click", () => save(form));
   say(SESSION_ENDED, "ng", login, again);
 };
@@ -59,7 +61,7 @@ const post = async (form) => {
   show(form, await answer.text());
   if (busy.get(form) === "again") return; // more was typed meanwhile: that is not saved yet
   markSaved(form);
-  say(savedNow(), "ok");
+  say(savedNow());
 };
 
 const save = async (form) => {
@@ -70,7 +72,10 @@ const save = async (form) => {
   if (form.dataset.sending) return;
   busy.set(form, "sending");
   try {
-    await post(form);
+    const request = post(form);
+    // A draft that arrived after 保存 would make the saved form look unsaved.
+    sendAfter(form, request.catch(() => {}));
+    await request;
   } catch {
     say(NOT_SAVED, "warn");
     setTimeout(save, RETRY_MS, form);
@@ -89,7 +94,22 @@ const formOf = (event) => {
 document.addEventListener("input", (event) => formOf(event) && pause.typed(event, formOf(event)));
 document.addEventListener("compositionstart", (event) => formOf(event) && pause.composes(formOf(event)));
 document.addEventListener("compositionend", (event) => formOf(event) && pause.composed(formOf(event)));
-for (const form of document.querySelectorAll("form[data-autosave-url]")) if (typedBefore(form)) save(form);
+document.addEventListener("input", (event) => formOf(event)?.setAttribute("data-unsaved", ""));
+for (const form of document.querySelectorAll("form[data-autosave-url]")) {
+  if (!typedBefore(form)) continue;
+  form.setAttribute("data-unsaved", "");
+  save(form);
+}
+
+document.addEventListener("click", (event) => {
+  const form = document.querySelector("form[data-save-before][data-unsaved]");
+  const link = form && event.target.closest(form.dataset.saveBefore);
+  if (!link || link.hash || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  const button = element("button", "", { type: "submit", name: "then", value: link.pathname, hidden: true });
+  form.append(button);
+  form.requestSubmit(button);
+});
 
 // From guard.js: the server did not answer, and what was typed last is still to be kept.
 document.addEventListener("unsent", (event) => {

@@ -22,6 +22,7 @@ document.addEventListener("click", (event) => {
   const fields = fieldsOf(box.dataset.field, box.closest("[data-prefix]")?.dataset.prefix);
   const field = fields.find((one) => one.checked) ?? fields[0];
   if (!field) return;
+  field.closest("details")?.setAttribute("open", "");
   field.focus();
   field.scrollIntoView({ block: "center" });
 });

@@ -78,9 +78,9 @@ def open_from_the_menu(page: Page, label: str) -> None:
 def create_proposal(page: Page, title: str) -> None:
     """From the list to an empty file."""
     page.goto("/proposals/")
-    page.get_by_role("link", name="案件をつくる").click()
+    page.get_by_role("link", name="案件を作成").click()
     field(page, "件名").fill(title)
-    page.get_by_role("button", name="つくって記録票へ").click()
+    page.get_by_role("button", name="作成して次へ").click()
     expect(heading(page)).to_have_text("記録票の追加")
 
 
@@ -89,14 +89,23 @@ def add_records(page: Page, kind: str, businesses: list[str]) -> None:
     page.get_by_label(kind).check()
     for business in businesses:
         page.get_by_label(business).check()
-    page.get_by_role("button", name="追加する").click()
+    page.get_by_role("button", name="追加").click()
     expect(page.get_by_role("heading", name="印刷プレビュー")).to_be_visible()
 
 
 def fill(page: Page, texts: dict[str, str]) -> None:
     """Type into the fields with these labels."""
     for label, text in texts.items():
-        field(page, label).fill(text)
+        unfolded(field(page, label)).fill(text)
+
+
+def unfolded(target):
+    """`target`, after opening the fold that hides it."""
+    fold = target.locator("xpath=ancestor::details[not(@open)]/summary")
+    target.wait_for(state="attached")
+    if fold.count():
+        fold.first.click()
+    return target
 
 
 def save(page: Page) -> None:
@@ -111,7 +120,7 @@ def file_collection(page: Page, **changes: str) -> None:
     add_records(page, "電算結合記録票", list(COLLECTION_SHEETS))
     fill(page, COLLECTION | changes)
     save(page)
-    page.get_by_role("button", name="案件へ進む").click()
+    page.get_by_role("button", name="保存して案件に戻る").click()
     expect(heading(page)).to_have_text(COLLECTION_TITLE)
 
 
@@ -133,12 +142,12 @@ def take_step(page: Page, link: str, button: str = "", texts: dict[str, str] | N
 def accept_for_the_council(page: Page) -> None:
     """From the file's page through the acceptance: every sheet goes by 諮問, as a ward with an internal meeting may."""
     internal_meeting()
-    page.get_by_role("link", name="受理する", exact=True).click()
+    page.get_by_role("link", name="受理", exact=True).click()
     choices = page.get_by_role("radio", name=re.compile("^諮問する"))
     expect(choices.first).to_be_visible()
     for choice in choices.all():
         choice.check()
-    page.get_by_role("button", name="受理する", exact=True).click()
+    page.get_by_role("button", name="受理", exact=True).click()
     page.wait_for_url(re.compile(r"/proposals/\d+/$"))
 
 

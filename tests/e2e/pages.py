@@ -457,6 +457,7 @@ def in_force():
     decided = LinkageVersion.objects.get(status="decided")
     use = OutOfPurposeUseVersion.objects.filter(status="accepted", valid_to__isnull=True).get()
     consulted = Proposal.objects.filter(status="accepted", linkageversions__isnull=False).first()
+    outsourced = OutsourcingVersion.objects.filter(valid_from__isnull=False).earliest("pk")
     return [
         Page("view_proposal", "kansa", [consulted.pk]),
         Page("proposal_history", "kansa", [consulted.pk]),
@@ -473,6 +474,7 @@ def in_force():
         Page("revise_record", "hoiku-tanto", [LINKAGE, decided.pk]),
         Page("correct_record", "kokai-tanto", [LINKAGE, decided.pk]),
         *supervised(decided),
+        Page("record_contract", "kokai-tanto", [OUTSOURCING, outsourced.pk]),
         Page("answer_ending", "hoiku-tanto", [LINKAGE, decided.pk]),
         Page("correct_record", "kokai-tanto", [OUT_OF_PURPOSE, use.pk]),
     ]

@@ -82,6 +82,6 @@ def test_a_title_too_long_is_refused_with_its_length_and_kept_to_the_last_charac
     page.goto("/proposals/new/")
     field(page, "件名").focus()
     page.keyboard.insert_text("長" * 10_000)
-    assert send(page, "つくって記録票へ") == 422
+    assert send(page, "作成して次へ") == 422
     expect_refusal(page, "件名", "件名は200文字以内で入力してください（現在10000文字です）。")
     expect(field(page, "件名")).to_have_value("長" * 10_000)

@@ -7,7 +7,7 @@ from signin.models import FormBuffer
 from tests.e2e.filing import field, heading
 from tests.e2e.test_incident_case import SUMMARY, TITLE, day, report
 
-SAVED = "分に一時保存しました"
+SAVED = "分に一時保存"
 
 
 @pytest.fixture

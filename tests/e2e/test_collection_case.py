@@ -32,30 +32,29 @@ def test_from_the_first_page_to_three_decided_papers(ward):
         sign_in(page, username)
 
     file_collection(clerk, 電算結合の目的=PURPOSE.replace("および", "及び"))
-    take_step(clerk, "課長の確認に出す")
+    take_step(clerk, "承認依頼")
     expect(state(clerk)).to_have_text("課長承認待ち")
     approve(head)
 
     open_waiting(office, COLLECTION_TITLE)
-    take_step(office, "差し戻す", texts={"理由": RETURN_REASON})
+    take_step(office, "差戻し", texts={"理由": RETURN_REASON})
 
     open_waiting(clerk, COLLECTION_TITLE)
     expect(clerk.get_by_text(RETURN_REASON)).to_be_visible()
     expect(state(clerk)).to_contain_text("差戻し")
-    clerk.get_by_role("link", name="編集する").first.click()
+    clerk.get_by_role("link", name="編集", exact=True).first.click()
     field(clerk, "電算結合の目的").fill(PURPOSE)
     save(clerk)
-    clerk.get_by_role("button", name="案件へ進む").click()
-    take_step(clerk, "課長の確認に出す")
+    clerk.get_by_role("button", name="保存して案件に戻る").click()
+    take_step(clerk, "承認依頼")
     approve(head)
 
     open_waiting(office, COLLECTION_TITLE)
     accept_for_the_council(office)
     take_step(
         office,
-        "審議会の決定を記入する",
-        "決定を記入する",
-        {"審議会の日付": format_date(timezone.localdate(), "short"), "諮問番号": "第26号"},
+        "決定を登録",
+        texts={"審議会の日付": format_date(timezone.localdate(), "short"), "諮問番号": "第26号"},
     )
     expect(state(office)).to_have_text("決定")
 
@@ -73,5 +72,5 @@ def test_from_the_first_page_to_three_decided_papers(ward):
 
 def approve(head):
     open_waiting(head, COLLECTION_TITLE)
-    take_step(head, "承認して提出する")
+    take_step(head, "承認")
     expect(state(head)).to_have_text("提出済")

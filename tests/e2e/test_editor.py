@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from records.models import LinkageVersion
 from tests.e2e.drafts import FILLED, collection_draft, use_draft
-from tests.e2e.filing import field, save
+from tests.e2e.filing import field, save, unfolded
 from tests.e2e.keyboard import with_the_pointer
 from tests.ui.test_typing import compose, press_enter_to_the_input_method
 
@@ -42,7 +42,7 @@ def editor(ward, draft):
 def test_the_sheet_follows_the_typing(editor):
     field(editor, "電算結合の目的").press_sequentially("預金調査")
     field(editor, "結合年月日").press_sequentially("R4.6")
-    field(editor, "業務登録番号").press_sequentially("０７０１－０１")
+    unfolded(field(editor, "業務登録番号")).press_sequentially("０７０１－０１")
     expect(box(editor, "purpose")).to_have_text("預金調査")
     expect(box(editor, "linked_on")).to_contain_text("令和4年6月")
     expect(editor.locator('.sheet [data-field="activity_number"]')).to_have_text([*"0701", "", *"01", ""])
@@ -62,7 +62,7 @@ def test_what_is_typed_before_the_scripts_have_come_is_shown_and_kept_too(ward, 
         page.wait_for_timeout(20)
     held[0].continue_()
     expect(box(page, "purpose")).to_have_text("預金調査")
-    expect(page.locator("[data-saved]")).to_contain_text("に一時保存しました")
+    expect(page.locator("[data-saved]")).to_contain_text("に一時保存")
 
 
 def test_an_untouched_editor_sends_nothing_by_itself(ward, draft):
@@ -106,9 +106,9 @@ def test_the_list_of_sheets_says_of_the_open_one_what_it_lacks_now(ward):
     editor = ward.window("shuno-tanto")
     editor.goto(f"/records/linkage/{collection_draft([BUSINESS], **FILLED).pk}/edit/")
     line = editor.locator(".secs [aria-current]")
-    expect(line).to_contain_text("記入済み")
+    expect(line).to_contain_text("入力済み")
     field(editor, "電算結合の目的").fill("")
-    expect(line).to_contain_text("不足あり")
+    expect(line).to_contain_text("未入力あり")
 
 
 def test_a_link_of_what_is_missing_leads_to_its_field(editor):
@@ -118,20 +118,20 @@ def test_a_link_of_what_is_missing_leads_to_its_field(editor):
 
 def test_what_was_typed_survives_closing_the_window(ward, draft, editor):
     field(editor, "電算結合の目的").press_sequentially("書きかけの目的")
-    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存しました")
+    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存")
     editor.close()
     page = ward.window("shuno-tanto")
     page.goto(f"/records/linkage/{draft.pk}/edit/")
-    expect(page.get_by_text("の書きかけを表示しています")).to_be_visible()
+    expect(page.get_by_text("の一時保存を表示しています")).to_be_visible()
     expect(field(page, "電算結合の目的")).to_have_value("書きかけの目的")
     expect(box(page, "purpose")).to_have_text("書きかけの目的")
     ward.settle()
     assert LinkageVersion.objects.get(pk=draft.pk).purpose == ""
 
-    page.get_by_role("button", name="書きかけを捨てる").click()
-    expect(page.get_by_text("書きかけを捨て、保存した内容に戻しました。")).to_be_visible()
+    page.get_by_role("button", name="一時保存を破棄").click()
+    expect(page.get_by_text("一時保存を破棄し、保存済みの内容に戻しました。")).to_be_visible()
     expect(field(page, "電算結合の目的")).to_have_value("")
-    expect(page.get_by_text("の書きかけを表示しています")).to_have_count(0)
+    expect(page.get_by_text("の一時保存を表示しています")).to_have_count(0)
 
 
 def test_enter_and_the_enter_of_a_conversion_save_nothing(ward, draft, editor):
@@ -152,8 +152,8 @@ def test_one_saving_writes_the_same_into_the_three_sheets(ward):
     page.goto(f"/records/linkage/{first.pk}/edit/")
     expect(page.get_by_label("3枚とも同じ内容に")).to_be_checked()
     field(page, "電算結合の目的").fill(FILLED["purpose"])
-    save(page)
-    page.get_by_role("link", name=BUSINESS).click()
+    page.get_by_role("link", name=BUSINESS).click()  # leaving for another sheet saves this one
+    expect(page.locator(".messages")).to_contain_text("保存しました")
     expect(field(page, "電算結合の目的")).to_have_value(FILLED["purpose"])
     expect(field(page, "業務の名称")).to_have_value(BUSINESS)
 
@@ -162,7 +162,7 @@ def test_the_editor_fills_the_window_and_stays_where_it_is_when_it_saves(ward, d
     frame = editor.locator(".editor")
     place = frame.bounding_box()
     field(editor, "電算結合の目的").press_sequentially("預金調査")
-    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存しました")
+    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存")
     assert frame.bounding_box() == place
     assert editor.evaluate(HEIGHT) == editor.viewport_size["height"]
 

@@ -115,7 +115,7 @@ def test_axe_finds_nothing_on_a_refused_form_and_on_a_page_that_does_not_exist(w
     page = ward.window("shuno-tanto")
     page.goto("/proposals/new/")
     assert any(url.endswith(".js") for url in page.evaluate(MEASURES)[0])  # what is weighed above are all files
-    page.get_by_role("button", name="つくって記録票へ").click()
+    page.get_by_role("button", name="作成して次へ").click()
     page.get_by_role("alert").wait_for()
     assert axe_findings(page) + too_wide(page) == []
     assert page.goto("/proposals/999999/").status == 404

@@ -249,25 +249,25 @@ def carry_a_proposal(city, clerk, head, office):
     fill(clerk, typed | partner | {"結合年月日": today(), "個人情報保護管理責任者": "市民税課長"})
     clerk.get_by_role("textbox", name=re.compile("^提供する")).fill("氏名、住所")
     filing.save(clerk)
-    press(clerk, "button", "案件へ進む")
+    press(clerk, "button", "保存して案件に戻る")
     proposal = clerk.url
 
     press(clerk, "link", "資料を追加")
     clerk.get_by_label("電算結合の資料").check()
-    press(clerk, "button", "つくる")
+    press(clerk, "button", "作成")
     for box in clerk.locator("main textarea[id^=id_text_]:visible").all():
         box.fill(box.input_value() + "見本")
     filing.save(clerk)
     clerk.goto(proposal)
     assert "【市が講じる保護措置】" in city.paper(clerk, re.compile("^印刷"))
 
-    filing.take_step(clerk, "課長の確認に出す")
+    filing.take_step(clerk, "承認依頼")
     filing.open_waiting(head, PROPOSAL)
-    filing.take_step(head, "承認して提出する")
+    filing.take_step(head, "承認")
     filing.open_waiting(office, PROPOSAL)
-    press(office, "link", "受理する")
-    office.get_by_role("radio", name="審議会に報告するとき").check()
-    press(office, "button", "受理する")
+    press(office, "link", "受理")
+    office.get_by_role("radio", name="審議会に報告する場合").check()
+    press(office, "button", "受理")
     assert "見本情報株式会社" in city.paper(office, "様式を印刷")
 
 

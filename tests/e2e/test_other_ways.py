@@ -59,7 +59,7 @@ def test_in_forced_colours_focus_place_changes_and_pictures_are_seen(ward):
 def test_the_cursor_starts_at_the_summary_of_a_refused_form(ward):
     page = ward.window("shuno-tanto")
     page.goto("/proposals/new/")
-    page.get_by_role("button", name="つくって記録票へ").click()
+    page.get_by_role("button", name="作成して次へ").click()
     expect(page.get_by_role("alert")).to_be_focused()
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
@@ -70,18 +70,18 @@ def test_the_whole_filing_without_scripts(ward):
     clerk, head = (ward.window(java_script_enabled=False) for _person in range(2))
     sign_in(clerk, "shuno-tanto")
     file_collection(clerk)
-    take_step(clerk, "課長の確認に出す")
+    take_step(clerk, "承認依頼")
     expect(state(clerk)).to_have_text("課長承認待ち")
     sign_in(head, "shuno-kacho")
     head.get_by_role("link", name=COLLECTION_TITLE).first.click()
-    take_step(head, "承認して提出する")
+    take_step(head, "承認")
     expect(state(head)).to_have_text("提出済")
 
 
 def test_the_sheet_stands_beside_the_fields_without_scripts(ward):
     page = ward.window("shuno-tanto", java_script_enabled=False)
     file_collection(page)
-    page.get_by_role("link", name="編集する").first.click()
+    page.get_by_role("link", name="編集", exact=True).first.click()
     expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(PURPOSE)
     field(page, "結合年月日").fill("令和4年2月30日")
     page.get_by_role("button", name="保存", exact=True).click()

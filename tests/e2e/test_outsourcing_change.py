@@ -47,11 +47,11 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
     clerk, head, office = (ward.window(name) for name in ("zeimu-tanto", "zeimu-kacho", "kokai-tanto"))
 
     clerk.goto(before.get_absolute_url())
-    clerk.get_by_role("link", name="変更の案件をつくる").click()
+    clerk.get_by_role("link", name="変更の案件を作成").click()
     fill(clerk, {"件名": TITLE, "理由": REASON})
-    clerk.get_by_role("button", name="変更の案件をつくる").click()
+    clerk.get_by_role("button", name="変更の案件を作成").click()
     expect(heading(clerk)).to_have_text(TITLE)
-    clerk.get_by_role("link", name="編集する").first.click()
+    clerk.get_by_role("link", name="編集", exact=True).first.click()
 
     expect(clerk.locator(".sheet .change-note")).to_contain_text(
         "令和4年4月1日から効力のある記録票の内容からの変更箇所"
@@ -61,18 +61,18 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
     fill(clerk, {"以降継続の初日": "R7.4"})
     expect(clerk.locator('.sheet [data-field="period_from"]')).to_contain_text("令和7年4月")
     save(clerk)
-    clerk.get_by_role("button", name="案件へ進む").click()
+    clerk.get_by_role("button", name="保存して案件に戻る").click()
 
     paper_of_the_change(clerk)
     clerk.goto(f"/proposals/{Paper.objects.latest('pk').proposal_id}/")
-    take_step(clerk, "課長の確認に出す")
+    take_step(clerk, "承認依頼")
     open_waiting(head, TITLE)
-    take_step(head, "承認して提出する")
+    take_step(head, "承認")
     open_waiting(office, TITLE)
     accept_for_the_council(office)
     day = timezone.localdate()
     texts = {"審議会の日付": format_date(day, "short"), "諮問番号": "11"}
-    take_step(office, "審議会の決定を記入する", "決定を記入する", texts)
+    take_step(office, "決定を登録", texts=texts)
     expect(state(office)).to_have_text("決定")
     ward.settle()
 
@@ -81,7 +81,7 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
     assert (before.valid_to, after.valid_from, after.consultation_number) == (after.valid_from, after.valid_from, "11")
     office.goto(after.get_absolute_url())
     expect(office.locator(".sheet .chg")).to_have_count(0)
-    office.get_by_role("link", name="変更箇所を示す").click()
+    office.get_by_role("link", name="変更箇所を表示").click()
     assert marked(office, "work") == fold(MARKED)
     link = office.get_by_role("link", name="様式を印刷").get_attribute("href")
     address = f"/records/outsourcing/{after.pk}/sheet.pdf"
@@ -101,8 +101,8 @@ def paper_of_the_change(page):
     old = Paper.objects.get(layout_code="paper-outsourcing-change")
     page.get_by_role("link", name="資料を追加").click()
     page.get_by_label("外部委託の一部変更の資料").check()
-    page.get_by_label("もとにする資料").select_option(str(old.pk))
-    page.get_by_role("button", name="つくる").click()
+    page.get_by_label("複写元の資料").select_option(str(old.pk))
+    page.get_by_role("button", name="作成").click()
     content = page.locator("#id_text_content")
     content.fill(content.input_value() + "\n(2)軽自動車税の納付相談の受付")
     assert marked(page, "content") == "軽自動車税の納付相談の受付"  # its number is no word

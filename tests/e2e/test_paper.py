@@ -40,7 +40,7 @@ def editor(ward):
     page.goto(f"/proposals/{draft.proposal_id}/")
     page.get_by_role("link", name="資料を追加").click()
     page.get_by_label("電算結合の資料").check()
-    page.get_by_role("button", name="つくる").click()
+    page.get_by_role("button", name="作成").click()
     expect(page.get_by_role("heading", name="印刷プレビュー")).to_be_visible()
     return page
 
@@ -69,9 +69,9 @@ def test_a_change_of_an_earlier_paper_is_marked_on_screen_and_paper(ward):
     page = ward.window("zeimu-tanto")
     page.goto(f"/proposals/{outsourcing_change().pk}/papers/new/")
     page.get_by_label("外部委託の一部変更の資料").check()
-    page.get_by_label("もとにする資料").select_option(str(old.pk))
-    page.get_by_role("button", name="つくる").click()
-    field(page, "どの内容からの変更か").fill("平成25年1月17日審議会承認済")
+    page.get_by_label("複写元の資料").select_option(str(old.pk))
+    page.get_by_role("button", name="作成").click()
+    field(page, "変更前の内容の名称").fill("平成25年1月17日審議会承認済")
     place = page.locator("#id_text_start")
     place.fill("平成２５年５月")
     expect(box(page, "start").locator(".chg")).to_have_text("平成２５年５月")
@@ -89,10 +89,10 @@ def test_a_change_of_an_earlier_paper_is_marked_on_screen_and_paper(ward):
 def test_what_was_typed_survives_closing_the_window(ward, editor):
     address = editor.url
     field(editor, "1 概要").fill("書きかけの概要")
-    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存しました")
+    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存")
     editor.close()
     page = ward.window("shuno-tanto")
     page.goto(address)
     expect(field(page, "1 概要")).to_have_value("書きかけの概要")
-    page.get_by_role("button", name="書きかけを捨てる").click()
+    page.get_by_role("button", name="一時保存を破棄").click()
     expect(field(page, "1 概要")).to_have_value("")

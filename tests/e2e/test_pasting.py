@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 from records.kinds import PROVISION
 from records.models import EditBuffer
 from tests.e2e.drafts import sheet_draft
+from tests.e2e.filing import unfolded
 
 # As Excel copies them: a cell with a line break in quotes, a line end behind the last row. 「丙」 is no choice,
 # 「経　由」 is one in spite of the unseen mark before it.
@@ -43,13 +44,13 @@ def test_copied_cells_fill_the_rows_are_previewed_and_can_be_taken_back(ward):
     def typed():
         return rows.evaluate_all("rows => rows.map(row => [...row.querySelectorAll('.in')].map(box => box.value))")
 
-    table.get_by_label("区別").first.focus()
+    unfolded(table.get_by_label("区別").first).focus()
     paste(page, COPIED)
     assert typed() == PASTED
     expect(table.get_by_role("group", name="4行目")).to_be_visible()
     for words in ("4行を貼り付けました", "3行目の「区別」に、「丙」は入力できません", "右の1列は"):
         expect(said).to_contain_text(words)
-    expect(page.locator("[data-saved]")).to_contain_text("に一時保存しました")
+    expect(page.locator("[data-saved]")).to_contain_text("に一時保存")
     ward.settle()
     assert EditBuffer.objects.get().data["onward_partners.name"] == [row[1] for row in PASTED]
     record.refresh_from_db()
@@ -66,7 +67,7 @@ def test_copied_cells_fill_the_rows_are_previewed_and_can_be_taken_back(ward):
     paste(page, "一社\r\n二社\r\n")
     expect(said).to_contain_text("2行を貼り付けました")
     other = page.locator("[data-rows]", has=page.locator('[name^="ground_documents."]'))
-    other.locator("input").first.focus()
+    unfolded(other.locator("input").first).focus()
     paste(page, "通知\r\n協定\r\n")
     expect(other.get_by_role("status")).to_contain_text("2行を貼り付けました")
     expect(said).to_be_empty()  # its button would undo the paste of the other table

@@ -43,7 +43,7 @@ def test_the_edit_page_of_the_collection_case(ward, album):
     place.fill("")
     place.press_sequentially("R4.6")
     page.locator(".echo", has_text="令和4年6月").wait_for()
-    page.locator("[data-saved]", has_text="に一時保存しました").wait_for()
+    page.locator("[data-saved]", has_text="に一時保存").wait_for()
     page.locator('.sheet [data-field="linked_on"]', has_text=re.compile("令和4年6月")).wait_for()
     place.evaluate("field => field.scrollIntoView({block: 'center'})")
     page.screenshot(path=album / "edit.png")
@@ -54,7 +54,9 @@ def test_the_checks_of_a_paper(ward, album):
     paper = Paper.objects.get(layout_code="paper-linkage", proposal__status="draft")
     page = ward.window("koseki-tanto")
     page.goto(f"/proposals/{paper.proposal_id}/checks/")
-    page.get_by_role("heading", name="K2").evaluate("heading => heading.scrollIntoView({block: 'center'})")
+    page.get_by_role("heading", name="取扱いの記録と突合").evaluate(
+        "heading => heading.scrollIntoView({block: 'center'})"
+    )
     page.screenshot(path=album / "checks.png")
     assert size(album / "checks.png") == (1366, 768)
 

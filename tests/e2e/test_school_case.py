@@ -23,6 +23,7 @@ from tests.e2e.filing import (
     sign_in,
     state,
     take_step,
+    unfolded,
 )
 
 pytestmark = pytest.mark.sweep
@@ -55,19 +56,18 @@ def test_from_the_draft_to_the_reported_paper(ward):
     clerk.wait_for_url(re.compile(r"/proposals/\d+/$"))
     schools.goto(clerk.url)
     expect(schools.get_by_role("heading", level=1)).to_contain_text("見つかりません")
-    take_step(clerk, "課長の確認に出す")
+    take_step(clerk, "承認依頼")
     open_waiting(head, SCHOOL_TITLE)
-    take_step(head, "承認して提出する")
+    take_step(head, "承認")
 
     open_waiting(office, SCHOOL_TITLE)
-    office.get_by_role("link", name="受理する").click()
-    office.get_by_role("button", name="受理する").click()
-    expect(office.get_by_role("alert")).to_contain_text("提供する課の確認がまだです")
+    expect(office.get_by_text("提供課の確認後に受理できます。")).to_be_visible()
+    expect(office.get_by_role("link", name="受理", exact=True)).to_have_count(0)
 
     open_waiting(schools, SCHOOL_TITLE)
-    take_step(schools, "提供課として確認する", "確認する")
+    take_step(schools, "確認")
     open_waiting(office, SCHOOL_TITLE)
-    take_step(office, "受理する")
+    take_step(office, "受理")
     expect(office.get_by_text("効力あり")).to_have_count(0)  # its 期間 ended with the fiscal year 2022
     use = filed_use(ward)
     assert (use.status, use.valid_from, use.valid_to) == (
@@ -78,9 +78,8 @@ def test_from_the_draft_to_the_reported_paper(ward):
 
     take_step(
         office,
-        "審議会への報告を記入する",
-        "報告済にする",
-        {"報告した審議会の日付": format_date(timezone.localdate(), "short")},
+        "報告を登録",
+        texts={"報告した審議会の日付": format_date(timezone.localdate(), "short")},
     )
     expect(state(office)).to_have_text("報告済")
     clerk.reload()
@@ -106,9 +105,9 @@ def file_school(page):
     page.get_by_label("提供する課").select_option(label="教育振興部 区立中学校")
     page.get_by_label("戸籍等事項").check()
     page.get_by_label("審議会事前一括承認基準").check()
-    page.get_by_label("類型").select_option(index=1)
+    unfolded(page.get_by_label("類型")).select_option(index=1)
     save(page)
-    page.get_by_role("button", name="案件へ進む").click()
+    page.get_by_role("button", name="保存して案件に戻る").click()
 
 
 def filed_use(ward):

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from records.models import LinkageVersion, Paper, Proposal
 from tests.e2e.drafts import FILLED, collection_draft, send_to_the_office
-from tests.e2e.filing import COLLECTION_TITLE, field
+from tests.e2e.filing import COLLECTION_TITLE, field, unfolded
 
 BUSINESS = "軽自動車税に関する業務"
 
@@ -55,7 +55,7 @@ def test_a_date_that_does_not_exist_is_refused_by_name(ward, editor):
 
 
 def test_a_number_that_is_none_is_refused_and_kept(editor):
-    field(editor, "業務登録番号").fill("701")
+    unfolded(field(editor, "業務登録番号")).fill("701")
     assert send(editor, "保存") == 422
     expect(field(editor, "業務登録番号")).to_have_value("701")
     expect_refusal(editor, "業務登録番号", "業務登録番号として読めません")
@@ -64,7 +64,7 @@ def test_a_number_that_is_none_is_refused_and_kept(editor):
 def test_an_empty_title_is_refused(ward):
     page = ward.window("shuno-tanto")
     page.goto("/proposals/new/")
-    assert send(page, "つくって記録票へ") == 422
+    assert send(page, "作成して次へ") == 422
     expect_refusal(page, "件名", "件名を入力してください")
 
 
@@ -72,7 +72,7 @@ def test_a_record_of_no_kind_is_refused(ward):
     record = collection_draft([BUSINESS])
     page = ward.window("shuno-tanto")
     page.goto(f"/proposals/{record.proposal_id}/records/new/")
-    assert send(page, "追加する") == 422
+    assert send(page, "追加") == 422
     expect_refusal(page, "記録票の種類", "記録票の種類を選んでください")
 
 
@@ -80,8 +80,8 @@ def test_an_unfinished_file_does_not_leave_the_department(ward):
     record = collection_draft([BUSINESS])
     page = ward.window("shuno-tanto")
     page.goto(f"/proposals/{record.proposal_id}/request_approval/")
-    assert send(page, "課長の確認に出す") == 422
-    expect(page.get_by_role("alert")).to_contain_text(f"{BUSINESS}の「目的」、{BUSINESS}の「結合年月日」")
+    expect(page.locator(".note-err")).to_contain_text(f"「{BUSINESS}」の「電算結合の目的」")
+    expect(page.locator("main .btn-p")).to_have_text("記録票を修正")
 
 
 def test_a_return_without_a_reason_is_refused(ward):
@@ -89,7 +89,7 @@ def test_a_return_without_a_reason_is_refused(ward):
     send_to_the_office(record)
     page = ward.window("kokai-tanto")
     page.goto(f"/proposals/{record.proposal_id}/return/")
-    assert send(page, "差し戻す") == 422
+    assert send(page, "差戻し") == 422
     expect_refusal(page, "理由", "理由を入力してください")
 
 
@@ -100,11 +100,11 @@ def test_a_double_click_creates_one_file_and_one_sheet(ward, scripts):
     page = ward.window("shuno-tanto", java_script_enabled=scripts)
     page.goto("/proposals/new/")
     field(page, "件名").fill(COLLECTION_TITLE)
-    page.get_by_role("button", name="つくって記録票へ").dblclick()
+    page.get_by_role("button", name="作成して次へ").dblclick()
     page.wait_for_url("**/records/new/")
     page.get_by_label("電算結合記録票").check()
     page.get_by_label(BUSINESS).check()
-    page.get_by_role("button", name="追加する").dblclick()
+    page.get_by_role("button", name="追加").dblclick()
     page.wait_for_url("**/edit/")
     ward.settle()
     assert Proposal.objects.count() == before + 1

@@ -29,7 +29,7 @@ def test_names_who_did_what_and_why_newest_first():
         "情報公開課 担当", "区民部 情報公開課", "情報公開課",
     )  # fmt: skip
     assert (newest.action_label, newest.reason, newest.subject) == ("差戻し", REASON, "案件")
-    assert [entry.action_label for entry in older] == ["課長承認", "課長の確認に出す", "案件の起案"]
+    assert [entry.action_label for entry in older] == ["課長承認", "承認依頼", "案件の起案"]
     assert newest.when >= older[0].when >= older[-1].when
 
 

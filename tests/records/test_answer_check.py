@@ -1,4 +1,4 @@
-"""点検への答え: 「該当なし」 with a reason, kept with who and when, flagged when its text changes, printed nowhere."""
+"""点検への回答: 「該当なし」 with a reason, kept with who and when, flagged when its text changes, printed nowhere."""
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -71,7 +71,7 @@ def test_needs_a_reason(reason, nothing_is_written):
 
 @pytest.mark.parametrize("rule", ["F1", "F2", "F3", "F4"])
 def test_what_keeps_a_file_back_is_not_answered_away(rule):
-    with pytest.raises(checks.NotAnswerable, match="記載を直してください"):
+    with pytest.raises(checks.NotAnswerable, match="記載を修正してください"):
         answer(draft(purpose=""), rule=rule)
     assert not CheckAnswer.objects.exists()
 
@@ -192,7 +192,7 @@ def test_an_answer_is_printed_on_no_sheet_and_stands_in_the_history(client):
     client.force_login(person(Role.OFFICE))
     page = client.get(reverse("proposal_history", args=[proposal.pk])).text
     assert "点検への回答（該当なし）" in page
-    assert "点検「人数・件数」への答え" in page
+    assert "点検「人数・件数」への回答" in page
 
 
 def test_another_department_has_its_own_answers():

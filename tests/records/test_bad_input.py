@@ -87,7 +87,7 @@ def test_both_lines_of_the_period_are_named_and_stay(kind, client):
         period_from="令和4年4月1日", period_to="令和5年3月31日", continues_from="令和4年4月2日",
     )  # fmt: skip
     assert answer.status_code == 422
-    assert "期間と「以降継続」は一方だけ" in answer.text
+    assert "期間と「以降継続」はどちらか一方のみ" in answer.text
     assert 'value="令和4年4月2日"' in answer.text
 
 
@@ -115,7 +115,7 @@ def test_a_law_without_its_name_and_an_other_without_words_keep_the_file_back(ki
         ("", "26", "審議会の日付を入力してください"),
         ("令和4年2月1日", " ", "諮問番号を入力してください"),
         ("令和4年2月30日", "26", "令和4年2月30日"),
-        ("令和4年2月1日", "二十六", "諮問番号は数だけを書いてください"),
+        ("令和4年2月1日", "二十六", "諮問番号は数字のみ入力してください"),
     ],
 )
 def test_a_decision_without_its_day_or_number_is_refused_with_what_was_typed(kind, day, number, words, client):
@@ -148,7 +148,7 @@ def test_a_use_by_the_business_that_provides_is_refused_by_number_and_by_name():
         "providing_department_name": VALUES["out-of-purpose"]["department_name"],
     }
     for values in (by_number, by_name):
-        with pytest.raises(RecordContradictory, match="同じ業務の中の利用は、目的外利用ではありません"):
+        with pytest.raises(RecordContradictory, match="同じ業務の中での利用は、目的外利用ではありません"):
             awaiting_head(OUT_OF_PURPOSE, **values)
 
 

@@ -103,7 +103,7 @@ def test_a_long_reason_is_refused_and_kept(client, clerk, paper):
 def test_what_keeps_the_file_back_has_no_form(client, clerk, paper):
     answer = send(client, paper.proposal, "F1")
     assert answer.status_code == 422
-    assert "記載を直してください" in answer.text
+    assert "記載を修正してください" in answer.text
 
 
 def test_a_rule_that_there_is_not_is_not_found(client, clerk, paper):
@@ -180,7 +180,7 @@ def test_items_with_a_mark_or_in_one_list_alone_are_listed(client, clerk):
     client.force_login(person(Role.CLERK, proposal.department))
     page = page_of(client, proposal).text
     assert "自由記載" in page
-    assert "本人以外の人" in page
+    assert "本人以外の者" in page
 
 
 def test_more_papers_ask_no_more(client, clerk, paper):

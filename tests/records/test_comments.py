@@ -99,7 +99,7 @@ def test_a_comment_whose_field_was_mended_says_so_though_the_department_has_not_
     steps.approve_proposal(file, actor=SYSTEM)
     page = signed_in(office).get(reverse("accept_proposal", args=[file.pk]))
     assert [one.field for one in page.context["heeded"]] == ["purpose"]
-    assert (page.text.count("未対応"), page.text.count("直しあり")) == (2, 1)
+    assert (page.text.count("未対応"), page.text.count("修正あり")) == (2, 1)
 
 
 def test_only_those_who_review_the_file_comment_on_it():
@@ -258,6 +258,6 @@ def test_one_button_of_the_first_page_opens_comparison_comments_checks_and_both_
     assert 'id="id_purpose"' in reviewer.get(boxes).text
     assert reviewer.post(boxes, {"purpose": WORDS, "then": "review"}).headers["Location"] == page
     shown = reviewer.get(page).text
-    assert WORDS in shown[shown.index("前回承認との比べ") : shown.index("</table>")]
+    assert WORDS in shown[shown.index("前回承認との比較") : shown.index("</table>")]
     assert "問題のなかった点検" in shown
     assert f'href="{reverse(back, args=[change.pk])}"' in shown

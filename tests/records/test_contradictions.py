@@ -31,7 +31,7 @@ def test_a_change_starts_after_what_it_replaces(day, nothing_is_written):
 @pytest.mark.parametrize("day", ["令和3年11月29日", "令和4年4月1日"])
 def test_a_use_applies_within_its_period(day):
     assert contradictions(the_record(draft(OUT_OF_PURPOSE, applied_on=day))) == [
-        "適用日は、目的外利用の期間の中の日にしてください。"
+        "適用日は、目的外利用の期間内の日にしてください。"
     ]
 
 
@@ -41,7 +41,7 @@ def test_the_department_asked_is_that_of_the_business_that_provides():
     right = draft(OUT_OF_PURPOSE, providing_number="1303-02", providing_department=schools)
     wrong = draft(OUT_OF_PURPOSE, providing_number="1303-02", providing_department=DepartmentFactory(name="別の課"))
     assert contradictions(the_record(right)) == []
-    assert contradictions(the_record(wrong)) == ["提供する課が、目的外利用させる業務の所管課と違います。"]
+    assert contradictions(the_record(wrong)) == ["提供する課が、目的外利用させる業務の所管課と異なります。"]
 
 
 def test_a_department_confirms_to_itself_only_for_a_business_of_its_own():
@@ -56,7 +56,7 @@ def test_one_pair_twice_in_a_file_is_told_before_the_meeting_and_not_at_the_deci
     proposal = draft(OUTSOURCING)
     assert contradictions(the_record(proposal)) == []
     second = add_sheet(proposal, OUTSOURCING)
-    assert any("この案件にもあり" in words for words in contradictions(second))
+    assert any("他にもあり" in words for words in contradictions(second))
     second.subject = "別の件名"
     second.save_as(SYSTEM, action="edit_record")
     assert contradictions(second) == []
@@ -66,12 +66,12 @@ def test_one_pair_twice_in_a_file_is_told_before_the_meeting_and_not_at_the_deci
 def test_another_spelling_is_the_same_partner(spelling):
     proposal = draft(OUTSOURCING, partner_name="株式会社あいう")
     second = add_sheet(proposal, OUTSOURCING, partner_name=spelling)
-    assert any("この案件にもあり" in words for words in contradictions(second))
+    assert any("他にもあり" in words for words in contradictions(second))
 
 
 def test_words_behind_an_empty_box_are_told():
     record = the_record(draft(OUT_OF_PURPOSE, kinds=["health"], kinds_other="残りの文字"))
-    assert any("「その他」に印がない" in words for words in contradictions(record))
+    assert any("「その他」が未選択" in words for words in contradictions(record))
 
 
 def test_a_record_does_not_outlast_its_business():

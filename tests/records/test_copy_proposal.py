@@ -84,7 +84,7 @@ def test_the_new_file_is_a_draft_of_its_writer_and_says_from_where_it_comes(earl
     clerk = person(Role.CLERK, earlier.department)
     copy = call(earlier, clerk)
     assert (copy.status, copy.form_date, copy.written_by, copy.return_reason) == ("draft", None, clerk, "")
-    assert copy.source_note == f"写しもと：{earlier.title}"
+    assert copy.source_note == f"複写元：{earlier.title}"
 
 
 def test_papers_bring_their_texts_and_measures_and_refer_to_the_same_attachments(earlier):
@@ -175,7 +175,7 @@ def test_the_page_says_what_is_copied_and_keeps_what_was_typed(earlier):
     for name, arguments in (("create_proposal", []), ("view_proposal", [earlier.pk])):
         assert url in client.get(reverse(name, args=arguments)).content.decode()
     page = client.get(url).content.decode()
-    for words in ("記録票 4枚の内容", "添付資料（ファイルは写さず", "審議会の日付、諮問番号、決定、報告"):
+    for words in ("記録票 4枚の内容", "添付資料（ファイルは複写せず", "審議会の日付、諮問番号、決定、報告"):
         assert words in page
     data = {"title": "残る件名", "department": earlier.department.pk, "as_change": "change", "token": token()}
     refused = client.post(url, data)
@@ -184,11 +184,11 @@ def test_the_page_says_what_is_copied_and_keeps_what_was_typed(earlier):
     assert "残る件名" in refused.content.decode()
     done = client.post(url, data | {"reason": REASON})
     assert done.status_code == 303
-    assert "下書きをつくりました" in client.get(done.headers["Location"]).content.decode()
+    assert "下書きを作成しました" in client.get(done.headers["Location"]).content.decode()
 
 
 def test_the_office_which_writes_no_files_is_offered_no_copy(earlier):
     client = Client()
     client.force_login(person(Role.OFFICE))
-    assert "写して新しい案件をつくる" not in client.get(reverse("view_proposal", args=[earlier.pk])).content.decode()
+    assert "複写して案件を作成" not in client.get(reverse("view_proposal", args=[earlier.pk])).content.decode()
     assert client.get(reverse("copy_proposal", args=[earlier.pk])).status_code == 403

@@ -113,7 +113,7 @@ def test_a_correction_of_the_first_of_three_versions_leaves_one_in_force_on_ever
 @pytest.mark.parametrize(
     ("values", "message"),
     [
-        ({"continues_from": "平成12年4月1日"}, "期間と「以降継続」は一方だけを記入してください。"),
+        ({"continues_from": "平成12年4月1日"}, "期間と「以降継続」はどちらか一方のみ入力してください。"),
     ],
 )
 def test_a_correction_cannot_make_the_paper_contradict_itself(values, message, nothing_is_written):

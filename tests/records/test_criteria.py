@@ -125,7 +125,7 @@ def test_only_the_office_and_the_administrator_write_criteria():
     with pytest.raises(NotPermitted):
         add_criterion(values=values, actor=person(Role.CLERK))
     assert add_criterion(values=values, actor=person(Role.OFFICE)).pk
-    with pytest.raises(ValidationError, match="適用開始日のない文言がすでにあります"):
+    with pytest.raises(ValidationError, match="適用開始日のない文言が既にあります"):
         add_criterion(values=values, actor=person(Role.OFFICE))
 
 

@@ -56,8 +56,8 @@ def test_bad_input_is_refused_by_name_and_stays_in_the_form(client, clerk, recor
     assert message in " ".join(answer.context["form"].errors[name])
     assert f'value="{value}"' in answer.text
     assert f'href="#id_{name}"' in answer.text
-    assert "提出までに 1つ" in answer.text
-    assert "記入済み" not in answer.text
+    assert "未入力・要修正 1件" in answer.text
+    assert "入力済み" not in answer.text
     record.refresh_from_db()
     assert record.lock == 1
 
@@ -91,7 +91,7 @@ def test_both_period_lines_are_refused_in_the_ward_s_words(client):
     }
     answer = client.post(address("edit_record", use, OUT_OF_PURPOSE), typed)
     assert answer.status_code == 422
-    assert "期間と「以降継続」は一方だけ" in answer.text
+    assert "期間と「以降継続」はどちらか一方のみ" in answer.text
     assert "平成12年4月1日" in answer.text
 
 
@@ -189,10 +189,10 @@ def test_autosave_keeps_the_fields_of_the_form_only_and_no_impossible_lock(clien
 def test_autosave_says_what_is_still_missing_of_what_is_typed(client, clerk, record):
     answer = client.post(address("autosave_record", record), TYPED | {"purpose": "", "partner_name": ""})
     assert 'hx-swap-oob="true"' in answer.text
-    assert "提出までに 2つ" in answer.text
+    assert "未入力・要修正 2件" in answer.text
     shown = client.get(address("edit_record", record))
-    assert "提出までに 2つ" in shown.text
-    assert "提出までに" not in client.post(address("autosave_record", record), TYPED).text
+    assert "未入力・要修正 2件" in shown.text
+    assert "未入力・要修正" not in client.post(address("autosave_record", record), TYPED).text
 
 
 def test_autosave_keeps_what_is_typed_without_touching_the_record(client, clerk, record):
@@ -206,18 +206,18 @@ def test_autosave_keeps_what_is_typed_without_touching_the_record(client, clerk,
     assert "令和4年13月" in answer.text
     assert (record.purpose, record.lock, record.history.count()) == (LINKAGE_VALUES["purpose"], 1, history)
     reopened = client.get(address("edit_record", record)).text
-    assert "提出までに 1つ" in reopened
-    assert "記入済み" not in reopened
+    assert "未入力・要修正 1件" in reopened
+    assert "入力済み" not in reopened
 
 
 def test_what_was_autosaved_comes_back_until_it_is_saved(client, clerk, record):
     client.post(address("autosave_record", record), TYPED | {"purpose": "打ちかけの目的"})
     shown = client.get(address("edit_record", record)).text
     assert "打ちかけの目的" in shown
-    assert "書きかけを表示しています" in shown
+    assert "一時保存を表示しています" in shown
     client.post(address("edit_record", record), TYPED | {"purpose": "打ち終えた目的"})
     assert not EditBuffer.objects.exists()
-    assert "書きかけを表示しています" not in client.get(address("edit_record", record)).text
+    assert "一時保存を表示しています" not in client.get(address("edit_record", record)).text
 
 
 def test_what_was_autosaved_can_be_thrown_away(client, clerk, record):
@@ -251,9 +251,9 @@ def test_what_was_typed_is_given_back_when_a_colleague_has_handed_the_file_in(cl
     steps.request_approval(record.proposal, actor=clerk)
     answer = client.post(address("edit_record", record), TYPED | {"purpose": "打ち終えた目的"})
     assert answer.status_code == 409
-    assert "いまは編集できません" in answer.text
+    assert "現在編集できません" in answer.text
     assert "打ち終えた目的" in answer.text
-    assert "いまは編集できません" in client.post(address("autosave_record", record), TYPED).text
+    assert "現在編集できません" in client.post(address("autosave_record", record), TYPED).text
     record.refresh_from_db()
     assert record.purpose == LINKAGE_VALUES["purpose"]
 
@@ -279,11 +279,11 @@ def test_the_file_says_what_was_typed_and_not_saved_until_it_is(client, clerk, r
     client.post(address("autosave_record", record), TYPED | {"purpose": "打ちかけの目的"})
     for name in ("view_proposal", "request_approval"):
         shown = client.get(reverse(name, args=[record.proposal_id])).text
-        assert "保存していない書きかけがあります" in shown
+        assert "未保存の入力があります" in shown
         assert address("edit_record", record) in shown
     answer = client.post(address("edit_record", record), TYPED | {"purpose": "打ち終えた目的", "then": "proposal"})
     assert answer.headers["Location"] == reverse("view_proposal", args=[record.proposal_id])
-    assert "書きかけ" not in client.get(answer.headers["Location"]).text
+    assert "未保存" not in client.get(answer.headers["Location"]).text
 
 
 def test_the_file_tells_a_day_as_the_paper_does(client, clerk, record):

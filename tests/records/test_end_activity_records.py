@@ -58,7 +58,7 @@ _rows, business = shared(build_business)
 def call(version, actor, **changed):
     given = {
         "records": record_ends.records_of_activity(version, timezone.localdate(), actor=SYSTEM),
-        "title": "終わる業務の廃止にともなう記録の終了",
+        "title": "終わる業務の廃止に伴う記録の終了",
         "ends_on": LAST_DAY,
         "reason": "業務の廃止",
         "token": token(),
@@ -144,7 +144,7 @@ def test_the_page_of_the_abolition_offers_it_and_leads_to_one_file(business):
     person(Role.CLERK, business.department)
     page = office.get(reverse("abolish_activity", args=[business.pk])).content.decode()
     url = reverse("end_activity_records", args=[business.pk])
-    assert "業務を廃止しても、記録票の効力は終わりません" in page
+    assert "業務を廃止しても、記録票の効力は継続します" in page
     assert url in page
     asked = office.get(url).content.decode()
     assert asked.count('name="records"') == 4
@@ -162,15 +162,13 @@ def test_the_page_of_the_abolition_offers_it_and_leads_to_one_file(business):
     assert done.status_code == 303
     proposal = Proposal.objects.latest("pk")
     assert len(proposal.records()) == 4
-    assert "所管課に知らせました" in office.get(done.headers["Location"]).content.decode()
+    assert "所管課に通知しました" in office.get(done.headers["Location"]).content.decode()
 
 
 def test_a_business_without_records_has_nothing_to_offer():
     version = registered_activity(section("収納課"))
     office = Client()
     office.force_login(person(Role.OFFICE))
-    assert (
-        "記録票の効力は終わりません" not in office.get(reverse("abolish_activity", args=[version.pk])).content.decode()
-    )
+    assert "記録票の効力は継続します" not in office.get(reverse("abolish_activity", args=[version.pk])).content.decode()
     page = office.get(reverse("end_activity_records", args=[version.pk])).content.decode()
-    assert "終わらせる記録票はありません" in page
+    assert "終了する記録票はありません" in page

@@ -147,8 +147,8 @@ def test_a_case_under_the_criteria_may_still_end_under_the_act():
 @pytest.mark.parametrize(
     ("ends_on", "words"),
     [
-        (date(2022, 3, 31), "効力の始まった日（令和4年4月1日）以後"),
-        (date(2023, 3, 31), "令和5年3月31日に期間が終わります"),
+        (date(2022, 3, 31), "効力発生日（令和4年4月1日）以後"),
+        (date(2023, 3, 31), "令和5年3月31日に期間が満了します"),
     ],
 )
 def test_a_day_on_which_the_record_is_not_in_force_or_ends_by_itself_is_refused(ends_on, words, nothing_is_written):

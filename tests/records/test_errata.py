@@ -58,7 +58,7 @@ def test_items_partner_period_and_basis_need_the_document_that_shows_the_decisio
     with nothing_is_written(NotASlip) as refusal:
         mend(record, actor=office, responsible="収納課長", **values)
     (name,) = values
-    assert refusal.value.labels == [str(record._meta.get_field(name).verbose_name)]
+    assert refusal.value.labels == [LINKAGE.label_of(name)]
     assert (
         mend(record, actor=office, evidence=EVIDENCE, **values)
         .history.latest()
@@ -281,4 +281,4 @@ def test_a_form_sent_back_as_it_was_opened_corrects_nothing(client, layouts, kin
     for name, lines in rows.items():
         typed |= {f"{name}.{cell}": [line[cell] for line in lines] for line in lines[:1] for cell in line}
     answer = client.post(reverse("correct_record", args=[kind, record.pk]), typed)
-    assert (answer.status_code, "直したところがありません" in answer.text) == (422, True)
+    assert (answer.status_code, "訂正した箇所がありません" in answer.text) == (422, True)

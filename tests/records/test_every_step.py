@@ -107,7 +107,7 @@ NOT_TRIED_HERE = {
     "proposal_checks", "answer_check", "take_back_answer", "ask_inquiry", "answer_inquiry", "number_proposal",
     "filing_text", "correct_paper", "carry_correction", "supervision", "add_supervision", "correct_supervision",
     "answer_ending", "edit_end", "comment_on_proposal", "answer_comments", "end_activity_records", "copy_proposal",
-    "request_paper", "cancel_paper_request", "supplement_paper", "submit_papers",
+    "request_paper", "cancel_paper_request", "supplement_paper", "submit_papers", "record_contract", "find_procedures",
 }  # fmt: skip
 
 

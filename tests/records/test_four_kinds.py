@@ -122,7 +122,7 @@ def test_both_period_lines_are_refused_in_the_form(kind, client, layouts):
     }  # fmt: skip
     answer = client.post(reverse("edit_record", args=[kind, record.pk]), typed)
     assert answer.status_code == 422
-    assert "期間と「以降継続」は一方だけ" in answer.text
+    assert "期間と「以降継続」はどちらか一方のみ" in answer.text
     assert 'value="R4.4.1"' in answer.text
 
 
@@ -148,7 +148,7 @@ def test_a_business_does_not_use_its_own_information_for_another_purpose():
     own = registered_activity(number_as_printed="1309-14")
     values = {"activity_number": "1309-14", "providing_number": "1309-14"}
     record = the_record(draft(OUT_OF_PURPOSE, **values, providing_department=own.department))
-    assert any("同じ業務の中の利用" in words for words in contradictions(record))
+    assert any("同じ業務の中での利用" in words for words in contradictions(record))
     other = the_record(draft(OUT_OF_PURPOSE))
     assert contradictions(other) == []
 
@@ -166,7 +166,7 @@ def test_a_second_record_in_force_for_the_same_business_and_partner_is_refused(k
     registered_activity(number_as_printed="1309-14")
     values = {"activity_number": "1309-14", **(FOR_COUNCIL if kind is PROVISION else {})}
     first, second = decided(kind, **values), None
-    with pytest.raises(RecordContradictory, match="同じ業務と相手の記録票"):
+    with pytest.raises(RecordContradictory, match="業務と相手方が同じ記録票"):
         awaiting_head(kind, **values)
     second = the_record(draft(kind, **values | {"partner_name": "ほかの会社"}))
     assert contradictions(second) == []
@@ -205,7 +205,7 @@ def test_an_outsourcing_is_meant_by_its_words_and_one_too_many_is_named():
     assert field.clean("案内ページ") == field.clean("保守　1309-14") == pages.outsourcing
     assert field.clean("保守") == field.clean(field.prepare_value(system.outsourcing.pk)) == system.outsourcing
     assert field.clean(" ") is None
-    with pytest.raises(ValidationError, match=r"決まりません.*案内ページの保守.*1309-14"):
+    with pytest.raises(ValidationError, match=r"複数あります.*案内ページの保守.*1309-14"):
         field.clean("保")
     for unknown in ("清掃", "清 掃 " * 600, "清" * 60_000):
         with pytest.raises(ValidationError, match="台帳にありません"):
@@ -216,7 +216,7 @@ def test_a_ground_dated_after_the_day_of_application_is_flagged_and_keeps_nothin
     late = {"subject": "死産情報の共有について", "dated": "令和4年6月25日", "issued_by": "東京都"}
     row = dict.fromkeys(("issued_by", "number", "dated", "subject", "article", "force"), "") | late
     record = the_record(reported(ground_documents=[row]))
-    assert any("効力の始まる日" in words and "さかのぼった適用" in words for words in remarks(record))
+    assert any("効力発生日" in words and "遡及適用" in words for words in remarks(record))
     earlier = the_record(reported(ground_documents=[row | {"dated": "令和3年6月25日"}]))
     assert remarks(earlier) == []
 

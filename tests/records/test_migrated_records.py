@@ -44,7 +44,7 @@ def test_the_office_types_in_a_record_of_each_kind_once(client, section):
         assert (refused.status_code, len(refused.context["form"].errors)) == (422, 1)
         typed["purpose"] = "見本の目的"
         assert client.post(url, typed)["Location"] == client.post(url, typed)["Location"]
-        assert "すでに登録されています" in client.post(url, typed | {"token": uuid.uuid4()}).text
+        assert "既に登録されています" in client.post(url, typed | {"token": uuid.uuid4()}).text
         record = kind.model.objects.get()
         assert (record.valid_from, record.consultation_number) == (date(2018, 4, 1), "21")
         assert "移行した記録票です。未記入の項目：" in client.get(record.get_absolute_url()).text

@@ -249,7 +249,7 @@ def test_a_policy_that_was_attached_once_comes_with_its_content_to_the_next_pape
     second = paper_draft(draft(department=department))
     client.force_login(person(Role.CLERK, second.proposal.department))
     address = reverse("attach_policies", args=[second.pk])
-    assert "内容はまだありません" in client.get(address).text  # of the other policy
+    assert "内容は未入力です" in client.get(address).text  # of the other policy
     answer = client.post(address, {"names": [POLICY], "lock": second.lock})
     assert (answer.status_code, answer["Location"]) == (303, reverse("edit_paper", args=[second.pk]))
     second.refresh_from_db()

@@ -89,7 +89,7 @@ def test_autosave_shows_the_sheet_and_touches_nothing(client, clerk, paper):
     assert (texts_of(paper)["start"], Paper.history.count()) == (TEXTS["start"], history)
     shown = client.get(address("edit_paper", paper)).text
     assert "打ちかけ" in shown
-    assert "書きかけを表示しています" in shown
+    assert "一時保存を表示しています" in shown
     client.post(address("edit_paper", paper), TYPED | {"text_start": "打ち終えた"})
     assert not EditBuffer.objects.exists()
 
@@ -177,7 +177,7 @@ def test_a_paper_taken_out_is_gone_from_the_file_and_told_in_its_history(client,
     client.post(address("remove_paper", paper))
     assert client.get(address("view_paper", paper)).status_code == 404
     assert list(client.get(address("view_proposal", paper.proposal)).context["papers"]) == []
-    assert "取りやめた資料" in client.get(address("proposal_history", paper.proposal)).text
+    assert "削除した資料" in client.get(address("proposal_history", paper.proposal)).text
 
 
 def test_the_history_names_the_heading_under_which_a_text_changed(client, clerk, paper):

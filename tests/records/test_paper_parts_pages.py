@@ -149,8 +149,8 @@ def test_both_reasons_of_a_file_stand_side_by_side(client, clerk, paper):
 def test_a_shared_attachment_says_so_and_is_made_the_papers_own_with_one_press(client, clerk, paper):
     row = paper.attachments.first()
     other = paper_draft(paper.proposal, texts={"attachments": f"・{row.attachment.name}"})
-    assert "共に使っています" in client.get(address("edit_attachment", row.attachment)).content.decode()
-    assert "ほかの資料と共用" in client.get(address("edit_paper", other)).content.decode()
+    assert "共用しています" in client.get(address("edit_attachment", row.attachment)).content.decode()
+    assert "他の資料と共用" in client.get(address("edit_paper", other)).content.decode()
     line = other.attachments.in_use().get()
     answer = client.post(reverse("own_attachment", args=[line.pk]))
     line.refresh_from_db()

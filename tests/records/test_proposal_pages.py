@@ -83,7 +83,7 @@ def test_the_page_offers_the_steps_that_are_open(client, make, role, offered, ke
 def test_what_is_missing_before_submission_is_named(client):
     proposal = draft(purpose="")
     text = page(client, person(Role.CLERK, proposal.department), "view_proposal", proposal.pk).text
-    assert "提出までに必要：目的" in text
+    assert "の未入力：電算結合の目的" in text
 
 
 def test_a_missing_number_is_a_warning_until_the_record_takes_effect(client):
@@ -163,7 +163,7 @@ def test_the_history_tells_the_sheets_of_one_request_in_one_line_and_those_taken
     first = proposal.records()[0]
     assert approval.subject == f"案件、1「{first}」、2「{second}」"
     assert [(change.label, change.after) for change in approval.changes] == [("状態", "課長承認待ち")]
-    assert (removal.action_label, removal.subject) == ("記録票の取りやめ", "取りやめた記録票「やめた業務」")
+    assert (removal.action_label, removal.subject) == ("記録票の削除", "削除した記録票「やめた業務」")
 
 
 def test_a_sheet_taken_out_does_not_come_back_when_the_file_is_withdrawn():
@@ -182,7 +182,7 @@ def test_a_form_sent_again_after_its_sheet_was_taken_out_says_so_and_can_be_sent
     drafting.remove_record(proposal.records()[-1], actor=clerk)
     answer = send(client, clerk, "add_record", proposal.pk, **form)
     assert answer.status_code == 422
-    assert "取りやめられています" in answer.text
+    assert "削除されています" in answer.text
     form["token"] = answer.context["form"]["token"].value()
     assert send(client, clerk, "add_record", proposal.pk, **form).status_code == 303
     assert len(proposal.records()) == 2
@@ -207,7 +207,7 @@ def test_a_file_of_many_sheets_has_a_line_for_each(client):
     answer = page(client, person(Role.CLERK, proposal.department), "view_proposal", proposal.pk)
     for record in proposal.records():
         assert reverse("edit_record", args=[LINKAGE, record.pk]) in answer.text
-    assert "記録票、案件の中の順" in answer.text
+    assert "記録票、案件内の順序" in answer.text
 
 
 def test_a_file_of_many_sheets_tells_of_each_what_its_card_would(client):
@@ -219,7 +219,7 @@ def test_a_file_of_many_sheets_tells_of_each_what_its_card_would(client):
     use, provider = proposal.outofpurposeuseversions.get(), person(Role.HEAD, provider_of(proposal))
     steps.object_to_provision(use, reason="対象者が広すぎます。", actor=provider)
     text = page(client, person(Role.OFFICE), "view_proposal", proposal.pk).text
-    assert "記録票、案件の中の順" in text
+    assert "記録票、案件内の順序" in text
     assert "提供課の確認：異議あり：対象者が広すぎます。" in text
     assert text.count("業務登録番号がありません") == 1
     assert (

@@ -225,4 +225,4 @@ def test_a_change_shows_what_it_changes_on_its_page_in_its_editor_and_on_paper(k
     address = reverse("print_record", args=[kind, version.pk])
     assert "変更箇所" not in text_of(client.get(address).content, tmp_path)
     assert "の内容からの変更箇所" in text_of(client.get(address, {"changes": "1"}).content, tmp_path)
-    assert "変更箇所を示す" not in client.get(record.get_absolute_url()).text
+    assert "変更箇所を表示" not in client.get(record.get_absolute_url()).text

@@ -104,9 +104,9 @@ def test_an_old_use_carried_over_keeps_its_boxes_and_is_offered_their_successors
     assert (offered.old, offered.new) == ("本人の同意", str(ActGround.CONSENT.label))
     client.force_login(person(Role.CLERK, change.proposal.department))
     page = client.get(reverse("edit_record", args=[OUT_OF_PURPOSE, change.pk]))
-    assert "自動では置きかえません" in page.text
+    assert "自動では置き換えません" in page.text
     assert offered.reason in page.text
-    with pytest.raises(RecordContradictory, match="旧条例の根拠は使えません"):
+    with pytest.raises(RecordContradictory, match="旧条例の根拠は選択できません"):
         request_approval(change.proposal, actor=SYSTEM)
     assert successor_grounds(old) == []
 
@@ -193,7 +193,7 @@ def test_the_page_of_acceptance_offers_the_routes_with_their_reasons(client, lay
     field = page.context["form"].fields[f"route_linkageversion_{record.pk}"]
     assert field.initial == Route.NOTIFICATION
     assert [value for value, _ in field.choices] == ["notification", "report", "consultation"]
-    assert "届出で足り" in page.text
+    assert "届出として" in page.text
 
 
 @pytest.mark.parametrize("kind", [OUT_OF_PURPOSE, PROVISION], ids=lambda kind: kind.code)
@@ -202,7 +202,7 @@ def test_a_draft_of_the_assembly_or_of_a_clinic_is_told_that_the_boxes_of_the_ac
     clinic = DepartmentFactory(name="休日急患診療所", is_medical=True)
     values = UNDER_THE_ACT[kind.code]
     told = {unit.name: remarks(the_record(draft(kind, department=unit, **values))) for unit in (assembly, clinic)}
-    assert "法第69条の根拠があてはまりません（法第2条第11項第2号）" in told["議事課"][0]
+    assert "法第69条の根拠は適用されません（法第2条第11項第2号）" in told["議事課"][0]
     assert "個人情報の保護に関する法律第18条" in told["休日急患診療所"][0]
     assert remarks(the_record(draft(kind, **values))) == []
     assert remarks(the_record(draft(kind, department=assembly))) == []  # under the ordinance it was one of the bodies

@@ -72,7 +72,7 @@ def test_clerk_and_head_are_asked_ninety_and_thirty_days_before_and_never_twice(
     assert len(told(clerk)) == len(told(head)) == 2
     assert told(stranger) == told(office) == []
     text, url = told(clerk)[0]
-    assert text == "事業は継続しますか：外部委託「軽自動車税に関する業務」の期間が、令和9年3月31日に終わります。"
+    assert text == "事業は継続しますか：外部委託「軽自動車税に関する業務」の期間が、令和9年3月31日に満了します。"
     assert url == reverse("answer_ending", args=[OUTSOURCING, outsourced.pk])
     assert PeriodEnd.objects.get().told == [90, 30]
 
@@ -149,7 +149,7 @@ def test_the_command_and_the_workers_daily_round_send_them(clerk, department, ca
     today = timezone.localdate()
     decided(OUTSOURCING, department=department, **PERIOD | {"period_to": format_date(today + timedelta(days=30))})
     call_command("send_reminders")
-    assert capsys.readouterr().out == "1件の記録票について知らせました。\n"
+    assert capsys.readouterr().out == "1件の記録票について通知しました。\n"
     housekeeping.tidy(timezone.now())
     assert len(told(clerk)) == 1
     later = {"subject": "別の委託", "period_to": format_date(today + timedelta(days=89))}

@@ -102,7 +102,7 @@ def test_an_unfinished_sheet_keeps_the_file_in_the_department_and_is_named(clien
     answer = send(client, "request_approval", proposal)
     proposal.refresh_from_db()
     assert answer.status_code == 422
-    assert "つぎの項目を記入してください" in answer.text
+    assert "つぎの項目を入力してください" in answer.text
     assert proposal.status == Status.DRAFT
 
 
@@ -132,7 +132,7 @@ def test_a_number_is_taken_in_any_spelling_and_kept_as_figures(client, typed, ke
 
 
 @pytest.mark.parametrize(
-    ("day", "message"), [("R99.2.1", "先の日"), ("平成12年4月1日", "提出日（令和4年1月24日）より前")]
+    ("day", "message"), [("R99.2.1", "本日より後の日"), ("平成12年4月1日", "提出日（令和4年1月24日）より前")]
 )
 def test_a_day_on_which_the_council_cannot_have_met_is_refused(client, day, message):
     proposal = accepted()
@@ -148,7 +148,7 @@ def test_what_is_no_number_is_refused(client):
     client.force_login(person(Role.OFFICE))
     answer = take(client, "decide_proposal", proposal.pk, council_date="R4.2.1", consultation_number="abc")
     assert answer.status_code == 422
-    assert "諮問番号は数だけを書いてください" in answer.text
+    assert "諮問番号は数字のみ入力してください" in answer.text
 
 
 def test_a_use_waits_for_its_provider_and_says_so(client):
@@ -158,7 +158,7 @@ def test_a_use_waits_for_its_provider_and_says_so(client):
     routes = {f"route_outofpurposeuseversion_{use.pk}": "report"}
     answer = send(client, "accept_proposal", proposal, routes)
     assert answer.status_code == 422
-    assert "提供する課の確認がまだです" in answer.text
+    assert "提供する課の確認が済んでいません" in answer.text
     client.force_login(person(Role.HEAD, provider_of(proposal)))
     send(client, "confirm_provision", use, {"note": ""})
     client.force_login(person(Role.OFFICE))
@@ -193,8 +193,8 @@ def test_the_second_click_is_refused_because_the_state_has_moved(client, step, m
     proposal.refresh_from_db()
     for answer in (send(client, step, proposal, typed), client.get(reverse(step, args=[proposal.pk]))):
         assert answer.status_code == 409
-        assert f"この案件は、いま「{proposal.shown_state.label}」です。" in answer.text
-        assert f'href="{reverse("view_proposal", args=[proposal.pk])}">案件を見る' in answer.text
+        assert f"この案件は、現在「{proposal.shown_state.label}」です。" in answer.text
+        assert f'href="{reverse("view_proposal", args=[proposal.pk])}">案件に戻る' in answer.text
     assert typed.get("reason", "") in send(client, step, proposal, typed).text
     assert proposal.history.count() == before
 
@@ -235,7 +235,7 @@ def test_a_head_does_not_approve_what_was_changed_after_the_page_was_opened(clie
     answer = send(client, "approve_proposal", proposal, seen)
     proposal.refresh_from_db()
     assert (answer.status_code, proposal.status) == (422, Status.AWAITING_HEAD)
-    assert "この画面を開いたあとに、案件の内容が変わりました" in answer.text
+    assert "この画面を開いた後に、案件の内容が変更されました" in answer.text
     assert "あとから変えた目的" in answer.text
     assert reverse("view_proposal", args=[proposal.pk]) in answer.text
     assert f'value="{file_version(proposal)}"' in answer.text
@@ -287,7 +287,7 @@ def test_who_hands_on_a_change_sees_it_beside_what_was_approved(client):
     change = change_of(before, changed_on="R9.4.1", provided_items=f"{before.provided_items}、予防接種履歴")
     client.force_login(person(Role.CLERK, change.department))
     shown = client.get(reverse("request_approval", args=[change.pk])).text
-    assert "前回承認との比べ" in shown
+    assert "前回承認との比較" in shown
     assert '<b class="chg">予防接種履歴</b>' in shown
     assert '<b class="chg">令和9年4月1日</b>' in shown
 
@@ -314,9 +314,9 @@ def test_a_reviewer_sees_what_was_mended_since_the_own_return_of_a_new_sheet(cli
         ((_, _, _, comparisons),) = client.get(reverse(step, args=[proposal.pk])).context["sheets"]
         return {heading: [line.label for _, line, _ in lines] for heading, _, lines in comparisons if lines}
 
-    assert shown(head, "approve_proposal") == {"差戻しのあとの直し": ["提供する管理個人情報"]}
+    assert shown(head, "approve_proposal") == {"差戻し後の修正": ["提供する管理個人情報"]}
     steps.approve_proposal(proposal, actor=head)
-    assert shown(office, "accept_proposal") == {"差戻しのあとの直し": ["目的", "提供する管理個人情報"]}
+    assert shown(office, "accept_proposal") == {"差戻し後の修正": ["電算結合の目的", "提供する管理個人情報"]}
 
 
 def _write_and_hand_on(proposal, **values):

@@ -205,7 +205,7 @@ def test_the_pages_add_list_correct_and_keep_what_was_typed(client, linkage, cle
     typed = {"kind": "log_check", "on": "R5.5.1", "text": "不審な操作はない。", "token": token()}
     refused = client.post(address, typed)
     assert (refused.status_code, "不審な操作はない。" in refused.text) == (422, True)
-    assert "点検した人を入力してください" in refused.text
+    assert "点検者を入力してください" in refused.text
     ahead = client.post(address, typed | {"by_whom": "係長", "on": "R99.5.1"})
     assert (ahead.status_code, "本日より後" in ahead.text) == (422, True)
     assert client.post(address, typed | {"by_whom": "係長"}).status_code == 303

@@ -83,7 +83,7 @@ def test_an_end_before_the_start_is_refused_beside_its_box():
     sheet, _, clerk = survey_of_one()
     refused = send(signed_in(clerk), sheet, typed(sheet, persons="1", ended_on="R4.3.31"))
     assert refused.status_code == 422
-    assert "効力の始まった日（令和4年4月1日）より前にはできません" in refused.content.decode()
+    assert "効力発生日（令和4年4月1日）より前にはできません" in refused.content.decode()
 
 
 def test_a_sheet_that_ends_a_record_leads_to_the_file_that_ends_it():
@@ -111,7 +111,7 @@ def test_a_jump_shows_last_years_figure_and_is_saved_with_a_word_of_reason():
     assert "前年度の延べ人数：1,000人" in page(client, "answer_survey", sheet.pk)
     refused = send(client, sheet, typed(sheet, persons="2000", note="残る文"))
     assert refused.status_code == 422
-    assert "50％をこえて増減しています" in refused.content.decode()
+    assert "50％を超えて増減しています" in refused.content.decode()
     assert 'value="残る文"' in refused.content.decode()
     assert send(client, sheet, typed(sheet, persons="2000", jump_reason="対象の拡大")).status_code == 303
     assert sheet.rows.get().jump_reason == "対象の拡大"

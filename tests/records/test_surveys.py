@@ -244,7 +244,7 @@ def test_an_answer_to_a_row_of_another_sheet_is_refused():
 @pytest.mark.parametrize(
     ("ended_on", "words"),
     [
-        (date(2022, 3, 31), "効力の始まった日（令和4年4月1日）より前"),
+        (date(2022, 3, 31), "効力発生日（令和4年4月1日）より前"),
         (date(2023, 4, 1), "調査の年度（令和4年4月1日から令和5年3月31日まで）の中の日"),
     ],
 )

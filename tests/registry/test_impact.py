@@ -126,7 +126,7 @@ def test_of_a_partner_holds_every_spelling_of_its_name(ward, reader):
     decided(LINKAGE, partner_name="株式会社ほか", activity_name="さらに別の業務")
     subject = impact.subject(reader, "partner", record.pk, LINKED_ON)
     assert figures(reader, "partner", record.pk, LINKED_ON) == {"linkages": 2}
-    assert subject.note == "「株式会社ＮＴＴデータ」と記された記録票をふくみます。"
+    assert subject.note == "「株式会社ＮＴＴデータ」と記載された記録票を含みます。"
     (entry, _) = found(reader, "partner", record.pk, LINKED_ON)["linkages"]
     assert "提供する：氏名、住所／提供を受ける：口座の有無" in {
         entry.data for entry in found(reader, "partner", record.pk, LINKED_ON)["linkages"]

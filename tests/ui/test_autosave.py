@@ -25,7 +25,7 @@ def test_the_line_says_when_the_draft_was_kept(ui, watched):
     watched.goto(ui + "/editor/")
     watched.get_by_label(PURPOSE).fill("効率化")
     line = watched.locator("[data-saved]")
-    line.get_by_text("分に一時保存しました").wait_for()
+    line.get_by_text("分に一時保存").wait_for()
     assert line.get_attribute("role") == "status"
 
 
@@ -36,14 +36,14 @@ def test_nothing_is_sent_while_the_input_method_converts(ui, watched):
     watched.wait_for_timeout(600)
     assert SEEN.saved == []
     watched.context.new_cdp_session(watched).send("Input.insertText", {"text": "効率化"})
-    watched.get_by_text("分に一時保存しました").wait_for()
+    watched.get_by_text("分に一時保存").wait_for()
     assert "効率化" in SEEN.saved[-1]["r1-purpose"]
 
 
 def test_the_box_of_the_field_in_focus_is_marked_and_stays_so_in_the_new_sheet(ui, watched):
     watched.goto(ui + "/editor/")
     watched.get_by_label(PURPOSE).fill("効率化")
-    watched.get_by_text("分に一時保存しました").wait_for()
+    watched.get_by_text("分に一時保存").wait_for()
     assert watched.locator(".is-cur").get_attribute("data-field") == "purpose"
     watched.get_by_label("結合年月日").focus()
     assert watched.locator(".is-cur").get_attribute("data-field") == "linked_on"
@@ -76,7 +76,7 @@ def test_an_ended_session_keeps_the_text_and_says_what_to_do(ui, watched):
     watched.get_by_label(PURPOSE).fill("長い説明")
     line = watched.locator("[data-saved]")
     line.get_by_text("ログインの期限が切れました。").wait_for()
-    watched.get_by_role("button", name="課長の確認に出す").click()  # would lead to the sign-in page and lose the text
+    watched.get_by_role("button", name="承認依頼").click()  # would lead to the sign-in page and lose the text
     assert watched.url == ui + "/editor/"
     assert watched.get_by_label(PURPOSE).input_value() == "長い説明"
     assert SEEN.sent == []
@@ -86,12 +86,12 @@ def test_after_signing_in_again_the_draft_is_kept_and_can_be_filed(ui, watched):
     watched.goto(ui + "/editor/")
     SEEN.session_over = True
     watched.get_by_label(PURPOSE).fill("長い説明")
-    again = watched.get_by_role("button", name="再度保存")
+    again = watched.get_by_role("button", name="再試行")
     again.wait_for()
     SEEN.session_over = False
     again.click()
-    watched.get_by_text("分に一時保存しました").wait_for()
-    watched.get_by_role("button", name="課長の確認に出す").click()
+    watched.get_by_text("分に一時保存").wait_for()
+    watched.get_by_role("button", name="承認依頼").click()
     watched.wait_for_url("**/list/")
     assert SEEN.sent[0]["r1-purpose"] == "長い説明"
 
@@ -103,14 +103,14 @@ def test_a_server_that_is_away_leaves_page_and_text_and_is_tried_again(ui, page)
     page.get_by_label(PURPOSE).fill("効率")
     page.get_by_text("保存できていません。").wait_for()
     page.get_by_label(PURPOSE).fill("効率化")
-    page.get_by_role("button", name="課長の確認に出す").click()
+    page.get_by_role("button", name="承認依頼").click()
     page.get_by_text("サーバーに接続できませんでした。入力した内容は残っています。").wait_for()
     page.unroute("**")
     page.clock.run_for(RETRY)
-    page.get_by_text("分に一時保存しました").wait_for()
+    page.get_by_text("分に一時保存").wait_for()
     assert SEEN.saved[-1]["r1-purpose"] == "効率化"
     assert SEEN.sent == []
-    page.get_by_role("button", name="課長の確認に出す").click()
+    page.get_by_role("button", name="承認依頼").click()
     page.wait_for_url("**/list/")
     assert SEEN.sent[0]["r1-purpose"] == "効率化"
 
@@ -126,6 +126,6 @@ def test_a_line_that_says_nothing_is_not_taken_for_saved(ui, page):
     page.clock.run_for(PATIENCE)
     page.get_by_text("保存できていません。").wait_for()
     page.clock.run_for(RETRY)
-    page.get_by_text("分に一時保存しました").wait_for()
+    page.get_by_text("分に一時保存").wait_for()
     assert SEEN.saved[-1]["r1-purpose"] == "効率化"
     unanswered[0].abort()

@@ -77,7 +77,7 @@ def test_enter_in_a_field_never_files_the_case(ui, watched):
 
 def test_enter_on_the_button_files_the_case(ui, watched):
     watched.goto(ui + "/editor/")
-    watched.get_by_role("button", name="課長の確認に出す").press("Enter")
+    watched.get_by_role("button", name="承認依頼").press("Enter")
     watched.wait_for_url("**/list/")
     assert len(SEEN.sent) == 1
 
@@ -85,7 +85,7 @@ def test_enter_on_the_button_files_the_case(ui, watched):
 def test_a_double_click_sends_once(ui, watched):
     SEEN.seconds_to_answer = 0.5  # the page is still there for the second click
     watched.goto(ui + "/editor/")
-    place = watched.get_by_role("button", name="課長の確認に出す").bounding_box()
+    place = watched.get_by_role("button", name="承認依頼").bounding_box()
     for _click in range(2):
         watched.mouse.click(place["x"] + 20, place["y"] + 20)
         watched.wait_for_timeout(100)
@@ -95,10 +95,10 @@ def test_a_double_click_sends_once(ui, watched):
 
 def test_the_button_works_again_after_going_back(ui, watched):
     watched.goto(ui + "/editor/")
-    watched.get_by_role("button", name="課長の確認に出す").click()
+    watched.get_by_role("button", name="承認依頼").click()
     watched.wait_for_url("**/list/")
     watched.go_back()
-    watched.get_by_role("button", name="課長の確認に出す").click()
+    watched.get_by_role("button", name="承認依頼").click()
     watched.wait_for_url("**/list/")
     assert len(SEEN.sent) == 2
 
@@ -106,7 +106,7 @@ def test_the_button_works_again_after_going_back(ui, watched):
 def test_a_page_that_comes_back_as_it_was_left_has_its_button_again(ui, page):
     page.goto(ui + "/editor/")
     page.route("**/editor/", lambda route: route.fulfill(status=204))
-    button = page.get_by_role("button", name="課長の確認に出す")
+    button = page.get_by_role("button", name="承認依頼")
     with page.expect_response("**/editor/"):
         button.click()
     assert button.get_attribute("aria-disabled") == "true"
@@ -136,7 +136,7 @@ def test_leaving_an_untouched_form_asks_nothing(ui, watched):
 def test_leaving_after_the_draft_was_kept_asks_nothing(ui, watched):
     watched.goto(ui + "/editor/")
     watched.get_by_label(PURPOSE).press_sequentially("また、")
-    watched.get_by_text("に一時保存しました").wait_for()
+    watched.get_by_text("に一時保存").wait_for()
     assert not leaving_asks(watched)
 
 
@@ -177,7 +177,7 @@ def test_the_case_can_be_filed_without_scripts(ui, browser):
     page = browser.new_page(java_script_enabled=False)
     page.goto(ui + "/editor/")
     page.get_by_label(PURPOSE).fill("効率化を図る。")
-    page.get_by_role("button", name="課長の確認に出す").click()
+    page.get_by_role("button", name="承認依頼").click()
     page.wait_for_url("**/list/")
     page.close()
     assert SEEN.sent[0]["r1-purpose"] == "効率化を図る。"

@@ -11,9 +11,9 @@ from records.services.endings import send_reminders
 class Command(ProjectCommand):
     """`bin/manage send_reminders`: tell the departments whose records end soon; nobody twice."""
 
-    help = "期間の終わりが近い記録票の所管課に「事業は継続しますか」と知らせます。同じ時期には一度だけです。"
+    help = "期間の満了が近い記録票の所管課に、継続の確認を通知します。同じ時期の通知は一度のみです。"
 
     def handle(self, *args: Any, **options: Any) -> None:
         """As of today."""
         told = send_reminders(timezone.localdate())
-        self.stdout.write(f"{told}件の記録票について知らせました。")
+        self.stdout.write(f"{told}件の記録票について通知しました。")

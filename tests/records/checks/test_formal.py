@@ -39,7 +39,7 @@ def test_a_complete_file_is_kept_back_by_nothing_and_goes_on():
 
 def test_a_box_left_empty_is_named_as_the_step_names_it(nothing_is_written):
     proposal = draft(purpose="")
-    assert lines(proposal, "F1") == ["特別区民税・都民税に関する業務：目的"]
+    assert lines(proposal, "F1") == ["電算結合記録票「特別区民税・都民税に関する業務」：電算結合の目的"]
     with nothing_is_written(RecordIncomplete):
         request_approval(proposal, actor=SYSTEM)
 
@@ -53,7 +53,7 @@ def test_a_file_without_a_sheet_says_so():
 
 def test_what_contradicts_itself_is_told_only_of_whole_sheets():
     outside = {"applied_on": "令和4年4月1日"}
-    assert "適用日は、目的外利用の期間の中の日にしてください。" in lines(draft(OUT_OF_PURPOSE, **outside), "F2")[0]
+    assert "適用日は、目的外利用の期間内の日にしてください。" in lines(draft(OUT_OF_PURPOSE, **outside), "F2")[0]
     assert lines(draft(OUT_OF_PURPOSE, **outside | {"purpose": ""}), "F2") == []
 
 
@@ -77,11 +77,11 @@ def test_remarks_on_a_sheet_stand_among_the_checks():
 @pytest.mark.parametrize(
     ("values", "words"),
     [
-        ({}, "業務登録が選ばれていません。"),
-        ({"activity_number": "0545-09"}, "業務登録に、番号「0545-09」のものがありません。"),
+        ({}, "業務登録が選択されていません。"),
+        ({"activity_number": "0545-09"}, "業務登録に、番号「0545-09」に該当する業務がありません。"),
         (
             {"activity_number": "0545-01", "linked_on": "令和2年4月"},
-            "業務登録は、効力の始まる日（令和2年4月1日）に",
+            "業務登録は、効力発生日（令和2年4月1日）に",
         ),
         ({"activity_number": "0545-01", "activity_name": "別の業務"}, "業務の名称が、業務登録の"),
     ],
@@ -95,7 +95,7 @@ def test_the_business_is_registered_and_in_force_on_the_first_day(values, words)
 def test_the_business_that_provides_is_registered_too():
     found = lines(draft(OUT_OF_PURPOSE, providing_number="1303-02"), "F6")
     assert len(found) == 2
-    assert "目的外利用させる業務の登録に、番号「1303-02」のものがありません。" in found[1]
+    assert "目的外利用させる業務の登録に、番号「1303-02」に該当する業務がありません。" in found[1]
 
 
 def test_a_business_in_force_under_its_name_is_fine():
@@ -103,7 +103,7 @@ def test_a_business_in_force_under_its_name_is_fine():
     given = {"activity_number": "0545-01", "activity_name": version.name, "linked_on": "令和6年4月"}
     assert lines(draft(department=version.department, **given), "F6") == []
     (line,) = lines(draft(**given), "F6")
-    assert f"業務登録は、{version.department.name}のものです" in line
+    assert f"業務登録は、{version.department.name}の所管です" in line
 
 
 @pytest.mark.parametrize(
@@ -133,13 +133,13 @@ def test_the_responsible_person_is_the_head_of_the_department():
 def test_items_and_partner_are_those_of_the_sheet():
     items = "【区が送信する項目】\n住所、氏名（カナ）、生年月日\n【区が受信する項目】\n口座の有無"
     paper = paper_draft(draft(), texts=TEXTS | {"items": items, "partner": "株式会社エヌ\n東京都江東区"})
-    assert lines(paper.proposal, "F10") == ["提供する項目：資料だけにある項目　生年月日"]
+    assert lines(paper.proposal, "F10") == ["提供する項目：資料のみに記載項目　生年月日"]
     assert len(lines(paper.proposal, "F11")) == 1
 
 
 def test_an_item_that_only_the_sheet_has_is_named_too():
     paper = paper_draft(draft(provided_items="氏名、住所、性別"))
-    assert "提供する項目：記録票だけにある項目　性別" in lines(paper.proposal, "F10")
+    assert "提供する項目：記録票のみに記載項目　性別" in lines(paper.proposal, "F10")
 
 
 def test_what_is_quoted_stands_in_a_source():

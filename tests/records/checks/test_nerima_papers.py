@@ -36,7 +36,7 @@ def test_brothers_and_sisters_and_free_text_are_marked():
     sent, received = comparisons(checks_of("nerima", "nurseries").reading)
     assert [len(one.rows) for one in (sent, received)] == [30, 30]
     marked = {row.text: [mark.value for mark in row.marks] for row in received.noticed}
-    assert marked["在園中のきょうだい名"] == ["本人以外の人"]
+    assert marked["在園中のきょうだい名"] == ["本人以外の者"]
     assert marked["備考"] == marked["日誌(連絡帳記載内容)"] == ["自由記載"]
     assert "登降園時刻" not in marked
 

@@ -1,0 +1,28 @@
+// comments.js — a reviewer clicks a field of the official sheet and comments on it there.
+//
+//   [data-comment-url]        around a sheet; with &box=x it answers the form for the sheet's field x
+//   dialog#comment-dialog     takes that form
+const dialog = document.querySelector("#comment-dialog");
+
+const fetchForm = async (url) => {
+  const response = await fetch(url, { headers: { "HX-Request": "true" }, redirect: "manual" });
+  return response.status === 200 ? response.text() : "";
+};
+
+document.addEventListener("click", async ({ target }) => {
+  if (target.closest("[data-close]")) {
+    dialog.close();
+    dialog.replaceChildren(); // a cancelled text must not hold up leaving the page
+    return;
+  }
+  const box = target.closest("[data-comment-url] .sheet [data-field]");
+  if (!box || !getSelection().isCollapsed) return;
+  const page = box.closest("[data-comment-url]").dataset.commentUrl;
+  const form = await fetchForm(`${page}&box=${encodeURIComponent(box.dataset.field)}`).catch(() => "");
+  if (!form) {
+    location.assign(page); // the page with all fields, or the reason why there is none
+    return;
+  }
+  dialog.innerHTML = form;
+  dialog.showModal();
+});

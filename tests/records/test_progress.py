@@ -1,0 +1,110 @@
+"""The steps of a proposal, the editor that leads through them, and what is asked only after the acceptance."""
+
+import pytest
+from django.urls import reverse
+
+from history.writing import SYSTEM
+from organization.models import Role
+from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from records.models import ReviewComment
+from records.services import drafting, steps
+from tests.organization.factories import person
+from tests.records.cast import REASON
+from tests.records.factories import add_sheet, decided, draft, provider_of, submitted, the_record, token
+from tests.records.test_comments import signed_in, typed_of
+from web.steps import current
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+
+
+def own(role, proposal):
+    return signed_in(person(role, proposal.department))
+
+
+def next_step(client, proposal):
+    """The label of the page's one primary button; None without one."""
+    page = client.get(proposal.get_absolute_url())
+    step = current(page.context["steps"])
+    assert page.text.count("btn-p") == bool(step)
+    return step and step.button.label
+
+
+def editor(record, kind):
+    return reverse("edit_record", args=[kind, record.pk])
+
+
+def test_each_role_has_the_primary_button_in_its_turn():
+    proposal = draft(OUT_OF_PURPOSE)
+    people = [own(Role.CLERK, proposal), own(Role.HEAD, proposal), signed_in(person(Role.OFFICE))]
+
+    def buttons():
+        return [next_step(client, proposal) for client in people]
+
+    assert buttons() == ["承認依頼", None, None]
+    steps.request_approval(proposal, actor=SYSTEM)
+    assert buttons() == [None, "承認", None]
+    steps.approve_proposal(proposal, actor=SYSTEM)
+    assert buttons() == [None, None, None]
+    assert "btn-p" not in people[2].get(reverse("accept_proposal", args=[proposal.pk])).text
+    assert next_step(signed_in(person(Role.CLERK, provider_of(proposal))), proposal) == "確認"
+    steps.confirm_provision(the_record(proposal), actor=SYSTEM)
+    assert buttons() == [None, None, "受理"]
+    steps.return_proposal(proposal, reason=REASON, actor=person(Role.OFFICE))
+    assert next_step(people[0], proposal) == "修正"
+    record = the_record(proposal)
+    drafting.edit_record(record, values={"purpose": "修正した目的"}, lock=record.lock, actor=SYSTEM)
+    assert next_step(people[0], proposal) == "承認依頼"
+
+
+def test_an_unfinished_sheet_is_saved_but_leads_no_further_and_names_its_fields_by_their_labels():
+    proposal = draft(OUTSOURCING, purpose="")
+    clerk, url = own(Role.CLERK, proposal), editor(the_record(proposal), OUTSOURCING)
+    assert next_step(clerk, proposal) == "記録票を入力"
+    request = clerk.get(reverse("request_approval", args=[proposal.pk]))
+    assert (request.context["obstacle"].remedy.url, "「委託理由」" in request.text) == (url, True)
+    typed = typed_of(clerk.get(url).context["form"]) | {"work": "入力した内容", "then": "next"}
+    assert (clerk.post(url, typed)["Location"], the_record(proposal).work) == (url, "入力した内容")
+    assert "入力してください：委託理由" in clerk.get(url).text
+    for then, goal in {"/proposals/": "/proposals/", "//example.org/": url}.items():
+        assert clerk.post(url, typed | {"then": then, "lock": the_record(proposal).lock})["Location"] == goal
+
+
+def test_a_second_sheet_shows_what_is_the_same_but_nothing_of_another_partner():
+    proposal = draft(OUTSOURCING, partner_address="見本町1")
+    first, clerk = the_record(proposal), own(Role.CLERK, proposal)
+    (second,) = drafting.add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=SYSTEM)
+    form = clerk.get(editor(second, LINKAGE)).context["form"]
+    assert [form[name].value() for name in ("partner_address", "provided_items")] == ["見本町1", first.items]
+    other = drafting.begin_record(proposal, LINKAGE, None, token(), SYSTEM, {"partner_name": "別の会社"})
+    form = clerk.get(editor(other, LINKAGE)).context["form"]
+    assert [form[name].value() for name in ("partner_address", "purpose")] == ["", first.purpose]
+
+
+def test_the_contract_is_asked_for_after_the_acceptance_and_only_where_it_is_empty():
+    new = draft(OUTSOURCING)
+    assert 'name="return_certificate_on"' not in own(Role.CLERK, new).get(editor(the_record(new), OUTSOURCING)).text
+    proposal = decided(OUTSOURCING)
+    record, clerk = the_record(proposal), own(Role.CLERK, proposal)
+    url = reverse("record_contract", args=[OUTSOURCING, record.pk])
+    assert all(url in clerk.get(row.get_absolute_url()).text for row in (proposal, record))
+    for wrong in ({}, {"clauses_signed_on": "R30.1.1"}, {"contract_from": "R5.4.1", "contract_to": "R4.4.1"}):
+        assert clerk.post(url, wrong | {"lock": record.lock}).status_code == 422
+    assert signed_in(person(Role.CLERK)).post(url, {"lock": record.lock, "contract_number": "1"}).status_code == 403
+    assert clerk.post(url, {"lock": record.lock, "contract_number": "契約第5号"}).status_code == 303
+    end = {"lock": the_record(proposal).lock, "return_certificate_on": "R5.4.10", "contract_number": "別の番号"}
+    assert clerk.post(url, end).status_code == 422
+    assert clerk.post(f"{url}?stage=end", end).status_code == 303
+    record.refresh_from_db()
+    assert (record.contract_number, record.return_certificate_on.text) == ("契約第5号", "R5.4.10")
+    linkage = add_sheet(new, LINKAGE)
+    assert own(Role.CLERK, new).get(reverse("record_contract", args=[LINKAGE, linkage.pk])).status_code == 403
+
+
+def test_a_comment_at_one_field_leaves_those_at_the_others():
+    proposal, office = submitted(), signed_in(person(Role.OFFICE))
+    url = f"{reverse('comment_on_proposal', args=[proposal.pk])}?part=1"
+    assert "<details open" not in office.get(url).text
+    assert office.get(f"{url}&box=purpose", headers={"HX-Request": "true"}).text.count("<textarea") == 1
+    for name in ("purpose", "responsible"):
+        office.post(f"{url}&box={name}", {name: "確認してください。"})
+    assert list(ReviewComment.objects.exclude(text="").values_list("field", flat=True)) == ["purpose", "responsible"]

@@ -61,8 +61,6 @@ def test_what_was_said_behind_closed_doors_is_not_published(client):
     meeting = sitting()
     item = told(meeting, "事故について")
     closed = {"is_public": False, "closed_ground": "個人が分かるため"}
-    meeting.status = "open"  # as an earlier release let it be, with its minutes published
-    meeting.save_as(SYSTEM, action="open_meeting")
     edit_agenda_item(item, title=item.title, presenter="税務課", **closed, lock=item.lock, actor=SYSTEM)
     minutes = publish_minutes(settled(meeting, item), actor=SYSTEM)
     words = client.get(address(minutes)).content.decode()
@@ -114,6 +112,8 @@ def test_nobody_finds_what_was_said_behind_closed_doors(client):
     writing.rebuild()
     assert found(client, "住所の話")
     item.refresh_from_db()
+    meeting.status = "open"  # as an earlier release let it be, with its minutes published
+    meeting.save_as(SYSTEM, action="open_meeting")
     closed = {"is_public": False, "closed_ground": "個人が分かるため"}
     edit_agenda_item(item, title=item.title, presenter="税務課", **closed, lock=item.lock, actor=SYSTEM)
     assert found(client, "住所の話") == []

@@ -47,6 +47,7 @@ RECORDS, FEW_RECORDS = 500, 30
 TO_BARE, FIRST_TO_BARE, GLYPHS_TO_BARE, BATCH_TO_BARE = 1.3, 1.5, 0.02, 1.0
 SECOND_TO_FIRST, KEPT_ROUNDS = 0.1, 7
 LETTER_DAY, LETTER_SERIAL = date(2024, 6, 3), 9000
+LETTERS = {"発出した通知書": OutcomeKind.ABSENT, "発出した部分開示決定通知書": OutcomeKind.PARTIAL}
 RECORDS_TO_BARE = 0.9  # printing.md §8: one process, in chunks of 25
 
 
@@ -69,11 +70,14 @@ def print_lines(ward: BenchWard) -> Iterator[Line]:
 
 def kept_lines(ward: BenchWard) -> Iterator[Line]:
     """A download of an issued paper from its kept PDF, against the download that has to print and keep it."""
-    table, letter = YearlyTable.objects.exclude(issued_on=None).earliest("pk"), _issued_letter()
+    table = YearlyTable.objects.exclude(issued_on=None).earliest("pk")
     url = reverse("print_incident_year", args=[table.fiscal_year])
     yield _kept_line("公表した年度の表", ward, url, sheet=yearly_table.CODE, row=table.pk)
-    url = reverse("print_letter", args=[letter.case_id, letter.pk])
-    yield _kept_line("発出した通知書", ward, url, sheet=LETTER, row=letter.pk, key=letter.case.key)
+    # The shortest letter, and the one that is issued most often.
+    for serial, (name, outcome) in enumerate(LETTERS.items(), LETTER_SERIAL):
+        letter = _issued_letter(outcome, serial)
+        url = reverse("print_letter", args=[letter.case_id, letter.pk])
+        yield _kept_line(name, ward, url, sheet=LETTER, row=letter.pk, key=letter.case.key)
 
 
 def _kept_line(name: str, ward: BenchWard, url: str, **owed: Any) -> Line:
@@ -87,13 +91,13 @@ def _kept_line(name: str, ward: BenchWard, url: str, **owed: Any) -> Line:
     return line(f"{name}：2回目の取得／1回目", second[1:], first[1:], target=SECOND_TO_FIRST)
 
 
-def _issued_letter() -> Letter:
+def _issued_letter(kind: OutcomeKind, serial: int) -> Letter:
     """The decision on a request of its own."""
     (person,) = write_people(1, "測定用")
-    sample = Sample(RequestKind.DISCLOSURE, person, True, LETTER_DAY, OutcomeKind.ABSENT, LETTER_DAY, TEXTS)
-    (outcome,) = write_samples([sample], "測定用", first_serial=LETTER_SERIAL)
+    sample = Sample(RequestKind.DISCLOSURE, person, True, LETTER_DAY, kind, LETTER_DAY, TEXTS)
+    (outcome,) = write_samples([sample], "測定用", first_serial=serial)
     letter = draft_letter(outcome.case, about=subjects_of(outcome.case)[0].key, paper_day=LETTER_DAY, actor=SYSTEM)
-    letter.number, letter.status, letter.issued_on = "測定用第1号", LetterStatus.ISSUED, LETTER_DAY
+    letter.number, letter.status, letter.issued_on = f"測定用第{serial}号", LetterStatus.ISSUED, LETTER_DAY
     return letter.save_as(SYSTEM, action="issue_letter")
 
 

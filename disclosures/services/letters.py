@@ -25,7 +25,7 @@ from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStat
 from disclosures.services.appeal_parties import notify_party
 from disclosures.services.appeals import consult_appeal
 from disclosures.services.deciding import notify_outcome
-from disclosures.services.people import look_at_requester
+from disclosures.services.people import look_at_requester, note_look
 from disclosures.services.rows import WrongDay, locked, require_day
 from disclosures.services.third_parties import is_told, tell_third_party
 from files import issued
@@ -218,7 +218,9 @@ def drop_letter(letter: Letter, *, actor: Actor) -> Letter:
 
 def open_letter(letter: Letter, *, purpose: str, actor: Actor) -> Words:
     """通知書等の閲覧: its words; who read them and for what (印刷, 編集) is written down. Raises CaseKeyErased."""
-    return check_letter(letter, purpose=purpose, actor=actor)[0]
+    words = words_of(letter)
+    note_look(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
+    return words
 
 
 def check_letter(letter: Letter, *, purpose: str, actor: Actor) -> tuple[Words, list[Telling]]:

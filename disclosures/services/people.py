@@ -11,7 +11,7 @@ from django.utils import timezone
 from common.regime import Regime
 from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
 from disclosures.services.names import refuse_names
-from disclosures.services.rows import locked
+from disclosures.services.rows import locked, require
 from history.errors import DomainError
 from history.writing import Actor
 from organization.models import User
@@ -91,11 +91,21 @@ def read_data_subject(case: DisclosureRequest, *, purpose: str, actor: Actor, ac
     return {name: person[name] for name in ("name", "kana", "address")}
 
 
+def note_look(case: DisclosureRequest, *, purpose: str, actor: Actor) -> None:
+    """Log a look at a paper that names the person, for a `purpose` that nobody typed. Raises NotPermitted."""
+    require(actor, "look_at_requester", case, case)
+    _note_look(case, purpose, actor, "look_at_requester")
+
+
+def _note_look(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reason: str = "") -> None:
+    look = Look(case=case, user_id=actor.pk, looked_at=timezone.now(), purpose=purpose)
+    look.full_clean(exclude=["user", "case"])  # the system has no user; the case is at hand
+    look.save_as(actor, action=action, reason=reason)
+
+
 def _read(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reason: str = "") -> dict[str, str]:
     refuse_names(case, **{"reason" if reason else "purpose": purpose})
-    look = Look(case=case, user_id=actor.pk, looked_at=timezone.now(), purpose=purpose)
-    look.full_clean(exclude=["user"])  # the system has none
-    look.save_as(actor, action=action, reason=reason)
+    _note_look(case, purpose, actor, action, reason)
     identity = RequesterIdentity.objects.get(case=case)
     identity.case = case
     return {name: identity.opened(name) for name in PERSON}

@@ -119,7 +119,9 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
 @require_GET
 def print_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等の印刷: word for word as it stands, or as it went out."""
-    return _print(request, _find(request, "print_letter", pk, number), LETTER, "印刷")
+    case = find_request(request, "print_letter", pk)
+    letter = get_object_or_404(case.letters, pk=number)  # without joins: a kept PDF needs none of them
+    return _print(request, letter, LETTER, "印刷")
 
 
 @confidential

@@ -163,7 +163,7 @@ def _csv(content: bytes, name: str, charset: str) -> HttpResponse:
 def _report(replaced: Iterable[Replacement]) -> bytes:
     """置換文字の一覧, in UTF-8: CP932 could not show what it is about."""
     rows = [[str(each.row), each.column, each.character, each.code_point, each.becomes] for each in replaced]
-    return csv_bytes(["行", "列", "文字", "文字コード", "書き出す文字"], rows, "utf-8-sig").content
+    return csv_bytes(["行", "列", "文字", "文字コード", "書き出す文字"], rows, "utf-8-sig").content  # released
 
 
 def _ask(request: HttpRequest, export: Export, written: Written) -> HttpResponse:

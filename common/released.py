@@ -1,7 +1,7 @@
 """Messages that pages now word differently, while commands' JSON, exported files and stored checks keep them."""
 
 # The released phrase, and the one that pages show. Each is long enough not to be met by chance.
-_PHRASES = (
+_PHRASES = (  # released
     ("）がふくまれています（", "）が含まれています（"),
     ("は、示された中から選んでください", "は、選択肢の中から選んでください"),
     ("文字以内で入力してください（いま", "文字以内で入力してください（現在"),
@@ -17,6 +17,8 @@ _PHRASES = (
     ("委託理由のどれかを入力", "委託理由のいずれかを入力"),
     ("終了年月日は、一方だけを記入してください", "終了年月日は、どちらか一方のみ入力してください"),
     ("本日より後の日です。すでに行われた日を記入して", "本日より後の日です。実施済みの日を入力して"),
+    ("効力の始まる日（", "効力発生日（"),
+    ("この期間にすでにあります", "この期間に既にあります"),
     ("置きかえられた文字", "置き換えられた文字"),
     ("もとの文字に直して、", "元の文字に修正して、"),
     ("読みました（もとは「", "読みました（元は「"),

@@ -89,8 +89,10 @@ class Column(Field):
         return self.widget.same(old, new)
 
 
-def model_column(model: Any, name: str, widget: Text | None = None, **options: Any) -> Column:
-    """A column that bears the name of its field."""
+def model_column(model: Any, name: str, widget: Text | None = None, released: str = "", **options: Any) -> Column:
+    """A column that bears the name of its field, or the name under which it was `released`; an import reads both."""
     field = model._meta.get_field(name)
     options.setdefault("note", str(field.help_text))
-    return Column(name, str(field.verbose_name), widget, **options)
+    if released:
+        options["also"] = (str(field.verbose_name), *options.get("also", ()))
+    return Column(name, released or str(field.verbose_name), widget, **options)

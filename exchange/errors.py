@@ -57,7 +57,7 @@ class NotConfirmed(DomainError):
     """確認されていない取込み: it was cancelled, or is done already."""
 
     def __init__(self) -> None:
-        super().__init__("この取込みは、中止されたか、すでに完了しています。")
+        super().__init__("この取込みは、中止されたか、既に完了しています。")
 
 
 class BeingChecked(DomainError):

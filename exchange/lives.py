@@ -134,7 +134,7 @@ class LifeWriter:
         if first is None:
             return {"registered_on": ["登録年月日を入力してください。"]}
         if life.registered_on and life.registered_on > first and self._is_dated_anew(life):
-            found["registered_on"] = [f"効力の始まる日（{format_date(first)}）より後の日にはできません。"]
+            found["registered_on"] = [f"効力発生日（{format_date(first)}）より後の日にはできません。"]
         days = [first, *life.changed_on]
         if life.entry is not None and len(life.entry.versions) > 1:
             if first >= life.entry.versions[1].valid_from:

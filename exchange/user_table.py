@@ -255,7 +255,7 @@ class UserResource(RegisterResource):
         if deputy is not None and deputy.username == draft.target("username"):
             faults["stands_in_for"] = ["本人の代理にはなれません。"]
         if draft.is_new and not faults and self._overlaps(draft):
-            faults["valid_from"] = ["同じ所属と役割の担当が、この期間にすでにあります。"]
+            faults["valid_from"] = ["同じ所属と役割の担当が、この期間に既にあります。"]
         return faults
 
     def _overlaps(self, draft: Draft) -> bool:

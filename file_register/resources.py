@@ -121,6 +121,11 @@ class Counts(Lines):
         return all(line[0] in known and self.same_line(known[line[0]], line) for line in new)
 
 
+_EXCLUSIONS = {
+    code: words.replace("採用試験を含む", "採用試験をふくむ") for code, words in EXCLUSION_CHOICES
+}  # released
+
+
 def _field(name: str, widget: Text | None = None, **options: Any) -> Column:
     return model_column(PersonalFileVersion, name, widget, **options)
 
@@ -216,7 +221,9 @@ class PersonalFileResource(VersionedResource):
         also=("本人数", "対象者数", "対象者の人数", "人数"),
     )
     held_from = _field("held_from", PartialDay(), also=("保有開始年月日", "保有開始の予定年月日"))
-    exclusions = _field("exclusions", Choices(dict(EXCLUSION_CHOICES)), note="1行に1つ")
+    exclusions = _field(
+        "exclusions", Choices(_EXCLUSIONS, {words: code for code, words in EXCLUSION_CHOICES}), note="1行に1つ"
+    )
     is_withheld = _field("is_withheld", Answer("掲載しない", "", empty=False), note="掲載しない、または空欄")
     withheld_parts = _field("withheld_parts", Choices(dict(WithheldPart.choices)))
     published_items = _field("published_items")
@@ -224,7 +231,7 @@ class PersonalFileResource(VersionedResource):
     registered_on = _field(
         "registered_on", Day(), required=True, note="台帳に登録した日", also=("届出年月日", "作成年月日", "掲載年月日")
     )
-    valid_from = _field("valid_from", Day(), note="空欄のときは登録年月日と同じです。")
+    valid_from = _field("valid_from", Day(), released="効力の始まる日", note="空欄のときは登録年月日と同じです。")
     changed_on = Column(
         "changed_on",
         "変更年月日",

@@ -76,7 +76,7 @@ class Scan(TrackedModel):
     file = models.ForeignKey(StoredFile, models.PROTECT, related_name="+", verbose_name="ファイル")
     title = models.CharField("写しの内容", max_length=100)
     # Nothing is deleted: a scan that was attached by mistake stays, marked.
-    is_removed = models.BooleanField("取りはずし", default=False)
+    is_removed = models.BooleanField("削除", default=False)
 
     class Meta:
         abstract = True

@@ -34,9 +34,9 @@ class VersionModel(CountedSaves, TrackedModel):
     replaces = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="replaced_by", verbose_name="変更前の版"
     )
-    valid_from = models.DateField("効力の始まる日", null=True, blank=True, db_index=True)
+    valid_from = models.DateField("効力発生日", null=True, blank=True, db_index=True)
     # The first day no longer in force: the last day on paper (…まで) plus one.
-    valid_to = models.DateField("効力を失う日", null=True, blank=True, db_index=True)
+    valid_to = models.DateField("失効日", null=True, blank=True, db_index=True)
     lock = models.PositiveIntegerField("保存回数", default=0)
 
     objects = VersionQuerySet.as_manager()  # type: ignore[misc]
@@ -47,7 +47,7 @@ class VersionModel(CountedSaves, TrackedModel):
             models.CheckConstraint(
                 name="%(class)s_period_is_not_empty",
                 condition=Q(valid_to__isnull=True) | Q(valid_from__isnull=False, valid_to__gt=F("valid_from")),
-                violation_error_message="効力を失う日は、効力の始まる日より後の日にしてください。",
+                violation_error_message="失効日は、効力発生日より後の日にしてください。",
             )
         ]
 

@@ -110,7 +110,7 @@ class IncidentResource(RegisterResource):
     )  # fmt: skip
     noticed_on = Column(
         "noticed_on", NOTICED, NoticedCell(), note="発生日が不明の事故は、この日の年度に数えます", exported=False,
-        also=("発覚年月日", "発覚日時", "判明日", "判明年月日", "発見日", "覚知日", "認知日", "気付いた日"),
+        also=("発覚年月日", "発覚日時", "判明日", "判明年月日", "発見日", "覚知日", "認知日", "気付いた日"),  # released
     )  # fmt: skip
     fiscal = _part("fiscal", YEAR, "発生日が不明の行と、日付に年のない行に使います", "発生年度")
     source = _part(

@@ -97,7 +97,9 @@ def _count_undated(rows: Sequence[TableRow], heading: str) -> None:
             row.facts.told = replace(row.told, occurred_on=occurrence.unknown_in(year))
             words = f"発生日が不明のため、他の行と同じ{fiscal_year.label(year)}の事故として数えます。"
         else:
-            words = "発生日が不明のため、どの年度の表にも載りません。載せるときは、年度または発覚日を指定してください。"
+            words = (
+                "発生日が不明のため、どの年度の一覧にも載りません。載せるときは、年度または発覚日を指定してください。"
+            )
         row.facts.remarks.append(Remark(heading, words))
 
 

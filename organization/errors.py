@@ -12,7 +12,7 @@ class NotThere(DomainError):
 
     def __init__(self, names: Iterable[str], on: date) -> None:
         super().__init__(
-            f"{format_date(on)}の改正の対象にできない組織があります：{'、'.join(names)}（すでに廃止、または設置前）"
+            f"{format_date(on)}の改正の対象にできない組織があります：{'、'.join(names)}（既に廃止、または設置前）"
         )
 
 
@@ -39,7 +39,7 @@ class NameTaken(DomainError):
     def __init__(self, name: str, other: str, parent: str) -> None:
         self.name = name
         super().__init__(
-            f"「{parent}」には「{other}」がすでにあります。別の名称にするか、"
+            f"「{parent}」には「{other}」が既にあります。別の名称にするか、"
             f"「{other}」に引き継ぐ場合は、既存の組織から選んでください。"
         )
 
@@ -104,4 +104,4 @@ class AlreadyStandsIn(DomainError):
     """代理の重複: one charge in the same days says it already."""
 
     def __init__(self) -> None:
-        super().__init__("この職員は、同じ期間にすでに代理として登録されています。")
+        super().__init__("この職員は、同じ期間に既に代理として登録されています。")

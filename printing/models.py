@@ -52,20 +52,20 @@ class SheetLayout(TrackedModel):
             models.UniqueConstraint(
                 name="sheet_layout_one_per_start",
                 fields=["code", "valid_from"],
-                violation_error_message="この様式には、同じ日に始まる版がすでにあります。",
+                violation_error_message="この様式には、同じ日に始まる版が既にあります。",
             ),
             # Two empty dates are not equal for a database, so the first version of all time needs its own rule.
             models.UniqueConstraint(
                 name="sheet_layout_one_first",
                 fields=["code"],
                 condition=Q(valid_from=None),
-                violation_error_message="この様式には、使用開始日のない版がすでにあります。",
+                violation_error_message="この様式には、使用開始日のない版が既にあります。",
             ),
             models.UniqueConstraint(
                 name="sheet_layout_one_open_end",
                 fields=["code"],
                 condition=Q(valid_to=None),
-                violation_error_message="この様式には、使用終了日のない版がすでにあります。先にその版を終了してください。",
+                violation_error_message="この様式には、使用終了日のない版が既にあります。先にその版を終了してください。",
             ),
         ]
 

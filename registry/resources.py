@@ -139,7 +139,7 @@ class ActivityResource(VersionedResource):
         also=("収集に用いる帳票",),
     )
     registered_on = _field("registered_on", Day(), required=True, note="台帳に登録した日", also=("届出年月日",))
-    valid_from = _field("valid_from", Day(), note="空欄のときは登録年月日と同じです。")
+    valid_from = _field("valid_from", Day(), released="効力の始まる日", note="空欄のときは登録年月日と同じです。")
     changed_on = Column(
         "changed_on",
         "変更年月日",

@@ -118,7 +118,7 @@ def _refuse_namesake(layout: SheetLayout) -> None:
     others = SheetLayout.objects.filter(code__startswith=f"{OWN_LETTER}-", valid_to=None).exclude(code=layout.code)
     if is_own_letter(layout.code) and others.filter(title=layout.title).exists():
         raise ValidationError(
-            {"title": "同じ標題の通知書がすでにあります。標題を変更するか、その通知書を編集してください。"}
+            {"title": "同じ標題の通知書が既にあります。標題を変更するか、その通知書を編集してください。"}
         )
 
 

@@ -56,4 +56,4 @@ def _refuse_duplicate(row: Any, master: Master) -> None:
     """Rows are never deleted, so a form that is sent twice must not leave two."""
     fields = [field for field in row._meta.concrete_fields if field.editable and not field.primary_key]
     if master.model.objects.filter(**{field.attname: getattr(row, field.attname) for field in fields}).exists():
-        raise DomainError(f"同じ内容の{master.title}がすでに登録されています。一覧で確認してください。")
+        raise DomainError(f"同じ内容の{master.title}が既に登録されています。一覧で確認してください。")

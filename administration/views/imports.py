@@ -191,7 +191,7 @@ def confirm_import(request: HttpRequest, pk: int) -> HttpResponse:
         run = services.confirm_import(_run(request, pk, "confirm_import"), actor=request.user)
     except DomainError as refusal:
         if ImportRun.objects.filter(pk=pk, status=RunState.APPLIED).exists():  # the button was pressed twice
-            messages.info(request, "すでに取り込まれています。")
+            messages.info(request, "既に取り込まれています。")
         else:
             messages.error(request, str(refusal))
         return go_to(request, "view_import", pk=pk)

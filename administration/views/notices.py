@@ -54,7 +54,7 @@ class JobListView(ListView):
         return map(presenting.job_row, rows)
 
     def get_empty(self) -> dict[str, str]:
-        why = "取込みや一括印刷など、時間のかかる処理の状況を確認できます。"
+        why = "取込みや一括印刷など、時間のかかる処理の進行状況を確認できます。"
         return {"title": "依頼した処理はありません", "why": why, "url": reverse("home"), "action": "ホームへ"}
 
 

@@ -20,7 +20,7 @@ from incidents.sheets.yearly_table import CODE, as_it_stands, row_of
 from incidents.staff_names import NamesStaff, persons, require_no_staff_names, staff_names
 from organization import rules
 
-_TOO_EARLY = "年度が終わる前に、その年度の表は公表できません。"
+_TOO_EARLY = "年度が終わる前に、その年度の一覧は公表できません。"
 
 
 class Obstacle(NamedTuple):
@@ -145,7 +145,7 @@ def _check(table: YearlyTable, rows: int, on: date) -> None:
     """A table begins at a row that there is, and is issued after its year and not in the future (ValidationError)."""
     wrong = {}
     if table.break_numbers and not 1 < table.break_numbers[0] <= table.break_numbers[-1] <= rows:
-        wrong["breaks"] = f"この年度の表は{rows}行です。2から{rows}までの番号を入力してください。"
+        wrong["breaks"] = f"この年度の一覧は{rows}行です。2から{rows}までの番号を入力してください。"
     if table.issued_on and table.issued_on <= fiscal_year.last_day(table.fiscal_year):
         wrong["issued_on"] = _TOO_EARLY
     elif table.issued_on and table.issued_on > on:

@@ -220,7 +220,7 @@ def register_yearly_table() -> None:
     register(
         Sheet(
             code=CODE,
-            title="事務処理ミスの年度の表",
+            title="事務処理ミスの年度別一覧",
             template=TEMPLATE,
             queryset=YearlyTable.objects.order_by("fiscal_year").all,
             values=values,

@@ -49,7 +49,7 @@ class User(AbstractBaseUser, TrackedWrites):
         max_length=60,
         unique=True,
         validators=[UnicodeUsernameValidator()],
-        error_messages={"unique": "この利用者名はすでに使われています。"},
+        error_messages={"unique": "この利用者名は既に使われています。"},
     )
     name = models.CharField("氏名・表示名", max_length=80)
     email = models.EmailField(

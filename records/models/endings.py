@@ -65,7 +65,7 @@ class PeriodEnd(AboutRecord, TrackedModel):
     """期間満了の確認: of one record and one end, what the department was told of, and its answer."""
 
     # As on the record: the first day no longer in force. Another end is another question.
-    until = models.DateField("効力を失う日")
+    until = models.DateField("失効日")
     told = models.JSONField("通知した時期", default=list, blank=True)  # days before the end
     answer = models.CharField("回答", max_length=8, choices=EndingAnswer, default=EndingAnswer.NONE, blank=True)
     note = models.TextField("回答の説明", blank=True, validators=[reason_text])

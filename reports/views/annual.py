@@ -97,7 +97,7 @@ def _menu(request: HttpRequest) -> list[dict[str, Any]]:
 
 def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, year: int) -> Export:
     is_table_6 = request.GET.get("table") == _TABLE_6
-    title, columns = ("事務処理ミスの年度の表", INCIDENTS) if is_table_6 else ("運用状況", FIGURES)
+    title, columns = ("事務処理ミスの年度の表", INCIDENTS) if is_table_6 else ("運用状況", FIGURES)  # released
     rows = incident_rows(told) if is_table_6 else figure_rows(told, appeals)
     return exporting.of(title, [Column(*one) for one in columns], rows, fiscal_year.last_day(year))
 

@@ -120,7 +120,7 @@ def test_the_button_pressed_twice_leads_to_what_is_in(office):
     upload(office, table(RIGHT))
     run = ImportRun.objects.get()
     confirm(office, run)
-    assert "すでに取り込まれています。" in confirm(office, run)
+    assert "既に取り込まれています。" in confirm(office, run)
     run.refresh_from_db()
     assert (run.status, Activity.objects.count()) == (RunState.APPLIED, 1)
 

@@ -43,7 +43,9 @@ def test_a_list_with_columns_of_its_own_comes_in_once_and_goes_out_and_in_again(
         ("【不明】 台帳を紛失（2冊）", "旧課"),
     ]
     notes = "".join(note["message"] for note in answer["notes"])
-    assert all(words in notes for words in ("発覚した令和3年度", "「件数不明」とします", "どの年度の表にも載りません"))
+    assert all(
+        words in notes for words in ("発覚した令和3年度", "「件数不明」とします", "どの年度の一覧にも載りません")
+    )
     assert Incident.objects.in_fiscal_year(2021).get().noticed_on.text == "R4.2.1"
     assert figures(run(table(ROWS))[0])["same"] == 4
     exported = [

@@ -57,7 +57,7 @@ def test_the_page_of_a_report_sent_again_with_another_case_keeps_it_and_sends_it
     for other in ({"title": "鍵の紛失"}, {"quantities": "3名分"}, {"summary": "鍵を落とした"}):
         refused = clerk.post(url, given | other)
         words = refused.content.decode()
-        assert (refused.status_code, "すでに「通知の誤送付」が保存されています" in words) == (422, True)
+        assert (refused.status_code, "既に「通知の誤送付」が保存されています" in words) == (422, True)
         assert all(text in words for text in other.values())
     assert Incident.objects.count() == 1
     again = given | {"title": "鍵の紛失", "token": refused.context["form"]["token"].value()}

@@ -225,7 +225,7 @@ def test_the_table_uses_the_words_for_the_public_and_of_a_case_kept_back_says_on
 @pytest.mark.parametrize(
     ("given", "words"),
     [
-        ({"breaks": "9"}, "この年度の表は3行です"),
+        ({"breaks": "9"}, "この年度の一覧は3行です"),
         ({"breaks": "1"}, "2から3まで"),
         ({"breaks": "3,2"}, "小さい順に"),
         ({"issued_on": date(2025, 3, 31)}, "年度が終わる前"),

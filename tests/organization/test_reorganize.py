@@ -299,7 +299,7 @@ def test_a_name_that_another_unit_under_the_same_one_bears_is_refused_at_its_fie
     answer = sign_in(person(Role.ADMIN)).post(reverse("reorganize"), form_data(tax))
     assert answer.status_code == 422
     (words,) = answer.context["form"].errors["name_1"]
-    assert words.startswith("「区民部」には「収納課」がすでにあります。")
+    assert words.startswith("「区民部」には「収納課」が既にあります。")
 
 
 def test_the_name_of_a_unit_that_ends_by_then_or_begins_later_counts_by_its_days(tax):

@@ -39,7 +39,7 @@ def test_a_person_without_a_charge_has_no_role_and_says_so():
 
 def test_a_username_is_given_once():
     add_user(username="shuno", name="収納課 担当", password="a-long-password", actor=SYSTEM)
-    with pytest.raises(ValidationError, match="この利用者名はすでに使われています"):
+    with pytest.raises(ValidationError, match="この利用者名は既に使われています"):
         add_user(username="shuno", name="別の人", password=None, actor=SYSTEM)
 
 

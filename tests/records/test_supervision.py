@@ -211,7 +211,7 @@ def test_the_pages_add_list_correct_and_keep_what_was_typed(client, linkage, cle
     assert client.post(address, typed | {"by_whom": "係長"}).status_code == 303
     assert client.post(address, typed | {"by_whom": "係長"}).status_code == 303
     other = client.post(address, typed | {"by_whom": "課長"})
-    assert (other.status_code, "すでに" in other.text, "課長" in other.text) == (422, True, True)
+    assert (other.status_code, "既に" in other.text, "課長" in other.text) == (422, True, True)
     entry = SupervisionEntry.objects.get()
     assert "不審な操作はない。" in client.get(listing).text
     assert "不審な操作はない。" not in client.get(listing, {"as_of": "R5.4.30"}).text

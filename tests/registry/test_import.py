@@ -211,7 +211,7 @@ def test_the_number_of_an_abolished_business_stays_under_its_name(department):
 
 def test_an_entry_is_registered_by_the_day_on_which_it_begins(department):
     late = NAMED | {"登録年月日": "R3.4.2", "効力の始まる日": "R3.4.1"}
-    assert messages(late) == {"登録年月日": "効力の始まる日（令和3年4月1日）より後の日にはできません。"}
+    assert messages(late) == {"登録年月日": "効力発生日（令和3年4月1日）より後の日にはできません。"}
     assert messages(late | {"登録年月日": "R3.4.1"}) == {}
     write(NAMED | {"変更年月日": "R4.4.1"})
     assert (

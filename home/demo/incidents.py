@@ -100,7 +100,7 @@ def _values(item: Mapping[str, Any], day: date) -> dict[str, Any]:
         **item["values"],
         **{name: f"{MARK}{item['values'][name]}" for name in ("title", "summary")},
         **dict.fromkeys(("occurred_on", "noticed_on", "department_knew_on", "office_knew_on"), PartialDate.of(day)),
-        **dict.fromkeys(("has_special_care", "has_my_number", "is_encrypted"), False),
+        **dict.fromkeys(("has_special_care", "has_my_number", "is_encrypted", "risks_property", "is_wrongful"), False),
         "kind": IncidentKind.objects.get(name=item["kind"]),
         "recipient": Recipient.OTHER_PERSON,
         "identifiability": Identifiability.IDENTIFIABLE,

@@ -96,7 +96,7 @@ def load_activity(scenario: Scenario) -> None:
     """A 業務登録 that waits for the office."""
     item = scenario.data["activity"]
     department = scenario.departments[item["department"]]
-    values = {name: f"{MARK}{item[name]}" for name in ("name", "purpose", "subjects")}
+    values: dict[str, Any] = {name: f"{MARK}{item[name]}" for name in ("name", "purpose", "subjects")}
     values |= {"items": item["items"], "responsible": department.head_title, "item_kinds": ["social_status"]}
     version = registry.create_activity(
         department=department, values=values, token=token("activity"), actor=SYSTEM, source_note=ALL_FIELDS_NOTE

@@ -51,10 +51,10 @@ _COUNTED_IN = {
     }.items()
     for code in codes.split()
 }
-# A row without a deadline is sorted as if it had these days left; a week, unless its group is named here.
+# A row without a deadline is sorted as if it had these days left; a month, unless its group is named here.
 _DAYS_ASSUMED = {"incidents_to_accept": 0, "own_incidents": 0, "incomplete_records": 365, "requests_to_erase": 365}
-_DAYS_ASSUMED |= dict.fromkeys(("drafts", "own_drafts", "activity_drafts", "file_drafts"), 30)
-_WEEK = 7
+_DAYS_ASSUMED |= dict.fromkeys(("drafts", "own_drafts", "activity_drafts", "file_drafts"), 90)
+_WEEK, _MONTH = 7, 30
 _COUNTS: Memo[dict[str, int]] = Memo()
 
 
@@ -119,7 +119,7 @@ def _urgency(line: tuple[Group, Row]) -> int:
     group, row = line
     if row.days_left is not None:
         return row.days_left
-    return _WEEK if row.state == "returned" else _DAYS_ASSUMED.get(group.code, _WEEK)
+    return _WEEK if row.state == "returned" else _DAYS_ASSUMED.get(group.code, _MONTH)
 
 
 def by_list(found: Iterable[Group]) -> dict[str, int]:

@@ -42,7 +42,7 @@ def _incidents(user: User, today: date) -> Iterator[Due]:
         return
     cases = rules.permitted(Incident.objects.unfinished(), user, "view_incident").select_related("department__parent")
     for case, duties in owing(list(cases), today):
-        judged = "" if duties.running else "（判断待ち）"
+        judged = "" if duties.running else "（判定待ち）"
         for deadline in duties.awaited:
             title = f"{deadline.label}{judged}：{case}"
             yield Due(

@@ -52,7 +52,7 @@ def test_who_decides_sees_a_request_until_it_is_decided_and_who_is_asked_sees_th
 
 def test_a_report_on_an_incident_is_due_from_the_first_day_on_and_not_only_once_it_is_judged():
     new = known(format_date(days_ago(3), "short"))
-    assert told(Role.OFFICE) == {("incidents", f"{report}（判断待ち）：{new}") for report in ("速報", "確報")}
+    assert told(Role.OFFICE) == {("incidents", f"{report}（判定待ち）：{new}") for report in ("速報", "確報")}
     new = answered(new, days_ago(3), rule43_1="yes")
     assert told(Role.OFFICE) == {("incidents", f"{report}：{new}") for report in ("速報", "確報")}
     answered(new, days_ago(3))

@@ -39,7 +39,7 @@ class RowNotHere(DomainError):
     """ほかの調査票の行: an answer to a row that is not on this sheet."""
 
     def __init__(self) -> None:
-        super().__init__("この調査票にない行への回答です。画面を開き直して、もう一度記入してください。")
+        super().__init__("この調査票にない行への回答です。画面を開き直して、もう一度入力してください。")
 
 
 class StaleAnswers(DomainError):
@@ -49,8 +49,7 @@ class StaleAnswers(DomainError):
         self.rows = rows
         names = "、".join(str(row) for row in rows[:_NAMED])
         super().__init__(
-            f"記入しているあいだに、ほかの人が同じ行を保存しました（{names}）。"
-            "両方の内容を比較して、もう一度保存してください。"
+            f"入力中に、他の利用者が同じ行を保存しました（{names}）。両方の内容を比較して、もう一度保存してください。"
         )
 
 
@@ -68,7 +67,7 @@ class AnswersMissing(DomainError):
     def __init__(self, rows: list[SurveyRow]) -> None:
         more = f"ほか{len(rows) - _NAMED}行" if len(rows) > _NAMED else ""
         names = "、".join([*(f"{row.kind_label}「{row}」" for row in rows[:_NAMED]), *filter(None, [more])])
-        super().__init__(f"延べ人数を記入していない行があります（なければ0）：{names}")
+        super().__init__(f"延べ人数が未入力の行があります（該当がない場合は0）：{names}")
 
 
 class SurveyIsClosed(DomainError):
@@ -111,7 +110,7 @@ def faults(row: SurveyRow, values: Mapping[str, object], limits: Limits) -> Iter
         yield "ended_on", f"終了日は、効力発生日（{format_date(row.starts_on)}）より前にはできません。"
     elif isinstance(ended_on, date) and not limits.first <= ended_on <= limits.last:
         span = f"{format_date(limits.first)}から{format_date(limits.last)}まで"
-        yield "ended_on", f"終了した日は、調査の年度（{span}）の中の日にしてください。"
+        yield "ended_on", f"終了日は、調査の年度（{span}）内の日にしてください。"
     persons, before = values.get("persons"), limits.before_of(row)
     jumped = isinstance(persons, int) and surveys.is_jump(persons, before, limits.jump_percent)
     if jumped and not str(values.get("jump_reason") or "").strip():

@@ -124,7 +124,7 @@ def test_a_stale_answer_shows_both_and_is_saved_by_the_second_try():
     refused = send(client, sheet, before)
     shown = refused.content.decode()
     assert refused.status_code == 422
-    assert "ほかの人が同じ行を保存しました" in shown
+    assert "他の利用者が同じ行を保存しました" in shown
     assert re.search(r"の延べ人数</th><td>7</td><td><span class=\"chg\">5</span>", unindented(shown))
     lock = re.search(rf'name="lock_{row.pk}" value="(\d+)"', shown)[1]
     assert send(client, sheet, before | {f"lock_{row.pk}": lock}).status_code == 303
@@ -138,7 +138,7 @@ def test_a_department_saves_in_parts_and_submits_when_all_is_there():
     assert send(client, sheet, typed(sheet, persons="3")).status_code == 303
     refused = client.post(reverse("submit_survey", args=[sheet.pk]))
     assert refused.status_code == 422
-    assert "延べ人数を記入していない行があります" in refused.content.decode()
+    assert "延べ人数が未入力の行があります" in refused.content.decode()
     answered(sheet)
     assert client.post(reverse("submit_survey", args=[sheet.pk])).status_code == 303
     assert "提出済" in page(client, "view_surveysheet", sheet.pk)

@@ -245,7 +245,7 @@ def test_an_answer_to_a_row_of_another_sheet_is_refused():
     ("ended_on", "words"),
     [
         (date(2022, 3, 31), "効力発生日（令和4年4月1日）より前"),
-        (date(2023, 4, 1), "調査の年度（令和4年4月1日から令和5年3月31日まで）の中の日"),
+        (date(2023, 4, 1), "調査の年度（令和4年4月1日から令和5年3月31日まで）内の日"),
     ],
 )
 def test_an_end_before_the_start_or_outside_the_year_is_refused(ended_on, words):
@@ -285,7 +285,7 @@ def after_last_year():
 def test_a_jump_of_more_than_half_up_or_down_asks_for_a_reason(after_last_year, persons, is_jump):
     sheet, clerk = after_last_year
     if is_jump:
-        with pytest.raises(AnswersRefused, match="前年度（100人）から50％をこえて"):
+        with pytest.raises(AnswersRefused, match="前年度（100人）から50％を超えて"):
             save(sheet, clerk, persons=persons)
         save(sheet, clerk, persons=persons, jump_reason="対象がかわった")
     else:

@@ -257,7 +257,7 @@ class Progress:
         facts += ["発覚日"] if self.duties.lacks_the_day else []
         lacking = f"{'、'.join(facts)}の入力が必要です。" if facts else ""
         if len(self.duties.open_points) > self.duties.lacks_the_day:
-            links = self._links("事案を編集", "edit_incident") if facts else []
+            links = self._links("不足項目を入力", "edit_incident") if facts else []
             return Step(title, note=f"判定、報告および通知の完了後に終了できます。{lacking}", links=links)
         if facts:
             return Step(title, note=lacking, button=self._button("不足項目を入力", "edit_incident"))

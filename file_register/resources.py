@@ -121,9 +121,9 @@ class Counts(Lines):
         return all(line[0] in known and self.same_line(known[line[0]], line) for line in new)
 
 
-_EXCLUSIONS = {
+_EXCLUSIONS = {  # released
     code: words.replace("採用試験を含む", "採用試験をふくむ") for code, words in EXCLUSION_CHOICES
-}  # released
+}
 
 
 def _field(name: str, widget: Text | None = None, **options: Any) -> Column:

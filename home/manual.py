@@ -1,7 +1,7 @@
-"""画面の手引き: docs/manual.md inside the application, a page for each role's day and for each task.
+"""画面の手引き: docs/manual.md inside the application, a page for each role and for each task.
 
 Behind a heading of the file stands a comment with the names of the pages that the task is about; the first of them
-names the task's own page. Behind that of a role's day it is the role: `clerk_day`.
+names the task's own page. Behind that of a role it is the role: `clerk_day`.
 """
 
 import re
@@ -52,7 +52,7 @@ class Task:
 
     @property
     def is_day(self) -> bool:
-        """Whether it tells a role's day."""
+        """Whether it is the page of a role."""
         return self.slug.endswith("-day")
 
     @property
@@ -118,6 +118,10 @@ def manual_task(request: HttpRequest, slug: str) -> HttpResponse:
     every = list(tasks().values())
     place = next((place for place, task in enumerate(every) if task.slug == slug), None)
     if place is None:
-        raise Http404
+        # A task that was merged into another keeps its URL.
+        merged = next((task for task in every if slug.replace("-", "_") in task.pages), None)
+        if merged is None:
+            raise Http404
+        return redirect("manual_task", slug=merged.slug)
     around = {"previous": every[place - 1] if place else None, "next": every[place + 1] if every[place + 1 :] else None}
     return render(request, "home/manual_task.html", {"task": every[place], "tasks": every} | around)

@@ -47,7 +47,6 @@ def test_a_new_person_is_added_locked_out_and_let_in_again(ward):
     for _ in range(5):
         try_password(newcomer, "chigau")
     expect(newcomer.get_by_role("main")).to_contain_text("15分")
-    ward.picture(admin, "admin-home", at="/")
     ward.picture(admin, "admin-people", at="/people/")
 
     admin.goto("/people/")

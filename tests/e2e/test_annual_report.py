@@ -36,7 +36,6 @@ def test_a_figure_leads_to_its_list_and_what_was_issued_shows_its_corrections(wa
     page.get_by_role("article").get_by_role("link", name="617", exact=True).click()
     expect(heading(page)).to_have_text("外部委託")
     expect(page.locator(".head")).to_contain_text("617件")
-    ward.picture(page, "office-report", at=YEAR)
     page.goto(YEAR)
     take_back_the_last_case(page)
     page.goto(YEAR)

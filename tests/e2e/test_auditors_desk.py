@@ -31,7 +31,6 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     expect(heading(page)).to_have_text(str(record))
     expect(page.locator(".chip", has_text="検証済")).to_be_visible()
     expect(page.get_by_role("region", name="基準日の印刷プレビュー")).to_contain_text("あとで直した目的")
-    ward.picture(page, "auditor-record")
     with page.expect_download() as found:
         page.get_by_role("link", name="証拠ファイル").click()
     assert "verify.py" in ZipFile(found.value.path()).namelist()
@@ -40,5 +39,4 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     plan(page)
     open_from_the_menu(page, "ホーム")
     expect(page.get_by_role("region", name="進行中・予定")).to_contain_text("区民部 収納課")
-    ward.picture(page, "auditor-home")
     sign_out(page)

@@ -33,7 +33,6 @@ def reopened(ward, page, summary, label="内容", username="suishin-tanto"):
 
 def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
     expect(form.get_by_text("に一時保存した内容があります")).to_be_visible()
-    ward.picture(form, "buffer")
     form.get_by_role("button", name="一時保存を復元").click()
     expect(field(form, "内容")).to_have_value(SUMMARY)
     form.get_by_role("button", name="報告", exact=True).click()

@@ -8,7 +8,6 @@ import re
 from datetime import timedelta
 
 import pytest
-from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -50,11 +49,9 @@ def test_the_clerk_mends_a_returned_file_answers_for_a_period_reports_an_inciden
     ending.save_as(SYSTEM, action="load_demo")
     page = ward.window()
     sign_in(page, "shuno-tanto")
-    ward.picture(page, "clerk-home")
 
     open_waiting(page, COLLECTION_TITLE)
     expect(page.get_by_text(REASON)).to_be_visible()
-    ward.picture(page, "clerk-returned")
     page.get_by_role("link", name="編集", exact=True).first.click()
     field(page, "電算結合の目的").fill(PURPOSE)
     save(page)
@@ -80,7 +77,6 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
     steps.request_approval(proposal, actor=person("shuno-tanto"))
     page = ward.window()
     sign_in(page, "shuno-kacho")
-    ward.picture(page, "head-home")
     waiting = page.get_by_role("row", name=COLLECTION_TITLE).filter(has_text="承認待ちの案件")
     expect(waiting.get_by_role("link").last).to_have_accessible_name(f"確認 ：{COLLECTION_TITLE}")
 
@@ -120,21 +116,16 @@ def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calend
     expect(page.get_by_role("region", name="報告の期限がある事故")).to_contain_text(incident.TITLE)
     expect(page.get_by_role("region", name="処理中の開示等請求")).to_contain_text(title)
     expect(page.get_by_role("region", name="次回の審議会")).to_contain_text("1件のうち 0件")
-    ward.picture(page, "office-home")
 
     open_waiting(page, COLLECTION_TITLE)
-    ward.picture(page, "office-accept", at=f"{page.url}accept/")
     accept_for_the_council(page)
     expect(state(page)).to_have_text("受理")
 
     open_from_the_menu(page, "期限カレンダー")
-    ward.picture(page, "calendar")
     open_from_the_menu(page, "ホーム")
     page.get_by_role("region", name="の動き").get_by_role("link", name="開示等請求").click()
     expect(heading(page)).to_contain_text("開示等請求")
     open_from_the_menu(page, "運用状況")
-    ward.picture(page, "year-pictures", at=f"{reverse('annual_report_pictures')}?year=2021")
-    ward.picture(page, "search", at="/search/?q=収納")
     sign_out(page)
 
 
@@ -148,9 +139,7 @@ def test_the_systems_department_reads_a_submitted_sheet_and_looks_at_flows_and_s
     page.locator(f'a[href="/proposals/{record.proposal_id}/"]').click()
     page.get_by_role("link", name="軽自動車税に関する業務", exact=True).click()
     expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(FILLED["purpose"])
-    ward.picture(page, "systems-sheet")
     open_from_the_menu(page, "情報の流れ")
-    ward.picture(page, "flows", at="/flows/?as_of=R4.3.31")
     open_from_the_menu(page, "稼働状況")
     expect(page.locator(".nav [aria-current]")).to_be_in_viewport()
     sign_out(page)

@@ -33,7 +33,6 @@ def test_from_the_registration_to_the_published_minutes(ward):
     page, warnings = ward.window("shingikai"), []
     page.on("dialog", lambda dialog: (warnings.append(page.url), dialog.accept()))
     walk = Walk(page)
-    ward.picture(page, "council-home")
     walk.start("会議を登録")
     page.get_by_label("開催日").fill(format_date(timezone.localdate(), "short"))
     page.get_by_label("開会の時刻").fill("午前10時")

@@ -35,7 +35,6 @@ def test_a_clerk_files_an_outsourcing_and_a_linkage_in_seven_pages(ward):
     page.get_by_role("group", name="名簿やデータベース").get_by_label("はい").check()
     page.get_by_role("group", name="マイナンバー").get_by_label("いいえ").check()
     page.get_by_label("1,000人以上").check()
-    ward.picture(page, "find-procedures")
     walk.next("必要な手続を確認")
 
     expect(page.get_by_role("region", name="その他の手続")).to_contain_text("個人情報ファイル簿に掲載する対象です")

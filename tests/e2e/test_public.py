@@ -35,7 +35,6 @@ def _fields(page):
 
 def test_the_list_is_narrowed_down_by_keyboard_alone(ward):
     page = ward.window()
-    ward.picture(page, "public-home", at="/public/")
     page.goto("/public/activities/")
     page.get_by_text("所管課・基準日で絞り込む").click()
     page.get_by_label("所管課").select_option("区民部 収納課")
@@ -44,7 +43,6 @@ def test_the_list_is_narrowed_down_by_keyboard_alone(ward):
     expect(page.get_by_role("link", name="軽自動車税に関する業務")).to_be_visible()
     expect(page.get_by_role("link", name="母子保健に関する業務")).to_have_count(0)
     assert "as_of=R2.4.1" in page.url
-    ward.picture(page, "public-businesses")
     page.get_by_role("link", name="条件を解除").click()
     expect(page.get_by_role("link", name="母子保健に関する業務")).to_be_visible()
 

@@ -17,14 +17,12 @@ def test_a_clerk_makes_confirms_and_downloads_the_copy(ward, clerk):
     clerk.get_by_role("button", name="検査", exact=True).click()
     expect(clerk.get_by_text("交付できません")).to_be_visible()
     assert axe_findings(clerk) == []
-    ward.picture(clerk, "redaction-found")
     clerk.get_by_role("button", name="交付用の写しを作成").click()
     clerk.wait_for_url("**/jobs/*/")
     jobs.run(Job.objects.first().pk)
     clerk.get_by_role("link", name="結果を開く").click()
     expect(clerk.get_by_role("img", name="写しの1ページ")).to_have_js_property("naturalWidth", 1241)
     assert axe_findings(clerk) == []
-    ward.picture(clerk, "redaction-copy")
     clerk.get_by_label("1ページを確認しました").check()
     with clerk.expect_download() as download:
         clerk.get_by_role("button", name="写しをダウンロード").click()

@@ -30,7 +30,6 @@ def test_a_department_is_renamed_and_its_clerk_goes_on(ward, admin):
     admin.get_by_role("button", name="確認へ").click()
     expect(admin.get_by_role("heading", name="登録された業務")).to_be_visible()
     expect(admin.get_by_text("9003-01 見本：納付相談の申請受付に関する業務")).to_be_visible()
-    ward.picture(admin, "admin-reorganize")
     assert findings(admin) == []
     admin.get_by_role("button", name="この内容で改正").click()
     expect(admin.get_by_role("heading", level=1, name=f"区民部 {NEW}")).to_be_visible()

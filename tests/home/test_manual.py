@@ -10,6 +10,7 @@ from home.manual import task_of, tasks
 from organization.models import Role
 from organization.permissions import RULES
 from tests.organization.factories import person
+from tests.test_wording import files
 from web.menu import PAGES
 
 
@@ -41,12 +42,20 @@ def test_the_manual_begins_with_the_day_of_ones_own_role(client, role):
 def test_a_page_leads_to_its_task_with_pictures_and_without_files_for_others(client):
     client.force_login(person(Role.CLERK))
     assert client.get(reverse("manual")).status_code == 200
-    for page, title in (("edit_record", "案件を書く"), ("view_activity", "業務を登録する、変える、廃止する")):
+    for page, title in (("edit_record", "委託・結合などの手続を始める"), ("view_activity", "業務とファイルを登録する")):
         answer = client.get(f"{reverse('manual')}?page={page}", follow=True)
         assert answer.context["task"].title == title
     assert client.get(reverse("manual_task", args=["no-such-task"])).status_code == 404
+    assert client.get(reverse("manual_task", args=["filing-text"])).url == "/manual/print-activities/"
     html = "".join(task.html for task in tasks().values())
     pictures = re.findall(r'src="/static/manual/([^"]+)"', html)
     assert pictures
     assert all((settings.BASE_DIR / "docs" / "images" / name).exists() for name in pictures)
     assert ".md" not in html
+
+
+def test_every_quoted_label_is_one_of_the_application():
+    sources = "".join((settings.BASE_DIR / name).read_text() for name in files() if "/migrations/" not in name)
+    quoted = {label for task in tasks().values() for label in re.findall("「(.+?)」", task.text)}
+    composed = {"速報を作成", "通知文を作成", "確報を作成"}  # of a paper's name; test_lead_incidents.py presses them
+    assert {label for label in quoted if label not in sources} == composed

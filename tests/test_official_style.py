@@ -1,0 +1,143 @@
+"""Pages, messages, mails, default papers and the manual are in 公用文; test_wording.py has the ward's spellings.
+
+What keeps a released word (an export, JSON, an import's heading, an issued paper) is given as `export_label=`, or has
+the comment `released` on its line or on the first line of its statement.
+"""
+
+import ast
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.test_wording import JAPANESE, READERS, ROOT, files, plain_lines
+
+KANA_FOR_KANJI = {
+    r"(?<![ぁ-ん])らん|[のるいたう]らん(?![ぼで])": "欄",
+    r"ふく[まみむめん]": "含む",
+    r"[をが]こえ|こえ[たるて]": "超える",
+    r"もとづ": "基づく",
+    r"もど[さしすせそらりるれっ]": "戻す",
+    r"ちが[わいうえっ]": "異なる",
+    r"[をがの]すぎ[たるて]": "経過した",
+    r"きょう(?!だい)": "本日",
+    r"だれ": "誰",
+    r"さきに": "先に",
+    r"いちど": "一度",
+    r"いちばん": "最も",
+    r"ずみ": "済",
+    r"つく[らりるれっ]": "作成",
+    r"わか[らりるっ]": "分かる",
+    r"ひとつ|ふたつ": "1つ",
+    r"はじめ[のてに]|はじめから": "初期、最初",
+    r"さいご|おわり": "最後",
+    r"すでに": "既に",
+    r"(?<![ぁ-ん])いま[のは、]": "現在",
+    r"しぼ[りるれっ]": "絞り込む",
+    r"くらべ": "比較",
+    r"まちが": "誤り",
+    r"ことば": "言葉",
+    r"なおし|なおす": "再…、直す",
+    r"のぞ[きくい]": "除く",
+    r"ふだん": "通常",
+    r"たずね": "尋ねる",
+}
+FORMER_NAMES = {
+    "基礎データ": "マスタ管理",
+    "期限の暦": "期限カレンダー",
+    "(?<!一括)処理の状況": "一括処理の状況",
+    "見え方": "印刷プレビュー",
+    "紙で出": "PDF出力",
+    "書き?出[さしす]": "出力",
+    "書きかけ": "一時保存",
+    "で見る": "絞り込む、表示",
+    "日の姿": "基準日時点の内容",
+    "確認に出": "承認依頼",
+    "あた(る|らない)": "該当、非該当",
+    "見立て": "判定（参考）",
+    "気付いた日": "発覚日",
+    "起こした者": "発生元",
+    "わたった先": "漏えい先",
+    "事実を直|事実から作": "事案を編集、下書き作成",
+    "そろっているか|するべきこと|直すまで": "準備状況、要対応、要修正",
+    "宿題": "要対応事項",
+    "年度の表(?![1-9示])": "年度別一覧",
+    "やりとり": "対応",
+    "新しいこと|あゆみ": "新着情報、変更履歴",
+    "錨|(?<![連閉])鎖": "検証用ハッシュ値、履歴の署名",
+    "字体にない": "外字・未対応文字",
+    "（まだ）": "未発出",
+    "やめる": "キャンセル",
+    "資料からは分かりません": "no remark about sources",
+}
+FAULTS = re.compile("|".join(f"({wrong})" for wrong in [*KANA_FOR_KANJI, *FORMER_NAMES]))
+# A button is a noun or a short verb.
+BUTTON = re.compile(
+    r"""submit_label = "([^"]*)"|"""
+    r"""{% (?:action_link|action_button|post_button|link_button) [^%]*?"([^"]*[^\x00-\x7f][^"]*)"|"""
+    r"""<(?:button|a class="btn)[^>]*>(?:\s|{%.*?%})*([^<{]*)"""
+)
+CHILDS_BUTTON = re.compile("(直す|書く|足す|写す|消す|出す|見る|作る)$")
+RELEASED = re.compile(r"(#|//) .*\breleased\b")
+# Other people's words (papers.json: headings of the real papers), and names that are keys of exports or of the bench.
+SOURCES = ("fixtures/demo/", "fixtures/layouts/papers.json", "fixtures/released-table-names.json", "bench/")
+ACT_BEGINS = "2023-04-01"
+
+
+def released_lines(name, text):
+    lines = {number for number, line in plain_lines(text) if RELEASED.search(line) or "export_label=" in line}
+    if name.endswith(".py"):
+        for node in ast.walk(ast.parse(text)):
+            if isinstance(node, ast.stmt) and node.lineno in lines and not hasattr(node, "body"):
+                lines |= set(range(node.lineno, node.end_lineno + 1))
+    return lines
+
+
+def shown_lines(name, text):
+    if name.startswith("fixtures/layouts/"):
+        current = [one for one in json.loads(text) if (one.get("valid_to") or "9999") > ACT_BEGINS]
+        return plain_lines(json.dumps(current, ensure_ascii=False, indent=0))
+    if name.endswith(".html"):  # with the labels that are arguments of tags
+        comments = re.compile(r"{#.*?#}|{% comment.*?endcomment %}", re.S)
+        return plain_lines(comments.sub(lambda match: "\n" * match[0].count("\n"), text))
+    return READERS.get(Path(name).suffix, plain_lines)(text)
+
+
+def faults(name, text):
+    found = [
+        (number, match[0], shown)
+        for number, shown in shown_lines(name, text)
+        if JAPANESE.search(shown)
+        for match in FAULTS.finditer(shown)
+    ]
+    for match in BUTTON.finditer(text):
+        if CHILDS_BUTTON.search(label := match[match.lastindex].strip()):
+            found.append((text.count("\n", 0, match.start()) + 1, label, "a button"))
+    exempt = released_lines(name, text) if found else ()
+    return [f"{name}:{number}: {word}: {shown.strip()[:70]}" for number, word, shown in found if number not in exempt]
+
+
+def names():
+    mails = [path.relative_to(ROOT).as_posix() for path in (ROOT / "templates").rglob("*.txt")]
+    shown = [*files(), *mails, "docs/manual.md"]
+    return [name for name in shown if "/migrations/" not in name and not name.startswith(SOURCES)]
+
+
+def test_everything_that_users_read_is_in_the_official_style():
+    assert [line for name in names() for line in faults(name, (ROOT / name).read_text(encoding="utf-8"))] == []
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "count"),
+    [
+        ("a.py", 'A = "きょうの期限の暦"\nB = "きょうだいの一括処理の状況"', 2),
+        ("a.py", 'HEADINGS = [  # released\n    "起こした者",\n]\nLABEL = "起こした者"', 1),
+        ("a.py", 'Column("発生元", "actor", export_label="起こした者")', 0),
+        ("a.py", 'class View:\n    submit_label = "経緯を直す"', 1),
+        ("a.html", '{% panel "new" "新しいこと" %}{# 書きかけ #}', 1),
+        ("a.html", '{% action_link "edit" row "結果を書く" %}<button type="submit">{% icon "x" %}行を足す</button>', 2),
+    ],
+)
+def test_the_check_finds_each_kind_of_fault_and_spares_released_words(name, text, count):
+    assert len(faults(name, text)) == count

@@ -14,7 +14,7 @@ LIMIT = 20 * MEGABYTE
 def register_purposes() -> None:
     """Called once, while the application starts."""
     for code, label, types, may_read in (
-        (EVIDENCE, "監査で確認したものの写し", SCANS | TABLES, _may_read_evidence),
+        (EVIDENCE, "確認資料の写し", SCANS | TABLES, _may_read_evidence),
         (PROOF, "改善を示す資料", SCANS | TABLES, _may_read_proof),
         (PAPER, "監査の資料", frozenset({FileType.PDF}), _may_read_paper),
         (MATERIAL, "研修の資料", SCANS, _may_read_material),

@@ -67,12 +67,12 @@ def parse_as(text: str, number_format: str) -> BusinessNumber:
     bare = inside[1] if inside else bare
     if number_format:
         number = _fitted(bare, number_format) or _fitted(_unframed(bare), number_format)
-        advice = f"{with_example('1309-14', number_format)} の形で書いてください。"
+        advice = f"{with_example('1309-14', number_format)} の形式で入力してください。"
     else:
         number = _unframed(bare) if bare.startswith(("第", "業務登録番号")) else bare
         if len(number) > LONGEST or _NAME.search(number) or not re.search("[0-9]", number):
             number = ""
-        advice = f"数字を含む{LONGEST}文字以内の番号を書いてください。"
+        advice = f"数字を含む{LONGEST}文字以内の番号を入力してください。"
     if not number:
         raise BusinessNumberError(_unreadable(text) + advice)
     return BusinessNumber(number, text)

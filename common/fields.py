@@ -48,7 +48,7 @@ def to_partial_date(value: Any, as_printed: bool = False) -> PartialDate:
 class PartialDateFormField(forms.Field):
     """部分日付の入力らん: one text box; cleans to a PartialDate that keeps what was typed, blanks included."""
 
-    default_error_messages = {"too_long": f"日付は{MAX_TYPED}文字までで書いてください。"}
+    default_error_messages = {"too_long": f"日付は{MAX_TYPED}文字までで入力してください。"}
 
     def __init__(self, *, as_printed: bool = False, **kwargs: Any) -> None:
         self.as_printed = as_printed

@@ -48,10 +48,10 @@ def parse(text: str) -> Persons:
         return Persons(text.strip(), None, None)
     found = _SHAPE.fullmatch(_DASHES.sub("~", folded))
     if not found:
-        raise UnreadablePersons(f"「{text.strip()[:20]}」は人数として読めません。{EXAMPLES}のように書いてください。")
+        raise UnreadablePersons(f"「{text.strip()[:20]}」は人数として読めません。{EXAMPLES}のように入力してください。")
     lowest, highest = _bounds(found)
     if highest is not None and (lowest or 0) > highest:
-        raise PersonsTextError("人数の範囲は、少ない方から書いてください。")
+        raise PersonsTextError("人数の範囲は、少ない方から入力してください。")
     if max(lowest or 0, highest or 0) > MOST:
         raise PersonsTextError("人数が大きすぎます。")
     return Persons(text.strip(), lowest, highest)

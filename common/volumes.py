@@ -45,14 +45,14 @@ def parse(text: str) -> Volume:
     units = set(_UNIT.findall(folded))
     if len(units) != 1:
         raise persons.PersonsTextError(
-            f"「{text.strip()[:20]}」は件数・人数として読めません。{EXAMPLES}のように、数と単位を書いてください。"
+            f"「{text.strip()[:20]}」は件数・人数として読めません。{EXAMPLES}のように、数と単位を入力してください。"
         )
     figures = _SHARED_MAN.sub(r"\1万\2\3", _UNIT.sub("人", folded))
     try:
         counted = persons.parse(figures)
     except persons.UnreadablePersons as error:
         raise persons.PersonsTextError(
-            f"「{text.strip()[:20]}」は件数・人数として読めません。{EXAMPLES}のように書いてください。"
+            f"「{text.strip()[:20]}」は件数・人数として読めません。{EXAMPLES}のように入力してください。"
         ) from error
     return Volume(text.strip(), counted.lowest, counted.highest, units.pop())
 

@@ -224,14 +224,14 @@ def _standing_against(plan: Plan) -> list[str]:
         found.append(f"{other.line}行目から別の会議（{title}）があります。1回の会議ごとにファイルを分けてください。")
     meetings = Meeting.objects.filter(body=plan.body, series=plan.series, number=text.session)
     if (meeting := meetings.exclude(status=MeetingStatus.CANCELLED).first()) is not None:
-        found.append(f"{meeting}は、すでに登録されています。")  # released
+        found.append(f"{meeting}は、既に登録済みです。")
     numbers = [item.consultation for item in text.items if item.consultation]
     if plan.series:
         rule = rule_of(plan.body, text.held_on)
         series = series_of(rule.consultation_restart, text.held_on, plan.term)
         for used in Consultation.objects.filter(body=plan.body, series=series, number__in=numbers):
             if used.proposal_id is None or plan.proposals.get(used.number) != used.proposal:
-                found.append(f"諮問第{used.number}号は、すでに「{used.title}」に使われています。")  # released
+                found.append(f"諮問第{used.number}号は、既に「{used.title}」に使われています。")
     for number in {number for number in numbers if numbers.count(number) > 1}:
         found.append(f"諮問第{number}号が、二つの議題にあります。")
     papers = [paper for item in text.items for paper in item.papers]

@@ -133,7 +133,7 @@ class MeetingSteps:
         if is_recorded:
             return Step(title, links=links, button=self._button("open_meeting", "開会", post=True))
         button = self._button("open_meeting", "全員出席で開会", post=True, everyone="1")
-        note = "欠席と回答した委員は欠席とします。ほかの欠席や遅参は開会後に記録できます。"
+        note = "欠席と回答した委員は欠席とします。その他の欠席や遅参は開会後に記録できます。"
         return Step(title, note=note if button else _BY_SECRETARIAT, links=links, button=button)
 
     def _results(self) -> Step:
@@ -160,7 +160,7 @@ class MeetingSteps:
         if button is None:
             return Step(title, note=_BY_SECRETARIAT)
         texts = minutes.utterances.filter(is_removed=False).values_list("text", flat=True)
-        note = "発言が未入力です。" if all(map(is_drafted, texts)) else "入力が終わったら、確認依頼をします。"
+        note = "発言が未入力です。" if all(map(is_drafted, texts)) else "入力後に、確認依頼を行います。"
         return Step(title, note=note, button=button)
 
     def _settling(self) -> Step:
@@ -177,7 +177,7 @@ class MeetingSteps:
     def _publication(self) -> Step:
         title, minutes = "会議要録の公開", self.minutes
         if minutes is not None and minutes.published_on:
-            link = Link("公開ページ", reverse("public_minutes", args=[self.meeting.token]))
+            link = Link("公表ページ", reverse("public_minutes", args=[self.meeting.token]))
             return Step(title, done=True, note=f"{format_date(minutes.published_on)}公開", links=[link])
         refusal = publication_refusal(self.meeting)
         if not self.meeting.is_public:

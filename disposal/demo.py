@@ -13,7 +13,7 @@ def load_retention(ward: DemoWard) -> None:
         row = KindRetention(
             kind=item["kind"],
             period=RetentionPeriod.objects.get(name=item["period"]),
-            source_note=f"{SAMPLE}：区の保存年限の定めは資料にない",
+            source_note=f"{SAMPLE}：保存年限の例",
         )
         row.full_clean()
         row.save_as(SYSTEM, action="edit_reference")

@@ -129,7 +129,7 @@ class PartialDay(Text):
         """
         text = plain(value)
         if len(text) > MAX_TYPED:
-            raise ValueError(f"日付は{MAX_TYPED}文字までで書いてください。")
+            raise ValueError(f"日付は{MAX_TYPED}文字までで入力してください。")
         draft = kwargs.get("draft")
         if draft is None or not self.same(draft.state.get(self.attribute, ""), text):
             refuse_without_era(text)
@@ -327,7 +327,7 @@ def refuse_without_era(text: str) -> None:
         return  # what is wrong with it is told by whoever reads it
     if len(readings) > 1:
         words = "、".join(reading.display() for reading in readings)
-        raise ValidationError(f"「{text}」には元号がありません。どれかを書いてください：{words}")
+        raise ValidationError(f"「{text}」には元号がありません。いずれかを入力してください：{words}")
 
 
 @lru_cache(maxsize=4096)  # a file says the same few days again and again

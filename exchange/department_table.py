@@ -25,7 +25,7 @@ from history.writing import Actor
 from organization.models import Department, DepartmentKind
 from organization.models.departments import NAMESAKE
 
-BY_REORGANISATION = "業務や担当のある組織の{}は、「組織改正」の画面で変えてください。"
+BY_REORGANISATION = "業務や担当のある組織の{}は、「組織改正」の画面で変更してください。"
 # What a reorganisation changes on a day, with all that hangs on the department.
 REORGANISED = {"kind": "段階", "parent": "上位の組織", "name": "名称", "valid_to": "廃止日"}
 NAMING = {"名称", "上位の組織", "設置日", "廃止日"}  # the columns by which a department is told from another
@@ -226,7 +226,7 @@ class DepartmentResource(RegisterResource):
         if unit.valid_from and unit.valid_to and unit.valid_to <= unit.valid_from:
             faults["valid_to"] = ["廃止日は設置日より後の日にしてください。"]
         if (unit.kind == DepartmentKind.ORGAN) == bool(draft.target("parent")):
-            faults["parent"] = ["実施機関のほかは、上位の組織を書いてください。実施機関には書きません。"]
+            faults["parent"] = ["実施機関以外は、上位の組織を入力してください。実施機関は空欄にします。"]
         elif draft.line in self.units and self.tree.is_circular(self.units[draft.line]):
             faults["parent"] = [CIRCULAR]
         if unit.is_assembly and unit.kind != DepartmentKind.ORGAN:

@@ -55,7 +55,9 @@ class DepartmentTree:
         if coming and len(coming) + len(standing) > 1:
             paths = [*map(self.book.path, standing), *(one.words for one in coming)]
             words = "、".join(f"「{path}」" for path in paths)
-            raise ValueError(f"「{text}」は登録とファイルに{len(paths)}つあります。つぎのように書いてください：{words}")
+            raise ValueError(
+                f"「{text}」は登録とファイルに{len(paths)}つあります。つぎのように入力してください：{words}"
+            )
         found: Unit = coming[0] if coming else self.book.find(text, self.today, ABOVE)
         return self.checked(found)
 
@@ -64,7 +66,7 @@ class DepartmentTree:
         kind = self._kind_of(unit)
         if kind and kind not in ABOVE:
             label = DepartmentKind(kind).label
-            raise ValueError(f"「{unit.name}」は{label}です。上位の組織には、実施機関または部を書いてください。")
+            raise ValueError(f"「{unit.name}」は{label}です。上位の組織には、実施機関または部を入力してください。")
         return unit
 
     def is_circular(self, unit: Unit) -> bool:

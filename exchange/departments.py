@@ -82,7 +82,7 @@ class DepartmentBook:
             return there[0]
         if there:
             words = "、".join(f"「{self.path(row)}」" for row in there)
-            message = f"「{text}」という組織は{len(there)}つあります。つぎのように書いてください：{words}"
+            message = f"「{text}」という組織は{len(there)}つあります。つぎのように入力してください：{words}"
             raise UnknownValueError(message, self.names_on(day, kinds), text)
         message = self._gone(named, day) if named else self._unknown(text, day, kinds)
         raise UnknownValueError(message, self.names_on(day, kinds), text)
@@ -125,7 +125,7 @@ class DepartmentBook:
             return f"「{self.label(gone)}」は{format_date(gone.valid_from)}に設置された組織です。"
         later = self._successors_on(gone, day)
         words = "、".join(f"「{self.label(row)}」" for row in later)
-        advice = f"承継した{words}を書いてください。" if later else "承継した組織は登録されていません。"
+        advice = f"承継した{words}に置き換えてください。" if later else "承継した組織は登録されていません。"
         last = gone.valid_to - timedelta(days=1) if gone.valid_to else day
         return f"「{self.label(gone)}」は{format_date(last)}までの組織です。{advice}"
 

@@ -38,7 +38,7 @@ def read_all(files: Sequence[tuple[str, bytes]]) -> list[Book]:
 def interpret(register: Register, books: Sequence[Book], options: Options) -> Understood:
     """The entries of the files under the register's headings. Raises Unreadable."""
     if not any(sheet.rows for book in books for sheet in book.sheets):
-        raise Unreadable("表に何も書かれていません。")
+        raise Unreadable("表にデータがありません。")
     try:
         return understand(books, register.resource().columns, options)
     except TableError as refusal:

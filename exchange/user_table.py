@@ -228,11 +228,13 @@ class UserResource(RegisterResource):
         known = self.users.get(person.username)
         alike = self.alike.setdefault(person.username.casefold(), person.username)
         if alike != person.username and known is None:
-            faults["username"] = [f"利用者「{alike}」と、大文字・小文字だけが違います。同じ人ではありませんか。"]
+            faults["username"] = [
+                f"利用者「{alike}」と、大文字・小文字のみ異なります。同一人でないか確認してください。"
+            ]
         if said != words:
-            faults["name"] = [f"{line}行目と、氏名、メールアドレスまたは有効が違います。"]
+            faults["name"] = [f"{line}行目と、氏名、メールアドレスまたは有効が異なります。"]
         elif draft.is_new and known is not None and any(self._differs(draft, known, name) for name in PERSON):
-            faults["name"] = [f"登録されている「{known.name}」さんと違います。先に利用者を直してください。"]
+            faults["name"] = [f"登録されている「{known.name}」さんと異なります。先に利用者を修正してください。"]
         return faults
 
     def _differs(self, draft: Draft, known: User, name: str) -> bool:

@@ -121,7 +121,7 @@ class VersionedResource(VersionStates):
             return self.entry_by_id(text, faults)
         same = self.namesakes_of(row)
         if len(same) > 1:
-            faults["id"] = ["同じ名称と所管課のものがいくつもあります。管理番号を書いてください。"]
+            faults["id"] = ["同じ名称と所管課の登録が複数あります。管理番号を入力してください。"]
             return None
         return same[0] if same else None
 

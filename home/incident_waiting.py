@@ -67,7 +67,7 @@ def _owed_words(duties: Duties) -> list[str]:
     """「未判定の号 3」「速報、確報」「本人への通知」, or what is missing before anything can be counted."""
     if not duties.is_known:
         return [duties.knowing.words]
-    words = ["知った日が未確定"] if duties.lacks_the_day else []
+    words = ["発覚日が未確定"] if duties.lacks_the_day else []
     words += ["再判定が必要な号"] if duties.strays else []
     words += [f"未判定の号 {len(duties.unsettled)}"] if duties.unsettled else []
     if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):

@@ -73,7 +73,7 @@ class Directory:
         bearers = self.book.bearers(name, day.end or self.today) or self.book.bearers(name, self.today)
         if bearers:
             first = [self.book.path(row) for row in bearers]
-            message = f"「{name}」という組織は{len(bearers)}つあります。次から選んでください："
+            message = f"「{name}」という組織は{len(bearers)}つあります。つぎの中から選んでください："
         else:
             if name not in self._nearest:
                 close = get_close_matches(name, set(self.labels.values()), _NEAREST)

@@ -24,7 +24,7 @@ def read(cells: Sequence[str]) -> list[Headed]:
         name, count = _heading(cells[first])
         rows = [Headed(name, is_counted=count is not None) for _ in range(first, end)]
         if not name:
-            rows[0] = Headed("", "種別がありません。最初の行に書いてください。例：誤送付 (6)")
+            rows[0] = Headed("", "種別がありません。最初の行に入力してください。例：誤送付 (6)")
         elif count is not None and count > len(rows):
             rows[0] = Headed(name, f"「{name} ({count})」は{count}件ですが、行は{len(rows)}件です。")
         elif count is not None and count < len(rows):

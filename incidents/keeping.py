@@ -14,7 +14,7 @@ LETTER_LIMIT = 10 * MEGABYTE
 def register_purposes() -> None:
     """Called once, while the application starts."""
     pdfs = frozenset({FileType.PDF})
-    purposes.register(purposes.Purpose(LETTER, "事故について送付文書", pdfs, LETTER_LIMIT, _may_read_case))
+    purposes.register(purposes.Purpose(LETTER, "事故の送付文書", pdfs, LETTER_LIMIT, _may_read_case))
 
 
 def _may_read_case(user: User, stored: StoredFile) -> bool:

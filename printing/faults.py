@@ -125,14 +125,14 @@ def _fault(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection
     for braced in dict.fromkeys(_BRACED.findall(text)):
         name = braced.strip("{}｛｝ 　")
         if name not in usual and name not in known:
-            return f"「{braced}」という差し込みはありません。{_way_out(sheet, usual)}"
+            return f"「{braced}」という差込み項目はありません。{_way_out(sheet, usual)}"
         if name not in usual and not _is_filled(sheet, plain, path, name):
             return f"「{braced}」は、この欄では使えません。{_way_out(sheet, usual, is_listed=True)}"
         if braced != f"{{{name}}}":
             return f"「{braced}」は、半角のかっこ一組で、空白を入れずに「{{{name}}}」と入力してください。"
     if lone := _BRACE.search(_BRACED.sub("", text)):
         return (
-            f"かっこ「{lone[0]}」が対になっていません。差し込みは「{{」と「}}」で囲み、"
+            f"かっこ「{lone[0]}」が対になっていません。差込み項目は「{{」と「}}」で囲み、"
             "文の中のかっこには（ ）や〔 〕を使ってください。"
         )
     return ""
@@ -146,7 +146,7 @@ def _is_filled(sheet: Sheet, plain: Layout, path: Path, name: str) -> bool:
 
 def _way_out(sheet: Sheet, usual: Collection[str], *, is_listed: bool = False) -> str:
     if sheet.placeholders and not is_listed:
-        return "「差し込みの一覧」にある差し込みに修正するか、かっこを削除して文字をそのまま入力してください。"
+        return "「差込み項目の一覧」にある項目に修正するか、かっこを削除して文字をそのまま入力してください。"
     if not usual:
         return "この欄には、かっこを削除して文字をそのまま入力してください。"
     names = "、".join(f"{{{name}}}" for name in usual)

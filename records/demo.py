@@ -201,7 +201,7 @@ def load_criteria(data: Mapping[str, Any]) -> None:
 def load_retention(data: Mapping[str, Any]) -> None:
     """保存年限: sample classes, since no source names those of the ward."""
     for item in data["retention"]:
-        note = f"{SAMPLE}：区の保存年限の区分は資料にない"
+        note = f"{SAMPLE}：保存年限の区分の例"
         documents.add_retention(name=item["name"], years=item["years"], actor=SYSTEM, source_note=note)
 
 

@@ -88,7 +88,7 @@ class LayoutForm(StepForm):
         return [[self[name] for name in row.values()] for row in self._new_rows() if row]
 
     def places(self) -> list[tuple[str, str]]:
-        """差し込みの一覧: each as it is typed, with its meaning."""
+        """差込み項目の一覧: each as it is typed, with its meaning."""
         if faults.WHOLE in self.stored_faults:
             return []
         return [(f"{{{name}}}", meaning_of(self.sheet, self.stored, name)) for name in faults.places_of(self.stored)]

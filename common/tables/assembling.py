@@ -20,7 +20,7 @@ def assemble(numbered: Numbered, *, encoding: str, label: str, warnings: list[st
     filled = _filled(numbered)
     number, header = next(filled, (0, []))
     if not header:
-        raise TableError("表に何も書かれていません。")
+        raise TableError("表にデータがありません。")
     columns = _columns(number, header)
     rows = [Row(number, _fitted(number, cells, columns, padded=padded)) for number, cells in filled]
     return Table(
@@ -61,7 +61,7 @@ def _fitted(number: int, cells: list[str], columns: list[str], *, padded: bool) 
     if len(cells) < width and not padded:
         raise TableError(
             f"{number}行目のセルは{len(cells)}個で、見出しの{width}列より少なくなっています。"
-            "行の途中の改行や区切りを確かめてください。Excelの表は「Excelブック（.xlsx）」のままでも取り込めます。"
+            "行の途中の改行や区切りを確認してください。Excelの表は「Excelブック（.xlsx）」のままでも取り込めます。"
         )
     return cells[:width] + [""] * (width - len(cells))
 

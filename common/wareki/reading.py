@@ -113,7 +113,7 @@ def _refusal(text: str) -> UnreadableError | AmbiguousError:
     if two := _TWO_FIGURES.fullmatch(squeezed):
         first, second = two["first"], two["second"]
         return AmbiguousError(
-            f"「{squeezed}」は年と月か、月と日か、分かりません。「R{first}.{second}」または「{first}月{second}日」と書いてください。"
+            f"「{squeezed}」は年と月か、月と日か、分かりません。「R{first}.{second}」または「{first}月{second}日」と入力してください。"
         )
     if "から" in squeezed or "まで" in squeezed:
         return UnreadableError("「から」「まで」は付けずに、日付を1つだけ入力してください。")

@@ -19,7 +19,7 @@ from common.wareki.formats import format_date
 from common.wareki.partial import PartialDate, Precision
 from common.wareki.reading import Parts
 
-_BEFORE = "明治5年（1872年）までの日付は旧暦のため、扱えません。明治6年1月1日からの日付を書いてください。"
+_BEFORE = "明治5年（1872年）までの日付は旧暦のため、扱えません。明治6年1月1日からの日付を入力してください。"
 LAST_YEAR = 2999  # so that every year of an era has three figures at most,
 _LOOKS_WESTERN = 1000  # and one of four (令和2022年) is two habits mixed up
 _THIRDS = {"初旬": (1, 10), "上旬": (1, 10), "中旬": (11, 20), "下旬": (21, 31)}
@@ -72,7 +72,7 @@ def _western_of_era(parts: Parts, era: Era, year: int) -> int:
     if year == 0:
         raise NoSuchEraYearError(f"{era.name}0年という年はありません。{era.name}は元年からです。")
     if year >= _LOOKS_WESTERN:
-        raise NoSuchEraYearError(f"{era.name}{year}年という年はありません。西暦ならば{year}年と書いてください。")
+        raise NoSuchEraYearError(f"{era.name}{year}年という年はありません。西暦ならば{year}年と入力してください。")
     western = era.western(year)
     if parts.western not in (None, western):
         right = f"{parts.western}年は{_names_of_year(parts.western)}です。" if parts.western >= FIRST_DAY.year else ""

@@ -40,7 +40,7 @@ class ItemForm(WardForm):
 
     title = forms.CharField(label="議題", max_length=300)
     presenter = forms.CharField(
-        label="説明担当課", required=False, max_length=200, help_text="例：高齢社会対策課・光が丘総合福祉事務所"
+        label="説明担当課", required=False, max_length=200, help_text="例：高齢社会対策課・介護保険課"
     )
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
     closed_ground = forms.CharField(

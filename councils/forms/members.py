@@ -109,7 +109,7 @@ class AppointAllForm(OfTermForm):
                 Column("category", "区分", choices=offered_categories()),
             ],
             blank_rows=5,
-            help_text="名簿の順に入力します。委嘱の日がほかと異なる委員は、登録後に委員のページで修正します。",
+            help_text="名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。",
         )
 
 

@@ -139,7 +139,7 @@ class MinutesEditorForm(WardForm):
     def _check_conflict(self, key: str, names: Sequence[str], at: str, stored: str) -> None:
         if self._is_changed(key, names) and self.data[key] != self.initial[key]:
             self.data[key] = self.initial[key]  # type: ignore[index]  # a copy
-            words = f"ほかの職員が先に変更しました（現在の内容：{stored}）。上書きするには、再度保存してください。"
+            words = f"他の職員が先に変更しました（現在の内容：{stored}）。上書きするには、再度保存してください。"
             self.add_error(at, words)
 
     def _check_removed(self) -> None:
@@ -147,7 +147,7 @@ class MinutesEditorForm(WardForm):
             names = [key.replace("shown", name, 1) for name in _PARTS]
             if self._typed(names) != self.data[key]:
                 typed = self.data.get(names[1], "")
-                self.add_error(None, f"編集した発言は、ほかの職員が削除または移動しました（入力した内容：{typed}）。")
+                self.add_error(None, f"編集した発言は、他の職員が削除または移動しました（入力した内容：{typed}）。")
 
     def _read(self, text: str, check: SpeakerCheck) -> None:
         try:

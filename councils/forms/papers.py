@@ -161,7 +161,7 @@ class AttachForm(WardForm):
     name = forms.CharField(label="名称", max_length=200)
     file = forms.FileField(label="PDF", required=False, widget=forms.FileInput(attrs={"accept": ".pdf"}))
     same_as = forms.ModelChoiceField(
-        label="ほかの資料の添付と同一",
+        label="他の資料の添付と同一",
         queryset=MeetingAttachment.objects.none(),
         required=False,
         empty_label="選択しない",

@@ -160,4 +160,4 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         if self.consultation_id and self.block.kind != BlockKind.CONSULTATION:
             raise ValidationError({"block": "諮問は、諮問の区分に置いてください。"})
         if self.consultation_id and self.consultation.body_id != self.meeting.body_id:
-            raise ValidationError({"consultation": "ほかの審議体の諮問です。"})
+            raise ValidationError({"consultation": "他の審議体の諮問です。"})

@@ -124,7 +124,7 @@ class BodyRule(TrackedModel):
         later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
         if BodyRule.objects.filter(later, earlier, body=self.body_id).exclude(pk=self.pk).exists():
-            raise ValidationError({"valid_from": "ほかの定めと、適用する期間が重なっています。"})
+            raise ValidationError({"valid_from": "他の定めと、適用する期間が重なっています。"})
 
 
 class Term(TrackedModel):

@@ -176,7 +176,7 @@ def _what_to_look_at(minutes: MinutesText, found: Findings) -> None:
     papers = [(paper, fold("".join(paper.lines))) for paper in minutes.papers]
     for said in minutes.said:
         for mark in unresolved(said.text):
-            found.doubts.append(Doubt(said.line, mark, "まだ確かめていない印です。"))  # released
+            found.doubts.append(Doubt(said.line, mark, "未確認の箇所を示す印です。"))
         for words in _DATE.findall(said.text.translate(DIGITS)):
             try:
                 day = wareki.parse(words).start

@@ -40,7 +40,7 @@ def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[Pa
         starts.append((first - (first > floor and _is_stamp_of(keys[first - 1], titles[at][1])), at))
         floor = titles[at][0]
     ends = [*(first for first, _ in starts), len(lines)]
-    doubts += left_out(lines[: ends[0]], "発言のあとにあり、どの議題の資料か分かりません。取り込みません。")
+    doubts += left_out(lines[: ends[0]], "発言の後にあり、どの議題の資料か分かりません。取り込みません。")
     papers = []
     for (first, at), end in zip(starts, ends[1:], strict=True):
         begins, item = titles[at]

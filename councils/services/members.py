@@ -20,7 +20,7 @@ class SameSurname(DomainError):
     """同姓の委員: lists tell them apart by 中村（三）, 中村（弘）."""
 
     def __init__(self, surname: str, mark: str, within: str = "この期") -> None:
-        words = f"「（{mark}）」のほかの区別" if mark else "区別"
+        words = f"「（{mark}）」以外の区別" if mark else "区別"
         super().__init__(
             f"{within}には、「{surname}」委員が既にいます。名簿で区別できるよう、名か{words}を入力してください。"
         )

@@ -53,7 +53,7 @@ class AskThirdPartyForm(CaseForm):
         super().__init__(*args, **kwargs)
         self.documents = {str(row.pk): row for row in undecided(case)}
         titles = [(key, row.opened("title")) for key, row in self.documents.items()]
-        self.fields["document"].choices = [("", "全ての文書"), *titles]
+        self.fields["document"].choices = [("", "すべての文書"), *titles]
         self.fields["asked_on"].initial = on
         suggest_due(self.fields["due_on"], _DAYS_TO_OBJECT, on=on, decide_by=case.due_on)
 

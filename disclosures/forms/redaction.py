@@ -55,6 +55,6 @@ class ConfirmPagesForm(WardForm):
         left = [page for page, _ in self.fields["pages"].choices if page not in self.cleaned_data["pages"]]
         if left:
             raise ValidationError(
-                f"未確認のページがあります（{'、'.join(left)}ページ）。確認してチェックを付けてください。"
+                f"未確認のページがあります（{'、'.join(left)}ページ）。確認してチェックを入れてください。"
             )
         return self.cleaned_data["pages"]

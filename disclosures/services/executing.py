@@ -35,7 +35,7 @@ class LateApplication(DomainError):
     def __init__(self, last: date) -> None:
         super().__init__(
             f"申出の期限（{format_date(last, 'weekday')}）を経過しています。"
-            "正当な理由があるときは、チェックを付けてください。"
+            "正当な理由があるときは、チェックを入れてください。"
         )
 
 

@@ -50,7 +50,7 @@ def _consultation(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         yield Step("審査会の答申", done=True, note=day_text(appeal.reported_on))
     elif is_running and appeal.consulted_on:
         button = progress.button("答申を登録", "report_appeal", appeal.pk)
-        yield Step("審査会の答申", note="答申を受けたら登録します。", button=button)
+        yield Step("審査会の答申", note="答申の受領後に登録します。", button=button)
     elif is_running:
         yield Step("審査会の答申", note="諮問の後に登録します。")
 

@@ -254,7 +254,7 @@ class TableReader:
         if len(row.cells) < self.width:
             raise Unreadable(
                 f"{place}行目のセルは{len(row.cells)}個で、見出しの{self.width}列より少なくなっています。"
-                "行の途中の改行や区切りを確かめてください。Excelの表は「Excelブック（.xlsx）」のままでも取り込めます。"
+                "行の途中の改行や区切りを確認してください。Excelの表は「Excelブック（.xlsx）」のままでも取り込めます。"
             )
 
 

@@ -33,7 +33,7 @@ DITTO = frozenset(
 )
 SAME_AS_LEFT = frozenset({"同左", "左に同じ", "左記に同じ"})
 SEVERAL = "{headings}の{count}列に値があります。合計など、取り込む列を1つにして「列の対応」で指定してください。"
-NOTHING_ABOVE = "上の行に値がないため、何を指すのか分かりません。値を書いてください。"
+NOTHING_ABOVE = "上の行に値がないため、何を指すのか分かりません。値を入力してください。"
 _DASH = re.compile(r"[-‐‑‒–—―−ーｰ－─━/／]{1,3}")
 _NO_DAY = frozenset({"なし", "無し", "無", "該当なし"})
 _TICKED, _UNTICKED = "■☑☒✓✔✅▣", "□☐"

@@ -51,7 +51,7 @@ class IncidentListView(ListView):
         Column("発生元", "actor_words", export_label="起こした者"),
         state_column(css="nowrap"),
     ]
-    filters = [SearchFilter(label="件名、内容、原因、所管、経緯などから探す")]
+    filters = [SearchFilter(label="件名、内容、原因、所管、経緯などで検索")]
     has_as_of = True
     create = ("report_incident", "事故を報告")
 

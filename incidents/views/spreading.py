@@ -150,7 +150,7 @@ class CloseSpreadView(SpreadStepView):
 class MoveSpreadDueView(SpreadStepView):
     form_class = MoveDueForm
     service = services.move_spread_due
-    submit_label = "回答期限の変更"
+    submit_label = "回答期限を変更"
     explanation = "未回答の課に、新しい期限を通知します。理由は履歴に残り、お知らせには記載されません。"
     success_message = "回答期限を変更しました。"
 

@@ -89,7 +89,7 @@ class EditProposalForm(WardForm):
 class NumberForm(WardForm):
     """文書番号・保存年限."""
 
-    document_number = forms.CharField(label="文書番号", max_length=60, required=False, help_text="例：4練○○第123号")
+    document_number = forms.CharField(label="文書番号", max_length=60, required=False, help_text="例：6総第123号")
     retention = forms.ModelChoiceField(
         label="保存年限", queryset=RetentionPeriod.objects.none(), required=False, empty_label="未定"
     )

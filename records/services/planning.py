@@ -20,7 +20,7 @@ class NoRecordNeeded(DomainError):
     """The answers call for no 記録票."""
 
     def __init__(self) -> None:
-        super().__init__("記録票が必要な予定が選択されていないため、案件は作成しません。回答を修正してください。")
+        super().__init__("記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。")
 
 
 def has_new_partner(plan: Plan) -> bool:

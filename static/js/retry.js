@@ -2,8 +2,8 @@
 
 const RETRY_MS = 5000;
 const UNREACHED = "サーバーに接続できないため、表示を更新できません。再接続しています。";
-const SESSION_ENDED = "ログインの期限が切れたため、表示を更新できません。ページを再読み込みしてください。";
-const FAILED = "表示を更新できませんでした。ページを再読み込みしてください。";
+const SESSION_ENDED = "ログインの期限が切れたため、表示を更新できません。ページを再読込みしてください。";
+const FAILED = "表示を更新できませんでした。ページを再読込みしてください。";
 const PASSING = [0, 429, 502, 503, 504]; // 0: no answer at all
 const failed = new Map(); // element -> { note, timer }
 

@@ -97,7 +97,7 @@ def test_the_page_and_the_admin_refuse_and_keep_what_was_typed(office):
         assert (answer.status_code, list(answer.context["form"].errors)) == (422, [name])
         assert text in answer.text
     layout.wording["phrases"]["from"] = "{phone}から"
-    for wording, said in ((layout.wording, "日時の形：「{phone}」という差し込みはありません"), ([1], "組立て")):
+    for wording, said in ((layout.wording, "日時の形：「{phone}」という差込み項目はありません"), ([1], "組立て")):
         sent = {"code": "agenda", "title": "次第", "wording": json.dumps(wording), "change_reason": "見本"}
         sent["valid_from"] = layout.valid_from or ""
         assert said in office.post(reverse("admin:printing_sheetlayout_change", args=[layout.pk]), sent).text
@@ -136,7 +136,7 @@ def test_a_stored_fault_gives_a_message_and_is_mended_on_its_page(office):
     with pytest.raises(BrokenLayout, match="phone"):
         sheets.render_fragment(sheets.get("agenda"), {"starts": "午前10時"}, layout)
     assert office.get(reverse("layout_list")).context["rows"][0].layout == layout
-    assert "「{phone}」という差し込みはありません" in office.get(page("agenda")).text
+    assert "「{phone}」という差込み項目はありません" in office.get(page("agenda")).text
     assert (
         office.post(page("agenda"), fields(office, page("agenda")) | {"part-phrases-from": "{day}"}).status_code == 303
     )

@@ -197,7 +197,7 @@ def test_a_body_that_is_not_registered_is_named():
 def test_a_session_that_is_here_already_and_a_number_in_use_are_refused():
     seventh_term()
     taken_over()
-    with pytest.raises(CannotImport, match=r"第7期第7回審議会は、すでに登録されています。.*諮問第8号は、すでに"):
+    with pytest.raises(CannotImport, match=r"第7期第7回審議会は、既に登録済みです。.*諮問第8号は、既に"):
         taken_over(SOURCE.replace("（副会長） 会長は所用のため", "（副会長） 会長は公用のため"))
     assert Minutes.objects.count() == 1
 

@@ -168,8 +168,8 @@ def state(page: Page):
 
 
 def printed(page: Page, record: str) -> str:
-    """The folded text of the PDF behind the link 様式を印刷 of that record."""
-    return fold(text_of(downloaded(page, page.get_by_role("link", name=re.compile(f"様式を印刷.*{record}")))))
+    """The folded text of the PDF behind the link 様式をPDF出力 of that record."""
+    return fold(text_of(downloaded(page, page.get_by_role("link", name=re.compile(f"様式をPDF出力.*{record}")))))
 
 
 def downloaded(page: Page, link) -> bytes:

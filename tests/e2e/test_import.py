@@ -19,7 +19,7 @@ def upload(page, content, name="業務登録.csv"):
     page.goto("/imports/")
     page.get_by_role("link", name="業務登録", exact=True).last.click()
     page.get_by_label("取り込むファイル").set_input_files({"name": name, "mimeType": "text/csv", "buffer": content})
-    page.get_by_role("button", name="内容を確認する").click()
+    page.get_by_role("button", name="内容を確認").click()
 
 
 def test_a_file_with_errors_is_corrected_and_stands_in_the_list(ward):
@@ -40,7 +40,7 @@ def test_a_file_with_errors_is_corrected_and_stands_in_the_list(ward):
     page.get_by_label("取り込むファイル").set_input_files(
         {"name": "業務登録.csv", "mimeType": "text/csv", "buffer": table(RIGHT, CORRECTED, encoding="cp932")}
     )
-    page.get_by_role("button", name="内容を確認する").click()
+    page.get_by_role("button", name="内容を確認").click()
     page.get_by_role("button", name="この内容で取り込む（新規2件、変更0件）").click()
     expect(page.get_by_role("status").filter(has_text="取り込みました")).to_contain_text("新規2件、変更0件")
     page.get_by_role("link", name="業務登録の一覧を見る").click()

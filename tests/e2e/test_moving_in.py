@@ -148,7 +148,7 @@ def save_reference(page, texts):
 
 def upload(page, files):
     page.get_by_label("取り込むファイル").set_input_files(files)
-    press(page, "button", "内容を確認する")
+    press(page, "button", "内容を確認")
 
 
 def confirm(page, new):
@@ -209,7 +209,7 @@ def bring_in_the_registers(city, page):
     press(page, "link", "業務登録の一覧へ")
     expect(page.get_by_role("row").filter(has_text="保育課")).to_have_count(2)
     press(page, "link", city_files.TAX)
-    assert city_files.TAX in city.paper(page, "印刷")
+    assert city_files.TAX in city.paper(page, "PDF出力")
 
     first_step(page, "個人情報ファイルを取り込む")
     upload(page, city_files.single_forms())
@@ -223,7 +223,7 @@ def bring_in_the_registers(city, page):
         page.get_by_role("button", name="公表").click()
     page.goto(files)
     press(page, "link", next(iter(city_files.FILES)))
-    assert "札幌市長" in city.paper(page, "印刷")
+    assert "札幌市長" in city.paper(page, "PDF出力")
 
     first_step(page, "記録票を取り込む")
     page.get_by_role("region", name="ファイルを取り込む").get_by_role("link", name="外部委託").click()
@@ -231,7 +231,7 @@ def bring_in_the_registers(city, page):
     confirm(page, 3)
     page.get_by_role("link", name="の一覧へ").click()
     press(page, "link", city_files.WORK)
-    assert "見本印刷" in city.paper(page, "様式を印刷")
+    assert "見本印刷" in city.paper(page, "様式をPDF出力")
 
     page.goto("/council/members/")
     press(page, "link", "名簿を取り込む")
@@ -259,7 +259,7 @@ def carry_a_proposal(city, clerk, head, office):
         box.fill(box.input_value() + "見本")
     filing.save(clerk)
     clerk.goto(proposal)
-    assert "【市が講じる保護措置】" in city.paper(clerk, re.compile("^印刷"))
+    assert "【市が講じる保護措置】" in city.paper(clerk, re.compile("^PDF出力"))
 
     filing.take_step(clerk, "承認依頼")
     filing.open_waiting(head, PROPOSAL)
@@ -268,7 +268,7 @@ def carry_a_proposal(city, clerk, head, office):
     press(office, "link", "受理")
     office.get_by_role("radio", name="審議会に報告する場合").check()
     press(office, "button", "受理")
-    assert "見本情報株式会社" in city.paper(office, "様式を印刷")
+    assert "見本情報株式会社" in city.paper(office, "様式をPDF出力")
 
 
 def carry_a_request(city, clerk, office):

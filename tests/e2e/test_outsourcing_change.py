@@ -83,7 +83,7 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
     expect(office.locator(".sheet .chg")).to_have_count(0)
     office.get_by_role("link", name="変更箇所を表示").click()
     assert marked(office, "work") == fold(MARKED)
-    link = office.get_by_role("link", name="様式を印刷").get_attribute("href")
+    link = office.get_by_role("link", name="様式をPDF出力").get_attribute("href")
     address = f"/records/outsourcing/{after.pk}/sheet.pdf"
     assert link.endswith(f"{address}?changes=1")
     changed = office.request.get(link).body()

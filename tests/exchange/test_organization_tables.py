@@ -93,7 +93,7 @@ def test_a_name_that_two_departments_of_file_and_register_bear_must_be_written_o
 def test_nothing_stands_under_a_section(section, kind):
     new = [unit("課", "上課", "区民部"), unit(kind, "下", "上課")]
     assert messages("departments", *new)["上位の組織"] == (
-        "「上課」は課です。上位の組織には、実施機関または部を書いてください。"
+        "「上課」は課です。上位の組織には、実施機関または部を入力してください。"
     )
     empty = DepartmentFactory(kind="division", name="福祉部", parent=section.parent.parent)
     turned = [unit("課", "福祉部", "区民部", 管理番号=str(empty.pk)), unit(kind, "下", "福祉部")]
@@ -119,7 +119,7 @@ def test_a_department_with_people_is_renamed_by_a_reorganisation_only(section):
     row = unit("課", "納税課", "区民部", 管理番号=str(section.pk))
     assert messages("departments", row) == {}  # nothing hangs on it yet
     person(Role.CLERK, section)
-    words = "業務や担当のある組織の{}は、「組織改正」の画面で変えてください。"
+    words = "業務や担当のある組織の{}は、「組織改正」の画面で変更してください。"
     assert messages("departments", row) == {"名称": words.format("名称")}
     assert messages("departments", row | {"名称": "収納課", "廃止日": "R6.4.1"}) == {"廃止日": words.format("廃止日")}
     write("departments", row | {"名称": "収納課", "責任者の職名": "収納課長（新）"})
@@ -129,8 +129,8 @@ def test_a_department_with_people_is_renamed_by_a_reorganisation_only(section):
 @pytest.mark.parametrize(
     ("row", "column", "words"),
     [
-        (unit("課", "新課"), "上位の組織", "実施機関のほかは"),
-        (unit("実施機関", "新機関", "区民部"), "上位の組織", "実施機関のほかは"),
+        (unit("課", "新課"), "上位の組織", "実施機関以外は"),
+        (unit("実施機関", "新機関", "区民部"), "上位の組織", "実施機関以外は"),
         (unit("係", "新係", "収納課"), "段階", "「係」はありません"),
         (unit("課", "新課", "区民ブ"), "上位の組織", "名称の近い組織：「区民部」"),
         (unit("課", "新課", "区民部", 設置日="R4.4.1", 廃止日="R4.4.1"), "廃止日", "設置日より後"),
@@ -212,7 +212,7 @@ def test_a_name_is_the_one_that_signs_in_and_no_other_by_its_case(section):
     assert check("users", charge("ｔａｒｏ", "太郎"))[1][0].outcome == Outcome.SAME
     write("users", charge("ｈａｎａｋｏ", "花子"))
     assert User.objects.filter(username="hanako").exists()
-    assert "利用者「taro」と、大文字・小文字だけが違います" in messages("users", charge("Taro", "太郎"))["利用者名"]
+    assert "利用者「taro」と、大文字・小文字のみ異なります" in messages("users", charge("Taro", "太郎"))["利用者名"]
     both = [charge("jiro", "次郎"), charge("JIRO", "次郎")]
     assert "利用者「jiro」と" in messages("users", *both)["利用者名"]
 
@@ -222,7 +222,7 @@ def test_two_rows_that_call_a_person_differently_are_told(section):
     assert "2行目と、氏名" in messages("users", *rows)["氏名・表示名"]
     UserFactory(username="taro", name="太郎")
     assert (
-        "登録されている「太郎」さんと違います"
+        "登録されている「太郎」さんと異なります"
         in messages("users", charge("taro", "二郎", "収納課", "監査"))["氏名・表示名"]
     )
     assert not Assignment.objects.exists()

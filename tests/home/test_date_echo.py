@@ -59,7 +59,7 @@ def test_says_which_era_was_taken_where_none_was_typed(typed, era):
         ("令和0年4月1日", "令和0年"),
         ("平成32年5月1日", "令和2年5月1日"),
         ("あした", "あした"),
-        ("1" * 101, "日付は100文字までで書いてください。"),
+        ("1" * 101, "日付は100文字までで入力してください。"),
     ],
 )
 def test_says_what_is_wrong(typed, message):

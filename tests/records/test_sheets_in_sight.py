@@ -50,4 +50,4 @@ def test_who_shall_provide_is_led_to_that_sheet_alone(client):
     page = client.get(reverse("view_proposal", args=[proposal.pk])).text
     assert use.get_absolute_url() in page
     assert other.get_absolute_url() not in page
-    assert page.count("様式を印刷") == 1
+    assert page.count("様式をPDF出力") == 1

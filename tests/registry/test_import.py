@@ -260,7 +260,7 @@ def test_a_department_that_is_gone_is_answered_with_its_successor(department):
     new = DepartmentFactory(name="納税課", parent=department.parent)
     succeed([department], [new], on=date(2022, 4, 1), actor=SYSTEM, reason="組織改正")
     words = messages(NAMED)["所管課"]
-    assert words == "「区民部 収納課」は令和4年3月31日までの組織です。承継した「区民部 納税課」を書いてください。"
+    assert words == "「区民部 収納課」は令和4年3月31日までの組織です。承継した「区民部 納税課」に置き換えてください。"
     ended = NAMED | {"廃止年月日": "R4.4.1", "廃止の理由": "終了"}
     assert messages(ended) == {}  # it ended with its department
     near = messages(NAMED | {"所管課": "区民部収能課"})["所管課"]
@@ -424,7 +424,7 @@ def test_an_empty_day_of_effect_is_the_day_of_registration_of_a_standing_entry_t
 )
 def test_a_year_without_its_era_is_refused_with_what_it_may_mean(department, column, typed, words):
     day = typed.rpartition("、")[2]
-    expected = f"「{day}」には元号がありません。どれかを書いてください：{words}"
+    expected = f"「{day}」には元号がありません。いずれかを入力してください：{words}"
     assert messages(NAMED | {column: typed})[column] == expected
 
 

@@ -10,6 +10,7 @@ from django.core.management.base import CommandError
 from django.db import transaction
 
 from common.commands import ProjectCommand
+from common.released import as_released
 from councils.importing import Plan, plan_of
 from councils.keeping import MINUTES
 from councils.services.importing import import_minutes, keep_file, refusals_of
@@ -64,6 +65,8 @@ def _answer(plan: Plan) -> dict[str, Any]:
         "items": len(text.items),
         "papers": len(text.papers),
         "utterances": len(text.said),
-        "doubts": [{"line": one.line, "words": one.words, "question": one.question} for one in plan.doubts],
-        "refusals": plan.refusals,
+        "doubts": [
+            {"line": one.line, "words": one.words, "question": as_released(one.question)} for one in plan.doubts
+        ],
+        "refusals": [as_released(refusal) for refusal in plan.refusals],
     }

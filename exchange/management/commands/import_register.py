@@ -134,7 +134,7 @@ def _pairs(options: dict[str, Any], name: str, example: str) -> Iterator[tuple[s
         left, sign, right = text.partition("=" if "=" in text else "＝")
         if not sign or not left.strip():
             raise CommandError(
-                f"--{name} は「=」でつないで書いてください（例：--{name} {example}）。", returncode=USAGE
+                f"--{name} は「=」でつないで指定してください（例：--{name} {example}）。", returncode=USAGE
             )
         yield left.strip(), right.strip()
 

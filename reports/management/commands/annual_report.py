@@ -39,7 +39,7 @@ class Command(ProjectCommand):
             help="出力形式（初期値: json）。csv は事務処理ミスの表だけです",
         )
         parser.add_argument("--out", metavar="FILE", help="出力先のファイル（初期値: 標準出力）")
-        parser.add_argument("--allow-missing", action="store_true", help="フォントにない文字を〓で印刷する（pdf）")
+        parser.add_argument("--allow-missing", action="store_true", help="外字・未対応文字を〓で印刷する（pdf）")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Values of labels are Japanese; months are YYYY-MM, days ISO 8601."""

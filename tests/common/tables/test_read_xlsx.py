@@ -103,7 +103,7 @@ def test_a_size_that_the_sheet_only_declares_is_not_believed():
             + SHEET.format('<row r="1"><c t="str"><v>&c;</v></c></row>'),
             "保存し直して",
         ),
-        (SHEET.format(""), "何も書かれていません"),
+        (SHEET.format(""), "データがありません"),
     ],
 )
 def test_a_book_made_to_harm_its_reader_is_refused(xml, words):

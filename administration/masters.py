@@ -52,6 +52,7 @@ register(
         ["name", "kind", "parent", "head_title"],
         action=_ADMINISTRATOR,
         search=("name", "parent__name"),
+        optional_notes={"parent": "実施機関以外は必須"},
         filters=["kind"],
         note="この画面は誤記の訂正に使用します。名称の変更、統合、分割、廃止は「組織改正」で行ってください。",
         can_end=False,

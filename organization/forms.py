@@ -132,7 +132,7 @@ class _StaffForm(WardForm):
 class HandOverForm(_StaffForm):
     """異動: who moves on which day, who follows, and the new charge."""
 
-    user = forms.ModelChoiceField(label="異動者", queryset=User.objects.none(), empty_label="選んでください")
+    user = forms.ModelChoiceField(label="異動者", queryset=User.objects.none(), empty_label="選択してください")
     on = _day("異動の日", "例：R4.4.1。現在の担当は前日で終了します。")
     successor = forms.ModelChoiceField(label="後任", queryset=User.objects.none(), required=False, empty_label="未定")
     new_department = forms.ModelChoiceField(
@@ -170,9 +170,9 @@ class StandInForm(_StaffForm):
     """代理: which head is absent, who acts, from when to when."""
 
     charge = forms.ModelChoiceField(
-        label="不在の課長", queryset=Assignment.objects.none(), empty_label="選んでください"
+        label="不在の課長", queryset=Assignment.objects.none(), empty_label="選択してください"
     )
-    deputy = forms.ModelChoiceField(label="代理者", queryset=User.objects.none(), empty_label="選んでください")
+    deputy = forms.ModelChoiceField(label="代理者", queryset=User.objects.none(), empty_label="選択してください")
     valid_from = _day("代理の初日", "例：R4.8.1")
     last_day = _day("代理の最終日", "この日を含みます。")
     reason = _reason("例：出張のため")

@@ -19,9 +19,10 @@ register(
         "synonyms",
         SynonymList,
         Group.PUBLICATION,
-        "公表ページの検索で、日常の言葉から正式な名称を探すための辞書です。登録するまでは標準の辞書を使用します。",
+        "公表ページの検索で、日常の言葉から正式な名称を探すための辞書です。",
         [Column("名称", str)],
         initial=lambda: {"text": synonyms.default_text()},
         is_single=True,
+        has_default=True,
     ),
 )

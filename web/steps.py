@@ -27,7 +27,7 @@ class Button:
 class Step:
     """One step. Without a button it waits, and `note` and `links` say for what or for whom.
 
-    unneeded  this case does not need it, and it is not counted
+    unneeded  this case does not need it
     optional  it may be taken, but never holds up the steps after it
     """
 

@@ -39,6 +39,7 @@ class Master:
     columns      fields' names or columns; the period is added where the model has `valid_to`
     form         a model form with further fields or checks; the admin's, where that has one
     fields       those of the form, where neither it names them nor all editable ones are meant
+    optional_notes  what stands in place of 「任意」 behind a field that some rows require
     action       the rule that allows writing, and the name of the write in the trail
     search       the fields of the search box
     filters      fields with choices, each a drop-down
@@ -46,6 +47,7 @@ class Master:
     save         in place of `save_as`
     note         a caution above the form of a stored row
     is_single    at most one row, which `create_url` opens once it exists
+    has_default  a single row's `initial` holds until it is saved, so the index leads straight to its form
     can_create   whether rows are added here
     can_end      False where another procedure ends a row
     create_page  a route that creates more than the bare row, for those who may open it
@@ -61,6 +63,7 @@ class Master:
     _: KW_ONLY
     form: type[forms.ModelForm] = forms.ModelForm
     fields: Sequence[str] = ()
+    optional_notes: Mapping[str, str] | None = None
     action: str = "edit_reference"
     search: tuple[str, ...] = ()
     filters: Sequence[str] = ()
@@ -68,6 +71,7 @@ class Master:
     save: Save | None = None
     note: str = ""
     is_single: bool = False
+    has_default: bool = False
     can_create: bool = True
     can_end: bool = True
     create_page: str = ""
@@ -93,6 +97,11 @@ class Master:
     def list_url(self) -> str:
         """Of its rows."""
         return reverse("master_rows", args=[self.code])
+
+    @property
+    def index_url(self) -> str:
+        """Where the index leads."""
+        return self.create_url if self.has_default else self.list_url
 
     @property
     def create_url(self) -> str:

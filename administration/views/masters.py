@@ -225,7 +225,8 @@ class CreateMasterView(EditMasterView):
         return {"instance": row}
 
     def get_success_message(self, result: Any) -> str:
-        return f"{self.master.title}「{self.row}」を{self.submit_label}しました。"
+        name = "" if str(self.row) == self.master.title else f"「{self.row}」"
+        return f"{self.master.title}{name}を{self.submit_label}しました。"
 
     def get_next_url(self, result: Any) -> str:
         return self.master.after_create(self.row) if self.master.after_create else self.get_back_url()

@@ -10,6 +10,7 @@ from audits.forms.boxes import day_box
 from audits.models import Audit, AuditPaper
 from common import fiscal_year
 from common.validators import long_text
+from common.wareki import format_date
 from printing.prose.cleaning import clean
 from web.forms import CaseForm, area
 
@@ -54,3 +55,18 @@ class EditPaperForm(CaseForm):
         """The service's arguments."""
         given = self.cleaned_data
         return given | {name: clean(given[name]) for name in ("overview", "results")}
+
+
+class IssuePaperForm(CaseForm):
+    """監査の資料の発出."""
+
+    SECTIONS = (("外字・未対応文字がある場合", ("allow_missing",)),)
+
+    issued_on = day_box("発出日")
+    allow_missing = forms.BooleanField(label="外字・未対応文字を〓で印刷する", required=False)
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @staticmethod
+    def of(paper: AuditPaper) -> dict[str, Any]:
+        """What the fields hold when the page opens."""
+        return {"issued_on": format_date(timezone.localdate()), "lock": paper.lock}

@@ -6,13 +6,12 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from audits.forms.papers import DraftPaperForm, EditPaperForm
+from audits.forms.papers import DraftPaperForm, EditPaperForm, IssuePaperForm
 from audits.models import AuditPaper, PaperStatus
 from audits.services import papers as services
 from audits.sheets import CODE
 from audits.views.base import LIST_PAGE
 from common.views import go_to
-from incidents.forms.statements import IssueForm
 from organization import rules
 from web.editing import ServiceFormView
 from web.forms import ReasonForm
@@ -66,13 +65,10 @@ class EditAuditPaperView(PaperFormView):
 
 
 class IssueAuditPaperView(PaperFormView):
-    form_class = IssueForm
+    form_class = IssuePaperForm
     service = services.issue_audit_paper
     heading = "監査の資料の発出"
     submit_label = "発出"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"behind": ()}
 
 
 class DropAuditPaperView(PaperFormView):

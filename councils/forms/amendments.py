@@ -63,7 +63,7 @@ class CreateAmendmentForm(AmendmentForm):
     """条例改正の登録."""
 
     body = forms.ModelChoiceField(
-        label="報告・諮問する審議体", queryset=Body.objects.none(), empty_label="選んでください"
+        label="報告・諮問する審議体", queryset=Body.objects.none(), empty_label="選択してください"
     )
     lock = None  # type: ignore[assignment]
     token = forms.UUIDField(widget=forms.HiddenInput)

@@ -9,7 +9,7 @@ from councils.models import Body, BodyKind, Quorum, Restart
 from councils.models.categories import categories
 from web.forms import StepForm
 
-_CHOOSE = [("", "選んでください")]
+_CHOOSE = [("", "選択してください")]
 _RULE = ("session_restart", "consultation_restart", "quorum", "basis")
 
 

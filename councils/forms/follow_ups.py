@@ -71,7 +71,7 @@ class ReportForm(WardForm):
     """審議会への報告."""
 
     meeting = forms.ModelChoiceField(
-        label="報告した会議", queryset=Meeting.objects.none(), empty_label="選んでください"
+        label="報告した会議", queryset=Meeting.objects.none(), empty_label="選択してください"
     )
 
     def __init__(self, *args: Any, row: FollowUp, **kwargs: Any) -> None:

@@ -76,7 +76,7 @@ def usual_body() -> Body | None:
 class CreateMeetingForm(OpennessForm):
     """会議の登録."""
 
-    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.none(), empty_label="選んでください")
+    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.none(), empty_label="選択してください")
     term = forms.ModelChoiceField(
         label="期", queryset=Term.objects.none(), required=False, empty_label="開催日から自動で設定"
     )
@@ -288,7 +288,9 @@ class AttendanceForm(WardForm):
 class ExceptionForm(WardForm):
     """One member who was absent, came late or left early."""
 
-    attendance = forms.ModelChoiceField(label="委員", queryset=Attendance.objects.none(), empty_label="選んでください")
+    attendance = forms.ModelChoiceField(
+        label="委員", queryset=Attendance.objects.none(), empty_label="選択してください"
+    )
     came = forms.ChoiceField(label="出欠", choices=[("no", "欠席"), ("yes", "出席（遅参・早退を含む）")])
     when = forms.CharField(
         label="在席時間", required=False, max_length=100, help_text="例：10:20から、10:00から10:40まで"

@@ -58,7 +58,7 @@ class OfTermForm(WardForm):
     """The term of a seat, or the body alone where it has no terms."""
 
     body = forms.ModelChoiceField(
-        label="審議体", queryset=Body.objects.all(), required=False, empty_label="選んでください"
+        label="審議体", queryset=Body.objects.all(), required=False, empty_label="選択してください"
     )
     term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), required=False, empty_label="期なし")
     optional_notes = {"body": "期を選ばないときは必須"}
@@ -116,7 +116,7 @@ class AppointAllForm(OfTermForm):
 class TermForm(WardForm):
     """期の登録."""
 
-    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.none(), empty_label="選んでください")
+    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.none(), empty_label="選択してください")
     number = forms.IntegerField(
         label="期",
         min_value=1,

@@ -84,7 +84,7 @@ class PaperForm(WardForm):
 class AddPaperForm(WardForm):
     """会議資料の追加: a text of its own, a PDF, or a report on an incident or on audits as it was issued."""
 
-    item = forms.ModelChoiceField(label="議題", queryset=AgendaItem.objects.none(), empty_label="選んでください")
+    item = forms.ModelChoiceField(label="議題", queryset=AgendaItem.objects.none(), empty_label="選択してください")
     number = forms.IntegerField(
         label="資料番号",
         required=False,

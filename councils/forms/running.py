@@ -61,7 +61,7 @@ class SettleForm(ItemsForm):
         label="反対", required=False, min_value=0, max_value=MOST_VOTES, widget=forms.TextInput(attrs=_COUNT)
     )
     taken_at = ClockField(label="採決の時刻", required=False)
-    result = forms.ChoiceField(label="結果", choices=[("", "選んでください"), *Result.choices])
+    result = forms.ChoiceField(label="結果", choices=[("", "選択してください"), *Result.choices])
     phrase = forms.CharField(
         label="結果の文言（会議要録に記載）",
         max_length=300,
@@ -87,7 +87,7 @@ class SettleForm(ItemsForm):
         self.phrases = list(OutcomePhrase.objects.filter(body=meeting.body).values_list("words", flat=True))
         kinds = {line.item.block.kind for line in self.lines.values()}
         fitting = [result for result in Result if any(result in FITTING[kind] for kind in kinds)]
-        self.fields["result"].choices = [("", "選んでください"), *((one.value, one.label) for one in fitting)]
+        self.fields["result"].choices = [("", "選択してください"), *((one.value, one.label) for one in fitting)]
         self.has_votes = any(kind != BlockKind.REPORT for kind in kinds) or self._has_typed_vote()
         self._list_results_by_kind(fitting)
         for field in self.fields.values():
@@ -103,7 +103,7 @@ class SettleForm(ItemsForm):
         if Result.REPORTED in fitting and Result.APPROVED in fitting:
             both = [Result.REPORTED, Result.WITHDRAWN]
             self.fields["result"].choices = [
-                ("", "選んでください"),
+                ("", "選択してください"),
                 ("諮問", [(one.value, one.label) for one in fitting if one not in both]),
                 ("報告", [(Result.REPORTED.value, Result.REPORTED.label)]),
                 (Result.WITHDRAWN.value, Result.WITHDRAWN.label),

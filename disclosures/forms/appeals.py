@@ -66,7 +66,7 @@ class FileInactionAppealForm(CaseForm):
         self.organs: dict[str, Organ] = {str(organ.pk): organ for organ in organs if organ}
         if len(self.organs) > 1:
             named = [(key, organ_name(organ)) for key, organ in self.organs.items()]
-            cast(forms.ChoiceField, self.fields["organ"]).choices = [("", "選んでください"), *named]
+            cast(forms.ChoiceField, self.fields["organ"]).choices = [("", "選択してください"), *named]
         else:
             del self.fields["organ"]
 

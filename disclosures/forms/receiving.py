@@ -24,7 +24,7 @@ from disclosures.services.receiving import EDITABLE, Received
 from web.forms import ECHO, area
 
 _RESIDENT = {"yes": True, "no": False}
-_CHOOSE = "選んでください"
+_CHOOSE = "選択してください"
 _ASKED_BY_KIND = {
     RequestKind.DISCLOSURE.value: "wishes",
     RequestKind.CORRECTION.value: "disclosed",

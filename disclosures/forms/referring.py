@@ -31,7 +31,7 @@ class ReferRequestForm(CaseForm):
         super().__init__(*args, **kwargs)
         sections = Department.objects.sections().as_of(on).select_related("parent").order_by("parent", "pk")
         self.known = {str(section.pk): section for section in sections}
-        choices = [("", "選んでください"), *_by_division(sections)]
+        choices = [("", "選択してください"), *_by_division(sections)]
         for number, name in enumerate(_BOXES, start=1):
             self.fields[name] = forms.ChoiceField(label=f"照会する課{number}", choices=choices, required=number == 1)
         self.order_fields([*_BOXES, "question", "due_on"])

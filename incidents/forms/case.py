@@ -47,7 +47,7 @@ class ReportIncidentForm(IncidentForm):
         mine = rules.permitted(sections, actor, "report_incident")
         self.fields["department"].queryset = mine
         if mine.count() > 1:  # nobody reports for the first department of the list by mistake
-            self.fields["department"].empty_label = "選んでください"
+            self.fields["department"].empty_label = "選択してください"
         self.fields["department"].label_from_instance = lambda department: department.full_name
         self.fields["token"].initial = uuid.uuid4
 

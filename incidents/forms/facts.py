@@ -102,7 +102,7 @@ class IncidentForm(CaseForm):
     )  # fmt: skip
 
     title = forms.CharField(label="件名", max_length=200, help_text="例：就学援助の通知の誤送付")
-    kind = forms.ModelChoiceField(label="種別", queryset=IncidentKind.objects.none(), empty_label="選んでください")
+    kind = forms.ModelChoiceField(label="種別", queryset=IncidentKind.objects.none(), empty_label="選択してください")
     occurred_on = OccurrenceField(
         label="発生日",
         widget=forms.TextInput(attrs={"data-date-echo": reverse_lazy("occurrence_echo")}),

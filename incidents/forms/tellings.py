@@ -20,7 +20,7 @@ MOST_PERSONS = 999_999_999
 class EditTellingForm(CaseForm):
     """報告・通知先の編集: all but the letter that went out."""
 
-    audience = forms.ChoiceField(label="相手", choices=[("", "選んでください"), *Audience.choices])
+    audience = forms.ChoiceField(label="相手", choices=[("", "選択してください"), *Audience.choices])
     name = forms.CharField(
         label="相手の名称",
         required=False,

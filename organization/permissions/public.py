@@ -6,7 +6,7 @@ PUBLISHED = frozenset(
         "public_front",
         "public_search",
         "public_request_guide",
-        "public_request_form",
+        "public_request_form_pdf",
         "public_request_form_word",
         "public_open_data",
         "public_feed",

@@ -68,7 +68,7 @@ class MigrateRecordForm(_PartialRecordForm):
         self.fields |= {
             "token": forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4),
             "business": self._business_field("目的外利用する業務" if kind is OUT_OF_PURPOSE else "業務"),
-            "department": forms.ModelChoiceField(departments, label="所管課", empty_label="選んでください"),
+            "department": forms.ModelChoiceField(departments, label="所管課", empty_label="選択してください"),
             "start": _date("開始年月日", "例：R3.4.1、平成12年4月", required=True),
             "end": _date("終了年月日", "継続している場合は空欄にします。"),
             "registered_on": WholeDateField(
@@ -97,7 +97,7 @@ class MigrateRecordForm(_PartialRecordForm):
         ordered = sorted(self.book.by_id.items(), key=lambda item: (not item[1].number, item[1].number, item[1].name))
         choices = [(pk, f"{one.number}　{one.name}" if one.number else self.book.label(one)) for pk, one in ordered]
         return forms.TypedChoiceField(
-            label=label, choices=[("", "選んでください"), *choices], coerce=lambda pk: self.book.by_id[int(pk)]
+            label=label, choices=[("", "選択してください"), *choices], coerce=lambda pk: self.book.by_id[int(pk)]
         )
 
     def values(self) -> dict[str, Any]:

@@ -73,7 +73,7 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
         today = timezone.localdate()
         field = self.fields["providing_department"]
         field.queryset = Department.objects.sections().as_of(today).select_related("parent")
-        field.empty_label = "選んでください"
+        field.empty_label = "選択してください"
 
     def clean_providing_number(self) -> str:
         """業務登録番号 of the providing business, kept as typed."""

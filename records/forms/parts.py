@@ -97,7 +97,7 @@ class CriterionField(forms.ModelChoiceField):
     """類型を選ぶらん: the rows of the criteria."""
 
     def __init__(self, **kwargs: Any) -> None:
-        super().__init__(Criterion.objects.all(), empty_label="選んでください", required=False, **kwargs)
+        super().__init__(Criterion.objects.all(), empty_label="選択してください", required=False, **kwargs)
 
     def label_from_instance(self, obj: Any) -> str:
         """「類型1　あらかじめ収集された情報により…」."""

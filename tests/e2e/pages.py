@@ -171,7 +171,7 @@ EXCUSED = {
     "print_agenda": "a PDF",
     "public_entry_pdf": "a PDF",
     "public_minutes_pdf": "a PDF",
-    "public_request_form": "a PDF",
+    "public_request_form_pdf": "a PDF",
     "public_request_form_word": "a Word file",
     "print_amendment": "a PDF",
     "enact_amendment": "tests/councils/test_amendments.py opens it",

@@ -35,7 +35,7 @@ def add_person(page):
     page.get_by_role("button", name="登録", exact=True).click()
     expect(heading(page)).to_have_text("担当の登録")
     page.get_by_label("所属").select_option("区民部 収納課")
-    page.get_by_label("役割").select_option("所管課 担当")
+    page.get_by_role("combobox", name="役割").select_option("所管課 担当")
     page.get_by_label("理由").fill("新規採用")
     page.get_by_role("button", name="登録", exact=True).click()
     expect(page.get_by_text("担当「収納課 新人：区民部 収納課 所管課 担当」を登録しました。")).to_be_visible()

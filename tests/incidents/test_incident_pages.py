@@ -204,7 +204,7 @@ def test_the_office_chooses_for_which_department_it_reports_and_a_clerk_need_not
     office, clerk = signed_in(Role.OFFICE), signed_in(Role.CLERK, department)
     forms = [client.get(reverse("report_incident")).context["form"] for client in (office, clerk)]
     choices = [form.fields["department"].choices for form in forms]
-    assert [next(iter(one))[1] for one in choices] == ["選んでください", department.full_name]
+    assert [next(iter(one))[1] for one in choices] == ["選択してください", department.full_name]
 
 
 def test_the_successor_of_a_department_sees_its_cases_and_goes_on_with_them():

@@ -211,7 +211,7 @@ def addresses(scene):
         ]
         found += [f"{reverse('public_register', args=[register])}?as_of={quote(day)}" for day in DAYS]
     found += [reverse("public_minutes_list"), reverse("public_request_guide")]
-    found += [reverse(name, args=["disclosure"]) for name in ("public_request_form", "public_request_form_word")]
+    found += [reverse(name, args=["disclosure"]) for name in ("public_request_form_pdf", "public_request_form_word")]
     for key in scene.minutes:
         found += [reverse(name, args=[key]) for name in ("public_minutes", "public_minutes_pdf")]
     found.append(reverse("public_report_list"))

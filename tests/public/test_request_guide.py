@@ -20,7 +20,7 @@ def test_an_entry_leads_to_the_guide_with_the_offices_own_days_and_to_the_forms(
     published(version)
     term = TermPolicy(regime="act", kind="disclosure", days=14, article="条例第5条", basis="条例", is_confirmed=True)
     term.save_as(SYSTEM, action="edit_reference")
-    guide, form = reverse("public_request_guide"), reverse("public_request_form", args=["disclosure"])
+    guide, form = reverse("public_request_guide"), reverse("public_request_form_pdf", args=["disclosure"])
     assert {guide, form} <= set(links(client.get(reverse("public_entry", args=["files", version.file.token]))))
     page = client.get(guide)
     assert "開示請求：原則として請求があった日から14日以内</li>" in page.text
@@ -32,4 +32,4 @@ def test_an_entry_leads_to_the_guide_with_the_offices_own_days_and_to_the_forms(
     ]
     assert client.get(form).content.startswith(b"%PDF")
     assert client.get(reverse("public_request_form_word", args=["proxy"])).content.startswith(b"PK")
-    assert client.get(reverse("public_request_form", args=["deletion"])).status_code == 404
+    assert client.get(reverse("public_request_form_pdf", args=["deletion"])).status_code == 404

@@ -298,12 +298,12 @@ def test_counts_only_what_others_use_and_shows_what_it_uses_itself_apart(ward, s
     report = impact.report(reader, impact.subject(reader, "activity", ward["using"].pk, IN_FORCE), IN_FORCE)
     assert report.total == 0
     assert [(section.label, section.total) for section in report.others if section.total] == [
-        ("この業務が利用しているほかの業務の情報", 1)
+        ("この業務が利用している他の業務の情報", 1)
     ]
     page = sign_in(reader).get(reverse("view_impact", args=["activity", ward["using"].pk]), {"as_of": "R4.3.31"})
     text = page.content.decode()
     assert 'の情報を利用しているもの</h2><span class="chip">0件</span>' in unindented(text)
-    assert "この業務が利用しているほかの業務の情報</h2>" in text
+    assert "この業務が利用している他の業務の情報</h2>" in text
     assert "確認の上、操作してください" not in str(impact_paper.notice(report))
     assert "利用しているものは、登録されていません" in str(impact_paper.notice(report))
 

@@ -34,7 +34,9 @@ class RecordForm(WardForm):
         label="結合年月日", help_text="R4.6、令和4年6月1日、2022/6 のどれでもよい。", max_length=20
     )
     changed_on = forms.CharField(label="結合変更年月日", required=False)
-    department = forms.ChoiceField(label="所管課", choices=[("", "選んでください"), ("45", "収納課"), ("31", "税務課")])
+    department = forms.ChoiceField(
+        label="所管課", choices=[("", "選択してください"), ("45", "収納課"), ("31", "税務課")]
+    )
     kinds = forms.MultipleChoiceField(label="記録の種別", choices=CHOICES, widget=forms.CheckboxSelectMultiple)
     route = forms.ChoiceField(
         label="取扱い",

@@ -50,7 +50,7 @@ def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button()
     assert re.findall(r'<li class="is-(\w+)"', page) == ["done", "open", "later", "later", "now", "open"]
     assert re.findall(r"btn-p[^>]*>([^<]*)", page) == ["確定"]
     assert page.count("あと<b>1</b>日") == 1
-    for part in ("4件中1件完了", "&lt;原因&gt;", '<a href="/cause/">', 'name="lock" value="1200"'):
+    for part in ("6件中1件完了（不要1件）", "&lt;原因&gt;", '<a href="/cause/">', 'name="lock" value="1200"'):
         assert part in page
 
 

@@ -106,8 +106,8 @@ def steps(listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str,
         )
         for step in listed
     ]
-    counted = [step.done for step in listed if step.done or not (step.unneeded or step.optional)]
-    return {"key": key, "heading": heading, "rows": rows, "done": sum(counted), "total": len(counted)}
+    done, unneeded = sum(step.done for step in listed), sum(step.unneeded and not step.done for step in listed)
+    return {"key": key, "heading": heading, "rows": rows, "done": done, "unneeded": unneeded}
 
 
 @register.simple_block_tag

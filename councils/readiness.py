@@ -85,7 +85,8 @@ def without_rule(meeting: Meeting, quorum_words: str) -> Iterator[Remark]:
 
 def moved_since(meeting: Meeting) -> Iterator[Remark]:
     """Day, time or place changed after the 開催通知: the members have to be told again."""
-    if meeting.convened_on and hasattr(meeting, "convocation") and meeting.convocation.is_outdated:
+    is_ahead = meeting.status == MeetingStatus.CONVENED
+    if is_ahead and hasattr(meeting, "convocation") and meeting.convocation.is_outdated:
         words = "開催通知の発出後に、日時または場所が変更されました。再発出してください。"
         yield Remark(words, reverse("convene_meeting", args=[meeting.pk]))
 

@@ -137,7 +137,7 @@ def test_the_notice_asks_for_the_answer_on_a_slip(secretary):
     seed_layouts(SYSTEM)
     answer = secretary.get(page("print_convocation", planned()))
     words = fold(text_of(answer.content))
-    for line in ("出欠回答書", "□出席します", "□遅れて出席します(時分ころ)", "□欠席します", "氏名"):
+    for line in ("出欠回答書", "□出席します", "□遅れて出席します(時分頃)", "□欠席します", "氏名"):
         assert line in words
 
 

@@ -4,6 +4,7 @@ from datetime import time
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from councils.models import Outcome, Result
 from councils.services.attendance import call_members
@@ -103,3 +104,13 @@ def test_closing_leads_to_the_minutes_and_gives_an_earlier_draft_its_end(secreta
     minutes.refresh_from_db()
     assert answer.headers["Location"] == minutes.get_absolute_url()
     assert (minutes.when.endswith("午前10時から11時30分まで"), minutes.observers) == (True, "2名")
+
+
+def test_opening_on_the_day_records_the_time_that_closing_asks_for(secretary):
+    term, today = TermFactory(), timezone.localdate()
+    meetings = [meeting_of(term, today), meeting_of(term, today, starts_at=time(10)), meeting_of(term)]
+    for meeting in meetings:
+        secretary.post(reverse("open_meeting", args=[meeting.pk]))
+        meeting.refresh_from_db()
+    untimed, timed, past = (meeting.starts_at for meeting in meetings)
+    assert (untimed is not None, timed, past) == (True, time(10), None)

@@ -12,10 +12,10 @@ from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.operations.fields import FieldOperation
 from django.db.migrations.operations.models import IndexOperation, ModelOperation
 
-from common.migrating import CreateModels
+from common.migrating import CreateModels, Relabel
 from common.newer import project_labels
 
-_SCHEMA_OPERATIONS = (CreateModels, ModelOperation, FieldOperation, IndexOperation)
+_SCHEMA_OPERATIONS = (CreateModels, Relabel, ModelOperation, FieldOperation, IndexOperation)
 
 
 def create_initial_schema(connection: BaseDatabaseWrapper) -> int:

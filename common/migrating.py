@@ -1,4 +1,4 @@
-"""マイグレーション: many tables at one go."""
+"""マイグレーション: many operations at one go."""
 
 from typing import Any
 
@@ -50,3 +50,33 @@ class CreateModels(Operation):
 
     def describe(self) -> str:
         return f"Create {len(self.operations)} models"
+
+
+class Relabel(Operation):
+    """Changes of labels, help texts, choices' words and constraints' messages, none of which the database knows.
+
+    One by one, each would render all related models again: hundreds of them make an upgrade minutes longer.
+    tests/common/test_migrating.py checks that nothing else is among them.
+    """
+
+    serialization_expand_args = ["operations"]
+
+    def __init__(self, operations: list[Operation]) -> None:
+        self.operations = operations
+
+    def deconstruct(self) -> tuple[str, list[Any], dict[str, Any]]:
+        return self.__class__.__qualname__, [], {"operations": self.operations}
+
+    def state_forwards(self, app_label: str, state: ProjectState) -> None:
+        vars(state).pop("apps", None)  # rendered again when an operation needs them
+        for operation in self.operations:
+            operation.state_forwards(app_label, state)
+
+    def database_forwards(self, *args: Any) -> None:
+        """Nothing."""
+
+    def database_backwards(self, *args: Any) -> None:
+        """Nothing."""
+
+    def describe(self) -> str:
+        return f"Change {len(self.operations)} labels"

@@ -3,6 +3,8 @@
 import django.core.validators
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -14,179 +16,181 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='assessedwork',
-            name='end_notified_on',
-            field=models.DateField(blank=True, null=True, verbose_name='終了を委員会へ通知した日'),
-        ),
-        migrations.AlterField(
-            model_name='assessedwork',
-            name='ended_on',
-            field=models.DateField(blank=True, null=True, verbose_name='事務の終了日'),
-        ),
-        migrations.AlterField(
-            model_name='assessedwork',
-            name='held_from',
-            field=models.DateField(blank=True, null=True, verbose_name='ファイルの保有開始日'),
-        ),
-        migrations.AlterField(
-            model_name='assessedwork',
-            name='unpublished_on',
-            field=models.DateField(blank=True, null=True, verbose_name='評価書の公表の終了日'),
-        ),
-        migrations.AlterField(
-            model_name='assessment',
-            name='change_on',
-            field=models.DateField(blank=True, null=True, verbose_name='変更の開始日'),
-        ),
-        migrations.AlterField(
-            model_name='assessment',
-            name='is_taken_over',
-            field=models.BooleanField(default=False, verbose_name='過去の評価の登録'),
-        ),
-        migrations.AlterField(
-            model_name='assessment',
-            name='occasion',
-            field=models.CharField(choices=[('first', '新規'), ('change', '重要な変更'), ('level', 'しきい値判断の結果の変更'), ('renewal', '5年を経過する前の再実施'), ('again', '再評価（理由は不明）'), ('correction', '評価書の修正')], max_length=12, verbose_name='実施理由'),
-        ),
-        migrations.AlterField(
-            model_name='assessment',
-            name='occasion_note',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='実施理由の詳細'),
-        ),
-        migrations.AlterField(
-            model_name='assessment',
-            name='short_hearing_reason',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='意見聴取の期間を短縮した理由'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessedwork',
-            name='end_notified_on',
-            field=models.DateField(blank=True, null=True, verbose_name='終了を委員会へ通知した日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessedwork',
-            name='ended_on',
-            field=models.DateField(blank=True, null=True, verbose_name='事務の終了日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessedwork',
-            name='held_from',
-            field=models.DateField(blank=True, null=True, verbose_name='ファイルの保有開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessedwork',
-            name='unpublished_on',
-            field=models.DateField(blank=True, null=True, verbose_name='評価書の公表の終了日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessment',
-            name='change_on',
-            field=models.DateField(blank=True, null=True, verbose_name='変更の開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessment',
-            name='is_taken_over',
-            field=models.BooleanField(default=False, verbose_name='過去の評価の登録'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessment',
-            name='occasion',
-            field=models.CharField(choices=[('first', '新規'), ('change', '重要な変更'), ('level', 'しきい値判断の結果の変更'), ('renewal', '5年を経過する前の再実施'), ('again', '再評価（理由は不明）'), ('correction', '評価書の修正')], max_length=12, verbose_name='実施理由'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessment',
-            name='occasion_note',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='実施理由の詳細'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessment',
-            name='short_hearing_reason',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='意見聴取の期間を短縮した理由'),
-        ),
-        migrations.AlterField(
-            model_name='historicalworkfigure',
-            name='counted',
-            field=models.CharField(choices=[('persons', '対象人数'), ('handlers', '取扱者数')], max_length=8, verbose_name='人数の種類'),
-        ),
-        migrations.AlterField(
-            model_name='historicalworkfigure',
-            name='counted_on',
-            field=models.DateField(verbose_name='基準日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalworkfigure',
-            name='note',
-            field=models.CharField(blank=True, max_length=200, verbose_name='算定方法・注記'),
-        ),
-        migrations.AlterField(
-            model_name='historicalyearlylook',
-            name='note',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='変更点'),
-        ),
-        migrations.AlterField(
-            model_name='workfigure',
-            name='counted',
-            field=models.CharField(choices=[('persons', '対象人数'), ('handlers', '取扱者数')], max_length=8, verbose_name='人数の種類'),
-        ),
-        migrations.AlterField(
-            model_name='workfigure',
-            name='counted_on',
-            field=models.DateField(verbose_name='基準日'),
-        ),
-        migrations.AlterField(
-            model_name='workfigure',
-            name='note',
-            field=models.CharField(blank=True, max_length=200, verbose_name='算定方法・注記'),
-        ),
-        migrations.AlterField(
-            model_name='yearlylook',
-            name='note',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='変更点'),
-        ),
-        migrations.AlterConstraint(
-            model_name='assessedwork',
-            name='assessedwork_ends_after_it_began',
-            constraint=models.CheckConstraint(condition=models.Q(('ended_on', None), ('held_from', None), ('ended_on__gte', models.F('held_from')), _connector='OR'), name='assessedwork_ends_after_it_began', violation_error_message='事務の終了日が、ファイルの保有開始日より前です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='assessedwork',
-            name='assessedwork_after_its_end',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('end_notified_on', None), ('unpublished_on', None)), models.Q(('ended_on__isnull', False), models.Q(('end_notified_on', None), ('end_notified_on__gte', models.F('ended_on')), _connector='OR'), models.Q(('unpublished_on', None), ('unpublished_on__gte', models.F('ended_on')), _connector='OR')), _connector='OR'), name='assessedwork_after_its_end', violation_error_message='委員会への通知と公表の終了には、事務の終了日以後の日を入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='assessment',
-            name='assessment_published_after_submission',
-            constraint=models.CheckConstraint(condition=models.Q(('published_on', None), ('submitted_on__isnull', False), ('is_taken_over', True), _connector='OR'), name='assessment_published_after_submission', violation_error_message='評価書は、委員会へ提出してから公表します。先に提出した日を入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='assessment',
-            name='assessment_done_is_published',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'done'), _negated=True), ('published_on__isnull', False), ('is_taken_over', True), _connector='OR'), name='assessment_done_is_published', violation_error_message='評価の終了には、公表した日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='workdepartment',
-            name='workdepartment_once',
-            constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('work', 'name'), name='workdepartment_once', violation_error_message='この課は登録済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='workfigure',
-            name='workfigure_one_a_day',
-            constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('work', 'counted', 'counted_on'), name='workfigure_one_a_day', violation_error_message='この日の人数は登録済みです。取り消してから、再度入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='workfile',
-            name='workfile_once',
-            constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('work', 'file'), name='workfile_once', violation_error_message='このファイルは登録済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='yearlylook',
-            name='yearlylook_one_a_day',
-            constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('work', 'looked_on'), name='yearlylook_one_a_day', violation_error_message='この日の見直しは登録済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='yearlylook',
-            name='yearlylook_correction_says_what',
-            constraint=models.CheckConstraint(condition=models.Q(('needs_correction', False), models.Q(('note', ''), _negated=True), _connector='OR'), name='yearlylook_correction_says_what', violation_error_message='修正が必要なときは、変更点を入力してください。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='assessedwork',
+                name='end_notified_on',
+                field=models.DateField(blank=True, null=True, verbose_name='終了を委員会へ通知した日'),
+            ),
+            migrations.AlterField(
+                model_name='assessedwork',
+                name='ended_on',
+                field=models.DateField(blank=True, null=True, verbose_name='事務の終了日'),
+            ),
+            migrations.AlterField(
+                model_name='assessedwork',
+                name='held_from',
+                field=models.DateField(blank=True, null=True, verbose_name='ファイルの保有開始日'),
+            ),
+            migrations.AlterField(
+                model_name='assessedwork',
+                name='unpublished_on',
+                field=models.DateField(blank=True, null=True, verbose_name='評価書の公表の終了日'),
+            ),
+            migrations.AlterField(
+                model_name='assessment',
+                name='change_on',
+                field=models.DateField(blank=True, null=True, verbose_name='変更の開始日'),
+            ),
+            migrations.AlterField(
+                model_name='assessment',
+                name='is_taken_over',
+                field=models.BooleanField(default=False, verbose_name='過去の評価の登録'),
+            ),
+            migrations.AlterField(
+                model_name='assessment',
+                name='occasion',
+                field=models.CharField(choices=[('first', '新規'), ('change', '重要な変更'), ('level', 'しきい値判断の結果の変更'), ('renewal', '5年を経過する前の再実施'), ('again', '再評価（理由は不明）'), ('correction', '評価書の修正')], max_length=12, verbose_name='実施理由'),
+            ),
+            migrations.AlterField(
+                model_name='assessment',
+                name='occasion_note',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='実施理由の詳細'),
+            ),
+            migrations.AlterField(
+                model_name='assessment',
+                name='short_hearing_reason',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='意見聴取の期間を短縮した理由'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessedwork',
+                name='end_notified_on',
+                field=models.DateField(blank=True, null=True, verbose_name='終了を委員会へ通知した日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessedwork',
+                name='ended_on',
+                field=models.DateField(blank=True, null=True, verbose_name='事務の終了日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessedwork',
+                name='held_from',
+                field=models.DateField(blank=True, null=True, verbose_name='ファイルの保有開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessedwork',
+                name='unpublished_on',
+                field=models.DateField(blank=True, null=True, verbose_name='評価書の公表の終了日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessment',
+                name='change_on',
+                field=models.DateField(blank=True, null=True, verbose_name='変更の開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessment',
+                name='is_taken_over',
+                field=models.BooleanField(default=False, verbose_name='過去の評価の登録'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessment',
+                name='occasion',
+                field=models.CharField(choices=[('first', '新規'), ('change', '重要な変更'), ('level', 'しきい値判断の結果の変更'), ('renewal', '5年を経過する前の再実施'), ('again', '再評価（理由は不明）'), ('correction', '評価書の修正')], max_length=12, verbose_name='実施理由'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessment',
+                name='occasion_note',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='実施理由の詳細'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessment',
+                name='short_hearing_reason',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='意見聴取の期間を短縮した理由'),
+            ),
+            migrations.AlterField(
+                model_name='historicalworkfigure',
+                name='counted',
+                field=models.CharField(choices=[('persons', '対象人数'), ('handlers', '取扱者数')], max_length=8, verbose_name='人数の種類'),
+            ),
+            migrations.AlterField(
+                model_name='historicalworkfigure',
+                name='counted_on',
+                field=models.DateField(verbose_name='基準日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalworkfigure',
+                name='note',
+                field=models.CharField(blank=True, max_length=200, verbose_name='算定方法・注記'),
+            ),
+            migrations.AlterField(
+                model_name='historicalyearlylook',
+                name='note',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='変更点'),
+            ),
+            migrations.AlterField(
+                model_name='workfigure',
+                name='counted',
+                field=models.CharField(choices=[('persons', '対象人数'), ('handlers', '取扱者数')], max_length=8, verbose_name='人数の種類'),
+            ),
+            migrations.AlterField(
+                model_name='workfigure',
+                name='counted_on',
+                field=models.DateField(verbose_name='基準日'),
+            ),
+            migrations.AlterField(
+                model_name='workfigure',
+                name='note',
+                field=models.CharField(blank=True, max_length=200, verbose_name='算定方法・注記'),
+            ),
+            migrations.AlterField(
+                model_name='yearlylook',
+                name='note',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='変更点'),
+            ),
+            migrations.AlterConstraint(
+                model_name='assessedwork',
+                name='assessedwork_ends_after_it_began',
+                constraint=models.CheckConstraint(condition=models.Q(('ended_on', None), ('held_from', None), ('ended_on__gte', models.F('held_from')), _connector='OR'), name='assessedwork_ends_after_it_began', violation_error_message='事務の終了日が、ファイルの保有開始日より前です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='assessedwork',
+                name='assessedwork_after_its_end',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('end_notified_on', None), ('unpublished_on', None)), models.Q(('ended_on__isnull', False), models.Q(('end_notified_on', None), ('end_notified_on__gte', models.F('ended_on')), _connector='OR'), models.Q(('unpublished_on', None), ('unpublished_on__gte', models.F('ended_on')), _connector='OR')), _connector='OR'), name='assessedwork_after_its_end', violation_error_message='委員会への通知と公表の終了には、事務の終了日以後の日を入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='assessment',
+                name='assessment_published_after_submission',
+                constraint=models.CheckConstraint(condition=models.Q(('published_on', None), ('submitted_on__isnull', False), ('is_taken_over', True), _connector='OR'), name='assessment_published_after_submission', violation_error_message='評価書は、委員会へ提出してから公表します。先に提出した日を入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='assessment',
+                name='assessment_done_is_published',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'done'), _negated=True), ('published_on__isnull', False), ('is_taken_over', True), _connector='OR'), name='assessment_done_is_published', violation_error_message='評価の終了には、公表した日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='workdepartment',
+                name='workdepartment_once',
+                constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('work', 'name'), name='workdepartment_once', violation_error_message='この課は登録済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='workfigure',
+                name='workfigure_one_a_day',
+                constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('work', 'counted', 'counted_on'), name='workfigure_one_a_day', violation_error_message='この日の人数は登録済みです。取り消してから、再度入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='workfile',
+                name='workfile_once',
+                constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('work', 'file'), name='workfile_once', violation_error_message='このファイルは登録済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='yearlylook',
+                name='yearlylook_one_a_day',
+                constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('work', 'looked_on'), name='yearlylook_one_a_day', violation_error_message='この日の見直しは登録済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='yearlylook',
+                name='yearlylook_correction_says_what',
+                constraint=models.CheckConstraint(condition=models.Q(('needs_correction', False), models.Q(('note', ''), _negated=True), _connector='OR'), name='yearlylook_correction_says_what', violation_error_message='修正が必要なときは、変更点を入力してください。'),
+            ),
+        ]),
     ]

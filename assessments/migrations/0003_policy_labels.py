@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -10,19 +12,21 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='assessmentpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassessmentpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='assessmentpolicy',
-            name='assessmentpolicy_one_per_start',
-            constraint=models.UniqueConstraint(fields=('valid_from',), name='assessmentpolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='assessmentpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassessmentpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='assessmentpolicy',
+                name='assessmentpolicy_one_per_start',
+                constraint=models.UniqueConstraint(fields=('valid_from',), name='assessmentpolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
+            ),
+        ]),
     ]

@@ -5,6 +5,8 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -18,182 +20,184 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name='historicalwatchpolicy',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 要確認操作の基準', 'verbose_name_plural': 'historical 要確認操作の基準'},
-        ),
-        migrations.AlterModelOptions(
-            name='watchpolicy',
-            options={'ordering': [models.OrderBy(models.F('valid_from'), nulls_first=True), 'pk'], 'verbose_name': '要確認操作の基準', 'verbose_name_plural': '要確認操作の基準'},
-        ),
-        migrations.AlterField(
-            model_name='audit',
-            name='with_security',
-            field=models.BooleanField(default=False, verbose_name='セキュリティ監査と併せて実施'),
-        ),
-        migrations.AlterField(
-            model_name='auditanswer',
-            name='evidence',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='確認資料'),
-        ),
-        migrations.AlterField(
-            model_name='auditanswer',
-            name='file',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.storedfile', verbose_name='確認資料の写し'),
-        ),
-        migrations.AlterField(
-            model_name='auditfinding',
-            name='proof',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.storedfile', verbose_name='改善を示す資料'),
-        ),
-        migrations.AlterField(
-            model_name='audititem',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='auditor',
-            name='name',
-            field=models.CharField(help_text='職名または事業者の名称', max_length=120, verbose_name='監査員'),
-        ),
-        migrations.AlterField(
-            model_name='historicalaudit',
-            name='with_security',
-            field=models.BooleanField(default=False, verbose_name='セキュリティ監査と併せて実施'),
-        ),
-        migrations.AlterField(
-            model_name='historicalauditanswer',
-            name='evidence',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='確認資料'),
-        ),
-        migrations.AlterField(
-            model_name='historicalauditanswer',
-            name='file',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='files.storedfile', verbose_name='確認資料の写し'),
-        ),
-        migrations.AlterField(
-            model_name='historicalauditfinding',
-            name='proof',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='files.storedfile', verbose_name='改善を示す資料'),
-        ),
-        migrations.AlterField(
-            model_name='historicalaudititem',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalauditor',
-            name='name',
-            field=models.CharField(help_text='職名または事業者の名称', max_length=120, verbose_name='監査員'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltrailcheck',
-            name='anchor',
-            field=models.TextField(blank=True, verbose_name='検証用ハッシュ値'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltrailcheck',
-            name='found',
-            field=models.JSONField(blank=True, default=list, verbose_name='検出した異常'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltrailcheck',
-            name='is_full',
-            field=models.BooleanField(verbose_name='全件の検証'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltrainingkind',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalwatchpolicy',
-            name='mass_count',
-            field=models.PositiveIntegerField(help_text='1人が1時間に同じ操作でこの件数以上を変更した場合に表示します。', validators=[django.core.validators.MinValueValidator(2)], verbose_name='大量の変更の件数'),
-        ),
-        migrations.AlterField(
-            model_name='historicalwatchpolicy',
-            name='night_from',
-            field=models.PositiveSmallIntegerField(validators=[django.core.validators.MaxValueValidator(23)], verbose_name='夜間の開始（時）'),
-        ),
-        migrations.AlterField(
-            model_name='historicalwatchpolicy',
-            name='night_to',
-            field=models.PositiveSmallIntegerField(validators=[django.core.validators.MaxValueValidator(23)], verbose_name='夜間の終了（時）'),
-        ),
-        migrations.AlterField(
-            model_name='historicalwatchpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='indexedchange',
-            name='fields',
-            field=models.TextField(blank=True, verbose_name='変更項目'),
-        ),
-        migrations.AlterField(
-            model_name='trailcheck',
-            name='anchor',
-            field=models.TextField(blank=True, verbose_name='検証用ハッシュ値'),
-        ),
-        migrations.AlterField(
-            model_name='trailcheck',
-            name='found',
-            field=models.JSONField(blank=True, default=list, verbose_name='検出した異常'),
-        ),
-        migrations.AlterField(
-            model_name='trailcheck',
-            name='is_full',
-            field=models.BooleanField(verbose_name='全件の検証'),
-        ),
-        migrations.AlterField(
-            model_name='trainingkind',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='watchpolicy',
-            name='mass_count',
-            field=models.PositiveIntegerField(help_text='1人が1時間に同じ操作でこの件数以上を変更した場合に表示します。', validators=[django.core.validators.MinValueValidator(2)], verbose_name='大量の変更の件数'),
-        ),
-        migrations.AlterField(
-            model_name='watchpolicy',
-            name='night_from',
-            field=models.PositiveSmallIntegerField(validators=[django.core.validators.MaxValueValidator(23)], verbose_name='夜間の開始（時）'),
-        ),
-        migrations.AlterField(
-            model_name='watchpolicy',
-            name='night_to',
-            field=models.PositiveSmallIntegerField(validators=[django.core.validators.MaxValueValidator(23)], verbose_name='夜間の終了（時）'),
-        ),
-        migrations.AlterField(
-            model_name='watchpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='auditanswer',
-            name='auditanswer_once',
-            constraint=models.UniqueConstraint(fields=('audit', 'item'), name='auditanswer_once', violation_error_message='この監査項目の結果は登録済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='auditanswer',
-            name='auditanswer_has_evidence',
-            constraint=models.CheckConstraint(condition=models.Q(('reply__in', ['', 'none']), models.Q(('evidence', ''), _negated=True), _connector='OR'), name='auditanswer_has_evidence', violation_error_message='「行っている」「行っていない」には、確認資料が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='auditor',
-            name='auditor_once',
-            constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('audit', 'name'), name='auditor_once', violation_error_message='この監査員は指名済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='training',
-            name='training_of_somebody',
-            constraint=models.CheckConstraint(condition=models.Q(('department__isnull', False), ('partner__isnull', False), _connector='OR'), name='training_of_somebody', violation_error_message='課または相手方を選択してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='trainingkind',
-            name='trainingkind_name_once',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_to', None)), fields=('name',), name='trainingkind_name_once', violation_error_message='この種別は登録済みです。'),
-        ),
+        Relabel([
+            migrations.AlterModelOptions(
+                name='historicalwatchpolicy',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 要確認操作の基準', 'verbose_name_plural': 'historical 要確認操作の基準'},
+            ),
+            migrations.AlterModelOptions(
+                name='watchpolicy',
+                options={'ordering': [models.OrderBy(models.F('valid_from'), nulls_first=True), 'pk'], 'verbose_name': '要確認操作の基準', 'verbose_name_plural': '要確認操作の基準'},
+            ),
+            migrations.AlterField(
+                model_name='audit',
+                name='with_security',
+                field=models.BooleanField(default=False, verbose_name='セキュリティ監査と併せて実施'),
+            ),
+            migrations.AlterField(
+                model_name='auditanswer',
+                name='evidence',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='確認資料'),
+            ),
+            migrations.AlterField(
+                model_name='auditanswer',
+                name='file',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.storedfile', verbose_name='確認資料の写し'),
+            ),
+            migrations.AlterField(
+                model_name='auditfinding',
+                name='proof',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.storedfile', verbose_name='改善を示す資料'),
+            ),
+            migrations.AlterField(
+                model_name='audititem',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='auditor',
+                name='name',
+                field=models.CharField(help_text='職名または事業者の名称', max_length=120, verbose_name='監査員'),
+            ),
+            migrations.AlterField(
+                model_name='historicalaudit',
+                name='with_security',
+                field=models.BooleanField(default=False, verbose_name='セキュリティ監査と併せて実施'),
+            ),
+            migrations.AlterField(
+                model_name='historicalauditanswer',
+                name='evidence',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='確認資料'),
+            ),
+            migrations.AlterField(
+                model_name='historicalauditanswer',
+                name='file',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='files.storedfile', verbose_name='確認資料の写し'),
+            ),
+            migrations.AlterField(
+                model_name='historicalauditfinding',
+                name='proof',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='files.storedfile', verbose_name='改善を示す資料'),
+            ),
+            migrations.AlterField(
+                model_name='historicalaudititem',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalauditor',
+                name='name',
+                field=models.CharField(help_text='職名または事業者の名称', max_length=120, verbose_name='監査員'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltrailcheck',
+                name='anchor',
+                field=models.TextField(blank=True, verbose_name='検証用ハッシュ値'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltrailcheck',
+                name='found',
+                field=models.JSONField(blank=True, default=list, verbose_name='検出した異常'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltrailcheck',
+                name='is_full',
+                field=models.BooleanField(verbose_name='全件の検証'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltrainingkind',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalwatchpolicy',
+                name='mass_count',
+                field=models.PositiveIntegerField(help_text='1人が1時間に同じ操作でこの件数以上を変更した場合に表示します。', validators=[django.core.validators.MinValueValidator(2)], verbose_name='大量の変更の件数'),
+            ),
+            migrations.AlterField(
+                model_name='historicalwatchpolicy',
+                name='night_from',
+                field=models.PositiveSmallIntegerField(validators=[django.core.validators.MaxValueValidator(23)], verbose_name='夜間の開始（時）'),
+            ),
+            migrations.AlterField(
+                model_name='historicalwatchpolicy',
+                name='night_to',
+                field=models.PositiveSmallIntegerField(validators=[django.core.validators.MaxValueValidator(23)], verbose_name='夜間の終了（時）'),
+            ),
+            migrations.AlterField(
+                model_name='historicalwatchpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='indexedchange',
+                name='fields',
+                field=models.TextField(blank=True, verbose_name='変更項目'),
+            ),
+            migrations.AlterField(
+                model_name='trailcheck',
+                name='anchor',
+                field=models.TextField(blank=True, verbose_name='検証用ハッシュ値'),
+            ),
+            migrations.AlterField(
+                model_name='trailcheck',
+                name='found',
+                field=models.JSONField(blank=True, default=list, verbose_name='検出した異常'),
+            ),
+            migrations.AlterField(
+                model_name='trailcheck',
+                name='is_full',
+                field=models.BooleanField(verbose_name='全件の検証'),
+            ),
+            migrations.AlterField(
+                model_name='trainingkind',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='watchpolicy',
+                name='mass_count',
+                field=models.PositiveIntegerField(help_text='1人が1時間に同じ操作でこの件数以上を変更した場合に表示します。', validators=[django.core.validators.MinValueValidator(2)], verbose_name='大量の変更の件数'),
+            ),
+            migrations.AlterField(
+                model_name='watchpolicy',
+                name='night_from',
+                field=models.PositiveSmallIntegerField(validators=[django.core.validators.MaxValueValidator(23)], verbose_name='夜間の開始（時）'),
+            ),
+            migrations.AlterField(
+                model_name='watchpolicy',
+                name='night_to',
+                field=models.PositiveSmallIntegerField(validators=[django.core.validators.MaxValueValidator(23)], verbose_name='夜間の終了（時）'),
+            ),
+            migrations.AlterField(
+                model_name='watchpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='auditanswer',
+                name='auditanswer_once',
+                constraint=models.UniqueConstraint(fields=('audit', 'item'), name='auditanswer_once', violation_error_message='この監査項目の結果は登録済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='auditanswer',
+                name='auditanswer_has_evidence',
+                constraint=models.CheckConstraint(condition=models.Q(('reply__in', ['', 'none']), models.Q(('evidence', ''), _negated=True), _connector='OR'), name='auditanswer_has_evidence', violation_error_message='「行っている」「行っていない」には、確認資料が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='auditor',
+                name='auditor_once',
+                constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('audit', 'name'), name='auditor_once', violation_error_message='この監査員は指名済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='training',
+                name='training_of_somebody',
+                constraint=models.CheckConstraint(condition=models.Q(('department__isnull', False), ('partner__isnull', False), _connector='OR'), name='training_of_somebody', violation_error_message='課または相手方を選択してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='trainingkind',
+                name='trainingkind_name_once',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_to', None)), fields=('name',), name='trainingkind_name_once', violation_error_message='この種別は登録済みです。'),
+            ),
+        ]),
     ]

@@ -5,6 +5,8 @@ import django.db.models.deletion
 import django.db.models.expressions
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
     dependencies = [
@@ -15,890 +17,892 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name="followup",
-            options={
-                "ordering": ["-meeting__held_on", "pk"],
-                "verbose_name": "要対応事項",
-                "verbose_name_plural": "要対応事項",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicalfollowup",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical 要対応事項",
-                "verbose_name_plural": "historical 要対応事項",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="historicaloutcomephrase",
-            options={
-                "get_latest_by": ("history_date", "history_id"),
-                "ordering": ("-history_date", "-history_id"),
-                "verbose_name": "historical 結果の定型文",
-                "verbose_name_plural": "historical 結果の定型文",
-            },
-        ),
-        migrations.AlterModelOptions(
-            name="outcomephrase",
-            options={
-                "ordering": ["body", "position", "pk"],
-                "verbose_name": "結果の定型文",
-                "verbose_name_plural": "結果の定型文",
-            },
-        ),
-        migrations.AlterField(
-            model_name="agendaitem",
-            name="begun_at",
-            field=models.TimeField(blank=True, null=True, verbose_name="審議開始の時刻"),
-        ),
-        migrations.AlterField(
-            model_name="agendaitem",
-            name="presenter",
-            field=models.CharField(blank=True, max_length=200, verbose_name="説明担当課"),
-        ),
-        migrations.AlterField(
-            model_name="agendaitem",
-            name="subject",
-            field=models.CharField(
-                choices=[
-                    ("proposal", "案件"),
-                    ("pre_approval", "事前一括承認基準の適用"),
-                    ("incident", "事故の報告"),
-                    ("audit", "監査"),
-                    ("assessment", "特定個人情報保護評価"),
-                    ("amendment", "条例改正"),
-                    ("follow_up", "要対応事項の報告"),
-                    ("free", "その他"),
-                ],
-                max_length=16,
-                verbose_name="種類",
+        Relabel([
+            migrations.AlterModelOptions(
+                name="followup",
+                options={
+                    "ordering": ["-meeting__held_on", "pk"],
+                    "verbose_name": "要対応事項",
+                    "verbose_name_plural": "要対応事項",
+                },
             ),
-        ),
-        migrations.AlterField(
-            model_name="amendment",
-            name="dated",
-            field=models.CharField(blank=True, max_length=60, verbose_name="日付"),
-        ),
-        migrations.AlterField(
-            model_name="amendment",
-            name="filed_on",
-            field=models.DateField(blank=True, null=True, verbose_name="個人情報保護委員会への届出日"),
-        ),
-        migrations.AlterField(
-            model_name="amendment",
-            name="new_heading",
-            field=models.CharField(default="改正案", max_length=40, verbose_name="改正案欄の見出し"),
-        ),
-        migrations.AlterField(
-            model_name="amendment",
-            name="old_heading",
-            field=models.CharField(default="現 行", max_length=40, verbose_name="現行欄の見出し"),
-        ),
-        migrations.AlterField(
-            model_name="amendment",
-            name="sender",
-            field=models.CharField(blank=True, max_length=120, verbose_name="報告担当課"),
-        ),
-        migrations.AlterField(
-            model_name="amendment",
-            name="shortens",
-            field=models.BooleanField(default=False, verbose_name="改正のない条・項を省略"),
-        ),
-        migrations.AlterField(
-            model_name="amendment",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="appointment",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="body",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="bodyrule",
-            name="approval_word",
-            field=models.CharField(default="承認", max_length=20, verbose_name="諮問を承認するときの用語"),
-        ),
-        migrations.AlterField(
-            model_name="bodyrule",
-            name="consultation_restart",
-            field=models.CharField(
-                choices=[("term", "期ごと"), ("fiscal_year", "年度ごと"), ("never", "通し")],
-                max_length=12,
-                verbose_name="諮問番号の数え方",
+            migrations.AlterModelOptions(
+                name="historicalfollowup",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical 要対応事項",
+                    "verbose_name_plural": "historical 要対応事項",
+                },
             ),
-        ),
-        migrations.AlterField(
-            model_name="bodyrule",
-            name="report_word",
-            field=models.CharField(default="了承", max_length=20, verbose_name="報告を受けるときの用語"),
-        ),
-        migrations.AlterField(
-            model_name="bodyrule",
-            name="session_restart",
-            field=models.CharField(
-                choices=[("term", "期ごと"), ("fiscal_year", "年度ごと"), ("never", "通し")],
-                max_length=12,
-                verbose_name="会議の回の数え方",
+            migrations.AlterModelOptions(
+                name="historicaloutcomephrase",
+                options={
+                    "get_latest_by": ("history_date", "history_id"),
+                    "ordering": ("-history_date", "-history_id"),
+                    "verbose_name": "historical 結果の定型文",
+                    "verbose_name_plural": "historical 結果の定型文",
+                },
             ),
-        ),
-        migrations.AlterField(
-            model_name="bodyrule",
-            name="valid_from",
-            field=models.DateField(
-                blank=True, help_text="空欄の場合は、開始日を限定しません。", null=True, verbose_name="適用開始日"
+            migrations.AlterModelOptions(
+                name="outcomephrase",
+                options={
+                    "ordering": ["body", "position", "pk"],
+                    "verbose_name": "結果の定型文",
+                    "verbose_name_plural": "結果の定型文",
+                },
             ),
-        ),
-        migrations.AlterField(
-            model_name="consultation",
-            name="given_on",
-            field=models.DateField(verbose_name="付番日"),
-        ),
-        migrations.AlterField(
-            model_name="consultation",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="convocation",
-            name="file",
-            field=models.ForeignKey(
-                blank=True,
-                null=True,
-                on_delete=django.db.models.deletion.PROTECT,
-                related_name="+",
-                to="files.storedfile",
-                verbose_name="発出した通知",
+            migrations.AlterField(
+                model_name="agendaitem",
+                name="begun_at",
+                field=models.TimeField(blank=True, null=True, verbose_name="審議開始の時刻"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="convocation",
-            name="told_day",
-            field=models.DateField(blank=True, null=True, verbose_name="通知した開催日"),
-        ),
-        migrations.AlterField(
-            model_name="convocation",
-            name="told_place",
-            field=models.CharField(blank=True, max_length=200, verbose_name="通知した場所"),
-        ),
-        migrations.AlterField(
-            model_name="convocation",
-            name="told_time",
-            field=models.TimeField(blank=True, null=True, verbose_name="通知した開会の時刻"),
-        ),
-        migrations.AlterField(
-            model_name="followup",
-            name="answered_on",
-            field=models.DateField(blank=True, null=True, verbose_name="回答日"),
-        ),
-        migrations.AlterField(
-            model_name="followup",
-            name="drop_reason",
-            field=models.TextField(
-                blank=True,
-                validators=[
-                    django.core.validators.MaxLengthValidator(
-                        2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                    )
-                ],
-                verbose_name="対応不要の理由",
+            migrations.AlterField(
+                model_name="agendaitem",
+                name="presenter",
+                field=models.CharField(blank=True, max_length=200, verbose_name="説明担当課"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="followup",
-            name="kind",
-            field=models.CharField(
-                choices=[("request", "委員の要望"), ("promise", "区側の約束"), ("question", "未回答の質問")],
-                max_length=12,
-                verbose_name="種類",
+            migrations.AlterField(
+                model_name="agendaitem",
+                name="subject",
+                field=models.CharField(
+                    choices=[
+                        ("proposal", "案件"),
+                        ("pre_approval", "事前一括承認基準の適用"),
+                        ("incident", "事故の報告"),
+                        ("audit", "監査"),
+                        ("assessment", "特定個人情報保護評価"),
+                        ("amendment", "条例改正"),
+                        ("follow_up", "要対応事項の報告"),
+                        ("free", "その他"),
+                    ],
+                    max_length=16,
+                    verbose_name="種類",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="followup",
-            name="meeting",
-            field=models.ForeignKey(
-                on_delete=django.db.models.deletion.PROTECT,
-                related_name="follow_ups",
-                to="councils.meeting",
-                verbose_name="提起された会議",
+            migrations.AlterField(
+                model_name="amendment",
+                name="dated",
+                field=models.CharField(blank=True, max_length=60, verbose_name="日付"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="followup",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="followup",
-            name="status",
-            field=models.CharField(
-                choices=[
-                    ("open", "未対応"),
-                    ("answered", "回答済"),
-                    ("reported", "審議会へ報告済"),
-                    ("dropped", "対応不要"),
-                ],
-                default="open",
-                max_length=12,
-                verbose_name="状態",
+            migrations.AlterField(
+                model_name="amendment",
+                name="filed_on",
+                field=models.DateField(blank=True, null=True, verbose_name="個人情報保護委員会への届出日"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalagendaitem",
-            name="begun_at",
-            field=models.TimeField(blank=True, null=True, verbose_name="審議開始の時刻"),
-        ),
-        migrations.AlterField(
-            model_name="historicalagendaitem",
-            name="presenter",
-            field=models.CharField(blank=True, max_length=200, verbose_name="説明担当課"),
-        ),
-        migrations.AlterField(
-            model_name="historicalagendaitem",
-            name="subject",
-            field=models.CharField(
-                choices=[
-                    ("proposal", "案件"),
-                    ("pre_approval", "事前一括承認基準の適用"),
-                    ("incident", "事故の報告"),
-                    ("audit", "監査"),
-                    ("assessment", "特定個人情報保護評価"),
-                    ("amendment", "条例改正"),
-                    ("follow_up", "要対応事項の報告"),
-                    ("free", "その他"),
-                ],
-                max_length=16,
-                verbose_name="種類",
+            migrations.AlterField(
+                model_name="amendment",
+                name="new_heading",
+                field=models.CharField(default="改正案", max_length=40, verbose_name="改正案欄の見出し"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalamendment",
-            name="dated",
-            field=models.CharField(blank=True, max_length=60, verbose_name="日付"),
-        ),
-        migrations.AlterField(
-            model_name="historicalamendment",
-            name="filed_on",
-            field=models.DateField(blank=True, null=True, verbose_name="個人情報保護委員会への届出日"),
-        ),
-        migrations.AlterField(
-            model_name="historicalamendment",
-            name="new_heading",
-            field=models.CharField(default="改正案", max_length=40, verbose_name="改正案欄の見出し"),
-        ),
-        migrations.AlterField(
-            model_name="historicalamendment",
-            name="old_heading",
-            field=models.CharField(default="現 行", max_length=40, verbose_name="現行欄の見出し"),
-        ),
-        migrations.AlterField(
-            model_name="historicalamendment",
-            name="sender",
-            field=models.CharField(blank=True, max_length=120, verbose_name="報告担当課"),
-        ),
-        migrations.AlterField(
-            model_name="historicalamendment",
-            name="shortens",
-            field=models.BooleanField(default=False, verbose_name="改正のない条・項を省略"),
-        ),
-        migrations.AlterField(
-            model_name="historicalamendment",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalappointment",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalbody",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalbodyrule",
-            name="approval_word",
-            field=models.CharField(default="承認", max_length=20, verbose_name="諮問を承認するときの用語"),
-        ),
-        migrations.AlterField(
-            model_name="historicalbodyrule",
-            name="consultation_restart",
-            field=models.CharField(
-                choices=[("term", "期ごと"), ("fiscal_year", "年度ごと"), ("never", "通し")],
-                max_length=12,
-                verbose_name="諮問番号の数え方",
+            migrations.AlterField(
+                model_name="amendment",
+                name="old_heading",
+                field=models.CharField(default="現 行", max_length=40, verbose_name="現行欄の見出し"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalbodyrule",
-            name="report_word",
-            field=models.CharField(default="了承", max_length=20, verbose_name="報告を受けるときの用語"),
-        ),
-        migrations.AlterField(
-            model_name="historicalbodyrule",
-            name="session_restart",
-            field=models.CharField(
-                choices=[("term", "期ごと"), ("fiscal_year", "年度ごと"), ("never", "通し")],
-                max_length=12,
-                verbose_name="会議の回の数え方",
+            migrations.AlterField(
+                model_name="amendment",
+                name="sender",
+                field=models.CharField(blank=True, max_length=120, verbose_name="報告担当課"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalbodyrule",
-            name="valid_from",
-            field=models.DateField(
-                blank=True, help_text="空欄の場合は、開始日を限定しません。", null=True, verbose_name="適用開始日"
+            migrations.AlterField(
+                model_name="amendment",
+                name="shortens",
+                field=models.BooleanField(default=False, verbose_name="改正のない条・項を省略"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalconsultation",
-            name="given_on",
-            field=models.DateField(verbose_name="付番日"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconsultation",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconvocation",
-            name="file",
-            field=models.ForeignKey(
-                blank=True,
-                db_constraint=False,
-                null=True,
-                on_delete=django.db.models.deletion.DO_NOTHING,
-                related_name="+",
-                to="files.storedfile",
-                verbose_name="発出した通知",
+            migrations.AlterField(
+                model_name="amendment",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalconvocation",
-            name="told_day",
-            field=models.DateField(blank=True, null=True, verbose_name="通知した開催日"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconvocation",
-            name="told_place",
-            field=models.CharField(blank=True, max_length=200, verbose_name="通知した場所"),
-        ),
-        migrations.AlterField(
-            model_name="historicalconvocation",
-            name="told_time",
-            field=models.TimeField(blank=True, null=True, verbose_name="通知した開会の時刻"),
-        ),
-        migrations.AlterField(
-            model_name="historicalfollowup",
-            name="answered_on",
-            field=models.DateField(blank=True, null=True, verbose_name="回答日"),
-        ),
-        migrations.AlterField(
-            model_name="historicalfollowup",
-            name="drop_reason",
-            field=models.TextField(
-                blank=True,
-                validators=[
-                    django.core.validators.MaxLengthValidator(
-                        2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                    )
-                ],
-                verbose_name="対応不要の理由",
+            migrations.AlterField(
+                model_name="appointment",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalfollowup",
-            name="kind",
-            field=models.CharField(
-                choices=[("request", "委員の要望"), ("promise", "区側の約束"), ("question", "未回答の質問")],
-                max_length=12,
-                verbose_name="種類",
+            migrations.AlterField(
+                model_name="body",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalfollowup",
-            name="meeting",
-            field=models.ForeignKey(
-                blank=True,
-                db_constraint=False,
-                null=True,
-                on_delete=django.db.models.deletion.DO_NOTHING,
-                related_name="+",
-                to="councils.meeting",
-                verbose_name="提起された会議",
+            migrations.AlterField(
+                model_name="bodyrule",
+                name="approval_word",
+                field=models.CharField(default="承認", max_length=20, verbose_name="諮問を承認するときの用語"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalfollowup",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalfollowup",
-            name="status",
-            field=models.CharField(
-                choices=[
-                    ("open", "未対応"),
-                    ("answered", "回答済"),
-                    ("reported", "審議会へ報告済"),
-                    ("dropped", "対応不要"),
-                ],
-                default="open",
-                max_length=12,
-                verbose_name="状態",
+            migrations.AlterField(
+                model_name="bodyrule",
+                name="consultation_restart",
+                field=models.CharField(
+                    choices=[("term", "期ごと"), ("fiscal_year", "年度ごと"), ("never", "通し")],
+                    max_length=12,
+                    verbose_name="諮問番号の数え方",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalmeeting",
-            name="agenda_lock",
-            field=models.PositiveIntegerField(default=0, verbose_name="次第の並べ替え回数"),
-        ),
-        migrations.AlterField(
-            model_name="historicalmeeting",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalmeetingpaper",
-            name="dated",
-            field=models.CharField(blank=True, max_length=60, verbose_name="日付"),
-        ),
-        migrations.AlterField(
-            model_name="historicalmeetingpaper",
-            name="position",
-            field=models.PositiveSmallIntegerField(default=0, verbose_name="議題内の順"),
-        ),
-        migrations.AlterField(
-            model_name="historicalmeetingpaper",
-            name="senders",
-            field=models.TextField(
-                blank=True,
-                validators=[
-                    django.core.validators.MaxLengthValidator(
-                        400, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                    )
-                ],
-                verbose_name="報告担当課",
+            migrations.AlterField(
+                model_name="bodyrule",
+                name="report_word",
+                field=models.CharField(default="了承", max_length=20, verbose_name="報告を受けるときの用語"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalmeetingpaper",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalmember",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalminutes",
-            name="published_on",
-            field=models.DateField(blank=True, null=True, verbose_name="公開日"),
-        ),
-        migrations.AlterField(
-            model_name="historicalminutes",
-            name="return_reason",
-            field=models.TextField(
-                blank=True,
-                validators=[
-                    django.core.validators.MaxLengthValidator(
-                        2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                    )
-                ],
-                verbose_name="差戻しの理由",
+            migrations.AlterField(
+                model_name="bodyrule",
+                name="session_restart",
+                field=models.CharField(
+                    choices=[("term", "期ごと"), ("fiscal_year", "年度ごと"), ("never", "通し")],
+                    max_length=12,
+                    verbose_name="会議の回の数え方",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalminutes",
-            name="settled_on",
-            field=models.DateField(blank=True, null=True, verbose_name="確定日"),
-        ),
-        migrations.AlterField(
-            model_name="historicalminutes",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicaloutcome",
-            name="moved_file",
-            field=models.BooleanField(default=False, verbose_name="案件に反映済"),
-        ),
-        migrations.AlterField(
-            model_name="historicaloutcome",
-            name="phrase",
-            field=models.CharField(max_length=300, verbose_name="結果の文言"),
-        ),
-        migrations.AlterField(
-            model_name="historicaloutcomephrase",
-            name="words",
-            field=models.CharField(max_length=200, verbose_name="文言"),
-        ),
-        migrations.AlterField(
-            model_name="historicalterm",
-            name="ends_on",
-            field=models.DateField(blank=True, null=True, verbose_name="終了日"),
-        ),
-        migrations.AlterField(
-            model_name="historicalterm",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="historicalterm",
-            name="starts_on",
-            field=models.DateField(blank=True, null=True, verbose_name="開始日"),
-        ),
-        migrations.AlterField(
-            model_name="historicalvote",
-            name="present",
-            field=models.PositiveSmallIntegerField(blank=True, null=True, verbose_name="採決時の出席者数"),
-        ),
-        migrations.AlterField(
-            model_name="meeting",
-            name="agenda_lock",
-            field=models.PositiveIntegerField(default=0, verbose_name="次第の並べ替え回数"),
-        ),
-        migrations.AlterField(
-            model_name="meeting",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="meetingpaper",
-            name="dated",
-            field=models.CharField(blank=True, max_length=60, verbose_name="日付"),
-        ),
-        migrations.AlterField(
-            model_name="meetingpaper",
-            name="position",
-            field=models.PositiveSmallIntegerField(default=0, verbose_name="議題内の順"),
-        ),
-        migrations.AlterField(
-            model_name="meetingpaper",
-            name="senders",
-            field=models.TextField(
-                blank=True,
-                validators=[
-                    django.core.validators.MaxLengthValidator(
-                        400, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                    )
-                ],
-                verbose_name="報告担当課",
+            migrations.AlterField(
+                model_name="bodyrule",
+                name="valid_from",
+                field=models.DateField(
+                    blank=True, help_text="空欄の場合は、開始日を限定しません。", null=True, verbose_name="適用開始日"
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="meetingpaper",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="member",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="minutes",
-            name="published_on",
-            field=models.DateField(blank=True, null=True, verbose_name="公開日"),
-        ),
-        migrations.AlterField(
-            model_name="minutes",
-            name="return_reason",
-            field=models.TextField(
-                blank=True,
-                validators=[
-                    django.core.validators.MaxLengthValidator(
-                        2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                    )
-                ],
-                verbose_name="差戻しの理由",
+            migrations.AlterField(
+                model_name="consultation",
+                name="given_on",
+                field=models.DateField(verbose_name="付番日"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="minutes",
-            name="settled_on",
-            field=models.DateField(blank=True, null=True, verbose_name="確定日"),
-        ),
-        migrations.AlterField(
-            model_name="minutes",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="outcome",
-            name="moved_file",
-            field=models.BooleanField(default=False, verbose_name="案件に反映済"),
-        ),
-        migrations.AlterField(
-            model_name="outcome",
-            name="phrase",
-            field=models.CharField(max_length=300, verbose_name="結果の文言"),
-        ),
-        migrations.AlterField(
-            model_name="outcomephrase",
-            name="words",
-            field=models.CharField(max_length=200, verbose_name="文言"),
-        ),
-        migrations.AlterField(
-            model_name="term",
-            name="ends_on",
-            field=models.DateField(blank=True, null=True, verbose_name="終了日"),
-        ),
-        migrations.AlterField(
-            model_name="term",
-            name="source_note",
-            field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
-        ),
-        migrations.AlterField(
-            model_name="term",
-            name="starts_on",
-            field=models.DateField(blank=True, null=True, verbose_name="開始日"),
-        ),
-        migrations.AlterField(
-            model_name="vote",
-            name="present",
-            field=models.PositiveSmallIntegerField(blank=True, null=True, verbose_name="採決時の出席者数"),
-        ),
-        migrations.AlterConstraint(
-            model_name="agendaitem",
-            name="agendaitem_consultation_once_a_meeting",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("consultation__isnull", False), ("is_removed", False)),
-                fields=("meeting", "consultation"),
+            migrations.AlterField(
+                model_name="consultation",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="convocation",
+                name="file",
+                field=models.ForeignKey(
+                    blank=True,
+                    null=True,
+                    on_delete=django.db.models.deletion.PROTECT,
+                    related_name="+",
+                    to="files.storedfile",
+                    verbose_name="発出した通知",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="convocation",
+                name="told_day",
+                field=models.DateField(blank=True, null=True, verbose_name="通知した開催日"),
+            ),
+            migrations.AlterField(
+                model_name="convocation",
+                name="told_place",
+                field=models.CharField(blank=True, max_length=200, verbose_name="通知した場所"),
+            ),
+            migrations.AlterField(
+                model_name="convocation",
+                name="told_time",
+                field=models.TimeField(blank=True, null=True, verbose_name="通知した開会の時刻"),
+            ),
+            migrations.AlterField(
+                model_name="followup",
+                name="answered_on",
+                field=models.DateField(blank=True, null=True, verbose_name="回答日"),
+            ),
+            migrations.AlterField(
+                model_name="followup",
+                name="drop_reason",
+                field=models.TextField(
+                    blank=True,
+                    validators=[
+                        django.core.validators.MaxLengthValidator(
+                            2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                        )
+                    ],
+                    verbose_name="対応不要の理由",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="followup",
+                name="kind",
+                field=models.CharField(
+                    choices=[("request", "委員の要望"), ("promise", "区側の約束"), ("question", "未回答の質問")],
+                    max_length=12,
+                    verbose_name="種類",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="followup",
+                name="meeting",
+                field=models.ForeignKey(
+                    on_delete=django.db.models.deletion.PROTECT,
+                    related_name="follow_ups",
+                    to="councils.meeting",
+                    verbose_name="提起された会議",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="followup",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="followup",
+                name="status",
+                field=models.CharField(
+                    choices=[
+                        ("open", "未対応"),
+                        ("answered", "回答済"),
+                        ("reported", "審議会へ報告済"),
+                        ("dropped", "対応不要"),
+                    ],
+                    default="open",
+                    max_length=12,
+                    verbose_name="状態",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalagendaitem",
+                name="begun_at",
+                field=models.TimeField(blank=True, null=True, verbose_name="審議開始の時刻"),
+            ),
+            migrations.AlterField(
+                model_name="historicalagendaitem",
+                name="presenter",
+                field=models.CharField(blank=True, max_length=200, verbose_name="説明担当課"),
+            ),
+            migrations.AlterField(
+                model_name="historicalagendaitem",
+                name="subject",
+                field=models.CharField(
+                    choices=[
+                        ("proposal", "案件"),
+                        ("pre_approval", "事前一括承認基準の適用"),
+                        ("incident", "事故の報告"),
+                        ("audit", "監査"),
+                        ("assessment", "特定個人情報保護評価"),
+                        ("amendment", "条例改正"),
+                        ("follow_up", "要対応事項の報告"),
+                        ("free", "その他"),
+                    ],
+                    max_length=16,
+                    verbose_name="種類",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalamendment",
+                name="dated",
+                field=models.CharField(blank=True, max_length=60, verbose_name="日付"),
+            ),
+            migrations.AlterField(
+                model_name="historicalamendment",
+                name="filed_on",
+                field=models.DateField(blank=True, null=True, verbose_name="個人情報保護委員会への届出日"),
+            ),
+            migrations.AlterField(
+                model_name="historicalamendment",
+                name="new_heading",
+                field=models.CharField(default="改正案", max_length=40, verbose_name="改正案欄の見出し"),
+            ),
+            migrations.AlterField(
+                model_name="historicalamendment",
+                name="old_heading",
+                field=models.CharField(default="現 行", max_length=40, verbose_name="現行欄の見出し"),
+            ),
+            migrations.AlterField(
+                model_name="historicalamendment",
+                name="sender",
+                field=models.CharField(blank=True, max_length=120, verbose_name="報告担当課"),
+            ),
+            migrations.AlterField(
+                model_name="historicalamendment",
+                name="shortens",
+                field=models.BooleanField(default=False, verbose_name="改正のない条・項を省略"),
+            ),
+            migrations.AlterField(
+                model_name="historicalamendment",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalappointment",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalbody",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalbodyrule",
+                name="approval_word",
+                field=models.CharField(default="承認", max_length=20, verbose_name="諮問を承認するときの用語"),
+            ),
+            migrations.AlterField(
+                model_name="historicalbodyrule",
+                name="consultation_restart",
+                field=models.CharField(
+                    choices=[("term", "期ごと"), ("fiscal_year", "年度ごと"), ("never", "通し")],
+                    max_length=12,
+                    verbose_name="諮問番号の数え方",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalbodyrule",
+                name="report_word",
+                field=models.CharField(default="了承", max_length=20, verbose_name="報告を受けるときの用語"),
+            ),
+            migrations.AlterField(
+                model_name="historicalbodyrule",
+                name="session_restart",
+                field=models.CharField(
+                    choices=[("term", "期ごと"), ("fiscal_year", "年度ごと"), ("never", "通し")],
+                    max_length=12,
+                    verbose_name="会議の回の数え方",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalbodyrule",
+                name="valid_from",
+                field=models.DateField(
+                    blank=True, help_text="空欄の場合は、開始日を限定しません。", null=True, verbose_name="適用開始日"
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalconsultation",
+                name="given_on",
+                field=models.DateField(verbose_name="付番日"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconsultation",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconvocation",
+                name="file",
+                field=models.ForeignKey(
+                    blank=True,
+                    db_constraint=False,
+                    null=True,
+                    on_delete=django.db.models.deletion.DO_NOTHING,
+                    related_name="+",
+                    to="files.storedfile",
+                    verbose_name="発出した通知",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalconvocation",
+                name="told_day",
+                field=models.DateField(blank=True, null=True, verbose_name="通知した開催日"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconvocation",
+                name="told_place",
+                field=models.CharField(blank=True, max_length=200, verbose_name="通知した場所"),
+            ),
+            migrations.AlterField(
+                model_name="historicalconvocation",
+                name="told_time",
+                field=models.TimeField(blank=True, null=True, verbose_name="通知した開会の時刻"),
+            ),
+            migrations.AlterField(
+                model_name="historicalfollowup",
+                name="answered_on",
+                field=models.DateField(blank=True, null=True, verbose_name="回答日"),
+            ),
+            migrations.AlterField(
+                model_name="historicalfollowup",
+                name="drop_reason",
+                field=models.TextField(
+                    blank=True,
+                    validators=[
+                        django.core.validators.MaxLengthValidator(
+                            2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                        )
+                    ],
+                    verbose_name="対応不要の理由",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalfollowup",
+                name="kind",
+                field=models.CharField(
+                    choices=[("request", "委員の要望"), ("promise", "区側の約束"), ("question", "未回答の質問")],
+                    max_length=12,
+                    verbose_name="種類",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalfollowup",
+                name="meeting",
+                field=models.ForeignKey(
+                    blank=True,
+                    db_constraint=False,
+                    null=True,
+                    on_delete=django.db.models.deletion.DO_NOTHING,
+                    related_name="+",
+                    to="councils.meeting",
+                    verbose_name="提起された会議",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalfollowup",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalfollowup",
+                name="status",
+                field=models.CharField(
+                    choices=[
+                        ("open", "未対応"),
+                        ("answered", "回答済"),
+                        ("reported", "審議会へ報告済"),
+                        ("dropped", "対応不要"),
+                    ],
+                    default="open",
+                    max_length=12,
+                    verbose_name="状態",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalmeeting",
+                name="agenda_lock",
+                field=models.PositiveIntegerField(default=0, verbose_name="次第の並べ替え回数"),
+            ),
+            migrations.AlterField(
+                model_name="historicalmeeting",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalmeetingpaper",
+                name="dated",
+                field=models.CharField(blank=True, max_length=60, verbose_name="日付"),
+            ),
+            migrations.AlterField(
+                model_name="historicalmeetingpaper",
+                name="position",
+                field=models.PositiveSmallIntegerField(default=0, verbose_name="議題内の順"),
+            ),
+            migrations.AlterField(
+                model_name="historicalmeetingpaper",
+                name="senders",
+                field=models.TextField(
+                    blank=True,
+                    validators=[
+                        django.core.validators.MaxLengthValidator(
+                            400, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                        )
+                    ],
+                    verbose_name="報告担当課",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalmeetingpaper",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalmember",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalminutes",
+                name="published_on",
+                field=models.DateField(blank=True, null=True, verbose_name="公開日"),
+            ),
+            migrations.AlterField(
+                model_name="historicalminutes",
+                name="return_reason",
+                field=models.TextField(
+                    blank=True,
+                    validators=[
+                        django.core.validators.MaxLengthValidator(
+                            2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                        )
+                    ],
+                    verbose_name="差戻しの理由",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="historicalminutes",
+                name="settled_on",
+                field=models.DateField(blank=True, null=True, verbose_name="確定日"),
+            ),
+            migrations.AlterField(
+                model_name="historicalminutes",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicaloutcome",
+                name="moved_file",
+                field=models.BooleanField(default=False, verbose_name="案件に反映済"),
+            ),
+            migrations.AlterField(
+                model_name="historicaloutcome",
+                name="phrase",
+                field=models.CharField(max_length=300, verbose_name="結果の文言"),
+            ),
+            migrations.AlterField(
+                model_name="historicaloutcomephrase",
+                name="words",
+                field=models.CharField(max_length=200, verbose_name="文言"),
+            ),
+            migrations.AlterField(
+                model_name="historicalterm",
+                name="ends_on",
+                field=models.DateField(blank=True, null=True, verbose_name="終了日"),
+            ),
+            migrations.AlterField(
+                model_name="historicalterm",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="historicalterm",
+                name="starts_on",
+                field=models.DateField(blank=True, null=True, verbose_name="開始日"),
+            ),
+            migrations.AlterField(
+                model_name="historicalvote",
+                name="present",
+                field=models.PositiveSmallIntegerField(blank=True, null=True, verbose_name="採決時の出席者数"),
+            ),
+            migrations.AlterField(
+                model_name="meeting",
+                name="agenda_lock",
+                field=models.PositiveIntegerField(default=0, verbose_name="次第の並べ替え回数"),
+            ),
+            migrations.AlterField(
+                model_name="meeting",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="meetingpaper",
+                name="dated",
+                field=models.CharField(blank=True, max_length=60, verbose_name="日付"),
+            ),
+            migrations.AlterField(
+                model_name="meetingpaper",
+                name="position",
+                field=models.PositiveSmallIntegerField(default=0, verbose_name="議題内の順"),
+            ),
+            migrations.AlterField(
+                model_name="meetingpaper",
+                name="senders",
+                field=models.TextField(
+                    blank=True,
+                    validators=[
+                        django.core.validators.MaxLengthValidator(
+                            400, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                        )
+                    ],
+                    verbose_name="報告担当課",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="meetingpaper",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="member",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="minutes",
+                name="published_on",
+                field=models.DateField(blank=True, null=True, verbose_name="公開日"),
+            ),
+            migrations.AlterField(
+                model_name="minutes",
+                name="return_reason",
+                field=models.TextField(
+                    blank=True,
+                    validators=[
+                        django.core.validators.MaxLengthValidator(
+                            2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                        )
+                    ],
+                    verbose_name="差戻しの理由",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="minutes",
+                name="settled_on",
+                field=models.DateField(blank=True, null=True, verbose_name="確定日"),
+            ),
+            migrations.AlterField(
+                model_name="minutes",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="outcome",
+                name="moved_file",
+                field=models.BooleanField(default=False, verbose_name="案件に反映済"),
+            ),
+            migrations.AlterField(
+                model_name="outcome",
+                name="phrase",
+                field=models.CharField(max_length=300, verbose_name="結果の文言"),
+            ),
+            migrations.AlterField(
+                model_name="outcomephrase",
+                name="words",
+                field=models.CharField(max_length=200, verbose_name="文言"),
+            ),
+            migrations.AlterField(
+                model_name="term",
+                name="ends_on",
+                field=models.DateField(blank=True, null=True, verbose_name="終了日"),
+            ),
+            migrations.AlterField(
+                model_name="term",
+                name="source_note",
+                field=models.CharField(blank=True, max_length=300, verbose_name="備考"),
+            ),
+            migrations.AlterField(
+                model_name="term",
+                name="starts_on",
+                field=models.DateField(blank=True, null=True, verbose_name="開始日"),
+            ),
+            migrations.AlterField(
+                model_name="vote",
+                name="present",
+                field=models.PositiveSmallIntegerField(blank=True, null=True, verbose_name="採決時の出席者数"),
+            ),
+            migrations.AlterConstraint(
+                model_name="agendaitem",
                 name="agendaitem_consultation_once_a_meeting",
-                violation_error_message="この諮問は、この会議の次第に既にあります。",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("consultation__isnull", False), ("is_removed", False)),
+                    fields=("meeting", "consultation"),
+                    name="agendaitem_consultation_once_a_meeting",
+                    violation_error_message="この諮問は、この会議の次第に既にあります。",
+                ),
             ),
-        ),
-        migrations.AlterConstraint(
-            model_name="agendaitem",
-            name="agendaitem_proposal_once_a_meeting",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("is_removed", False), ("proposal__isnull", False)),
-                fields=("meeting", "proposal", "block"),
+            migrations.AlterConstraint(
+                model_name="agendaitem",
                 name="agendaitem_proposal_once_a_meeting",
-                violation_error_message="この案件は、この区分に既にあります。",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("is_removed", False), ("proposal__isnull", False)),
+                    fields=("meeting", "proposal", "block"),
+                    name="agendaitem_proposal_once_a_meeting",
+                    violation_error_message="この案件は、この区分に既にあります。",
+                ),
             ),
-        ),
-        migrations.AlterConstraint(
-            model_name="appointment",
-            name="appointment_one_per_start",
-            constraint=models.UniqueConstraint(
-                fields=("member", "term", "starts_on"),
+            migrations.AlterConstraint(
+                model_name="appointment",
                 name="appointment_one_per_start",
-                violation_error_message="この委員は、この期に既に委嘱されています。",
+                constraint=models.UniqueConstraint(
+                    fields=("member", "term", "starts_on"),
+                    name="appointment_one_per_start",
+                    violation_error_message="この委員は、この期に既に委嘱されています。",
+                ),
             ),
-        ),
-        migrations.AlterConstraint(
-            model_name="appointment",
-            name="appointment_one_without_start",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("starts_on", None)),
-                fields=("member", "term"),
+            migrations.AlterConstraint(
+                model_name="appointment",
                 name="appointment_one_without_start",
-                violation_error_message="この委員は、この期に既に委嘱されています。",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("starts_on", None)),
+                    fields=("member", "term"),
+                    name="appointment_one_without_start",
+                    violation_error_message="この委員は、この期に既に委嘱されています。",
+                ),
             ),
-        ),
-        migrations.AlterConstraint(
-            model_name="attendance",
-            name="attendance_once",
-            constraint=models.UniqueConstraint(
-                fields=("meeting", "appointment"),
+            migrations.AlterConstraint(
+                model_name="attendance",
                 name="attendance_once",
-                violation_error_message="この委員は、この会議の名簿に既にいます。",
+                constraint=models.UniqueConstraint(
+                    fields=("meeting", "appointment"),
+                    name="attendance_once",
+                    violation_error_message="この委員は、この会議の名簿に既にいます。",
+                ),
             ),
-        ),
-        migrations.AlterConstraint(
-            model_name="bodyrule",
-            name="bodyrule_one_per_start",
-            constraint=models.UniqueConstraint(
-                fields=("body", "valid_from"),
+            migrations.AlterConstraint(
+                model_name="bodyrule",
                 name="bodyrule_one_per_start",
-                violation_error_message="適用開始日が同じ定めが既にあります。",
+                constraint=models.UniqueConstraint(
+                    fields=("body", "valid_from"),
+                    name="bodyrule_one_per_start",
+                    violation_error_message="適用開始日が同じ定めが既にあります。",
+                ),
             ),
-        ),
-        migrations.AlterConstraint(
-            model_name="bodyrule",
-            name="bodyrule_one_first",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("valid_from", None)),
-                fields=("body",),
+            migrations.AlterConstraint(
+                model_name="bodyrule",
                 name="bodyrule_one_first",
-                violation_error_message="この審議体には、適用開始日のない定めが既にあります。",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("valid_from", None)),
+                    fields=("body",),
+                    name="bodyrule_one_first",
+                    violation_error_message="この審議体には、適用開始日のない定めが既にあります。",
+                ),
             ),
-        ),
-        migrations.AlterConstraint(
-            model_name="consultation",
-            name="consultation_number_once",
-            constraint=models.UniqueConstraint(
-                fields=("body", "series", "number"),
+            migrations.AlterConstraint(
+                model_name="consultation",
                 name="consultation_number_once",
-                violation_error_message="この諮問番号は、既に使われています。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="followup",
-            name="followup_dropped_has_reason",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    models.Q(("status", "dropped"), _negated=True),
-                    models.Q(("drop_reason", ""), _negated=True),
-                    _connector="OR",
+                constraint=models.UniqueConstraint(
+                    fields=("body", "series", "number"),
+                    name="consultation_number_once",
+                    violation_error_message="この諮問番号は、既に使われています。",
                 ),
+            ),
+            migrations.AlterConstraint(
+                model_name="followup",
                 name="followup_dropped_has_reason",
-                violation_error_message="対応不要とする場合は、その理由が必要です。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="meeting",
-            name="meeting_number_once",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("status", "cancelled"), _negated=True),
-                fields=("body", "series", "number"),
-                name="meeting_number_once",
-                violation_error_message="この回の会議は既にあります。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="meetingpaper",
-            name="meetingpaper_number_once",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("is_removed", False)),
-                fields=("meeting", "number", "branch"),
-                name="meetingpaper_number_once",
-                violation_error_message="この資料番号は、この会議で既に使われています。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="member",
-            name="member_named_once",
-            constraint=models.UniqueConstraint(
-                fields=("body", "surname", "given_name", "distinction"),
-                name="member_named_once",
-                violation_error_message="同じ名前の委員が既にいます。同姓の区別を入力してください。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="minutes",
-            name="minutes_settled_has_day",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    models.Q(("status__in", ["settled", "published"]), _negated=True),
-                    ("settled_on__isnull", False),
-                    _connector="OR",
-                ),
-                name="minutes_settled_has_day",
-                violation_error_message="確定した会議要録には、確定日が必要です。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="minutes",
-            name="minutes_published_has_day",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    models.Q(("status", "published"), _negated=True), ("published_on__isnull", False), _connector="OR"
-                ),
-                name="minutes_published_has_day",
-                violation_error_message="公開した会議要録には、公開日が必要です。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="outcomephrase",
-            name="outcomephrase_once",
-            constraint=models.UniqueConstraint(
-                fields=("body", "result", "words"),
-                name="outcomephrase_once",
-                violation_error_message="この文言は既にあります。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="term",
-            name="term_number_once",
-            constraint=models.UniqueConstraint(
-                fields=("body", "number"), name="term_number_once", violation_error_message="この期は既にあります。"
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="term",
-            name="term_days_in_order",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    ("starts_on", None), ("ends_on", None), ("ends_on__gte", models.F("starts_on")), _connector="OR"
-                ),
-                name="term_days_in_order",
-                violation_error_message="期の終了日は、開始日より前にはできません。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="vote",
-            name="vote_unanimous_without_against",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    models.Q(("extent", "unanimous"), _negated=True), ("against", None), ("against", 0), _connector="OR"
-                ),
-                name="vote_unanimous_without_against",
-                violation_error_message="反対があるため、全員一致にはできません。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="vote",
-            name="vote_in_favour_not_over_present",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    ("in_favour", None), ("present", None), ("in_favour__lte", models.F("present")), _connector="OR"
-                ),
-                name="vote_in_favour_not_over_present",
-                violation_error_message="賛成の数が、出席している委員の数を超えています。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="vote",
-            name="vote_against_not_over_present",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    ("against", None), ("present", None), ("against__lte", models.F("present")), _connector="OR"
-                ),
-                name="vote_against_not_over_present",
-                violation_error_message="反対の数が、出席している委員の数を超えています。",
-            ),
-        ),
-        migrations.AlterConstraint(
-            model_name="vote",
-            name="vote_sum_not_over_present",
-            constraint=models.CheckConstraint(
-                condition=models.Q(
-                    ("in_favour", None),
-                    ("against", None),
-                    ("present", None),
-                    (
-                        "present__gte",
-                        django.db.models.expressions.CombinedExpression(
-                            models.F("in_favour"), "+", models.F("against")
-                        ),
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        models.Q(("status", "dropped"), _negated=True),
+                        models.Q(("drop_reason", ""), _negated=True),
+                        _connector="OR",
                     ),
-                    _connector="OR",
+                    name="followup_dropped_has_reason",
+                    violation_error_message="対応不要とする場合は、その理由が必要です。",
                 ),
+            ),
+            migrations.AlterConstraint(
+                model_name="meeting",
+                name="meeting_number_once",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("status", "cancelled"), _negated=True),
+                    fields=("body", "series", "number"),
+                    name="meeting_number_once",
+                    violation_error_message="この回の会議は既にあります。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="meetingpaper",
+                name="meetingpaper_number_once",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("is_removed", False)),
+                    fields=("meeting", "number", "branch"),
+                    name="meetingpaper_number_once",
+                    violation_error_message="この資料番号は、この会議で既に使われています。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="member",
+                name="member_named_once",
+                constraint=models.UniqueConstraint(
+                    fields=("body", "surname", "given_name", "distinction"),
+                    name="member_named_once",
+                    violation_error_message="同じ名前の委員が既にいます。同姓の区別を入力してください。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="minutes",
+                name="minutes_settled_has_day",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        models.Q(("status__in", ["settled", "published"]), _negated=True),
+                        ("settled_on__isnull", False),
+                        _connector="OR",
+                    ),
+                    name="minutes_settled_has_day",
+                    violation_error_message="確定した会議要録には、確定日が必要です。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="minutes",
+                name="minutes_published_has_day",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        models.Q(("status", "published"), _negated=True), ("published_on__isnull", False), _connector="OR"
+                    ),
+                    name="minutes_published_has_day",
+                    violation_error_message="公開した会議要録には、公開日が必要です。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="outcomephrase",
+                name="outcomephrase_once",
+                constraint=models.UniqueConstraint(
+                    fields=("body", "result", "words"),
+                    name="outcomephrase_once",
+                    violation_error_message="この文言は既にあります。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="term",
+                name="term_number_once",
+                constraint=models.UniqueConstraint(
+                    fields=("body", "number"), name="term_number_once", violation_error_message="この期は既にあります。"
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="term",
+                name="term_days_in_order",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        ("starts_on", None), ("ends_on", None), ("ends_on__gte", models.F("starts_on")), _connector="OR"
+                    ),
+                    name="term_days_in_order",
+                    violation_error_message="期の終了日は、開始日より前にはできません。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="vote",
+                name="vote_unanimous_without_against",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        models.Q(("extent", "unanimous"), _negated=True), ("against", None), ("against", 0), _connector="OR"
+                    ),
+                    name="vote_unanimous_without_against",
+                    violation_error_message="反対があるため、全員一致にはできません。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="vote",
+                name="vote_in_favour_not_over_present",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        ("in_favour", None), ("present", None), ("in_favour__lte", models.F("present")), _connector="OR"
+                    ),
+                    name="vote_in_favour_not_over_present",
+                    violation_error_message="賛成の数が、出席している委員の数を超えています。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="vote",
+                name="vote_against_not_over_present",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        ("against", None), ("present", None), ("against__lte", models.F("present")), _connector="OR"
+                    ),
+                    name="vote_against_not_over_present",
+                    violation_error_message="反対の数が、出席している委員の数を超えています。",
+                ),
+            ),
+            migrations.AlterConstraint(
+                model_name="vote",
                 name="vote_sum_not_over_present",
-                violation_error_message="賛成と反対を合わせた数が、出席している委員の数を超えています。",
+                constraint=models.CheckConstraint(
+                    condition=models.Q(
+                        ("in_favour", None),
+                        ("against", None),
+                        ("present", None),
+                        (
+                            "present__gte",
+                            django.db.models.expressions.CombinedExpression(
+                                models.F("in_favour"), "+", models.F("against")
+                            ),
+                        ),
+                        _connector="OR",
+                    ),
+                    name="vote_sum_not_over_present",
+                    violation_error_message="賛成と反対を合わせた数が、出席している委員の数を超えています。",
+                ),
             ),
-        ),
-        migrations.AlterConstraint(
-            model_name="wardattendee",
-            name="wardattendee_once",
-            constraint=models.UniqueConstraint(
-                condition=models.Q(("is_removed", False)),
-                fields=("meeting", "title"),
+            migrations.AlterConstraint(
+                model_name="wardattendee",
                 name="wardattendee_once",
-                violation_error_message="この職名は既にあります。",
+                constraint=models.UniqueConstraint(
+                    condition=models.Q(("is_removed", False)),
+                    fields=("meeting", "title"),
+                    name="wardattendee_once",
+                    violation_error_message="この職名は既にあります。",
+                ),
             ),
-        ),
+        ]),
     ]

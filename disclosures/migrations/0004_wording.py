@@ -4,6 +4,8 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -16,229 +18,231 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='countingpolicy',
-            name='counted_by',
-            field=models.CharField(choices=[('request', '請求の件数'), ('outcome', '決定の件数')], max_length=8, verbose_name='集計の単位'),
-        ),
-        migrations.AlterField(
-            model_name='countingpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='dayband',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='disclosurerequest',
-            name='disclosure',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='later_requests', to='disclosures.disclosurerequest', verbose_name='元の開示請求'),
-        ),
-        migrations.AlterField(
-            model_name='disclosurerequest',
-            name='status',
-            field=models.CharField(choices=[('open', '対応中'), ('decided', '決定済'), ('closed', '終了'), ('withdrawn', '取下げ')], default='open', max_length=12, verbose_name='状態'),
-        ),
-        migrations.AlterField(
-            model_name='endreminder',
-            name='told_on',
-            field=models.DateField(verbose_name='通知した日'),
-        ),
-        migrations.AlterField(
-            model_name='execution',
-            name='paid_on',
-            field=models.DateField(blank=True, null=True, verbose_name='費用の受領日'),
-        ),
-        migrations.AlterField(
-            model_name='ground',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalcountingpolicy',
-            name='counted_by',
-            field=models.CharField(choices=[('request', '請求の件数'), ('outcome', '決定の件数')], max_length=8, verbose_name='集計の単位'),
-        ),
-        migrations.AlterField(
-            model_name='historicalcountingpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldayband',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldisclosurerequest',
-            name='disclosure',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='disclosures.disclosurerequest', verbose_name='元の開示請求'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldisclosurerequest',
-            name='status',
-            field=models.CharField(choices=[('open', '対応中'), ('decided', '決定済'), ('closed', '終了'), ('withdrawn', '取下げ')], default='open', max_length=12, verbose_name='状態'),
-        ),
-        migrations.AlterField(
-            model_name='historicalendreminder',
-            name='told_on',
-            field=models.DateField(verbose_name='通知した日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalexecution',
-            name='paid_on',
-            field=models.DateField(blank=True, null=True, verbose_name='費用の受領日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalground',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalletter',
-            name='status',
-            field=models.CharField(choices=[('draft', '下書き'), ('issued', '発出済'), ('dropped', '取りやめ')], default='draft', max_length=8, verbose_name='状態'),
-        ),
-        migrations.AlterField(
-            model_name='historicallook',
-            name='looked_at',
-            field=models.DateTimeField(verbose_name='閲覧日時'),
-        ),
-        migrations.AlterField(
-            model_name='historicallook',
-            name='user',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='閲覧者'),
-        ),
-        migrations.AlterField(
-            model_name='historicalphrase',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalproofkind',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalrequesterkind',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltermpolicy',
-            name='reminder_days',
-            field=models.PositiveSmallIntegerField(default=7, help_text='情報公開課へのお知らせ。期限を経過したときは、再度通知します。', verbose_name='期限の事前通知（日前）'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltermpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalthirdparty',
-            name='told_on',
-            field=models.DateField(blank=True, null=True, verbose_name='開示決定を通知した日'),
-        ),
-        migrations.AlterField(
-            model_name='letter',
-            name='status',
-            field=models.CharField(choices=[('draft', '下書き'), ('issued', '発出済'), ('dropped', '取りやめ')], default='draft', max_length=8, verbose_name='状態'),
-        ),
-        migrations.AlterField(
-            model_name='look',
-            name='looked_at',
-            field=models.DateTimeField(verbose_name='閲覧日時'),
-        ),
-        migrations.AlterField(
-            model_name='look',
-            name='user',
-            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='閲覧者'),
-        ),
-        migrations.AlterField(
-            model_name='phrase',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='proofkind',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='requesterkind',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='termpolicy',
-            name='reminder_days',
-            field=models.PositiveSmallIntegerField(default=7, help_text='情報公開課へのお知らせ。期限を経過したときは、再度通知します。', verbose_name='期限の事前通知（日前）'),
-        ),
-        migrations.AlterField(
-            model_name='termpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='thirdparty',
-            name='told_on',
-            field=models.DateField(blank=True, null=True, verbose_name='開示決定を通知した日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='dayband',
-            name='dayband_days_have_an_end',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('kind', 'days'), ('up_to__isnull', False)), models.Q(models.Q(('kind', 'days'), _negated=True), ('up_to', None)), _connector='OR'), name='dayband_days_have_an_end', violation_error_message='日数の区分には、何日目までかを入力します。他の区分では空欄にします。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='disclosurerequest',
-            name='request_number_once',
-            constraint=models.UniqueConstraint(fields=('fiscal_year', 'serial'), name='request_number_once', violation_error_message='この受付番号は使用済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='endreminder',
-            name='endreminder_once_a_step',
-            constraint=models.UniqueConstraint(fields=('case', 'ends_on', 'step'), name='endreminder_once_a_step', violation_error_message='この期限は通知済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='recipientnotice',
-            name='recipientnotice_is_done_or_needless',
-            constraint=models.CheckConstraint(condition=models.Q(('notified_on', None), ('needless_reason', ''), _connector='OR'), name='recipientnotice_is_done_or_needless', violation_error_message='通知した日と、通知しない理由の、いずれか一方を入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='recipientnotice',
-            name='recipientnotice_has_one_record',
-            constraint=models.CheckConstraint(condition=models.Q(('provision', None), ('linkage', None), _connector='OR'), name='recipientnotice_has_one_record', violation_error_message='外部提供と電算結合の、いずれか一方を選択してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='referral',
-            name='referral_once_a_department',
-            constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('case', 'department'), name='referral_once_a_department', violation_error_message='この課には照会済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='referral',
-            name='referral_answer_says_whether_held',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('answered_on', None), ('is_held', None)), models.Q(('answered_on__isnull', False), ('is_held__isnull', False)), _connector='OR'), name='referral_answer_says_whether_held', violation_error_message='回答には、保有の有無が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='requestcorrection',
-            name='requestcorrection_one_open',
-            constraint=models.UniqueConstraint(condition=models.Q(('corrected_on', None), ('is_removed', False)), fields=('case',), name='requestcorrection_one_open', violation_error_message='完了していない補正があります。先に補正の完了を登録してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='termpolicy',
-            name='termpolicy_one_per_start',
-            constraint=models.UniqueConstraint(fields=('kind', 'valid_from'), name='termpolicy_one_per_start', violation_error_message='この種類には、適用開始日が同じ方針が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='termpolicy',
-            name='termpolicy_one_first',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('kind',), name='termpolicy_one_first', violation_error_message='この種類には、適用開始日が空欄の方針が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='thirdparty',
-            name='thirdparty_answer_says_whether_opposed',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('answered_on', None), ('opposes', None)), models.Q(('answered_on__isnull', False), ('opposes__isnull', False)), _connector='OR'), name='thirdparty_answer_says_whether_opposed', violation_error_message='意見書には、届いた日と、反対の有無の両方が必要です。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='countingpolicy',
+                name='counted_by',
+                field=models.CharField(choices=[('request', '請求の件数'), ('outcome', '決定の件数')], max_length=8, verbose_name='集計の単位'),
+            ),
+            migrations.AlterField(
+                model_name='countingpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='dayband',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='disclosurerequest',
+                name='disclosure',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='later_requests', to='disclosures.disclosurerequest', verbose_name='元の開示請求'),
+            ),
+            migrations.AlterField(
+                model_name='disclosurerequest',
+                name='status',
+                field=models.CharField(choices=[('open', '対応中'), ('decided', '決定済'), ('closed', '終了'), ('withdrawn', '取下げ')], default='open', max_length=12, verbose_name='状態'),
+            ),
+            migrations.AlterField(
+                model_name='endreminder',
+                name='told_on',
+                field=models.DateField(verbose_name='通知した日'),
+            ),
+            migrations.AlterField(
+                model_name='execution',
+                name='paid_on',
+                field=models.DateField(blank=True, null=True, verbose_name='費用の受領日'),
+            ),
+            migrations.AlterField(
+                model_name='ground',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalcountingpolicy',
+                name='counted_by',
+                field=models.CharField(choices=[('request', '請求の件数'), ('outcome', '決定の件数')], max_length=8, verbose_name='集計の単位'),
+            ),
+            migrations.AlterField(
+                model_name='historicalcountingpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldayband',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldisclosurerequest',
+                name='disclosure',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='disclosures.disclosurerequest', verbose_name='元の開示請求'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldisclosurerequest',
+                name='status',
+                field=models.CharField(choices=[('open', '対応中'), ('decided', '決定済'), ('closed', '終了'), ('withdrawn', '取下げ')], default='open', max_length=12, verbose_name='状態'),
+            ),
+            migrations.AlterField(
+                model_name='historicalendreminder',
+                name='told_on',
+                field=models.DateField(verbose_name='通知した日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalexecution',
+                name='paid_on',
+                field=models.DateField(blank=True, null=True, verbose_name='費用の受領日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalground',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalletter',
+                name='status',
+                field=models.CharField(choices=[('draft', '下書き'), ('issued', '発出済'), ('dropped', '取りやめ')], default='draft', max_length=8, verbose_name='状態'),
+            ),
+            migrations.AlterField(
+                model_name='historicallook',
+                name='looked_at',
+                field=models.DateTimeField(verbose_name='閲覧日時'),
+            ),
+            migrations.AlterField(
+                model_name='historicallook',
+                name='user',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='閲覧者'),
+            ),
+            migrations.AlterField(
+                model_name='historicalphrase',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalproofkind',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalrequesterkind',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltermpolicy',
+                name='reminder_days',
+                field=models.PositiveSmallIntegerField(default=7, help_text='情報公開課へのお知らせ。期限を経過したときは、再度通知します。', verbose_name='期限の事前通知（日前）'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltermpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalthirdparty',
+                name='told_on',
+                field=models.DateField(blank=True, null=True, verbose_name='開示決定を通知した日'),
+            ),
+            migrations.AlterField(
+                model_name='letter',
+                name='status',
+                field=models.CharField(choices=[('draft', '下書き'), ('issued', '発出済'), ('dropped', '取りやめ')], default='draft', max_length=8, verbose_name='状態'),
+            ),
+            migrations.AlterField(
+                model_name='look',
+                name='looked_at',
+                field=models.DateTimeField(verbose_name='閲覧日時'),
+            ),
+            migrations.AlterField(
+                model_name='look',
+                name='user',
+                field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='閲覧者'),
+            ),
+            migrations.AlterField(
+                model_name='phrase',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='proofkind',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='requesterkind',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='termpolicy',
+                name='reminder_days',
+                field=models.PositiveSmallIntegerField(default=7, help_text='情報公開課へのお知らせ。期限を経過したときは、再度通知します。', verbose_name='期限の事前通知（日前）'),
+            ),
+            migrations.AlterField(
+                model_name='termpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='thirdparty',
+                name='told_on',
+                field=models.DateField(blank=True, null=True, verbose_name='開示決定を通知した日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='dayband',
+                name='dayband_days_have_an_end',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('kind', 'days'), ('up_to__isnull', False)), models.Q(models.Q(('kind', 'days'), _negated=True), ('up_to', None)), _connector='OR'), name='dayband_days_have_an_end', violation_error_message='日数の区分には、何日目までかを入力します。他の区分では空欄にします。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='disclosurerequest',
+                name='request_number_once',
+                constraint=models.UniqueConstraint(fields=('fiscal_year', 'serial'), name='request_number_once', violation_error_message='この受付番号は使用済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='endreminder',
+                name='endreminder_once_a_step',
+                constraint=models.UniqueConstraint(fields=('case', 'ends_on', 'step'), name='endreminder_once_a_step', violation_error_message='この期限は通知済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='recipientnotice',
+                name='recipientnotice_is_done_or_needless',
+                constraint=models.CheckConstraint(condition=models.Q(('notified_on', None), ('needless_reason', ''), _connector='OR'), name='recipientnotice_is_done_or_needless', violation_error_message='通知した日と、通知しない理由の、いずれか一方を入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='recipientnotice',
+                name='recipientnotice_has_one_record',
+                constraint=models.CheckConstraint(condition=models.Q(('provision', None), ('linkage', None), _connector='OR'), name='recipientnotice_has_one_record', violation_error_message='外部提供と電算結合の、いずれか一方を選択してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='referral',
+                name='referral_once_a_department',
+                constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('case', 'department'), name='referral_once_a_department', violation_error_message='この課には照会済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='referral',
+                name='referral_answer_says_whether_held',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('answered_on', None), ('is_held', None)), models.Q(('answered_on__isnull', False), ('is_held__isnull', False)), _connector='OR'), name='referral_answer_says_whether_held', violation_error_message='回答には、保有の有無が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='requestcorrection',
+                name='requestcorrection_one_open',
+                constraint=models.UniqueConstraint(condition=models.Q(('corrected_on', None), ('is_removed', False)), fields=('case',), name='requestcorrection_one_open', violation_error_message='完了していない補正があります。先に補正の完了を登録してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='termpolicy',
+                name='termpolicy_one_per_start',
+                constraint=models.UniqueConstraint(fields=('kind', 'valid_from'), name='termpolicy_one_per_start', violation_error_message='この種類には、適用開始日が同じ方針が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='termpolicy',
+                name='termpolicy_one_first',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('kind',), name='termpolicy_one_first', violation_error_message='この種類には、適用開始日が空欄の方針が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='thirdparty',
+                name='thirdparty_answer_says_whether_opposed',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('answered_on', None), ('opposes', None)), models.Q(('answered_on__isnull', False), ('opposes__isnull', False)), _connector='OR'), name='thirdparty_answer_says_whether_opposed', violation_error_message='意見書には、届いた日と、反対の有無の両方が必要です。'),
+            ),
+        ]),
     ]

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -11,54 +13,56 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='disposal',
-            name='status',
-            field=models.CharField(choices=[('open', '所管課の確認中'), ('decided', '廃棄済')], default='open', max_length=8, verbose_name='状態'),
-        ),
-        migrations.AlterField(
-            model_name='disposalitem',
-            name='again_in',
-            field=models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='延長後の廃棄予定の年度'),
-        ),
-        migrations.AlterField(
-            model_name='disposalitem',
-            name='kept_files',
-            field=models.PositiveIntegerField(default=0, verbose_name='他の文書が使用しているため残したファイルの数'),
-        ),
-        migrations.AlterField(
-            model_name='disposalitem',
-            name='status',
-            field=models.CharField(choices=[('due', '廃棄予定'), ('unfilled', '保存年限が未記入'), ('extended', '延長'), ('out', '対象外'), ('disposed', '廃棄済')], default='due', max_length=8, verbose_name='状態'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldisposal',
-            name='status',
-            field=models.CharField(choices=[('open', '所管課の確認中'), ('decided', '廃棄済')], default='open', max_length=8, verbose_name='状態'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldisposalitem',
-            name='again_in',
-            field=models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='延長後の廃棄予定の年度'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldisposalitem',
-            name='kept_files',
-            field=models.PositiveIntegerField(default=0, verbose_name='他の文書が使用しているため残したファイルの数'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldisposalitem',
-            name='status',
-            field=models.CharField(choices=[('due', '廃棄予定'), ('unfilled', '保存年限が未記入'), ('extended', '延長'), ('out', '対象外'), ('disposed', '廃棄済')], default='due', max_length=8, verbose_name='状態'),
-        ),
-        migrations.AlterConstraint(
-            model_name='disposal',
-            name='disposal_decided_has_day',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('decided_on', None), ('status', 'open')), models.Q(('decided_on__gte', models.F('drawn_up_on')), ('status', 'decided')), _connector='OR'), name='disposal_decided_has_day', violation_error_message='廃棄済みの一覧には、作成日以後の廃棄した日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='disposalitem',
-            name='disposalitem_once_a_list',
-            constraint=models.UniqueConstraint(fields=('disposal', 'kind', 'document'), name='disposalitem_once_a_list', violation_error_message='この文書は、既に一覧にあります。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='disposal',
+                name='status',
+                field=models.CharField(choices=[('open', '所管課の確認中'), ('decided', '廃棄済')], default='open', max_length=8, verbose_name='状態'),
+            ),
+            migrations.AlterField(
+                model_name='disposalitem',
+                name='again_in',
+                field=models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='延長後の廃棄予定の年度'),
+            ),
+            migrations.AlterField(
+                model_name='disposalitem',
+                name='kept_files',
+                field=models.PositiveIntegerField(default=0, verbose_name='他の文書が使用しているため残したファイルの数'),
+            ),
+            migrations.AlterField(
+                model_name='disposalitem',
+                name='status',
+                field=models.CharField(choices=[('due', '廃棄予定'), ('unfilled', '保存年限が未記入'), ('extended', '延長'), ('out', '対象外'), ('disposed', '廃棄済')], default='due', max_length=8, verbose_name='状態'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldisposal',
+                name='status',
+                field=models.CharField(choices=[('open', '所管課の確認中'), ('decided', '廃棄済')], default='open', max_length=8, verbose_name='状態'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldisposalitem',
+                name='again_in',
+                field=models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='延長後の廃棄予定の年度'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldisposalitem',
+                name='kept_files',
+                field=models.PositiveIntegerField(default=0, verbose_name='他の文書が使用しているため残したファイルの数'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldisposalitem',
+                name='status',
+                field=models.CharField(choices=[('due', '廃棄予定'), ('unfilled', '保存年限が未記入'), ('extended', '延長'), ('out', '対象外'), ('disposed', '廃棄済')], default='due', max_length=8, verbose_name='状態'),
+            ),
+            migrations.AlterConstraint(
+                model_name='disposal',
+                name='disposal_decided_has_day',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('decided_on', None), ('status', 'open')), models.Q(('decided_on__gte', models.F('drawn_up_on')), ('status', 'decided')), _connector='OR'), name='disposal_decided_has_day', violation_error_message='廃棄済みの一覧には、作成日以後の廃棄した日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='disposalitem',
+                name='disposalitem_once_a_list',
+                constraint=models.UniqueConstraint(fields=('disposal', 'kind', 'document'), name='disposalitem_once_a_list', violation_error_message='この文書は、既に一覧にあります。'),
+            ),
+        ]),
     ]

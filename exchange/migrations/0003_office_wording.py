@@ -4,6 +4,8 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -15,54 +17,56 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='historicalimportrun',
-            name='job',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='notices.job', verbose_name='一括処理'),
-        ),
-        migrations.AlterField(
-            model_name='historicalimportrun',
-            name='options',
-            field=models.JSONField(blank=True, default=dict, verbose_name='読取方法の指定'),
-        ),
-        migrations.AlterField(
-            model_name='historicalimportrun',
-            name='owner',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='実行者'),
-        ),
-        migrations.AlterField(
-            model_name='historicalimportrun',
-            name='status',
-            field=models.CharField(choices=[('uploaded', '確認待ち'), ('ready', '取込み可'), ('wrong', '誤りあり'), ('refused', '読取不可'), ('applying', '取込み中'), ('applied', '取込み済'), ('cancelled', '中止')], default='uploaded', max_length=12, verbose_name='状態'),
-        ),
-        migrations.AlterField(
-            model_name='importrow',
-            name='kind',
-            field=models.TextField(blank=True, verbose_name='取込みの方法'),
-        ),
-        migrations.AlterField(
-            model_name='importrun',
-            name='job',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='notices.job', verbose_name='一括処理'),
-        ),
-        migrations.AlterField(
-            model_name='importrun',
-            name='options',
-            field=models.JSONField(blank=True, default=dict, verbose_name='読取方法の指定'),
-        ),
-        migrations.AlterField(
-            model_name='importrun',
-            name='owner',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='imports', to=settings.AUTH_USER_MODEL, verbose_name='実行者'),
-        ),
-        migrations.AlterField(
-            model_name='importrun',
-            name='status',
-            field=models.CharField(choices=[('uploaded', '確認待ち'), ('ready', '取込み可'), ('wrong', '誤りあり'), ('refused', '読取不可'), ('applying', '取込み中'), ('applied', '取込み済'), ('cancelled', '中止')], default='uploaded', max_length=12, verbose_name='状態'),
-        ),
-        migrations.AlterConstraint(
-            model_name='importrun',
-            name='importrun_one_at_a_time',
-            constraint=models.UniqueConstraint(condition=models.Q(('status', 'applying')), fields=('register',), name='importrun_one_at_a_time', violation_error_message='この台帳は、他の利用者が取込み中です。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='historicalimportrun',
+                name='job',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='notices.job', verbose_name='一括処理'),
+            ),
+            migrations.AlterField(
+                model_name='historicalimportrun',
+                name='options',
+                field=models.JSONField(blank=True, default=dict, verbose_name='読取方法の指定'),
+            ),
+            migrations.AlterField(
+                model_name='historicalimportrun',
+                name='owner',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='実行者'),
+            ),
+            migrations.AlterField(
+                model_name='historicalimportrun',
+                name='status',
+                field=models.CharField(choices=[('uploaded', '確認待ち'), ('ready', '取込み可'), ('wrong', '誤りあり'), ('refused', '読取不可'), ('applying', '取込み中'), ('applied', '取込み済'), ('cancelled', '中止')], default='uploaded', max_length=12, verbose_name='状態'),
+            ),
+            migrations.AlterField(
+                model_name='importrow',
+                name='kind',
+                field=models.TextField(blank=True, verbose_name='取込みの方法'),
+            ),
+            migrations.AlterField(
+                model_name='importrun',
+                name='job',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='notices.job', verbose_name='一括処理'),
+            ),
+            migrations.AlterField(
+                model_name='importrun',
+                name='options',
+                field=models.JSONField(blank=True, default=dict, verbose_name='読取方法の指定'),
+            ),
+            migrations.AlterField(
+                model_name='importrun',
+                name='owner',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='imports', to=settings.AUTH_USER_MODEL, verbose_name='実行者'),
+            ),
+            migrations.AlterField(
+                model_name='importrun',
+                name='status',
+                field=models.CharField(choices=[('uploaded', '確認待ち'), ('ready', '取込み可'), ('wrong', '誤りあり'), ('refused', '読取不可'), ('applying', '取込み中'), ('applied', '取込み済'), ('cancelled', '中止')], default='uploaded', max_length=12, verbose_name='状態'),
+            ),
+            migrations.AlterConstraint(
+                model_name='importrun',
+                name='importrun_one_at_a_time',
+                constraint=models.UniqueConstraint(condition=models.Q(('status', 'applying')), fields=('register',), name='importrun_one_at_a_time', violation_error_message='この台帳は、他の利用者が取込み中です。'),
+            ),
+        ]),
     ]

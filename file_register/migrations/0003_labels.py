@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -11,114 +13,116 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='filecount',
-            name='counted_on',
-            field=models.DateField(verbose_name='調査日'),
-        ),
-        migrations.AlterField(
-            model_name='filecount',
-            name='highest',
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name='人数の上限'),
-        ),
-        migrations.AlterField(
-            model_name='filecount',
-            name='lowest',
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name='人数の下限'),
-        ),
-        migrations.AlterField(
-            model_name='filecount',
-            name='note',
-            field=models.CharField(blank=True, max_length=200, verbose_name='算定方法・注記'),
-        ),
-        migrations.AlterField(
-            model_name='filepolicy',
-            name='publishes_small',
-            field=models.BooleanField(help_text='条例個人情報ファイル簿として公表する場合に選択します。', verbose_name='1,000人に満たないファイルも公表する'),
-        ),
-        migrations.AlterField(
-            model_name='filepolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalfilecount',
-            name='counted_on',
-            field=models.DateField(verbose_name='調査日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalfilecount',
-            name='highest',
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name='人数の上限'),
-        ),
-        migrations.AlterField(
-            model_name='historicalfilecount',
-            name='lowest',
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name='人数の下限'),
-        ),
-        migrations.AlterField(
-            model_name='historicalfilecount',
-            name='note',
-            field=models.CharField(blank=True, max_length=200, verbose_name='算定方法・注記'),
-        ),
-        migrations.AlterField(
-            model_name='historicalfilepolicy',
-            name='publishes_small',
-            field=models.BooleanField(help_text='条例個人情報ファイル簿として公表する場合に選択します。', verbose_name='1,000人に満たないファイルも公表する'),
-        ),
-        migrations.AlterField(
-            model_name='historicalfilepolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublishedstate',
-            name='since',
-            field=models.DateField(db_index=True, verbose_name='この内容の適用日'),
-        ),
-        migrations.AlterField(
-            model_name='publishedstate',
-            name='since',
-            field=models.DateField(db_index=True, verbose_name='この内容の適用日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='filecount',
-            name='filecount_one_a_day',
-            constraint=models.UniqueConstraint(fields=('file', 'counted_on'), name='filecount_one_a_day', violation_error_message='この日の人数は、既に入力されています。訂正してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='filecount',
-            name='filecount_bounds_in_order',
-            constraint=models.CheckConstraint(condition=models.Q(('lowest__isnull', True), ('highest__isnull', True), ('lowest__lte', models.F('highest')), _connector='OR'), name='filecount_bounds_in_order', violation_error_message='人数の範囲は、下限、上限の順に入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='filepolicy',
-            name='filepolicy_one_per_start',
-            constraint=models.UniqueConstraint(fields=('valid_from',), name='filepolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='personalfileversion',
-            name='personalfile_version_replaced_once',
-            constraint=models.UniqueConstraint(condition=models.Q(('replaces__isnull', False), models.Q(('status', 'withdrawn'), _negated=True)), fields=('replaces',), name='personalfile_version_replaced_once', violation_error_message='この内容は、既に変更されています。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='personalfileversion',
-            name='personalfileversion_registered_has_start',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'registered'), _negated=True), ('valid_from__isnull', False), _connector='OR'), name='personalfileversion_registered_has_start', violation_error_message='登録には、効力発生日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='personalfileversion',
-            name='personalfileversion_withdrawn_never_was',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'withdrawn'), _negated=True), ('valid_from__isnull', True), _connector='OR'), name='personalfileversion_withdrawn_never_was', violation_error_message='取り下げた登録には、効力発生日を設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='personalfileversion',
-            name='personalfileversion_withheld_with_reason',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('is_withheld', False), ('withheld_parts', [])), models.Q(('withholding_reason', ''), _negated=True), _connector='OR'), name='personalfileversion_withheld_with_reason', violation_error_message='掲載または記載しないときは、その理由を入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='publicentry',
-            name='publicentry_one_open',
-            constraint=models.UniqueConstraint(condition=models.Q(('removed_on__isnull', True)), fields=('file',), name='publicentry_one_open', violation_error_message='このファイルは、既に公表されています。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='filecount',
+                name='counted_on',
+                field=models.DateField(verbose_name='調査日'),
+            ),
+            migrations.AlterField(
+                model_name='filecount',
+                name='highest',
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name='人数の上限'),
+            ),
+            migrations.AlterField(
+                model_name='filecount',
+                name='lowest',
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name='人数の下限'),
+            ),
+            migrations.AlterField(
+                model_name='filecount',
+                name='note',
+                field=models.CharField(blank=True, max_length=200, verbose_name='算定方法・注記'),
+            ),
+            migrations.AlterField(
+                model_name='filepolicy',
+                name='publishes_small',
+                field=models.BooleanField(help_text='条例個人情報ファイル簿として公表する場合に選択します。', verbose_name='1,000人に満たないファイルも公表する'),
+            ),
+            migrations.AlterField(
+                model_name='filepolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalfilecount',
+                name='counted_on',
+                field=models.DateField(verbose_name='調査日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalfilecount',
+                name='highest',
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name='人数の上限'),
+            ),
+            migrations.AlterField(
+                model_name='historicalfilecount',
+                name='lowest',
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name='人数の下限'),
+            ),
+            migrations.AlterField(
+                model_name='historicalfilecount',
+                name='note',
+                field=models.CharField(blank=True, max_length=200, verbose_name='算定方法・注記'),
+            ),
+            migrations.AlterField(
+                model_name='historicalfilepolicy',
+                name='publishes_small',
+                field=models.BooleanField(help_text='条例個人情報ファイル簿として公表する場合に選択します。', verbose_name='1,000人に満たないファイルも公表する'),
+            ),
+            migrations.AlterField(
+                model_name='historicalfilepolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublishedstate',
+                name='since',
+                field=models.DateField(db_index=True, verbose_name='この内容の適用日'),
+            ),
+            migrations.AlterField(
+                model_name='publishedstate',
+                name='since',
+                field=models.DateField(db_index=True, verbose_name='この内容の適用日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='filecount',
+                name='filecount_one_a_day',
+                constraint=models.UniqueConstraint(fields=('file', 'counted_on'), name='filecount_one_a_day', violation_error_message='この日の人数は、既に入力されています。訂正してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='filecount',
+                name='filecount_bounds_in_order',
+                constraint=models.CheckConstraint(condition=models.Q(('lowest__isnull', True), ('highest__isnull', True), ('lowest__lte', models.F('highest')), _connector='OR'), name='filecount_bounds_in_order', violation_error_message='人数の範囲は、下限、上限の順に入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='filepolicy',
+                name='filepolicy_one_per_start',
+                constraint=models.UniqueConstraint(fields=('valid_from',), name='filepolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='personalfileversion',
+                name='personalfile_version_replaced_once',
+                constraint=models.UniqueConstraint(condition=models.Q(('replaces__isnull', False), models.Q(('status', 'withdrawn'), _negated=True)), fields=('replaces',), name='personalfile_version_replaced_once', violation_error_message='この内容は、既に変更されています。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='personalfileversion',
+                name='personalfileversion_registered_has_start',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'registered'), _negated=True), ('valid_from__isnull', False), _connector='OR'), name='personalfileversion_registered_has_start', violation_error_message='登録には、効力発生日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='personalfileversion',
+                name='personalfileversion_withdrawn_never_was',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'withdrawn'), _negated=True), ('valid_from__isnull', True), _connector='OR'), name='personalfileversion_withdrawn_never_was', violation_error_message='取り下げた登録には、効力発生日を設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='personalfileversion',
+                name='personalfileversion_withheld_with_reason',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('is_withheld', False), ('withheld_parts', [])), models.Q(('withholding_reason', ''), _negated=True), _connector='OR'), name='personalfileversion_withheld_with_reason', violation_error_message='掲載または記載しないときは、その理由を入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='publicentry',
+                name='publicentry_one_open',
+                constraint=models.UniqueConstraint(condition=models.Q(('removed_on__isnull', True)), fields=('file',), name='publicentry_one_open', violation_error_message='このファイルは、既に公表されています。'),
+            ),
+        ]),
     ]

@@ -4,6 +4,8 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -13,24 +15,26 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='historicalstoredfile',
-            name='is_active',
-            field=models.BooleanField(default=False, verbose_name='スクリプトなどを含む'),
-        ),
-        migrations.AlterField(
-            model_name='historicalstoredfile',
-            name='owner',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='保管者'),
-        ),
-        migrations.AlterField(
-            model_name='storedfile',
-            name='is_active',
-            field=models.BooleanField(default=False, verbose_name='スクリプトなどを含む'),
-        ),
-        migrations.AlterField(
-            model_name='storedfile',
-            name='owner',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='保管者'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='historicalstoredfile',
+                name='is_active',
+                field=models.BooleanField(default=False, verbose_name='スクリプトなどを含む'),
+            ),
+            migrations.AlterField(
+                model_name='historicalstoredfile',
+                name='owner',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='保管者'),
+            ),
+            migrations.AlterField(
+                model_name='storedfile',
+                name='is_active',
+                field=models.BooleanField(default=False, verbose_name='スクリプトなどを含む'),
+            ),
+            migrations.AlterField(
+                model_name='storedfile',
+                name='owner',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='保管者'),
+            ),
+        ]),
     ]

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -10,18 +12,20 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name='link',
-            options={'verbose_name': '履歴の署名', 'verbose_name_plural': '履歴の署名'},
-        ),
-        migrations.AlterField(
-            model_name='link',
-            name='digest',
-            field=models.CharField(max_length=64, verbose_name='ハッシュ値'),
-        ),
-        migrations.AlterField(
-            model_name='link',
-            name='previous',
-            field=models.CharField(blank=True, max_length=64, verbose_name='直前のハッシュ値'),
-        ),
+        Relabel([
+            migrations.AlterModelOptions(
+                name='link',
+                options={'verbose_name': '履歴の署名', 'verbose_name_plural': '履歴の署名'},
+            ),
+            migrations.AlterField(
+                model_name='link',
+                name='digest',
+                field=models.CharField(max_length=64, verbose_name='ハッシュ値'),
+            ),
+            migrations.AlterField(
+                model_name='link',
+                name='previous',
+                field=models.CharField(blank=True, max_length=64, verbose_name='直前のハッシュ値'),
+            ),
+        ]),
     ]

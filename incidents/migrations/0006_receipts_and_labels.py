@@ -5,6 +5,8 @@ import django.core.validators
 import django.db.models.deletion
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -18,46 +20,48 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name='dutyanswer',
-            options={'ordering': ['pk'], 'verbose_name': '報告義務の判定', 'verbose_name_plural': '報告義務の判定'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicaldutyanswer',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 報告義務の判定', 'verbose_name_plural': 'historical 報告義務の判定'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicaljointincident',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 併せて発表する事故', 'verbose_name_plural': 'historical 併せて発表する事故'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicalstatementsection',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 書類の項目', 'verbose_name_plural': 'historical 書類の項目'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicaltelling',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 報告・通知先', 'verbose_name_plural': 'historical 報告・通知先'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicalyearlytable',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 事故の年度別一覧', 'verbose_name_plural': 'historical 事故の年度別一覧'},
-        ),
-        migrations.AlterModelOptions(
-            name='jointincident',
-            options={'ordering': ['pk'], 'verbose_name': '併せて発表する事故', 'verbose_name_plural': '併せて発表する事故'},
-        ),
-        migrations.AlterModelOptions(
-            name='statementsection',
-            options={'ordering': ['position', 'pk'], 'verbose_name': '書類の項目', 'verbose_name_plural': '書類の項目'},
-        ),
-        migrations.AlterModelOptions(
-            name='telling',
-            options={'ordering': ['told_on', 'pk'], 'verbose_name': '報告・通知先', 'verbose_name_plural': '報告・通知先'},
-        ),
-        migrations.AlterModelOptions(
-            name='yearlytable',
-            options={'ordering': ['-fiscal_year'], 'verbose_name': '事故の年度別一覧', 'verbose_name_plural': '事故の年度別一覧'},
-        ),
+        Relabel([
+            migrations.AlterModelOptions(
+                name='dutyanswer',
+                options={'ordering': ['pk'], 'verbose_name': '報告義務の判定', 'verbose_name_plural': '報告義務の判定'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicaldutyanswer',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 報告義務の判定', 'verbose_name_plural': 'historical 報告義務の判定'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicaljointincident',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 併せて発表する事故', 'verbose_name_plural': 'historical 併せて発表する事故'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicalstatementsection',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 書類の項目', 'verbose_name_plural': 'historical 書類の項目'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicaltelling',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 報告・通知先', 'verbose_name_plural': 'historical 報告・通知先'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicalyearlytable',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 事故の年度別一覧', 'verbose_name_plural': 'historical 事故の年度別一覧'},
+            ),
+            migrations.AlterModelOptions(
+                name='jointincident',
+                options={'ordering': ['pk'], 'verbose_name': '併せて発表する事故', 'verbose_name_plural': '併せて発表する事故'},
+            ),
+            migrations.AlterModelOptions(
+                name='statementsection',
+                options={'ordering': ['position', 'pk'], 'verbose_name': '書類の項目', 'verbose_name_plural': '書類の項目'},
+            ),
+            migrations.AlterModelOptions(
+                name='telling',
+                options={'ordering': ['told_on', 'pk'], 'verbose_name': '報告・通知先', 'verbose_name_plural': '報告・通知先'},
+            ),
+            migrations.AlterModelOptions(
+                name='yearlytable',
+                options={'ordering': ['-fiscal_year'], 'verbose_name': '事故の年度別一覧', 'verbose_name_plural': '事故の年度別一覧'},
+            ),
+        ]),
         migrations.AddField(
             model_name='historicalincident',
             name='is_wrongful',
@@ -108,588 +112,592 @@ class Migration(migrations.Migration):
             name='receipt_number',
             field=models.CharField(blank=True, editable=False, max_length=40, verbose_name='受付番号'),
         ),
-        migrations.AlterField(
-            model_name='causecode',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='dutyanswer',
-            name='answered_on',
-            field=models.DateField(verbose_name='判定日'),
-        ),
-        migrations.AlterField(
-            model_name='dutyanswer',
-            name='reply',
-            field=models.CharField(choices=[('yes', '該当'), ('no', '非該当'), ('unknown', '確認中')], max_length=8, verbose_name='判定'),
-        ),
-        migrations.AlterField(
-            model_name='dutyanswer',
-            name='suggested',
-            field=models.CharField(blank=True, choices=[('yes', '該当'), ('no', '非該当'), ('unknown', '確認中')], max_length=8, verbose_name='判定時の判定（参考）'),
-        ),
-        migrations.AlterField(
-            model_name='historicalcausecode',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldutyanswer',
-            name='answered_on',
-            field=models.DateField(verbose_name='判定日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldutyanswer',
-            name='reply',
-            field=models.CharField(choices=[('yes', '該当'), ('no', '非該当'), ('unknown', '確認中')], max_length=8, verbose_name='判定'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldutyanswer',
-            name='suggested',
-            field=models.CharField(blank=True, choices=[('yes', '該当'), ('no', '非該当'), ('unknown', '確認中')], max_length=8, verbose_name='判定時の判定（参考）'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='actor',
-            field=models.CharField(choices=[('ward', '区直営'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='ward', max_length=16, verbose_name='発生元'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='actor_note',
-            field=models.CharField(blank=True, max_length=80, verbose_name='発生元の補足'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='cause_certainty',
-            field=models.CharField(blank=True, choices=[('confirmed', '確定'), ('presumed', '推定'), ('unknown', '不明')], max_length=12, verbose_name='原因の確度'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='identifiability',
-            field=models.CharField(blank=True, choices=[('identifiable', '識別できる'), ('with_other_data', '他の情報との照合により識別できる'), ('not_identifiable', '識別できない')], max_length=20, verbose_name='本人の識別'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='is_serious',
-            field=models.BooleanField(blank=True, null=True, verbose_name='重大事故の判定'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='notice_exemption',
-            field=models.CharField(blank=True, choices=[('difficult', '本人への通知が困難なため、代替措置を講じる（第1号）'), ('not_disclosable', '不開示情報が含まれる（第2号）')], max_length=16, verbose_name='本人に通知しない場合'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='noticed_on',
-            field=common.fields.PartialDateField(blank=True, verbose_name='発覚日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='occurred_on',
-            field=common.fields.PartialDateField(blank=True, verbose_name='発生日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='publication',
-            field=models.CharField(blank=True, choices=[('at_once', '直ちに公表'), ('batch', '半期ごとにまとめて公表'), ('withheld', '公表しない')], max_length=8, verbose_name='公表方法'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='publication_ground',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='公表方法の理由'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='published_on',
-            field=common.fields.PartialDateField(blank=True, verbose_name='公表日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='recipient',
-            field=models.CharField(blank=True, choices=[('other_person', '別人'), ('other_department', '他部署'), ('unspecified', '不特定'), ('nobody', '漏えいなし')], max_length=20, verbose_name='漏えい先'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='recovery',
-            field=models.CharField(blank=True, choices=[('all', '全部回収済'), ('part', '一部回収済'), ('none', '未回収'), ('not_applicable', '回収対象なし')], max_length=16, verbose_name='回収の状況'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='serious_ground',
-            field=models.CharField(blank=True, editable=False, max_length=40, verbose_name='重大事故の判定の対象'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincident',
-            name='serious_reason',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='重大事故の判定の理由'),
-        ),
-        migrations.AlterField(
-            model_name='historicalincidentkind',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalleakpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalmeasure',
-            name='by_whom',
-            field=models.CharField(blank=True, help_text='職名か課名。氏名は入力しないでください。', max_length=80, verbose_name='実施者'),
-        ),
-        migrations.AlterField(
-            model_name='historicalmeasure',
-            name='done_on',
-            field=models.DateField(blank=True, null=True, verbose_name='完了日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicationpolicy',
-            name='at_once_heads',
-            field=models.CharField(blank=True, help_text='カンマで区切ります。例：rule43-1,rule43-2', max_length=120, verbose_name='直ちに公表する号'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicationpolicy',
-            name='by_decision',
-            field=models.BooleanField(default=True, verbose_name='区長の判断で直ちに公表できる'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicationpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalquantity',
-            name='certainty',
-            field=models.CharField(choices=[('exact', '確定'), ('about', '約'), ('at_least', '以上'), ('unknown', '不明')], default='exact', max_length=8, verbose_name='確度'),
-        ),
-        migrations.AlterField(
-            model_name='historicalquantity',
-            name='counted',
-            field=models.CharField(choices=[('affected', '対象数'), ('handled', '取扱数')], default='affected', max_length=8, verbose_name='区分'),
-        ),
-        migrations.AlterField(
-            model_name='historicalquantity',
-            name='of_what',
-            field=models.CharField(blank=True, max_length=40, verbose_name='対象'),
-        ),
-        migrations.AlterField(
-            model_name='historicalspread',
-            name='closed_on',
-            field=models.DateField(blank=True, null=True, verbose_name='締切日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalspread',
-            name='opened_on',
-            field=models.DateField(verbose_name='照会日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalspreadanswer',
-            name='answered_on',
-            field=models.DateField(blank=True, null=True, verbose_name='回答日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalspreadanswer',
-            name='note',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='確認内容'),
-        ),
-        migrations.AlterField(
-            model_name='historicalspreadanswer',
-            name='reminded_on',
-            field=models.DateField(blank=True, null=True, verbose_name='督促日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalstatement',
-            name='issued_on',
-            field=models.DateField(blank=True, null=True, verbose_name='発出日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalstatementsection',
-            name='drafted',
-            field=models.TextField(blank=True, verbose_name='下書き作成時の本文'),
-        ),
-        migrations.AlterField(
-            model_name='historicalstatementsection',
-            name='key',
-            field=models.CharField(max_length=24, verbose_name='項目'),
-        ),
-        migrations.AlterField(
-            model_name='historicalstatementsection',
-            name='style',
-            field=models.CharField(choices=[('head', '見出し行'), ('prose', '文'), ('timeline', '日付の表'), ('list', '箇条')], default='prose', max_length=8, verbose_name='形式'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltelling',
-            name='asked',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='依頼事項'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltelling',
-            name='by_whom',
-            field=models.CharField(blank=True, help_text='職名か課名。氏名は入力しないでください。', max_length=80, verbose_name='実施者'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltelling',
-            name='letter',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='files.storedfile', verbose_name='送付文書'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltelling',
-            name='means',
-            field=models.CharField(blank=True, choices=[('letter', '文書'), ('visit', '訪問'), ('phone', '電話'), ('mail', '電子メール'), ('meeting', '会議での報告'), ('web', 'ホームページ'), ('form', '報告フォーム'), ('other', 'その他')], max_length=12, verbose_name='方法'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltelling',
-            name='persons',
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name='通知した人数'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltelling',
-            name='told_on',
-            field=common.fields.PartialDateField(verbose_name='報告・通知日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltimelineevent',
-            name='is_key',
-            field=models.BooleanField(default=False, verbose_name='重要'),
-        ),
-        migrations.AlterField(
-            model_name='historicaltimelineevent',
-            name='strand',
-            field=models.CharField(choices=[('course', '経緯'), ('usage', '使用状況'), ('response', '区の対応')], default='course', max_length=8, verbose_name='区分'),
-        ),
-        migrations.AlterField(
-            model_name='historicalyearlytable',
-            name='breaks',
-            field=models.CharField(blank=True, help_text='原因を「同上」と省略しない行の番号。例：4,13,21', max_length=200, verbose_name='原因を省略しない行'),
-        ),
-        migrations.AlterField(
-            model_name='historicalyearlytable',
-            name='issued_on',
-            field=models.DateField(blank=True, null=True, verbose_name='公表日'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='actor',
-            field=models.CharField(choices=[('ward', '区直営'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='ward', max_length=16, verbose_name='発生元'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='actor_note',
-            field=models.CharField(blank=True, max_length=80, verbose_name='発生元の補足'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='cause_certainty',
-            field=models.CharField(blank=True, choices=[('confirmed', '確定'), ('presumed', '推定'), ('unknown', '不明')], max_length=12, verbose_name='原因の確度'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='identifiability',
-            field=models.CharField(blank=True, choices=[('identifiable', '識別できる'), ('with_other_data', '他の情報との照合により識別できる'), ('not_identifiable', '識別できない')], max_length=20, verbose_name='本人の識別'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='is_serious',
-            field=models.BooleanField(blank=True, null=True, verbose_name='重大事故の判定'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='notice_exemption',
-            field=models.CharField(blank=True, choices=[('difficult', '本人への通知が困難なため、代替措置を講じる（第1号）'), ('not_disclosable', '不開示情報が含まれる（第2号）')], max_length=16, verbose_name='本人に通知しない場合'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='noticed_on',
-            field=common.fields.PartialDateField(blank=True, verbose_name='発覚日'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='occurred_on',
-            field=common.fields.PartialDateField(blank=True, verbose_name='発生日'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='publication',
-            field=models.CharField(blank=True, choices=[('at_once', '直ちに公表'), ('batch', '半期ごとにまとめて公表'), ('withheld', '公表しない')], max_length=8, verbose_name='公表方法'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='publication_ground',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='公表方法の理由'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='published_on',
-            field=common.fields.PartialDateField(blank=True, verbose_name='公表日'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='recipient',
-            field=models.CharField(blank=True, choices=[('other_person', '別人'), ('other_department', '他部署'), ('unspecified', '不特定'), ('nobody', '漏えいなし')], max_length=20, verbose_name='漏えい先'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='recovery',
-            field=models.CharField(blank=True, choices=[('all', '全部回収済'), ('part', '一部回収済'), ('none', '未回収'), ('not_applicable', '回収対象なし')], max_length=16, verbose_name='回収の状況'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='serious_ground',
-            field=models.CharField(blank=True, editable=False, max_length=40, verbose_name='重大事故の判定の対象'),
-        ),
-        migrations.AlterField(
-            model_name='incident',
-            name='serious_reason',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='重大事故の判定の理由'),
-        ),
-        migrations.AlterField(
-            model_name='incidentkind',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='leakpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='measure',
-            name='by_whom',
-            field=models.CharField(blank=True, help_text='職名か課名。氏名は入力しないでください。', max_length=80, verbose_name='実施者'),
-        ),
-        migrations.AlterField(
-            model_name='measure',
-            name='done_on',
-            field=models.DateField(blank=True, null=True, verbose_name='完了日'),
-        ),
-        migrations.AlterField(
-            model_name='publicationpolicy',
-            name='at_once_heads',
-            field=models.CharField(blank=True, help_text='カンマで区切ります。例：rule43-1,rule43-2', max_length=120, verbose_name='直ちに公表する号'),
-        ),
-        migrations.AlterField(
-            model_name='publicationpolicy',
-            name='by_decision',
-            field=models.BooleanField(default=True, verbose_name='区長の判断で直ちに公表できる'),
-        ),
-        migrations.AlterField(
-            model_name='publicationpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='quantity',
-            name='certainty',
-            field=models.CharField(choices=[('exact', '確定'), ('about', '約'), ('at_least', '以上'), ('unknown', '不明')], default='exact', max_length=8, verbose_name='確度'),
-        ),
-        migrations.AlterField(
-            model_name='quantity',
-            name='counted',
-            field=models.CharField(choices=[('affected', '対象数'), ('handled', '取扱数')], default='affected', max_length=8, verbose_name='区分'),
-        ),
-        migrations.AlterField(
-            model_name='quantity',
-            name='of_what',
-            field=models.CharField(blank=True, max_length=40, verbose_name='対象'),
-        ),
-        migrations.AlterField(
-            model_name='spread',
-            name='closed_on',
-            field=models.DateField(blank=True, null=True, verbose_name='締切日'),
-        ),
-        migrations.AlterField(
-            model_name='spread',
-            name='opened_on',
-            field=models.DateField(verbose_name='照会日'),
-        ),
-        migrations.AlterField(
-            model_name='spreadanswer',
-            name='answered_on',
-            field=models.DateField(blank=True, null=True, verbose_name='回答日'),
-        ),
-        migrations.AlterField(
-            model_name='spreadanswer',
-            name='note',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='確認内容'),
-        ),
-        migrations.AlterField(
-            model_name='spreadanswer',
-            name='reminded_on',
-            field=models.DateField(blank=True, null=True, verbose_name='督促日'),
-        ),
-        migrations.AlterField(
-            model_name='statement',
-            name='issued_on',
-            field=models.DateField(blank=True, null=True, verbose_name='発出日'),
-        ),
-        migrations.AlterField(
-            model_name='statementsection',
-            name='drafted',
-            field=models.TextField(blank=True, verbose_name='下書き作成時の本文'),
-        ),
-        migrations.AlterField(
-            model_name='statementsection',
-            name='key',
-            field=models.CharField(max_length=24, verbose_name='項目'),
-        ),
-        migrations.AlterField(
-            model_name='statementsection',
-            name='style',
-            field=models.CharField(choices=[('head', '見出し行'), ('prose', '文'), ('timeline', '日付の表'), ('list', '箇条')], default='prose', max_length=8, verbose_name='形式'),
-        ),
-        migrations.AlterField(
-            model_name='telling',
-            name='asked',
-            field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='依頼事項'),
-        ),
-        migrations.AlterField(
-            model_name='telling',
-            name='by_whom',
-            field=models.CharField(blank=True, help_text='職名か課名。氏名は入力しないでください。', max_length=80, verbose_name='実施者'),
-        ),
-        migrations.AlterField(
-            model_name='telling',
-            name='letter',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.storedfile', verbose_name='送付文書'),
-        ),
-        migrations.AlterField(
-            model_name='telling',
-            name='means',
-            field=models.CharField(blank=True, choices=[('letter', '文書'), ('visit', '訪問'), ('phone', '電話'), ('mail', '電子メール'), ('meeting', '会議での報告'), ('web', 'ホームページ'), ('form', '報告フォーム'), ('other', 'その他')], max_length=12, verbose_name='方法'),
-        ),
-        migrations.AlterField(
-            model_name='telling',
-            name='persons',
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name='通知した人数'),
-        ),
-        migrations.AlterField(
-            model_name='telling',
-            name='told_on',
-            field=common.fields.PartialDateField(verbose_name='報告・通知日'),
-        ),
-        migrations.AlterField(
-            model_name='timelineevent',
-            name='is_key',
-            field=models.BooleanField(default=False, verbose_name='重要'),
-        ),
-        migrations.AlterField(
-            model_name='timelineevent',
-            name='strand',
-            field=models.CharField(choices=[('course', '経緯'), ('usage', '使用状況'), ('response', '区の対応')], default='course', max_length=8, verbose_name='区分'),
-        ),
-        migrations.AlterField(
-            model_name='yearlytable',
-            name='breaks',
-            field=models.CharField(blank=True, help_text='原因を「同上」と省略しない行の番号。例：4,13,21', max_length=200, verbose_name='原因を省略しない行'),
-        ),
-        migrations.AlterField(
-            model_name='yearlytable',
-            name='issued_on',
-            field=models.DateField(blank=True, null=True, verbose_name='公表日'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='causecode',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='dutyanswer',
+                name='answered_on',
+                field=models.DateField(verbose_name='判定日'),
+            ),
+            migrations.AlterField(
+                model_name='dutyanswer',
+                name='reply',
+                field=models.CharField(choices=[('yes', '該当'), ('no', '非該当'), ('unknown', '確認中')], max_length=8, verbose_name='判定'),
+            ),
+            migrations.AlterField(
+                model_name='dutyanswer',
+                name='suggested',
+                field=models.CharField(blank=True, choices=[('yes', '該当'), ('no', '非該当'), ('unknown', '確認中')], max_length=8, verbose_name='判定時の判定（参考）'),
+            ),
+            migrations.AlterField(
+                model_name='historicalcausecode',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldutyanswer',
+                name='answered_on',
+                field=models.DateField(verbose_name='判定日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldutyanswer',
+                name='reply',
+                field=models.CharField(choices=[('yes', '該当'), ('no', '非該当'), ('unknown', '確認中')], max_length=8, verbose_name='判定'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldutyanswer',
+                name='suggested',
+                field=models.CharField(blank=True, choices=[('yes', '該当'), ('no', '非該当'), ('unknown', '確認中')], max_length=8, verbose_name='判定時の判定（参考）'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='actor',
+                field=models.CharField(choices=[('ward', '区直営'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='ward', max_length=16, verbose_name='発生元'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='actor_note',
+                field=models.CharField(blank=True, max_length=80, verbose_name='発生元の補足'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='cause_certainty',
+                field=models.CharField(blank=True, choices=[('confirmed', '確定'), ('presumed', '推定'), ('unknown', '不明')], max_length=12, verbose_name='原因の確度'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='identifiability',
+                field=models.CharField(blank=True, choices=[('identifiable', '識別できる'), ('with_other_data', '他の情報との照合により識別できる'), ('not_identifiable', '識別できない')], max_length=20, verbose_name='本人の識別'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='is_serious',
+                field=models.BooleanField(blank=True, null=True, verbose_name='重大事故の判定'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='notice_exemption',
+                field=models.CharField(blank=True, choices=[('difficult', '本人への通知が困難なため、代替措置を講じる（第1号）'), ('not_disclosable', '不開示情報が含まれる（第2号）')], max_length=16, verbose_name='本人に通知しない場合'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='noticed_on',
+                field=common.fields.PartialDateField(blank=True, verbose_name='発覚日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='occurred_on',
+                field=common.fields.PartialDateField(blank=True, verbose_name='発生日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='publication',
+                field=models.CharField(blank=True, choices=[('at_once', '直ちに公表'), ('batch', '半期ごとにまとめて公表'), ('withheld', '公表しない')], max_length=8, verbose_name='公表方法'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='publication_ground',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='公表方法の理由'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='published_on',
+                field=common.fields.PartialDateField(blank=True, verbose_name='公表日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='recipient',
+                field=models.CharField(blank=True, choices=[('other_person', '別人'), ('other_department', '他部署'), ('unspecified', '不特定'), ('nobody', '漏えいなし')], max_length=20, verbose_name='漏えい先'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='recovery',
+                field=models.CharField(blank=True, choices=[('all', '全部回収済'), ('part', '一部回収済'), ('none', '未回収'), ('not_applicable', '回収対象なし')], max_length=16, verbose_name='回収の状況'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='serious_ground',
+                field=models.CharField(blank=True, editable=False, max_length=40, verbose_name='重大事故の判定の対象'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincident',
+                name='serious_reason',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='重大事故の判定の理由'),
+            ),
+            migrations.AlterField(
+                model_name='historicalincidentkind',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalleakpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalmeasure',
+                name='by_whom',
+                field=models.CharField(blank=True, help_text='職名か課名。氏名は入力しないでください。', max_length=80, verbose_name='実施者'),
+            ),
+            migrations.AlterField(
+                model_name='historicalmeasure',
+                name='done_on',
+                field=models.DateField(blank=True, null=True, verbose_name='完了日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicationpolicy',
+                name='at_once_heads',
+                field=models.CharField(blank=True, help_text='カンマで区切ります。例：rule43-1,rule43-2', max_length=120, verbose_name='直ちに公表する号'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicationpolicy',
+                name='by_decision',
+                field=models.BooleanField(default=True, verbose_name='区長の判断で直ちに公表できる'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicationpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalquantity',
+                name='certainty',
+                field=models.CharField(choices=[('exact', '確定'), ('about', '約'), ('at_least', '以上'), ('unknown', '不明')], default='exact', max_length=8, verbose_name='確度'),
+            ),
+            migrations.AlterField(
+                model_name='historicalquantity',
+                name='counted',
+                field=models.CharField(choices=[('affected', '対象数'), ('handled', '取扱数')], default='affected', max_length=8, verbose_name='区分'),
+            ),
+            migrations.AlterField(
+                model_name='historicalquantity',
+                name='of_what',
+                field=models.CharField(blank=True, max_length=40, verbose_name='対象'),
+            ),
+            migrations.AlterField(
+                model_name='historicalspread',
+                name='closed_on',
+                field=models.DateField(blank=True, null=True, verbose_name='締切日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalspread',
+                name='opened_on',
+                field=models.DateField(verbose_name='照会日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalspreadanswer',
+                name='answered_on',
+                field=models.DateField(blank=True, null=True, verbose_name='回答日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalspreadanswer',
+                name='note',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='確認内容'),
+            ),
+            migrations.AlterField(
+                model_name='historicalspreadanswer',
+                name='reminded_on',
+                field=models.DateField(blank=True, null=True, verbose_name='督促日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalstatement',
+                name='issued_on',
+                field=models.DateField(blank=True, null=True, verbose_name='発出日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalstatementsection',
+                name='drafted',
+                field=models.TextField(blank=True, verbose_name='下書き作成時の本文'),
+            ),
+            migrations.AlterField(
+                model_name='historicalstatementsection',
+                name='key',
+                field=models.CharField(max_length=24, verbose_name='項目'),
+            ),
+            migrations.AlterField(
+                model_name='historicalstatementsection',
+                name='style',
+                field=models.CharField(choices=[('head', '見出し行'), ('prose', '文'), ('timeline', '日付の表'), ('list', '箇条')], default='prose', max_length=8, verbose_name='形式'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltelling',
+                name='asked',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='依頼事項'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltelling',
+                name='by_whom',
+                field=models.CharField(blank=True, help_text='職名か課名。氏名は入力しないでください。', max_length=80, verbose_name='実施者'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltelling',
+                name='letter',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='files.storedfile', verbose_name='送付文書'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltelling',
+                name='means',
+                field=models.CharField(blank=True, choices=[('letter', '文書'), ('visit', '訪問'), ('phone', '電話'), ('mail', '電子メール'), ('meeting', '会議での報告'), ('web', 'ホームページ'), ('form', '報告フォーム'), ('other', 'その他')], max_length=12, verbose_name='方法'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltelling',
+                name='persons',
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name='通知した人数'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltelling',
+                name='told_on',
+                field=common.fields.PartialDateField(verbose_name='報告・通知日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltimelineevent',
+                name='is_key',
+                field=models.BooleanField(default=False, verbose_name='重要'),
+            ),
+            migrations.AlterField(
+                model_name='historicaltimelineevent',
+                name='strand',
+                field=models.CharField(choices=[('course', '経緯'), ('usage', '使用状況'), ('response', '区の対応')], default='course', max_length=8, verbose_name='区分'),
+            ),
+            migrations.AlterField(
+                model_name='historicalyearlytable',
+                name='breaks',
+                field=models.CharField(blank=True, help_text='原因を「同上」と省略しない行の番号。例：4,13,21', max_length=200, verbose_name='原因を省略しない行'),
+            ),
+            migrations.AlterField(
+                model_name='historicalyearlytable',
+                name='issued_on',
+                field=models.DateField(blank=True, null=True, verbose_name='公表日'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='actor',
+                field=models.CharField(choices=[('ward', '区直営'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='ward', max_length=16, verbose_name='発生元'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='actor_note',
+                field=models.CharField(blank=True, max_length=80, verbose_name='発生元の補足'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='cause_certainty',
+                field=models.CharField(blank=True, choices=[('confirmed', '確定'), ('presumed', '推定'), ('unknown', '不明')], max_length=12, verbose_name='原因の確度'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='identifiability',
+                field=models.CharField(blank=True, choices=[('identifiable', '識別できる'), ('with_other_data', '他の情報との照合により識別できる'), ('not_identifiable', '識別できない')], max_length=20, verbose_name='本人の識別'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='is_serious',
+                field=models.BooleanField(blank=True, null=True, verbose_name='重大事故の判定'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='notice_exemption',
+                field=models.CharField(blank=True, choices=[('difficult', '本人への通知が困難なため、代替措置を講じる（第1号）'), ('not_disclosable', '不開示情報が含まれる（第2号）')], max_length=16, verbose_name='本人に通知しない場合'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='noticed_on',
+                field=common.fields.PartialDateField(blank=True, verbose_name='発覚日'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='occurred_on',
+                field=common.fields.PartialDateField(blank=True, verbose_name='発生日'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='publication',
+                field=models.CharField(blank=True, choices=[('at_once', '直ちに公表'), ('batch', '半期ごとにまとめて公表'), ('withheld', '公表しない')], max_length=8, verbose_name='公表方法'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='publication_ground',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='公表方法の理由'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='published_on',
+                field=common.fields.PartialDateField(blank=True, verbose_name='公表日'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='recipient',
+                field=models.CharField(blank=True, choices=[('other_person', '別人'), ('other_department', '他部署'), ('unspecified', '不特定'), ('nobody', '漏えいなし')], max_length=20, verbose_name='漏えい先'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='recovery',
+                field=models.CharField(blank=True, choices=[('all', '全部回収済'), ('part', '一部回収済'), ('none', '未回収'), ('not_applicable', '回収対象なし')], max_length=16, verbose_name='回収の状況'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='serious_ground',
+                field=models.CharField(blank=True, editable=False, max_length=40, verbose_name='重大事故の判定の対象'),
+            ),
+            migrations.AlterField(
+                model_name='incident',
+                name='serious_reason',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='重大事故の判定の理由'),
+            ),
+            migrations.AlterField(
+                model_name='incidentkind',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='leakpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='measure',
+                name='by_whom',
+                field=models.CharField(blank=True, help_text='職名か課名。氏名は入力しないでください。', max_length=80, verbose_name='実施者'),
+            ),
+            migrations.AlterField(
+                model_name='measure',
+                name='done_on',
+                field=models.DateField(blank=True, null=True, verbose_name='完了日'),
+            ),
+            migrations.AlterField(
+                model_name='publicationpolicy',
+                name='at_once_heads',
+                field=models.CharField(blank=True, help_text='カンマで区切ります。例：rule43-1,rule43-2', max_length=120, verbose_name='直ちに公表する号'),
+            ),
+            migrations.AlterField(
+                model_name='publicationpolicy',
+                name='by_decision',
+                field=models.BooleanField(default=True, verbose_name='区長の判断で直ちに公表できる'),
+            ),
+            migrations.AlterField(
+                model_name='publicationpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='quantity',
+                name='certainty',
+                field=models.CharField(choices=[('exact', '確定'), ('about', '約'), ('at_least', '以上'), ('unknown', '不明')], default='exact', max_length=8, verbose_name='確度'),
+            ),
+            migrations.AlterField(
+                model_name='quantity',
+                name='counted',
+                field=models.CharField(choices=[('affected', '対象数'), ('handled', '取扱数')], default='affected', max_length=8, verbose_name='区分'),
+            ),
+            migrations.AlterField(
+                model_name='quantity',
+                name='of_what',
+                field=models.CharField(blank=True, max_length=40, verbose_name='対象'),
+            ),
+            migrations.AlterField(
+                model_name='spread',
+                name='closed_on',
+                field=models.DateField(blank=True, null=True, verbose_name='締切日'),
+            ),
+            migrations.AlterField(
+                model_name='spread',
+                name='opened_on',
+                field=models.DateField(verbose_name='照会日'),
+            ),
+            migrations.AlterField(
+                model_name='spreadanswer',
+                name='answered_on',
+                field=models.DateField(blank=True, null=True, verbose_name='回答日'),
+            ),
+            migrations.AlterField(
+                model_name='spreadanswer',
+                name='note',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='確認内容'),
+            ),
+            migrations.AlterField(
+                model_name='spreadanswer',
+                name='reminded_on',
+                field=models.DateField(blank=True, null=True, verbose_name='督促日'),
+            ),
+            migrations.AlterField(
+                model_name='statement',
+                name='issued_on',
+                field=models.DateField(blank=True, null=True, verbose_name='発出日'),
+            ),
+            migrations.AlterField(
+                model_name='statementsection',
+                name='drafted',
+                field=models.TextField(blank=True, verbose_name='下書き作成時の本文'),
+            ),
+            migrations.AlterField(
+                model_name='statementsection',
+                name='key',
+                field=models.CharField(max_length=24, verbose_name='項目'),
+            ),
+            migrations.AlterField(
+                model_name='statementsection',
+                name='style',
+                field=models.CharField(choices=[('head', '見出し行'), ('prose', '文'), ('timeline', '日付の表'), ('list', '箇条')], default='prose', max_length=8, verbose_name='形式'),
+            ),
+            migrations.AlterField(
+                model_name='telling',
+                name='asked',
+                field=models.TextField(blank=True, validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='依頼事項'),
+            ),
+            migrations.AlterField(
+                model_name='telling',
+                name='by_whom',
+                field=models.CharField(blank=True, help_text='職名か課名。氏名は入力しないでください。', max_length=80, verbose_name='実施者'),
+            ),
+            migrations.AlterField(
+                model_name='telling',
+                name='letter',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.storedfile', verbose_name='送付文書'),
+            ),
+            migrations.AlterField(
+                model_name='telling',
+                name='means',
+                field=models.CharField(blank=True, choices=[('letter', '文書'), ('visit', '訪問'), ('phone', '電話'), ('mail', '電子メール'), ('meeting', '会議での報告'), ('web', 'ホームページ'), ('form', '報告フォーム'), ('other', 'その他')], max_length=12, verbose_name='方法'),
+            ),
+            migrations.AlterField(
+                model_name='telling',
+                name='persons',
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name='通知した人数'),
+            ),
+            migrations.AlterField(
+                model_name='telling',
+                name='told_on',
+                field=common.fields.PartialDateField(verbose_name='報告・通知日'),
+            ),
+            migrations.AlterField(
+                model_name='timelineevent',
+                name='is_key',
+                field=models.BooleanField(default=False, verbose_name='重要'),
+            ),
+            migrations.AlterField(
+                model_name='timelineevent',
+                name='strand',
+                field=models.CharField(choices=[('course', '経緯'), ('usage', '使用状況'), ('response', '区の対応')], default='course', max_length=8, verbose_name='区分'),
+            ),
+            migrations.AlterField(
+                model_name='yearlytable',
+                name='breaks',
+                field=models.CharField(blank=True, help_text='原因を「同上」と省略しない行の番号。例：4,13,21', max_length=200, verbose_name='原因を省略しない行'),
+            ),
+            migrations.AlterField(
+                model_name='yearlytable',
+                name='issued_on',
+                field=models.DateField(blank=True, null=True, verbose_name='公表日'),
+            ),
+        ]),
         migrations.AddConstraint(
             model_name='incident',
             constraint=models.UniqueConstraint(fields=('receipt_year', 'receipt_serial'), name='incident_receipt_once', violation_error_message='この受付番号は、使用済みです。'),
         ),
-        migrations.AlterConstraint(
-            model_name='causecode',
-            name='causecode_name_once',
-            constraint=models.UniqueConstraint(fields=('name', 'valid_from'), name='causecode_name_once', violation_error_message='この分類は既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='causecode',
-            name='causecode_one_first',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('name',), name='causecode_one_first', violation_error_message='この分類は既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='dutyanswer',
-            name='dutyanswer_once_a_head',
-            constraint=models.UniqueConstraint(fields=('incident', 'head'), name='dutyanswer_once_a_head', violation_error_message='この号は判定済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='dutyanswer',
-            name='dutyanswer_no_has_reason',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('reply', 'no'), _negated=True), models.Q(('reason', ''), _negated=True), _connector='OR'), name='dutyanswer_no_has_reason', violation_error_message='「非該当」には、その理由が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='incident',
-            name='incident_exemption_has_measure',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('notice_exemption', 'difficult'), _negated=True), models.Q(('substitute_measure', ''), _negated=True), _connector='OR'), name='incident_exemption_has_measure', violation_error_message='本人に通知しないときは、代替措置が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='incidentdepartment',
-            name='incidentdepartment_once',
-            constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('incident', 'name'), name='incidentdepartment_once', violation_error_message='この課は、登録済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='incidentkind',
-            name='incidentkind_name_once',
-            constraint=models.UniqueConstraint(fields=('name', 'valid_from'), name='incidentkind_name_once', violation_error_message='この種別は既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='incidentkind',
-            name='incidentkind_one_first',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('name',), name='incidentkind_one_first', violation_error_message='この種別は既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='jointincident',
-            name='jointincident_once',
-            constraint=models.UniqueConstraint(fields=('statement', 'incident'), name='jointincident_once', violation_error_message='この事故は、登録済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='leakpolicy',
-            name='leakpolicy_one_per_start',
-            constraint=models.UniqueConstraint(fields=('valid_from',), name='leakpolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='publicationpolicy',
-            name='publicationpolicy_one_per_start',
-            constraint=models.UniqueConstraint(fields=('valid_from',), name='publicationpolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='publicationpolicy',
-            name='publicationpolicy_months_divide_a_year',
-            constraint=models.CheckConstraint(condition=models.Q(('batch_months__in', [1, 2, 3, 4, 6, 12])), name='publicationpolicy_months_divide_a_year', violation_error_message='月数は1、2、3、4、6、12のいずれかです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='quantity',
-            name='quantity_unknown_has_no_value',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('certainty', 'unknown'), ('value', None)), models.Q(models.Q(('certainty', 'unknown'), _negated=True), ('value__isnull', False)), _connector='OR'), name='quantity_unknown_has_no_value', violation_error_message='数が不明な場合は「件数不明」と入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='spread',
-            name='spread_due_after_opening',
-            constraint=models.CheckConstraint(condition=models.Q(('due_on__gte', models.F('opened_on'))), name='spread_due_after_opening', violation_error_message='回答期限は、照会日より前にはできません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='spread',
-            name='spread_closed_has_day',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('closed_on__isnull', True), ('status', 'open')), models.Q(('closed_on__gte', models.F('opened_on')), ('closed_on__isnull', False), ('status', 'closed')), _connector='OR'), name='spread_closed_has_day', violation_error_message='締め切った照会には、照会日以後の締切日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='spreadanswer',
-            name='spreadanswer_once',
-            constraint=models.UniqueConstraint(fields=('spread', 'name'), name='spreadanswer_once', violation_error_message='この照会先は、登録済みです。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='spreadanswer',
-            name='spreadanswer_reply_has_day',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('answered_on__isnull', True), ('reply', '')), models.Q(models.Q(('reply', ''), _negated=True), ('answered_on__isnull', False)), _connector='OR'), name='spreadanswer_reply_has_day', violation_error_message='回答には、回答日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='spreadanswer',
-            name='spreadanswer_found_has_note',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('reply', 'found'), _negated=True), models.Q(('note', ''), _negated=True), _connector='OR'), name='spreadanswer_found_has_note', violation_error_message='「あり」には、確認内容が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='statement',
-            name='statement_issued_has_day',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('issued_on__isnull', False), ('status', 'issued')), models.Q(models.Q(('status', 'issued'), _negated=True), ('issued_on__isnull', True)), _connector='OR'), name='statement_issued_has_day', violation_error_message='発出した書類には、発出日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='statementsection',
-            name='statementsection_once',
-            constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('statement', 'key'), name='statementsection_once', violation_error_message='この項目は登録済みです。'),
-        ),
+        Relabel([
+            migrations.AlterConstraint(
+                model_name='causecode',
+                name='causecode_name_once',
+                constraint=models.UniqueConstraint(fields=('name', 'valid_from'), name='causecode_name_once', violation_error_message='この分類は既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='causecode',
+                name='causecode_one_first',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('name',), name='causecode_one_first', violation_error_message='この分類は既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='dutyanswer',
+                name='dutyanswer_once_a_head',
+                constraint=models.UniqueConstraint(fields=('incident', 'head'), name='dutyanswer_once_a_head', violation_error_message='この号は判定済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='dutyanswer',
+                name='dutyanswer_no_has_reason',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('reply', 'no'), _negated=True), models.Q(('reason', ''), _negated=True), _connector='OR'), name='dutyanswer_no_has_reason', violation_error_message='「非該当」には、その理由が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='incident',
+                name='incident_exemption_has_measure',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('notice_exemption', 'difficult'), _negated=True), models.Q(('substitute_measure', ''), _negated=True), _connector='OR'), name='incident_exemption_has_measure', violation_error_message='本人に通知しないときは、代替措置が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='incidentdepartment',
+                name='incidentdepartment_once',
+                constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('incident', 'name'), name='incidentdepartment_once', violation_error_message='この課は、登録済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='incidentkind',
+                name='incidentkind_name_once',
+                constraint=models.UniqueConstraint(fields=('name', 'valid_from'), name='incidentkind_name_once', violation_error_message='この種別は既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='incidentkind',
+                name='incidentkind_one_first',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('name',), name='incidentkind_one_first', violation_error_message='この種別は既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='jointincident',
+                name='jointincident_once',
+                constraint=models.UniqueConstraint(fields=('statement', 'incident'), name='jointincident_once', violation_error_message='この事故は、登録済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='leakpolicy',
+                name='leakpolicy_one_per_start',
+                constraint=models.UniqueConstraint(fields=('valid_from',), name='leakpolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='publicationpolicy',
+                name='publicationpolicy_one_per_start',
+                constraint=models.UniqueConstraint(fields=('valid_from',), name='publicationpolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='publicationpolicy',
+                name='publicationpolicy_months_divide_a_year',
+                constraint=models.CheckConstraint(condition=models.Q(('batch_months__in', [1, 2, 3, 4, 6, 12])), name='publicationpolicy_months_divide_a_year', violation_error_message='月数は1、2、3、4、6、12のいずれかです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='quantity',
+                name='quantity_unknown_has_no_value',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('certainty', 'unknown'), ('value', None)), models.Q(models.Q(('certainty', 'unknown'), _negated=True), ('value__isnull', False)), _connector='OR'), name='quantity_unknown_has_no_value', violation_error_message='数が不明な場合は「件数不明」と入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='spread',
+                name='spread_due_after_opening',
+                constraint=models.CheckConstraint(condition=models.Q(('due_on__gte', models.F('opened_on'))), name='spread_due_after_opening', violation_error_message='回答期限は、照会日より前にはできません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='spread',
+                name='spread_closed_has_day',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('closed_on__isnull', True), ('status', 'open')), models.Q(('closed_on__gte', models.F('opened_on')), ('closed_on__isnull', False), ('status', 'closed')), _connector='OR'), name='spread_closed_has_day', violation_error_message='締め切った照会には、照会日以後の締切日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='spreadanswer',
+                name='spreadanswer_once',
+                constraint=models.UniqueConstraint(fields=('spread', 'name'), name='spreadanswer_once', violation_error_message='この照会先は、登録済みです。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='spreadanswer',
+                name='spreadanswer_reply_has_day',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('answered_on__isnull', True), ('reply', '')), models.Q(models.Q(('reply', ''), _negated=True), ('answered_on__isnull', False)), _connector='OR'), name='spreadanswer_reply_has_day', violation_error_message='回答には、回答日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='spreadanswer',
+                name='spreadanswer_found_has_note',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('reply', 'found'), _negated=True), models.Q(('note', ''), _negated=True), _connector='OR'), name='spreadanswer_found_has_note', violation_error_message='「あり」には、確認内容が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='statement',
+                name='statement_issued_has_day',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('issued_on__isnull', False), ('status', 'issued')), models.Q(models.Q(('status', 'issued'), _negated=True), ('issued_on__isnull', True)), _connector='OR'), name='statement_issued_has_day', violation_error_message='発出した書類には、発出日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='statementsection',
+                name='statementsection_once',
+                constraint=models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('statement', 'key'), name='statementsection_once', violation_error_message='この項目は登録済みです。'),
+            ),
+        ]),
     ]

@@ -4,6 +4,8 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -13,38 +15,40 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name='job',
-            options={'ordering': ['-pk'], 'verbose_name': '一括処理', 'verbose_name_plural': '一括処理'},
-        ),
-        migrations.AlterField(
-            model_name='job',
-            name='done',
-            field=models.PositiveIntegerField(default=0, verbose_name='処理済みの件数'),
-        ),
-        migrations.AlterField(
-            model_name='job',
-            name='failures',
-            field=models.JSONField(blank=True, default=list, verbose_name='処理できなかった項目'),
-        ),
-        migrations.AlterField(
-            model_name='job',
-            name='owner',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='jobs', to=settings.AUTH_USER_MODEL, verbose_name='依頼者'),
-        ),
-        migrations.AlterField(
-            model_name='job',
-            name='total',
-            field=models.PositiveIntegerField(default=0, verbose_name='総件数'),
-        ),
-        migrations.AlterField(
-            model_name='job',
-            name='tries',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='実行回数'),
-        ),
-        migrations.AlterField(
-            model_name='notice',
-            name='awaits_digest',
-            field=models.BooleanField(default=False, verbose_name='まとめメールの送信待ち'),
-        ),
+        Relabel([
+            migrations.AlterModelOptions(
+                name='job',
+                options={'ordering': ['-pk'], 'verbose_name': '一括処理', 'verbose_name_plural': '一括処理'},
+            ),
+            migrations.AlterField(
+                model_name='job',
+                name='done',
+                field=models.PositiveIntegerField(default=0, verbose_name='処理済みの件数'),
+            ),
+            migrations.AlterField(
+                model_name='job',
+                name='failures',
+                field=models.JSONField(blank=True, default=list, verbose_name='処理できなかった項目'),
+            ),
+            migrations.AlterField(
+                model_name='job',
+                name='owner',
+                field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='jobs', to=settings.AUTH_USER_MODEL, verbose_name='依頼者'),
+            ),
+            migrations.AlterField(
+                model_name='job',
+                name='total',
+                field=models.PositiveIntegerField(default=0, verbose_name='総件数'),
+            ),
+            migrations.AlterField(
+                model_name='job',
+                name='tries',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='実行回数'),
+            ),
+            migrations.AlterField(
+                model_name='notice',
+                name='awaits_digest',
+                field=models.BooleanField(default=False, verbose_name='まとめメールの送信待ち'),
+            ),
+        ]),
     ]

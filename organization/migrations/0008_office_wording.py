@@ -4,6 +4,8 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -12,158 +14,160 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name='savedlist',
-            options={'ordering': ['name', 'pk'], 'verbose_name': '保存した条件', 'verbose_name_plural': '保存した条件'},
-        ),
-        migrations.AlterField(
-            model_name='assignment',
-            name='valid_to',
-            field=models.DateField(blank=True, help_text='担当である最終日の翌日', null=True, verbose_name='終了日'),
-        ),
-        migrations.AlterField(
-            model_name='department',
-            name='is_assembly',
-            field=models.BooleanField(default=False, help_text='実施機関が議会の場合のみチェックします。', verbose_name='議会'),
-        ),
-        migrations.AlterField(
-            model_name='department',
-            name='is_medical',
-            field=models.BooleanField(default=False, help_text='病院・診療所を運営する組織の場合にチェックします。', verbose_name='病院・診療所'),
-        ),
-        migrations.AlterField(
-            model_name='department',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='不明の場合は空欄', null=True, verbose_name='設置日'),
-        ),
-        migrations.AlterField(
-            model_name='department',
-            name='valid_to',
-            field=models.DateField(blank=True, help_text='存続した最終日の翌日', null=True, verbose_name='廃止日'),
-        ),
-        migrations.AlterField(
-            model_name='handover',
-            name='before',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='handed_over', to=settings.AUTH_USER_MODEL, verbose_name='前任'),
-        ),
-        migrations.AlterField(
-            model_name='historicalassignment',
-            name='valid_to',
-            field=models.DateField(blank=True, help_text='担当である最終日の翌日', null=True, verbose_name='終了日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldepartment',
-            name='is_assembly',
-            field=models.BooleanField(default=False, help_text='実施機関が議会の場合のみチェックします。', verbose_name='議会'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldepartment',
-            name='is_medical',
-            field=models.BooleanField(default=False, help_text='病院・診療所を運営する組織の場合にチェックします。', verbose_name='病院・診療所'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldepartment',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='不明の場合は空欄', null=True, verbose_name='設置日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaldepartment',
-            name='valid_to',
-            field=models.DateField(blank=True, help_text='存続した最終日の翌日', null=True, verbose_name='廃止日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalhandover',
-            name='before',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='前任'),
-        ),
-        migrations.AlterField(
-            model_name='historicalorganhead',
-            name='name',
-            field=models.CharField(blank=True, help_text='空欄の場合、文書には職名のみ記載されます。', max_length=80, verbose_name='氏名'),
-        ),
-        migrations.AlterField(
-            model_name='historicalorganhead',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は当初から適用します。', null=True, verbose_name='就任日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaluser',
-            name='email',
-            field=models.EmailField(blank=True, help_text='お知らせの送信先。空欄の場合は画面にのみ表示します。', max_length=254, verbose_name='メールアドレス'),
-        ),
-        migrations.AlterField(
-            model_name='historicalward',
-            name='address',
-            field=models.CharField(blank=True, help_text='庁舎の所在地。通知書などに記載されます。', max_length=120, verbose_name='所在地'),
-        ),
-        migrations.AlterField(
-            model_name='historicalward',
-            name='kind',
-            field=models.CharField(blank=True, choices=[('', '名称の末尾のとおり'), ('区', '区'), ('市', '市'), ('町', '町'), ('村', '村'), ('都', '都'), ('道', '道'), ('府', '府'), ('県', '県')], help_text='首長、住民、議会の呼称に使用します。', max_length=1, verbose_name='種類'),
-        ),
-        migrations.AlterField(
-            model_name='historicalward',
-            name='number_format',
-            field=models.CharField(blank=True, default='9999-99', help_text='数字1桁を 9、英字1字を A で入力します（例：9999-99、A-999）。空欄の場合は形式を制限しません。', max_length=20, verbose_name='業務登録番号の形式'),
-        ),
-        migrations.AlterField(
-            model_name='historicalward',
-            name='review_board',
-            field=models.CharField(blank=True, default='情報公開および個人情報保護審査会', help_text='諮問書の宛先。自治体の名称は省きます。', max_length=80, verbose_name='審査請求の諮問先'),
-        ),
-        migrations.AlterField(
-            model_name='organhead',
-            name='name',
-            field=models.CharField(blank=True, help_text='空欄の場合、文書には職名のみ記載されます。', max_length=80, verbose_name='氏名'),
-        ),
-        migrations.AlterField(
-            model_name='organhead',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は当初から適用します。', null=True, verbose_name='就任日'),
-        ),
-        migrations.AlterField(
-            model_name='user',
-            name='email',
-            field=models.EmailField(blank=True, help_text='お知らせの送信先。空欄の場合は画面にのみ表示します。', max_length=254, verbose_name='メールアドレス'),
-        ),
-        migrations.AlterField(
-            model_name='user',
-            name='has_first_password',
-            field=models.BooleanField(default=False, editable=False, verbose_name='管理者が設定したパスワード'),
-        ),
-        migrations.AlterField(
-            model_name='user',
-            name='mail_timing',
-            field=models.CharField(choices=[('at_once', 'お知らせの都度'), ('daily', '1日1回まとめて受信'), ('never', '受信しない')], default='at_once', max_length=10, verbose_name='お知らせメールの受信設定'),
-        ),
-        migrations.AlterField(
-            model_name='ward',
-            name='address',
-            field=models.CharField(blank=True, help_text='庁舎の所在地。通知書などに記載されます。', max_length=120, verbose_name='所在地'),
-        ),
-        migrations.AlterField(
-            model_name='ward',
-            name='kind',
-            field=models.CharField(blank=True, choices=[('', '名称の末尾のとおり'), ('区', '区'), ('市', '市'), ('町', '町'), ('村', '村'), ('都', '都'), ('道', '道'), ('府', '府'), ('県', '県')], help_text='首長、住民、議会の呼称に使用します。', max_length=1, verbose_name='種類'),
-        ),
-        migrations.AlterField(
-            model_name='ward',
-            name='number_format',
-            field=models.CharField(blank=True, default='9999-99', help_text='数字1桁を 9、英字1字を A で入力します（例：9999-99、A-999）。空欄の場合は形式を制限しません。', max_length=20, verbose_name='業務登録番号の形式'),
-        ),
-        migrations.AlterField(
-            model_name='ward',
-            name='review_board',
-            field=models.CharField(blank=True, default='情報公開および個人情報保護審査会', help_text='諮問書の宛先。自治体の名称は省きます。', max_length=80, verbose_name='審査請求の諮問先'),
-        ),
-        migrations.AlterConstraint(
-            model_name='department',
-            name='department_only_organs_stand_alone',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('kind', 'organ'), ('parent__isnull', True)), models.Q(models.Q(('kind', 'organ'), _negated=True), ('parent__isnull', False)), _connector='OR'), name='department_only_organs_stand_alone', violation_error_message='実施機関以外は、上位の組織を選んでください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='handover',
-            name='handover_not_to_oneself',
-            constraint=models.CheckConstraint(condition=models.Q(('before', models.F('after')), _negated=True), name='handover_not_to_oneself', violation_error_message='本人以外の職員を後任に選んでください。'),
-        ),
+        Relabel([
+            migrations.AlterModelOptions(
+                name='savedlist',
+                options={'ordering': ['name', 'pk'], 'verbose_name': '保存した条件', 'verbose_name_plural': '保存した条件'},
+            ),
+            migrations.AlterField(
+                model_name='assignment',
+                name='valid_to',
+                field=models.DateField(blank=True, help_text='担当である最終日の翌日', null=True, verbose_name='終了日'),
+            ),
+            migrations.AlterField(
+                model_name='department',
+                name='is_assembly',
+                field=models.BooleanField(default=False, help_text='実施機関が議会の場合のみチェックします。', verbose_name='議会'),
+            ),
+            migrations.AlterField(
+                model_name='department',
+                name='is_medical',
+                field=models.BooleanField(default=False, help_text='病院・診療所を運営する組織の場合にチェックします。', verbose_name='病院・診療所'),
+            ),
+            migrations.AlterField(
+                model_name='department',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='不明の場合は空欄', null=True, verbose_name='設置日'),
+            ),
+            migrations.AlterField(
+                model_name='department',
+                name='valid_to',
+                field=models.DateField(blank=True, help_text='存続した最終日の翌日', null=True, verbose_name='廃止日'),
+            ),
+            migrations.AlterField(
+                model_name='handover',
+                name='before',
+                field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='handed_over', to=settings.AUTH_USER_MODEL, verbose_name='前任'),
+            ),
+            migrations.AlterField(
+                model_name='historicalassignment',
+                name='valid_to',
+                field=models.DateField(blank=True, help_text='担当である最終日の翌日', null=True, verbose_name='終了日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldepartment',
+                name='is_assembly',
+                field=models.BooleanField(default=False, help_text='実施機関が議会の場合のみチェックします。', verbose_name='議会'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldepartment',
+                name='is_medical',
+                field=models.BooleanField(default=False, help_text='病院・診療所を運営する組織の場合にチェックします。', verbose_name='病院・診療所'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldepartment',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='不明の場合は空欄', null=True, verbose_name='設置日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaldepartment',
+                name='valid_to',
+                field=models.DateField(blank=True, help_text='存続した最終日の翌日', null=True, verbose_name='廃止日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalhandover',
+                name='before',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='前任'),
+            ),
+            migrations.AlterField(
+                model_name='historicalorganhead',
+                name='name',
+                field=models.CharField(blank=True, help_text='空欄の場合、文書には職名のみ記載されます。', max_length=80, verbose_name='氏名'),
+            ),
+            migrations.AlterField(
+                model_name='historicalorganhead',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は当初から適用します。', null=True, verbose_name='就任日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaluser',
+                name='email',
+                field=models.EmailField(blank=True, help_text='お知らせの送信先。空欄の場合は画面にのみ表示します。', max_length=254, verbose_name='メールアドレス'),
+            ),
+            migrations.AlterField(
+                model_name='historicalward',
+                name='address',
+                field=models.CharField(blank=True, help_text='庁舎の所在地。通知書などに記載されます。', max_length=120, verbose_name='所在地'),
+            ),
+            migrations.AlterField(
+                model_name='historicalward',
+                name='kind',
+                field=models.CharField(blank=True, choices=[('', '名称の末尾のとおり'), ('区', '区'), ('市', '市'), ('町', '町'), ('村', '村'), ('都', '都'), ('道', '道'), ('府', '府'), ('県', '県')], help_text='首長、住民、議会の呼称に使用します。', max_length=1, verbose_name='種類'),
+            ),
+            migrations.AlterField(
+                model_name='historicalward',
+                name='number_format',
+                field=models.CharField(blank=True, default='9999-99', help_text='数字1桁を 9、英字1字を A で入力します（例：9999-99、A-999）。空欄の場合は形式を制限しません。', max_length=20, verbose_name='業務登録番号の形式'),
+            ),
+            migrations.AlterField(
+                model_name='historicalward',
+                name='review_board',
+                field=models.CharField(blank=True, default='情報公開および個人情報保護審査会', help_text='諮問書の宛先。自治体の名称は省きます。', max_length=80, verbose_name='審査請求の諮問先'),
+            ),
+            migrations.AlterField(
+                model_name='organhead',
+                name='name',
+                field=models.CharField(blank=True, help_text='空欄の場合、文書には職名のみ記載されます。', max_length=80, verbose_name='氏名'),
+            ),
+            migrations.AlterField(
+                model_name='organhead',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は当初から適用します。', null=True, verbose_name='就任日'),
+            ),
+            migrations.AlterField(
+                model_name='user',
+                name='email',
+                field=models.EmailField(blank=True, help_text='お知らせの送信先。空欄の場合は画面にのみ表示します。', max_length=254, verbose_name='メールアドレス'),
+            ),
+            migrations.AlterField(
+                model_name='user',
+                name='has_first_password',
+                field=models.BooleanField(default=False, editable=False, verbose_name='管理者が設定したパスワード'),
+            ),
+            migrations.AlterField(
+                model_name='user',
+                name='mail_timing',
+                field=models.CharField(choices=[('at_once', 'お知らせの都度'), ('daily', '1日1回まとめて受信'), ('never', '受信しない')], default='at_once', max_length=10, verbose_name='お知らせメールの受信設定'),
+            ),
+            migrations.AlterField(
+                model_name='ward',
+                name='address',
+                field=models.CharField(blank=True, help_text='庁舎の所在地。通知書などに記載されます。', max_length=120, verbose_name='所在地'),
+            ),
+            migrations.AlterField(
+                model_name='ward',
+                name='kind',
+                field=models.CharField(blank=True, choices=[('', '名称の末尾のとおり'), ('区', '区'), ('市', '市'), ('町', '町'), ('村', '村'), ('都', '都'), ('道', '道'), ('府', '府'), ('県', '県')], help_text='首長、住民、議会の呼称に使用します。', max_length=1, verbose_name='種類'),
+            ),
+            migrations.AlterField(
+                model_name='ward',
+                name='number_format',
+                field=models.CharField(blank=True, default='9999-99', help_text='数字1桁を 9、英字1字を A で入力します（例：9999-99、A-999）。空欄の場合は形式を制限しません。', max_length=20, verbose_name='業務登録番号の形式'),
+            ),
+            migrations.AlterField(
+                model_name='ward',
+                name='review_board',
+                field=models.CharField(blank=True, default='情報公開および個人情報保護審査会', help_text='諮問書の宛先。自治体の名称は省きます。', max_length=80, verbose_name='審査請求の諮問先'),
+            ),
+            migrations.AlterConstraint(
+                model_name='department',
+                name='department_only_organs_stand_alone',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('kind', 'organ'), ('parent__isnull', True)), models.Q(models.Q(('kind', 'organ'), _negated=True), ('parent__isnull', False)), _connector='OR'), name='department_only_organs_stand_alone', violation_error_message='実施機関以外は、上位の組織を選んでください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='handover',
+                name='handover_not_to_oneself',
+                constraint=models.CheckConstraint(condition=models.Q(('before', models.F('after')), _negated=True), name='handover_not_to_oneself', violation_error_message='本人以外の職員を後任に選んでください。'),
+            ),
+        ]),
     ]

@@ -3,6 +3,8 @@
 import django.contrib.auth.validators
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -11,14 +13,16 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='historicaluser',
-            name='username',
-            field=models.CharField(db_index=True, error_messages={'unique': 'この利用者名は既に使われています。'}, max_length=60, validators=[django.contrib.auth.validators.UnicodeUsernameValidator()], verbose_name='利用者名'),
-        ),
-        migrations.AlterField(
-            model_name='user',
-            name='username',
-            field=models.CharField(error_messages={'unique': 'この利用者名は既に使われています。'}, max_length=60, unique=True, validators=[django.contrib.auth.validators.UnicodeUsernameValidator()], verbose_name='利用者名'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='historicaluser',
+                name='username',
+                field=models.CharField(db_index=True, error_messages={'unique': 'この利用者名は既に使われています。'}, max_length=60, validators=[django.contrib.auth.validators.UnicodeUsernameValidator()], verbose_name='利用者名'),
+            ),
+            migrations.AlterField(
+                model_name='user',
+                name='username',
+                field=models.CharField(error_messages={'unique': 'この利用者名は既に使われています。'}, max_length=60, unique=True, validators=[django.contrib.auth.validators.UnicodeUsernameValidator()], verbose_name='利用者名'),
+            ),
+        ]),
     ]

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -10,39 +12,41 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='historicalsheetlayout',
-            name='revised_at',
-            field=models.DateTimeField(blank=True, editable=False, null=True, verbose_name='文言の変更日時'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsheetlayout',
-            name='seed_digest',
-            field=models.CharField(blank=True, default='', editable=False, max_length=64, verbose_name='元にした初期値'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsheetlayout',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は当初から使用します。', null=True, verbose_name='使用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='sheetlayout',
-            name='revised_at',
-            field=models.DateTimeField(blank=True, editable=False, null=True, verbose_name='文言の変更日時'),
-        ),
-        migrations.AlterField(
-            model_name='sheetlayout',
-            name='seed_digest',
-            field=models.CharField(blank=True, default='', editable=False, max_length=64, verbose_name='元にした初期値'),
-        ),
-        migrations.AlterField(
-            model_name='sheetlayout',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は当初から使用します。', null=True, verbose_name='使用開始日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='sheetlayout',
-            name='sheet_layout_one_open_end',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_to', None)), fields=('code',), name='sheet_layout_one_open_end', violation_error_message='この様式には、使用終了日のない版がすでにあります。先にその版を終了してください。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='historicalsheetlayout',
+                name='revised_at',
+                field=models.DateTimeField(blank=True, editable=False, null=True, verbose_name='文言の変更日時'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsheetlayout',
+                name='seed_digest',
+                field=models.CharField(blank=True, default='', editable=False, max_length=64, verbose_name='元にした初期値'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsheetlayout',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は当初から使用します。', null=True, verbose_name='使用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='sheetlayout',
+                name='revised_at',
+                field=models.DateTimeField(blank=True, editable=False, null=True, verbose_name='文言の変更日時'),
+            ),
+            migrations.AlterField(
+                model_name='sheetlayout',
+                name='seed_digest',
+                field=models.CharField(blank=True, default='', editable=False, max_length=64, verbose_name='元にした初期値'),
+            ),
+            migrations.AlterField(
+                model_name='sheetlayout',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は当初から使用します。', null=True, verbose_name='使用開始日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='sheetlayout',
+                name='sheet_layout_one_open_end',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_to', None)), fields=('code',), name='sheet_layout_one_open_end', violation_error_message='この様式には、使用終了日のない版がすでにあります。先にその版を終了してください。'),
+            ),
+        ]),
     ]

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -10,19 +12,21 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterConstraint(
-            model_name='sheetlayout',
-            name='sheet_layout_one_per_start',
-            constraint=models.UniqueConstraint(fields=('code', 'valid_from'), name='sheet_layout_one_per_start', violation_error_message='この様式には、同じ日に始まる版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='sheetlayout',
-            name='sheet_layout_one_first',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('code',), name='sheet_layout_one_first', violation_error_message='この様式には、使用開始日のない版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='sheetlayout',
-            name='sheet_layout_one_open_end',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_to', None)), fields=('code',), name='sheet_layout_one_open_end', violation_error_message='この様式には、使用終了日のない版が既にあります。先にその版を終了してください。'),
-        ),
+        Relabel([
+            migrations.AlterConstraint(
+                model_name='sheetlayout',
+                name='sheet_layout_one_per_start',
+                constraint=models.UniqueConstraint(fields=('code', 'valid_from'), name='sheet_layout_one_per_start', violation_error_message='この様式には、同じ日に始まる版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='sheetlayout',
+                name='sheet_layout_one_first',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('code',), name='sheet_layout_one_first', violation_error_message='この様式には、使用開始日のない版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='sheetlayout',
+                name='sheet_layout_one_open_end',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_to', None)), fields=('code',), name='sheet_layout_one_open_end', violation_error_message='この様式には、使用終了日のない版が既にあります。先にその版を終了してください。'),
+            ),
+        ]),
     ]

@@ -3,6 +3,8 @@
 import simple_history.models
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -47,99 +49,101 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': '言い換え辞書',
             },
         ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='activity_fields',
-            field=models.JSONField(blank=True, default=list, help_text='選択していない項目は、公表ページ、オープンデータおよび検索結果に表示されません。1つも選択しない場合は、業務登録簿を公表しません。', verbose_name='業務登録簿で公表する項目'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='contact',
-            field=models.CharField(blank=True, max_length=200, verbose_name='公表ページの問合せ先'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='keeps_names',
-            field=models.BooleanField(default=False, help_text='選択しない場合、公表ページには帳簿の名称と日付のみが残ります。', verbose_name='消除または廃止した記載の名称を残す'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='licence',
-            field=models.CharField(blank=True, help_text='例：CC BY 4.0。空欄の場合は表示しません。', max_length=200, verbose_name='オープンデータの利用条件'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='licence_url',
-            field=models.URLField(blank=True, verbose_name='利用条件のURL'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='notice',
-            field=models.TextField(blank=True, verbose_name='公表ページに表示する注記'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='publishes_reports',
-            field=models.BooleanField(default=False, help_text='選択すると、発行した各年度の運用状況を公表ページに掲載します。', verbose_name='発行した運用状況を公表する'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='request_url',
-            field=models.URLField(blank=True, verbose_name='開示請求等の案内のURL'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpublicpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='activity_fields',
-            field=models.JSONField(blank=True, default=list, help_text='選択していない項目は、公表ページ、オープンデータおよび検索結果に表示されません。1つも選択しない場合は、業務登録簿を公表しません。', verbose_name='業務登録簿で公表する項目'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='contact',
-            field=models.CharField(blank=True, max_length=200, verbose_name='公表ページの問合せ先'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='keeps_names',
-            field=models.BooleanField(default=False, help_text='選択しない場合、公表ページには帳簿の名称と日付のみが残ります。', verbose_name='消除または廃止した記載の名称を残す'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='licence',
-            field=models.CharField(blank=True, help_text='例：CC BY 4.0。空欄の場合は表示しません。', max_length=200, verbose_name='オープンデータの利用条件'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='licence_url',
-            field=models.URLField(blank=True, verbose_name='利用条件のURL'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='notice',
-            field=models.TextField(blank=True, verbose_name='公表ページに表示する注記'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='publishes_reports',
-            field=models.BooleanField(default=False, help_text='選択すると、発行した各年度の運用状況を公表ページに掲載します。', verbose_name='発行した運用状況を公表する'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='request_url',
-            field=models.URLField(blank=True, verbose_name='開示請求等の案内のURL'),
-        ),
-        migrations.AlterField(
-            model_name='publicpolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='publicpolicy',
-            name='publicpolicy_one_per_start',
-            constraint=models.UniqueConstraint(fields=('valid_from',), name='publicpolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='activity_fields',
+                field=models.JSONField(blank=True, default=list, help_text='選択していない項目は、公表ページ、オープンデータおよび検索結果に表示されません。1つも選択しない場合は、業務登録簿を公表しません。', verbose_name='業務登録簿で公表する項目'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='contact',
+                field=models.CharField(blank=True, max_length=200, verbose_name='公表ページの問合せ先'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='keeps_names',
+                field=models.BooleanField(default=False, help_text='選択しない場合、公表ページには帳簿の名称と日付のみが残ります。', verbose_name='消除または廃止した記載の名称を残す'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='licence',
+                field=models.CharField(blank=True, help_text='例：CC BY 4.0。空欄の場合は表示しません。', max_length=200, verbose_name='オープンデータの利用条件'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='licence_url',
+                field=models.URLField(blank=True, verbose_name='利用条件のURL'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='notice',
+                field=models.TextField(blank=True, verbose_name='公表ページに表示する注記'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='publishes_reports',
+                field=models.BooleanField(default=False, help_text='選択すると、発行した各年度の運用状況を公表ページに掲載します。', verbose_name='発行した運用状況を公表する'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='request_url',
+                field=models.URLField(blank=True, verbose_name='開示請求等の案内のURL'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpublicpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='activity_fields',
+                field=models.JSONField(blank=True, default=list, help_text='選択していない項目は、公表ページ、オープンデータおよび検索結果に表示されません。1つも選択しない場合は、業務登録簿を公表しません。', verbose_name='業務登録簿で公表する項目'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='contact',
+                field=models.CharField(blank=True, max_length=200, verbose_name='公表ページの問合せ先'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='keeps_names',
+                field=models.BooleanField(default=False, help_text='選択しない場合、公表ページには帳簿の名称と日付のみが残ります。', verbose_name='消除または廃止した記載の名称を残す'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='licence',
+                field=models.CharField(blank=True, help_text='例：CC BY 4.0。空欄の場合は表示しません。', max_length=200, verbose_name='オープンデータの利用条件'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='licence_url',
+                field=models.URLField(blank=True, verbose_name='利用条件のURL'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='notice',
+                field=models.TextField(blank=True, verbose_name='公表ページに表示する注記'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='publishes_reports',
+                field=models.BooleanField(default=False, help_text='選択すると、発行した各年度の運用状況を公表ページに掲載します。', verbose_name='発行した運用状況を公表する'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='request_url',
+                field=models.URLField(blank=True, verbose_name='開示請求等の案内のURL'),
+            ),
+            migrations.AlterField(
+                model_name='publicpolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='publicpolicy',
+                name='publicpolicy_one_per_start',
+                constraint=models.UniqueConstraint(fields=('valid_from',), name='publicpolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
+            ),
+        ]),
     ]

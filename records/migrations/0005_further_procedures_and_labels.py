@@ -5,6 +5,8 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -16,34 +18,36 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name='checkanswer',
-            options={'verbose_name': '点検への回答', 'verbose_name_plural': '点検への回答'},
-        ),
-        migrations.AlterModelOptions(
-            name='editbuffer',
-            options={'verbose_name': '一時保存', 'verbose_name_plural': '一時保存'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicalcheckanswer',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 点検への回答', 'verbose_name_plural': 'historical 点検への回答'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicalinquiryentry',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 照会の経過', 'verbose_name_plural': 'historical 照会の経過'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicalperiodend',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 期間満了の確認', 'verbose_name_plural': 'historical 期間満了の確認'},
-        ),
-        migrations.AlterModelOptions(
-            name='inquiryentry',
-            options={'ordering': ['pk'], 'verbose_name': '照会の経過', 'verbose_name_plural': '照会の経過'},
-        ),
-        migrations.AlterModelOptions(
-            name='periodend',
-            options={'verbose_name': '期間満了の確認', 'verbose_name_plural': '期間満了の確認'},
-        ),
+        Relabel([
+            migrations.AlterModelOptions(
+                name='checkanswer',
+                options={'verbose_name': '点検への回答', 'verbose_name_plural': '点検への回答'},
+            ),
+            migrations.AlterModelOptions(
+                name='editbuffer',
+                options={'verbose_name': '一時保存', 'verbose_name_plural': '一時保存'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicalcheckanswer',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 点検への回答', 'verbose_name_plural': 'historical 点検への回答'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicalinquiryentry',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 照会の経過', 'verbose_name_plural': 'historical 照会の経過'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicalperiodend',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 期間満了の確認', 'verbose_name_plural': 'historical 期間満了の確認'},
+            ),
+            migrations.AlterModelOptions(
+                name='inquiryentry',
+                options={'ordering': ['pk'], 'verbose_name': '照会の経過', 'verbose_name_plural': '照会の経過'},
+            ),
+            migrations.AlterModelOptions(
+                name='periodend',
+                options={'verbose_name': '期間満了の確認', 'verbose_name_plural': '期間満了の確認'},
+            ),
+        ]),
         migrations.AddField(
             model_name='historicalproposal',
             name='further_procedures',
@@ -54,524 +58,526 @@ class Migration(migrations.Migration):
             name='further_procedures',
             field=models.JSONField(blank=True, default=list, editable=False, verbose_name='関連する手続'),
         ),
-        migrations.AlterField(
-            model_name='checkanswer',
-            name='answered_at',
-            field=models.DateTimeField(verbose_name='回答日時'),
-        ),
-        migrations.AlterField(
-            model_name='checkanswer',
-            name='answered_by',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='回答者'),
-        ),
-        migrations.AlterField(
-            model_name='checkanswer',
-            name='text_digest',
-            field=models.CharField(max_length=64, verbose_name='回答時の記載'),
-        ),
-        migrations.AlterField(
-            model_name='criterion',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='editbuffer',
-            name='base_lock',
-            field=models.PositiveIntegerField(verbose_name='元の保存回数'),
-        ),
-        migrations.AlterField(
-            model_name='historicalcheckanswer',
-            name='answered_at',
-            field=models.DateTimeField(verbose_name='回答日時'),
-        ),
-        migrations.AlterField(
-            model_name='historicalcheckanswer',
-            name='answered_by',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='回答者'),
-        ),
-        migrations.AlterField(
-            model_name='historicalcheckanswer',
-            name='text_digest',
-            field=models.CharField(max_length=64, verbose_name='回答時の記載'),
-        ),
-        migrations.AlterField(
-            model_name='historicalcriterion',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalinquiry',
-            name='asked_by',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='照会者'),
-        ),
-        migrations.AlterField(
-            model_name='historicalinquiry',
-            name='asking',
-            field=models.CharField(choices=[('office', '情報公開課'), ('department', '所管課'), ('provider', '提供課'), ('it', '情報政策課（技術確認）')], max_length=12, verbose_name='照会元'),
-        ),
-        migrations.AlterField(
-            model_name='historicalinquiry',
-            name='place',
-            field=models.CharField(blank=True, max_length=120, verbose_name='欄・項目'),
-        ),
-        migrations.AlterField(
-            model_name='historicalinquiryentry',
-            name='written_by',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='記入者'),
-        ),
-        migrations.AlterField(
-            model_name='historicallinkageversion',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='historicaloutofpurposeuseversion',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='historicaloutsourcingversion',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpaper',
-            name='copied_from',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='records.paper', verbose_name='複写元の資料'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpaper',
-            name='is_removed',
-            field=models.BooleanField(default=False, verbose_name='削除'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpaper',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpaperattachment',
-            name='is_omitted',
-            field=models.BooleanField(default=False, verbose_name='他の資料と同一のため省略'),
-        ),
-        migrations.AlterField(
-            model_name='historicalpaperattachment',
-            name='is_removed',
-            field=models.BooleanField(default=False, verbose_name='削除'),
-        ),
-        migrations.AlterField(
-            model_name='historicalperiodend',
-            name='told',
-            field=models.JSONField(blank=True, default=list, verbose_name='通知した時期'),
-        ),
-        migrations.AlterField(
-            model_name='historicalprotectivemeasure',
-            name='is_removed',
-            field=models.BooleanField(default=False, verbose_name='削除'),
-        ),
-        migrations.AlterField(
-            model_name='historicalprovisionversion',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='historicalreminderday',
-            name='days',
-            field=models.PositiveSmallIntegerField(help_text='例：90', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(366)], verbose_name='満了の何日前'),
-        ),
-        migrations.AlterField(
-            model_name='historicalreminderday',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalretentionperiod',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalreviewcomment',
-            name='field',
-            field=models.CharField(max_length=60, verbose_name='欄の名称'),
-        ),
-        migrations.AlterField(
-            model_name='historicalreviewcomment',
-            name='place',
-            field=models.CharField(blank=True, max_length=120, verbose_name='欄・項目'),
-        ),
-        migrations.AlterField(
-            model_name='historicalreviewcomment',
-            name='wording',
-            field=models.TextField(blank=True, verbose_name='コメント時の記載'),
-        ),
-        migrations.AlterField(
-            model_name='historicalreviewcomment',
-            name='written_by',
-            field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='記入者'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsupervisionentry',
-            name='by_whom',
-            field=models.CharField(blank=True, max_length=100, verbose_name='実施者'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsupervisionentry',
-            name='on',
-            field=models.DateField(db_index=True, verbose_name='実施日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsurvey',
-            name='closed_on',
-            field=models.DateField(blank=True, null=True, verbose_name='締切日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsurveypolicy',
-            name='jump_percent',
-            field=models.PositiveSmallIntegerField(help_text='前年度の延べ人数と比べて、これを超える増減に理由を求めます。', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(1000)], verbose_name='理由を求める増減の割合（％）'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsurveypolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsurveyrow',
-            name='by_consent',
-            field=models.BooleanField(default=False, verbose_name='本人の同意のみによる'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsurveyrow',
-            name='ended_on',
-            field=models.DateField(blank=True, null=True, verbose_name='終了日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsurveyrow',
-            name='starts_on',
-            field=models.DateField(verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsurveysheet',
-            name='reminded_on',
-            field=models.DateField(blank=True, null=True, verbose_name='督促日'),
-        ),
-        migrations.AlterField(
-            model_name='inquiry',
-            name='asked_by',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='inquiries', to=settings.AUTH_USER_MODEL, verbose_name='照会者'),
-        ),
-        migrations.AlterField(
-            model_name='inquiry',
-            name='asking',
-            field=models.CharField(choices=[('office', '情報公開課'), ('department', '所管課'), ('provider', '提供課'), ('it', '情報政策課（技術確認）')], max_length=12, verbose_name='照会元'),
-        ),
-        migrations.AlterField(
-            model_name='inquiry',
-            name='place',
-            field=models.CharField(blank=True, max_length=120, verbose_name='欄・項目'),
-        ),
-        migrations.AlterField(
-            model_name='inquiryentry',
-            name='written_by',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='記入者'),
-        ),
-        migrations.AlterField(
-            model_name='linkageversion',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='outofpurposeuseversion',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='outsourcingversion',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='paper',
-            name='copied_from',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='copies', to='records.paper', verbose_name='複写元の資料'),
-        ),
-        migrations.AlterField(
-            model_name='paper',
-            name='is_removed',
-            field=models.BooleanField(default=False, verbose_name='削除'),
-        ),
-        migrations.AlterField(
-            model_name='paper',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='paperattachment',
-            name='is_omitted',
-            field=models.BooleanField(default=False, verbose_name='他の資料と同一のため省略'),
-        ),
-        migrations.AlterField(
-            model_name='paperattachment',
-            name='is_removed',
-            field=models.BooleanField(default=False, verbose_name='削除'),
-        ),
-        migrations.AlterField(
-            model_name='periodend',
-            name='told',
-            field=models.JSONField(blank=True, default=list, verbose_name='通知した時期'),
-        ),
-        migrations.AlterField(
-            model_name='protectivemeasure',
-            name='is_removed',
-            field=models.BooleanField(default=False, verbose_name='削除'),
-        ),
-        migrations.AlterField(
-            model_name='provisionversion',
-            name='position',
-            field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
-        ),
-        migrations.AlterField(
-            model_name='reminderday',
-            name='days',
-            field=models.PositiveSmallIntegerField(help_text='例：90', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(366)], verbose_name='満了の何日前'),
-        ),
-        migrations.AlterField(
-            model_name='reminderday',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='retentionperiod',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='reviewcomment',
-            name='field',
-            field=models.CharField(max_length=60, verbose_name='欄の名称'),
-        ),
-        migrations.AlterField(
-            model_name='reviewcomment',
-            name='place',
-            field=models.CharField(blank=True, max_length=120, verbose_name='欄・項目'),
-        ),
-        migrations.AlterField(
-            model_name='reviewcomment',
-            name='wording',
-            field=models.TextField(blank=True, verbose_name='コメント時の記載'),
-        ),
-        migrations.AlterField(
-            model_name='reviewcomment',
-            name='written_by',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='記入者'),
-        ),
-        migrations.AlterField(
-            model_name='supervisionentry',
-            name='by_whom',
-            field=models.CharField(blank=True, max_length=100, verbose_name='実施者'),
-        ),
-        migrations.AlterField(
-            model_name='supervisionentry',
-            name='on',
-            field=models.DateField(db_index=True, verbose_name='実施日'),
-        ),
-        migrations.AlterField(
-            model_name='survey',
-            name='closed_on',
-            field=models.DateField(blank=True, null=True, verbose_name='締切日'),
-        ),
-        migrations.AlterField(
-            model_name='surveypolicy',
-            name='jump_percent',
-            field=models.PositiveSmallIntegerField(help_text='前年度の延べ人数と比べて、これを超える増減に理由を求めます。', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(1000)], verbose_name='理由を求める増減の割合（％）'),
-        ),
-        migrations.AlterField(
-            model_name='surveypolicy',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='surveyrow',
-            name='by_consent',
-            field=models.BooleanField(default=False, verbose_name='本人の同意のみによる'),
-        ),
-        migrations.AlterField(
-            model_name='surveyrow',
-            name='ended_on',
-            field=models.DateField(blank=True, null=True, verbose_name='終了日'),
-        ),
-        migrations.AlterField(
-            model_name='surveyrow',
-            name='starts_on',
-            field=models.DateField(verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='surveysheet',
-            name='reminded_on',
-            field=models.DateField(blank=True, null=True, verbose_name='督促日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='criterion',
-            name='criterion_one_a_start',
-            constraint=models.UniqueConstraint(fields=('scope', 'article', 'number', 'valid_from'), name='criterion_one_a_start', violation_error_message='この類型には、適用開始日が同じ文言が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='criterion',
-            name='criterion_one_first',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('scope', 'article', 'number'), name='criterion_one_first', violation_error_message='この類型には、適用開始日のない文言が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='inquiry',
-            name='inquiry_not_to_oneself',
-            constraint=models.CheckConstraint(condition=models.Q(('asking', models.F('asked')), _negated=True), name='inquiry_not_to_oneself', violation_error_message='照会元と照会先は、別にしてください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='inquiry',
-            name='inquiry_provider_is_named',
-            constraint=models.CheckConstraint(condition=models.Q(('provider__isnull', False), models.Q(('asking', 'provider'), ('asked', 'provider'), _connector='OR', _negated=True), _connector='XOR'), name='inquiry_provider_is_named', violation_error_message='提供課との照会では、対象の課を選択してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='linkageversion',
-            name='linkageversion_one_without_end',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from__isnull', False), ('valid_to__isnull', True)), fields=('linkage',), name='linkageversion_one_without_end', violation_error_message='この記録には、終期のない版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='linkageversion',
-            name='linkageversion_one_start',
-            constraint=models.UniqueConstraint(fields=('linkage', 'valid_from'), name='linkageversion_one_start', violation_error_message='この記録には、効力発生日が同じ版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='linkageversion',
-            name='linkageversion_end_of_another',
-            constraint=models.CheckConstraint(condition=models.Q(('ends_on__isnull', True), models.Q(('replaces__isnull', False), ('valid_from__isnull', True)), _connector='OR'), name='linkageversion_end_of_another', violation_error_message='終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='linkageversion',
-            name='linkageversion_settled_has_start',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['decided', 'reported', 'notified', 'migrated']), _negated=True), ('valid_from__isnull', False), ('ends_on__isnull', False), _connector='OR'), name='linkageversion_settled_has_start', violation_error_message='決定、報告または届出には、効力発生日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='linkageversion',
-            name='linkageversion_in_force_by_decision',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_from__isnull', True), ('status__in', ['decided', 'reported', 'notified', 'migrated']), models.Q(('route', 'report'), ('status__in', ['accepted', 'scheduled'])), _connector='OR'), name='linkageversion_in_force_by_decision', violation_error_message='決定または受理の前は、効力発生日を設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outofpurposeuseversion',
-            name='outofpurposeuseversion_one_without_end',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from__isnull', False), ('valid_to__isnull', True)), fields=('use',), name='outofpurposeuseversion_one_without_end', violation_error_message='この記録には、終期のない版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outofpurposeuseversion',
-            name='outofpurposeuseversion_one_start',
-            constraint=models.UniqueConstraint(fields=('use', 'valid_from'), name='outofpurposeuseversion_one_start', violation_error_message='この記録には、効力発生日が同じ版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outofpurposeuseversion',
-            name='outofpurposeuseversion_end_of_another',
-            constraint=models.CheckConstraint(condition=models.Q(('ends_on__isnull', True), models.Q(('replaces__isnull', False), ('valid_from__isnull', True)), _connector='OR'), name='outofpurposeuseversion_end_of_another', violation_error_message='終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outofpurposeuseversion',
-            name='outofpurposeuseversion_settled_has_start',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['decided', 'reported', 'notified', 'migrated']), _negated=True), ('valid_from__isnull', False), ('ends_on__isnull', False), _connector='OR'), name='outofpurposeuseversion_settled_has_start', violation_error_message='決定、報告または届出には、効力発生日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outofpurposeuseversion',
-            name='outofpurposeuseversion_in_force_by_decision',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_from__isnull', True), ('status__in', ['decided', 'reported', 'notified', 'migrated']), models.Q(('route', 'report'), ('status__in', ['accepted', 'scheduled'])), _connector='OR'), name='outofpurposeuseversion_in_force_by_decision', violation_error_message='決定または受理の前は、効力発生日を設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outofpurposeuseversion',
-            name='outofpurposeuse_exactly_one_period',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['submitted', 'accepted', 'scheduled', 'decided', 'reported', 'notified', 'migrated', 'rejected']), _negated=True), models.Q(models.Q(('period_from__start', ''), _negated=True), models.Q(('period_to__end', ''), _negated=True), ('continues_from__start', '')), models.Q(('period_from__start', ''), ('period_to__start', ''), models.Q(('continues_from__start', ''), _negated=True)), _connector='OR'), name='outofpurposeuse_exactly_one_period', violation_error_message='期間と「以降継続」はどちらか一方のみ入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outsourcingversion',
-            name='outsourcingversion_one_without_end',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from__isnull', False), ('valid_to__isnull', True)), fields=('outsourcing',), name='outsourcingversion_one_without_end', violation_error_message='この記録には、終期のない版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outsourcingversion',
-            name='outsourcingversion_one_start',
-            constraint=models.UniqueConstraint(fields=('outsourcing', 'valid_from'), name='outsourcingversion_one_start', violation_error_message='この記録には、効力発生日が同じ版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outsourcingversion',
-            name='outsourcingversion_end_of_another',
-            constraint=models.CheckConstraint(condition=models.Q(('ends_on__isnull', True), models.Q(('replaces__isnull', False), ('valid_from__isnull', True)), _connector='OR'), name='outsourcingversion_end_of_another', violation_error_message='終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outsourcingversion',
-            name='outsourcingversion_settled_has_start',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['decided', 'reported', 'notified', 'migrated']), _negated=True), ('valid_from__isnull', False), ('ends_on__isnull', False), _connector='OR'), name='outsourcingversion_settled_has_start', violation_error_message='決定、報告または届出には、効力発生日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outsourcingversion',
-            name='outsourcingversion_in_force_by_decision',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_from__isnull', True), ('status__in', ['decided', 'reported', 'notified', 'migrated']), models.Q(('route', 'report'), ('status__in', ['accepted', 'scheduled'])), _connector='OR'), name='outsourcingversion_in_force_by_decision', violation_error_message='決定または受理の前は、効力発生日を設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outsourcingversion',
-            name='outsourcing_exactly_one_period',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['submitted', 'accepted', 'scheduled', 'decided', 'reported', 'notified', 'migrated', 'rejected']), _negated=True), models.Q(models.Q(('period_from__start', ''), _negated=True), models.Q(('period_to__end', ''), _negated=True), ('continues_from__start', '')), models.Q(('period_from__start', ''), ('period_to__start', ''), models.Q(('continues_from__start', ''), _negated=True)), _connector='OR'), name='outsourcing_exactly_one_period', violation_error_message='期間と「以降継続」はどちらか一方のみ入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='provisionversion',
-            name='provisionversion_one_without_end',
-            constraint=models.UniqueConstraint(condition=models.Q(('valid_from__isnull', False), ('valid_to__isnull', True)), fields=('provision',), name='provisionversion_one_without_end', violation_error_message='この記録には、終期のない版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='provisionversion',
-            name='provisionversion_one_start',
-            constraint=models.UniqueConstraint(fields=('provision', 'valid_from'), name='provisionversion_one_start', violation_error_message='この記録には、効力発生日が同じ版が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='provisionversion',
-            name='provisionversion_end_of_another',
-            constraint=models.CheckConstraint(condition=models.Q(('ends_on__isnull', True), models.Q(('replaces__isnull', False), ('valid_from__isnull', True)), _connector='OR'), name='provisionversion_end_of_another', violation_error_message='終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='provisionversion',
-            name='provisionversion_settled_has_start',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['decided', 'reported', 'notified', 'migrated']), _negated=True), ('valid_from__isnull', False), ('ends_on__isnull', False), _connector='OR'), name='provisionversion_settled_has_start', violation_error_message='決定、報告または届出には、効力発生日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='provisionversion',
-            name='provisionversion_in_force_by_decision',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_from__isnull', True), ('status__in', ['decided', 'reported', 'notified', 'migrated']), models.Q(('route', 'report'), ('status__in', ['accepted', 'scheduled'])), _connector='OR'), name='provisionversion_in_force_by_decision', violation_error_message='決定または受理の前は、効力発生日を設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='provisionversion',
-            name='provision_exactly_one_period',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['submitted', 'accepted', 'scheduled', 'decided', 'reported', 'notified', 'migrated', 'rejected']), _negated=True), models.Q(models.Q(('period_from__start', ''), _negated=True), models.Q(('period_to__end', ''), _negated=True), ('continues_from__start', '')), models.Q(('period_from__start', ''), ('period_to__start', ''), models.Q(('continues_from__start', ''), _negated=True)), _connector='OR'), name='provision_exactly_one_period', violation_error_message='期間と「以降継続」はどちらか一方のみ入力してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='retentionperiod',
-            name='retentionperiod_one_a_name',
-            constraint=models.UniqueConstraint(fields=('name',), name='retentionperiod_one_a_name', violation_error_message='この名称の区分は、既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='survey',
-            name='survey_closed_has_day',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('closed_on__isnull', True), ('status', 'open')), models.Q(('closed_on__gte', models.F('opened_on')), ('closed_on__isnull', False), ('status', 'closed')), _connector='OR'), name='survey_closed_has_day', violation_error_message='締め切った調査には、開始日以後の締切日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='surveypolicy',
-            name='surveypolicy_one_per_start',
-            constraint=models.UniqueConstraint(fields=('valid_from',), name='surveypolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='surveyrow',
-            name='surveyrow_of_one_record',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('provision__isnull', True), ('use__isnull', False)), models.Q(('provision__isnull', False), ('use__isnull', True)), _connector='OR'), name='surveyrow_of_one_record', violation_error_message='目的外利用または外部提供のいずれか一方を指定してください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='surveyrow',
-            name='surveyrow_ends_after_start',
-            constraint=models.CheckConstraint(condition=models.Q(('ended_on__isnull', True), ('ended_on__gte', models.F('starts_on')), _connector='OR'), name='surveyrow_ends_after_start', violation_error_message='終了日は、効力発生日より前にはできません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='surveysheet',
-            name='surveysheet_submitted_has_day',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'submitted'), ('submitted_on__isnull', False)), models.Q(models.Q(('status', 'submitted'), _negated=True), ('submitted_on__isnull', True)), _connector='OR'), name='surveysheet_submitted_has_day', violation_error_message='提出日は、提出済みの調査票にのみ設定できます。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='checkanswer',
+                name='answered_at',
+                field=models.DateTimeField(verbose_name='回答日時'),
+            ),
+            migrations.AlterField(
+                model_name='checkanswer',
+                name='answered_by',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='回答者'),
+            ),
+            migrations.AlterField(
+                model_name='checkanswer',
+                name='text_digest',
+                field=models.CharField(max_length=64, verbose_name='回答時の記載'),
+            ),
+            migrations.AlterField(
+                model_name='criterion',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='editbuffer',
+                name='base_lock',
+                field=models.PositiveIntegerField(verbose_name='元の保存回数'),
+            ),
+            migrations.AlterField(
+                model_name='historicalcheckanswer',
+                name='answered_at',
+                field=models.DateTimeField(verbose_name='回答日時'),
+            ),
+            migrations.AlterField(
+                model_name='historicalcheckanswer',
+                name='answered_by',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='回答者'),
+            ),
+            migrations.AlterField(
+                model_name='historicalcheckanswer',
+                name='text_digest',
+                field=models.CharField(max_length=64, verbose_name='回答時の記載'),
+            ),
+            migrations.AlterField(
+                model_name='historicalcriterion',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalinquiry',
+                name='asked_by',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='照会者'),
+            ),
+            migrations.AlterField(
+                model_name='historicalinquiry',
+                name='asking',
+                field=models.CharField(choices=[('office', '情報公開課'), ('department', '所管課'), ('provider', '提供課'), ('it', '情報政策課（技術確認）')], max_length=12, verbose_name='照会元'),
+            ),
+            migrations.AlterField(
+                model_name='historicalinquiry',
+                name='place',
+                field=models.CharField(blank=True, max_length=120, verbose_name='欄・項目'),
+            ),
+            migrations.AlterField(
+                model_name='historicalinquiryentry',
+                name='written_by',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='記入者'),
+            ),
+            migrations.AlterField(
+                model_name='historicallinkageversion',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='historicaloutofpurposeuseversion',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='historicaloutsourcingversion',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpaper',
+                name='copied_from',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='records.paper', verbose_name='複写元の資料'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpaper',
+                name='is_removed',
+                field=models.BooleanField(default=False, verbose_name='削除'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpaper',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpaperattachment',
+                name='is_omitted',
+                field=models.BooleanField(default=False, verbose_name='他の資料と同一のため省略'),
+            ),
+            migrations.AlterField(
+                model_name='historicalpaperattachment',
+                name='is_removed',
+                field=models.BooleanField(default=False, verbose_name='削除'),
+            ),
+            migrations.AlterField(
+                model_name='historicalperiodend',
+                name='told',
+                field=models.JSONField(blank=True, default=list, verbose_name='通知した時期'),
+            ),
+            migrations.AlterField(
+                model_name='historicalprotectivemeasure',
+                name='is_removed',
+                field=models.BooleanField(default=False, verbose_name='削除'),
+            ),
+            migrations.AlterField(
+                model_name='historicalprovisionversion',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='historicalreminderday',
+                name='days',
+                field=models.PositiveSmallIntegerField(help_text='例：90', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(366)], verbose_name='満了の何日前'),
+            ),
+            migrations.AlterField(
+                model_name='historicalreminderday',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalretentionperiod',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalreviewcomment',
+                name='field',
+                field=models.CharField(max_length=60, verbose_name='欄の名称'),
+            ),
+            migrations.AlterField(
+                model_name='historicalreviewcomment',
+                name='place',
+                field=models.CharField(blank=True, max_length=120, verbose_name='欄・項目'),
+            ),
+            migrations.AlterField(
+                model_name='historicalreviewcomment',
+                name='wording',
+                field=models.TextField(blank=True, verbose_name='コメント時の記載'),
+            ),
+            migrations.AlterField(
+                model_name='historicalreviewcomment',
+                name='written_by',
+                field=models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='記入者'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsupervisionentry',
+                name='by_whom',
+                field=models.CharField(blank=True, max_length=100, verbose_name='実施者'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsupervisionentry',
+                name='on',
+                field=models.DateField(db_index=True, verbose_name='実施日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsurvey',
+                name='closed_on',
+                field=models.DateField(blank=True, null=True, verbose_name='締切日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsurveypolicy',
+                name='jump_percent',
+                field=models.PositiveSmallIntegerField(help_text='前年度の延べ人数と比べて、これを超える増減に理由を求めます。', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(1000)], verbose_name='理由を求める増減の割合（％）'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsurveypolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsurveyrow',
+                name='by_consent',
+                field=models.BooleanField(default=False, verbose_name='本人の同意のみによる'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsurveyrow',
+                name='ended_on',
+                field=models.DateField(blank=True, null=True, verbose_name='終了日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsurveyrow',
+                name='starts_on',
+                field=models.DateField(verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsurveysheet',
+                name='reminded_on',
+                field=models.DateField(blank=True, null=True, verbose_name='督促日'),
+            ),
+            migrations.AlterField(
+                model_name='inquiry',
+                name='asked_by',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='inquiries', to=settings.AUTH_USER_MODEL, verbose_name='照会者'),
+            ),
+            migrations.AlterField(
+                model_name='inquiry',
+                name='asking',
+                field=models.CharField(choices=[('office', '情報公開課'), ('department', '所管課'), ('provider', '提供課'), ('it', '情報政策課（技術確認）')], max_length=12, verbose_name='照会元'),
+            ),
+            migrations.AlterField(
+                model_name='inquiry',
+                name='place',
+                field=models.CharField(blank=True, max_length=120, verbose_name='欄・項目'),
+            ),
+            migrations.AlterField(
+                model_name='inquiryentry',
+                name='written_by',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='記入者'),
+            ),
+            migrations.AlterField(
+                model_name='linkageversion',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='outofpurposeuseversion',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='outsourcingversion',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='paper',
+                name='copied_from',
+                field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='copies', to='records.paper', verbose_name='複写元の資料'),
+            ),
+            migrations.AlterField(
+                model_name='paper',
+                name='is_removed',
+                field=models.BooleanField(default=False, verbose_name='削除'),
+            ),
+            migrations.AlterField(
+                model_name='paper',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='paperattachment',
+                name='is_omitted',
+                field=models.BooleanField(default=False, verbose_name='他の資料と同一のため省略'),
+            ),
+            migrations.AlterField(
+                model_name='paperattachment',
+                name='is_removed',
+                field=models.BooleanField(default=False, verbose_name='削除'),
+            ),
+            migrations.AlterField(
+                model_name='periodend',
+                name='told',
+                field=models.JSONField(blank=True, default=list, verbose_name='通知した時期'),
+            ),
+            migrations.AlterField(
+                model_name='protectivemeasure',
+                name='is_removed',
+                field=models.BooleanField(default=False, verbose_name='削除'),
+            ),
+            migrations.AlterField(
+                model_name='provisionversion',
+                name='position',
+                field=models.PositiveSmallIntegerField(default=0, verbose_name='案件内の順序'),
+            ),
+            migrations.AlterField(
+                model_name='reminderday',
+                name='days',
+                field=models.PositiveSmallIntegerField(help_text='例：90', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(366)], verbose_name='満了の何日前'),
+            ),
+            migrations.AlterField(
+                model_name='reminderday',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='retentionperiod',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='reviewcomment',
+                name='field',
+                field=models.CharField(max_length=60, verbose_name='欄の名称'),
+            ),
+            migrations.AlterField(
+                model_name='reviewcomment',
+                name='place',
+                field=models.CharField(blank=True, max_length=120, verbose_name='欄・項目'),
+            ),
+            migrations.AlterField(
+                model_name='reviewcomment',
+                name='wording',
+                field=models.TextField(blank=True, verbose_name='コメント時の記載'),
+            ),
+            migrations.AlterField(
+                model_name='reviewcomment',
+                name='written_by',
+                field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='記入者'),
+            ),
+            migrations.AlterField(
+                model_name='supervisionentry',
+                name='by_whom',
+                field=models.CharField(blank=True, max_length=100, verbose_name='実施者'),
+            ),
+            migrations.AlterField(
+                model_name='supervisionentry',
+                name='on',
+                field=models.DateField(db_index=True, verbose_name='実施日'),
+            ),
+            migrations.AlterField(
+                model_name='survey',
+                name='closed_on',
+                field=models.DateField(blank=True, null=True, verbose_name='締切日'),
+            ),
+            migrations.AlterField(
+                model_name='surveypolicy',
+                name='jump_percent',
+                field=models.PositiveSmallIntegerField(help_text='前年度の延べ人数と比べて、これを超える増減に理由を求めます。', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(1000)], verbose_name='理由を求める増減の割合（％）'),
+            ),
+            migrations.AlterField(
+                model_name='surveypolicy',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='surveyrow',
+                name='by_consent',
+                field=models.BooleanField(default=False, verbose_name='本人の同意のみによる'),
+            ),
+            migrations.AlterField(
+                model_name='surveyrow',
+                name='ended_on',
+                field=models.DateField(blank=True, null=True, verbose_name='終了日'),
+            ),
+            migrations.AlterField(
+                model_name='surveyrow',
+                name='starts_on',
+                field=models.DateField(verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='surveysheet',
+                name='reminded_on',
+                field=models.DateField(blank=True, null=True, verbose_name='督促日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='criterion',
+                name='criterion_one_a_start',
+                constraint=models.UniqueConstraint(fields=('scope', 'article', 'number', 'valid_from'), name='criterion_one_a_start', violation_error_message='この類型には、適用開始日が同じ文言が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='criterion',
+                name='criterion_one_first',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from', None)), fields=('scope', 'article', 'number'), name='criterion_one_first', violation_error_message='この類型には、適用開始日のない文言が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='inquiry',
+                name='inquiry_not_to_oneself',
+                constraint=models.CheckConstraint(condition=models.Q(('asking', models.F('asked')), _negated=True), name='inquiry_not_to_oneself', violation_error_message='照会元と照会先は、別にしてください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='inquiry',
+                name='inquiry_provider_is_named',
+                constraint=models.CheckConstraint(condition=models.Q(('provider__isnull', False), models.Q(('asking', 'provider'), ('asked', 'provider'), _connector='OR', _negated=True), _connector='XOR'), name='inquiry_provider_is_named', violation_error_message='提供課との照会では、対象の課を選択してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='linkageversion',
+                name='linkageversion_one_without_end',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from__isnull', False), ('valid_to__isnull', True)), fields=('linkage',), name='linkageversion_one_without_end', violation_error_message='この記録には、終期のない版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='linkageversion',
+                name='linkageversion_one_start',
+                constraint=models.UniqueConstraint(fields=('linkage', 'valid_from'), name='linkageversion_one_start', violation_error_message='この記録には、効力発生日が同じ版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='linkageversion',
+                name='linkageversion_end_of_another',
+                constraint=models.CheckConstraint(condition=models.Q(('ends_on__isnull', True), models.Q(('replaces__isnull', False), ('valid_from__isnull', True)), _connector='OR'), name='linkageversion_end_of_another', violation_error_message='終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='linkageversion',
+                name='linkageversion_settled_has_start',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['decided', 'reported', 'notified', 'migrated']), _negated=True), ('valid_from__isnull', False), ('ends_on__isnull', False), _connector='OR'), name='linkageversion_settled_has_start', violation_error_message='決定、報告または届出には、効力発生日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='linkageversion',
+                name='linkageversion_in_force_by_decision',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_from__isnull', True), ('status__in', ['decided', 'reported', 'notified', 'migrated']), models.Q(('route', 'report'), ('status__in', ['accepted', 'scheduled'])), _connector='OR'), name='linkageversion_in_force_by_decision', violation_error_message='決定または受理の前は、効力発生日を設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outofpurposeuseversion',
+                name='outofpurposeuseversion_one_without_end',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from__isnull', False), ('valid_to__isnull', True)), fields=('use',), name='outofpurposeuseversion_one_without_end', violation_error_message='この記録には、終期のない版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outofpurposeuseversion',
+                name='outofpurposeuseversion_one_start',
+                constraint=models.UniqueConstraint(fields=('use', 'valid_from'), name='outofpurposeuseversion_one_start', violation_error_message='この記録には、効力発生日が同じ版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outofpurposeuseversion',
+                name='outofpurposeuseversion_end_of_another',
+                constraint=models.CheckConstraint(condition=models.Q(('ends_on__isnull', True), models.Q(('replaces__isnull', False), ('valid_from__isnull', True)), _connector='OR'), name='outofpurposeuseversion_end_of_another', violation_error_message='終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outofpurposeuseversion',
+                name='outofpurposeuseversion_settled_has_start',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['decided', 'reported', 'notified', 'migrated']), _negated=True), ('valid_from__isnull', False), ('ends_on__isnull', False), _connector='OR'), name='outofpurposeuseversion_settled_has_start', violation_error_message='決定、報告または届出には、効力発生日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outofpurposeuseversion',
+                name='outofpurposeuseversion_in_force_by_decision',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_from__isnull', True), ('status__in', ['decided', 'reported', 'notified', 'migrated']), models.Q(('route', 'report'), ('status__in', ['accepted', 'scheduled'])), _connector='OR'), name='outofpurposeuseversion_in_force_by_decision', violation_error_message='決定または受理の前は、効力発生日を設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outofpurposeuseversion',
+                name='outofpurposeuse_exactly_one_period',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['submitted', 'accepted', 'scheduled', 'decided', 'reported', 'notified', 'migrated', 'rejected']), _negated=True), models.Q(models.Q(('period_from__start', ''), _negated=True), models.Q(('period_to__end', ''), _negated=True), ('continues_from__start', '')), models.Q(('period_from__start', ''), ('period_to__start', ''), models.Q(('continues_from__start', ''), _negated=True)), _connector='OR'), name='outofpurposeuse_exactly_one_period', violation_error_message='期間と「以降継続」はどちらか一方のみ入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outsourcingversion',
+                name='outsourcingversion_one_without_end',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from__isnull', False), ('valid_to__isnull', True)), fields=('outsourcing',), name='outsourcingversion_one_without_end', violation_error_message='この記録には、終期のない版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outsourcingversion',
+                name='outsourcingversion_one_start',
+                constraint=models.UniqueConstraint(fields=('outsourcing', 'valid_from'), name='outsourcingversion_one_start', violation_error_message='この記録には、効力発生日が同じ版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outsourcingversion',
+                name='outsourcingversion_end_of_another',
+                constraint=models.CheckConstraint(condition=models.Q(('ends_on__isnull', True), models.Q(('replaces__isnull', False), ('valid_from__isnull', True)), _connector='OR'), name='outsourcingversion_end_of_another', violation_error_message='終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outsourcingversion',
+                name='outsourcingversion_settled_has_start',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['decided', 'reported', 'notified', 'migrated']), _negated=True), ('valid_from__isnull', False), ('ends_on__isnull', False), _connector='OR'), name='outsourcingversion_settled_has_start', violation_error_message='決定、報告または届出には、効力発生日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outsourcingversion',
+                name='outsourcingversion_in_force_by_decision',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_from__isnull', True), ('status__in', ['decided', 'reported', 'notified', 'migrated']), models.Q(('route', 'report'), ('status__in', ['accepted', 'scheduled'])), _connector='OR'), name='outsourcingversion_in_force_by_decision', violation_error_message='決定または受理の前は、効力発生日を設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outsourcingversion',
+                name='outsourcing_exactly_one_period',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['submitted', 'accepted', 'scheduled', 'decided', 'reported', 'notified', 'migrated', 'rejected']), _negated=True), models.Q(models.Q(('period_from__start', ''), _negated=True), models.Q(('period_to__end', ''), _negated=True), ('continues_from__start', '')), models.Q(('period_from__start', ''), ('period_to__start', ''), models.Q(('continues_from__start', ''), _negated=True)), _connector='OR'), name='outsourcing_exactly_one_period', violation_error_message='期間と「以降継続」はどちらか一方のみ入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='provisionversion',
+                name='provisionversion_one_without_end',
+                constraint=models.UniqueConstraint(condition=models.Q(('valid_from__isnull', False), ('valid_to__isnull', True)), fields=('provision',), name='provisionversion_one_without_end', violation_error_message='この記録には、終期のない版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='provisionversion',
+                name='provisionversion_one_start',
+                constraint=models.UniqueConstraint(fields=('provision', 'valid_from'), name='provisionversion_one_start', violation_error_message='この記録には、効力発生日が同じ版が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='provisionversion',
+                name='provisionversion_end_of_another',
+                constraint=models.CheckConstraint(condition=models.Q(('ends_on__isnull', True), models.Q(('replaces__isnull', False), ('valid_from__isnull', True)), _connector='OR'), name='provisionversion_end_of_another', violation_error_message='終了の記録票には、終了の対象となる記録票が必要です。効力発生日は設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='provisionversion',
+                name='provisionversion_settled_has_start',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['decided', 'reported', 'notified', 'migrated']), _negated=True), ('valid_from__isnull', False), ('ends_on__isnull', False), _connector='OR'), name='provisionversion_settled_has_start', violation_error_message='決定、報告または届出には、効力発生日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='provisionversion',
+                name='provisionversion_in_force_by_decision',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_from__isnull', True), ('status__in', ['decided', 'reported', 'notified', 'migrated']), models.Q(('route', 'report'), ('status__in', ['accepted', 'scheduled'])), _connector='OR'), name='provisionversion_in_force_by_decision', violation_error_message='決定または受理の前は、効力発生日を設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='provisionversion',
+                name='provision_exactly_one_period',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['submitted', 'accepted', 'scheduled', 'decided', 'reported', 'notified', 'migrated', 'rejected']), _negated=True), models.Q(models.Q(('period_from__start', ''), _negated=True), models.Q(('period_to__end', ''), _negated=True), ('continues_from__start', '')), models.Q(('period_from__start', ''), ('period_to__start', ''), models.Q(('continues_from__start', ''), _negated=True)), _connector='OR'), name='provision_exactly_one_period', violation_error_message='期間と「以降継続」はどちらか一方のみ入力してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='retentionperiod',
+                name='retentionperiod_one_a_name',
+                constraint=models.UniqueConstraint(fields=('name',), name='retentionperiod_one_a_name', violation_error_message='この名称の区分は、既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='survey',
+                name='survey_closed_has_day',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('closed_on__isnull', True), ('status', 'open')), models.Q(('closed_on__gte', models.F('opened_on')), ('closed_on__isnull', False), ('status', 'closed')), _connector='OR'), name='survey_closed_has_day', violation_error_message='締め切った調査には、開始日以後の締切日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='surveypolicy',
+                name='surveypolicy_one_per_start',
+                constraint=models.UniqueConstraint(fields=('valid_from',), name='surveypolicy_one_per_start', violation_error_message='適用開始日が同じ方針が既にあります。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='surveyrow',
+                name='surveyrow_of_one_record',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('provision__isnull', True), ('use__isnull', False)), models.Q(('provision__isnull', False), ('use__isnull', True)), _connector='OR'), name='surveyrow_of_one_record', violation_error_message='目的外利用または外部提供のいずれか一方を指定してください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='surveyrow',
+                name='surveyrow_ends_after_start',
+                constraint=models.CheckConstraint(condition=models.Q(('ended_on__isnull', True), ('ended_on__gte', models.F('starts_on')), _connector='OR'), name='surveyrow_ends_after_start', violation_error_message='終了日は、効力発生日より前にはできません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='surveysheet',
+                name='surveysheet_submitted_has_day',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'submitted'), ('submitted_on__isnull', False)), models.Q(models.Q(('status', 'submitted'), _negated=True), ('submitted_on__isnull', True)), _connector='OR'), name='surveysheet_submitted_has_day', violation_error_message='提出日は、提出済みの調査票にのみ設定できます。'),
+            ),
+        ]),
     ]

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -12,114 +14,116 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='historicallinkageversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='historicallinkageversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaloutofpurposeuseversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaloutofpurposeuseversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaloutsourcingversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='historicaloutsourcingversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalperiodend',
-            name='until',
-            field=models.DateField(verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalprovisionversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalprovisionversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='linkageversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='linkageversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='outofpurposeuseversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='outofpurposeuseversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='outsourcingversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='outsourcingversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='periodend',
-            name='until',
-            field=models.DateField(verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='provisionversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='provisionversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='linkageversion',
-            name='linkageversion_period_is_not_empty',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='linkageversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outofpurposeuseversion',
-            name='outofpurposeuseversion_period_is_not_empty',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='outofpurposeuseversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='outsourcingversion',
-            name='outsourcingversion_period_is_not_empty',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='outsourcingversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='provisionversion',
-            name='provisionversion_period_is_not_empty',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='provisionversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='historicallinkageversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='historicallinkageversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaloutofpurposeuseversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaloutofpurposeuseversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaloutsourcingversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='historicaloutsourcingversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalperiodend',
+                name='until',
+                field=models.DateField(verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalprovisionversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalprovisionversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='linkageversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='linkageversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='outofpurposeuseversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='outofpurposeuseversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='outsourcingversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='outsourcingversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='periodend',
+                name='until',
+                field=models.DateField(verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='provisionversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='provisionversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='linkageversion',
+                name='linkageversion_period_is_not_empty',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='linkageversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outofpurposeuseversion',
+                name='outofpurposeuseversion_period_is_not_empty',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='outofpurposeuseversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='outsourcingversion',
+                name='outsourcingversion_period_is_not_empty',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='outsourcingversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='provisionversion',
+                name='provisionversion_period_is_not_empty',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='provisionversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
+            ),
+        ]),
     ]

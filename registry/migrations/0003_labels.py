@@ -3,6 +3,8 @@
 import common.business_number
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -12,39 +14,41 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='activity',
-            name='number',
-            field=models.CharField(blank=True, error_messages={'unique': 'この業務登録番号は、他の業務で使用されています。'}, max_length=20, null=True, unique=True, validators=[common.business_number.validate_business_number], verbose_name='業務登録番号'),
-        ),
-        migrations.AlterField(
-            model_name='activityversion',
-            name='responsible',
-            field=models.CharField(blank=True, help_text='職名のみを入力します。', max_length=100, verbose_name='個人情報保護管理責任者'),
-        ),
-        migrations.AlterField(
-            model_name='historicalactivity',
-            name='number',
-            field=models.CharField(blank=True, db_index=True, error_messages={'unique': 'この業務登録番号は、他の業務で使用されています。'}, max_length=20, null=True, validators=[common.business_number.validate_business_number], verbose_name='業務登録番号'),
-        ),
-        migrations.AlterField(
-            model_name='historicalactivityversion',
-            name='responsible',
-            field=models.CharField(blank=True, help_text='職名のみを入力します。', max_length=100, verbose_name='個人情報保護管理責任者'),
-        ),
-        migrations.AlterConstraint(
-            model_name='activityversion',
-            name='activityversion_registered_has_start',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'registered'), _negated=True), ('valid_from__isnull', False), _connector='OR'), name='activityversion_registered_has_start', violation_error_message='登録には、効力発生日が必要です。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='activityversion',
-            name='activityversion_withdrawn_never_was',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'withdrawn'), _negated=True), ('valid_from__isnull', True), _connector='OR'), name='activityversion_withdrawn_never_was', violation_error_message='取り下げた登録には、効力発生日を設定できません。'),
-        ),
-        migrations.AlterConstraint(
-            model_name='activityversion',
-            name='activityversion_persons_in_order',
-            constraint=models.CheckConstraint(condition=models.Q(('persons_lowest__isnull', True), ('persons_highest__isnull', True), ('persons_lowest__lte', models.F('persons_highest')), _connector='OR'), name='activityversion_persons_in_order', violation_error_message='人数の範囲は、下限、上限の順に入力してください。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='activity',
+                name='number',
+                field=models.CharField(blank=True, error_messages={'unique': 'この業務登録番号は、他の業務で使用されています。'}, max_length=20, null=True, unique=True, validators=[common.business_number.validate_business_number], verbose_name='業務登録番号'),
+            ),
+            migrations.AlterField(
+                model_name='activityversion',
+                name='responsible',
+                field=models.CharField(blank=True, help_text='職名のみを入力します。', max_length=100, verbose_name='個人情報保護管理責任者'),
+            ),
+            migrations.AlterField(
+                model_name='historicalactivity',
+                name='number',
+                field=models.CharField(blank=True, db_index=True, error_messages={'unique': 'この業務登録番号は、他の業務で使用されています。'}, max_length=20, null=True, validators=[common.business_number.validate_business_number], verbose_name='業務登録番号'),
+            ),
+            migrations.AlterField(
+                model_name='historicalactivityversion',
+                name='responsible',
+                field=models.CharField(blank=True, help_text='職名のみを入力します。', max_length=100, verbose_name='個人情報保護管理責任者'),
+            ),
+            migrations.AlterConstraint(
+                model_name='activityversion',
+                name='activityversion_registered_has_start',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'registered'), _negated=True), ('valid_from__isnull', False), _connector='OR'), name='activityversion_registered_has_start', violation_error_message='登録には、効力発生日が必要です。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='activityversion',
+                name='activityversion_withdrawn_never_was',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('status', 'withdrawn'), _negated=True), ('valid_from__isnull', True), _connector='OR'), name='activityversion_withdrawn_never_was', violation_error_message='取り下げた登録には、効力発生日を設定できません。'),
+            ),
+            migrations.AlterConstraint(
+                model_name='activityversion',
+                name='activityversion_persons_in_order',
+                constraint=models.CheckConstraint(condition=models.Q(('persons_lowest__isnull', True), ('persons_highest__isnull', True), ('persons_lowest__lte', models.F('persons_highest')), _connector='OR'), name='activityversion_persons_in_order', violation_error_message='人数の範囲は、下限、上限の順に入力してください。'),
+            ),
+        ]),
     ]

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -11,39 +13,41 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='activityscan',
-            name='is_removed',
-            field=models.BooleanField(default=False, verbose_name='削除'),
-        ),
-        migrations.AlterField(
-            model_name='activityversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='activityversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalactivityscan',
-            name='is_removed',
-            field=models.BooleanField(default=False, verbose_name='削除'),
-        ),
-        migrations.AlterField(
-            model_name='historicalactivityversion',
-            name='valid_from',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalactivityversion',
-            name='valid_to',
-            field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
-        ),
-        migrations.AlterConstraint(
-            model_name='activityversion',
-            name='activityversion_period_is_not_empty',
-            constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='activityversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='activityscan',
+                name='is_removed',
+                field=models.BooleanField(default=False, verbose_name='削除'),
+            ),
+            migrations.AlterField(
+                model_name='activityversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='activityversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalactivityscan',
+                name='is_removed',
+                field=models.BooleanField(default=False, verbose_name='削除'),
+            ),
+            migrations.AlterField(
+                model_name='historicalactivityversion',
+                name='valid_from',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='効力発生日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalactivityversion',
+                name='valid_to',
+                field=models.DateField(blank=True, db_index=True, null=True, verbose_name='失効日'),
+            ),
+            migrations.AlterConstraint(
+                model_name='activityversion',
+                name='activityversion_period_is_not_empty',
+                constraint=models.CheckConstraint(condition=models.Q(('valid_to__isnull', True), models.Q(('valid_from__isnull', False), ('valid_to__gt', models.F('valid_from'))), _connector='OR'), name='activityversion_period_is_not_empty', violation_error_message='失効日は、効力発生日より後の日にしてください。'),
+            ),
+        ]),
     ]

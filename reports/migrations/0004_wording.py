@@ -3,6 +3,8 @@
 import django.core.validators
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -11,47 +13,49 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name='commissionmatter',
-            options={'verbose_name': '個人情報保護委員会対応', 'verbose_name_plural': '個人情報保護委員会対応'},
-        ),
-        migrations.AlterModelOptions(
-            name='historicalcommissionmatter',
-            options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 個人情報保護委員会対応', 'verbose_name_plural': 'historical 個人情報保護委員会対応'},
-        ),
-        migrations.AlterField(
-            model_name='annualreport',
-            name='issued_on',
-            field=models.DateField(blank=True, null=True, verbose_name='発行日'),
-        ),
-        migrations.AlterField(
-            model_name='annualreport',
-            name='remark',
-            field=models.TextField(blank=True, help_text='検算が一致しないまま発行する場合の理由。', validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='注記'),
-        ),
-        migrations.AlterField(
-            model_name='carriedoveryear',
-            name='source',
-            field=models.CharField(blank=True, help_text='資料の名称など。運用状況の注に掲載します。', max_length=200, verbose_name='出典'),
-        ),
-        migrations.AlterField(
-            model_name='historicalannualreport',
-            name='issued_on',
-            field=models.DateField(blank=True, null=True, verbose_name='発行日'),
-        ),
-        migrations.AlterField(
-            model_name='historicalannualreport',
-            name='remark',
-            field=models.TextField(blank=True, help_text='検算が一致しないまま発行する場合の理由。', validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='注記'),
-        ),
-        migrations.AlterField(
-            model_name='historicalcarriedoveryear',
-            name='source',
-            field=models.CharField(blank=True, help_text='資料の名称など。運用状況の注に掲載します。', max_length=200, verbose_name='出典'),
-        ),
-        migrations.AlterConstraint(
-            model_name='annualreport',
-            name='annualreport_issued_is_whole',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('issued_on__isnull', False), ('printed__isnull', False), ('status', 'issued')), models.Q(('issued_on__isnull', True), ('printed__isnull', True), ('status', 'draft')), _connector='OR'), name='annualreport_issued_is_whole', violation_error_message='発行した運用状況には、発行日と内容が必要です。'),
-        ),
+        Relabel([
+            migrations.AlterModelOptions(
+                name='commissionmatter',
+                options={'verbose_name': '個人情報保護委員会対応', 'verbose_name_plural': '個人情報保護委員会対応'},
+            ),
+            migrations.AlterModelOptions(
+                name='historicalcommissionmatter',
+                options={'get_latest_by': ('history_date', 'history_id'), 'ordering': ('-history_date', '-history_id'), 'verbose_name': 'historical 個人情報保護委員会対応', 'verbose_name_plural': 'historical 個人情報保護委員会対応'},
+            ),
+            migrations.AlterField(
+                model_name='annualreport',
+                name='issued_on',
+                field=models.DateField(blank=True, null=True, verbose_name='発行日'),
+            ),
+            migrations.AlterField(
+                model_name='annualreport',
+                name='remark',
+                field=models.TextField(blank=True, help_text='検算が一致しないまま発行する場合の理由。', validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='注記'),
+            ),
+            migrations.AlterField(
+                model_name='carriedoveryear',
+                name='source',
+                field=models.CharField(blank=True, help_text='資料の名称など。運用状況の注に掲載します。', max_length=200, verbose_name='出典'),
+            ),
+            migrations.AlterField(
+                model_name='historicalannualreport',
+                name='issued_on',
+                field=models.DateField(blank=True, null=True, verbose_name='発行日'),
+            ),
+            migrations.AlterField(
+                model_name='historicalannualreport',
+                name='remark',
+                field=models.TextField(blank=True, help_text='検算が一致しないまま発行する場合の理由。', validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='注記'),
+            ),
+            migrations.AlterField(
+                model_name='historicalcarriedoveryear',
+                name='source',
+                field=models.CharField(blank=True, help_text='資料の名称など。運用状況の注に掲載します。', max_length=200, verbose_name='出典'),
+            ),
+            migrations.AlterConstraint(
+                model_name='annualreport',
+                name='annualreport_issued_is_whole',
+                constraint=models.CheckConstraint(condition=models.Q(models.Q(('issued_on__isnull', False), ('printed__isnull', False), ('status', 'issued')), models.Q(('issued_on__isnull', True), ('printed__isnull', True), ('status', 'draft')), _connector='OR'), name='annualreport_issued_is_whole', violation_error_message='発行した運用状況には、発行日と内容が必要です。'),
+            ),
+        ]),
     ]

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -10,9 +12,11 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='searchdocument',
-            name='audience',
-            field=models.CharField(choices=[('staff', '職員'), ('public', '一般公開'), ('draft', '手続中の版の閲覧者')], max_length=8, verbose_name='閲覧範囲'),
-        ),
+        Relabel([
+            migrations.AlterField(
+                model_name='searchdocument',
+                name='audience',
+                field=models.CharField(choices=[('staff', '職員'), ('public', '一般公開'), ('draft', '手続中の版の閲覧者')], max_length=8, verbose_name='閲覧範囲'),
+            ),
+        ]),
     ]

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -10,27 +12,29 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterModelOptions(
-            name='formbuffer',
-            options={'verbose_name': '入力画面の一時保存', 'verbose_name_plural': '入力画面の一時保存'},
-        ),
-        migrations.AlterModelOptions(
-            name='sharednote',
-            options={'verbose_name': '一時データ', 'verbose_name_plural': '一時データ'},
-        ),
-        migrations.AlterField(
-            model_name='formbuffer',
-            name='opening',
-            field=models.CharField(max_length=20, verbose_name='画面の識別子'),
-        ),
-        migrations.AlterField(
-            model_name='historicalsecondfactorrule',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
-        migrations.AlterField(
-            model_name='secondfactorrule',
-            name='valid_from',
-            field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
-        ),
+        Relabel([
+            migrations.AlterModelOptions(
+                name='formbuffer',
+                options={'verbose_name': '入力画面の一時保存', 'verbose_name_plural': '入力画面の一時保存'},
+            ),
+            migrations.AlterModelOptions(
+                name='sharednote',
+                options={'verbose_name': '一時データ', 'verbose_name_plural': '一時データ'},
+            ),
+            migrations.AlterField(
+                model_name='formbuffer',
+                name='opening',
+                field=models.CharField(max_length=20, verbose_name='画面の識別子'),
+            ),
+            migrations.AlterField(
+                model_name='historicalsecondfactorrule',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+            migrations.AlterField(
+                model_name='secondfactorrule',
+                name='valid_from',
+                field=models.DateField(blank=True, help_text='空欄の場合は、開始日を限定しません。', null=True, verbose_name='適用開始日'),
+            ),
+        ]),
     ]

@@ -166,6 +166,7 @@ EXCUSED = {
     "record_all_present": "answers a POST and leads to the attendance",
     "record_exception": "the board of the day, refused: tests/councils/test_running_pages.py",
     "send_minutes": "answers a POST and leads to the 要録",
+    "publish_yearly_table": "answers a POST and leads to the table",
     "publish_minutes": "answers a POST and leads to the 要録",
     "arrange_agenda": "answers a POST and leads to the board",
     "print_agenda": "a PDF",

@@ -43,7 +43,7 @@ def test_a_file_with_errors_is_corrected_and_stands_in_the_list(ward):
     page.get_by_role("button", name="内容を確認").click()
     page.get_by_role("button", name="この内容で取り込む（新規2件、変更0件）").click()
     expect(page.get_by_role("status").filter(has_text="取り込みました")).to_contain_text("新規2件、変更0件")
-    page.get_by_role("link", name="業務登録の一覧を見る").click()
+    page.get_by_role("link", name="業務登録の一覧へ").click()
     page.get_by_role("searchbox", name=re.compile("番号")).fill("1309-02")
     page.keyboard.press("Enter")
     expect(page.get_by_role("row").filter(has_text="通学路の点検に関する業務")).to_have_count(1)

@@ -43,6 +43,7 @@ ALLOWED_WRITES = {
     "exchange/applying.py": {"bulk_create"},  # ImportRow, exempt above
     "history/bulk.py": {"bulk_create"},  # leaves the history rows itself
     "notices/services.py": {"update"},  # Notice, exempt above
+    "home/demo/loading.py": {"update"},  # Notice, exempt above
     "bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
     "organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
     "records/buffering.py": {"update_or_create"},  # EditBuffer, exempt above

@@ -59,7 +59,7 @@ def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(dep
     [
         ({"text": ""}, "本文を入力してください"),
         ({"title": ""}, "件名を入力してください"),
-        ({"due_on": "R3.1.1"}, "以後の日にしてください"),
+        ({"due_on": "R3.1.1"}, "本日以降の日にしてください"),
         ({"due_on": ""}, "回答期限を入力してください"),
         ({"names": ""}, "照会先がありません"),
         ({"names": "あ" * 201}, "200文字以内"),

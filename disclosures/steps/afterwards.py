@@ -129,7 +129,7 @@ def recipients(progress: Progress) -> Iterator[Step]:
 def closing(progress: Progress) -> Iterator[Step]:
     """終了, and after the retention period the erasure."""
     case = progress.case
-    if progress.is_closed:
+    if case.closed_on is not None:
         yield Step("終了", done=True, note=day_text(case.closed_on))
         if first := erasable_from(case):
             yield _erasure(progress, f"保存年限は{case.retention_years}年です。{day_text(first)}から消去できます。")

@@ -60,7 +60,7 @@ def register_erasure() -> None:
             context=context,
             form_date=lambda erasure: erasure.case.erased_on,
             label=str,
-            part_labels={"certifier": "証明者"},
+            part_labels={"certifier": "証明者", "issuer": "長の職名と氏名"},
         )
     )
     issued.register(CODE, issued_on=lambda erasure: erasure.case.erased_on, numbers_unkept=True)

@@ -1,6 +1,7 @@
 """はじめの画面のうち、個人情報ファイル: what was submitted, what came back, what the law still asks for (令第21条)."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -8,6 +9,7 @@ from django.db.models import Count, F, Q, QuerySet, Window
 from django.db.models.functions import RowNumber
 from django.urls import reverse
 
+from common.municipality import localize
 from file_register import duties
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
@@ -17,6 +19,7 @@ from organization import rules
 from organization.models import Role, User
 
 DUTIES, TO_REGISTER, DRAFTS = "file_duties", "files_to_register", "file_drafts"
+AT_THE_OFFICE = "files_at_the_office"
 BY_STATUS = {FileStatus.REGISTERED: DUTIES, FileStatus.SUBMITTED: TO_REGISTER, FileStatus.DRAFT: DRAFTS}
 TITLES = {
     DUTIES: ("個人情報ファイル", "確認", "duty=1"),
@@ -35,7 +38,32 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     rows: dict[str, list[Any]] = {}
     for row in _FIRST.get((today, rules.reach(user)), lambda: list(_rows(user, today))):
         rows.setdefault(BY_STATUS[row.status], []).append(row)
-    return [_group(code, rows[code], user, today) for code in TITLES if code in rows]
+    if Role.OFFICE not in user.roles_today:
+        own_duties = rows.pop(DUTIES, [])
+        return [*_of_a_department(own_duties, user, today), *_groups(rows, today)]
+    return _groups(rows, today)
+
+
+def _groups(rows: dict[str, list[Any]], today: date) -> list[Group]:
+    return [_group(code, rows[code], today) for code in TITLES if code in rows]
+
+
+def _of_a_department(versions: list[Any], user: User, today: date) -> list[Group]:
+    """The duties that the department can do itself, and apart from them those that wait for the office."""
+    own, others = [], []
+    for version in versions:
+        row, (_, duty) = _duty_row(version, today), duties.judged(version, day=today)
+        if duty is None or rules.may(user, duty.kind.value):
+            own.append(row)
+        else:
+            detail = f"{localize('情報公開課が個人情報ファイル簿の')}{duty.kind.label}を行います。"
+            others.append(replace(row, detail=detail, state="accepted", state_words=f"{duty.kind.label}待ち"))
+    title, action, _ = TITLES[DUTIES]
+    found = [
+        Group(DUTIES, title, "", action, own, len(own)),
+        Group(AT_THE_OFFICE, title, "", "開く", others, len(others)),
+    ]
+    return [group for group in found if group.total]
 
 
 def _rows(user: User, today: date) -> QuerySet:
@@ -54,20 +82,20 @@ def _rows(user: User, today: date) -> QuerySet:
         total_rows=Window(Count("pk"), partition_by=F("status")),
         place=Window(RowNumber(), partition_by=F("status"), order_by=order),
     )
-    return numbered.filter(waits).filter(place__lte=SHOWN).order_by("place")
+    found = numbered.filter(waits).order_by("place")
+    # A department has few files, and its duties are told apart one by one.
+    return found.filter(place__lte=SHOWN) if Role.OFFICE in user.roles_today else found
 
 
 def _allowed(user: User, action: str) -> Q:
     return Q(pk__in=rules.permitted(PersonalFileVersion.objects.all(), user, action).values("pk"))
 
 
-def _group(code: str, rows: Sequence[Any], user: User, today: date) -> Group:
+def _group(code: str, rows: Sequence[Any], today: date) -> Group:
     title, action, query = TITLES[code]
-    # The list of duties is the ward's; a department's own are a part of it.
-    shown_to = code != DUTIES or Role.OFFICE in user.roles_today
-    url = f"{reverse('personal_file_list')}?{query}" if shown_to else ""
+    url = f"{reverse('personal_file_list')}?{query}"
     make = _duty_row if code == DUTIES else _row
-    return Group(code, title, "", action, [make(row, today) for row in rows], rows[0].total_rows, url)
+    return Group(code, title, "", action, [make(row, today) for row in rows[:SHOWN]], rows[0].total_rows, url)
 
 
 def _row(version: PersonalFileVersion, today: date) -> Row:

@@ -46,7 +46,7 @@ def _clocks(cases: list[Incident], today: date) -> Group:
     rows.sort(key=lambda row: (row[0], row[1].days_left is None, row[1].days_left or 0))
     url = f"{reverse('incident_list')}?todo={TO_REPORT}"
     return Group(
-        "incident_clocks", "報告の期限がある事故", "期限", "開く", [row for _, row in rows[:SHOWN]], len(rows), url
+        "incident_clocks", "報告の期限がある事故", "期限", "対応", [row for _, row in rows[:SHOWN]], len(rows), url
     )
 
 
@@ -64,12 +64,12 @@ def _clock(case: Incident, duties: Duties) -> Row:
 
 
 def _owed_words(duties: Duties) -> list[str]:
-    """「未判定の号 3」「速報、確報」「本人への通知」, or what is missing before anything can be counted."""
+    """「報告義務が未判定」「速報、確報」「本人への通知」, or what is missing before anything can be counted."""
     if not duties.is_known:
         return [duties.knowing.words]
     words = ["発覚日が未確定"] if duties.lacks_the_day else []
-    words += ["再判定が必要な号"] if duties.strays else []
-    words += [f"未判定の号 {len(duties.unsettled)}"] if duties.unsettled else []
+    words += ["報告義務の再判定が必要"] if duties.strays else []
+    words += ["報告義務が未判定"] if duties.unsettled else []
     if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
         words.append(reports)
     words += ["特定個人情報の漏えい等報告"] if duties.lacks_guideline_report else []

@@ -32,4 +32,4 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
         for matter in first
     ]
     title = "個人情報保護委員会への回答"
-    return [Group("matters", title, "期限", "開く", rows, first[0].total_rows, reverse("matter_list"))]
+    return [Group("matters", title, "期限", "回答", rows, first[0].total_rows, reverse("matter_list"))]

@@ -18,7 +18,7 @@ from organization import rules
 from organization.models import User
 
 _GROUPS = {
-    RequestStatus.OPEN: ("requests", "処理中の開示等請求", "開く", RequestStatus.OPEN),
+    RequestStatus.OPEN: ("requests", "処理中の開示等請求", "対応", RequestStatus.OPEN),
     RequestStatus.CLOSED: ("requests_to_erase", "保存年限が経過した開示等請求", "消去", KEPT_ENOUGH),
 }
 
@@ -44,19 +44,18 @@ def _first(ordered: QuerySet, counted: QuerySet) -> list[DisclosureRequest]:
 def _group(status: str, rows: Sequence[Any], today: date) -> Group:
     code, title, action, asked = _GROUPS[RequestStatus(status)]
     url = f"{reverse('request_list')}?status={asked}"
-    return Group(code, title, "期限", action, [_row(case, today) for case in rows], rows[0].total_rows, url)
+    unconfirmed = status == RequestStatus.OPEN and any(case.due_on and case.is_statutory_maximum for case in rows)
+    note = f"条例の日数が未確認のため、{STATUTORY_MAXIMUM}の日数で計算した期限を含みます。" if unconfirmed else ""
+    return Group(code, title, "期限", action, [_row(case, today) for case in rows], rows[0].total_rows, url, note)
 
 
 def _row(case: DisclosureRequest, today: date) -> Row:
     runs = case.status == RequestStatus.OPEN and case.due_on is not None
     waits = WAITS.get(case.waits_for, "") if case.status == RequestStatus.OPEN else ""
-    details = [f"つぎの処理：{waits}"] if waits else []
-    if runs and case.is_statutory_maximum:
-        details.append(f"期限は{STATUTORY_MAXIMUM}")
     return Row(
         title=str(case),
         url=case.get_absolute_url(),
-        detail="　".join(details),
+        detail=f"つぎの処理：{waits}" if waits else "",
         state=case.shown_state.code,
         state_words=case.shown_state.label,
         day=format_date(case.due_on, "short") if case.due_on else "",

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from history.memo import Memo
@@ -98,13 +98,22 @@ def answers_endings(user: User) -> bool:
     return Role.OFFICE not in user.roles_today
 
 
+def pressing(group: Group) -> Group:
+    """Of the legal deadlines beside the table, those within a week, which are listed in it too."""
+    rows = [row for row in group.rows if row.days_left is not None and row.days_left <= _WEEK]
+    return replace(group, rows=rows, total=len(rows))
+
+
 def table(listed: list[Group], *, room: int) -> Table:
-    """About `room` rows are shown, among them the first two of each group, so that a long one hides no other."""
+    """About `room` rows are shown, among them the first of each group, so that a long one hides no other."""
     every = sorted(((group, row) for group in listed for row in group.rows), key=_urgency)
+    # A case that is in two groups is shown once, with its deadline if it has one.
+    dated = {row.url for _, row in every if row.days_left is not None}
     lines: dict[str, tuple[Group, Row]] = {}
     for group, row in every:
-        lines.setdefault(row.url, (group, row))
-    chosen = lines.keys() & {row.url for group in listed for row in group.rows[:2]}
+        if row.days_left is not None or row.url not in dated:
+            lines.setdefault(row.url, (group, row))
+    chosen = lines.keys() & {row.url for group in listed for row in group.rows[:1]}
     chosen.update([url for url in lines if url not in chosen][: max(room - len(chosen), 0)])
     cut = [group for group in listed if group.total > len(group.rows)]
     return Table(

@@ -27,7 +27,7 @@ def home(request: HttpRequest) -> HttpResponse:
         "buttons": shortcuts.buttons(user, today, found),
         "tiles": shortcuts.tiles(user),
         "groups": [group for group in groups if not group.is_clock],
-        "to_do": tasks.table([group for group in to_do if not group.is_clock], room=7),
+        "to_do": tasks.table([tasks.pressing(group) if group.is_clock else group for group in to_do], room=7),
         "under_way": tasks.table([group for group in groups if not tasks.is_task(group)], room=4),
         "clocks": [group for group in groups if group.is_clock],
         # Only where nothing waits: a ward that works needs no guide, and no statement for it.

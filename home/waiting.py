@@ -54,11 +54,12 @@ class Group:
     rows: list[Row]
     total: int
     url: str = ""
+    note: str = ""  # what holds for its rows together
 
     @property
     def is_clock(self) -> bool:
         """動いている期限: whether its days are those of the law, which stand beside all other work."""
-        return self.code in {"incident_clocks", "requests", "matters"}
+        return self.code in {"requests", "matters"}
 
 
 # What has to wait for somebody else's meeting comes after what one can do now.

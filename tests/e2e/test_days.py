@@ -113,7 +113,7 @@ def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calend
     _, title = request.receive(page)
     request.refer(page)
     open_from_the_menu(page, "ホーム")
-    expect(page.get_by_role("region", name="報告の期限がある事故")).to_contain_text(incident.TITLE)
+    expect(page.get_by_role("region", name="要対応")).to_contain_text(incident.TITLE)
     expect(page.get_by_role("region", name="処理中の開示等請求")).to_contain_text(title)
     expect(page.get_by_role("region", name="次回の審議会")).to_contain_text("1件のうち 0件")
 

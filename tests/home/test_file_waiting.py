@@ -71,7 +71,12 @@ def test_shows_every_duty_to_the_office_and_to_each_department_its_own(departmen
     assert waiting(person(Role.OFFICE)) == {
         "file_duties": (3, ["公表する", "消す", "名称を直す"], "/personal-files/?duty=1"),
     }
-    assert waiting(person(Role.CLERK, department)) == {"file_duties": (2, ["公表する", "消す"], "")}
+    assert waiting(person(Role.CLERK, department)) == {"files_at_the_office": (2, ["公表する", "消す"], "")}
+    at_home = home(person(Role.CLERK, department))
+    assert (at_home.context["to_do"].total, "情報公開課が個人情報ファイル簿の公表を行います" in at_home.text) == (
+        0,
+        True,
+    )
     text = home(person(Role.OFFICE)).content.decode()
     for words in ("個人情報ファイル簿を直ちに作成し、遅滞なく公表", "遅滞なく記載を消除", "直ちに記載を修正"):
         assert words in text

@@ -7,7 +7,7 @@ from django.utils import timezone
 from common import fiscal_year
 from history.writing import SYSTEM
 from home import shortcuts
-from home.tasks import by_list, table
+from home.tasks import by_list, pressing, table
 from home.waiting import Group, Row
 from organization.models import Role
 from reports.models import AnnualReport
@@ -33,6 +33,16 @@ def test_a_case_that_waits_in_two_ways_is_one_and_rows_that_are_not_shown_count(
     groups = [Group(code, "", "", "", [case], total) for code, total in (("incident_clocks", 1), ("own_incidents", 4))]
     assert by_list([*groups, group("scheduled", [None])]) == {"incident_list": 4}
     assert table(groups, room=7).total == 4
+
+
+def test_a_case_keeps_its_deadline_and_legal_deadlines_within_a_week_are_tasks():
+    reported, owed = (Row("誤送付", "/incidents/1/", "", "", "", days_left=left) for left in (None, 3))
+    incidents = [
+        Group("incidents_to_accept", "", "", "", [reported], 1),
+        Group("incident_clocks", "", "", "", [owed], 1),
+    ]
+    found = table([*incidents, pressing(group("requests", [7, 8, None], 20))], room=7)
+    assert ([row.days_left for _, row in found.shown], found.total) == ([3, 7], 2)
 
 
 @pytest.mark.django_db

@@ -102,7 +102,8 @@ def test_from_2023_the_report_speaks_of_the_act(ward):
     entries = PublicEntry.objects.as_of(date(2025, 3, 31)).filter(register="act").count()
     assert f"個人情報ファイル簿を公表しているものは{entries}件" in text
     assert entries > 0
-    assert "個人情報保護委員会へ報告した漏えい等は不明" in text  # nobody has written a log of the year
+    assert "年度に個人情報保護委員会へ報告した漏えい等は不明" in text  # nobody has written a log of the year
+    assert "第68条" not in text  # the figure also counts reports under 第26条 and the guideline
     assert "個人情報の保護に関する法律" in text
     assert [word for word in ("条例", "仮", "見本", "自己情報") if word in text] == []
 

@@ -157,6 +157,9 @@ class CreatePersonalFileView(ServiceFormView):
     template_name = "file_register/create_personal_file.html"
     success_message = "個人情報ファイルの下書きを作成しました。"
 
+    def get_initial(self) -> dict[str, Any]:
+        return {name: self.request.GET[name] for name in ("activities", "department") if name in self.request.GET}
+
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("department", "token")}
         return self.call_service(values=form.values(), activities=form.chosen_activities(), **given)

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from django.contrib.sessions.backends.base import SessionBase
 from django.forms import BaseForm
 from django.template.defaultfilters import linebreaksbr
 from django.utils import timezone
@@ -11,6 +12,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
 from common.boxes import text_in
+from common.validators import MAX_TEXT
 from printing import sheets
 from records.comparing import Compared
 from records.filing import filing
@@ -23,6 +25,8 @@ from records.models import CommentState, Paper, Proposal, ReviewComment
 from records.papers.sheets import PAPER, paper_values
 from records.presenting import sheet_fragment
 from records.services.comments import Part, Place
+
+_TYPED_REASON = "typed_return_reason"
 
 
 @dataclass(frozen=True)
@@ -99,6 +103,19 @@ def offer_comments(form: BaseForm, part: Part) -> None:
     if proposal.return_reason:  # else there are none to see to, and nothing is asked
         told = proposal.comments.filter(state__in=[CommentState.OPEN, CommentState.DONE]).select_related("written_by")
         offer_answers(form, [one for one in told if one.is_about(part)])
+
+
+def keep_typed_reason(session: SessionBase, proposal: Proposal, typed: str, comments: Iterable[ReviewComment]) -> None:
+    """Remember the reviewer's own lines of a 差戻し's reason while a comment is saved; the rest is written again."""
+    written = set(as_reason(comments).splitlines())
+    own = "\n".join(line for line in typed[:MAX_TEXT].splitlines() if line not in written)
+    session[_TYPED_REASON] = [proposal.pk, own.strip()]
+
+
+def take_typed_reason(session: SessionBase, proposal: Proposal) -> str:
+    """What `keep_typed_reason` kept for this proposal, once."""
+    pk, own = session.pop(_TYPED_REASON, (None, ""))
+    return str(own) if pk == proposal.pk else ""
 
 
 def as_reason(comments: Iterable[ReviewComment]) -> str:

@@ -1,4 +1,4 @@
-"""影響一覧のうち、四つの記録票; and the partner of a linkage as a subject."""
+"""影響一覧のうち、四つの記録票; and the partner of a record as a subject."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -65,6 +65,9 @@ GIVEN = Group(
 )
 
 
+_PARTNER_KINDS = (LINKAGE, OUTSOURCING, PROVISION)
+
+
 def register_impact() -> None:
     """Called once, while the application starts."""
     register_source(Source("uses", (PROVIDED, USED), _uses, "view_outofpurposeuseversion", _use_entries))
@@ -74,20 +77,33 @@ def register_impact() -> None:
     for kind, group in ((OUTSOURCING, OUTSOURCED), (PROVISION, GIVEN)):
         rows, entries = partial(_with_partner, kind), partial(_partner_entries, group)
         register_source(Source(group.code, (group,), rows, kind.view_page, entries))
-    register_subject(SubjectKind("partner", _partner))
+    for kind in _PARTNER_KINDS:
+        register_subject(SubjectKind(partner_slug(kind), partial(_partner, kind)))
 
 
-def _partner(user: User, pk: int, day: date) -> Subject:
+def partner_slug(kind: RecordKind) -> str:
+    """What the URL calls the partner of a record of `kind`; its number is the record's."""
+    return "partner" if kind is LINKAGE else f"{kind.code}-partner"
+
+
+def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
     """相手方: that of the record `pk`, under every spelling of its name that is in force on `day`."""
-    record = rules.find(LinkageVersion.objects.all(), user, "view_linkageversion", pk=pk)
+    record = rules.find(kind.model.objects.all(), user, kind.view_page, pk=pk)
     key = search_key(record.partner_name)
-    in_force = LinkageVersion.objects.as_of(day).order_by().values_list("partner_name", flat=True).distinct()
-    names = sorted({name for name in in_force if key and search_key(name) == key} | {record.partner_name})
+    first, *rest = (one.model.objects.as_of(day).order_by().values_list("partner_name") for one in _PARTNER_KINDS)
+    names = sorted({name for (name,) in first.union(*rest) if key and search_key(name) == key} | {record.partner_name})
     others = [name for name in names if name != record.partner_name]
     note = f"「{'」「'.join(others)}」と記載された記録票を含みます。" if others else ""
     title = record.partner_name or "相手方の記入がない記録票"
     return Subject(
-        "partner", record.pk, "相手方", title, record.get_absolute_url(), note, partners=names if key else ()
+        "partner",
+        record.pk,
+        "相手方",
+        title,
+        record.get_absolute_url(),
+        note,
+        partners=names if key else (),
+        url_kind=partner_slug(kind),
     )
 
 

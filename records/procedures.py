@@ -1,9 +1,10 @@
 """必要な手続: what a planned activity needs beside its 記録票, by the rules of the registers concerned."""
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple
+from urllib.parse import urlencode
 
 from django.urls import reverse
 
@@ -14,7 +15,7 @@ from organization.models import Department
 from records.kinds import RecordKind
 from records.models import Proposal, RecordVersion
 from records.states import Status
-from registry.models import ActivityVersion
+from registry.models import Activity, ActivityVersion
 
 
 class Persons(NamedTuple):
@@ -88,17 +89,37 @@ def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
     return Procedure(code, name, is_needed, reason, link, reverse(route))
 
 
+def _prefilled(one: Procedure, department_id: int, name: str, activity: Activity | None) -> Procedure:
+    """Its link with what the first page can be told: the department, and the business once that is registered."""
+    if one.is_needed is False:
+        return one
+    registered = (activity.number or name) if activity else ""
+    known = {
+        "activity": {"name": name},
+        "file": {"activities": registered},
+        "assessment": {"name": name, "activity": registered},
+    }[one.code]
+    return replace(one, url=f"{one.url}?{urlencode(known | {'department': department_id})}")
+
+
 def further_procedures(plan: Plan, day: date) -> list[Procedure]:
     """業務登録, 個人情報ファイル and 特定個人情報保護評価, each with its verdict."""
-    return [_registration(plan), _file(plan, day), _assessment(plan)]
+    activity = plan.activity.activity if plan.activity else None
+    found = [_registration(plan), _file(plan, day), _assessment(plan)]
+    return [_prefilled(one, plan.department.pk, plan.activity_name, activity) for one in found]
 
 
-def noted_for(proposal: Proposal, records: Iterable[RecordVersion]) -> list[Procedure]:
+def noted_for(proposal: Proposal, records: Sequence[RecordVersion]) -> list[Procedure]:
     """What a proposal's page reminds its department of: a business to register, and what the answers called for."""
     if proposal.status in (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED):
         return []
-    is_unregistered = any(record.activity_name and not (record.activity_id or record.is_change) for record in records)
-    return [procedure(code, True) for code in ["activity"] * is_unregistered + proposal.further_procedures]
+    unregistered = [one for one in records if one.activity_name and not (one.activity_id or one.is_change)]
+    asked = [("activity", one) for one in unregistered[:1]]
+    asked += [(code, one) for one in records[:1] for code in proposal.further_procedures]
+    return [
+        _prefilled(procedure(code, True), proposal.department_id, one.activity_name, one.activity)
+        for code, one in asked
+    ]
 
 
 def _registration(plan: Plan) -> Procedure:

@@ -41,6 +41,12 @@ class Subject:
     departments: Any = ()
     files: Any = ()
     partners: Sequence[str] = ()
+    url_kind: str = ""  # where several kinds of rows lead to a subject of this kind
+
+    @property
+    def slug(self) -> str:
+        """The kind in its URLs."""
+        return self.url_kind or self.kind
 
     @property
     def heading(self) -> str:

@@ -67,6 +67,9 @@ class CreateActivityView(ServiceFormView):
     template_name = "registry/create_activity.html"
     success_message = "業務登録の下書きを作成しました。"
 
+    def get_initial(self) -> dict[str, Any]:
+        return {name: self.request.GET[name] for name in ("name", "department") if name in self.request.GET}
+
     def perform(self, form: Any) -> Any:
         given = form.cleaned_data
         return self.call_service(department=given["department"], values=form.values(), token=given["token"])

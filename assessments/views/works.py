@@ -70,6 +70,9 @@ class RegisterAssessedWorkView(WorkFormView):
     heading = "評価の対象の事務の登録"
     submit_label = "登録"
 
+    def get_initial(self) -> dict[str, Any]:
+        return {name: self.request.GET[name] for name in ("name", "activity", "department") if name in self.request.GET}
+
 
 class EditAssessedWorkView(WorkFormView):
     form_class = EditWorkForm

@@ -59,6 +59,6 @@ class LinkageForm(RecordForm):
             "linked_on": "例：R4.6、令和4年6月1日、令和6年1月初旬。日が未定の場合は月まで入力します。（規則第11条）",
             "purpose": "結合の目的を、資料の「1 概要」と同じ表現で入力します。（条例第17条）",
             "responsible": "職名のみ入力します。",
-            "provided_items": "区が相手方に提供する管理個人情報の項目",
+            "provided_items": "区が相手方に提供する保有個人情報の項目",
             "received_items": "区が相手方から提供を受ける個人情報の項目",
         }

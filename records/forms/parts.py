@@ -125,7 +125,7 @@ class GroundsForm(forms.ModelForm):
     asked_as = {"criterion_type": "criterion"}
 
     kinds = forms.MultipleChoiceField(
-        label="管理個人情報の記録の種別", choices=ItemKind.choices, widget=forms.CheckboxSelectMultiple, required=False
+        label="保有個人情報の記録の種別", choices=ItemKind.choices, widget=forms.CheckboxSelectMultiple, required=False
     )
     grounds = forms.MultipleChoiceField(label="根拠", widget=GroupedBoxes, required=False)
     use_forms = forms.MultipleChoiceField(

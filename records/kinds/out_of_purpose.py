@@ -111,7 +111,7 @@ OUT_OF_PURPOSE = RecordKind(
         "department_name": "目的外利用する所管課名",
         "activity_name": "目的外利用する業務の名称",
         "purpose": "目的外利用する業務の目的",
-        "kinds": "目的外利用する管理個人情報の記録の種別",
+        "kinds": "目的外利用する保有個人情報の記録の種別",
         "grounds": "目的外利用の根拠",
         "use_forms": "目的外利用の形態",
     },

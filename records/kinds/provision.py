@@ -94,7 +94,7 @@ PROVISION = RecordKind(
         "partner_address": "外部提供先の所在地",
         "period_from": "提供期間の初日",
         "period_to": "提供期間の末日",
-        "kinds": "外部提供する管理個人情報の記録の種別",
+        "kinds": "外部提供する保有個人情報の記録の種別",
         "grounds": "外部提供の根拠",
         "use_forms": "外部提供の形態",
     },

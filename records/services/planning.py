@@ -8,12 +8,14 @@ from django.utils import timezone
 
 from history.errors import DomainError
 from history.writing import Actor
+from organization.models import User
 from records.kinds import RecordKind
 from records.kinds.base import partner_named
 from records.models import OutsourcingVersion, Proposal
 from records.procedures import Plan, further_procedures
 from records.services import drafting
 from records.services.partners import create_partner
+from records.states import Status
 
 
 class NoRecordNeeded(DomainError):
@@ -29,6 +31,21 @@ def has_new_partner(plan: Plan) -> bool:
     return is_named and partner_named(plan.partner_name) is None
 
 
+def started_with(token: UUID, user: User) -> Proposal | None:
+    """The proposal that `user` has created with this token."""
+    return Proposal.objects.filter(token=token, written_by=user).first()
+
+
+def similar_drafts(plan: Plan) -> list[Proposal]:
+    """The department's drafts that have a sheet of the plan's first kind for the same business."""
+    if not plan.kinds:
+        return []
+    sheets = plan.kinds[0].model.objects.filter(status=Status.DRAFT, activity_name=plan.activity_name)
+    return list(
+        Proposal.objects.filter(department=plan.department, pk__in=sheets.values("proposal")).order_by("-pk")[:5]
+    )
+
+
 @transaction.atomic
 def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registers_partner: bool = False) -> Proposal:
     """One draft with a sheet of each kind, filled in with what the answers and the registers say.
@@ -38,7 +55,7 @@ def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registe
     if not plan.kinds:
         raise NoRecordNeeded
     proposal = drafting.create_proposal(title=title, department=plan.department, token=token, actor=actor)
-    if proposal.records():
+    if proposal.records() or proposal.removed_records():
         return proposal
     found = [one.code for one in further_procedures(plan, timezone.localdate()) if one.is_needed is not False]
     if codes := [code for code in found if code in Proposal.CODE_LISTS["further_procedures"]]:

@@ -11,7 +11,7 @@ from common.boxes import typed_in
 from common.text import row_number
 from common.views import answer_form, go_to
 from organization import rules
-from records.commenting import Remark, fragment_of, parts_of, places_of, remarks_on, words_of
+from records.commenting import Remark, fragment_of, keep_typed_reason, parts_of, places_of, remarks_on, words_of
 from records.forms.comments import CommentsForm
 from records.models import CommentState, Proposal
 from records.services import comments as services
@@ -55,6 +55,8 @@ def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     said = [one for one in comments if one.is_about(part)]
     own = [one for one in said if one.state == CommentState.UNDER_REVIEW and one.written_by == request.user]
     form = CommentsForm(request.POST or None, places=places, initial={one.field: one.text for one in own})
+    if "typed_reason" in request.POST:
+        keep_typed_reason(request.session, proposal, request.POST["typed_reason"], comments)
     if form.is_valid():
         services.comment_on_proposal(proposal, part=part, places=places, texts=form.cleaned_data, actor=request.user)
         messages.success(request, "コメントを保存しました。")

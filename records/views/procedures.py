@@ -1,6 +1,8 @@
 """必要な手続を調べる: questions, then the procedures that follow, and the proposal for them."""
 
+from contextlib import suppress
 from typing import Any, cast
+from uuid import UUID, uuid4
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
@@ -16,7 +18,9 @@ from records.procedures import Plan, further_procedures
 from records.services import planning
 from web.refusals import refusals_in
 
-ANSWERED = "answered"  # in the query of the result; without it the query only presets the answers
+# In the query of the result; without it the query only presets the answers. Its value is the token of the proposal,
+# so that a result page that Back has loaded again creates no second one.
+ANSWERED = "answered"
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -29,15 +33,21 @@ def find_procedures(request: HttpRequest) -> HttpResponse:
             return _result(request, form.plan())
     else:
         form = QuestionsForm(initial=request.GET.dict() | {"kind": request.GET.getlist("kind")}, **options)
-    context = {"form": form, "partners": Partner.objects.values_list("name", flat=True)}
+    context = {"form": form, "partners": Partner.objects.values_list("name", flat=True), "token": uuid4()}
     return answer_form(request, "records/find_procedures.html", context, invalid=form.is_bound)
 
 
 def _result(request: HttpRequest, plan: Plan) -> HttpResponse:
     data = request.POST if request.method == "POST" else None
-    form = StartProposalForm(data, initial={"title": plan.title}, has_new_partner=planning.has_new_partner(plan))
+    initial: dict[str, Any] = {"title": plan.title}
+    with suppress(ValueError):
+        initial["token"] = UUID(request.GET.get(ANSWERED, ""))
+    form = StartProposalForm(data, initial=initial, has_new_partner=planning.has_new_partner(plan))
     if form.is_valid():
         with refusals_in(form):
+            if made := planning.started_with(form.cleaned_data["token"], cast(User, request.user)):
+                messages.warning(request, "この回答の案件は作成済みです。作成済みの案件を表示しています。")
+                return go_to(request, "view_proposal", pk=made.pk)
             proposal = planning.start_proposal(plan, actor=cast(User, request.user), **form.cleaned_data)
             first = proposal.records()[0]
             messages.success(request, "案件を作成しました。記録票を入力してください。")
@@ -47,6 +57,7 @@ def _result(request: HttpRequest, plan: Plan) -> HttpResponse:
     procedures = further_procedures(plan, timezone.localdate())
     context = {
         "plan": plan,
+        "drafts": planning.similar_drafts(plan),
         "form": form,
         "sheets": [(kind.label, INTENTIONS[kind.code]) for kind in plan.kinds],
         "procedures": procedures,

@@ -17,6 +17,7 @@ from printing import output, sheets
 from printing.answering import answer_pdf
 from records.errata import errata
 from records.forms import FORMS, ReviseForm
+from records.impact import partner_slug
 from records.kinds import RecordKind
 from records.models import RecordVersion
 from records.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
@@ -40,6 +41,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "kind": kind,
         "fragment": sheet_fragment(record, marks_changes=marks),
         "marks": marks,
+        "partner_slug": partner_slug(kind),
         "row_tables": row_tables(record),
         "remarks": remarks(record),
         "entries": entries,

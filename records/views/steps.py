@@ -20,7 +20,7 @@ from organization import rules
 from organization.models import User
 from records import buffering
 from records.checks.running import Checks, check_file
-from records.commenting import as_reason
+from records.commenting import as_reason, take_typed_reason
 from records.comparing import Compared, compared, mended
 from records.forms import (
     AcceptForm,
@@ -162,7 +162,9 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
     extra = {"records": records} if page.form is AcceptForm else {}
     data = request.POST if request.method == "POST" else None
     comments = list(proposal.comments.with_subjects()) if page.action in COMMENTED else []
-    initial = {"version": version, "reason": as_reason(comments) if page.refuses else ""}
+    is_return = page.refuses and page.action in COMMENTED
+    lines = [as_reason(comments), take_typed_reason(request.session, proposal)] if is_return else []
+    initial = {"version": version, "reason": "\n".join(filter(None, lines))}
     form = page.form(data, initial=initial, **extra)
     if form.is_valid():
         with refusals_in(form):

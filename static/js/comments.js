@@ -2,6 +2,10 @@
 //
 //   [data-comment-url]        around a sheet; with &box=x it answers the form for the sheet's field x
 //   dialog#comment-dialog     takes that form
+//   [data-returning]          the form of a 差戻し: the comment leads back to it, with the reason typed so far
+import { markSaved } from "./guard.js";
+import { element } from "./saving.js";
+
 const dialog = document.querySelector("#comment-dialog");
 
 const fetchForm = async (url) => {
@@ -25,4 +29,13 @@ document.addEventListener("click", async ({ target }) => {
   }
   dialog.innerHTML = form;
   dialog.showModal();
+});
+
+dialog.addEventListener("submit", ({ target: form, submitter }) => {
+  const returning = document.querySelector("form[data-returning]");
+  if (!returning) return;
+  submitter.value = "return";
+  if (!form.elements.typed_reason) form.append(element("input", "", { type: "hidden", name: "typed_reason" }));
+  form.elements.typed_reason.value = returning.elements.reason.value;
+  markSaved(returning);
 });

@@ -1,5 +1,7 @@
 """From the home page a clerk files an 外部委託 and a 電算結合 by primary buttons; the head comments at a field."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -21,6 +23,7 @@ OUTSOURCING = {
     "取り扱う個人情報": "氏名、電話番号、未納額",
     "個人情報の保護": "契約に特記事項を付す。",
 }
+REASON = "開始日も確認してください。"
 COMMENT = "案内の対象者を記載してください。"
 
 
@@ -65,8 +68,10 @@ def test_a_clerk_files_an_outsourcing_and_a_linkage_in_seven_pages(ward):
     assert (linkage.partner.name, linkage.provided_items) == (PARTNER, outsourcing.items)
 
     head = ward.window("shuno-kacho")
-    head.goto(f"/proposals/{proposal.pk}/approve/")
+    head.goto(f"/proposals/{proposal.pk}/send_back/")
+    fill(head, {"理由": REASON})
     with_the_pointer(head.locator('.sheet [data-field="work"]'))
     head.get_by_label("委託内容へのコメント").fill(COMMENT)
     head.get_by_role("button", name="コメントを保存").click()
     expect(head.get_by_role("region", name="1　外部委託記録票")).to_contain_text(COMMENT)
+    expect(field(head, "理由")).to_have_value(re.compile(f"委託内容：{COMMENT}\n{REASON}$"))

@@ -245,7 +245,7 @@ def carry_a_proposal(city, clerk, head, office):
     filing.create_proposal(clerk, PROPOSAL)
     filing.add_records(clerk, "電算結合記録票", [city_files.TAX])
     partner = {"相手方の名称": "見本情報株式会社", "相手方の住所": "見本町2丁目"}
-    typed = {label: text for label, text in filing.COLLECTION.items() if "管理個人情報" not in label}
+    typed = {label: text for label, text in filing.COLLECTION.items() if "保有個人情報" not in label}
     fill(clerk, typed | partner | {"結合年月日": today(), "個人情報保護管理責任者": "市民税課長"})
     clerk.get_by_role("textbox", name=re.compile("^提供する")).fill("氏名、住所")
     filing.save(clerk)

@@ -118,7 +118,7 @@ def test_the_page_keeps_what_was_typed_and_says_what_is_no_slip(client, layouts)
     typed |= {"ground_documents": [], "provided_items": "氏名、住所、電話番号", "reason": "書き誤り"}
     answer = client.post(address, typed)
     assert (answer.status_code, "氏名、住所、電話番号" in answer.text) == (422, True)
-    assert "「提供する管理個人情報」は、審議会に諮った内容です" in answer.text
+    assert "「提供する保有個人情報」は、審議会に諮った内容です" in answer.text
     assert client.post(address, typed | {"evidence": EVIDENCE}).status_code == 303
 
 

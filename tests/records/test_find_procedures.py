@@ -40,9 +40,9 @@ def test_the_answers_make_one_proposal_with_what_the_registers_know(client, depa
     url = result(**NEW | answers, kind=["out-of-purpose", "linkage", "outsourcing"])
     assert "外部委託記録票" in client.get(url).text
     assert not Proposal.objects.exists()
-    first, second = (client.post(url, START) for _ in range(2))
+    first = client.post(url, START)
     outsourcing, linkage, use = Proposal.objects.get().records()
-    assert first["Location"] == second["Location"] == f"/records/outsourcing/{outsourcing.pk}/edit/"
+    assert first["Location"] == f"/records/outsourcing/{outsourcing.pk}/edit/"
     assert {one.activity for one in (outsourcing, linkage, use)} == {own.activity}
     assert (linkage.partner_name, linkage.partner_address) == ("見本株式会社", "見本町1")
     assert (outsourcing.partner, outsourcing.subject) == (Partner.objects.get(), START["title"])
@@ -57,6 +57,27 @@ def test_a_business_and_a_partner_may_both_be_new(client, department):
     client.post(url, START | {"registers_partner": "on"})
     (record,) = Proposal.objects.get().records()
     assert (record.activity, record.activity_name, record.partner.name) == (None, NEW["activity_name"], "見本協会")
+
+
+def test_a_result_page_loaded_again_creates_no_second_proposal(client, department):
+    url = result(**NEW, kind="linkage").replace("answered=1", f"answered={uuid.uuid4()}")
+    for _ in range(2):
+        page = client.get(url)
+        answer = client.post(url, START | {"token": page.context["form"]["token"].value()})
+    assert "同じ業務の下書きの案件があります" in page.text
+    assert answer["Location"] == Proposal.objects.get().get_absolute_url()
+
+
+def test_the_other_procedures_open_with_the_business(client, department):
+    own = registered_activity(department=department, name="収納に関する業務")
+    needs = {"kind": "linkage", "makes_file": "yes", "uses_numbers": "yes", "persons": "1000"}
+    registration = client.get(result(**NEW)).context["procedures"][0]
+    assert client.get(registration.url).context["form"]["name"].value() == NEW["activity_name"]
+    client.post(result(**NEW | needs | {"activity": own.pk}), START)
+    further = client.get(Proposal.objects.get().get_absolute_url()).context["further"]
+    for one, name in zip(further, ("activities", "activity"), strict=True):
+        field = client.get(one.url).context["form"][name]
+        assert field.field.clean(field.value()) in (own.activity, [own.activity])
 
 
 def test_answers_that_lead_nowhere_are_refused_by_name_and_write_nothing(client, department):

@@ -1,11 +1,13 @@
 """The steps of a proposal, the editor that leads through them, and what is asked only after the acceptance."""
 
+import re
+
 import pytest
 from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import ReviewComment
 from records.services import drafting, steps
 from tests.organization.factories import person
@@ -52,6 +54,7 @@ def test_each_role_has_the_primary_button_in_its_turn():
     steps.return_proposal(proposal, reason=REASON, actor=person(Role.OFFICE))
     assert next_step(people[0], proposal) == "修正"
     record = the_record(proposal)
+    assert REASON in people[0].get(editor(record, OUT_OF_PURPOSE)).text
     drafting.edit_record(record, values={"purpose": "修正した目的"}, lock=record.lock, actor=SYSTEM)
     assert next_step(people[0], proposal) == "承認依頼"
 
@@ -108,3 +111,13 @@ def test_a_comment_at_one_field_leaves_those_at_the_others():
     for name in ("purpose", "responsible"):
         office.post(f"{url}&box={name}", {name: "確認してください。"})
     assert list(ReviewComment.objects.exclude(text="").values_list("field", flat=True)) == ["purpose", "responsible"]
+
+
+def test_a_record_links_to_the_impact_list_of_its_own_partner():
+    office = signed_in(person(Role.OFFICE))
+    for kind in (LINKAGE, OUTSOURCING, PROVISION):
+        record = the_record(draft(kind, partner_name=f"{kind.short}の相手方"))
+        url = re.search(r'href="(/impact/[a-z-]*partner/\d+/)"', office.get(record.get_absolute_url()).text)[1]
+        page = office.get(url)
+        assert page.context["report"].subject.title == record.partner_name
+        assert f'href="{url}' in page.text  # its PDF

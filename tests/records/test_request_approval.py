@@ -30,7 +30,7 @@ def test_waits_for_the_head_with_every_sheet_of_the_file():
         (LINKAGE, {"purpose": " "}, "電算結合の目的"),
         (LINKAGE, {"linked_on": "年 月 日"}, "結合年月日"),
         (LINKAGE, {"received_items": ""}, "提供を受ける個人情報"),
-        (OUT_OF_PURPOSE, {"kinds": []}, "目的外利用する管理個人情報の記録の種別"),
+        (OUT_OF_PURPOSE, {"kinds": []}, "目的外利用する保有個人情報の記録の種別"),
         (OUT_OF_PURPOSE, {"period_to": ""}, "利用期間の末日"),
         (OUT_OF_PURPOSE, {"applied_on": ""}, "適用日"),
         (OUT_OF_PURPOSE, {"grounds": ["law"]}, "根拠法令等"),

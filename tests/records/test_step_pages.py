@@ -314,9 +314,9 @@ def test_a_reviewer_sees_what_was_mended_since_the_own_return_of_a_new_sheet(cli
         ((_, _, _, comparisons),) = client.get(reverse(step, args=[proposal.pk])).context["sheets"]
         return {heading: [line.label for _, line, _ in lines] for heading, _, lines in comparisons if lines}
 
-    assert shown(head, "approve_proposal") == {"差戻し後の修正": ["提供する管理個人情報"]}
+    assert shown(head, "approve_proposal") == {"差戻し後の修正": ["提供する保有個人情報"]}
     steps.approve_proposal(proposal, actor=head)
-    assert shown(office, "accept_proposal") == {"差戻し後の修正": ["電算結合の目的", "提供する管理個人情報"]}
+    assert shown(office, "accept_proposal") == {"差戻し後の修正": ["電算結合の目的", "提供する保有個人情報"]}
 
 
 def _write_and_hand_on(proposal, **values):

@@ -10,7 +10,7 @@ from django.urls import reverse
 from common.leaks import Head, Law
 from common.municipality import localize
 from common.wareki import format_date, month_day
-from incidents import publishing
+from incidents import lacking, publishing
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties
 from incidents.models import (
@@ -25,7 +25,6 @@ from incidents.models import (
     StatementStatus,
 )
 from incidents.services.publishing import is_published
-from incidents.services.reporting import missing_facts
 from web.steps import Button, Link, Step
 
 _PAPERS = {
@@ -72,6 +71,10 @@ class Progress:
 
     def _button(self, label: str, action: str, *, post: bool = False) -> Button | None:
         return Button(label, self._url(action), post=post) if action in self.may else None
+
+    def _ask(self, label: str, purpose: str) -> Button | None:
+        """Leads to the short form of what the case lacks for `purpose`."""
+        return Button(label, f"{self._url('edit_incident')}?only={purpose}") if "edit_incident" in self.may else None
 
     def _links(self, label: str, action: str) -> list[Link]:
         return [Link(label, self._url(action))] if action in self.may else []
@@ -134,6 +137,9 @@ class Progress:
         if needs_review or unknown:
             note = "判定後に事案の内容が変わりました。" if needs_review else f"確認が必要な号が{unknown}件あります。"
             note = f"判定（参考）：{_applying(likely)}。{note}" if likely else note
+            if not needs_review and lacking.for_duties(self.incident, duties):
+                links = [*links, *self._links("号ごとに判定", "answer_duties")]
+                return replace(step, note=note, links=links, button=self._ask("未確認の項目を入力", lacking.DUTIES))
             return replace(step, note=note, button=self._button("報告義務を判定", "answer_duties"))
         fields = {"lock": self.incident.lock, **{f"reply_{head.code}": reply for head, reply in suggested.items()}}
         confirm = Button("この判定で確定", self._url("answer_duties"), post=True, fields=fields)
@@ -253,14 +259,14 @@ class Progress:
         incident, title = self.incident, "終了"
         if self._is_closed:
             return Step(title, done=True)
-        facts = missing_facts(incident, has_figures=bool(incident.counts), has_departments=bool(incident.shares))  # type: ignore[attr-defined]
-        facts += ["発覚日"] if self.duties.lacks_the_day else []
-        lacking = f"{'、'.join(facts)}の入力が必要です。" if facts else ""
+        facts = lacking.for_closing(incident, self.duties)
+        note = f"{'、'.join(facts.values())}の入力が必要です。" if facts else ""
+        ask = self._ask("不足項目を入力", lacking.CLOSING) if facts else None
         if len(self.duties.open_points) > self.duties.lacks_the_day:
-            links = self._links("不足項目を入力", "edit_incident") if facts else []
-            return Step(title, note=f"判定、報告および通知の完了後に終了できます。{lacking}", links=links)
+            links = [Link(ask.label, ask.url)] if ask else []
+            return Step(title, note=f"判定、報告および通知の完了後に終了できます。{note}", links=links)
         if facts:
-            return Step(title, note=lacking, button=self._button("不足項目を入力", "edit_incident"))
+            return Step(title, note=note, button=ask)
         button = self._button("対応を終了", "close_incident", post=True)
         return Step(title, note="" if button else self._waiting, button=button)
 

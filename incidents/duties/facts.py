@@ -88,6 +88,14 @@ def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> S
     return Suggestion(DutyReply.UNKNOWN, "事案の内容だけでは判定できません。")
 
 
+def fact_for(head: Head, incident: Incident) -> str:
+    """The field of the incident, still unknown, that `suggest` reads next for `head`; "" for none."""
+    code = head.counterpart or head.code
+    names = ["has_my_number"] if head.law == Law.MY_NUMBER else []
+    names += ["has_special_care"] if code == "rule43-1" else _FEARED.get(code, ())[:1]
+    return next((name for name in names if getattr(incident, name) is None), "")
+
+
 def _by_care(incident: Incident) -> Suggestion:
     if incident.has_special_care is None:
         return Suggestion(DutyReply.UNKNOWN, "要配慮個人情報を含むかどうかが未確認です。")

@@ -1,6 +1,7 @@
 """事故の入力らん: the report of a department, and what is completed later."""
 
 import uuid
+from collections.abc import Collection
 from typing import Any
 
 from django import forms
@@ -8,6 +9,7 @@ from django.utils import timezone
 
 from common.municipality import localize_lazy
 from common.validators import reason_text
+from common.wareki import PartialDate, Precision
 from incidents import figures, sharing
 from incidents.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
 from incidents.models import Counted, Incident
@@ -135,3 +137,35 @@ class EditIncidentForm(IncidentForm):
             "names_checked": given.get("names_checked", False),
             "lock": given["lock"],
         }
+
+
+class LackingFactsForm(EditIncidentForm):
+    """不足項目の入力: the fields of `asked` alone, each required; a question may be answered 未確認."""
+
+    SECTIONS = ()
+
+    def __init__(self, *args: Any, asked: Collection[str], incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, incident=incident, **kwargs)
+        self.incident = incident
+        kept = {*asked, "lock", "names_checked", "reason"}
+        self.fields = {name: field for name, field in self.fields.items() if name in kept}
+        self.optional_notes = dict.fromkeys(OPEN_QUESTIONS, "")
+        for name in self.fields.keys() & set(asked):
+            if name in OPEN_QUESTIONS:
+                self.fields[name].widget = forms.RadioSelect(choices=self.fields[name].widget.choices)
+            else:
+                self.fields[name].required = True
+
+    def clean_noticed_on(self) -> PartialDate:
+        """Deadlines are counted from a day."""
+        day: PartialDate = self.cleaned_data["noticed_on"]
+        if day.precision != Precision.DAY:
+            raise forms.ValidationError("発覚日は、年月日まで入力してください。")
+        return day
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments; what is not asked stays as it is."""
+        counts = self.incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
+        self.cleaned_data.setdefault("quantities", [figures.of(row) for row in counts])
+        self.cleaned_data["handled"] = None
+        return super().arguments()

@@ -170,5 +170,5 @@ class IncidentForm(CaseForm):
         """What a service takes of EDITABLE."""
         given = {name: value for name, value in self.cleaned_data.items() if name in EDITABLE}
         unsent = [name for name in ("risks_property", "is_wrongful") if name not in self.data]  # by an older client
-        given |= {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS}
+        given |= {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS if name in given}
         return {name: value for name, value in given.items() if name not in unsent}

@@ -1,5 +1,6 @@
 """事故の書類の入力らん."""
 
+import re
 import uuid
 from collections.abc import Iterable, Sequence
 from typing import Any
@@ -30,8 +31,10 @@ from incidents.outgoing import UNKNOWN_YET
 from incidents.services.completing import unknown_facts
 from incidents.services.statement_checks import has_letterhead, sections_to_edit
 from incidents.services.statements import RECIPIENTS, Words
+from organization.models import User
 from printing.letterhead import NO_SEAL, SEALS
 from printing.prose.cleaning import clean
+from printing.prose.filling import TO_FILL, is_unfilled
 from web.forms import ECHO, CaseForm, area
 
 _HINTS = {
@@ -45,6 +48,7 @@ _HELP = {
     "events": "時系列で、1行に1つ入力します。",
 }
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
+_BLANK = re.compile(rf"(\S+)　{TO_FILL}")
 _ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
 
 
@@ -146,6 +150,12 @@ class StatementForm(CaseForm):
         return {name: given[name] for name in ("title", "issuer", "paper_day", "lock", *sent)} | {"words": words}
 
 
+def _has_labelled_blanks(section: StatementSection) -> bool:
+    """Whether it has blanks, and each is a line like 「電話　（記入してください）」."""
+    blanks = [line for line in section.text.split("\n") if is_unfilled(line)]
+    return bool(section.heading and blanks) and all(map(_BLANK.fullmatch, blanks))
+
+
 class CompleteStatementForm(CaseForm):
     """必要事項の入力: only what keeps a draft from being issued; what reads 調査中 in a 速報 is folded away."""
 
@@ -155,8 +165,9 @@ class CompleteStatementForm(CaseForm):
     issuer = forms.CharField(label="発出者", max_length=200, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, statement: Statement, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, statement: Statement, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.templates: dict[str, list[str]] = {}  # by key, the lines of a section whose blanks are asked one by one
         self.statement, sections, is_headed = statement, sections_to_edit(statement), has_letterhead(statement)
         self.needed = frozenset(one.field for one in missing_parts(statement, sections, has_letterhead=is_headed))
         if not is_headed:
@@ -165,13 +176,28 @@ class CompleteStatementForm(CaseForm):
             del self.fields["issuer"]
         facts, first = unknown_facts(statement), set(self.fields)
         for section in sections:
-            if f"text_{section.key}" in self.needed or section.text == UNKNOWN_YET:
+            if _has_labelled_blanks(section):
+                self._ask_blanks(section, actor)
+            elif f"text_{section.key}" in self.needed or section.text == UNKNOWN_YET:
                 self._ask(section, is_fact=section.key in facts)
         if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
             self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
             first.add("text_secondary_damage")
         folded = tuple(name for name in self.fields if name not in first | self.needed)
         self.SECTIONS = (("調査中の項目（判明している場合に入力）", folded),)
+
+    def _ask_blanks(self, section: StatementSection, actor: User) -> None:
+        lines = self.templates[section.key] = section.text.split("\n")
+        for place, line in enumerate(lines):
+            if blank := _BLANK.fullmatch(line):
+                name = f"blank_{section.key}_{place}"
+                self.fields[name] = forms.CharField(
+                    label=f"{section.heading}の{blank[1]}",
+                    max_length=200,
+                    required=False,
+                    initial=actor.name if blank[1] == "担当者" else None,
+                )
+                self.needed |= {name}
 
     def _ask(self, section: StatementSection, *, is_fact: bool) -> None:
         name = section.heading or UNHEADED.get(section.key, "本文")
@@ -207,6 +233,9 @@ class CompleteStatementForm(CaseForm):
         """The service's arguments; what was not sent at all stays as it is."""
         given = {name: value for name, value in self.cleaned_data.items() if name in self.data}
         texts = {name.removeprefix("text_"): clean(given.pop(name)) for name in list(given) if name.startswith("text_")}
+        for key, lines in self.templates.items():
+            filled = [given.pop(f"blank_{key}_{place}", "") or TO_FILL for place in range(len(lines))]
+            texts[key] = "\n".join(line.replace(TO_FILL, words) for line, words in zip(lines, filled, strict=True))
         if given.get("secondary_damage") and texts.get("secondary_damage") == UNKNOWN_YET:
             texts["secondary_damage"] = ""
         return {"issuer": self.statement.issuer, **given, "texts": texts}

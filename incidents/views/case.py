@@ -7,12 +7,14 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
 from common import fiscal_year
 from history import changes
+from incidents import lacking
 from incidents.duties.standing import duties_of
-from incidents.forms.case import EditIncidentForm, ReportIncidentForm
+from incidents.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
 from incidents.joint_releases import readable
 from incidents.links import linked
 from incidents.models import Incident, IncidentStatus, Statement
@@ -118,8 +120,25 @@ class EditIncidentView(IncidentFormView):
     service = services.edit_incident
     heading = "事案の編集"
 
+    @cached_property
+    def asked(self) -> list[str]:
+        """The fields that the step named by `?only=` lacks; none for the whole form."""
+        purpose = self.request.GET.get("only")
+        if purpose not in (lacking.DUTIES, lacking.CLOSING):
+            return []
+        find = lacking.for_duties if purpose == lacking.DUTIES else lacking.for_closing
+        return list(find(self.object, duties_of(self.object, self.today)))
+
+    @property
+    def title(self) -> str:
+        return "不足項目の入力" if self.asked else self.heading
+
+    def get_form_class(self) -> type[EditIncidentForm]:
+        return LackingFactsForm if self.asked else EditIncidentForm
+
     def form_options(self) -> dict[str, Any]:
-        return {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
+        options = {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
+        return options | ({"asked": self.asked} if self.asked else {})
 
 
 class AcceptIncidentView(ActionView):

@@ -27,11 +27,14 @@ class AnswerDutiesView(IncidentFormView):
     service = services.answer_duties
     heading = "報告義務の判定"
     submit_label = "この判定で確定"
-    success_message = "報告義務の判定を保存しました。"
     template_name = "incidents/answer_duties.html"
 
     def form_options(self) -> dict[str, Any]:
         return {"duties": duties_of(self.object, self.today)}
+
+    def get_success_message(self, result: Incident) -> str:
+        left = len(duties_of(result, self.today).unsettled)
+        return "報告義務の判定を保存しました。" + (f"未選択または確認中の号が{left}件残っています。" if left else "")
 
 
 class ExemptNoticeView(IncidentFormView):

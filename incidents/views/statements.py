@@ -160,7 +160,7 @@ class EditStatementView(StatementView, ServiceFormView):
 
 class CompleteStatementView(StatementView, ServiceFormView):
     form_class = CompleteStatementForm
-    form_takes = {"statement": "object"}
+    form_takes = {"statement": "object", "actor": "user"}
     service = complete_statement
     heading = "必要事項の入力"
     submit_label = "保存して確認"

@@ -117,6 +117,7 @@ def incidents():
         Page("similar_incident_list", "kokai-tanto", [closed.pk]),
         Page("similar_incident_list", "suishin-tanto", [incident.pk], query="?months=12"),
         Page("edit_incident", "kokai-tanto", [incident.pk]),
+        Page("edit_incident", "kokai-tanto", [owed.pk], query="?only=closing"),
         Page("view_incident", "kokai-tanto", [owed.pk]),
         Page("answer_duties", "kokai-tanto", [owed.pk]),
         Page("exempt_notice", "kokai-tanto", [owed.pk]),

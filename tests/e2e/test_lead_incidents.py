@@ -39,8 +39,10 @@ def issue(walk, button, number, **texts):
     field(walk.page, "文書番号").fill(number)
     for box in walk.page.locator("main textarea:visible").all():
         key = box.get_attribute("name").removeprefix("text_")
-        if text := texts.get(key, box.input_value().replace("（記入してください）", "見本")):
-            box.fill(text)
+        if key in texts:
+            box.fill(texts[key])
+    for box in walk.page.locator("main input[name^=blank_]").all():
+        box.fill(box.input_value() or "見本")
     if "cause" in texts:
         walk.page.get_by_label("確認されていない").check()
     walk.next("保存して確認")

@@ -50,11 +50,26 @@ def test_one_click_confirms_what_the_facts_suggest_unless_they_changed_meanwhile
 
 def test_what_the_facts_leave_open_is_asked_and_does_not_hold_up_a_report_that_is_owed():
     incident, office = known(figures="150名分"), signed_in(Role.OFFICE)
-    button = step(office, incident).button
-    assert (button.label, button.post) == ("報告義務を判定", False)
-    office.post(button.url, boxes(office, button.url))
+    url = reverse("answer_duties", args=[incident.pk])
+    office.post(url, boxes(office, url))
+    assert "7件残っています" in office.get(incident.get_absolute_url()).content.decode()
     assert list(incident.duty_answers.values_list("head", "reply")) == [("rule43-4", "yes")]
     assert step(office, incident).button.label == "速報を作成"
+
+
+def test_a_step_that_lacks_facts_asks_for_them_alone():
+    incident, office = known(), signed_in(Role.OFFICE)
+    url = step(office, incident).button.url
+    given = boxes(office, url)
+    assert set(given) == {*CLEAR, "lock"}
+    assert office.post(url, given | dict.fromkeys(CLEAR, "no")).status_code == 303
+    press(office, incident, "この判定で確定")
+    url = office.get(incident.get_absolute_url()).context["steps"][-1].button.url
+    given = boxes(office, url)
+    assert (set(given), office.post(url, given).status_code) == ({"cause", "lock"}, 422)
+    assert office.post(url, given | {"cause": "確認不足"}).status_code == 303
+    assert [str(row) for row in incident.quantities.filter(is_removed=False)] == ["2名分"]
+    assert office.get(incident.get_absolute_url()).context["steps"][-1].button.label == "対応を終了"
 
 
 def test_an_edit_of_the_released_fields_keeps_the_new_facts():
@@ -85,11 +100,12 @@ def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_wa
     assert "text_overview" not in given
     assert office.post(url, given | {"text_cause": "同上"}).status_code == 422
     assert office.post(url, given).headers["Location"] == url
-    rest = {"number": "6総第1号", "text_other": "なし", "text_contact": "収納課"}
+    rest = {"number": "6総第1号", "text_other": "なし", "blank_contact_1": "内線100"}
     assert office.post(url, boxes(office, url) | rest).headers["Location"] == issue
     incident.refresh_from_db()
     assert (incident.cause, incident.data_items, incident.secondary_damage) == ("確認不足", "氏名", "none")
     assert texts(notice)["secondary_damage"] == "現時点で、二次被害は確認されていません。"
+    assert texts(notice)["contact"].endswith("\n電話　内線100")
     assert fold(f"受付番号　{incident.receipt_number}") in fold(office.get(issue).content.decode())
     assert office.post(issue, boxes(office, issue) | {"means": "letter"}).status_code == 303
     told = incident.tellings.get()

@@ -11,7 +11,7 @@ from common.expressions import CountOf
 from common.wareki import format_date
 from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.narrowing import KEPT_ENOUGH, by_urgency
-from disclosures.open_points import WAITS, with_waits
+from disclosures.steps.upcoming import with_next_step
 from disclosures.terms import STATUTORY_MAXIMUM
 from home.waiting import SHOWN, Group, Row
 from organization import rules
@@ -29,7 +29,7 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
         return []
     running, erasable = DisclosureRequest.objects.running(), DisclosureRequest.objects.kept_long_enough(today)
     found = {
-        RequestStatus.OPEN: _first(by_urgency(with_waits(running.with_statutory_maximum())), running)
+        RequestStatus.OPEN: _first(by_urgency(with_next_step(running.with_statutory_maximum(), today)), running)
         if "receive_request" in pending
         else [],
         RequestStatus.CLOSED: _first(erasable.order_by("-fiscal_year", "-serial"), erasable),
@@ -51,7 +51,7 @@ def _group(status: str, rows: Sequence[Any], today: date) -> Group:
 
 def _row(case: DisclosureRequest, today: date) -> Row:
     runs = case.status == RequestStatus.OPEN and case.due_on is not None
-    waits = WAITS.get(case.waits_for, "") if case.status == RequestStatus.OPEN else ""
+    waits = case.next_step if case.status == RequestStatus.OPEN else ""
     return Row(
         title=str(case),
         url=case.get_absolute_url(),

@@ -10,13 +10,17 @@ from common.formfields import WholeDateField
 from common.validators import long_text, reason_text
 from common.wareki import format_date
 from disclosures.forms.conditional import ConditionalForm
+from disclosures.letters import blanks
 from disclosures.letters.drafting import Words
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
 from disclosures.services.letters import HEAD, words_of
 from printing.letterhead import SEALS
 from printing.prose.cleaning import BAR, clean
+from printing.prose.filling import TO_FILL
 from web.forms import ECHO, CaseForm, area
+
+_EXECUTION = "text_execution"
 
 
 class DraftLetterForm(CaseForm):
@@ -66,9 +70,33 @@ class LetterForm(ConditionalForm):
                 validators=[long_text],
                 help_text=f"1行に1件ずつ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
             )
+        self.blanks = self._add_blanks(words) if _EXECUTION in to_fill else []
         if to_fill:
-            filled = tuple(name for name in self.fields if name not in {*to_fill, "number", "paper_day", "lock"})
-            self.SECTIONS = (("入力済みの項目（宛先、発出者、本文）", filled),)
+            shown = {*to_fill, *self.blanks, "number", "paper_day", "lock"} - ({_EXECUTION} if self.blanks else set())
+            self.SECTIONS = (("宛先、発出者および本文", tuple(name for name in self.fields if name not in shown)),)
+
+    def _add_blanks(self, words: Words) -> list[str]:
+        """A field for each blank of 開示の実施, unless the whole text is one."""
+        section = next(one for one in words["sections"] if f"text_{one['key']}" == _EXECUTION)
+        labels = [] if section["text"] == TO_FILL else blanks.labels_of(section["text"], section["heading"])
+        added = {
+            f"blank_{number}": forms.CharField(label=label, required=False, max_length=200)
+            for number, label in enumerate(labels, 1)
+        }
+        self.fields |= added
+        self.needed |= set(added)
+        return list(added)
+
+    def clean(self) -> dict[str, Any]:
+        """Put what was typed for the blanks into their text."""
+        given = self.cleaned_data
+        values = [given.get(name, "") for name in self.blanks]
+        if any(values) and _EXECUTION in given:
+            if given[_EXECUTION].count(TO_FILL) == len(values):
+                given[_EXECUTION] = blanks.filled(given[_EXECUTION], values)
+            else:
+                self.add_error(_EXECUTION, "本文の未記入の箇所を直接編集したときは、上の個別の欄を空欄にしてください。")
+        return given
 
     @classmethod
     def of(cls, letter: Letter) -> dict[str, Any]:

@@ -45,10 +45,11 @@ def view_referral(request: HttpRequest, pk: int) -> HttpResponse:
     return _page(request, _find(request, "view_referral", pk))
 
 
-def _page(request: HttpRequest, referral: Referral, person: dict[str, str] | None = None) -> HttpResponse:
+def _page(request: HttpRequest, referral: Referral, status: int = 200, **shown: Any) -> HttpResponse:
     may = rules.allowed(request.user, ["answer_referral", "return_referral", "remove_referral"], referral)
     may.discard("answer_referral" if referral.answered_on else "return_referral")
-    return render(request, "disclosures/referral.html", _context(request, referral) | {"may": may, "person": person})
+    context = _context(request, referral) | {"may": may} | shown
+    return render(request, "disclosures/referral.html", context, status=status)
 
 
 class ReferRequestView(RequestFormView):
@@ -86,16 +87,15 @@ class AnswerReferralView(ReferralFormView):
 class IdentifyPersonView(ReferralFormView):
     form_class = LookForm
     service = services.identify_person
-    heading = "対象者の表示"
-    submit_label = "対象者を表示"
     http_method_names = ["post"]  # the form is on the page of the referral
 
     def succeed(self, result: Any) -> HttpResponse:
         """The response itself shows the person; no URL does."""
-        return _page(self.request, self.object, result)
+        return _page(self.request, self.object, person=result)
 
-    def get_back_url(self) -> str:
-        return self.object.get_absolute_url()
+    def form_invalid(self, form: Any) -> HttpResponse:
+        """The same page, of which the answer's page takes the part with the form."""
+        return _page(self.request, self.object, 422, look_form=form)
 
 
 class ReturnReferralView(ReferralFormView):

@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, Ruling
+from disclosures.models import DisclosureRequest, Intake, Letter, LetterKind, OutcomeKind, Ruling
 from disclosures.recipients import Recipient
 from disclosures.services import appeals
 from disclosures.services.closing import NotFinished, close_request
@@ -16,12 +16,13 @@ from disclosures.services.documents import Found
 from disclosures.services.extending import extend_request
 from disclosures.services.recipients import list_recipients, tell_recipient
 from disclosures.steps import steps_of
+from disclosures.steps.upcoming import with_next_step
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role
 from organization.permissions.disclosures import DISCLOSURES
 from tests.disclosures.factories import received
-from tests.disclosures.letters import LATER, drafted, issued, ward
+from tests.disclosures.letters import LATER, drafted, issued, text, ward
 from tests.disclosures.pages import whole_page
 from tests.disclosures.standing import again
 from tests.disclosures.steps import (
@@ -37,7 +38,7 @@ from tests.disclosures.steps import (
     notified,
 )
 from tests.disclosures.test_law_requests import won
-from tests.incidents.pages import signed_in
+from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
 from web.steps import current
@@ -55,6 +56,8 @@ def steps(case, on=ON):
 
 def next_step(case, on=ON):
     step = current(steps(case, on))
+    if listed := with_next_step(DisclosureRequest.objects.running().filter(pk=case.pk), on).first():
+        assert listed.next_step == (step.title.replace("第三者1", "第三者") if step else "所管課の回答待ち")
     return step and step.title
 
 
@@ -83,9 +86,29 @@ def test_before_the_decision_each_step_names_what_it_waits_for():
     (referral,) = asked(case)
     assert (next_step(case), note(case, "決定")) == (None, "健康推進課の回答を待っています。")
     extend_request(case, extended_on=ON, extension_reason="大量のため", lock=again(case).lock, **BY)
-    assert send(case).kind == LetterKind.EXTENSION
+    assert (next_step(case), send(case).kind) == ("期限の延長の通知", LetterKind.EXTENSION)
     answered(referral)
     assert next_step(case) == "決定"
+    heard(case, answers=False)
+    assert next_step(case) == "第三者1への意見照会"
+    send(case)
+    assert next_step(case) == "第三者1の意見書"
+
+
+def test_each_blank_of_the_execution_has_a_field():
+    letter, office = drafted(decided(received()).case), signed_in(Role.OFFICE)
+    url = f"{reverse('edit_letter', args=[letter.case_id, letter.pk])}?then=issue"
+    form = office.get(url).context["form"]
+    assert [form[name].label for name in form.blanks] == [
+        "事務所で実施できる日（○○から）", "事務所で実施できる日（○○まで）", "時間（○○時から）", "時間（○○時まで）",
+        "写しの送付　準備に要する日数（○○日）", "送付に要する費用（○○円）",
+    ]  # fmt: skip
+    typed = boxes(office, url) | {"blank_3": "9", "blank_4": "17"}
+    assert office.post(url, typed | {"text_execution": "窓口で実施します。"}).status_code == 422
+    assert office.post(url, typed).status_code == 303
+    letter.refresh_from_db()
+    assert "9時から17時まで" in text(letter, "execution")
+    assert len(office.get(url).context["form"].blanks) == 4
 
 
 def test_two_holders_each_notify_and_an_objection_holds_the_execution_back():

@@ -3,7 +3,6 @@
 import pytest
 from playwright.sync_api import expect
 
-from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import PERSON as SAMPLE
 from tests.disclosures.factories import SUBJECT
 from tests.e2e.filing import field, heading
@@ -56,10 +55,12 @@ def answer(page, title, is_held, ground="　文例：他の個人の氏名など
     page.get_by_role("link", name=title, exact=True).click()
     expect(page.get_by_text(SUBJECT)).to_be_visible()
     assert not [words for words in PERSON.values() if words in page.content()]
+    press(page, "回答")
+    held = page.get_by_label("保有している" if is_held else "保有していない", exact=True)
+    held.check()
     page.get_by_role("button", name="対象者を表示").click()
     expect(page.get_by_text(PERSON["name"])).to_be_visible()
-    press(page, "回答")
-    page.get_by_label("保有している" if is_held else "保有していない", exact=True).check()
+    expect(held).to_be_checked()
     if is_held:
         page.get_by_role("textbox", name="文書の件名").first.fill(TITLE)
         page.get_by_role("textbox", name="枚数").first.fill("3")
@@ -77,8 +78,8 @@ def decide_and_notify(page):
     page.get_by_label("部分開示", exact=True).check()
     press(page, "決定して通知書を作成")
     field(page, "文書番号").fill("8総第1号")
-    for box in page.locator("main textarea:visible").all():
-        box.fill(box.input_value().replace(TO_FILL, "見本"))
+    for box in page.locator("main textarea:visible, main [name^=blank_]").all():
+        box.fill("見本")
     press(page, "保存して確認")
     press(page, "発出")
     expect(page.locator(".head .chip")).to_have_text("発出済")

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
 from printing.prose.filling import TO_FILL
 
@@ -13,7 +14,7 @@ def labels_of(text: str, heading: str) -> list[str]:
     labels = []
     for line in text.splitlines():
         parts, name = line.split(TO_FILL), heading
-        for before, after in zip(parts, parts[1:], strict=False):
+        for before, after in pairwise(parts):
             if before.endswith("　"):
                 name = re.split("[、。]", before)[-1].strip("・　") or name
             unit = match[0] if (match := _UNIT.match(after)) else ""

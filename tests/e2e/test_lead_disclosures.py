@@ -39,7 +39,7 @@ def test_a_request_reaches_its_issued_letter_in_ten_pages_and_is_closed(ward, ca
     ward.picture(office, "office-request")
     request.decide_and_notify(office)
     assert walk.loads <= 10, walk.visited
-    notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力"))))
+    notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
     assert all(fold(words) in notice for words in (PERSON["name"], PERSON["address"], TITLE, WITHHELD, "審査請求"))
 
     walk.next("対応の手順に戻る")

@@ -75,6 +75,8 @@ def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_tho
     office.goto("/")
     duties = office.get_by_role("region", name="要対応")
     expect(duties).to_contain_text("遅滞なく記載を消除してください")
+    for fold in duties.locator("summary").all():
+        fold.click()
     duties.get_by_role("link", name=NAME, exact=True).click()
     step(office, "消除を記録", "消除を記録", 消除日="R8.10.5", 理由="1,000人に満たなくなったため")
     expect(office.get_by_role("region", name="公表")).to_contain_text("消除済")

@@ -11,7 +11,7 @@ from typing import Any
 
 from common.leaks import DATA_NAMES, Law
 from common.wareki import BLANK, format_date
-from incidents import printed_rows
+from incidents import citing, printed_rows
 from incidents.models import (
     Audience,
     CauseCertainty,
@@ -23,7 +23,7 @@ from incidents.models import (
     Strand,
     Telling,
 )
-from incidents.outgoing import LAW, UNKNOWN_YET
+from incidents.outgoing import FACILITY, LAW, UNKNOWN_YET
 from incidents.printed_rows import Entry
 from incidents.statement_facts import Facts
 from printing.prose.cleaning import BAR
@@ -101,6 +101,12 @@ def _in_todays_words(key: str, text: str) -> str:
         first, end, rest = text.partition("\n")
         sentences = {str(choice.label): _DAMAGE[choice] for choice in SecondaryDamage}
         return sentences.get(first, first) + end + rest
+    if key in ("lead", "basis", "heads"):
+        text = citing.without_titles(text)
+    if key == "reporter":  # earlier drafts name no facility
+        text = text.partition(f"\n{FACILITY}")[0]
+    if key == "contact":  # earlier notices name the 所管 after the municipality
+        text = re.sub(r"\A(\S+)　.*", r"\1", text)
     for old, new in _REWORDED.items():
         text = text.replace(old, new)
     return text

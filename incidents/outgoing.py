@@ -7,8 +7,9 @@ from collections.abc import Sequence
 
 from common import municipality
 from common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
+from common.regime import Body
 from common.wareki import format_date
-from incidents import printed_rows
+from incidents import citing, printed_rows
 from incidents.duties.scope import read_scope
 from incidents.holders import holders_of
 from incidents.models import (
@@ -30,6 +31,7 @@ from printing.prose.filling import TO_FILL
 
 LAW = "law"  # the key of what stands for {law} in a layout
 UNKNOWN_YET = "調査中"
+FACILITY = "施設　"  # begins the line of 報告者 that names a hospital or clinic
 # No fact of the incident says these, or not all of them: a later report repeats what was typed into the last one.
 _CARRIED = ("finder", "media", "contact", "reporter", "contractor")
 _MEDIA = {
@@ -66,10 +68,11 @@ def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
     incident = facts.incident
     laws = read_scope(incident, is_answered=True).laws
     days = {"発生日": incident.occurred_words, "発覚日": incident.first_known_on.told()}
+    articles = [NOTICE_ARTICLES[law] for law in laws if any(head.law == law for head in facts.heads)]
     return {
-        LAW: "および".join(NOTICE_ARTICLES[law] for law in laws if any(head.law == law for head in facts.heads)),
+        LAW: "および".join(map(citing.in_full, articles)),
         "overview": "\n".join([incident.summary, *(f"{label}：{day}" for label, day in days.items() if day)]),
-        "contact": _contact(facts.departments[0] if facts.departments else ""),
+        "contact": _contact(),
     }
 
 
@@ -77,12 +80,13 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
     incident, ours = facts.incident, municipality.current()
     before = _issued_before(statement)
     earlier = [row for row in before if row.law == statement.law]
-    has_head = any(head.law == statement.law for head in facts.heads)
-    by_guideline = statement.law == Law.MY_NUMBER and not has_head
+    heads = [head for head in facts.heads if head.law == statement.law]
+    by_guideline = statement.law == Law.MY_NUMBER and not heads
     found = {
-        LAW: GUIDELINE if by_guideline else str(Law(statement.law).label),
+        LAW: GUIDELINE if by_guideline else citing.in_full(str(Law(statement.law).label)),
         "report_type": _report_type(statement.kind, earlier),
-        "reporter": f"{organ_name(sender(statement))}\n所在地　{ours.address or TO_FILL}",
+        "reporter": f"{organ_name(sender(statement))}\n所在地　{ours.address or TO_FILL}{_facilities(statement)}",
+        "heads": _no_head(incident) if by_guideline else citing.heads_in_full(heads),
         "occurred": incident.occurred_words,
         "discovered": _discovered(incident),
         "finder": "",
@@ -91,8 +95,6 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
         "events": _events(facts),
         "contact": f"{_contact()}\n担当者　{TO_FILL}\nメール　{TO_FILL}",
     }
-    if by_guideline:
-        found["heads"] = _no_head(incident)
     notices = [row.issued_on for row in before if row.kind == StatementKind.NOTICE and row.issued_on]
     if notices and not facts.told(Audience.PERSONS):
         found["person_response"] = f"{format_date(notices[0])}　本人に文書で通知"
@@ -101,6 +103,16 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
         if (not found[section.key] or TO_FILL in found[section.key]) and section.text != UNKNOWN_YET:
             found[section.key] = section.text
     return found
+
+
+def _facilities(statement: Statement) -> str:
+    """A further line for the hospitals and clinics whose data the report is about."""
+    if statement.law not in LAWS_OF[Body.MEDICAL]:
+        return ""
+    holders = holders_of([statement.incident_id])[statement.incident_id]
+    clinics = [one.department for one in holders if one.body == Body.MEDICAL]
+    names = Department.objects.filter(pk__in=clinics).order_by("pk").values_list("name", flat=True)
+    return f"\n{FACILITY}{'、'.join(names)}" if names else ""
 
 
 def _issued_before(statement: Statement) -> list[Statement]:
@@ -121,8 +133,8 @@ def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
 def _no_head(incident: Incident) -> str:
     codes = [head.code for head in HEADS if head.law == Law.MY_NUMBER]
     if incident.duty_answers.filter(head__in=codes, reply=DutyReply.NO).count() == len(codes):
-        return "報告対象事態（特定個人情報の規則第2条各号）に該当しない漏えい等事案"
-    return f"報告対象事態（特定個人情報の規則第2条各号）に該当するかどうかは{UNKNOWN_YET}"
+        return f"報告対象事態（{citing.NUMBER_RULE}第2条各号）に該当しない漏えい等事案"
+    return f"報告対象事態（{citing.NUMBER_RULE}第2条各号）に該当するかどうかは{UNKNOWN_YET}"
 
 
 def _discovered(incident: Incident) -> str:
@@ -146,6 +158,7 @@ def _events(facts: Facts) -> str:
     return "\n".join(lines)
 
 
-def _contact(office: str = "") -> str:
+def _contact() -> str:
+    """The privacy office: the only address and telephone that the settings hold are its own."""
     telephone = "" if municipality.current().telephone else f"\n電話　{TO_FILL}"
-    return letterhead.contact(office) + telephone
+    return letterhead.contact() + telephone

@@ -7,14 +7,16 @@ from datetime import date
 
 from django.urls import reverse
 
-from common.leaks import Head, Law
+from common.leaks import OUTSIDE_68, Head, Law
 from common.municipality import localize
+from common.regime import Body
 from common.wareki import format_date, month_day
 from incidents import lacking, publishing
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties
 from incidents.models import (
     LEAK_REPORTS,
+    Audience,
     DutyReply,
     Incident,
     IncidentStatus,
@@ -56,7 +58,7 @@ class Progress:
         return [
             self._acceptance(),
             *self._of_the_department(),
-            self._judgement(),
+            self._with_own_rules(self._judgement()),
             *self._severity(),
             *self._reports(StatementKind.PROMPT),
             *self._guideline_report(),
@@ -88,6 +90,13 @@ class Progress:
         """Why a step of the office has no button."""
         is_accepted = self.incident.status != IncidentStatus.REPORTED
         return localize("情報公開課が行います。" if is_accepted else "受付後に、情報公開課が行います。")
+
+    def _with_own_rules(self, step: Step) -> Step:
+        """What the national laws do not ask of the assembly, its own ordinance may."""
+        hint = OUTSIDE_68[Body.ASSEMBLY]
+        if hint not in self.duties.scope.outside_68 or self.duties.is_before_the_law:
+            return step
+        return replace(step, note="。".join(filter(None, [step.note.removesuffix("。"), hint])))
 
     def _acceptance(self) -> Step:
         incident = self.incident
@@ -166,7 +175,7 @@ class Progress:
     def _undecided(self, title: str, due: date | None = None) -> Step:
         """A step that nothing is known to ask for."""
         if self._is_closed or self.duties.is_before_the_law or (self.duties.questions and not self.duties.unsettled):
-            return Step(title, unneeded=True)
+            return self._with_own_rules(Step(title, unneeded=True))
         return Step(title, note="報告義務に該当する場合に行います。", due=due)
 
     def _reports(self, kind: StatementKind) -> Iterator[Step]:
@@ -174,8 +183,10 @@ class Progress:
         owed = [deadline for deadline in self.duties.deadlines if deadline.kind == kind]
         for deadline in owed:
             yield self._report(title if len(owed) == 1 else f"{title}（{deadline.law.label}）", deadline)
-        if not owed and not self.duties.guideline_report:
-            yield self._undecided(title, next((one.last for one in self.duties.awaited if one.kind == kind), None))
+        due = next((one.last for one in self.duties.awaited if one.kind == kind), None)
+        # The report under the guideline stands in for both only once no head may apply.
+        if not owed and (due or not self.duties.guideline_report):
+            yield self._undecided(title, due)
 
     def _report(self, title: str, deadline: Deadline) -> Step:
         if deadline.met_on:
@@ -201,13 +212,21 @@ class Progress:
         if notice.issued_on:
             return self._sent(title, notice.issued_on, [StatementKind.NOTICE])
         if not notice.articles:
-            return self._undecided(title)
+            is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed
+            return self._guideline_notice(title) if is_left_to_us else self._undecided(title)
         links = self._links("通知しない場合", "exempt_notice")
         if not notice.is_open:
             return Step(title, unneeded=True, note=notice.exemption, links=links)
         note = f"{'、'.join(notice.unexcused)}。状況に応じて速やかに通知します。"
         note += "この通知は、不開示情報を理由に省略できません。" if notice.exemption else ""
         return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
+
+    def _guideline_notice(self, title: str) -> Step:
+        """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""
+        if self.incident.tellings.as_of(self.duties.day).filter(audience=Audience.PERSONS).exists():
+            return Step(title, done=True, note="本人への連絡を記録しています。")
+        note = "各号に該当しない場合も、事案の内容等に応じて本人に連絡します。連絡するかどうかを判断してください。"
+        return replace(self._to_send(title, note, StatementKind.NOTICE), optional=True)
 
     def _papers(self, status: str, kinds: Collection[str], law: str) -> list[Statement]:
         return [row for row in self.statements if row.status == status and row.kind in kinds and row.law == law]

@@ -190,6 +190,12 @@ class LawPart:
     law: Law
     questions: Sequence[Question]
     not_asked: str = ""
+    is_binding: bool = True
+
+    @property
+    def heading(self) -> str:
+        """A law that does not bind who holds the data is no heading for the case."""
+        return str(self.law.label) if self.is_binding else "法の適用範囲"
 
     @property
     def found(self) -> list[Head]:
@@ -244,7 +250,7 @@ def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPar
     if not in_force:
         return LawPart(law, [], f"施行前：{format_date(first_day(law))}から適用されます。")
     if law not in read.scope.laws:
-        return LawPart(law, [], read.scope.outside_68)
+        return LawPart(law, [], read.scope.outside_68, is_binding=False)
     names_care = any(policy.names_ordinance_care for policy in read.policies if policy.in_force(known_on))
     asked = [head for head in in_force if names_care or not head.by_ordinance]
     left_out = "、".join(head.article for head in in_force if head not in asked)

@@ -65,7 +65,7 @@ class AnswerDutiesForm(CaseForm):
     def parts(self) -> Iterator[Part]:
         """The questions of each law, and behind them what was found to apply though it is not asked."""
         for law in self.duties.laws:
-            yield Part(law.law, law.law.label, law.not_asked, self._boxes(law.questions))
+            yield Part(law.law, law.heading, law.not_asked, self._boxes(law.questions))
         if self.duties.strays:
             yield Part("strays", "対象外の号", _STRAY, self._boxes(self.duties.strays))
 

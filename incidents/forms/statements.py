@@ -44,6 +44,7 @@ _HINTS = {
 _HELP = {
     "finder": "例：職員、委託先、本人、本人以外の住民。氏名は入力しません。",
     "media": "例：紙、電子メール、USBメモリ",
+    "contact": "他の課を問合せ先にする場合は、課名、所在地および電話番号を併せて変更します。",
     "other": "ない場合は「なし」と入力します。",
     "events": "時系列で、1行に1つ入力します。",
 }
@@ -180,11 +181,29 @@ class CompleteStatementForm(CaseForm):
                 self._ask_blanks(section, actor)
             elif f"text_{section.key}" in self.needed or section.text == UNKNOWN_YET:
                 self._ask(section, is_fact=section.key in facts)
+            if is_headed and section.key == "contact":
+                first.add(self._offer_contact(section))
         if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
             self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
             first.add("text_secondary_damage")
         folded = tuple(name for name in self.fields if name not in first | self.needed)
         self.SECTIONS = (("調査中の項目（判明している場合に入力）", folded),)
+
+    def _offer_contact(self, section: StatementSection) -> str:
+        """The name of the field in which the contact can be changed; its blanks keep their own fields."""
+        if section.key not in self.templates:
+            self._ask(section, is_fact=False)
+            return "text_contact"
+        lines = [line for line in self.templates[section.key] if not is_unfilled(line)]
+        self.fields["contact_lines"] = forms.CharField(
+            label=section.heading,
+            required=False,
+            initial="\n".join(lines),
+            widget=area(max(2, len(lines))),
+            validators=[long_text],
+            help_text=_HELP["contact"],
+        )
+        return "contact_lines"
 
     def _ask_blanks(self, section: StatementSection, actor: User) -> None:
         lines = self.templates[section.key] = section.text.split("\n")
@@ -236,6 +255,10 @@ class CompleteStatementForm(CaseForm):
         for key, lines in self.templates.items():
             filled = [given.pop(f"blank_{key}_{place}", "") or TO_FILL for place in range(len(lines))]
             texts[key] = "\n".join(line.replace(TO_FILL, words) for line, words in zip(lines, filled, strict=True))
+        if (contact := given.pop("contact_lines", None)) is not None and "contact_lines" in self.changed_data:
+            pairs = zip(self.templates["contact"], texts["contact"].split("\n"), strict=False)
+            blanks = [line for template, line in pairs if is_unfilled(template)]
+            texts["contact"] = "\n".join(filter(None, [clean(contact), *blanks]))
         if given.get("secondary_damage") and texts.get("secondary_damage") == UNKNOWN_YET:
             texts["secondary_damage"] = ""
         return {"issuer": self.statement.issuer, **given, "texts": texts}

@@ -7,8 +7,11 @@ import docx
 import pytest
 from django.utils.html import strip_tags
 
+from common import municipality
 from files.services import content_of
 from history.writing import SYSTEM
+from incidents import drafting
+from incidents.duties import found_heads
 from incidents.models import StatementKind
 from incidents.services import statement_checks as checks
 from incidents.services import statements as services
@@ -17,6 +20,7 @@ from organization.models import OrganHead, Role, Ward
 from organization.services import name_ward
 from printing import output, sheets
 from printing.models import SheetLayout
+from tests.incidents import pages
 from tests.incidents.factories import answered, known
 from tests.incidents.test_laws_by_body import clinic
 from tests.incidents.test_statements import (
@@ -89,7 +93,7 @@ def test_a_notice_cites_the_laws_that_ask_for_it_and_none_where_none_does():
     said = printed(edited(drafted(of_the_board(), NOTICE)))
     assert_in_order(
         said, "6練総情第12号", "皆様", "教育長", "お詫び申し上げます", "第68条第2項に基づく", "記", "1概要",
-        "発生日：令和6年5月9日", "以上", "札幌市学務課", "000-000-0000",
+        "発生日：令和6年5月9日", "以上", f"札幌市{municipality.current().office}", "000-000-0000",
     )  # fmt: skip
     assert "仮" not in said
     assert "基づく" not in printed(drafted(answered(known(), KNOWN), NOTICE))
@@ -113,7 +117,34 @@ def test_a_report_under_no_head_and_that_of_a_clinic_cite_their_own_basis():
     small = drafted(answered(known(has_my_number=True), KNOWN), FINAL, "mynumber")
     assert_in_order(printed(small), "特定個人情報の漏えい等報告", "別添2 3Bに基づき", "該当しない漏えい等事案")
     medical = drafted(answered(known(department=clinic()), KNOWN, rule7_1="yes"), PROMPT, "medical")
-    assert_in_order(printed(medical), "個人データの漏えい等報告", "第26条第1項に基づき", "規則第7条第1号")
+    assert_in_order(
+        printed(medical), "個人データの漏えい等報告", "第26条第1項に基づき", "施設休日急患診療所", "施行規則第7条第1号"
+    )
+
+
+def test_papers_cite_by_official_titles_and_one_with_the_short_names_is_not_behind_the_facts():
+    incident = answered(known(has_my_number=True), KNOWN, mynumber_2="yes", mynumber_4="yes")
+    report, notice = texts(drafted(incident, PROMPT, "mynumber")), texts(drafted(incident, NOTICE))
+    assert "番号の利用等に関する法律第29条の4第1項に基づき" in report["lead"]
+    assert "番号の利用等に関する法律第29条の4第2項に基づく" in notice["basis"]
+    assert_in_order(fold(report["heads"]), "報告等に関する規則第2条第2号", "同規則第2条第4号")
+    short = "\n".join(f"{head.article}（{head.words}）" for head in found_heads(incident))
+    assert drafting.says_the_same("heads", short, report["heads"])
+    assert not drafting.says_the_same("heads", short.split("\n")[0], report["heads"])
+    assert drafting.says_the_same("lead", "番号法第29条の4第1項に基づき、つぎのとおり報告します。", report["lead"])
+
+
+def test_the_short_form_changes_the_contact_with_or_without_blanks_in_it():
+    incident, client, ours = of_the_board(), office(), "札幌市　学務課\n電話　内線200"
+    notice, report = drafted(incident, NOTICE), drafted(incident, PROMPT, "act")
+    assert "学務課" not in texts(notice)["contact"]
+    blanks = {"blank_contact_3": "見本", "blank_contact_4": "なし"}
+    for row, typed in ((notice, {"text_contact": ours}), (report, {"contact_lines": ours, **blanks})):
+        url = page("complete_statement", row)
+        shown = pages.boxes(client, url)
+        assert typed.keys() <= shown.keys()
+        assert client.post(url, shown | typed).status_code == 303
+    assert (texts(notice)["contact"], texts(report)["contact"]) == (ours, f"{ours}\n担当者　見本\nメール　なし")
 
 
 def test_the_issuer_follows_the_day_to_the_next_head():

@@ -160,7 +160,7 @@ def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_be
     ]
     told = texts(statement)
     assert (told["persons"], told["cause"], told["publication"]) == ("101名分", "確認不足", "調査中")
-    assert told["heads"] == "規則第43条第4号（本人の数が100人を超える）"
+    assert told["heads"] == "個人情報の保護に関する法律施行規則第43条第4号（本人の数が100人を超える）"
     printed = fold(text_of(content_of(issued(edited(statement, reporter="区長", contact="情報公開課")).file)))
     assert "個人情報保護委員会御中" in printed
     assert printed.index("一概要") < printed.index("五二次被害") < printed.index("九その他参考となる事項調査中")

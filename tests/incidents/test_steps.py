@@ -8,9 +8,11 @@ from history.writing import SYSTEM
 from incidents import drafting
 from incidents.models import Incident, StatementKind
 from incidents.services import statement_checks as checks
+from incidents.steps import tab_url
 from organization.models import Role
-from tests.incidents.factories import edited, known, reported, sent
+from tests.incidents.factories import answered, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_laws_by_body import assembly
 from tests.incidents.test_statements import case, complete, drafted, issued, page, texts
 from tests.printing.papers import fold
 from tests.seeds import seed_layouts
@@ -55,6 +57,26 @@ def test_what_the_facts_leave_open_is_asked_and_does_not_hold_up_a_report_that_i
     assert "7件残っています" in office.get(incident.get_absolute_url()).content.decode()
     assert list(incident.duty_answers.values_list("head", "reply")) == [("rule43-4", "yes")]
     assert step(office, incident).button.label == "速報を作成"
+
+
+def listed(incident):
+    return {one.title: one for one in signed_in(Role.OFFICE).get(incident.get_absolute_url()).context["steps"]}
+
+
+def test_a_my_number_leak_counts_down_until_it_is_judged_and_then_leaves_the_notice_to_the_office():
+    theft = listed(known(**CLEAR | {"has_my_number": True, "is_wrongful": True}))
+    assert all(theft[f"個人情報保護委員会への{paper}"].due for paper in ("速報", "確報"))
+    small = listed(answered(known(**CLEAR | {"has_my_number": True}), timezone.localdate()))
+    notice = small["本人への通知"]
+    assert (notice.is_open, notice.optional, notice.button.label) == (True, True, "通知文を作成")
+    assert "個人情報保護委員会への確報" not in small
+
+
+def test_the_assembly_is_pointed_to_its_own_ordinance():
+    incident = answered(known(department=assembly(), figures="300名分", **CLEAR), timezone.localdate())
+    steps = listed(incident)
+    assert all("議会の条例" in steps[title].note for title in ("報告義務の判定", "本人への通知"))
+    assert "第68条第1項" not in signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
 
 
 def test_a_step_that_lacks_facts_asks_for_them_alone():

@@ -29,6 +29,8 @@ TEMPLATE = "incidents/_sheet_yearly_table.html"
 WITHHELD = "（内容は公表しない）"
 _UNDERSTOOD = "令和"  # the era that the table leaves out
 _ROW, _DITTO = "row-", "ditto-"  # with its number the name of a row and of its 「同上」, by which their page is found
+_NO_KIND = "no-kind-"  # likewise of an empty 種別 that must not begin a page
+_LAST_ON_PAPER = 2021  # up to 令和3年度 the table prints as it was published
 _MOST_HELD = 4
 _MOST_LAYOUTS = 6
 
@@ -36,7 +38,8 @@ _MOST_LAYOUTS = 6
 def values(table: YearlyTable) -> Mapping[str, Any]:
     """year (令和3年度), breaks (numbers), rows [{number, kind, month, actor, summary, figures, cause, departments}].
 
-    Of an issued table what it said when it was issued, with its corrections [{on, reason}] since.
+    Of an issued table what it said when it was issued, with its corrections [{on, reason}] since. With repeats_kind,
+    the first row of every page names its kind; a table that was issued without that key stays as it was.
     """
     return table.printed if table.printed is not None else as_it_stands(table)
 
@@ -48,6 +51,7 @@ def as_it_stands(table: YearlyTable, lines: Sequence[yearly.Line] | None = None)
         "year": fiscal_year.label(table.fiscal_year),
         "breaks": table.break_numbers,
         "rows": [row_of(line) for line in found],
+        **({"repeats_kind": True} if table.fiscal_year > _LAST_ON_PAPER else {}),
     }
 
 
@@ -133,12 +137,15 @@ def _tables(values: Mapping[str, Any], phrases: Mapping[str, str]) -> list[dict[
             tables.append({"rows": []})
         is_first = row["kind"] not in told
         told.add(row["kind"])
+        may_repeat = values.get("repeats_kind") and not is_first
+        again = row["kind"] if may_repeat and row["number"] in values.get("page_starts", ()) else ""
         tables[-1]["rows"].append(
             {
                 **row,
                 "name": f"{_ROW}{row['number']}",
                 "ditto_name": f"{_DITTO}{row['number']}" if cause != row["cause"] else "",
-                "kind": phrases["counted"].format(kind=row["kind"], count=counts[row["kind"]]) if is_first else "",
+                "kind": phrases["counted"].format(kind=row["kind"], count=counts[row["kind"]]) if is_first else again,
+                "kind_name": f"{_NO_KIND}{row['number']}" if may_repeat and not again else "",
                 "content": _content(row, phrases),
                 "figures": _figures(row["figures"], phrases),
                 "cause": cause,
@@ -189,14 +196,15 @@ def printed(table: YearlyTable, today: date, allow_missing: bool) -> bytes:
 
 
 def flowed(paged: Callable[[Mapping[str, Any]], list[str]]) -> list[str]:
-    """The fragments that `paged` gives once no page begins with 「同上」; it takes more keys for `context`.
+    """The fragments that `paged` gives once no page begins with 「同上」 or an empty 種別.
 
+    `paged` takes more keys for `context`.
     A cause that is put into words may push rows to the next page, so the pages are laid out again until they hold.
     """
     starts: list[int] = []
     for _ in range(_MOST_LAYOUTS):
         fragments = paged({"page_starts": starts})
-        if not any(f'id="{_DITTO}' in one for one in fragments):
+        if not any(f'id="{name}' in one for one in fragments for name in (_DITTO, _NO_KIND)):
             return fragments
         found = _dittos_on_top(pdf.lay_out(fragments, title=CODE).document.pages)
         if not found:
@@ -206,11 +214,11 @@ def flowed(paged: Callable[[Mapping[str, Any]], list[str]]) -> list[str]:
 
 
 def _dittos_on_top(pages: Sequence[Any]) -> list[int]:
-    """The numbers of the rows that begin a page with 「同上」."""
+    """The numbers of the rows that begin a page with 「同上」 or an empty 種別."""
     numbers = []
     for page in pages:
         rows = [int(name.removeprefix(_ROW)) for name in page.anchors if name.startswith(_ROW)]
-        if rows and f"{_DITTO}{min(rows)}" in page.anchors:
+        if rows and any(f"{name}{min(rows)}" in page.anchors for name in (_DITTO, _NO_KIND)):
             numbers.append(min(rows))
     return numbers
 

@@ -85,6 +85,22 @@ def test_the_table_fills_its_pages_and_none_begins_with_the_same_as_above(ward, 
     assert all(page.index("確認不足") < page.index("同上") for page in pages)
 
 
+def test_a_new_table_names_the_kind_again_on_its_second_page(ward):
+    row = {
+        "kind": "誤廃棄",
+        "month": "",
+        "actor": "",
+        "figures": [],
+        "departments": [],
+        "summary": "書類を紛失した。" * 12,
+    }
+    rows = [row | {"number": number, "cause": f"原因{number}"} for number in range(1, 16)]
+    for year, count in ((2021, 0), (2025, 1)):
+        table = YearlyTable(fiscal_year=year)
+        table.printed = yearly_table.as_it_stands(table, []) | {"rows": rows}
+        assert fold(pages_of(yearly_table.printed(table, TODAY, False))[1]).count("誤廃棄") == count
+
+
 def test_the_word_file_is_one_table_with_every_cause_in_words(ward):
     office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
     document = Document(BytesIO(office.get(reverse("export_incident_year", args=[2021])).content))

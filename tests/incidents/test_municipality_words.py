@@ -35,7 +35,7 @@ def test_no_page_or_paper_of_a_city_speaks_of_a_ward():
     urls += [f"{reverse(name)}?year=2024" for name in ("incident_year", "incident_figures")]
     pages = {url: office.get(url).content.decode() for url in urls}
     assert "札幌市プレスリリース" in pages[papers[0]]
-    assert "札幌市　総務課" in pages[papers[2]]
+    assert "札幌市　情報公開課" in pages[papers[2]]
     assert "市直営" in pages[case.get_absolute_url()]
     assert [
         (url, word) for url, page in pages.items() for word in re.findall(".{0,9}(?:練馬|区(?![分切]))", page)

@@ -15,6 +15,7 @@ from django.utils import timezone
 from common.regime import Regime
 from disclosures.holders import Holders, is_outside_the_act
 from disclosures.kinds import ACT_BEGINS
+from disclosures.letters import waiting
 from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
@@ -115,6 +116,10 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     words = _compose(layout, shared, facts, has_appeal=owes_advice(letter))
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}付けの裁決に基づき、{words['lead']}"
+    if tells_disclosure(letter) and (first := waiting.first_day(letter)):
+        for section in words["sections"]:
+            if section["key"] == waiting.EXECUTION:
+                section["text"] += f"\n{waiting.sentence(first)}"
     if letter.kind in (LetterKind.CONSULTATION, LetterKind.TRANSFER):  # to another body, by its name alone
         words |= {"to_postcode": "", "to_address": ""}
     if is_outside_the_act(letter.case, letter.organ):

@@ -3,9 +3,11 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from common.wareki import format_date
 from disclosures.holders import is_outside_the_act
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, terms_told
+from disclosures.letters import waiting
+from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, tells_disclosure, terms_told
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind
 from organization.municipality import organ_name, signature
@@ -40,7 +42,7 @@ def gaps_of(letter: Letter, words: Words) -> list[Gap]:
     if is_outside_the_act(letter.case, letter.organ) and ACT_CITATION.search(words["lead"]):
         found.append(Gap("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください"))
     blank = unfilled(words)
-    wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words)]
+    wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_too_early(letter, words)]
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
 
 
@@ -61,6 +63,15 @@ def _wrong_advice(letter: Letter, words: Words) -> Iterator[Gap]:
             yield Gap(
                 f"text_{APPEAL}", f"{one['heading']}（教示）", f"{remedy}ができる旨、相手方と期間を記入してください"
             )
+
+
+def _too_early(letter: Letter, words: Words) -> Iterator[Gap]:
+    """No day is offered before a third party who objects has had their time."""
+    first = waiting.first_day(letter) if tells_disclosure(letter) else None
+    offered = "".join(one["text"] for one in words["sections"] if one["key"] == waiting.EXECUTION)
+    if first and any(day < first for day in waiting.days_in(offered, letter.paper_day)):
+        problem = f"第三者が反対しているため、{format_date(first)}以後の日にしてください"
+        yield Gap(f"text_{waiting.EXECUTION}", "開示の実施の日", problem)
 
 
 def why_outdated(letter: Letter, words: Words) -> str:

@@ -13,6 +13,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 
+from common import municipality
 from common.wareki import format_date
 from disclosures.holders import Holders, Organ
 from disclosures.letters import drafting
@@ -293,7 +294,8 @@ def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
 
 def _texts(words: Words) -> list[tuple[str, str]]:
     """What whoever gets the letter learns from it, by its headings; who they are they know."""
-    return [("前文", words["lead"]), *((one["heading"], one["text"]) for one in words["sections"])]
+    ours = municipality.current().address  # the requester may live in the same street as the office
+    return [("前文", words["lead"]), *((one["heading"], one["text"].replace(ours, "")) for one in words["sections"])]
 
 
 def _check_day(letter: Letter) -> None:

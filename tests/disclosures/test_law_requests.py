@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from disclosures.kinds import RequestKind
 from disclosures.letters import cautions, drafting
+from disclosures.letters.gaps import gaps_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Intake, LetterKind, LetterStatus, OutcomeKind, Proves, Ruling
 from disclosures.open_points import refusals
@@ -230,9 +231,24 @@ def test_a_case_that_was_transferred_here_runs_from_the_original_request():
 def test_a_transfer_has_a_letter_to_the_receiver_and_a_notice_without_advice():
     moved = Particulars(transferred_to="東京都知事", conferred_on=ON)
     case = decided(received(), OutcomeKind.TRANSFERRED, reason="都が作成したため。", particulars=moved).case
-    assert "審査請求" not in page(drafted(case))
+    notice = drafted(case)
+    assert "審査請求" not in page(notice)
+    assert letters.gaps(letters.words_of(notice)) == ["移送先の連絡先"]
     words = letters.words_of(issued(drafted(case, LetterKind.TRANSFER)))
     assert (words["to_name"], words["to_address"], letters.gaps(words)) == ("東京都知事　様", "", [])
+
+
+def test_a_letter_offers_no_day_of_disclosure_before_the_objector_has_had_two_weeks():
+    case = received()
+    heard(case)
+    letter = drafted(decided(case).case)
+    words = letters.words_of(letter)
+    (section,) = (one for one in words["sections"] if one["key"] == "execution")
+    assert "令和6年6月28日以後" in section["text"]
+    days = {"令和6年6月27日": True, "R6.6.20": True, "６月２７日": True, "2024/6/28": False, "1月8日": False}
+    for day, is_early in days.items():
+        section["text"] = f"・事務所で実施できる日　{day}から7月31日まで、8時30分から17時まで、本町6-6-20"
+        assert ("開示の実施の日" in [gap.label for gap in gaps_of(letter, words)]) is is_early, day
 
 
 def test_a_representative_who_loses_authority_gets_no_disclosure():

@@ -54,6 +54,7 @@ OFFICE_ONLY = {
 # Columns with links to take a step, and the boxes that choose a row: nothing to read.
 STEPS = {"操作", ""}
 STATEMENTS = 7
+RELEASED = {"効力発生日": "効力の始まった日"}
 
 pytestmark = pytest.mark.django_db
 
@@ -108,6 +109,11 @@ def exported(visitor, url, kind):
     return [table.columns, *[[" ".join(cell.split()) for cell in row.cells] for row in table.rows]]
 
 
+def as_released(table):
+    """The page's table with the headings that files have always had."""
+    return [[RELEASED.get(heading, heading) for heading in table[0]], *table[1:]]
+
+
 @pytest.fixture(scope="module")
 def ward(django_db_setup, django_db_blocker):
     """The demo ward, and files of every kind."""
@@ -144,7 +150,7 @@ def test_the_file_has_the_headings_and_rows_of_the_whole_list(ward):
             page = shown(visitor, reverse(name))
         assert len(page) > 1
         for kind in ("csv-utf8", "xlsx"):
-            assert exported(visitor, reverse(name), kind) == page
+            assert exported(visitor, reverse(name), kind) == as_released(page)
 
 
 def test_the_file_keeps_the_filters_of_the_address(ward):

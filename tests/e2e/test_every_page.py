@@ -28,7 +28,8 @@ ROWS_THAT_TAKE_NO_CELLS = """() => {
   const alike = box => alone.filter(other => other.form === box.form && name(other) === name(box));
   return [...new Set(alone.filter(box => alike(box).length > 2).map(name))];
 }"""
-QUESTIONS = {"edit_checklist", "answer_duties"}  # each is thought over, not brought from a table
+# Each field is thought over, not brought from a table.
+QUESTIONS = {"edit_checklist", "answer_duties", "complete_statement"}
 
 
 def too_wide(page):

@@ -110,7 +110,7 @@ def _facilities(statement: Statement) -> str:
     if statement.law not in LAWS_OF[Body.MEDICAL]:
         return ""
     holders = holders_of([statement.incident_id])[statement.incident_id]
-    clinics = [one.department for one in holders if one.body == Body.MEDICAL]
+    clinics = [one.department for one in holders if one.department and one.body == Body.MEDICAL]
     names = Department.objects.filter(pk__in=clinics).order_by("pk").values_list("name", flat=True)
     return f"\n{FACILITY}{'、'.join(names)}" if names else ""
 

@@ -16,6 +16,8 @@ _DAY = re.compile(r"((?:(?:令和|R)(?:\d+|元)|\d{4})[年./-])?(\d{1,2})(?(1)[�
 
 def first_day(letter: Letter) -> date | None:
     """The first day of a disclosure that this letter announces; None where nobody objects."""
+    if letter.outcome is None:
+        return None
     letter.outcome.case = letter.case
     return earliest(letter.outcome)
 
@@ -31,7 +33,8 @@ def days_in(text: str, since: date) -> Iterator[date]:
         year, month, day = match.groups()
         with suppress(DateTextError, ValueError):
             if year:
-                yield parse(f"{year[:-1]}年{month}月{day}日").start
+                if named := parse(f"{year[:-1]}年{month}月{day}日").start:
+                    yield named
             else:
                 found = date(since.year, int(month), int(day))
                 yield found if found >= since else found.replace(year=since.year + 1)

@@ -26,6 +26,7 @@ QUOTATIONS = {
     "fixtures/demo/shinjuku.json": "新宿区's own sheet, word for word",
     "fixtures/demo/papers/nerima.json": "papers of the ward with the letters and policies attached, word for word",
     "fixtures/demo/papers/shinjuku.json": "新宿区's own papers, word for word",
+    "incidents/citing.py": "the official titles of laws and rules",
     "councils/naming.py": "matches a body's name as other bodies write it",
     "councils/reading/headings.py": "reads the headings of other bodies' minutes",
     "incidents/department_cells.py": "reads lists as other bodies write them, too",

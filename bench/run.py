@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from django.conf import settings
 from django.test import override_settings
 
 from bench import (
@@ -29,7 +30,9 @@ HOST = "testserver"  # what Django's test client calls the server
 
 def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
     """Every line of the bench, on the empty database that the default connection is on."""
-    with override_settings(ROOT_URLCONF="bench.peers", ALLOWED_HOSTS=[HOST]):
+    # Requests are still counted, but one visitor makes more in a minute than a person may.
+    limits = {sort: limit and 1_000_000 for sort, limit in settings.REQUESTS_A_MINUTE.items()}
+    with override_settings(ROOT_URLCONF="bench.peers", ALLOWED_HOSTS=[HOST], REQUESTS_A_MINUTE=limits):
         ward = rows.load(most_rounds)
         few, few_in_save = pages.page_statements(ward), saves.save_statements(ward)
         few_in_search = searches.search_statements(ward)

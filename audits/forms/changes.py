@@ -1,4 +1,4 @@
-"""変更履歴の検索の入力らん; every box may stay empty."""
+"""変更履歴の検索の入力欄; every box may stay empty."""
 
 from typing import Any
 

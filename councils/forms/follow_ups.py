@@ -1,4 +1,4 @@
-"""要対応事項の入力らん."""
+"""要対応事項の入力欄."""
 
 import uuid
 from typing import Any

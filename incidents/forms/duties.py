@@ -1,4 +1,4 @@
-"""報告義務の判定と、本人に通知しない場合の入力らん."""
+"""報告義務の判定と、本人に通知しない場合の入力欄."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple

@@ -1,4 +1,4 @@
-"""報告・通知先の入力らん."""
+"""報告・通知先の入力欄."""
 
 from datetime import date
 from typing import Any

@@ -36,7 +36,7 @@ class Row(NamedTuple):
 
 
 def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
-    """らんへのコメント on the part `?part=` of a file; when the file has moved on, what was typed is given back.
+    """欄へのコメント on the part `?part=` of a file; when the file has moved on, what was typed is given back.
 
     `&box=` keeps to the fields that one box of the sheet prints; comments.js asks for that form alone.
     """

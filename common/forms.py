@@ -192,7 +192,7 @@ def _ward_messages(field: forms.Field, label: str) -> dict[str, str]:
     if isinstance(field, forms.FileField):
         required = f"{label}を添付してください。"
     elif isinstance(field, _CHOSEN):
-        required = f"{label}を選んでください。"
+        required = f"{label}を選択してください。"
     elif isinstance(field, forms.BooleanField):
         required = f"「{label}」にチェックを入れてください。"
     else:
@@ -204,9 +204,9 @@ def _ward_messages(field: forms.Field, label: str) -> dict[str, str]:
         "min_length": f"{label}は%(limit_value)d文字以上で入力してください（現在%(show_value)d文字です）。",
     }
     if isinstance(field, _CHOSEN):
-        messages["invalid_choice"] = f"{label}は、選択肢の中から選んでください。"
+        messages["invalid_choice"] = f"{label}は、選択肢の中から選択してください。"
     if isinstance(field, forms.ModelMultipleChoiceField | forms.MultipleChoiceField):
-        messages["invalid_list"] = f"{label}は、選択肢の中から選んでください。"
+        messages["invalid_list"] = f"{label}は、選択肢の中から選択してください。"
     if isinstance(field, forms.IntegerField):
         messages["invalid"] = f"{label}は整数で入力してください。"
     return messages

@@ -73,7 +73,7 @@ def _faults(column: Column, row: Mapping[str, str]) -> Iterable[str]:
     elif fault := control_fault(text):
         yield f"「{column.label}」に{fault}"
     elif column.choices and text not in column.choices:
-        yield f"「{column.label}」は、選択肢の中から選んでください。"
+        yield f"「{column.label}」は、選択肢の中から選択してください。"
     elif column.is_date:
         try:
             wareki.parse(text)

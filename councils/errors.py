@@ -23,4 +23,4 @@ class TermNeeded(DomainError):
     """期なし: the numbers of this body count within its 期."""
 
     def __init__(self) -> None:
-        super().__init__("この審議体は期ごとに数えます。期を選んでください。")
+        super().__init__("この審議体は期ごとに数えます。期を選択してください。")

@@ -220,7 +220,9 @@ class MemberResource(RegisterResource):
             return {"name": ["氏名を入力してください。"]}
         if body is None:
             names = "、".join(f"「{one}」" for one in self.bodies)
-            way = f"{names}から選んでください。" if names else "先に、会議の一覧の「審議体を登録」で登録してください。"
+            way = (
+                f"{names}から選択してください。" if names else "先に、会議の一覧の「審議体を登録」で登録してください。"
+            )
             return {"body": [f"どの審議体の委員か分かりません。{way}"]}
         if not draft.is_new:
             moved = [name for name in ("body", "term") if draft.target(name) != draft.state[name]]

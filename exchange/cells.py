@@ -229,7 +229,7 @@ class Choice(Text):
             return self.codes[name_key(text)]
         except KeyError:
             words = "、".join(f"「{label}」" for label in self.labels.values())
-            message = f"「{text[:40]}」はありません。つぎから選んでください：{words}"
+            message = f"「{text[:40]}」はありません。つぎから選択してください：{words}"
             raise UnknownValueError(message, self.labels.values(), text) from None
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:

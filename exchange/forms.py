@@ -228,7 +228,7 @@ class ValuesForm(WardForm):
             if len(fitting) == 1:
                 self.cleaned_data[name] = fitting[0]
             else:
-                self.add_error(name, "台帳の値が1つに決まりません。入力欄に表示される候補から選んでください。")
+                self.add_error(name, "台帳の値が1つに決まりません。入力欄に表示される候補から選択してください。")
 
     def arguments(self) -> dict[str, Any]:
         """The field `values` of Options."""

@@ -39,7 +39,7 @@ class NamedOtherwise(FileRefused):
 
     def __init__(self, name: str, found: FileType) -> None:
         super().__init__(
-            f"「{name}」は、内容が{found.label}で、拡張子と一致しません。正しい拡張子にするか、別のファイルを選んでください。"
+            f"「{name}」は、内容が{found.label}で、拡張子と一致しません。正しい拡張子にするか、別のファイルを選択してください。"
         )
 
 

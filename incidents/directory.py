@@ -73,13 +73,13 @@ class Directory:
         bearers = self.book.bearers(name, day.end or self.today) or self.book.bearers(name, self.today)
         if bearers:
             first = [self.book.path(row) for row in bearers]
-            message = f"「{name}」という組織は{len(bearers)}つあります。つぎの中から選んでください："
+            message = f"「{name}」という組織は{len(bearers)}つあります。つぎの中から選択してください："
         else:
             if name not in self._nearest:
                 close = get_close_matches(name, set(self.labels.values()), _NEAREST)
                 self._nearest[name] = [label for one in close for label, own in self.labels.items() if own == one]
             first = self._nearest[name]
-            message = f"「{name}」という組織はありません。組織を選ぶか、名称だけを残してください："
+            message = f"「{name}」という組織はありません。組織を選択するか、名称だけを残してください："
         first = [*first, f"{name}{NAME_ONLY}"]
         choices = [line_of(unknown._replace(name=choice)) for choice in dict.fromkeys([*first, *self.labels])]
         return UnknownValueError(message + "、".join(f"「{choice}」" for choice in first), choices, line_of(unknown))

@@ -151,7 +151,7 @@ def _with_actor(row: RowFacts, found: Told, cells: Mapping[str, str]) -> Told:
         if match is None or actor is None:
             labels = [str(label) for label in ActorKind.labels]
             words = "、".join(f"「{label}」" for label in labels)
-            message = f"「{cell[:40]}」という発生元はありません。つぎの中から選んでください：{words}"
+            message = f"「{cell[:40]}」という発生元はありません。つぎの中から選択してください：{words}"
             row.faults[ACTOR] = UnknownValueError(message, labels)
             return found
         if found.actor not in (ActorKind.WARD, actor):

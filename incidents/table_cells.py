@@ -191,7 +191,7 @@ class DepartmentsCell(TableCell):
 def unknown_value(what: str, name: str, choices: Sequence[str]) -> UnknownValueError:
     """The question for a name that the register does not know."""
     words = "、".join(f"「{one}」" for one in choices)
-    advice = f"つぎから選んでください：{words}" if choices else f"先に{what}を登録してください。"
+    advice = f"つぎから選択してください：{words}" if choices else f"先に{what}を登録してください。"
     return UnknownValueError(f"「{name[:40]}」という{what}はありません。{advice}", choices)
 
 

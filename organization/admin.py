@@ -43,7 +43,7 @@ class WardForm(forms.ModelForm):
         """Never guess the type."""
         values = super().clean()
         if values.get("name") and not values.get("kind") and not values["name"].endswith(KINDS):
-            self.add_error("kind", "名称の末尾から種類を判別できません。種類を選んでください。")
+            self.add_error("kind", "名称の末尾から種類を判別できません。種類を選択してください。")
         return values
 
 

@@ -20,14 +20,14 @@ class NoDepartment(DomainError):
     """改正前の組織なし."""
 
     def __init__(self) -> None:
-        super().__init__("改正前の組織を選んでください。")
+        super().__init__("改正前の組織を選択してください。")
 
 
 class KindsDiffer(DomainError):
     """段階の不一致: a 課 is succeeded by 課, a 部 by 部."""
 
     def __init__(self) -> None:
-        super().__init__("改正の前後には、同じ段階の組織（課と課、部と部など）を選んでください。")
+        super().__init__("改正の前後には、同じ段階の組織（課と課、部と部など）を選択してください。")
 
 
 class NameTaken(DomainError):
@@ -40,7 +40,7 @@ class NameTaken(DomainError):
         self.name = name
         super().__init__(
             f"「{parent}」には「{other}」が既にあります。別の名称にするか、"
-            f"「{other}」に引き継ぐ場合は、既存の組織から選んでください。"
+            f"「{other}」に引き継ぐ場合は、既存の組織から選択してください。"
         )
 
 

@@ -103,7 +103,7 @@ class ReorganizeForm(WardForm):
         if named and data.get("abolished"):
             self.add_error("abolished", "引き継ぐ組織を入力した場合は、廃止のチェックを外してください。")
         if not named and not data.get("abolished"):
-            self.add_error("name_1", "改正後の組織の名称を入力するか、既存の組織または廃止を選んでください。")
+            self.add_error("name_1", "改正後の組織の名称を入力するか、既存の組織または廃止を選択してください。")
         return data
 
     def place_of(self, name: str) -> str | None:
@@ -155,9 +155,9 @@ class HandOverForm(_StaffForm):
         """Nobody follows themselves; a new charge is a department with a role."""
         data = super().clean()
         if data.get("successor") and data.get("successor") == data.get("user"):
-            self.add_error("successor", "異動者以外の職員を選んでください。")
+            self.add_error("successor", "異動者以外の職員を選択してください。")
         if bool(data.get("new_department")) != bool(data.get("new_role")):
-            self.add_error("new_role", "異動先は、組織と役割の両方を選んでください。")
+            self.add_error("new_role", "異動先は、組織と役割の両方を選択してください。")
         return data
 
     def arguments(self) -> dict[str, Any]:

@@ -32,11 +32,11 @@ class Family(NamedTuple):
     rule: str
 
 
-_ORDINARY = "根拠は、法第69条の中から選んでください。"
+_ORDINARY = "根拠は、法第69条の中から選択してください。"
 _ASSEMBLY = Family(
     "議会の根拠",
     (AssemblyGround.RULE,),
-    "議会が保有する情報に、法第69条は適用されません（法第2条第11項第2号）。「議会の条例その他の定めによるとき」を選んでください。",
+    "議会が保有する情報に、法第69条は適用されません（法第2条第11項第2号）。「議会の条例その他の定めによるとき」を選択してください。",
 )
 _BY_BODY = {
     OUT_OF_PURPOSE.code: {
@@ -44,7 +44,7 @@ _BY_BODY = {
         Body.MEDICAL: Family(
             "病院・診療所の根拠（法第18条）",
             MEDICAL_USE,
-            "病院・診療所が保有する情報に、法第69条は適用されません（法第125条第1項）。法第18条の中から選んでください。",
+            "病院・診療所が保有する情報に、法第69条は適用されません（法第125条第1項）。法第18条の中から選択してください。",
         ),
         Body.ASSEMBLY: _ASSEMBLY,
     },
@@ -53,7 +53,7 @@ _BY_BODY = {
         Body.MEDICAL: Family(
             "病院・診療所の根拠（法第27条）",
             MEDICAL_PROVISION,
-            "病院・診療所が保有する情報に、法第69条は適用されません（法第125条第1項）。法第27条の中から選んでください。",
+            "病院・診療所が保有する情報に、法第69条は適用されません（法第125条第1項）。法第27条の中から選択してください。",
         ),
         Body.ASSEMBLY: _ASSEMBLY,
     },
@@ -63,19 +63,19 @@ _BY_NUMBER = {
         "特定個人情報の根拠（番号法）",
         (NumberGround.USE,),
         "特定個人情報の目的外利用は、人の生命、身体または財産の保護のために必要な場合に限られます（番号法第30条）。"
-        "該当するときは番号法の根拠だけを選び、該当しないときは特定個人情報を除いてください。",
+        "該当するときは番号法の根拠だけを選択し、該当しないときは特定個人情報を除いてください。",
     ),
     PROVISION.code: Family(
         "特定個人情報の根拠（番号法）",
         (NumberGround.PROVISION,),
         "特定個人情報は、番号法第19条に該当する場合に限り提供できます。"
-        "該当するときは番号法の根拠だけを選び、該当しないときは特定個人情報を除いてください。",
+        "該当するときは番号法の根拠だけを選択し、該当しないときは特定個人情報を除いてください。",
     ),
 }
 TO_THE_ASSEMBLY = Family(
     "議会が利用するときの根拠（法第69条）",
     PROVISION.act_grounds,
-    "議会による利用は、内部での利用ではなく提供に当たります。法第69条第2項第2号ではなく、同項第3号などを選んでください。",
+    "議会による利用は、内部での利用ではなく提供に当たります。法第69条第2項第2号ではなく、同項第3号などを選択してください。",
 )
 # With these a recipient abroad needs nothing more: 法第71条第1項, and for clinics 第28条第1項.
 _ENOUGH_ABROAD = {
@@ -123,7 +123,7 @@ def ground_problems(record: Any) -> Iterator[str]:
     if record.number_data == NumberData.EXCHANGE_LOG and kind_of(record) is OUT_OF_PURPOSE:
         yield "情報提供等記録は、目的外に利用できません（番号法第31条第1項）。利用する情報から除いてください。"
     elif not record.number_data and any(isinstance(ground, NumberGround) for ground in ticked):
-        yield "番号法の根拠は、特定個人情報を含むときだけ選べます。「特定個人情報」の欄か、根拠を改めてください。"
+        yield "番号法の根拠は、特定個人情報を含むときだけ選択できます。「特定個人情報」の欄か、根拠を改めてください。"
     elif ticked:
         families = open_families(record)
         if set(ticked) - {ground for family in families for ground in family.grounds}:
@@ -142,7 +142,7 @@ def foreign_problems(record: Any) -> Iterator[str]:
     elif country and not record.foreign_basis and not _ENOUGH_ABROAD & set(record.grounds):
         yield (
             f"この根拠で外国にある第三者に提供するには、その旨の本人の同意などが必要です（{article}第1項）。"
-            "「外国への提供の要件」を選んでください。"
+            "「外国への提供の要件」を選択してください。"
         )
     elif record.foreign_basis == ForeignBasis.CONSENT and not record.foreign_information.strip():
         yield (

@@ -69,6 +69,7 @@ FORMER_NAMES = {
     "字体にない": "外字・未対応文字",
     "（まだ）": "未発出",
     "やめる": "キャンセル",
+    "選(?!ぶときには、やはり)[んばびぶべ]": "選択する",  # but for a member's words, quoted from the minutes
     "資料からは分かりません": "no remark about sources",
 }
 FAULTS = re.compile("|".join(f"({wrong})" for wrong in [*KANA_FOR_KANJI, *FORMER_NAMES]))
@@ -134,6 +135,7 @@ def test_everything_that_users_read_is_in_the_official_style():
         ("a.py", 'A = "きょうの期限の暦"\nB = "きょうだいの一括処理の状況"', 2),
         ("a.py", 'HEADINGS = [  # released\n    "起こした者",\n]\nLABEL = "起こした者"', 1),
         ("a.py", 'Column("発生元", "actor", export_label="起こした者")', 0),
+        ("a.py", 'A = "課を選んでください"\nB = "課を選択してください"', 1),
         ("a.py", 'class View:\n    submit_label = "経緯を直す"', 1),
         ("a.html", '{% panel "new" "新しいこと" %}{# 書きかけ #}', 1),
         ("a.html", '{% action_link "edit" row "結果を書く" %}<button type="submit">{% icon "x" %}行を足す</button>', 2),

@@ -122,7 +122,7 @@ class CreateMeetingForm(OpennessForm):
             if given["term"] is None:
                 self.add_error(
                     "term",
-                    "開催日から期を特定できません。期を選んでください。該当する期がないときは、先に登録してください。",
+                    "開催日から期を特定できません。期を選択してください。該当する期がないときは、先に登録してください。",
                 )
         return given
 
@@ -231,7 +231,7 @@ class AttendanceForm(WardForm):
         for row in self.attendances:
             name = f"when-{row.pk}"
             if given.get(name) and given.get(f"came-{row.pk}") != "yes":
-                self.add_error(name, "在席時間を入力するときは、「出席」を選んでください。")
+                self.add_error(name, "在席時間を入力するときは、「出席」を選択してください。")
             try:
                 given[name] = stretches.parse(given.get(name, ""))
             except ValueError as refusal:
@@ -305,7 +305,7 @@ class ExceptionForm(WardForm):
     def clean_when(self) -> list[stretches.Stretch]:
         """A time is that of somebody who came."""
         if self.cleaned_data["when"] and self.cleaned_data.get("came") == "no":
-            raise forms.ValidationError("在席時間を入力するときは、「出席」を選んでください。")
+            raise forms.ValidationError("在席時間を入力するときは、「出席」を選択してください。")
         try:
             return stretches.parse(self.cleaned_data["when"])
         except ValueError as refusal:

@@ -61,7 +61,7 @@ class OfTermForm(WardForm):
         label="審議体", queryset=Body.objects.all(), required=False, empty_label="選択してください"
     )
     term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), required=False, empty_label="期なし")
-    optional_notes = {"body": "期を選ばないときは必須"}
+    optional_notes = {"body": "期を選択しないときは必須"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -76,11 +76,11 @@ class OfTermForm(WardForm):
         if "body" in self.errors or "term" in self.errors:
             return given
         if body is None and term is None:
-            self.add_error("body", "審議体か期を選んでください。")
+            self.add_error("body", "審議体か期を選択してください。")
         elif body and term and term.body_id != body.pk:
             self.add_error("term", f"{body.short_name}の期ではありません。")
         elif term is None and not given.get("ends_on") and body.terms.exists():
-            self.add_error("term", "期を選んでください。期によらない委嘱のときは、解嘱の日を入力してください。")
+            self.add_error("term", "期を選択してください。期によらない委嘱のときは、解嘱の日を入力してください。")
         return given
 
 

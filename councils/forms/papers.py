@@ -140,9 +140,9 @@ class AddPaperForm(WardForm):
         if not (issued or given.get("title")):
             self.add_error("title", "標題を入力してください。")
         if issued and given.get("file"):
-            self.add_error("file", "事故の報告書か監査の資料を選んだときは、PDFを選ばないでください。")
+            self.add_error("file", "事故の報告書か監査の資料を選択したときは、PDFを選択しないでください。")
         if len(issued) > 1:
-            self.add_error("audit_paper", "事故の報告書と監査の資料は、どちらか一つを選んでください。")
+            self.add_error("audit_paper", "事故の報告書と監査の資料は、どちらか一つを選択してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:
@@ -180,7 +180,7 @@ class AttachForm(WardForm):
         """One of the two."""
         given = super().clean()
         if bool(given.get("file")) == bool(given.get("same_as")):
-            self.add_error("file", "PDFか、同一の添付のどちらか一つを選んでください。")
+            self.add_error("file", "PDFか、同一の添付のどちらか一つを選択してください。")
         return given
 
 

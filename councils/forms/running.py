@@ -22,7 +22,7 @@ class ItemsForm(WardForm):
         label="議題",
         coerce=int,
         widget=forms.CheckboxSelectMultiple,
-        error_messages={"required": "議題を選んでください。"},
+        error_messages={"required": "議題を選択してください。"},
     )
 
     def __init__(self, *args: Any, parts: list[Part], **kwargs: Any) -> None:

@@ -253,7 +253,7 @@ class Chairing(OfMeeting, TrackedModel):
             models.CheckConstraint(
                 name="chairing_names_somebody",
                 condition=~Q(office="") | Q(attendance__isnull=False),
-                violation_error_message="議長の役職か委員を選んでください。",
+                violation_error_message="議長の役職か委員を選択してください。",
             ),
         ]
 

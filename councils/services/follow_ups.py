@@ -34,7 +34,7 @@ class ToldTooEarly(DomainError):
 
     def __init__(self, follow_up: FollowUp) -> None:
         day = format_date(follow_up.meeting.held_on)
-        super().__init__(f"報告した会議は、この事項が提起された会議（{day}）より後の会議を選んでください。")
+        super().__init__(f"報告した会議は、この事項が提起された会議（{day}）より後の会議を選択してください。")
 
 
 @transaction.atomic

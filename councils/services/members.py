@@ -68,7 +68,7 @@ def appoint(
     rules.require_action(actor, "appoint_member")
     body = term.body if term else body
     if body is None:
-        raise ValidationError({"body": "審議体か期を選んでください。"})
+        raise ValidationError({"body": "審議体か期を選択してください。"})
     lock_members(body.pk)
     row = Appointment(term=term, category=category, starts_on=starts_on, ends_on=ends_on, source_note=source_note)
     _tell_apart(row, body.pk, surname, distinction or given_name[:1])

@@ -63,7 +63,7 @@ class NothingChosen(DomainError):
     """議題の選択なし."""
 
     def __init__(self) -> None:
-        super().__init__("議題を選んでください。")
+        super().__init__("議題を選択してください。")
 
 
 class OutsideMeeting(DomainError):
@@ -297,7 +297,9 @@ def _require_sense(vote: Vote) -> None:
     """What a vote says of itself: counted hands only where hands were raised, more for than against a majority."""
     favour, against = vote.in_favour, vote.against
     if vote.method == Method.NONE and (favour is not None or against is not None):
-        raise VoteDoesNotFit("採決なしのときは、賛成・反対の数を入力できません。数えた場合は「挙手」を選んでください。")
+        raise VoteDoesNotFit(
+            "採決なしのときは、賛成・反対の数を入力できません。数えた場合は「挙手」を選択してください。"
+        )
     if favour is None:
         return
     if vote.extent == Extent.UNANIMOUS and vote.present is not None and favour < vote.present - 1:

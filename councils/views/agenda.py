@@ -88,7 +88,7 @@ def arrange_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     except ValueError:
         chosen = None
     if chosen is None:
-        messages.error(request, "並べ替えを読み取れません。もう一度選んでください。")
+        messages.error(request, "並べ替えを読み取れません。もう一度選択してください。")
         return go_to(request, "view_agenda", pk=pk)
     with refusals_as_message(request):
         try:
@@ -196,7 +196,7 @@ def _put(request: HttpRequest, meeting: Meeting, kind: str) -> HttpResponse:
         elif "ticked" not in request.POST:
             raise Http404
         elif not keys:
-            messages.error(request, "次第に追加する案件を選んでください。")
+            messages.error(request, "次第に追加する案件を選択してください。")
         else:
             chosen, numbered = list(visible.filter(pk__in=keys - {None})), "numbered" in request.POST
             if len(chosen) != len(keys):

@@ -42,7 +42,7 @@ class PersonForm(CaseForm):
         if given.get("who") == _OTHER and given.get("name") == "":
             self.add_error("name", "氏名または名称を入力してください。")
         elif given.get("who", _OTHER) != _OTHER and (given.get("name") or given.get("address")):
-            self.add_error("who", "氏名や住所を入力するときは、「その他の第三者」を選んでください。")
+            self.add_error("who", "氏名や住所を入力するときは、「その他の第三者」を選択してください。")
         return given
 
     @property

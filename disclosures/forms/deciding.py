@@ -133,9 +133,9 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         given = self.cleaned_data
         if "is_as_wished" in given and given.get("kind") in SHOWING:
             if given["is_as_wished"] is None:
-                self.add_error("is_as_wished", "希望どおりに実施できるかどうかを選んでください。")
+                self.add_error("is_as_wished", "希望どおりに実施できるかどうかを選択してください。")
             elif given["is_as_wished"] and (self.wished_on or date.max) < given.get("decided_on", date.min):
-                self.add_error("is_as_wished", "希望する日が、決定した日より前です。「できない」を選んでください。")
+                self.add_error("is_as_wished", "希望する日が、決定した日より前です。「できない」を選択してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:

@@ -95,7 +95,7 @@ class DocumentsForm(CaseForm):
         ground = phrase.ground if phrase else self.grounds.get(chosen)
         reason = row["reason"] or (phrase.text if phrase else "")
         if not reason:
-            raise ValidationError("「理由」を入力するか、文例を選んでください。")
+            raise ValidationError("「理由」を入力するか、文例を選択してください。")
         return Held(row["part"], reason, ground)
 
 

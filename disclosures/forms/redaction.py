@@ -25,7 +25,7 @@ class RedactionForm(WardForm):
         """Refused by its size before it is read."""
         upload = self.cleaned_data["file"]
         if upload.size > MOST_BYTES:
-            raise ValidationError(f"{MOST_BYTES // MEGABYTE}MBまでのPDFを選んでください。")
+            raise ValidationError(f"{MOST_BYTES // MEGABYTE}MBまでのPDFを選択してください。")
         return upload
 
 

@@ -76,7 +76,7 @@ def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor
     case, holders = appeal.case, Holders(appeal.case)
     organs = holders.of_outcome(appeal.outcome) if appeal.outcome else holders.of_case()
     if appeal.organ not in organs and (appeal.organ is not None or len(organs) > 1):
-        raise ValidationError({"organ": "どの実施機関に対する審査請求かを選んでください。"})
+        raise ValidationError({"organ": "どの実施機関に対する審査請求かを選択してください。"})
     appeal.is_by_third_party = not appellant.is_requester
     same = {name: getattr(appeal, name) for name in ("outcome", "filed_on", "organ", "is_by_third_party")}
     for there in case.appeals.standing().filter(**same):

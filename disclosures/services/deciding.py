@@ -236,7 +236,7 @@ def _check_holder(case: DisclosureRequest, documents: Sequence[Document], chosen
     holders = Holders(case)
     organs = [holders.of_document(document, chosen) for document in documents]
     if any(len(some) > 1 for some in organs):
-        message = "所管課の回答にない文書があります。その文書を保有する実施機関を選んでください。"
+        message = "所管課の回答にない文書があります。その文書を保有する実施機関を選択してください。"
         raise ValidationError({"organ": message})
     if chosen is not None and organs and [holders.organ_of(chosen)] not in organs:
         raise ValidationError({"organ": "決定するのは、対象の文書を保有する実施機関です。選択を外してください。"})
@@ -248,7 +248,7 @@ def _check_basis(
     """法第86条第2項: a disclosure on a special basis follows the hearing of the third party. Raises ValidationError."""
     if not given.basis:
         if given.unheard:
-            raise ValidationError({"basis": "意見照会をしない理由を選んだときは、開示の根拠も選んでください。"})
+            raise ValidationError({"basis": "意見照会をしない理由を選択したときは、開示の根拠も選択してください。"})
         return
     if kind not in SHOWING:
         raise ValidationError({"basis": "この根拠は、開示する決定の場合のみ選択します。"})
@@ -260,7 +260,7 @@ def _check_basis(
     if not given.unheard and not heard.exists():
         message = (
             "この根拠で開示する前に、同じ根拠を示して第三者に意見照会をしてください（法第86条第2項）。"
-            "第三者の所在が判明しないときなどは、「意見照会をしない理由」を選んでください。"
+            "第三者の所在が判明しないときなどは、「意見照会をしない理由」を選択してください。"
         )
         raise ValidationError({"basis": message})
 

@@ -120,7 +120,7 @@ def _check_ground(one: Held, known: Collection[Ground]) -> None:
     if one.ground is not None and one.ground not in known:
         raise NoSuchGround(one.ground)
     if one.ground is None and known:
-        raise ValidationError(f"「{one.part}」を開示しない条文を選んでください。")
+        raise ValidationError(f"「{one.part}」を開示しない条文を選択してください。")
 
 
 def _paired(rows: list[Document], found: Sequence[Found]) -> list[tuple[Document | None, Found | None]]:

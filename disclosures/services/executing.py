@@ -57,7 +57,7 @@ def execute_disclosure(
     _check_decision(outcome, values["executed_on"], on)
     _check_application(outcome, values["applied_on"], values["executed_on"], is_late_excused=is_late_excused)
     if values["method"] in EXAMINED and copy is None:
-        raise ValidationError({"copy": "提供するPDFを選んでください。墨塗りを検査します。"})
+        raise ValidationError({"copy": "提供するPDFを選択してください。墨塗りを検査します。"})
     _check_payment(outcome, values["fee"], values["paid_on"], on)
     given = {**values, "outcome": outcome, "copy_digest": copy.digest if copy else ""}
     row, _is_new = enter(Execution(case=outcome.case), actor, "execute_disclosure", given, {})

@@ -31,7 +31,7 @@ class NotProven(DomainError):
     """確認書類の不足: nobody asks at the counter for somebody without showing who they are and that they may."""
 
     def __init__(self, missing: Sequence[str]) -> None:
-        super().__init__(f"{'と、'.join(missing)}を確認した書類を選んでください。")
+        super().__init__(f"{'と、'.join(missing)}を確認した書類を選択してください。")
 
 
 @transaction.atomic

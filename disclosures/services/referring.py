@@ -61,7 +61,7 @@ def refer_request(
     case = locked(case, actor, "refer_request")
     require_due(due_on, on)
     if not departments:
-        raise ValidationError({"departments": "照会する課を選んでください。"})
+        raise ValidationError({"departments": "照会する課を選択してください。"})
     for department in departments:
         row = Referral(case=case, department=department)
         values = {"department": department, "asked_on": on, "due_on": due_on}

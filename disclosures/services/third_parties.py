@@ -44,7 +44,7 @@ def ask_third_party(
     if basis and not basis_reason.strip():
         raise ValidationError({"basis_reason": "照会書に記載するため、理由を入力してください（令第25条第3項第2号）。"})
     if basis_reason.strip() and not basis:
-        raise ValidationError({"basis": "理由を入力したときは、開示しようとする根拠を選んでください。"})
+        raise ValidationError({"basis": "理由を入力したときは、開示しようとする根拠を選択してください。"})
     values = {"document": document, "asked_on": asked_on, "due_on": due_on, "basis": basis}
     texts = {"name": name, "address": address, "basis_reason": basis_reason}
     row, _is_new = enter(ThirdParty(case=case), actor, "ask_third_party", values, texts)

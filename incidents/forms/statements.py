@@ -68,7 +68,7 @@ class DraftStatementForm(CaseForm):
         queryset=Incident.objects.none(),
         required=False,
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
-        help_text="複数の事故を1つのプレスリリースで発表するときに選びます。",
+        help_text="複数の事故を1つのプレスリリースで発表するときに選択します。",
     )
     token = forms.UUIDField(widget=forms.HiddenInput)
 

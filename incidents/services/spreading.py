@@ -21,7 +21,7 @@ class NobodyAsked(DomainError):
     """照会先なし: nothing was chosen or typed, or no department and no partner is there."""
 
     def __init__(self) -> None:
-        super().__init__("照会先がありません。課、相手方を選ぶか、照会先の名称を入力してください。")
+        super().__init__("照会先がありません。課、相手方を選択するか、照会先の名称を入力してください。")
 
 
 @transaction.atomic

@@ -83,7 +83,7 @@ class Department(DepartmentScoped, TrackedModel):
                 name="department_only_organs_stand_alone",
                 condition=Q(kind=DepartmentKind.ORGAN, parent__isnull=True)
                 | (~Q(kind=DepartmentKind.ORGAN) & Q(parent__isnull=False)),
-                violation_error_message="実施機関以外は、上位の組織を選んでください。",
+                violation_error_message="実施機関以外は、上位の組織を選択してください。",
             ),
             models.CheckConstraint(
                 name="department_only_an_organ_is_the_assembly",
@@ -179,7 +179,7 @@ class Succession(TrackedModel):
             models.CheckConstraint(
                 name="succession_not_to_itself",
                 condition=~Q(before=F("after")),
-                violation_error_message="承継前と承継後には別の組織を選んでください。",
+                violation_error_message="承継前と承継後には別の組織を選択してください。",
             ),
         ]
 

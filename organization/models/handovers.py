@@ -25,7 +25,7 @@ class HandOver(TrackedModel):
             models.CheckConstraint(
                 name="handover_not_to_oneself",
                 condition=~Q(before=F("after")),
-                violation_error_message="本人以外の職員を後任に選んでください。",
+                violation_error_message="本人以外の職員を後任に選択してください。",
             ),
         ]
 

@@ -82,7 +82,7 @@ class AskInquiryForm(TokenForm):
         given = super().clean() or self.cleaned_data
         asking, asked = self._sides.get(given.get("asking", "")), self._asked.get(given.get("asked", ""))
         if asking and asked and asking.party == asked.party:
-            self.add_error("asked", "照会元とは別の照会先を選んでください。")
+            self.add_error("asked", "照会元とは別の照会先を選択してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:

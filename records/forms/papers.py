@@ -59,7 +59,7 @@ class CreatePaperForm(TokenForm):
         given = super().clean()
         layout, copy_of = given.get("layout"), given.get("copy_of")
         if layout and copy_of and copy_of.layout_code != layout.code:
-            self.add_error("copy_of", "資料の種類が異なります。同じ種類の資料を選んでください。")
+            self.add_error("copy_of", "資料の種類が異なります。同じ種類の資料を選択してください。")
         return given
 
 

@@ -227,7 +227,7 @@ class BusinessName(_BusinessCell):
             return (own or named)[0]
         labels = [self.book.label(one) for one in own or named]
         raise UnknownValueError(
-            f"「{text[:_SHOWN]}」という業務は{len(labels)}件あります。業務登録番号を記入するか、つぎから選んでください："
+            f"「{text[:_SHOWN]}」という業務は{len(labels)}件あります。業務登録番号を記入するか、つぎから選択してください："
             f"{_quoted(labels[:10])}",
             labels,
         )

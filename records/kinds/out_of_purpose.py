@@ -52,7 +52,7 @@ def _of_the_provider(use: OutOfPurposeUseVersion) -> Iterator[str]:
     if owner is not None and owner != use.providing_department_id:
         yield "提供する課が、目的外利用させる業務の所管課と異なります。"
     elif owner is None and use.providing_department_id == use.proposal.department_id:
-        yield "提供する課に自課を選べるのは、目的外利用させる業務が自課の登録業務の場合に限られます。"
+        yield "提供する課に自課を選択できるのは、目的外利用させる業務が自課の登録業務の場合に限られます。"
 
 
 def _is_itself(use: OutOfPurposeUseVersion) -> bool:

@@ -105,7 +105,9 @@ def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: i
     if kind.has_grounds:
         derive_criterion(record, kind.criterion_scope)
     if kind.period(record)[0] != record.valid_from:
-        raise ValidationError({"grounds": "この根拠を選ぶと、効力発生日が適用日に変わります。正誤で訂正してください。"})
+        raise ValidationError(
+            {"grounds": "この根拠を選択すると、効力発生日が適用日に変わります。正誤で訂正してください。"}
+        )
     record.save_as(actor, action=ACTION)
     copied = [name for name in filled if name in before]
     carry_into_change(record, copied, before, actor=actor, reason=rules.RULES[ACTION].label)

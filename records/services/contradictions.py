@@ -88,9 +88,9 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     foreign = [code for code in record.grounds if (code in CURRENT_GROUNDS) != under_act]
     if foreign and under_act:
         article = open_families(record)[0].title
-        yield f"令和5年4月1日からの根拠は、{article}の中から選んでください。旧条例の根拠は選択できません。"
+        yield f"令和5年4月1日からの根拠は、{article}の中から選択してください。旧条例の根拠は選択できません。"
     elif foreign:
-        yield "令和5年3月31日までの根拠は、旧条例の中から選んでください。法第69条の適用前です。"
+        yield "令和5年3月31日までの根拠は、旧条例の中から選択してください。法第69条の適用前です。"
     if under_act and not _grounds_are_settled(record):
         yield from ground_problems(record)
     if under_act:

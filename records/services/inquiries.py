@@ -31,7 +31,7 @@ class NotAParty(DomainError):
     """照会の当事者でない側: this side has no hand in the file, or cannot see it yet."""
 
     def __init__(self) -> None:
-        super().__init__("この案件では、その照会先には照会できません。照会先を選び直してください。")
+        super().__init__("この案件では、その照会先には照会できません。照会先を選択し直してください。")
 
 
 class NotTheAsker(DomainError):
@@ -45,7 +45,7 @@ class NotOfThisFile(DomainError):
     """ほかの案件の記録票・資料: a question speaks of what is in its own file."""
 
     def __init__(self) -> None:
-        super().__init__("照会の対象は、この案件の記録票または資料の中から選んでください。")
+        super().__init__("照会の対象は、この案件の記録票または資料の中から選択してください。")
 
 
 class InquiryClosed(DomainError):

@@ -38,7 +38,7 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     if record.status == Status.DRAFT:
         yield from _of_another_body(record)
         if seems_number_data(record):
-            yield "個人番号を含む場合は、「特定個人情報」の欄で選んでください。選べる根拠が限られます。"
+            yield "個人番号を含む場合は、「特定個人情報」の欄で選択してください。選択できる根拠が限られます。"
     if record.status == Status.DRAFT or record.is_migrated:
         if record.status == Status.DRAFT or record.number_data:
             yield from ground_problems(record)
@@ -55,7 +55,7 @@ def _of_another_body(record: RecordVersion) -> Iterator[str]:
     elif rules.regime is regime.Regime.MEDICAL:
         yield (
             f"病院・診療所が保有する情報の目的外利用は{rules.use_provision}、提供は同法第27条によります。"
-            "他の課の情報を利用する場合は、その課の側の根拠（法第69条）を選んでください。"
+            "他の課の情報を利用する場合は、その課の側の根拠（法第69条）を選択してください。"
         )
 
 

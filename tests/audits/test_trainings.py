@@ -51,7 +51,7 @@ def test_a_clerk_records_what_the_own_department_held(kind):
     ("given", "words"),
     [
         ({"attended": "21", "invited": "20"}, "対象の人数（20人）より多くなっています"),
-        ({"department": ""}, "課を選んでください"),
+        ({"department": ""}, "課を選択してください"),
         ({"held_on": "R30.1.1"}, "本日以前の日"),
     ],
 )

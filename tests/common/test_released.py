@@ -11,6 +11,16 @@ def test_a_message_goes_back_and_forth_with_what_was_typed():
     assert (as_released(shown), as_shown(released)) == (released, shown)
 
 
+def test_programs_are_still_asked_to_choose_in_the_released_words():
+    for shown, released in [
+        ("「区別」は、選択肢の中から選択してください。", "「区別」は、示された中から選んでください。"),
+        ("つぎから選択してください：「誤交付」", "つぎから選んでください：「誤交付」"),
+        ("議長の役職か委員を選択してください。", "議長の役職か委員を選んでください。"),
+        ("正しく選択してください。", "正しく選択してください。"),
+    ]:
+        assert as_released(shown) == released
+
+
 def test_a_fault_of_the_trail_is_stored_in_its_released_words():
     assert verifying.DIFFERS == "台帳の行が、最後の履歴とちがいます"
     assert verifying.CUT == "鎖の末尾が切られているか、錨のあとで作りなおされています"

@@ -114,7 +114,7 @@ def test_what_two_wrote_of_one_member_is_shown_and_taken_at_the_second_attempt(s
 def test_times_without_the_tick_that_somebody_came_are_asked_about_and_not_dropped(secretary):
     meeting = sitting(members=1, present=0)
     answer = save(secretary, meeting, attendance_boxes(secretary, meeting, came_0="no", when_0="10:20から"))
-    assert (answer.status_code, "「出席」を選んでください" in answer.content.decode()) == (422, True)
+    assert (answer.status_code, "「出席」を選択してください" in answer.content.decode()) == (422, True)
 
 
 @pytest.mark.parametrize("stretch", [(time(12), None), (None, time(10)), (time(9), time(9, 30))])

@@ -62,7 +62,7 @@ def test_a_copy_is_handed_out_once_and_its_fee_paid_later():
 
 def test_what_leaves_as_a_file_was_examined():
     outcome = notified()
-    with pytest.raises(ValidationError, match="PDFを選んで"):
+    with pytest.raises(ValidationError, match="PDFを選択して"):
         executed(outcome, method="online")
     assert executed(outcome, COPY, method="online").copy_digest == COPY.digest
 

@@ -88,10 +88,10 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it():
         ({"documents.title": "", "documents.pages": "3"}, "1行目：「文書の件名」を入力してください。"),
         ({"documents.pages": "三枚"}, "1行目：「枚数」は、1から99,999まで"),
         ({"withheld.document": "2"}, "1行目：「文書の行」は、1から1まで"),
-        ({"withheld.reason": ""}, "1行目：「理由」を入力するか、文例を選んでください。"),
-        ({"withheld.ground": "99"}, "選択肢の中から選んでください"),
+        ({"withheld.reason": ""}, "1行目：「理由」を入力するか、文例を選択してください。"),
+        ({"withheld.ground": "99"}, "選択肢の中から選択してください"),
         ({"is_held": "no"}, "保有していないときは、対象文書を空欄にしてください。"),
-        ({"is_held": ""}, "保有の有無を選んでください。"),
+        ({"is_held": ""}, "保有の有無を選択してください。"),
     ],
 )
 def test_what_is_wrong_in_an_answer_is_named_with_its_row_and_what_was_typed_stays(changed, words):
@@ -166,7 +166,7 @@ def test_a_copy_that_still_holds_what_was_blackened_is_stopped_with_the_place():
 
 
 @pytest.mark.parametrize(
-    ("content", "words"), [(b"broken", "壊れているか"), (None, "PDFを選んでください"), (b"", "ファイルが空です")]
+    ("content", "words"), [(b"broken", "壊れているか"), (None, "PDFを選択してください"), (b"", "ファイルが空です")]
 )
 def test_a_copy_that_cannot_be_examined_is_refused_in_words(content, words):
     answer = send(signed_in(Role.OFFICE), notified(), content)

@@ -140,7 +140,7 @@ def test_the_office_says_who_holds_a_document_that_no_department_named(units):
     case = documented(
         held(received(), (units["tax"], [Found("甲")]), (units["school"], [Found("乙")])), *map(Found, "甲乙丙")
     )
-    with pytest.raises(ValidationError, match="保有する実施機関を選んで"):
+    with pytest.raises(ValidationError, match="保有する実施機関を選択して"):
         decided(case)
     decided(case, particulars=Particulars(organ=units["school"].parent))
     assert ["丙" in text(one, "documents") for one in decision_letters(case)] == [False, True]

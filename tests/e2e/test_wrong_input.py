@@ -73,7 +73,7 @@ def test_a_record_of_no_kind_is_refused(ward):
     page = ward.window("shuno-tanto")
     page.goto(f"/proposals/{record.proposal_id}/records/new/")
     assert send(page, "追加") == 422
-    expect_refusal(page, "記録票の種類", "記録票の種類を選んでください")
+    expect_refusal(page, "記録票の種類", "記録票の種類を選択してください")
 
 
 def test_an_unfinished_file_does_not_leave_the_department(ward):

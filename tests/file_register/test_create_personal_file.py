@@ -98,4 +98,4 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(field, t
 def test_page_refuses_the_department_of_others(department, sign_in):
     other = DepartmentFactory(name="収納課")
     answer = sign_in(person(Role.CLERK, department)).post(URL, sent(other))
-    assert answer.context["form"].errors["department"] == ["所管課は、選択肢の中から選んでください。"]
+    assert answer.context["form"].errors["department"] == ["所管課は、選択肢の中から選択してください。"]

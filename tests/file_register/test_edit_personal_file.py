@@ -105,8 +105,8 @@ def test_page_saves_every_item(opened):
             "公表する記録項目を入力してください。",
         ),
         ({"held_from": "令和4年2月30日"}, "held_from", "令和4年2月30日という日はありません。"),
-        ({"exclusions": ["secret"]}, "exclusions", "選択肢の中から選んでください。"),
-        ({"kind": "film"}, "kind", "選択肢の中から選んでください。"),
+        ({"exclusions": ["secret"]}, "exclusions", "選択肢の中から選択してください。"),
+        ({"kind": "film"}, "kind", "選択肢の中から選択してください。"),
     ],
 )
 def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(typed, field, message, opened):

@@ -40,7 +40,7 @@ def test_the_layouts_follow_the_set_up_and_later_changes_leave_the_past_and_own_
     release.wording["phrases"]["end"] = "中央区の区民へ"
     release.save_as(SYSTEM, action="edit_reference")
     url = reverse("admin:organization_ward_add")
-    assert "種類を選んでください" in client.post(url, {"name": "札幌"}).text
+    assert "種類を選択してください" in client.post(url, {"name": "札幌"}).text
 
     assert client.post(url, {"name": "札幌市", "address": "見本1-1"}).status_code == 302
 

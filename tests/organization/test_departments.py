@@ -43,7 +43,7 @@ def test_an_unknown_start_counts_as_always():
 @pytest.mark.parametrize(
     ("values", "message"),
     [
-        ({"kind": DepartmentKind.SECTION}, "上位の組織を選んでください"),
+        ({"kind": DepartmentKind.SECTION}, "上位の組織を選択してください"),
         ({"kind": DepartmentKind.ORGAN, "valid_from": MERGED_ON, "valid_to": MERGED_ON}, "設置日より後の日"),
     ],
 )

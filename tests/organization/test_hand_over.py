@@ -142,8 +142,8 @@ def test_page_says_what_is_wrong_and_keeps_what_was_typed(department, sign_in):
     answer = client.post(reverse("hand_over"), form_data(leaving, successor=leaving.pk, new_role="clerk"))
     page = answer.content.decode()
     assert answer.status_code == 422
-    assert "異動者以外の職員を選んでください" in page
-    assert "組織と役割の両方を選んでください" in page
+    assert "異動者以外の職員を選択してください" in page
+    assert "組織と役割の両方を選択してください" in page
     assert REASON in page
     answer = client.post(reverse("hand_over"), form_data(UserFactory(), step="carry_out"))
     assert "終了できる担当がありません" in answer.content.decode()

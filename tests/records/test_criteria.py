@@ -147,7 +147,7 @@ def test_the_form_offers_the_rows_and_takes_no_other(client, layouts):
     assert {(row.scope, row.number) for row in offered} == {("use", 1), ("use", 2)}
     other = next(row for row in ensure_criteria() if row.scope == "provision")
     answer = client.post(address, {"lock": record.lock, "criterion": other.pk})
-    assert answer.context["form"].errors["criterion"] == ["類型は、選択肢の中から選んでください。"]
+    assert answer.context["form"].errors["criterion"] == ["類型は、選択肢の中から選択してください。"]
     chosen = offered.get(number=2)
     values = {"lock": record.lock, "criterion": chosen.pk, "grounds": ["preapproved"], "applied_on": "R3.11.30"}
     client.post(address, values)

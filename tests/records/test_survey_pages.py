@@ -205,8 +205,8 @@ def test_the_office_opens_a_survey_and_is_told_that_a_year_has_one_already():
         ({"due_on": ""}, "回答期限を入力してください"),
         ({"due_on": "令和4年"}, "年月日まで"),
         ({"due_on": "R4.1.1"}, "回答期限は、開始日より前にはできません"),
-        ({"year": "1999"}, "年度は、選択肢の中から選んでください"),
-        ({"year": "abc"}, "年度は、選択肢の中から選んでください"),
+        ({"year": "1999"}, "年度は、選択肢の中から選択してください"),
+        ({"year": "abc"}, "年度は、選択肢の中から選択してください"),
     ],
 )
 def test_a_wrong_opening_is_refused_in_words(data, words):

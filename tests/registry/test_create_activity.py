@@ -87,7 +87,7 @@ def test_page_sent_twice_makes_one_business_and_lands_on_it_twice(department, si
         ("number_as_printed", "13-14", "「13-14」は業務登録番号として読めません。"),
         ("started_on", "令和4年2月30日", "令和4年2月30日という日はありません。"),
         ("started_on", "平成32年5月1日", "令和2年5月1日"),
-        ("item_kinds", ["secret"], "記録項目の種別は、選択肢の中から選んでください。"),
+        ("item_kinds", ["secret"], "記録項目の種別は、選択肢の中から選択してください。"),
         ("name", "業" * 201, "業務の名称は200文字以内で入力してください（現在201文字です）。"),
     ],
 )
@@ -106,7 +106,7 @@ def test_page_refuses_the_department_of_others(department, sign_in):
     other = DepartmentFactory(name="収納課")
     answer = sign_in(person(Role.CLERK, department)).post(URL, form_data(department=other.pk, token=token()))
     assert answer.status_code == 422
-    assert answer.context["form"].errors["department"] == ["所管課は、選択肢の中から選んでください。"]
+    assert answer.context["form"].errors["department"] == ["所管課は、選択肢の中から選択してください。"]
 
 
 def test_page_sent_empty_is_a_wrong_form_and_not_a_fresh_one(department, sign_in):

@@ -30,14 +30,14 @@ def test_a_field_that_the_form_added_later_is_told_by_its_name_too():
 
 def test_a_choice_that_is_not_made_is_told_by_its_name():
     errors = RecordForm({}).errors
-    assert errors["department"] == ["所管課を選んでください。"]
-    assert errors["kinds"] == ["記録の種別を選んでください。"]
+    assert errors["department"] == ["所管課を選択してください。"]
+    assert errors["kinds"] == ["記録の種別を選択してください。"]
 
 
 def test_a_choice_that_is_not_offered_is_refused_without_repeating_it():
     errors = RecordForm({"kinds": ["<b>"], "route": "other"}).errors
-    assert errors["kinds"] == ["記録の種別は、選択肢の中から選んでください。"]
-    assert errors["route"] == ["取扱いは、選択肢の中から選んでください。"]
+    assert errors["kinds"] == ["記録の種別は、選択肢の中から選択してください。"]
+    assert errors["route"] == ["取扱いは、選択肢の中から選択してください。"]
 
 
 def test_a_text_that_is_too_long_says_how_long_it_is():

@@ -83,6 +83,8 @@ def may_on_all(user: User, action: str) -> bool:
 
 def may_on(actor: Actor, action: str, row: Model) -> bool:
     """Whether `actor` may do `action` on `row` in its present state."""
+    if isinstance(actor, User) and not row._state.adding and may_on_all(actor, action):
+        return True
     return permitted(type(row)._default_manager.filter(pk=row.pk), actor, action).exists()
 
 
@@ -113,7 +115,8 @@ def require_action(actor: Actor, action: str) -> None:
 def require(actor: Actor, action: str, row: Model) -> None:
     """Raise NotPermitted unless `actor` may do `action` on `row` as it stands in the database.
 
-    Of a person with several charges it notes which of them allow it: the trail names these. One statement.
+    Of a person with several charges it notes which of them allow it: the trail names these. One statement
+    at most.
     """
     able = charges(actor, action)
     if len(able) > 1:

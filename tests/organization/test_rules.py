@@ -203,5 +203,14 @@ def test_asking_costs_the_same_for_two_charges_as_for_five(count, django_assert_
         rules.require(user, "edit_proposal", proposal)
 
 
+def test_a_grant_on_every_row_needs_no_query_and_one_on_some_states_is_still_asked(django_assert_num_queries):
+    proposal, user = draft(), UserFactory()
+    AssignmentFactory(user=user, role=Role.AUDITOR)
+    AssignmentFactory(user=user, role=Role.OFFICE)
+    with django_assert_num_queries(1):  # the charges
+        assert rules.may_on(user, "view_department", proposal.department)
+    assert not rules.may_on(user, "accept_proposal", proposal)
+
+
 def test_no_two_parts_of_the_table_name_one_action():
     assert sum(map(len, PARTS.values())) == len(RULES)

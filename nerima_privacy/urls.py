@@ -5,14 +5,9 @@ from django.urls import include, path
 
 urlpatterns = [
     path("", include("home.urls")),
-    path("", include("operations.urls")),
-    path("", include("signin.urls")),
-    path("", include("administration.urls")),
-    path("", include("files.urls")),
     path("activities/", include("registry.urls")),
     path("impact/", include("registry.impact_views")),
     path("personal-files/", include("file_register.urls")),
-    path("", include("records.urls")),
     path("council/", include("councils.urls")),
     path("incidents/", include("incidents.urls")),
     path("requests/", include("disclosures.urls")),
@@ -21,6 +16,12 @@ urlpatterns = [
     path("audits/", include("audits.urls")),
     path("disposal/", include("disposal.urls")),
     path("public/", include("public.urls")),
+    # Without a prefix each of their routes is tried, so they come after those that one comparison passes over.
+    path("", include("operations.urls")),
+    path("", include("signin.urls")),
+    path("", include("administration.urls")),
+    path("", include("files.urls")),
+    path("", include("records.urls")),
     path("admin/", admin.site.urls),
 ]
 

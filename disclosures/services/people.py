@@ -6,8 +6,10 @@ from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
+from common.compiled import CompiledQuery
 from common.regime import Regime
 from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
 from disclosures.services.names import refuse_names
@@ -49,14 +51,18 @@ def unlock_requester(case: DisclosureRequest, *, reason: str, actor: Actor) -> d
     return _read(locked(case, actor, "unlock_requester"), reason, actor, "unlock_requester", reason)
 
 
-@transaction.atomic
 def note_reading(case: DisclosureRequest, *, actor: User, at: datetime) -> None:
     """請求の内容の閲覧: that `actor` has what is asked for before them; once a day for each request."""
     day_began = timezone.localtime(at).replace(hour=0, minute=0, second=0, microsecond=0)
-    if not case.looks.at_contents().filter(user=actor, looked_at__gte=day_began).exists():
+    if not _readings_since(case.pk, actor.pk, day_began):
         look = Look(case=case, user=actor, looked_at=at)
         look.full_clean(exclude=["purpose"])
         look.save_as(actor, action="read_request_subject")
+
+
+@CompiledQuery
+def _readings_since(case: int, user: int, since: datetime) -> QuerySet:
+    return Look.objects.at_contents().filter(case=case, user=user, looked_at__gte=since).values("pk")[:1]
 
 
 @transaction.atomic

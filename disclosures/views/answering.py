@@ -28,12 +28,17 @@ def find_open(request: HttpRequest, rows: QuerySet, action: str, pk: int) -> Any
     Who reads what is asked for is written down: all pages of a request find it here.
     """
     row = rules.find(rows, request.user, f"view_{rows.model._meta.model_name}", pk=pk)
+    admit(request, action, row)
+    return row
+
+
+def admit(request: HttpRequest, action: str, row: Any) -> None:
+    """What `find_open` does with a row that the user may see. Raises NotPermitted."""
     if request.method != "POST" or not rules.may(request.user, action):
         rules.require(request.user, action, row)
     case = row if isinstance(row, DisclosureRequest) else row.case
     if case.erased_on is None and rules.may(request.user, "read_request_subject"):
         note_reading(case, actor=request.user, at=timezone.now())
-    return row
 
 
 class RequestFormView(ConfidentialMixin, ServiceFormView):

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -9,6 +10,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
+from common.compiled import CompiledQuery
 from disclosures.forms.letters import DraftLetterForm, IssueLetterForm, LetterForm
 from disclosures.holders import is_outside_the_act
 from disclosures.letters import cautions
@@ -24,7 +26,7 @@ from disclosures.sheets.letters import ADDRESS, LETTER
 from disclosures.sheets.request_form import OTHER_FORMS, blank_forms
 from disclosures.special_rules import ASSEMBLY_NOTE
 from disclosures.steps.progress import TO_EDITOR, TO_ISSUE
-from disclosures.views.answering import RequestFormView, find_request
+from disclosures.views.answering import RequestFormView, admit, find_request
 from disclosures.views.guarding import ConfidentialMixin, confidential
 from organization import rules
 from organization.municipality import organ_name
@@ -119,9 +121,17 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
 @require_GET
 def print_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等の印刷: word for word as it stands, or as it went out."""
-    case = find_request(request, "print_letter", pk)
-    letter = get_object_or_404(case.letters, pk=number)  # without joins: a kept PDF needs none of them
+    letter = _with_key.first(pk, number)
+    if letter is None or not rules.may_on(request.user, "view_disclosurerequest", letter.case):
+        raise Http404
+    admit(request, "print_letter", letter.case)
     return _print(request, letter, LETTER, "印刷")
+
+
+@CompiledQuery
+def _with_key(case: int, pk: int) -> QuerySet[Letter]:
+    """Without the other joins of `_find`: a kept PDF needs none of them."""
+    return Letter.objects.filter(case=case, pk=pk).select_related("case__key")
 
 
 @confidential

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from functools import cached_property, lru_cache
+from functools import cached_property
 from typing import Any, Self
 
 from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
@@ -12,6 +12,7 @@ from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from common import municipality
+from common.compiled import CompiledQuery
 from history.models import TrackedModel, TrackedQuerySet, TrackedWrites, trail
 from history.writing import ActorText
 from organization.models.departments import Department, Succession, each_with_predecessors
@@ -97,7 +98,7 @@ class User(AbstractBaseUser, TrackedWrites):
         """
         if self.pk is None or not self.is_active:
             return []
-        found = list(_charges_on(timezone.localdate()).filter(user=self.pk))
+        found = _charges_of(self.pk, timezone.localdate())
         for charge in found:
             charge.user = self
         if found:
@@ -224,12 +225,11 @@ class Assignment(TrackedModel):
         return f"{label}（{self.stands_in_for.name}の代理）" if self.stands_in_for else label
 
 
-@lru_cache(maxsize=1)
-def _charges_on(day: date) -> AssignmentQuerySet:
-    """Built once a day and never evaluated itself: every request narrows it to its user."""
+@CompiledQuery
+def _charges_of(user: int, day: date) -> AssignmentQuerySet:
     took_over = Succession.objects.filter(after=OuterRef("department"), on__lte=day)
     handed_over = HandOver.objects.filter(after=OuterRef("user"), on__lte=day)
     charges = Assignment.objects.as_of(day).annotate(
         department_took_over=Exists(took_over), user_took_over=Exists(handed_over), facts=facts_subquery()
     )
-    return charges.select_related("department__parent", "stands_in_for").order_by("pk")
+    return charges.filter(user=user).select_related("department__parent", "stands_in_for").order_by("pk")

@@ -8,6 +8,7 @@ from django.db.models import CharField, Exists, F, QuerySet, Value
 from django.urls import reverse
 
 from common.wareki import format_date
+from home.user_queries import per_user
 from home.waiting import SHOWN, Group, Row
 from organization import rules
 from organization.models import Role, User
@@ -62,9 +63,13 @@ def _ending_of(kind: RecordKind, user: User, action: str, today: date, within: i
 
 def newest(user: User, today: date) -> list[Row]:
     """新しく効力が生じた記録: for people for whom nothing ever waits here; one statement for all kinds."""
+    return [_newest_row(each) for each in _newest(user, today)]
+
+
+@per_user
+def _newest(user: User, today: date) -> QuerySet:
     parts = [_in_force_of(kind, user, today) for kind in KINDS.values()]
-    found = parts[0].union(*parts[1:], all=True).order_by("-valid_from", "-pk")[:SHOWN]
-    return [_newest_row(each) for each in found]
+    return parts[0].union(*parts[1:], all=True).order_by("-valid_from", "-pk")[:SHOWN]
 
 
 def _in_force_of(kind: RecordKind, user: User, today: date) -> QuerySet:

@@ -3,9 +3,10 @@
 Most groups are empty most of the time, and building a group's query costs ten times as much as running it.
 """
 
+from datetime import date
 from typing import Any
 
-from django.db.models import Exists
+from django.db.models import Exists, QuerySet
 from django.utils import timezone
 
 from assessments.models import AssessedWork
@@ -13,6 +14,7 @@ from audits.models import Audit, AuditFinding, AuditStatus
 from common import fiscal_year
 from disclosures.models import DisclosureRequest, Referral
 from file_register.models import PersonalFileVersion
+from home.user_queries import per_user
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
 from organization import rules
 from organization.models import User
@@ -63,12 +65,18 @@ _ROWS: dict[str, Any] = {
 
 def actions(user: User) -> set[str]:
     """Those of the dashboard's actions for which `user` has a row."""
+    if not any(rules.may(user, action) for action in (*_ROWS, "issue_annual_report")):
+        return set()
+    (found,) = _exists(user, timezone.localdate())
+    return {action for action, exists in found.items() if exists}
+
+
+@per_user
+def _exists(user: User, today: date) -> QuerySet:
     asked: dict[str, Any] = {
         action: Exists(rules.permitted(rows, user, action)) for action, rows in _ROWS.items() if rules.may(user, action)
     }
     if rules.may(user, "issue_annual_report"):
-        last_year = fiscal_year.of(timezone.localdate()) - 1
-        issued = AnnualReport.objects.exclude(issued_on=None).filter(fiscal_year=last_year)
+        issued = AnnualReport.objects.exclude(issued_on=None).filter(fiscal_year=fiscal_year.of(today) - 1)
         asked["issue_annual_report"] = ~Exists(issued)
-    found = User.objects.values(**asked).get(pk=user.pk) if asked else {}
-    return {action for action, exists in found.items() if exists}
+    return User.objects.filter(pk=user.pk).values(**asked)

@@ -7,6 +7,7 @@ from typing import Any
 from django.db.models import QuerySet
 from django.urls import reverse
 
+from common.compiled import CompiledQuery
 from common.expressions import CountOf
 from common.wareki import format_date
 from disclosures.models import DisclosureRequest, RequestStatus
@@ -27,18 +28,27 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """決定を待っている開示等請求 and those whose retention period is over; by number alone, one statement each."""
     if not rules.may(user, "receive_request"):
         return []
-    running, erasable = DisclosureRequest.objects.running(), DisclosureRequest.objects.kept_long_enough(today)
     found = {
-        RequestStatus.OPEN: _first(by_urgency(with_next_step(running.with_statutory_maximum(), today)), running)
-        if "receive_request" in pending
-        else [],
-        RequestStatus.CLOSED: _first(erasable.order_by("-fiscal_year", "-serial"), erasable),
+        RequestStatus.OPEN: _most_urgent(today) if "receive_request" in pending else [],
+        RequestStatus.CLOSED: _erasable(today),
     }
     return [_group(status, rows, today) for status, rows in found.items() if rows]
 
 
-def _first(ordered: QuerySet, counted: QuerySet) -> list[DisclosureRequest]:
-    return list(ordered.annotate(total_rows=CountOf(counted))[:SHOWN])
+@CompiledQuery
+def _most_urgent(today: date) -> QuerySet:
+    running = DisclosureRequest.objects.running()
+    return _first(by_urgency(with_next_step(running.with_statutory_maximum(), today)), running)
+
+
+def _erasable(today: date) -> list[DisclosureRequest]:
+    rows = DisclosureRequest.objects.kept_long_enough(today)
+    return list(_first(rows.order_by("-fiscal_year", "-serial"), rows))
+
+
+def _first(ordered: QuerySet, counted: QuerySet) -> QuerySet:
+    first: QuerySet = ordered.annotate(total_rows=CountOf(counted))[:SHOWN]
+    return first
 
 
 def _group(status: str, rows: Sequence[Any], today: date) -> Group:

@@ -12,7 +12,7 @@ from home.waiting import Group, Row
 from organization.models import Role
 from reports.models import AnnualReport
 from tests.ending import end_transaction
-from tests.organization.factories import person
+from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files
 from tests.registry.factories import activity_draft, submitted_activity
 
@@ -91,3 +91,14 @@ def test_each_role_finds_its_ways_to_start_and_at_most_one_primary_button(client
     )
     issued.save_as(SYSTEM, action="issue_annual_report")
     assert list(buttons(office)) == ["事故を報告", "請求を受付"]
+
+
+@pytest.mark.django_db
+def test_a_role_that_was_given_today_shows_on_the_next_visit(client):
+    department = files.section("収納課")
+    files.submitted(department=department)
+    user = person(Role.AUDITOR, department)
+    client.force_login(user)
+    assert client.get(reverse("home")).context["to_do"].total == 0
+    AssignmentFactory(user=user, department=department, role=Role.OFFICE)
+    assert client.get(reverse("home")).context["to_do"].total == 1

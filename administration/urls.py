@@ -4,6 +4,7 @@ from django.urls import path
 
 from administration.views import (
     access_changes,
+    closed_days,
     first_passwords,
     imports,
     layouts,
@@ -24,6 +25,7 @@ urlpatterns = [
     *in_menu(
         "master_list",
         path("masters/", masters.MasterIndexView.as_view(), name="master_list"),
+        path("closed-days/", closed_days.closed_day_list, name="closed_day_list"),
         path("masters/<slug:code>/", masters.MasterRowsView.as_view(), name="master_rows"),
         path("masters/<slug:code>/new/", masters.CreateMasterView.as_view(), name="create_master"),
         path("masters/<slug:code>/<int:pk>/", masters.MasterDetailView.as_view(), name="view_master"),

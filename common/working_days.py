@@ -12,8 +12,16 @@ _SATURDAY = 5
 
 def is_closed(day: date) -> bool:
     """休日: whether public offices are closed on `day`."""
-    year_end = (day.month, day.day) >= (12, 29) or (day.month, day.day) <= (1, 3)
-    return day.weekday() >= _SATURDAY or year_end or jpholiday.is_holiday(day)
+    return day.weekday() >= _SATURDAY or _is_year_end(day) or jpholiday.is_holiday(day)
+
+
+def holiday_name(day: date) -> str:
+    """Why `day` is closed whatever its weekday: 「元日」, 「年末年始」; else empty."""
+    return jpholiday.is_holiday_name(day) or ("年末年始" if _is_year_end(day) else "")
+
+
+def _is_year_end(day: date) -> bool:
+    return (day.month, day.day) >= (12, 29) or (day.month, day.day) <= (1, 3)
 
 
 def rolled(day: date) -> date:

@@ -15,7 +15,7 @@ from django.views import generic
 
 from administration.master_data import presenting
 from administration.master_data.forms import REASON, form_for
-from administration.master_data.registry import Master, all_masters
+from administration.master_data.registry import Group, Master, all_masters
 from administration.master_data.services import save_master
 from common.paging import ListPage
 from common.text import row_number
@@ -38,7 +38,8 @@ class MasterIndexView(PageMixin, generic.View):
 
     def get(self, request: HttpRequest) -> HttpResponse:
         """The page."""
-        return render(request, "administration/master_list.html", {"groups": presenting.index_for(self.user)})
+        context = {"groups": presenting.index_for(self.user), "closed_days_group": Group.DISCLOSURES.value}
+        return render(request, "administration/master_list.html", context)
 
 
 class MasterMixin(PageMixin):

@@ -19,6 +19,7 @@ _LAYOUTS = {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
 # master's own: edit_reference or edit_organization.
 REFERENCE = {
     "master_list": page("マスタ管理", Role.ADMIN, Role.OFFICE),
+    "closed_day_list": page("閉庁日", Role.ADMIN, Role.OFFICE),
     "master_rows": page("マスタの一覧", Role.ADMIN, Role.OFFICE),
     "view_master": page("マスタの閲覧", Role.ADMIN, Role.OFFICE),
     "create_master": page("マスタの登録画面", Role.ADMIN, Role.OFFICE),

@@ -573,7 +573,7 @@ def notices():
 
 def masters():
     """The index, and all pages of the masters whose forms differ in kind; tests/administration opens every master."""
-    found = [Page("master_list", "kanri")]
+    found = [Page("master_list", "kanri"), Page("closed_day_list", "kanri")]
     for code in ("municipality", "users", "assignments", "term-policies", "publication-policies"):
         master = all_masters()[code]
         of_a_row = ["view_master", "edit_master", *(["end_master"] if master.is_endable else [])]

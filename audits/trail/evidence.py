@@ -19,6 +19,7 @@ from django.template.loader import render_to_string
 from django.utils import timezone
 
 from audits.models import IndexedChange
+from audits.trail import display, indexing
 from audits.trail.searching import COLUMNS
 from common.tables.writing import csv_bytes
 from history import signing
@@ -83,7 +84,11 @@ def packed(evidence: Evidence) -> bytes:
 
 def printed(evidence: Evidence) -> bytes:
     """The sheet to be read; a character without a shape prints as 〓, and stands in the CSV."""
-    fragment = render_to_string("audits/_sheet_evidence.html", {"evidence": evidence})
+    numbers = {change.sequence for change in evidence.changes}
+    changes = indexing.told([link for link in evidence.links if link.sequence in numbers], display.between)
+    for change in changes:
+        change.subject = display.subject(change.register, change.subject)
+    fragment = render_to_string("audits/_sheet_evidence.html", {"evidence": evidence, "changes": changes})
     return pdf.render(output.checked([fragment], allow_missing=True), title=f"変更履歴 {evidence.title}")
 
 

@@ -6,7 +6,7 @@ daily, and `index_changes` for a long trail at once.
 
 import json
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any
 
 from django.db import connection
@@ -25,6 +25,7 @@ _LONGEST_SUBJECT = 200
 
 Row = tuple[str, int]  # table of the history, key in it
 Record = tuple[str, int]  # register, key in it
+Compare = Callable[[Iterable[tuple[Any, Any]]], list[list[Change]]]
 
 
 def catch_up() -> int:
@@ -65,9 +66,9 @@ def _write(links: list[Link]) -> None:
     IndexedChange.objects.bulk_create(told(links), ignore_conflicts=True)
 
 
-def told(links: Iterable[Link]) -> list[IndexedChange]:
+def told(links: Iterable[Link], compare: Compare = between) -> list[IndexedChange]:
     """What these links say, in words; not saved."""
-    changes, subjects = _words(links)
+    changes, subjects = _words(links, compare)
     known = tables()
     return [_row(link, known.get(link.table), changes.get((link.table, link.row), []), subjects) for link in links]
 
@@ -106,7 +107,7 @@ def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record
     )
 
 
-def _words(links: Iterable[Link]) -> tuple[dict[Row, list[Change]], dict[Record, str]]:
+def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Change]], dict[Record, str]]:
     """What each history row changed, and what its record is called; some statements for each table."""
     changes: dict[Row, list[Change]] = {}
     subjects: dict[Record, str] = {}
@@ -118,7 +119,7 @@ def _words(links: Iterable[Link]) -> tuple[dict[Row, list[Change]], dict[Record,
         model = history.instance_type
         rows = list(_with_earlier(history, keys))
         before = history.objects.in_bulk({row.earlier for row in rows if row.earlier})
-        told_of = between((before.get(row.earlier), row) for row in rows)
+        told_of = compare((before.get(row.earlier), row) for row in rows)
         changes |= {(table, row.pk): one for row, one in zip(rows, told_of, strict=True)}
         for key, record in model._base_manager.in_bulk({row.id for row in rows}).items():
             subjects[model._meta.label_lower, key] = str(record)[:_LONGEST_SUBJECT]

@@ -1,17 +1,19 @@
 """記録別の変更履歴: one record of any register on any day, as its history tells it."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
+from itertools import pairwise
 from typing import Any
 
 from django.http import Http404
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
+from audits.trail import display
 from audits.trail.searching import begin_of
 from history.chain import tables
-from history.changes import Change, between
+from history.changes import Change, Entry, entries
 from history.links import Link
 from history.verifying import INSERTED, Fault, check
 from printing import sheets
@@ -45,6 +47,7 @@ class Recorded:
         self.rows = list(self.history.objects.filter(id=pk).order_by("history_id"))
         if self.record is None or not self.rows:
             raise Http404
+        self.title = display.subject(register, str(self.record))
         self.days = list(dict.fromkeys(timezone.localdate(row.history_date) for row in self.rows))
 
     def on(self, day: date) -> State | None:
@@ -74,7 +77,13 @@ class Recorded:
 
     def boxes(self, state: State, than: State | None = None) -> list[Change]:
         """Every box that was filled in on that day; with `than`, those that differ."""
-        return between([(than.row if than else None, state.row)])[0]
+        return display.between([(than.row if than else None, state.row)])[0]
+
+    def entries(self) -> list[Entry]:
+        """Each write, newest first."""
+        named = [[], *display.between(pairwise(self.rows))]
+        oldest_first = zip(reversed(entries([self.record])), named, strict=False)  # one may have been written since
+        return [replace(entry, changes=changes) for entry, changes in oldest_first][::-1]
 
     def links(self) -> list[Link]:
         """Its part of the chain."""

@@ -13,14 +13,13 @@ from django.views.decorators.http import require_GET
 
 from audits.forms.changes import ChangeSearchForm, PeriodForm
 from audits.models import IndexedChange, WatchPolicy
-from audits.trail import evidence, indexing, registers, searching, unusual
+from audits.trail import display, evidence, indexing, registers, searching, unusual
 from audits.trail.evidence import Evidence
 from audits.trail.recorded import Recorded
 from common import exporting
 from common.formfields import WholeDateField
 from common.paging import ListPage
 from common.views import answer_form, as_of, download
-from history import changes
 from history.links import Link
 from history.verifying import Fault, check
 from web.lists import ListView
@@ -113,7 +112,8 @@ def recorded_changes(request: HttpRequest, register: str, pk: int) -> HttpRespon
         "next": recorded.changed_after(asked.day),
         "sheets": _sheets(recorded, state, than),
         "boxes": recorded.boxes(state, than) if state else [],
-        "entries": changes.entries([recorded.record]),
+        "entries": recorded.entries(),
+        "stored": display.stored_values(recorded.rows, links),
         "links": links,
         "faults": registers.labelled(recorded.faults(links)),
         "register": registers.label_of(register),
@@ -146,7 +146,7 @@ def record_evidence(request: HttpRequest, register: str, pk: int) -> HttpRespons
         form = ChangeSearchForm({"register": register, "record": pk})
         return ChangeListView.as_view(form=form, refusal=_too_many(evidence.MOST))(request)
     about = [("台帳", registers.label_of(register))]
-    return _answer_evidence(request, str(recorded.record), about, links, links, recorded.faults(links))
+    return _answer_evidence(request, recorded.title, about, links, links, recorded.faults(links))
 
 
 def _answer_evidence(

@@ -1,19 +1,25 @@
 """変更の記録: the auditor finds who changed what, sees any record on any day, and what is unusual."""
 
-from datetime import datetime
+from copy import deepcopy
+from datetime import datetime, time
 
 import pytest
+from django.apps import apps
 from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
 from audits.models import IndexedChange, WatchPolicy
-from audits.trail import registers
+from audits.trail import codes, display, registers
 from bench.timing import statements
 from common.tables.reading import read_table
 from history.links import Link
 from history.writing import SYSTEM
 from organization.models import Role
+from printing.layouts import read_seeds
+from printing.models import SheetLayout
+from printing.parts import PRINTED
+from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.factories import PERSON, received
 from tests.ending import end_transaction
 from tests.incidents.pages import signed_in
@@ -124,6 +130,34 @@ def test_a_record_is_shown_as_it_was_on_a_day_and_beside_another(auditor):
     assert (both["previous"], both["next"]) == (timezone.localdate(), None)
     assert auditor.get(url, {"as_of": "H1.1.8"}).context["state"] is None
     assert auditor.get(reverse("recorded_changes", args=["records.linkageversion", 0])).status_code == 404
+
+
+def test_codes_are_named_on_the_page_and_stay_in_the_stored_values_and_the_file(auditor):
+    meeting = meeting_of(TermFactory(number=7), starts_at=time(14, 5))
+    end_transaction()
+    page = auditor.get(reverse("recorded_changes", args=["councils.meeting", meeting.pk]))
+    boxes = {box.label: box.after for box in page.context["boxes"]}
+    assert (boxes["回の数え方"], boxes["開会の時刻"]) == ("第7期", "14時05分")
+    assert ("回の数え方", "series", '"term:7"') in page.context["stored"][-1].values
+    assert "term:7" in auditor.get(LIST, {"register": "councils.meeting", "export": "csv-utf8"}).text
+
+
+def test_a_layouts_change_is_shown_text_by_text_and_an_unknown_code_as_it_is():
+    seed = next(one for one in read_seeds() if one["code"] == "convocation")
+    before, after = (
+        SheetLayout.history.model(**{name: deepcopy(seed[name]) for name in ("code", *PRINTED)}) for _ in "ab"
+    )
+    after.wording["phrases"]["end"] = "以上です"
+    ((change,),) = display.between([(before, after)])
+    assert (change.label.startswith("文言："), change.before, change.after) == (True, "以　上", "以上です")
+    after.code = "retired"
+    assert display.between([(before, after)])[0][0].after == "retired"
+
+
+def test_the_named_fields_are_found_by_their_labels():
+    for key in codes.NAMERS:
+        model, _, name = key.rpartition(".")
+        assert name in [field.name for field in display.fields_by_label(apps.get_model(model).history.model).values()]
 
 
 def test_work_at_night_on_days_off_and_in_masses_is_listed_by_the_wards_thresholds(auditor):

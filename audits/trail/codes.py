@@ -1,0 +1,169 @@
+"""Names for the stored codes and JSON values of fields that have no `choices`."""
+
+from collections.abc import Callable, Mapping
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from django.db.models import F
+
+from audits.trail.registers import labelled
+from common import fiscal_year
+from common.leaks import HEADS
+from common.tables.decoding import LABELS as ENCODINGS
+from common.wareki import format_date
+from disposal import kinds
+from exchange import registers
+from exchange.reading.options import LeftOut
+from files import purposes
+from history.verifying import Fault
+from organization.models import Role
+from printing import catalog
+from printing.models import SheetLayout
+from records.checks import RULES
+from records.models import Checklist, Paper
+from records.papers.composing import heading_of
+
+_ARTICLES = {head.code: head.article for head in HEADS}
+_OPTIONS = {
+    "columns": "列の対応",
+    "constants": "全行に設定する値",
+    "values": "値の対応",
+    "taken": "取り込む行",
+    "skipped": "取り込まないシート",
+    "header_row": "見出しの行",
+    "corrects": "管理番号の登録を訂正",
+    "is_remembered": "前回の対応を使用",
+    "is_complete": "対応を指定済",
+}
+
+
+class Layouts:
+    """The layouts whose wording names the parts of papers. Each table is read once, and only when needed."""
+
+    @cached_property
+    def _versions(self) -> list[SheetLayout]:
+        return list(SheetLayout.objects.order_by(F("valid_from").asc(nulls_first=True)))
+
+    def _parts(self, code: str, name: str) -> dict[str, Any]:
+        """By key, from all versions: an old paper may have a part that the newest lacks."""
+        return {part["key"]: part for one in self._versions if one.code == code for part in one.wording[name]}
+
+    def latest(self, code: str) -> SheetLayout:
+        """The newest version."""
+        return [one for one in self._versions if one.code == code][-1]
+
+    @cached_property
+    def _of_papers(self) -> dict[int, str]:
+        return dict(Paper._base_manager.values_list("pk", "layout_code"))
+
+    @cached_property
+    def _of_checklists(self) -> dict[int, str]:
+        return dict(Checklist._base_manager.values_list("pk", "layout_code"))
+
+    def heading(self, paper: int, key: str, choices: Mapping[str, int]) -> str:
+        """Of a paper's section."""
+        sections = self._parts(self._of_papers[paper], "sections")
+        return "".join(heading_of(sections[key], choices).split()) or "本文"
+
+    def question(self, checklist: int, key: str) -> str:
+        """Of a checklist."""
+        return str(self._parts(self._of_checklists[checklist], "items")[key]["text"])
+
+    def answer(self, checklist: int, code: str) -> str:
+        """To a checklist's question."""
+        return str(self.latest(self._of_checklists[checklist]).wording["answers"][code])
+
+
+def listed(value: Any) -> str:
+    """Any JSON value whose keys are Japanese: a line for each key."""
+    if isinstance(value, bool):
+        return "はい" if value else "いいえ"
+    if isinstance(value, dict):
+        return "\n".join(f"{key}：{_inline(item)}" for key, item in value.items())
+    if isinstance(value, list):
+        return "、".join(map(_inline, value))
+    return "空欄" if value in (None, "") else str(value)
+
+
+def _inline(value: Any) -> str:
+    if isinstance(value, dict):
+        return "、".join(f"{key} → {_inline(item)}" for key, item in value.items())
+    return listed(value)
+
+
+def _series(code: str) -> str:
+    kind, _, number = code.partition(":")
+    if kind == "term":
+        return f"第{number}期"
+    return fiscal_year.label(int(number)) if kind == "year" else {"all": "通し"}[code]
+
+
+def _options(options: Mapping[str, Any]) -> str:
+    named = {**options, "taken": [LeftOut(code).label for code in options.get("taken", ())]}
+    return listed({_OPTIONS[key]: value for key, value in named.items() if value})
+
+
+def _assignment(columns: Mapping[str, Any]) -> str:
+    """The person and the department stand in the request's 内容."""
+    days = {"開始日": columns["valid_from"], "終了日の翌日": columns["valid_to"]}
+    period = {label: format_date(date.fromisoformat(day)) for label, day in days.items() if day}
+    return listed({"役割": Role(columns["role"]).label} | period)
+
+
+def _faults(stored: list[dict[str, Any]]) -> str:
+    faults = labelled(Fault(**one) for one in stored)
+    return "\n".join(f"{fault.table}　{fault.row or ''}　{fault.message}" for fault in faults)
+
+
+# (the stored value, its history row, the layouts) → its name. A code that is no longer known raises LookupError.
+Namer = Callable[[Any, Any, Layouts], str]
+
+
+def _by_value(name: Callable[[Any], object]) -> Namer:
+    return lambda value, row, layouts: str(name(value))
+
+
+def _layout(code: str, row: Any, layouts: Layouts) -> str:
+    return layouts.latest(code).name
+
+
+_REGISTER = _by_value(lambda code: registers.get(code).label)
+# A paper as it was issued: thousands of values under English keys, which the paper itself shows better.
+_ISSUED = _by_value(lambda printed: "保存済（内容は保存値のとおり）")
+
+NAMERS: dict[str, Namer] = {
+    "audits.trailcheck.found": _by_value(_faults),
+    "councils.consultation.series": _by_value(_series),
+    "councils.meeting.series": _by_value(_series),
+    "disclosures.letter.layout_code": _layout,
+    "disposal.disposalitem.kind": _by_value(lambda code: kinds.get(code).label),
+    "exchange.importmatching.register": _REGISTER,
+    "exchange.importrun.encoding": _by_value(lambda code: ENCODINGS[code]),
+    "exchange.importrun.options": _by_value(_options),
+    "exchange.importrun.register": _REGISTER,
+    "files.keptpaper.sheet": _by_value(lambda code: catalog.get(code).title),
+    "files.storedfile.purpose": _by_value(lambda code: purposes.get(code).label),
+    "incidents.dutyanswer.head": _by_value(lambda code: _ARTICLES[code]),
+    "incidents.publicationpolicy.at_once_heads": _by_value(
+        lambda codes: "、".join(_ARTICLES[code.strip()] for code in codes.split(","))
+    ),
+    "incidents.statementsection.key": lambda key, row, layouts: row.heading or "本文",
+    "incidents.yearlytable.printed": _ISSUED,
+    "organization.accesschange.assignment": _by_value(_assignment),
+    "printing.sheetlayout.code": _layout,
+    "records.checkanswer.rule": _by_value(lambda code: RULES[code].name),
+    "records.checklist.layout_code": _layout,
+    "records.checklistanswer.answer": lambda code, row, layouts: layouts.answer(row.checklist_id, code),
+    "records.checklistanswer.item": lambda key, row, layouts: layouts.question(row.checklist_id, key),
+    "records.paper.heading_choices": lambda choices, row, layouts: "、".join(
+        layouts.heading(row.id, key, choices) for key in choices
+    ),
+    "records.paper.layout_code": _layout,
+    "records.papersection.key": lambda key, row, layouts: layouts.heading(row.paper_id, key, {}),
+    "records.periodend.told": _by_value(lambda days: "、".join(f"{count}日前" for count in days)),
+    "records.reviewcomment.field": lambda name, row, layouts: row.place or name,
+    "reports.annualreport.printed": _ISSUED,
+    "reports.annualreport.texts": _by_value(lambda texts: "\n".join(texts.values())),
+    "reports.registercompletion.from_year": _by_value(fiscal_year.label),
+}

@@ -42,6 +42,8 @@ register(
         form=WardForm,
         action=_ADMINISTRATOR,
         save=_save_ward,
+        note="名称を変更すると、その名称で始まる審議体の名称も変わります。同じ日に担当課を変更すると、その組織と事務局の名称も"
+        "変わります。後日の課名の変更は、「組織改正」でも登録してください。発出済みの書類は変わりません。",
         is_single=True,
     ),
     Master(

@@ -16,12 +16,14 @@ class CouncilsConfig(AppConfig):
         from councils.member_table import register_members
         from councils.mentions import register_mentions
         from councils.packet import register_packet
+        from councils.services.bodies import follow_renaming
         from councils.shares import register_shares
         from councils.sheets.agenda import register_agenda
         from councils.sheets.amendment import register_amendment
         from councils.sheets.convocation import register_convocation
         from councils.sheets.meeting_paper import register_meeting_paper
         from councils.sheets.minutes import register_minutes
+        from organization.renaming import ward_renamed
         from records.demo import register_part
         from records.services.routes import register_meetings
 
@@ -41,3 +43,4 @@ class CouncilsConfig(AppConfig):
         register_meetings(is_asked_under_the_act)
         register_shares()
         register_work()
+        ward_renamed.connect(follow_renaming)

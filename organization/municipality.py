@@ -6,6 +6,7 @@ from typing import Any
 from common import municipality
 from common.municipality import Municipality
 from organization.models import Department, OrganHead, Ward
+from organization.renaming import with_name
 
 
 def read() -> Municipality:
@@ -38,6 +39,16 @@ def signature(department: Department | None, day: date) -> str:
     if head is None:
         return ours.qualified(title)
     return f"{ours.qualified(head.title)}　{head.name}".strip()
+
+
+def renewed_signature(text: str, day: date) -> str:
+    """An earlier paper's sender for a paper of `day`: under a former name, the municipality signs as it does now."""
+    ours = municipality.current()
+    former = {entry.instance.facts for entry in Ward.history.exclude(name=ours.name)}
+    heads = tuple(one.qualified(one.head) for one in former)
+    if text.startswith(heads) and not text.startswith(ours.qualified(ours.head)):
+        return signature(None, day)
+    return with_name(text, [one.name for one in former], ours.name)
 
 
 def _title(organ: Department) -> str:

@@ -5,8 +5,8 @@ from datetime import date
 from django.db import transaction
 
 from history.writing import Actor
-from organization import rules
-from organization.models import Assignment, Department, DepartmentKind, Role, Succession, User, Ward
+from organization import municipality, renaming, rules
+from organization.models import Assignment, Department, Role, Succession, User, Ward
 
 
 @transaction.atomic
@@ -19,14 +19,13 @@ def name_ward(name: str, *, actor: Actor) -> Ward:
 
 @transaction.atomic
 def save_ward(ward: Ward, *, actor: Actor, reason: str = "") -> Ward:
-    """自治体の設定. The 実施機関 that `create_admin` had to call 区長 gets its real title. Raises ValidationError."""
+    """自治体の設定. What is named after the municipality follows (`renaming`). Raises ValidationError."""
     rules.require_action(actor, "edit_organization")
     ward.full_clean()
-    organs = {organ.name: organ for organ in Department.objects.filter(kind=DepartmentKind.ORGAN)}
-    if "区長" in organs and ward.facts.head not in organs:
-        organs["区長"].name = ward.facts.head
-        organs["区長"].save_as(actor, action="edit_organization", reason=reason)
-    return ward.save_as(actor, action="edit_organization", reason=reason)
+    before = municipality.read()
+    ward.save_as(actor, action="edit_organization", reason=reason)
+    renaming.follow(before, ward.facts, actor=actor, reason=reason)
+    return ward
 
 
 @transaction.atomic

@@ -13,6 +13,7 @@ from councils.models import Body, BodyRule, MemberCategory, OutcomePhrase, Resul
 from councils.models.categories import categories
 from history.writing import Actor
 from organization import rules
+from organization.renaming import Renaming, with_name
 
 
 @transaction.atomic
@@ -53,6 +54,23 @@ def create_body(
         row.full_clean()
         row.save_as(actor, action="create_body")
     return body
+
+
+def follow_renaming(sender: Any, renaming: Renaming, **kwargs: Any) -> None:
+    """Receiver of `ward_renamed`: a body that is named after the municipality or served by its office follows."""
+    before, after = renaming.before, renaming.after
+    for body in Body.objects.all():
+        was = (body.name, body.office)
+        body.name = with_name(body.name, [before.name], after.name)
+        if renaming.renames_office and body.office.endswith(before.office):
+            body.office = body.office.removesuffix(before.office) + after.office
+        if (body.name, body.office) == was:
+            continue
+        try:
+            body.full_clean()
+        except ValidationError:
+            continue  # the name is taken or too long: the office chooses one in マスタ管理
+        body.save_as(renaming.actor, action="edit_reference", reason=renaming.reason)
 
 
 @transaction.atomic

@@ -50,7 +50,7 @@ from councils.views.steps import (
 )
 from history.errors import DomainError
 from organization import rules
-from organization.municipality import signature
+from organization.municipality import renewed_signature, signature
 from printing.letterhead import unset_contact
 from web.columns import DATE, Column, state_column
 from web.editing import ServiceFormView
@@ -174,7 +174,8 @@ class ConveneMeetingView(MeetingFormView):
     def get_initial(self) -> dict[str, Any]:
         notice = Convocation.objects.filter(meeting=self.object).first()
         kept = {name: getattr(notice, name) for name in ("text", "reply_by", "has_seal")} if notice else {}
-        return kept | {"issuer": notice.issuer if notice and notice.issuer else signature(None, self.today)}
+        earlier = notice.issuer if notice else ""
+        return kept | {"issuer": renewed_signature(earlier, self.today) if earlier else signature(None, self.today)}
 
     def form_valid(self, form: Any) -> HttpResponse:
         """What goes out was seen first: a notice that differs from its preview is shown again."""

@@ -15,6 +15,7 @@ from councils.services.outcomes import settle_items
 from files.services import content_of
 from history.writing import SYSTEM
 from organization.models import Role
+from organization.services import name_ward
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import person
@@ -102,6 +103,17 @@ def test_the_notice_that_was_sent_stays_as_it_was(secretary):
     secretary.post(page("convene_meeting", meeting), {"reply_by": "", "text": "駐車場はありません。"})
     assert told_again not in secretary.get(page("view_meeting", meeting)).content.decode()
     assert "第二委員会室" in text_of(content_of(Convocation.objects.get().file))
+
+
+def test_a_notice_is_reissued_under_the_municipalitys_new_name(secretary):
+    name_ward("練馬区", actor=SYSTEM)
+    meeting = planned()
+    Convocation(meeting=meeting, issuer="練馬区長　見本 一").save_as(SYSTEM, action="convene_meeting")
+    url = page("convene_meeting", meeting)
+    assert secretary.get(url).context["form"]["issuer"].value() == "練馬区長　見本 一"
+    name_ward("札幌市", actor=SYSTEM)
+    assert secretary.get(url).context["form"]["issuer"].value() == "札幌市長"
+    assert Convocation.objects.get().issuer == "練馬区長　見本 一"
 
 
 def test_the_notice_is_previewed_whole_and_numbered_on(secretary):

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from councils.models import Meeting, MeetingPaper
 from councils.packet import papers_of, print_packet, print_paper
+from councils.packet_contents import contents_digest
 from councils.services.papers import distribute, require_distributable
 from history.errors import DomainError
 from notices import jobs
@@ -60,13 +61,14 @@ def work(
     """The job: what is laid before the meeting at this moment becomes a 配布. Raises PaperGone and as printing does."""
     row = Meeting.objects.select_related("body", "term").get(pk=meeting)
     today = timezone.localdate()
-    one = None
+    one, source = None, ""
 
     def step(done: int, total: int) -> None:
         progress.step(done, total)
         jobs.go_on(job)
 
     if paper is None:
+        source = contents_digest(row)  # first, so that an edit during the printing makes the packet out of date
         with Press() as press:
             content = print_packet(row, today, allow_missing, press=press, step=step)
     else:
@@ -76,6 +78,6 @@ def work(
         content = print_paper(one, today, allow_missing)
         step(1, 1)
     with jobs.completing(job, progress):
-        made = distribute(row, content, paper=one, actor=job.owner, note=note)
+        made = distribute(row, content, paper=one, actor=job.owner, note=note, source_digest=source)
         job.message = f"{made.pages:,}ページの{one.label if one else '資料一式'}を配布として保管しました。"
         job.result_url = reverse("download_file", args=[made.file_id])

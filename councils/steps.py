@@ -1,6 +1,7 @@
 """The steps of a meeting (会議の手順), from the rules that its services enforce."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from functools import cached_property
 
@@ -11,6 +12,7 @@ from councils import distributing
 from councils.agenda import Part
 from councils.drafting import is_drafted
 from councils.models import Convocation, Meeting, MeetingStatus, Minutes, MinutesStatus
+from councils.packet_contents import OUTDATED, is_outdated
 from councils.quorum import members_present
 from councils.readiness import Remark, distribution_obstacles, unnumbered
 from councils.services.meetings import can_open_on
@@ -25,6 +27,7 @@ ACTIONS = [
     "distribute_papers", "open_meeting", "record_presence", "record_outcome", "close_meeting", "begin_minutes",
 ]  # fmt: skip
 _MINUTES_ACTIONS = ["edit_minutes", "settle_minutes", "publish_minutes"]
+_PACKET = "資料一式の作成"
 _BY_SECRETARIAT = "事務局が行います。"
 
 
@@ -89,12 +92,18 @@ class MeetingSteps:
         return Step(title, note=note, button=self._button("convene_meeting", "開催通知を作成"))
 
     def _packet(self) -> Step:
-        title, links = "資料一式の作成", [Link("資料", self._url("meeting_papers"))]
-        if made := self.meeting.distributions.filter(paper=None).first():
-            links.insert(0, Link("PDF", reverse("download_file", args=[made.file_id])))
-            return Step(
-                title, done=True, note=f"{format_date(made.distributed_on)}作成、{made.pages}ページ", links=links
-            )
+        made = self.meeting.distributions.filter(paper=None).first()
+        if made is None:
+            return self._packet_to_make("資料一式を作成", "次第、資料および記録票を1つのPDFにまとめて保管します。")
+        pdf = reverse("download_file", args=[made.file_id])
+        if is_outdated(made):
+            step = self._packet_to_make("資料一式を再作成", "")
+            return replace(step, note=OUTDATED + step.note, links=[Link("変更前のPDF", pdf), *step.links])
+        note = f"{format_date(made.distributed_on)}作成、{made.pages}ページ"
+        return Step(_PACKET, done=True, note=note, links=[Link("PDF", pdf), Link("資料", self._url("meeting_papers"))])
+
+    def _packet_to_make(self, label: str, explanation: str) -> Step:
+        title, links = _PACKET, [Link("資料", self._url("meeting_papers"))]
         if self.is_closed:
             return Step(title, unneeded=True, note="このシステムでは作成していません。", links=links)
         if not self.lines:
@@ -108,8 +117,8 @@ class MeetingSteps:
             note = obstacles[0].words + (f"（ほか{len(obstacles) - 1}件）" if len(obstacles) > 1 else "")
             return Step(title, optional=self.has_opened, note=note, links=links, button=self._remedy(obstacles[0]))
         has_failed = job is not None and job.state == JobState.FAILED
-        note = "前回の作成は失敗しました。" if has_failed else "次第、資料および記録票を1つのPDFにまとめて保管します。"
-        button = self._button("distribute_papers", "資料一式を作成", post=True, then="meeting")
+        note = "前回の作成は失敗しました。" if has_failed else explanation
+        button = self._button("distribute_papers", label, post=True, then="meeting")
         due = None if self.has_opened else self.meeting.held_on
         return Step(title, optional=self.has_opened, note=note, links=links, button=button, due=due)
 

@@ -139,6 +139,8 @@ class Distribution(OfMeeting, TrackedModel):
     distributed_on = models.DateField("配布日")
     pages = models.PositiveIntegerField("ページ数")
     note = models.CharField("注記", max_length=200, blank=True)
+    # Of what a whole packet was printed from (councils.packet_contents); empty for one paper, and for older packets.
+    source_digest = models.CharField("作成時の内容の照合値", max_length=64, blank=True, editable=False)
 
     class Meta:
         verbose_name = "配布"

@@ -12,6 +12,7 @@ from django.utils import timezone
 from councils import agenda
 from councils.keeping import PAPERS
 from councils.models import AgendaItem, Distribution, Meeting, MeetingAttachment, MeetingPaper
+from councils.packet_contents import contents_digest
 from councils.readiness import distribution_obstacles
 from files import services as files
 from files.models import StoredFile
@@ -174,10 +175,17 @@ def remove_attachment(attachment: MeetingAttachment, *, actor: Actor) -> Meeting
 
 @transaction.atomic
 def distribute(
-    meeting: Meeting, content: bytes, *, actor: Actor, paper: MeetingPaper | None = None, note: str = ""
+    meeting: Meeting,
+    content: bytes,
+    *,
+    actor: Actor,
+    paper: MeetingPaper | None = None,
+    note: str = "",
+    source_digest: str = "",
 ) -> Distribution:
     """配布: what the members got, the PDF itself with its digest; `paper` None: the whole packet.
 
+    `source_digest`: the `contents_digest` from before the packet was printed; else that of now.
     Raises NotDistributable while a paper is missing or a draft.
     """
     rules.require(actor, "distribute_papers", meeting)
@@ -190,6 +198,7 @@ def distribute(
         distributed_on=timezone.localdate(),
         pages=pages_of(content),
         note=note,
+        source_digest="" if paper else source_digest or contents_digest(meeting),
     )
     row.full_clean()
     return row.save_as(actor, action="distribute_papers")

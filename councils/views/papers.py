@@ -17,6 +17,7 @@ from councils.forms.papers import AddPaperForm, AttachForm, DistributeForm, Pape
 from councils.models import Meeting, MeetingAttachment, MeetingPaper
 from councils.packet import print_packet as bind_packet
 from councils.packet import print_paper
+from councils.packet_contents import OUTDATED, is_outdated
 from councils.readiness import distribution_obstacles, unfinished_papers
 from councils.sections import meeting_frame
 from councils.services import papers as services
@@ -180,6 +181,8 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
     )
     bare = meeting.items.filter(is_removed=False).exclude(papers__is_removed=False).select_related("proposal")
     drafts = {row.pk for row in papers if any(unfinished_papers([row]))}
+    distributions = list(meeting.distributions.select_related("file", "paper"))
+    packet = next((one for one in distributions if one.paper is None), None)
     return {
         **meeting_frame(meeting, request.user, SECTION),
         "rows": [
@@ -189,7 +192,8 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
         "may": rules.allowed(request.user, _ACTIONS, meeting),
         "form": form,
         "obstacles": distribution_obstacles(meeting, read(meeting)),
-        "distributions": meeting.distributions.select_related("file", "paper"),
+        "distributions": distributions,
+        "outdated": OUTDATED if packet and is_outdated(packet) else "",
         "members": meeting.attendances.seated().select_related("appointment__member"),
     }
 

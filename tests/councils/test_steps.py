@@ -7,12 +7,19 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.models import Convocation, Meeting
-from councils.services.papers import add_paper
+from councils.models import Convocation, Distribution, Meeting
+from councils.packet_contents import OUTDATED, is_outdated
+from councils.services.outcomes import settle_items
+from councils.services.papers import add_paper, distribute, number_file_papers
 from history.writing import SYSTEM
 from organization.models import Role
+from records.states import Status
 from tests.councils.factories import TermFactory, meeting_of
+from tests.councils.sittings import adjourned, consulted, sitting, told
+from tests.files.conftest import pdf
 from tests.organization.factories import person
+from tests.records.factories import carry_on, the_record
+from tests.records.paper_factories import paper_draft
 from tests.seeds import seed_layouts
 from web.steps import current
 
@@ -54,6 +61,36 @@ def test_a_coming_meeting_is_led_to_its_packet_and_waits_for_its_day(secretary):
     steps = steps_of(secretary, meeting)
     assert current(steps) is None
     assert (steps[2].note[:5], steps[3].due) == ("作成中です", meeting.held_on)
+
+
+def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_after_a_result(secretary):
+    seed_layouts(SYSTEM)
+    meeting, paper = sitting(), paper_draft()
+    item = consulted(meeting, carry_on(paper.proposal, Status.ACCEPTED))
+    (numbered,) = number_file_papers(meeting, actor=SYSTEM)
+    record, attached = the_record(item.proposal), paper.attachments.in_use().first().attachment
+    for row, name in [
+        (meeting, "place"), (item, "title"), (numbered, "title"), (paper.sections.first(), "text"),
+        (attached, "text"), (record, "purpose"),
+    ]:  # fmt: skip
+        made = distribute(meeting, pdf(), actor=SYSTEM)
+        row.refresh_from_db()
+        row.save_as(SYSTEM, action="edit_meeting")
+        assert not is_outdated(made), row
+        setattr(row, name, "変更後")
+        row.save_as(SYSTEM, action="edit_meeting")
+        assert is_outdated(made), row
+    step = steps_of(secretary, meeting)[2]
+    assert (step.done, step.note, step.button.label) == (False, OUTDATED, "資料一式を再作成")
+    assert OUTDATED in secretary.get(reverse("meeting_papers", args=[meeting.pk])).text
+
+    made = distribute(meeting, pdf(), actor=SYSTEM)
+    settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
+    assert steps_of(secretary, meeting)[2].done
+    told(meeting)
+    assert steps_of(secretary, meeting)[2].button.label == "資料を追加"
+    assert not is_outdated(Distribution(meeting=meeting))  # stored by an earlier release
+    assert steps_of(secretary, adjourned(meeting))[2].done
 
 
 def test_a_reader_is_offered_no_step(client):

@@ -11,9 +11,11 @@ from django.urls import reverse
 from common import protection
 from file_register import publication
 from file_register.models import FilePolicy
-from organization.models import Department
+from organization.models import Department, User
+from records import procedure_entries
 from records.kinds import RecordKind
 from records.models import Proposal, RecordVersion
+from records.procedure_entries import Entry
 from records.states import Status
 from registry.models import Activity, ActivityVersion
 
@@ -71,6 +73,7 @@ class Procedure:
     reason: str
     link: str = ""
     url: str = ""
+    entries: Sequence[Entry] = ()  # what that register holds for it by now
 
 
 # By code: the procedure's name, and the label and the route of the page where it starts.
@@ -109,17 +112,32 @@ def further_procedures(plan: Plan, day: date) -> list[Procedure]:
     return [_prefilled(one, plan.department.pk, plan.activity_name, activity) for one in found]
 
 
-def noted_for(proposal: Proposal, records: Sequence[RecordVersion]) -> list[Procedure]:
+def noted_for(proposal: Proposal, records: Sequence[RecordVersion], user: User) -> list[Procedure]:
     """What a proposal's page reminds its department of: a business to register, and what the answers called for."""
     if proposal.status in (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED):
         return []
     unregistered = [one for one in records if one.activity_name and not (one.activity_id or one.is_change)]
     asked = [("activity", one) for one in unregistered[:1]]
     asked += [(code, one) for one in records[:1] for code in proposal.further_procedures]
-    return [
-        _prefilled(procedure(code, True), proposal.department_id, one.activity_name, one.activity)
-        for code, one in asked
-    ]
+    names = {one.activity_name for _, one in asked if one.activity_id is None}
+    namesakes = {name: procedure_entries.activities_named(name, proposal, user) for name in names}
+    return [_noted(code, one, [] if one.activity_id else namesakes[one.activity_name], user) for code, one in asked]
+
+
+def _noted(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion], user: User) -> Procedure:
+    """`namesakes`: the businesses that bear the name on a sheet which is linked to none; of two, neither is taken."""
+    proposal = record.proposal
+    activity = namesakes[0].activity if len(namesakes) == 1 else record.activity
+    if code == "activity":
+        entries = procedure_entries.activity_entries(namesakes)
+    elif activity is None:
+        entries = []
+    elif code == "file":
+        entries = procedure_entries.file_entries(activity, proposal, user)
+    else:
+        entries = procedure_entries.work_entries(activity, user)
+    start = _prefilled(procedure(code, True), proposal.department_id, record.activity_name, activity)
+    return replace(start, entries=entries)
 
 
 def _registration(plan: Plan) -> Procedure:

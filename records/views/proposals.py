@@ -40,7 +40,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "cards": sheets,
         "papers": papers,
         "steps": Progress(proposal, sheets, papers, unsaved, rights).steps(),
-        "further": procedures.noted_for(proposal, records) if _is_own(request.user, proposal) else [],
+        "further": procedures.noted_for(proposal, records, request.user) if _is_own(request.user, proposal) else [],
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),
         "inquiries": of_file(request.user, proposal, records),

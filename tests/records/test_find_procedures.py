@@ -7,14 +7,18 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from assessments.models import WorkDepartment
+from file_register.models import FileActivity
 from history.writing import SYSTEM
 from organization.models import Role
 from records.models import Partner, Proposal
 from records.procedures import PERSONS, Plan, further_procedures
 from records.services.partners import create_partner
+from tests.assessments.factories import work
+from tests.file_register.factories import file_draft
 from tests.organization.factories import person
 from tests.records.factories import section
-from tests.registry.factories import registered_activity
+from tests.registry.factories import registered_activity, withdrawn_activity
 
 pytestmark = pytest.mark.django_db
 NEW = {"activity": "new", "activity_name": "納付案内に関する業務", "makes_file": "no", "uses_numbers": "no"}
@@ -78,6 +82,32 @@ def test_the_other_procedures_open_with_the_business(client, department):
     for one, name in zip(further, ("activities", "activity"), strict=True):
         field = client.get(one.url).context["form"][name]
         assert field.field.clean(field.value()) in (own.activity, [own.activity])
+
+
+def test_the_proposal_names_what_was_registered_for_it_since_and_nothing_that_only_resembles_it(client, department):
+    def noted():
+        further = client.get(Proposal.objects.get().get_absolute_url()).context["further"]
+        return [[(entry.name, entry.state[:6]) for entry in one.entries] for one in further]
+
+    name = NEW["activity_name"]
+    older = file_draft(department)
+    client.post(result(**NEW | {"makes_file": "yes", "uses_numbers": "yes"}, kind="linkage", persons="1000"), START)
+    registered_activity(department=section("税務課"), name=name)
+    registered_activity(department=department, name=f"{name}（夜間）")
+    withdrawn_activity(department=department, name=name)
+    assert noted() == [[], [], []]
+    activity = registered_activity(department=department, name=name).activity
+    FileActivity(version=older, activity=activity).save_as(SYSTEM, action="edit_personal_file")
+    file_draft(department, activities=[activity], name="納付案内ファイル")
+    assessed = work()
+    assessed.activity = activity
+    assessed.save_as(SYSTEM, action="edit_assessed_work")
+    WorkDepartment(work=assessed, department=department, name="収納").save_as(SYSTEM, action="edit_assessed_work")
+    assert noted() == [
+        [(name, "登録済")],
+        [("納付案内ファイル", "下書き")],
+        [(assessed.name, "事務の登録済")],
+    ]
 
 
 def test_answers_that_lead_nowhere_are_refused_by_name_and_write_nothing(client, department):

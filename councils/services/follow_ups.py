@@ -7,6 +7,7 @@ from django.db import IntegrityError, transaction
 from django.utils import timezone
 
 from common.wareki import format_date
+from councils import notifications
 from councils.models import AgendaItem, FollowUp, FollowUpStatus, Meeting, Utterance
 from history.errors import DomainError
 from history.once import sent_before
@@ -76,9 +77,11 @@ def create_followup(
     row.full_clean()
     try:
         with transaction.atomic():
-            return row.save_as(actor, action="create_followup")
+            row.save_as(actor, action="create_followup")
     except IntegrityError:  # two clicks at the same moment
         return FollowUp.objects.get(token=token)
+    notifications.request_answer(row, actor)
+    return row
 
 
 @transaction.atomic
@@ -97,8 +100,12 @@ def edit_followup(
     row = _locked(row, actor, "edit_followup")
     row.check_lock(lock)
     _check(row.meeting, row.utterance, passage, due_on)
+    is_handed_over = department != row.department
     row.kind, row.task, row.passage, row.department, row.due_on = kind, task, passage, department, due_on
-    return _written(row, actor, "edit_followup")
+    _written(row, actor, "edit_followup")
+    if is_handed_over:
+        notifications.request_answer(row, actor)
+    return row
 
 
 @transaction.atomic

@@ -6,6 +6,7 @@ from typing import Any
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
+from councils import notifications
 from councils.drafting import headings_of, skeleton_of
 from councils.marks import unresolved
 from councils.models import Meeting, MeetingStatus, Minutes, MinutesStatus, Utterance
@@ -92,11 +93,12 @@ def edit_minutes(minutes: Minutes, *, values: Mapping[str, Any], lock: int, acto
 
 @transaction.atomic
 def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
-    """案 → 確認中: who was there reads it. Raises NothingSaid."""
+    """案 → 確認中: those who may settle it are notified. Raises NothingSaid."""
     minutes = locked(minutes)
     rules.require(actor, "send_minutes", minutes)
     if not minutes.utterances.filter(is_removed=False).exists():
         raise NothingSaid
+    notifications.request_review(minutes, actor)
     return _move(minutes, MinutesStatus.CHECKING, "send_minutes", actor)
 
 
@@ -115,6 +117,7 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minut
     minutes.settled_on = timezone.localdate()
     minutes = _move(minutes, MinutesStatus.SETTLED, "settle_minutes", actor, reason)
     issued.keep(CODE, minutes, actor=actor)
+    notifications.answer_review(minutes, "確定しました。", actor)
     return minutes
 
 
@@ -136,6 +139,7 @@ def return_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     rules.require(actor, "return_minutes", minutes)
     minutes.settled_on = minutes.published_on = None
     minutes.return_reason = reason
+    notifications.answer_review(minutes, "差し戻されました。", actor)
     return _move(minutes, MinutesStatus.DRAFT, "return_minutes", actor, reason)
 
 

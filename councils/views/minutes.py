@@ -16,7 +16,7 @@ from councils.sections import meeting_frame
 from councils.services import minutes as services
 from councils.services import utterances
 from councils.sheets.minutes import CODE
-from councils.views.minutes_editor import MINUTES, SECTION, view_minutes  # noqa: F401  its released path
+from councils.views.minutes_editor import MINUTES, SECTION, sent_message, view_minutes  # noqa: F401  its released path
 from councils.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -152,7 +152,9 @@ class RemoveUtteranceView(UtteranceMixin, ActionView):
 class SendMinutesView(ActionView):
     queryset = MINUTES
     service = services.send_minutes
-    success_message = "確認依頼をしました。"
+
+    def get_success_message(self, result: Any) -> str:
+        return sent_message(self.user)
 
 
 class SettleMinutesView(MinutesFormView):

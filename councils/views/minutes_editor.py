@@ -12,6 +12,7 @@ from common.views import answer_form, go_to
 from councils.drafting import is_drafted
 from councils.forms.minutes_editor import MinutesEditorForm
 from councils.models import Minutes, MinutesStatus, Utterance
+from councils.notifications import reviewers
 from councils.sections import meeting_frame
 from councils.services import minutes as services
 from councils.services import minutes_editing
@@ -45,6 +46,15 @@ def save_minutes(request: HttpRequest, pk: int) -> HttpResponse:
             added = minutes_editing.save_minutes(minutes, actor=_user(request), **form.arguments())
             return go_to(request, _go_on(request, minutes, page, _report(request, form, added)))
     return _page(request, minutes, form)
+
+
+def sent_message(sender: User) -> str:
+    """Says whom a 確認依頼 has reached; the council's members have no accounts."""
+    names = "、".join(user.name for user in reviewers(sender))
+    reached = (
+        f"{names}にお知らせを送りました。" if names else "確定できる職員が他にいないため、お知らせは送っていません。"
+    )
+    return f"確認依頼をしました。{reached}委員には通知されません。"
 
 
 def _user(request: HttpRequest) -> User:
@@ -83,7 +93,7 @@ def _go_on(request: HttpRequest, minutes: Minutes, page: Page, has_doubts: bool)
             messages.warning(request, "保存のみ行いました。確認後に、もう一度操作してください。")
         elif then == "send":
             services.send_minutes(minutes, actor=_user(request))
-            messages.success(request, "確認依頼をしました。")
+            messages.success(request, sent_message(_user(request)))
         elif then == "settle":
             minutes.refresh_from_db()
             if services.needs_reason(minutes):

@@ -16,7 +16,7 @@ from records.services.completeness import require_complete
 from records.services.errors import AlreadySettled, WrittenByAnother
 from records.services.locks import lock_proposal, lock_record
 from records.services.routes import suggested_route
-from records.services.telling import tell_department
+from records.services.telling import ask_head, ask_provider, tell_department
 from records.services.validity import take_out_of_force
 from records.states import SETTLED, Status
 
@@ -58,6 +58,7 @@ def request_approval(proposal: Proposal, *, actor: Actor) -> Proposal:
     records = proposal.records()
     require_complete(records)
     proposal.return_reason = ""
+    ask_head(proposal, actor=actor)
     return move(proposal, Status.AWAITING_HEAD, actor=actor, action="request_approval", records=records)
 
 
@@ -85,12 +86,17 @@ def _submit(proposal: Proposal, *, actor: Actor, action: str, on: date | None) -
     proposal.form_date = day  # the rules that hold are those of the day of submission
     records = proposal.records()
     require_complete(records)
+    providers = set()
     for record in records:
         record.route = suggested_route(record, day)
         is_asked = isinstance(record, OutOfPurposeUseVersion) and not record.is_end
         if is_asked and record.confirmation != Confirmation.PENDING:
             record.confirmation, record.confirmation_note = Confirmation.PENDING, ""
             record.save_as(actor, action=action)
+        if is_asked and record.providing_department is not None:
+            providers.add(record.providing_department)
+    for department in providers:
+        ask_provider(proposal, department, actor=actor)
     return move(proposal, Status.SUBMITTED, actor=actor, action=action, form_date=day, records=records)
 
 

@@ -1,4 +1,4 @@
-"""案件の歩みのお知らせ: a department learns what became of its file."""
+"""案件の歩みのお知らせ: a department learns what became of its file, and who is asked learns of it."""
 
 from django.urls import reverse
 from django.utils import timezone
@@ -6,7 +6,7 @@ from django.utils import timezone
 from history.writing import Actor, SystemActor
 from notices.services import tell
 from organization.charge_holders import holders
-from organization.models import Role
+from organization.models import Department, Role
 from records.models import Proposal
 
 
@@ -15,8 +15,23 @@ def tell_department(proposal: Proposal, words: str, *, actor: Actor) -> None:
 
     Nobody is told of old papers, which the system takes over.
     """
+    _notify([Role.CLERK, Role.HEAD], proposal.department, proposal, words, actor)
+
+
+def ask_head(proposal: Proposal, *, actor: Actor) -> None:
+    """Notify the department's heads of a 承認依頼."""
+    _notify([Role.HEAD], proposal.department, proposal, "の承認依頼があります。", actor)
+
+
+def ask_provider(proposal: Proposal, department: Department, *, actor: Actor) -> None:
+    """Notify a department that it has to confirm a 目的外利用 of its information."""
+    words = "の目的外利用について、提供課の確認を求められています。"
+    _notify([Role.CLERK, Role.HEAD], department, proposal, words, actor)
+
+
+def _notify(roles: list[Role], department: Department, proposal: Proposal, words: str, actor: Actor) -> None:
     if isinstance(actor, SystemActor):
         return
-    for user in holders([Role.CLERK, Role.HEAD], timezone.localdate(), proposal.department):
+    for user in holders(roles, timezone.localdate(), department):
         if user.pk != actor.pk:
             tell(user, f"案件「{proposal.title}」{words}", reverse("view_proposal", args=[proposal.pk]))

@@ -8,10 +8,11 @@ from django.utils import timezone
 
 from notices.models import Notice
 from organization.models import Role
+from records.kinds import OUT_OF_PURPOSE
 from records.services import settling, steps
 from tests.organization.factories import person
 from tests.records.cast import REASON
-from tests.records.factories import accepted, submitted
+from tests.records.factories import accepted, draft, submitted, the_record
 
 pytestmark = pytest.mark.django_db
 
@@ -45,3 +46,19 @@ def test_clerk_and_head_are_told_with_the_way_to_the_file(file, step, words):
     )
     assert {notice.url for notice in told} == {reverse("view_proposal", args=[proposal.pk])}
     assert all(f"案件「{proposal.title}」{words}" in notice.text for notice in told)
+
+
+def test_the_head_and_then_the_providing_department_are_notified_of_what_they_must_answer():
+    proposal = draft(OUT_OF_PURPOSE)
+    clerk, head = (person(role, proposal.department) for role in (Role.CLERK, Role.HEAD))
+    provider = person(Role.CLERK, the_record(proposal).providing_department)
+    steps.request_approval(proposal, actor=clerk)
+    steps.approve_proposal(proposal, actor=head)
+    told = {
+        user: list(Notice.objects.filter(user=user).values_list("text", flat=True)) for user in (clerk, head, provider)
+    }
+    assert told == {
+        clerk: [],
+        head: [f"案件「{proposal.title}」の承認依頼があります。"],
+        provider: [f"案件「{proposal.title}」の目的外利用について、提供課の確認を求められています。"],
+    }

@@ -1,0 +1,51 @@
+"""Notices of the council's work. Nobody is notified of their own step, nor of what the system takes over."""
+
+from collections.abc import Iterable
+
+from django.utils import timezone
+
+from common.wareki import format_date
+from councils.models import FollowUp, Minutes
+from history.writing import Actor, SystemActor
+from notices.services import tell
+from organization import rules
+from organization.charge_holders import holders
+from organization.models import Role, User
+
+_TASK_LENGTH = 60
+
+
+def reviewers(actor: Actor) -> list[User]:
+    """Who answers a 確認依頼 of `actor`: the rest of the secretariat, else the office, which may settle minutes too."""
+    today = timezone.localdate()
+    return _others(holders([Role.SECRETARIAT], today), actor) or _others(holders([Role.OFFICE], today), actor)
+
+
+def request_review(minutes: Minutes, actor: Actor) -> None:
+    """Notify the reviewers of a 確認依頼."""
+    for user in reviewers(actor):
+        tell(user, f"{minutes.meeting}の会議要録の確認依頼があります。", minutes.get_absolute_url())
+
+
+def answer_review(minutes: Minutes, words: str, actor: Actor) -> None:
+    """Notify whoever made the last 確認依頼, while they still keep minutes."""
+    requests = minutes.history.filter(action="send_minutes").order_by("-history_id")
+    sender = User.objects.filter(pk=requests.values_list("history_user_id", flat=True).first(), is_active=True)
+    for user in _others(sender, actor):
+        if rules.may(user, "send_minutes"):
+            tell(user, f"{minutes.meeting}の会議要録が{words}", minutes.get_absolute_url())
+
+
+def request_answer(row: FollowUp, actor: Actor) -> None:
+    """Notify the department that has to answer a 要対応事項."""
+    if row.department is None:
+        return
+    task = " ".join(row.task.split())
+    task = task if len(task) <= _TASK_LENGTH else f"{task[:_TASK_LENGTH]}…"
+    until = f"{format_date(row.due_on)}までに" if row.due_on else ""
+    for user in _others(holders([Role.CLERK, Role.HEAD], timezone.localdate(), row.department), actor):
+        tell(user, f"審議会の要対応事項「{task}」に、{until}回答してください。", row.get_absolute_url())
+
+
+def _others(people: Iterable[User], actor: Actor) -> list[User]:
+    return [] if isinstance(actor, SystemActor) else [user for user in people if user.pk != actor.pk]

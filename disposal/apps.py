@@ -9,15 +9,18 @@ class DisposalConfig(AppConfig):
 
     def ready(self) -> None:
         from disposal.demo import load_retention
+        from disposal.mentions import disposal_of
         from disposal.proposals import register_proposals
         from disposal.shares import register_shares
         from disposal.sheets import register_record
         from history.casekeys import purge_erased
         from notices import nightly
+        from records import mentions
         from records.demo import register_part
 
         register_part(load_retention)
         register_proposals()
+        mentions.register(disposal_of)
         register_shares()
         register_record()
         nightly.register(purge_erased)

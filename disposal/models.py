@@ -39,6 +39,10 @@ class DisposalStatus(models.TextChoices):
     DECIDED = "decided", "廃棄済"
 
 
+# What pages say instead of 廃棄済 where this system held nothing to destroy.
+NOTHING_DESTROYED = "保存終了（廃棄なし）"
+
+
 class Disposal(DepartmentScoped, TrackedModel):
     """廃棄予定一覧 of one 年度: drawn up by the office, looked through by the departments, decided once."""
 
@@ -90,6 +94,10 @@ class DisposalItemQuerySet(TrackedQuerySet):
     def due(self) -> Self:
         """廃棄予定: what the decision destroys."""
         return self.filter(status=ItemStatus.DUE)
+
+    def emptied(self) -> Self:
+        """Those of which a text or a file was really destroyed."""
+        return self.filter(Q(texts__gt=0) | Q(files__gt=0))
 
     def standing(self) -> Self:
         """Without what came into use again since the list was drawn up."""
@@ -172,3 +180,13 @@ class DisposalItem(DepartmentScoped, TrackedModel):
         if self.again_in is not None and self.status == ItemStatus.EXTENDED:
             return f"延長（{fiscal_year.label(self.again_in - 1)}まで保存）"
         return str(ItemStatus(self.status).label)
+
+    @property
+    def is_emptied(self) -> bool:
+        """Whether a text or a file of it was really destroyed."""
+        return bool(self.texts or self.files)
+
+    @property
+    def shown_words(self) -> str:
+        """`state_words` for a page, which claims no destruction where there was none."""
+        return NOTHING_DESTROYED if self.status == ItemStatus.DISPOSED and not self.is_emptied else self.state_words

@@ -14,7 +14,7 @@ from records.models import Attachment, PaperAttachment, Proposal
 from records.states import SETTLED, UNDECIDED, Status
 
 CODE = "proposal"
-_OVER = [*SETTLED, Status.REJECTED, Status.WITHDRAWN]
+OVER = [*SETTLED, Status.REJECTED, Status.WITHDRAWN]
 
 
 def register_proposals() -> None:
@@ -39,7 +39,7 @@ def finished(day: date) -> Iterable[Finished]:
     """The files finished before `day`, by the last day of their records, else by the day of the 不承認 or 取下げ."""
     last_days = _last_days(day)
     reached = Proposal.history.filter(id=OuterRef("pk"), status=OuterRef("status")).order_by("history_date")
-    rows = Proposal.objects.filter(status__in=_OVER).exclude(retention__isnull=False, retention__years=None)
+    rows = Proposal.objects.filter(status__in=OVER).exclude(retention__isnull=False, retention__years=None)
     rows = rows.annotate(over_at=Subquery(reached.values("history_date")[:1])).select_related("retention")
     for row in rows.order_by("pk"):
         days = last_days.get(row.pk) or [timezone.localdate(row.over_at)]

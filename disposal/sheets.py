@@ -23,7 +23,7 @@ def values(disposal: Disposal) -> Mapping[str, Any]:
     """ward, year, decided, by, count, each as it prints; items: [{name: text}], a name for each column."""
     written = disposal.history.filter(action="decide_disposal").latest()
     items = disposal.items.filter(status=ItemStatus.DISPOSED).select_related("department__parent")
-    emptied = sum(bool(item.texts or item.files) for item in items)
+    emptied = sum(item.is_emptied for item in items)
     total = f"{emptied}件の文書について、「廃棄したもの」の欄のとおり" if emptied else "なし"
     rows = [_row(place, item) for place, item in enumerate(items, start=1)]
     return {

@@ -3,11 +3,11 @@
 from collections.abc import Collection
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.template.loader import render_to_string
 from django.utils.functional import cached_property
+from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.views.decorators.http import require_GET
 
@@ -16,7 +16,7 @@ from common.paging import ListPage
 from common.templatetags.ui import chip
 from disposal import kinds
 from disposal.forms import DecideForm, ExtendForm
-from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
+from disposal.models import NOTHING_DESTROYED, Disposal, DisposalItem, DisposalStatus, ItemStatus
 from disposal.services import deciding, drawing_up, extending
 from disposal.sheets import CODE
 from organization import rules
@@ -29,8 +29,12 @@ from web.lists import ListView
 from web.sheets import sheet_html, sheet_pdf
 
 _DISPOSALS = Disposal.objects.select_related("department")
-
-
+_WITH_RESULT = _DISPOSALS.annotate(has_destroyed=Exists(DisposalItem.objects.emptied().filter(disposal=OuterRef("pk"))))
+_ITEM_STATES = [
+    (code, f"{label}・保存終了" if code == ItemStatus.DISPOSED else label)
+    for code, label in ItemStatus.choices
+    if code != ItemStatus.OUT
+]
 _ITEM_LOOKS = {"due": ("warn", "clock"), "unfilled": ("err", "alert"), "extended": ("wait", "history")}
 
 
@@ -39,12 +43,26 @@ def _released(state: str) -> str:
     return "廃棄ずみ" if state == DisposalStatus.DECIDED.label else state  # released
 
 
-def _status_cell(disposal: Disposal) -> SafeString:
-    return render_to_string("disposal/_status.html", {"disposal": disposal})
+def _status_cell(disposal: Any) -> SafeString:
+    """Of a row of `_WITH_RESULT`."""
+    if disposal.status == DisposalStatus.OPEN:
+        return chip(disposal.get_status_display(), "wait", "clock")
+    return (
+        chip(disposal.get_status_display(), "ok", "check")
+        if disposal.has_destroyed
+        else chip(NOTHING_DESTROYED, "", "check")
+    )
+
+
+def _due_cell(row: Any) -> SafeString:
+    if row.status == DisposalStatus.OPEN:
+        return format_html("{}件（予定）", row.due)
+    rest = row.due - row.emptied
+    return format_html("{}件{}", row.emptied, f"（ほかに保存終了のみ{rest}件）" if rest else "")
 
 
 def _item_state_cell(item: DisposalItem) -> SafeString:
-    return chip(item.state_words, *_ITEM_LOOKS.get(item.status, ("", "check")))
+    return chip(item.shown_words, *_ITEM_LOOKS.get(item.status, ("", "check")))
 
 
 class DisposalListView(ListView):
@@ -53,7 +71,7 @@ class DisposalListView(ListView):
     template_name = "disposal/disposal_list.html"
     title = "廃棄予定一覧"
     caption = "廃棄予定一覧。新しい年度の順。"
-    queryset = Disposal.objects.all()
+    queryset = _WITH_RESULT
     ordering = ["-fiscal_year"]
     columns = [
         Column("年度", "year_label", link=True),
@@ -64,8 +82,8 @@ class DisposalListView(ListView):
             export_value=lambda row: _released(row.get_status_display()),
         ),
         Column("作成日", "drawn_up_on", DATE),
-        Column("廃棄した日", "decided_on", DATE),
-        Column("廃棄", lambda row: f"{row.due}件", "num"),
+        Column("決定日", "decided_on", DATE, export_label="廃棄した日"),
+        Column("廃棄", lambda row: f"{row.due}件", "num", html=_due_cell),
         Column("延長", lambda row: f"{row.extended}件", "num"),
         Column("保存年限が未記入", lambda row: f"{row.unfilled}件", "num"),
     ]
@@ -74,6 +92,7 @@ class DisposalListView(ListView):
         seen = rules.permitted(DisposalItem.objects.all(), self.user, "view_disposalitem")
         return rows.annotate(
             due=_count(seen, ItemStatus.DUE, ItemStatus.DISPOSED),
+            emptied=_count(seen.emptied(), ItemStatus.DISPOSED),
             extended=_count(seen, ItemStatus.EXTENDED),
             unfilled=_count(seen, ItemStatus.UNFILLED),
         )
@@ -96,7 +115,7 @@ class ViewDisposalView(ListView):
     filters = [
         SelectFilter("department", "所管課"),
         SelectFilter("kind", "種類"),
-        SelectFilter("status", "状態", [choice for choice in ItemStatus.choices if choice[0] != ItemStatus.OUT]),
+        SelectFilter("status", "状態", _ITEM_STATES),
     ]
     clearable = False
     readable: Collection[int] = ()
@@ -107,7 +126,7 @@ class ViewDisposalView(ListView):
 
     @cached_property
     def disposal(self) -> Disposal:
-        return self.find(_DISPOSALS)
+        return self.find(_WITH_RESULT)
 
     @property
     def title(self) -> str:
@@ -136,6 +155,7 @@ class ViewDisposalView(ListView):
         self.readable = _readable(self.request, page.rows)
         return {
             "disposal": self.disposal,
+            "status": _status_cell(self.disposal),
             "may": rules.allowed(self.user, ["refresh_disposal", "decide_disposal", "disposal_record"], self.disposal),
             "extendable": _extendable(self.request, self.disposal, page.rows),
         }
@@ -208,6 +228,12 @@ class DecideDisposalView(ServiceFormView):
     queryset = _DISPOSALS
     context_object_name = "disposal"
     list_page = ("廃棄予定一覧", "disposal_list")
+
+    def get_success_message(self, result: Any) -> str:
+        ended = result.items.filter(status=ItemStatus.DISPOSED)
+        emptied = ended.emptied().count()
+        destroyed = f"うち{emptied}件の内容を廃棄しました。" if emptied else "廃棄したものはありません。"
+        return f"{ended.count()}件の保存を終了しました。{destroyed}"
 
     def perform(self, form: Any) -> Any:
         return self.call_service(seen=self.request.POST.get("seen", ""), **form.arguments())

@@ -31,7 +31,7 @@ def test_a_review_goes_to_the_rest_of_the_secretariat_else_to_the_office_and_its
     url, sender, office = minutes.get_absolute_url(), person(Role.SECRETARIAT), person(Role.OFFICE)
     notified()
     client.force_login(sender)
-    page = client.post(reverse("send_minutes", args=[minutes.pk]), follow=True)
+    page = client.get(client.post(reverse("send_minutes", args=[minutes.pk]))["Location"])
     assert f"{office.name}にお知らせを送りました" in page.text
     assert notified() == [(office.pk, url)]
     return_minutes(minutes, reason="発言の確認のため", actor=office)

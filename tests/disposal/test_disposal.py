@@ -225,6 +225,7 @@ def test_a_department_extends_on_the_page_and_only_the_offices_head_decides(clie
     changed = client.post(decision, {"seen": "of another list", "is_understood": "on"})
     assert (changed.status_code, "一覧が更新されました" in changed.text) == (422, True)
     assert client.post(decision, {"seen": changed.context["seen"], "is_understood": "on"}).status_code == 303
+    assert "1件の保存を終了しました。廃棄したものはありません。" in client.get(page).text
 
 
 def test_the_record_lists_each_document_on_the_page_and_on_paper(client, clerk, head, five):
@@ -249,6 +250,10 @@ def test_the_record_lists_each_document_on_the_page_and_on_paper(client, clerk, 
     ):
         assert words in page
         assert fold(words) in paper
+    assert "1件（ほかに保存終了のみ1件）" in client.get(reverse("disposal_list")).text
+    rows = client.get(disposal.get_absolute_url()).context["rows"]
+    assert [row.shown_words for row in rows] == ["廃棄済", "保存終了（廃棄なし）"]
+    assert "令和13年5月1日（添付ファイル1件を廃棄）" in client.get(rows[0].document_url).text
 
 
 def test_the_record_claims_no_destruction_of_a_file_that_another_document_still_uses(client, clerk, head, five):
@@ -263,6 +268,10 @@ def test_the_record_claims_no_destruction_of_a_file_that_another_document_still_
         True,
         False,
     )
+    for url in (reverse("disposal_list"), disposal.get_absolute_url()):
+        page = client.get(url).text.replace("廃棄済・保存終了", "")  # the filter's choice
+        assert ("保存終了（廃棄なし）" in page, "廃棄済" in page, "廃棄しました" in page) == (True, False, False)
+        assert "廃棄ずみ" in client.get(url, {"export": "csv-utf8"}).getvalue().decode("utf-8-sig")
 
 
 def test_the_lists_take_the_same_statements_for_any_number_of_rows(client, clerk, five):

@@ -25,8 +25,8 @@ class Entry(NamedTuple):
 
 def activities_named(name: str, proposal: Proposal, user: User) -> list[ActivityVersion]:
     """The department's businesses of this name, registered or under way."""
-    rows = ActivityVersion.objects.latest_of_each().filter(department=proposal.department_id, abolished_on=None)
-    rows = rules.permitted(rows.exclude(status=ActivityStatus.WITHDRAWN), user, "view_activityversion")
+    own = ActivityVersion.objects.latest_of_each().filter(department=proposal.department_id, abolished_on=None)
+    rows = rules.permitted(own.exclude(status=ActivityStatus.WITHDRAWN), user, "view_activityversion")
     return [row for row in rows.select_related("activity").order_by("pk") if name_key(row.name) == name_key(name)]
 
 
@@ -44,8 +44,8 @@ def activity_entries(versions: Sequence[ActivityVersion]) -> list[Entry]:
 
 def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[Entry]:
     """The business's files that were begun after the proposal: an older one is not the new file that it plans."""
-    rows = PersonalFileVersion.objects.serving(activity.pk).filter(file__abolished_on=None, is_migrated=False)
-    rows = rules.permitted(rows.exclude(status=FileStatus.WITHDRAWN), user, "view_personalfileversion")
+    linked = PersonalFileVersion.objects.serving(activity.pk).filter(file__abolished_on=None, is_migrated=False)
+    rows = rules.permitted(linked.exclude(status=FileStatus.WITHDRAWN), user, "view_personalfileversion")
     created = proposal.history.aggregate(at=Min("history_date"))["at"]
     older = PersonalFile.history.filter(id__in=rows.values("file"), history_date__lt=created).values("id")
     # Of each file its last registered version, else the one under way.

@@ -56,7 +56,7 @@ def _status_cell(disposal: Any) -> SafeString:
 
 def _due_cell(row: Any) -> SafeString:
     if row.status == DisposalStatus.OPEN:
-        return format_html("{}件（予定）", row.due)
+        return format_html("{}件", row.due)
     rest = row.due - row.emptied
     return format_html("{}件{}", row.emptied, f"（ほかに保存終了のみ{rest}件）" if rest else "")
 
@@ -82,7 +82,9 @@ class DisposalListView(ListView):
             export_value=lambda row: _released(row.get_status_display()),
         ),
         Column("作成日", "drawn_up_on", DATE),
-        Column("決定日", "decided_on", DATE, export_label="廃棄した日"),
+        Column(
+            "廃棄した日", lambda row: row.decided_on if row.has_destroyed else None, DATE, export_value="decided_on"
+        ),
         Column("廃棄", lambda row: f"{row.due}件", "num", html=_due_cell),
         Column("延長", lambda row: f"{row.extended}件", "num"),
         Column("保存年限が未記入", lambda row: f"{row.unfilled}件", "num"),

@@ -37,7 +37,7 @@ from tests.incidents.test_statements import (
     texts,
 )
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
-from tests.printing.papers import fold
+from tests.printing.papers import fold, pages_of
 from tests.seeds import seed_layouts
 from web.sheets import sheet_html
 
@@ -132,6 +132,13 @@ def test_papers_cite_by_official_titles_and_one_with_the_short_names_is_not_behi
     assert drafting.says_the_same("heads", short, report["heads"])
     assert not drafting.says_the_same("heads", short.split("\n")[0], report["heads"])
     assert drafting.says_the_same("lead", "番号法第29条の4第1項に基づき、つぎのとおり報告します。", report["lead"])
+
+
+def test_the_contact_of_a_report_never_stands_on_a_page_alone():
+    incident = answered(known(has_my_number=True), KNOWN, mynumber_2="yes", mynumber_4="yes")
+    report = issued(complete(drafted(incident, PROMPT, "mynumber")))
+    _first, last = map(fold, pages_of(content_of(report.file)))
+    assert_in_order(last, "九その他", "問合せ先", "6練総情第12号")
 
 
 def test_the_short_form_changes_the_contact_with_or_without_blanks_in_it():

@@ -37,6 +37,7 @@ PLAIN = ("activities", "files", "outsourcings", "uses", "linkages")  # sections 
 # Not in the layouts: those that a municipality has stored know no carried-over figure.
 _CARRIED_REVIEWS = "{{年度}}に実施した第三者点検は、{count}である。"
 _CARRIED_INCIDENTS = "{{年度}}に発生した個人情報に係る事務処理ミスは、{count}である。"
+_LAST_ON_PAPER = 2021  # reports up to 令和3年度 went out before the Act, and print as they always did
 _NUMBER = re.compile("^表[0-9]+")
 
 
@@ -129,8 +130,8 @@ def wording_of(report: AnnualReport) -> dict[str, Any]:
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
-    """The template's context: sheet, unfinished, lead, tables, remark, sections, reviews, incidents, leaks, legend,
-    note, anchor.
+    """The template's context: sheet, mark, unfinished, lead, tables, remark, sections, reviews, incidents, leaks,
+    legend, note, anchor.
 
     Beside the keys of `as_it_stands`: `incident_layout`, `links` (for a screen), and what the layout of 表6 asks for.
     """
@@ -149,6 +150,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "sheet": {"code": layout["code"], "title": layout["title"]},
         "labels": labels,
         "heads": heads,
+        "mark": values.get("mark", ""),
         "unfinished": values.get("unfinished", ""),
         "lead": say(texts["lead"]),
         "asked": say(texts["requests"]),
@@ -238,9 +240,15 @@ def _unfinished(report: AnnualReport, today: date) -> str:
     return f"（{label}の途中のものである。数は、{format_date(today)}現在の登録による。）"
 
 
+def _cautions(report: AnnualReport, today: date) -> dict[str, str]:
+    """What a file says of itself while it is not the issued report."""
+    is_draft = report.issued_on is None and report.fiscal_year > _LAST_ON_PAPER
+    return {"mark": "下書き" if is_draft else "", "unfinished": _unfinished(report, today)}
+
+
 def unpaged(report: AnnualReport, today: date) -> SafeString:
     """The report for a file whose reader makes the pages, so with every cause in words."""
-    return fragment(report, values(report), paging={"in_full": True}, unfinished=_unfinished(report, today))
+    return fragment(report, values(report), paging={"in_full": True}, **_cautions(report, today))
 
 
 def fragment(report: AnnualReport, told: Mapping[str, Any], **more: Any) -> SafeString:
@@ -256,7 +264,7 @@ def printed(report: AnnualReport, today: date, allow_missing: bool, told: Mappin
     Raises MissingGlyphs unless `allow_missing`.
     """
     told, title = told or values(report), str(report)
-    more = {"anchor": (report.printed or {}).get("anchor", ""), "unfinished": _unfinished(report, today)}
+    more = {"anchor": (report.printed or {}).get("anchor", ""), **_cautions(report, today)}
 
     def paged(paging: Mapping[str, Any]) -> list[str]:
         return output.checked([fragment(report, told, paging=paging, **more)], allow_missing=allow_missing)

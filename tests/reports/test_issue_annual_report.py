@@ -30,6 +30,7 @@ from tests.disclosures.factories import received
 from tests.incidents.factories import edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.printing.papers import text_of
 from tests.registry.factories import registered_activity
 from tests.reports.factories import TODAY, issued, layouts, table_issued
 
@@ -69,6 +70,12 @@ def test_report_and_table_are_kept_as_the_very_pdf_that_page_and_command_give(wo
     call_command("annual_report", "2024", format="pdf", out=str(out), stdout=StringIO())
     assert [content_of(paper) for paper in KeptPaper.objects.order_by("pk")] == [table, report]
     assert out.read_bytes() == report
+
+
+def test_is_marked_as_a_draft_until_it_is_issued(wording):
+    table_issued()
+    assert "下書き" in text_of(sheets.printed(AnnualReport.objects.of_year(2024), TODAY, False))
+    assert "下書き" not in sheets.unpaged(issued(), TODAY)
 
 
 def test_waits_for_the_end_of_the_year_and_for_the_table_of_incidents(wording):

@@ -29,6 +29,7 @@ from printing.prose.filling import TO_FILL
 FAMILY = "letter-"
 SHARED = "letter-texts"
 OWN = "letter-own-"
+RECIPIENT = "letter-recipient"
 APPEAL, CONTACT = "appeal", "contact"
 Words = dict[str, Any]
 
@@ -120,7 +121,8 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
         for section in words["sections"]:
             if section["key"] == waiting.EXECUTION:
                 section["text"] += f"\n{waiting.sentence(first)}"
-    if letter.kind in (LetterKind.CONSULTATION, LetterKind.TRANSFER):  # to another body, by its name alone
+    # To another body, by its name alone.
+    if letter.kind in (LetterKind.CONSULTATION, LetterKind.TRANSFER) or letter.layout_code == RECIPIENT:
         words |= {"to_postcode": "", "to_address": ""}
     if is_outside_the_act(letter.case, letter.organ):
         _cite_the_assembly(words, shared.get("assembly_rule") or _ASSEMBLY_RULE)

@@ -29,6 +29,7 @@ from disclosures.models import (
     Withholding,
 )
 from disclosures.outcomes import words_of
+from disclosures.recipients import untold
 from disclosures.services.deadlines import deadline_of, policy_of, unextended_deadline_of
 from disclosures.terms import application_deadline, execution_earliest
 from organization.models import Assignment, Department, Role
@@ -63,6 +64,7 @@ def facts_of(letter: Letter, person: Mapping[str, str]) -> Facts:
         **_times(letter),
         **_decision(letter, holders),
         **_request_to_correct(letter),
+        **_recipient(letter),
         **_third_party(letter),
         **_appeal(letter, person, holders),
         **(_OVERTURNED if letter.follows_ruling else {}),
@@ -194,6 +196,14 @@ def _article(row: Withholding) -> str:
 def _request_to_correct(letter: Letter) -> Facts:
     row = letter.correction
     return {"correction": row.opened("text"), "correct_by": _day(row.due_on)} if row else {}
+
+
+def _recipient(letter: Letter) -> Facts:
+    """Who is still to be told of a correction (法第97条); among several the office chooses."""
+    if letter.kind != LetterKind.OWN:
+        return {}
+    names = set(letter.case.recipient_notices.standing().filter(untold()).values_list("name", flat=True))
+    return {"recipient": names.pop()} if len(names) == 1 else {}
 
 
 def _third_party(letter: Letter) -> Facts:

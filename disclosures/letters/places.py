@@ -62,6 +62,7 @@ PLACES = {
     "special_reason": Place("特別の根拠により開示する理由"),
     "transferred_to": Place("移送先", "見本市長"),
     "conferred_on": Place("移送の協議をした日", _DAY),
+    "recipient": Place("訂正を通知する提供先（未通知の提供先が1つのとき）", "見本市長"),
     "correction": Place("補正を求める内容", "記録の年度を記載してください。（見本）"),
     "correct_by": Place("補正の期限", _LATER),
     "information": Place("第三者に関する情報が記録された文書", "相談の記録（見本）"),

@@ -6,10 +6,11 @@ from dataclasses import dataclass, replace
 from django.db.models import Model
 from django.utils import timezone
 
+from common.regime import Regime
 from common.wareki import format_date
 from disclosures import appeal_rules
 from disclosures.holders import Holders, Organ
-from disclosures.letters.drafting import OWN, decision_code
+from disclosures.letters.drafting import OWN, RECIPIENT, decision_code
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -22,6 +23,7 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.outcomes import outcomes_of, words_of
+from disclosures.recipients import corrected_on
 from disclosures.services.third_parties import concerns
 from organization.municipality import organ_name
 from printing.models import SheetLayout
@@ -80,7 +82,7 @@ class Subject:
 def subjects_of(case: DisclosureRequest) -> list[Subject]:
     """What one can write about a request as it stands, in the order of its course; once for each 実施機関."""
     holders, found = Holders(case), []
-    for subject in (*_on_the_way(case), *_decided(case), *_complaints(case), *_own()):
+    for subject in (*_on_the_way(case), *_decided(case), *_complaints(case), *_corrected(case), *_own()):
         organs = _writers(subject, holders)
         found += [replace(subject, organ=organ, is_one_of_several=len(organs) > 1) for organ in organs]
     return found
@@ -133,6 +135,11 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
             words = f"{number}件目の審査請求の裁決に基づく決定：{outcomes_of(case)[result]}"
             code = decision_code(result)
             yield Subject(LetterKind.DECISION, words, outcome=appeal.outcome, appeal=appeal, layout_code=code)
+
+
+def _corrected(case: DisclosureRequest) -> Iterator[Subject]:
+    if case.regime == Regime.ACT and corrected_on(case):
+        yield Subject(LetterKind.OWN, "提供先への訂正の通知", layout_code=RECIPIENT)
 
 
 def _own() -> Iterator[Subject]:

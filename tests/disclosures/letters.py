@@ -12,6 +12,7 @@ from disclosures.models import (
     Outcome,
     OutcomeKind,
     PartyRole,
+    RecipientNotice,
     Referral,
     RequestCorrection,
     ThirdParty,
@@ -127,6 +128,14 @@ def on_the_way(kind, day=RECEIVED_ON):
     return case
 
 
+def corrected(*recipients):
+    """A request that led to a correction, of which these are yet to be told."""
+    case = decided(OutcomeKind.ACCEPTED, asked(RequestKind.CORRECTION)).case
+    for name in recipients:
+        RecipientNotice(case=case, name=name).save_as(SYSTEM, action="load_demo")
+    return case
+
+
 def own_layout():
     """A letter that the office has added, as the pattern says it."""
     layout = SheetLayout.objects.get(code="letter-own")
@@ -181,4 +190,5 @@ def album():
         for outcome in outcomes
     ]
     others = [drafted(on_the_way(kind), kind) for kind in LetterKind if kind != LetterKind.DECISION]
-    return [*decisions, *others, drafted(on_the_way(LetterKind.CONSULTATION, ORDINANCE), LetterKind.CONSULTATION)]
+    old = drafted(on_the_way(LetterKind.CONSULTATION, ORDINANCE), LetterKind.CONSULTATION)
+    return [*decisions, *others, old, drafted(corrected("見本市長"), LetterKind.OWN)]

@@ -5,14 +5,29 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from disclosures.kinds import RequestKind
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Appeal, LetterKind, LetterStatus, OutcomeKind, ThirdParty
 from disclosures.services.deciding import remove_outcome
 from disclosures.services.executing import NotExecutable, execute_disclosure
+from disclosures.services.letters import words_of
 from history.writing import SYSTEM
 from organization.models import Role
-from tests.disclosures.factories import RECEIVED_ON
-from tests.disclosures.letters import LATER, asked, decided, drafted, edited, issued, on_the_way, row, text, ward
+from printing.prose.filling import TO_FILL
+from tests.disclosures.factories import RECEIVED_ON, terms
+from tests.disclosures.letters import (
+    LATER,
+    asked,
+    corrected,
+    decided,
+    drafted,
+    edited,
+    issued,
+    on_the_way,
+    row,
+    text,
+    ward,
+)
 from tests.disclosures.pages import whole_page
 from tests.incidents.pages import boxes, signed_in
 
@@ -147,3 +162,19 @@ def test_an_extension_that_was_taken_back_is_not_told():
     office = signed_in(Role.OFFICE)
     office.post(reverse("take_back_extension", args=[case.pk]), {"reason": "誤り"})
     assert "登録されていないか、取り消されています" in refusal(letter, letter.paper_day)
+
+
+def test_a_correction_has_a_notice_to_its_recipients_that_says_nothing_of_who_asked():
+    terms(RequestKind.CORRECTION)
+    assert subjects(decided(OutcomeKind.DECLINED, asked(RequestKind.CORRECTION)).case, LetterKind.OWN) == []
+    assert words_of(drafted(corrected("見本市長", "見本町長"), LetterKind.OWN))["to_name"] == TO_FILL
+    letter = drafted(corrected("見本市長"), LetterKind.OWN)
+    words = words_of(letter)
+    assert (words["to_name"], words["to_postcode"], words["to_address"]) == ("見本市長　様", "", "")
+    assert ("第97条" in words["lead"], "花子" in str(words)) == (True, False)
+    assert issued(letter).status == LetterStatus.ISSUED
+
+
+def test_a_dismissal_cites_the_article_of_the_request_and_none_for_itself():
+    lead = words_of(drafted(decided(OutcomeKind.DISMISSED).case))["lead"]
+    assert ("第76条第1項の規定による" in lead, lead.count("条")) == (True, 1)

@@ -29,7 +29,7 @@ ROWS = {
     ("nerima", "outsourcing-record"): (0, 2),
     ("nerima", "linkage-record"): (0, 3),
     ("nerima", "incident-report"): range(3),
-    ("nerima", "letter"): range(30),
+    ("nerima", "letter"): range(31),
     ("shinjuku", "paper"): range(4),
     ("shinjuku", "checklist"): range(3),
 }
@@ -60,7 +60,7 @@ def test_every_sheet_of_a_demo_ward_stays_within_its_paper_and_has_its_picture_i
     for sheet in sheets.all_sheets():
         if sheet.code in BOUND:
             continue
-        rows = list(sheet.queryset().order_by("pk")[:30])
+        rows = list(sheet.queryset().order_by("pk")[:31])
         for place in ROWS.get((ward, sheet.code), range(min(1, len(rows)))):
             folder = tmp_path / f"{sheet.code}-{place}"
             folder.mkdir()

@@ -130,6 +130,8 @@ def _count(policy: TermPolicy, facts: Facts) -> Deadline:
     _check_corrections(policy, facts, last)
     for correction in facts.corrections:
         if correction.corrected_on is None:
+            if facts.extended_on is not None and facts.extension_days is not None:
+                _extension(policy, facts, facts.extended_on)  # refused now, not only once the 補正 is made
             asked = format_date(correction.asked_on)
             return Deadline(None, [*steps, Step(f"{asked}に求めた補正を待っています", policy.article, None)])
         last = _stopped(policy, facts, last, correction) + (correction.corrected_on - correction.asked_on)

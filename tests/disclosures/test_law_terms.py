@@ -89,6 +89,17 @@ def test_days_that_no_extension_has_are_refused_by_the_command_and_on_the_page()
         assert list(office.post(url, typed | {"extension_days": days}).context["form"].errors) == ["extension_days"]
 
 
+def test_days_that_cannot_be_are_refused_in_any_company():
+    terms()
+    for wrong, words in {
+        "--extension-days 99 --correction 2026-10-05": "延長する日数",
+        "--notified-on 2026-11-05 --disclosed-on 2026-10-05": "通知した日より前",
+    }.items():
+        with pytest.raises(CommandError, match=words):
+            told(f"--received-on 2026-10-01 {wrong}")
+    assert told("--received-on 2026-10-01 --extension-days 10 --correction 2026-10-05")["day"] is None
+
+
 @pytest.mark.parametrize(("notice", "last"), [("2026-11-05", "2026-12-07"), ("2025-11-30", "2026-01-05")])
 def test_row_16_the_term_to_apply_always_moves(notice, last):
     terms()

@@ -109,6 +109,8 @@ def _persons_terms(policy: TermPolicy, received: date, options: dict[str, Any]) 
         if disclosed < received if is_disclosure else disclosed > received:
             side = "前" if is_disclosure else "後"
             raise CommandError(f"開示を受けた日が、請求のあった日より{side}です。", returncode=USAGE)
+        if options["notified_on"] and disclosed < notified:
+            raise CommandError("開示を受けた日が、開示決定を通知した日より前です。", returncode=USAGE)
         following = TermPolicy.objects.of(RequestKind.CORRECTION, disclosed) if is_disclosure else policy
         terms["request_by"] = last_after_disclosure(following, disclosed)
     return terms

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -86,6 +86,12 @@ def waits(case: DisclosureRequest, on: date) -> list[str]:
     return found
 
 
+def is_held_by_nobody(case: DisclosureRequest) -> bool:
+    """Whether every department that was asked has said that it holds nothing, and no document was entered."""
+    answers = set(case.referrals.standing().values_list("is_held", flat=True))
+    return answers == {False} and not case.documents.standing().exists()
+
+
 @transaction.atomic
 def decide_request(
     case: DisclosureRequest,
@@ -113,6 +119,7 @@ def decide_request(
     given = particulars or Particulars()
     _check_holder(case, documents, given.organ)
     _check_basis(case, kind, documents, reason, given)
+    _check_hearings(case, kind, documents, decided_on)
     _check_transfer(case, kind, decided_on, given)
     values = {"kind": kind, "decided_on": decided_on} | {one.name: getattr(given, one.name) for one in fields(given)}
     outcome = _record(case, values, scope, documents, reason, actor, "decide_request")
@@ -263,6 +270,20 @@ def _check_basis(
             "第三者の所在が判明しないときなどは、「意見照会をしない理由」を選択してください。"
         )
         raise ValidationError({"basis": message})
+
+
+def _check_hearings(case: DisclosureRequest, kind: OutcomeKind, documents: Sequence[Document], day: date) -> None:
+    """法第86条第2項: a disclosure is dated after the 意見書 or the time given for it. Raises ValidationError."""
+    if kind not in SHOWING:
+        return
+    hearings = case.third_parties.standing().filter(Q(document=None) | Q(document__in=documents)).exclude(basis="")
+    ends = [min(row.answered_on or date.max, row.due_on + timedelta(days=1)) for row in hearings]
+    if ends and day < max(ends):
+        message = (
+            "開示の決定は、第三者の意見書が届いた後、またはその提出期限の後に行います（法第86条第2項）。"
+            f"{format_date(max(ends), 'weekday')}以降の日を入力してください。"
+        )
+        raise ValidationError({"decided_on": message})
 
 
 def _check_transfer(case: DisclosureRequest, kind: OutcomeKind, decided_on: date, given: Particulars) -> None:

@@ -112,15 +112,25 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     require_day(outcome.case, "実施した日", executed_on, on)
     if executed_on < outcome.notified_on:
         raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
-    if not all(is_told(row, outcome) for row in opponents(outcome)):
-        raise NotExecutable("反対した第三者に、開示決定を通知していません（法第86条第3項）。")
-    if opponents(outcome):
-        _require_wait(outcome, outcome.decided_on, executed_on, "法第86条第3項")
+    _check_objectors(outcome, executed_on)
     for party in _overruled(outcome):
         if party.appeal.ruled_on <= executed_on:
             _require_wait(outcome, party.appeal.ruled_on, executed_on, "法第107条第1項")
             if party.disclosure_told_on is None or party.disclosure_told_on > executed_on:
                 raise NotExecutable("裁決により開示する旨を、第三者に通知していません（法第107条第1項）。")
+
+
+def _check_objectors(outcome: Outcome, executed_on: date) -> None:
+    """法第86条第3項: whoever objected is told first, and has two weeks."""
+    objectors = opponents(outcome)
+    if not objectors:
+        return
+    if not all(is_told(row, outcome) for row in objectors):
+        raise NotExecutable("反対した第三者に、開示決定を通知していません（法第86条第3項）。")
+    _require_wait(outcome, outcome.decided_on, executed_on, "法第86条第3項")
+    if executed_on < (told_on := max(row.told_on for row in objectors)):
+        message = f"実施した日が、反対した第三者に通知した日（{format_date(told_on)}）より前です（法第86条第3項）。"
+        raise ValidationError({"executed_on": message})
 
 
 def _require_wait(outcome: Outcome, since: date, executed_on: date, article: str) -> None:

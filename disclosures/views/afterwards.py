@@ -5,11 +5,11 @@ from typing import Any
 from disclosures.forms import afterwards as forms
 from disclosures.recipients import corrected_on
 from disclosures.services import executing, recipients, third_parties
-from disclosures.views.answering import RequestFormView
+from disclosures.views.answering import AsksByDayView, RequestFormView
 from disclosures.views.rows import DayFormView, RemovalView, RowFormView
 
 
-class AskThirdPartyView(RequestFormView):
+class AskThirdPartyView(AsksByDayView):
     form_class = forms.AskThirdPartyForm
     form_takes = {"case": "object", "on": "today"}
     service = third_parties.ask_third_party

@@ -2,11 +2,13 @@
 
 from typing import Any
 
+from django.contrib import messages
 from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
+from common.wareki import format_date
 from disclosures.models import DisclosureRequest
 from disclosures.services.people import note_reading
 from disclosures.views.guarding import ConfidentialMixin
@@ -61,3 +63,15 @@ class RequestFormView(ConfidentialMixin, ServiceFormView):
     def compare(self, form: Any, conflict: StaleEdit) -> list[conflicts.Difference]:
         """Without opening the page anew, which would write a look at a letter down twice."""
         return conflicts.refuse_form(form, conflict, conflicts.reopened(form, form.of(conflict.current)))
+
+
+class AsksByDayView(RequestFormView):
+    """For a form whose `due_on` is that of an answer that the decision waits for."""
+
+    def perform(self, form: Any) -> Any:
+        """A later day than the decision's is saved with a warning: the term may still be extended."""
+        result, decide_by = super().perform(form), self.subject.due_on
+        if decide_by is not None and form.cleaned_data["due_on"] > decide_by:
+            late = f"回答の期限が、決定の期限（{format_date(decide_by)}）より後です。"
+            messages.warning(self.request, f"{late}早めの回答を求めるか、決定の期限を延長してください。")
+        return result

@@ -11,7 +11,9 @@ from disclosures.forms.deciding import DecideRequestForm, WithdrawRequestForm
 from disclosures.forms.documents import EditDocumentsForm
 from disclosures.forms.parts import DayForm, RemovalForm
 from disclosures.holders import Holders
+from disclosures.kinds import RequestKind
 from disclosures.models import RequestStatus
+from disclosures.outcomes import SHOWING
 from disclosures.services import deciding as services
 from disclosures.services import documents, letters, representation
 from disclosures.steps.progress import TO_DECISION, TO_ISSUE, TO_LETTER
@@ -19,6 +21,8 @@ from disclosures.views.answering import RequestFormView
 from disclosures.views.reading import documents_shown
 from disclosures.views.rows import DayFormView, RowFormView
 from web.refusals import refusals_as_message
+
+NOTHING_HELD = "照会した課は全て、保有していないと回答しています。"
 
 
 class EditDocumentsView(RequestFormView):
@@ -63,13 +67,19 @@ class DecideRequestView(RequestFormView):
         outcome, due_on = super().perform(form), self.object.due_on
         if due_on is not None and outcome.decided_on > due_on:
             messages.warning(self.request, f"決定の期限（{format_date(due_on)}）を経過した後の決定です。")
+        if outcome.kind in SHOWING and self._nothing_held():
+            messages.warning(self.request, f"{NOTHING_HELD}開示の決定が誤りのときは、決定を取り消してください。")
         return outcome
 
+    def _nothing_held(self) -> bool:
+        return self.object.kind == RequestKind.DISCLOSURE and services.is_held_by_nobody(self.object)
+
     def page_context(self, form: Any) -> dict[str, Any]:
+        absent = [f"{NOTHING_HELD}文書がないときは「不存在」を選択してください。"] if self._nothing_held() else []
         return {
             "documents_url": f"{reverse('edit_documents', args=[self.object.pk])}?then={TO_DECISION}",
             "waits": services.waits(self.object, self.today),
-            "special_notes": special_rules.notes(self.object, Holders(self.object).bodies()),
+            "special_notes": [*absent, *special_rules.notes(self.object, Holders(self.object).bodies())],
             "documents": documents_shown(self.object, documents.undecided(self.object), reads=True),
         }
 

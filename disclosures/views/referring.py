@@ -13,7 +13,7 @@ from disclosures.forms.people import LookForm
 from disclosures.forms.referring import ReferRequestForm, ReturnReferralForm
 from disclosures.models import Referral
 from disclosures.services import referring as services
-from disclosures.views.answering import RequestFormView, find_open
+from disclosures.views.answering import AsksByDayView, RequestFormView, find_open
 from disclosures.views.guarding import ConfidentialMixin, confidential
 from disclosures.views.reading import documents_shown, opened
 from organization import rules
@@ -52,7 +52,7 @@ def _page(request: HttpRequest, referral: Referral, status: int = 200, **shown: 
     return render(request, "disclosures/referral.html", context, status=status)
 
 
-class ReferRequestView(RequestFormView):
+class ReferRequestView(AsksByDayView):
     form_class = ReferRequestForm
     form_takes = {"on": "today", "decide_by": "object.due_on"}
     service = services.refer_request
@@ -98,7 +98,7 @@ class IdentifyPersonView(ReferralFormView):
         return _page(self.request, self.object, 422, look_form=form)
 
 
-class ReturnReferralView(ReferralFormView):
+class ReturnReferralView(AsksByDayView, ReferralFormView):
     form_class = ReturnReferralForm
     form_takes = {"on": "today", "decide_by": "object.case.due_on"}
     service = services.return_referral

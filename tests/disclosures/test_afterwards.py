@@ -43,6 +43,9 @@ def test_who_objects_is_told_and_has_two_weeks():
     with pytest.raises(NotExecutable, match="令和6年6月28日"):
         executed(outcome, on=ON + 14 * DAY)
     assert executed(outcome, on=ON + 15 * DAY)
+    tell_third_party(row, told_on=ON + 20 * DAY, on=ON + 20 * DAY, actor=SYSTEM)
+    with pytest.raises(ValidationError, match="第三者に通知した日（令和6年7月3日）より前"):
+        executed(outcome, on=ON + 20 * DAY, executed_on=ON + 19 * DAY)
 
 
 def test_who_does_not_object_delays_nothing():

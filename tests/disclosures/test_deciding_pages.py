@@ -16,6 +16,7 @@ from disclosures.models import Execution, Outcome, OutcomeKind, Phrase, Referral
 from disclosures.services.deciding import withdraw_request
 from disclosures.services.documents import Found
 from disclosures.services.erasing import erase_request
+from disclosures.services.referring import answer_referral
 from files.models import StoredFile
 from files.storage import digest_of
 from history.writing import SYSTEM
@@ -128,6 +129,21 @@ def test_the_office_decides_and_is_told_what_is_missing_and_what_is_late():
     assert office.post(url("decide_request", case.pk), typed | {"decided_on": late}).status_code == 303
     page = whole_page(office, case)
     assert all(words in page for words in ("経過した後の決定です", "全部開示", "期限後の決定", "決定済"))
+
+
+def test_an_answer_due_after_the_decision_and_a_disclosure_of_nothing_are_warned_of():
+    today, office = timezone.localdate(), signed_in(Role.OFFICE)
+    case = received(today)
+    for name, days in (("健康推進課", 0), ("収納課", 1)):
+        typed = {"first": DepartmentFactory(name=name).pk, "due_on": case.due_on + timedelta(days=days)}
+        page = text(office, office.post(url("refer_request", case.pk), typed)["Location"])
+        assert ("回答の期限が、決定の期限" in page) is bool(days)
+    for referral in case.referrals.all():
+        assert "保有していないと回答" not in text(office, url("decide_request", case.pk))
+        answer_referral(referral, is_held=False, found=[], opinion="", lock=referral.lock, on=today, actor=SYSTEM)
+    assert "「不存在」を選択してください" in text(office, url("decide_request", case.pk))
+    page = text(office, office.post(url("decide_request", case.pk), {"kind": "full", "decided_on": today})["Location"])
+    assert "開示の決定が誤りのときは" in page
 
 
 def test_a_phrase_stands_in_the_reason_with_its_article():

@@ -214,7 +214,10 @@ def test_a_disclosure_on_a_special_basis_follows_the_mandatory_hearing():
     hearing = drafted(case, LetterKind.THIRD_PARTY, ON, third_party=third)
     assert text(hearing, "hearing") == "同法第86条第2項第2号\n保護のため。"
     assert "開示に反対する" in enclosure_html(hearing, letters.words_of(hearing))
-    assert "法第80条" in text(drafted(decided(case, on=ON + DAY, **special).case), "special")
+    for early in (ON - DAY, ON):
+        with pytest.raises(ValidationError, match="令和6年6月14日（金）以降"):
+            decided(case, on=ON + DAY, decided_on=early, **special)
+    assert "法第80条" in text(drafted(decided(case, on=ON + DAY, decided_on=ON + DAY, **special).case), "special")
     assert decided(received(), reason="理由", particulars=Particulars(basis="exception", unheard="not_found")).pk
 
 

@@ -17,11 +17,11 @@ urlpatterns = [
     path("disposal/", include("disposal.urls")),
     path("public/", include("public.urls")),
     # Without a prefix each of their routes is tried, so they come after those that one comparison passes over.
+    path("", include("records.urls")),
     path("", include("operations.urls")),
     path("", include("signin.urls")),
     path("", include("administration.urls")),
     path("", include("files.urls")),
-    path("", include("records.urls")),
     path("admin/", admin.site.urls),
 ]
 

@@ -44,7 +44,8 @@ class Sheet:
     For the page on which the office edits a layout: `sample(layout)` gives the values of its preview, `part_labels` the
     Japanese names of the wording's keys, and `placeholders(layout)` names with their meanings that all its texts may
     use; without it a text may use those that the defaults have in the same part. `essentials` are the
-    placeholders and words that the law asks for: an edit must not drop them.
+    placeholders and words that the law asks for: an edit must not drop them. `part_fault(layout, path, text)` says why
+    a text's placeholders do not suit its part.
     """
 
     code: str
@@ -65,6 +66,7 @@ class Sheet:
     part_labels: Mapping[str, str] = field(default_factory=dict, hash=False)
     placeholders: Callable[[Layout], Mapping[str, str]] | None = None
     essentials: Collection[str] = ()
+    part_fault: Callable[[Layout, tuple[str, ...], str], str] | None = None
 
 
 _SHEETS: dict[str, Sheet] = {}

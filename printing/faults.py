@@ -121,6 +121,8 @@ def _sample_names(sheet: Sheet, layout: Layout) -> Collection[str]:
 
 
 def _fault(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection[str]) -> str:
+    if sheet.part_fault and (fault := sheet.part_fault(plain, path, text)):
+        return fault
     usual = default_places(plain["code"], path)
     for braced in dict.fromkeys(_BRACED.findall(text)):
         name = braced.strip("{}｛｝ 　")

@@ -156,9 +156,11 @@ class LayoutForm(StepForm):
         is_long = path not in _LIMITS and (lines > 1 or path[-1] in {"text", "lead"})
         usual = faults.default_places(self.stored["code"], path)
         places = [_explained(name, meaning_of(self.sheet, self.stored, name)) for name in usual]
+        is_heading = self.items is not None and path[-1] == "heading"
+        is_name = is_heading or path[1:2] in {("labels",), ("options",), ("items",)}
         return PartField(
             label=label_of(self.sheet, self.stored, path),
-            required=path == _TITLE or (bool(text.strip()) and path[1:2] in {("labels",), ("options",), ("items",)}),
+            required=path == _TITLE or (bool(text.strip()) and is_name),
             strip=path in _LIMITS,
             max_length=_LIMITS.get(path, max(_LIMIT, len(text))),
             widget=area(min(max(lines, 2), 12)) if is_long else None,

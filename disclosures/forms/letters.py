@@ -11,6 +11,7 @@ from common.validators import long_text, reason_text
 from common.wareki import format_date
 from disclosures.forms.conditional import ConditionalForm
 from disclosures.letters import blanks
+from disclosures.letters.carrying import has_own_title
 from disclosures.letters.drafting import Words
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
@@ -45,6 +46,9 @@ class LetterForm(ConditionalForm):
         label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。例：6総第123号"
     )
     paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。")
+    title = forms.CharField(
+        label="標題", max_length=120, required=False, help_text="様式から標題を作成できなかったため、入力します。"
+    )
     to_name = forms.CharField(label="宛名", max_length=200, help_text="敬称も入力します。")
     to_postcode = forms.CharField(label="郵便番号", max_length=10, required=False)
     to_address = forms.CharField(label="住所", required=False, max_length=400, widget=area(2))
@@ -56,10 +60,12 @@ class LetterForm(ConditionalForm):
     def __init__(self, *args: Any, words: Words, to_fill: Sequence[str] = (), **kwargs: Any) -> None:
         """`to_fill`: the fields with gaps; where there are some, the others are folded away."""
         super().__init__(*args, **kwargs)
+        if not has_own_title(words):
+            del self.fields["title"]
         if words["seal"] not in dict(SEALS):  # the layout's own
             self.fields["seal"].choices = [(words["seal"], words["seal"] or "表示しない"), *SEALS]
         required = [f"text_{section['key']}" for section in words["sections"] if section["is_required"]]
-        self.needed = frozenset({"number", "seal", *required})
+        self.needed = frozenset({"number", "title", "seal", *required})
         self.keys = [section["key"] for section in words["sections"]]
         for section in words["sections"]:
             columns = section["columns"]
@@ -78,10 +84,10 @@ class LetterForm(ConditionalForm):
     def _add_blanks(self, words: Words) -> list[str]:
         """A field for each blank of 開示の実施, unless the whole text is one."""
         section = next(one for one in words["sections"] if f"text_{one['key']}" == _EXECUTION)
-        labels = [] if section["text"] == TO_FILL else blanks.labels_of(section["text"], section["heading"])
+        found = [] if section["text"] == TO_FILL else blanks.blanks_of(section["text"], section["heading"])
         added = {
-            f"blank_{number}": forms.CharField(label=label, required=False, max_length=200)
-            for number, label in enumerate(labels, 1)
+            f"blank_{number}": forms.CharField(label=one.label, required=False, max_length=200, help_text=one.help_text)
+            for number, one in enumerate(found, 1)
         }
         self.fields |= added
         self.needed |= set(added)
@@ -91,18 +97,22 @@ class LetterForm(ConditionalForm):
         """Put what was typed for the blanks into their text."""
         given = self.cleaned_data
         values = [given.get(name, "") for name in self.blanks]
-        if any(values) and _EXECUTION in given:
-            if given[_EXECUTION].count(TO_FILL) == len(values):
-                given[_EXECUTION] = blanks.filled(given[_EXECUTION], values)
-            else:
-                self.add_error(_EXECUTION, "本文の未記入の箇所を直接編集したときは、上の個別の欄を空欄にしてください。")
+        if not (any(values) and _EXECUTION in given and "paper_day" in given):
+            return given
+        if given[_EXECUTION].count(TO_FILL) != len(values):
+            self.add_error(_EXECUTION, "本文の未記入の箇所を直接編集したときは、上の個別の欄を空欄にしてください。")
+            return given
+        values, errors = blanks.read(given[_EXECUTION], values, given["paper_day"])
+        for place, error in sorted(errors.items()):
+            self.add_error(self.blanks[place], error)
+        given[_EXECUTION] = blanks.filled(given[_EXECUTION], values)
         return given
 
     @classmethod
     def of(cls, letter: Letter) -> dict[str, Any]:
         """What the boxes show; whoever sees them has been written down."""
         words = words_of(letter)
-        shown = {name: words[name] for name in (*HEAD, "seal")}
+        shown = {name: words[name] for name in (*HEAD, "title", "seal")}
         shown |= {f"text_{section['key']}": section["text"] for section in words["sections"]}
         return shown | {
             "number": letter.number, "paper_day": format_date(letter.paper_day), "lock": letter.lock,
@@ -111,8 +121,9 @@ class LetterForm(ConditionalForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = self.cleaned_data
+        optional = {name: given[name] for name in ("title", "seal") if given.get(name)}
         return {name: given[name] for name in ("number", "paper_day", "lock")} | {
-            "head": {name: given[name] for name in HEAD} | ({"seal": given["seal"]} if given["seal"] else {}),
+            "head": {name: given[name] for name in HEAD} | optional,
             "texts": {key: clean(given[f"text_{key}"]) for key in self.keys},
         }
 

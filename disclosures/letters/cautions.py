@@ -4,8 +4,11 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 
 from common import fiscal_year, municipality
-from disclosures.holders import Holders
-from disclosures.letters.drafting import CONTACT, Words
+from common.regime import Regime
+from disclosures.holders import Holders, is_outside_the_act
+from disclosures.letters import offer
+from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
+from disclosures.letters.waiting import EXECUTION
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus
 from organization.municipality import organ_name
 
@@ -15,6 +18,8 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
     if absent := "と".join(label for label, text in _contact().items() if text not in written):
         yield f"問合せ先に、設定されている{absent}がありません。必要なときは、編集するか下書きを再作成してください。"
+    if absent := "」「".join(_absent_items(letter, words)):
+        yield f"開示の実施に「{absent}」の語句がありません。令第24条第1項の事項を記載しているか確認してください。"
     if twin := _with_same_number(letter):
         yield f"同じ文書番号を、同じ実施機関が同じ年度に使用しています（{twin}）。番号を確認してください。"
 
@@ -26,6 +31,15 @@ def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
         holders = [organ_name(organ) for organ in Holders(case).of_case()] if sent else []
         if len(holders) > 1:
             yield from (f"{name}の{kind.label}が未発出です。" for name in holders if name not in sent)
+
+
+def _absent_items(letter: Letter, words: Words) -> list[str]:
+    """No refusal, since the writer may have said them in other words."""
+    if not tells_disclosure(letter) or letter.case.regime != Regime.ACT:
+        return []
+    written = "".join(one["text"] for one in words["sections"] if one["key"] == EXECUTION)
+    absent = [item for item in offer.ITEMS if item not in written]
+    return [] if absent and is_outside_the_act(letter.case, letter.organ) else absent
 
 
 def _contact() -> dict[str, str]:

@@ -44,7 +44,7 @@ _REPRESENTATIVE = re.compile(r"(?<=を代表する者は、)[^。]+(?=です。)
 _ASSEMBLY_RULE = f"議会の条例{TO_FILL}"
 # These rest on no article of either regime, so they have today's layout for every request.
 _OF_ANY_REGIME = (LetterKind.RULING, LetterKind.OWN)
-_SHARED_TEXTS = {
+SHARED_TEXTS = {
     "appeal": "共通の文（教示）",
     "execution": "共通の文（開示の実施）",
     "application": "共通の文（開示の実施の申出）",
@@ -146,7 +146,7 @@ def sample(layout: Layout) -> Words:
     if layout["code"] == SHARED:
         shared = wording["texts"]
         sections = [
-            {"key": key, "heading": _SHARED_TEXTS.get(key, "議会の根拠"), "text": f"{{{key}}}"} for key in shared
+            {"key": key, "heading": SHARED_TEXTS.get(key, "議会の根拠"), "text": f"{{{key}}}"} for key in shared
         ]
         layout = {**layout, "wording": wording | {"to": "{name}　様", "seal": SEAL, "lead": "　", "sections": sections}}
     else:
@@ -156,12 +156,6 @@ def sample(layout: Layout) -> Words:
         "number": "○第○号",
         "day": facts["received_on"],
     }
-
-
-def placeholders(layout: Layout) -> dict[str, str]:
-    """The names that `draft` can fill in this layout, with their meanings."""
-    names = {name: place.label for name, place in PLACES.items()}
-    return names if layout["code"] == SHARED else names | _SHARED_TEXTS
 
 
 def fill(phrase: str, facts: Mapping[str, str]) -> str:

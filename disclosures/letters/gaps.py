@@ -6,14 +6,16 @@ from typing import NamedTuple
 from common.wareki import format_date
 from disclosures.holders import is_outside_the_act
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters import waiting
+from disclosures.letters import offer, waiting
 from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, tells_disclosure, terms_told
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Letter, LetterKind
+from disclosures.models import DisclosureRequest, Letter, LetterKind
 from organization.municipality import organ_name, signature
 from printing.prose.filling import is_unfilled, letters
 
-_HEAD = {"to_name": "宛名", "issuer": "発出者", "lead": "前文"}
+# What goes on after the request itself has ended: an appeal, and the office's own letters.
+_OUTLASTING = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN)
+_HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
 class Gap(NamedTuple):
@@ -42,7 +44,7 @@ def gaps_of(letter: Letter, words: Words) -> list[Gap]:
     if is_outside_the_act(letter.case, letter.organ) and ACT_CITATION.search(words["lead"]):
         found.append(Gap("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください"))
     blank = unfilled(words)
-    wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_too_early(letter, words)]
+    wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_wrong_offer(letter, words)]
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
 
 
@@ -65,13 +67,25 @@ def _wrong_advice(letter: Letter, words: Words) -> Iterator[Gap]:
             )
 
 
-def _too_early(letter: Letter, words: Words) -> Iterator[Gap]:
-    """No day is offered before a third party who objects has had their time."""
+def _wrong_offer(letter: Letter, words: Words) -> Iterator[Gap]:
+    """No day is offered before the letter's own, or before a third party who objects has had their time."""
     first = waiting.first_day(letter) if tells_disclosure(letter) else None
     offered = "".join(one["text"] for one in words["sections"] if one["key"] == waiting.EXECUTION)
     if first and any(day < first for day in waiting.days_in(offered, letter.paper_day)):
         problem = f"第三者が反対しているため、{format_date(first)}以後の日にしてください"
         yield Gap(f"text_{waiting.EXECUTION}", "開示の実施の日", problem)
+    for problem in dict.fromkeys(offer.problems_of(offered, letter.paper_day)):
+        yield Gap(f"text_{waiting.EXECUTION}", "開示を実施できる日時", problem)
+
+
+def why_barred(case: DisclosureRequest, kind: str) -> str:
+    """A sentence where no letter of this kind can go out, whatever it says and whichever day it bears; else empty."""
+    if case.authority_lost_on is None or kind in _OUTLASTING:
+        return ""
+    return (
+        f"{format_date(case.authority_lost_on)}に代理人の資格喪失の届出があり、"
+        "請求は取り下げられたものとみなされるため、この通知書は発出できません（令第22条第5項）。"
+    )
 
 
 def why_outdated(letter: Letter, words: Words) -> str:

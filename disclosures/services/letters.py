@@ -16,10 +16,10 @@ from django.db.models import QuerySet
 from common import municipality
 from common.wareki import format_date
 from disclosures.holders import Holders, Organ
-from disclosures.letters import drafting
+from disclosures.letters import carrying, drafting
 from disclosures.letters.drafting import Words
 from disclosures.letters.facts import apply_by
-from disclosures.letters.gaps import gaps_of, unfilled, why_outdated
+from disclosures.letters.gaps import gaps_of, unfilled, why_barred, why_outdated
 from disclosures.letters.naming import Telling, telling
 from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, Subject, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
@@ -33,7 +33,6 @@ from files import issued
 from history.errors import DomainError
 from history.writing import Actor
 from organization.municipality import signature
-from printing.prose.filling import TO_FILL
 
 SHEET = "letter"
 # What one may rewrite in a letter besides the texts of its sections.
@@ -58,7 +57,7 @@ class Incomplete(DomainError):
     """書かれていない項目: what the letter must say, or words to be filled in."""
 
     def __init__(self, headings: list[str]) -> None:
-        super().__init__(f"つぎの項目が未記入のため、発出できません：{'、'.join(headings)}")
+        super().__init__(f"つぎの項目に未記入または誤りがあるため、発出できません：{'、'.join(headings)}")
 
 
 class Outdated(DomainError):
@@ -66,6 +65,13 @@ class Outdated(DomainError):
 
     def __init__(self, why: str) -> None:
         super().__init__(f"{why}「下書きを再作成」を押してください。")
+
+
+class AuthorityLost(DomainError):
+    """代理人の資格喪失: the request counts as withdrawn."""
+
+    def __init__(self, why: str) -> None:
+        super().__init__(f"{why}下書きは取りやめてください。届出の登録が誤りのときは、先に届出を取り消してください。")
 
 
 class OtherDay(DomainError):
@@ -91,7 +97,7 @@ class TellsWhoAsks(DomainError):
 def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor: Actor) -> Letter:
     """通知書等の下書き of the Subject with the key `about`; where one stands already, that one is given back.
 
-    Raises NothingToTell, WrongDay, NoLayout, NoTermPolicy, ValidationError.
+    Raises NothingToTell, AuthorityLost, WrongDay, NoLayout, NoTermPolicy, ValidationError.
     """
     case = locked(case, actor, "draft_letter")
     subject = next((one for one in subjects_of(case) if one.key == about), None)
@@ -118,8 +124,8 @@ def draft_first_notice(outcome: Outcome, *, on: date, actor: Actor) -> Letter:
 def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
     """通知書等の再作成 from today's facts and layout. The old draft is dropped, and stays readable.
 
-    Number and day are taken over, and so are the texts of sections about which the facts say nothing. Raises
-    NoLongerDraft, NothingToTell, NoLayout.
+    Number, day and what was typed are taken over (disclosures.letters.carrying). Raises NoLongerDraft, NothingToTell,
+    AuthorityLost, NoLayout.
     """
     old = _draft(letter, actor, "redraft_letter")
     subjects = [one for one in subjects_of(old.case) if one.is_told_by(old)]
@@ -131,10 +137,7 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
     if (there := _standing_draft(old.case, subject)) is not None:
         return there
     new, words = _new_letter(old.case, subject, old.paper_day, actor)
-    typed = {section["key"]: section["text"] for section in words_of(old)["sections"]}
-    for section in words["sections"]:
-        if section["text"] == TO_FILL:
-            section["text"] = typed.get(section["key"]) or TO_FILL
+    carrying.carry_over(words_of(old), words)
     new.number = old.number
     _seal(new, words)
     new.full_clean()
@@ -142,10 +145,16 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
 
 
 def _new_letter(case: DisclosureRequest, subject: Subject, paper_day: date, actor: Actor) -> tuple[Letter, Words]:
+    _refuse_barred(case, subject.kind)
     letter = subject.letter(case)
     letter.paper_day, letter.layout_code = paper_day, drafting.choose_code(letter)
     person = look_at_requester(case, purpose=f"{letter.get_kind_display()}の作成", actor=actor)
-    return letter, drafting.draft(letter, person)
+    return letter, carrying.with_digests(drafting.draft(letter, person))
+
+
+def _refuse_barred(case: DisclosureRequest, kind: str) -> None:
+    if why := why_barred(case, kind):
+        raise AuthorityLost(why)
 
 
 @transaction.atomic
@@ -161,6 +170,7 @@ def edit_letter(
 ) -> Letter:
     """通知書等の編集: number, day, HEAD and `seal` by name, and the texts of the sections by their keys.
 
+    `head` may hold a `title` where the layout gave none.
     The day until which a disclosure is applied for and the name of the issuer's head follow the day on the paper.
     Raises NoLongerDraft, StaleEdit, WrongDay, NoLayout, ValidationError.
     """
@@ -170,6 +180,8 @@ def edit_letter(
         require_day(row.case, "書類の日付", paper_day, paper_day)
     words = words_of(row)
     words |= {name: head[name] for name in (*HEAD, "seal") if name in head}
+    if "title" in head and carrying.has_own_title(words):
+        words["title"] = head["title"]
     if paper_day != row.paper_day and words["issuer"] == signature(row.organ, row.paper_day):
         words["issuer"] = signature(row.organ, paper_day)
     before, after = (apply_by(row.case, day) for day in (row.paper_day, paper_day))
@@ -189,16 +201,18 @@ def issue_letter(letter: Letter, *, lock: int, on: date, actor: Actor, harmless:
     """通知書等の発出 on the day that the paper bears; `on` is today. What it tells counts as told from that day.
 
     `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
-    StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, TellsWhoAsks, ValidationError, and what the told step raises.
+    AuthorityLost, StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, TellsWhoAsks, ValidationError, and what the
+    told step raises.
     """
     row = _draft(letter, actor, "issue_letter")
+    _refuse_barred(row.case, row.kind)
     row.check_lock(lock)
     require_day(row.case, "書類の日付", row.paper_day, on)
     words = words_of(row)
     if why := why_outdated(row, words):
         raise Outdated(why)
     if missing := gaps_of(row, words):
-        raise Incomplete([gap.label for gap in missing])
+        raise Incomplete(list(dict.fromkeys(gap.label for gap in missing)))
     reason = _checked(row, harmless, actor)
     _settle_day(row, on, actor)
     row.status, row.issued_on = LetterStatus.ISSUED, row.paper_day
@@ -295,7 +309,9 @@ def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
 def _texts(words: Words) -> list[tuple[str, str]]:
     """What whoever gets the letter learns from it, by its headings; who they are they know."""
     ours = municipality.current().address  # the requester may live in the same street as the office
-    return [("前文", words["lead"]), *((one["heading"], one["text"].replace(ours, "")) for one in words["sections"])]
+    title = [("標題", words["title"])] if carrying.has_own_title(words) else []
+    sections = [(one["heading"], one["text"].replace(ours, "")) for one in words["sections"]]
+    return [*title, ("前文", words["lead"]), *sections]
 
 
 def _check_day(letter: Letter) -> None:

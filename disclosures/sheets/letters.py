@@ -7,12 +7,13 @@ one is made of. Who opens one is written down: a page does it before it prints, 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from functools import partial
 from typing import Any
 
 from django.db.models import QuerySet
 
 from common.wareki import format_date
-from disclosures.letters import drafting
+from disclosures.letters import drafting, offer, scopes
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Letter, LetterStatus
 from disclosures.services.letters import SHEET, open_letter
@@ -31,6 +32,7 @@ _ESSENTIALS = (
     "{appeal}", "審査請求", "訴え", "{reason}", "{withheld}", "{execution}", "{application}", "{apply_by}",
     "{due}", "{extension_days}", "{extension_reason}", "{mass_reason}", "{part_by}", "{rest_by}", "{whole_by}",
     "{information}", "{answer_by}", "{execute_on}", "{transferred_to}", "{ruling}", "{ruling_reason}",
+    *offer.ITEMS, "{wish_granted}", "{wish_refused}", "{wish_open}",
 )  # fmt: skip
 
 
@@ -124,7 +126,12 @@ def register_letters() -> None:
         "complete": _open_unopened,
     }
     letter = Sheet(LETTER, "通知書等", "disclosures/_sheet_letter.html", context=context, **shared)
-    editing = {"sample": drafting.sample, "placeholders": drafting.placeholders, "part_labels": _PART_LABELS}
+    editing: dict[str, Any] = {
+        "sample": drafting.sample,
+        "placeholders": scopes.placeholders,
+        "part_labels": _PART_LABELS,
+        "part_fault": partial(scopes.fault_of, essentials=_ESSENTIALS),
+    }
     register(replace(letter, family=drafting.FAMILY, layout_code=drafting.code_of, essentials=_ESSENTIALS, **editing))
     issued.register(LETTER, issued_on=lambda row: row.issued_on)
     register(Sheet(ADDRESS, "宛名", "disclosures/_sheet_address.html", context=address_context, **shared))

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from disclosures.kinds import RequestKind
+from disclosures.letters.gaps import why_barred
 from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind
 from disclosures.open_points import refusals
 from disclosures.outcomes import SHOWING, words_of
@@ -25,6 +26,10 @@ def notices(progress: Progress) -> Iterator[Step]:
         for step in _notices_of(progress, outcome, is_one_of_several=len(decisions) > 1):
             if step.done or is_owed:
                 yield step
+    for letter in progress.letters:
+        if letter.status == LetterStatus.DRAFT and (why := why_barred(progress.case, letter.kind)):
+            button = progress.button("下書きを確認", "view_letter", letter.pk)
+            yield Step(f"下書きの取りやめ（{letter.get_kind_display()}）", note=why, button=button)
 
 
 def _notices_of(progress: Progress, outcome: Outcome, *, is_one_of_several: bool) -> Iterator[Step]:

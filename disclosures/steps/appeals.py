@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from disclosures.appeal_rules import NOTICES, is_won, not_carried_out
+from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS
 from disclosures.models import Appeal, LetterKind, LetterStatus, Ruling
 from disclosures.steps.progress import TO_EDITOR, Progress, day_text
@@ -68,7 +69,7 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
                 paper="裁決書" if kind == LetterKind.RULING else "通知書",
                 links=progress.links("通知日のみ登録", "notify_party", party.pk),
             )
-            if step.done or appeal.ruling != Ruling.WITHDRAWN:
+            if step.done or not (appeal.ruling == Ruling.WITHDRAWN or why_barred(progress.case, kind)):
                 yield step
 
 
@@ -77,7 +78,8 @@ def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     if not is_won(appeal):
         return
     title, subjects = "裁決に基づく決定の通知", progress.subjects(LetterKind.DECISION, appeal=appeal)
-    is_owed = progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
+    is_barred = why_barred(progress.case, LetterKind.DECISION)
+    is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
     status = LetterStatus.DRAFT if is_owed else LetterStatus.ISSUED
     begun = [one for one in subjects if progress.letter(one, status)]
     if is_owed and not begun and len(subjects) > 1:

@@ -15,7 +15,7 @@ from disclosures.forms.letters import DraftLetterForm, IssueLetterForm, LetterFo
 from disclosures.holders import is_outside_the_act
 from disclosures.letters import cautions
 from disclosures.letters.drafting import Words
-from disclosures.letters.gaps import Gap, gaps_of, why_outdated
+from disclosures.letters.gaps import Gap, gaps_of, why_barred, why_outdated
 from disclosures.letters.naming import Telling
 from disclosures.letters.subjects import ABOUT, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
@@ -100,6 +100,8 @@ def _gaps(letter: Letter, words: Words) -> list[Gap]:
 
 def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dict[str, Any]:
     """What keeps a draft from going out, and what its signer should know."""
+    if barred := why_barred(letter.case, letter.kind):
+        return {"barred": barred}
     notes = []
     if is_outside_the_act(letter.case, letter.organ):
         notes.append(ASSEMBLY_NOTE)
@@ -194,8 +196,11 @@ class EditLetterView(LetterFormView):
         return reverse("issue_letter", args=[result.case_id, result.pk]) if self.then == TO_ISSUE else result
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        is_draft = self.object.status == LetterStatus.DRAFT
-        return {"outdated": why_outdated(self.object, services.words_of(self.object)) if is_draft else ""}
+        letter = self.object
+        if letter.status != LetterStatus.DRAFT:
+            return {}
+        outdated = why_outdated(letter, services.words_of(letter))
+        return {"barred": why_barred(letter.case, letter.kind), "outdated": outdated}
 
     def get_form_kwargs(self) -> dict[str, Any]:
         """The look is written down before the boxes are filled."""
@@ -226,7 +231,7 @@ class IssueLetterView(LetterFormView):
         finished = {**sheet.values(letter), "mark": ""}
         fragment = sheets.render_fragment(sheet, finished, sheets.layout_for(sheet, letter, today=self.today))
         context = _before_issuing(letter, letter.opened_words, telling)
-        if missing := glyphs.blocking(glyphs.missing(fragment)):
+        if "notes" in context and (missing := glyphs.blocking(glyphs.missing(fragment))):
             names = "、".join(one.name for one in missing)
             context["notes"].append(f"外字・未対応文字があります（{names}）。このまま発出すると、PDFでは〓になります。")
         return context | {"fragment": fragment}
@@ -237,7 +242,10 @@ class IssueLetterView(LetterFormView):
 
 class RedraftLetterView(ConfidentialMixin, ActionView):
     service = services.redraft_letter
-    success_message = "下書きを再作成しました。前の下書きは「取りやめ」として残っています。"
+    success_message = (
+        "下書きを再作成しました。入力した内容は、登録内容や様式が変わった項目を除き、引き継いでいます。"
+        "前の下書きは「取りやめ」として残っています。"
+    )
     opens_result = True
 
     def get_object(self) -> Any:

@@ -89,6 +89,42 @@ def test_a_placeholder_of_another_part_is_taken_only_where_it_is_filled_in(offic
     assert faults.faults_of(parts.with_texts(layout, {("wording", "phrases", "lead"): "{請求件数}"})) == {}
 
 
+def test_a_letter_takes_a_placeholder_only_where_it_is_filled_or_its_line_may_be_left_out(office):
+    url, lead, subject = page("letter-decision-full"), ("wording", "lead"), ("wording", "sections", "subject")
+    sent = fields(office, url) | {"title": "{principal}様に係る開示決定通知書", "part-sections-subject-heading": ""}
+    errors = office.post(url, sent).context["form"].errors
+    assert (list(errors), "{receipt}" in str(errors["title"])) == (["part-sections-subject-heading", "title"], True)
+    execution = ("wording", "texts", "execution")
+    items = parts.at(current("letter-texts").as_mapping(), execution)
+    for code, path, text, is_taken in [
+        ("letter-extension", lead, "{reason}のため、延長します。", False),
+        ("letter-extension", lead, "{principal}様の請求について、延長します。", False),
+        ("letter-extension", lead, "{due}まで延長します。\n本人　{principal}", True),
+        ("letter-extension", (*subject, "text"), "{subject}\n{ruling}", False),
+        ("letter-extension", (*subject, "heading"), "{principal}様の請求", False),
+        ("letter-extension", ("wording", "to"), "{principal}　様", False),
+        ("letter-extension", ("title",), "{receipt}の通知書", True),
+        ("letter-extension", ("title",), "{contact}", False),
+        ("letter-correction", ("wording", "by_kind", "suspension", "article"), "{ward}", False),
+        ("letter-decision-full", ("wording", "sections", "application", "text"), "{principal}{application}", False),
+        ("letter-texts", ("wording", "texts", "assembly_rule"), "{ward}議会の条例", False),
+        ("letter-texts", ("wording", "texts", "contact"), "{office}\n{claim}", False),
+        ("letter-texts", execution, items.replace("{hall}", "{ward_address}"), False),
+        ("letter-texts", execution, items.replace("送付　準備に要する日数", "送付"), False),
+        ("letter-texts", execution, items.replace("{hall}", "本庁舎"), True),
+    ]:
+        found = faults.faults_of_parts(parts.with_texts(current(code).as_mapping(), {path: text}))
+        assert list(found) == ([] if is_taken else [path]), text
+    listed = dict(office.get(page("letter-extension")).context["form"].places())
+    assert ("{reason}" in listed, "省略" in listed["{principal}"], "省略" in listed["{due}"]) == (False, True, False)
+
+
+def test_each_default_text_of_a_letter_may_be_edited_with_its_placeholders():
+    for seed in (one for one in read_seeds() if one["code"].startswith("letter-")):
+        texts = {path: f"{text}。" for path, text in parts.texts_of(seed).items()}
+        assert not (found := faults.faults_of_parts(parts.with_texts(seed, texts))), (seed["code"], found)
+
+
 def test_the_page_and_the_admin_refuse_and_keep_what_was_typed(office):
     layout, written = current("agenda"), SheetLayout.history.count()
     sent = fields(office, page("agenda"))
@@ -109,6 +145,7 @@ def test_the_page_and_the_admin_refuse_and_keep_what_was_typed(office):
     [
         ("letter-decision-refused", "part-sections-appeal-text", "{appeal}"),
         ("letter-texts", "part-texts-appeal", "審査請求"),
+        ("letter-texts", "part-texts-execution", "送付に要する費用"),
         ("letter-extension", "part-sections-due-text", "{due}"),
     ],
 )

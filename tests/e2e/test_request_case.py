@@ -78,8 +78,13 @@ def decide_and_notify(page):
     page.get_by_label("部分開示", exact=True).check()
     press(page, "決定して通知書を作成")
     field(page, "文書番号").fill("8総第1号")
-    for box in page.locator("main textarea:visible, main [name^=blank_]").all():
+    for box in page.locator("main textarea:visible").all():
         box.fill("見本")
+    day = field(page, "書類の日付").input_value()
+    for box, value in zip(
+        page.locator("main [name^=blank_]").all(), (day, day, "9", "17時", "３", "110円"), strict=True
+    ):
+        box.fill(value)
     press(page, "保存して確認")
     press(page, "発出")
     expect(page.locator(".head .chip")).to_have_text("発出済")

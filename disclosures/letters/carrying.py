@@ -1,0 +1,73 @@
+"""What a new draft takes over from the one that it replaces (下書きの再作成).
+
+A draft notes a digest of each part as it was drafted. So a part that the person rewrote can be told from one that the
+facts or the layout have changed since: the first is kept, the second is new but for its blanks.
+"""
+
+from hashlib import sha256
+from typing import Any
+
+from disclosures.letters import blanks
+from disclosures.letters.drafting import Words
+from printing.letterhead import SEALS
+from printing.prose.cleaning import clean
+from printing.prose.filling import TO_FILL, letters
+
+_DRAFTED = "drafted"
+_HEAD = ("title", "seal", "to_postcode", "to_address", "to_name", "issuer", "lead")
+
+
+def with_digests(words: Words) -> Words:
+    """The words of a new draft, ready to be stored."""
+    return words | {_DRAFTED: {name: _digest(part[key]) for name, (part, key) in _parts(words).items()}}
+
+
+def has_own_title(words: Words) -> bool:
+    """Whether the title is the writer's to type, because the layout gave none."""
+    return not letters(words["title"]) or _was_edited(words, "title", words["title"])
+
+
+def carry_over(old: Words, new: Words) -> None:
+    """Put into `new` what was typed into `old`."""
+    before, drafted = {name: part[key] for name, (part, key) in _parts(old).items()}, old.get(_DRAFTED, {})
+    is_same_address = new[_DRAFTED]["to_address"] == drafted.get("to_address", _digest(old["to_address"]))
+    for name, (part, key) in _parts(new).items():
+        typed = before.get(name)
+        if typed is None or (name == "to_postcode" and not is_same_address):
+            continue
+        if name not in drafted:  # a draft of an earlier release: only what no fact can have written
+            is_chosen = name == "seal" and typed in dict(SEALS)
+            is_added = name in ("title", "to_postcode") and not part[key]
+            part[key] = typed if is_chosen or is_added else _with_blanks(part[key], typed)
+        elif _was_edited(old, name, typed):
+            is_emptied = part.get("is_required") and not letters(typed)
+            is_kept = drafted[name] == new[_DRAFTED][name] and not is_emptied
+            part[key] = typed if is_kept else _with_blanks(part[key], typed)
+
+
+def _parts(words: Words) -> dict[str, tuple[dict[str, Any], str]]:
+    """Where each text is stored, by the name of its field."""
+    head = {name: (words, name) for name in _HEAD}
+    return head | {f"text_{section['key']}": (section, "text") for section in words["sections"]}
+
+
+def _was_edited(words: Words, name: str, text: str) -> bool:
+    return words.get(_DRAFTED, {}).get(name) not in (None, _digest(text))
+
+
+def _digest(text: str) -> str:
+    """Saving the editor cleans a text, which is no edit."""
+    return sha256(clean(text).encode()).hexdigest()[:16]
+
+
+def _with_blanks(text: str, typed: str) -> str:
+    """`text`, each of its lines with blanks as `typed` has filled it."""
+    if text == TO_FILL:
+        return typed or text
+    lines, unused = text.split("\n"), clean(typed).split("\n")
+    for place, line in enumerate(lines):
+        is_recognisable = TO_FILL in line and letters(line.replace(TO_FILL, ""))
+        if is_recognisable and (found := next((one for one in unused if blanks.is_filling_of(one, clean(line))), "")):
+            lines[place] = found
+            unused.remove(found)
+    return "\n".join(lines)

@@ -1,0 +1,35 @@
+"""The text of 開示の実施 (令第24条第1項): its items, and whether its days and hours can be kept."""
+
+import re
+import unicodedata
+from collections.abc import Iterator
+from datetime import date
+
+from common.wareki import format_date
+from disclosures.letters.waiting import days_in
+
+# The words by which the default layout names the items.
+ITEMS = ("実施できる方法", "実施できる日", "時間", "場所", "準備に要する日数", "送付に要する費用")
+_CLOCK = r"(午前|午後)?(\d{1,2})[時:](?:(\d{1,2})分?|(半))?"
+_HOURS = re.compile(f"{_CLOCK}から{_CLOCK}まで")
+
+
+def problems_of(text: str, paper_day: date) -> Iterator[str]:
+    """However the text was written, and whichever day the letter has got since."""
+    for line in unicodedata.normalize("NFKC", text).splitlines():
+        if "実施できる日" not in line:  # another line may quote a wished day that has passed
+            continue
+        if any(day < paper_day for day in days_in(line, paper_day)):
+            yield f"書類の日付（{format_date(paper_day)}）以後の日にしてください"
+        for period in line.split("まで")[:-1]:
+            starts, ends = (list(days_in(part, paper_day)) for part in period.rpartition("から")[::2])
+            if starts and ends and ends[0] < starts[-1]:
+                yield "終了の日を、開始の日以後にしてください"
+    for found in _HOURS.findall(unicodedata.normalize("NFKC", text)):
+        if _minutes(found[4] or found[0], *found[5:]) <= _minutes(*found[:4]):
+            yield "終了の時刻を、開始の時刻より後にしてください"
+
+
+def _minutes(half: str, hour: str, minute: str, half_past: str) -> int:
+    hours = int(hour) + (12 if half == "午後" and int(hour) < 12 else 0)
+    return hours * 60 + (30 if half_past else int(minute or 0))

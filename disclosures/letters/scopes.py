@@ -1,0 +1,129 @@
+"""Which letter fills which placeholder (disclosures.letters.facts), and so which part of a layout may use it.
+
+A line with an empty placeholder is left out. That suits a line of its own, but no title, heading or addressee.
+"""
+
+from collections.abc import Collection, Iterable
+
+from disclosures.letters.drafting import FAMILY, SHARED, SHARED_TEXTS
+from disclosures.letters.places import PLACES
+from printing.catalog import Layout
+from printing.faults import default_places
+from printing.parts import PLACE, Path, default_leaves
+from printing.prose.filling import letters
+
+_REQUEST = "name requester receipt received_on kind act data subject ward hall issuer signature office"
+_REQUEST_MAYBE = (
+    "postcode address requester_address requester_phone principal request_article transferred_from transferred_on "
+    "ward_address ward_telephone due first_due extension_days extension_article extension_reason mass_article "
+    "mass_reason part_by rest_by whole_by apply_by apply_article wish_open online"
+)
+_DECISION = "decided_on part reason"
+_SHOWING = f"{_DECISION} documents special special_reason wish_granted wish_refused"
+_HEARING = "information hearing_article hearing_head hearing_reason answer_by"
+_APPEAL = "appellant appealed filed_on attachments"
+_APPEAL_MAYBE = (
+    f"{_SHOWING} withheld participants appealed_information claim grounds consulted_on consultation_number "
+    "reported_on ruled_on ruling ruling_reason execute_on"
+)
+_TRANSFER = ("decided_on", "part reason transferred_to conferred_on")
+# By layout, what it fills besides those of the request: always, and where the case has it.
+_SCOPES = {
+    "decision-full": ("", _SHOWING),
+    "decision-partial": ("", f"{_SHOWING} withheld"),
+    "decision-refused": ("", f"{_DECISION} documents withheld"),
+    "decision-absent": ("decided_on", _DECISION),
+    "decision-existence_refused": ("decided_on", _DECISION),
+    "decision-dismissed": ("decided_on", _DECISION),
+    "decision-accepted": ("", f"{_DECISION} documents"),
+    "decision-declined": ("", f"{_DECISION} documents"),
+    "decision-transferred": _TRANSFER,
+    "transfer": _TRANSFER,
+    "extension": ("due first_due extension_days extension_reason", ""),
+    "mass": ("mass_reason rest_by", ""),
+    "correction": ("correction", "correct_by"),
+    "third-party": ("hearing_article answer_by", _HEARING),
+    "third-party-told": ("decided_on", f"{_HEARING} {_SHOWING} withheld execute_on"),
+    "consultation": (_APPEAL, _APPEAL_MAYBE),
+    "consultation-told": (_APPEAL, f"{_APPEAL_MAYBE} {_HEARING}"),
+    "ruling": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
+    "ruling-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
+    "texts": ("", _SHOWING),
+}
+_OWN = ("", "recipient")
+_TITLE, _TO, _LEAD = ("title",), ("wording", "to"), ("wording", "lead")
+
+
+def placeholders(layout: Layout) -> dict[str, str]:
+    """The names that a draft can fill in this layout, with their meanings."""
+    always, maybe = _scope(layout)
+    names = {
+        name: place.label if name in always else f"{place.label}　※値がないときは、その行を省略"
+        for name, place in PLACES.items()
+        if name in always or name in maybe
+    }
+    return names if layout["code"] == SHARED else names | SHARED_TEXTS
+
+
+def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
+    """Why the placeholders of `text` do not suit this part, with those that do; else empty."""
+    used = [name for name in PLACE.findall(text) if name in PLACES or name in SHARED_TEXTS]
+    if not used:
+        return ""
+    if not _is_filled(path):
+        return f"「{{{used[0]}}}」は、この欄では使えません。かっこを削除して文字をそのまま入力してください。"
+    always, known = _scope(layout)[0], placeholders(layout)
+    # Where a default has a placeholder in one of these parts, the editor asks for what it lacks.
+    sure = [name for name in known if name in always or name in default_places(layout["code"], path)]
+    is_single = path in (_TITLE, _TO) or path[-1] == "heading"
+    for name in used:
+        if name not in known:
+            names = sure if is_single or path == _LEAD else known
+            return f"「{{{name}}}」は、この通知書では値が入らないため使えません。{_way_out(names)}"
+        if is_single and name not in sure:
+            why = "複数行の文が入る" if name in SHARED_TEXTS else "値がない場合がある"
+            return f"「{{{name}}}」は、{why}ため、この欄では使えません。{_way_out(sure)}"
+    if path == _LEAD and not any(letters(line) and not _conditions(line, sure) for line in text.split("\n")):
+        name = min(_conditions(text, sure))
+        return f"「{{{name}}}」に値がないと、本文の全体が省略されます。別の行に移すか、{_way_out(sure)}"
+    return _endangered(layout, path, text, essentials)
+
+
+def _scope(layout: Layout) -> tuple[set[str], set[str]]:
+    always, maybe = _SCOPES.get(layout["code"].removeprefix(FAMILY), _OWN)
+    by_kind = {name for facts in layout["wording"].get("by_kind", {}).values() for name in facts}
+    return {*_REQUEST.split(), *always.split(), *by_kind}, {*_REQUEST_MAYBE.split(), *maybe.split()}
+
+
+def _is_filled(path: Path) -> bool:
+    if path[1:2] == ("texts",):
+        return path[-1] != "assembly_rule"
+    return path in (_TITLE, _TO, _LEAD) or (path[1:2] == ("sections",) and path[-1] in ("heading", "text"))
+
+
+def _conditions(text: str, sure: Collection[str]) -> set[str]:
+    """The placeholders whose emptiness takes `text` out of a letter."""
+    return {name for name in PLACE.findall(text) if name in PLACES and name not in sure}
+
+
+def _endangered(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
+    """What the law asks for must be printed whenever a default prints it."""
+    always = _scope(layout)[0]
+
+    def conditions(words: str, whole: str) -> list[set[str]]:
+        return [_conditions(line, always) for line in whole.split("\n") if words in line]
+
+    for words in (one for one in essentials if one in text):
+        ours = conditions(words, text)
+        defaults = [conditions(words, one) for one in default_leaves(layout["code"]).get(path, ()) if words in one]
+        if defaults and not any(all(any(own <= usual for own in ours) for usual in one) for one in defaults):
+            name = min(set().union(*ours) - min(defaults[0], key=len))
+            return (
+                f"「{{{name}}}」に値がないと、通知に必要な「{words}」が行ごと省略されます。"
+                f"「{{{name}}}」のない行に「{words}」を残してください。"
+            )
+    return ""
+
+
+def _way_out(names: Iterable[str]) -> str:
+    return f"この欄で使える{'、'.join(f'{{{name}}}' for name in names)}に修正してください。"

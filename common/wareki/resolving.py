@@ -4,6 +4,8 @@ from calendar import monthrange
 from dataclasses import dataclass, replace
 from datetime import date
 
+from django.utils import timezone
+
 from common.wareki.eras import ERAS, FIRST_DAY, NEWEST, WEEKDAYS, Era, era_of, fiscal_year_days, year_text
 from common.wareki.errors import (
     BeforeSolarCalendarError,
@@ -64,8 +66,17 @@ def _western_year(parts: Parts, after: date | None) -> int:
         return parts.western
     if after is None:
         written = (f"{parts.month}月" if parts.month else "") + (parts.part or f"{parts.day}日" if parts.day else "")
-        raise YearMissingError(f"「{written}」には年がありません。令和4年{written} のように、年から入力してください。")
+        raise YearMissingError(
+            f"「{written}」には年がありません。{_example(parts, written)} のように、年から入力してください。"
+        )
     return after.year
+
+
+def _example(parts: Parts, written: str) -> str:
+    """`written` in this year, and in this month where it names none: people copy the example as it is."""
+    today = timezone.localdate()
+    month = "" if parts.month else f"{today.month}月"
+    return f"{format_date(today).partition('年')[0]}年{month}{written}"
 
 
 def _western_of_era(parts: Parts, era: Era, year: int) -> int:
@@ -98,9 +109,8 @@ def _span(parts: Parts, western: int, after: date | None) -> Span:
     if parts.month is not None:
         return _span_in_month(parts, western, parts.month)
     if after is None or parts.western or parts.year is not None:
-        raise YearMissingError(
-            f"「{parts.day}日」には月がありません。令和4年8月{parts.day}日 のように、年から入力してください。"
-        )
+        example = _example(parts, f"{parts.day}日")
+        raise YearMissingError(f"「{parts.day}日」には月がありません。{example} のように、年から入力してください。")
     return _span_in_month(parts, western, after.month)
 
 

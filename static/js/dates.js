@@ -24,6 +24,9 @@ const ask = async (input) => {
     });
     if (answer.type === "opaqueredirect" || !(answer.ok || answer.status === 422)) slot.replaceChildren();
     else slot.innerHTML = await answer.text();
+    // A form that was refused already shows the same error under the field.
+    const refusal = document.getElementById(`${input.id}_error`);
+    if (slot.querySelector(".ng") && refusal?.textContent.includes(slot.textContent.trim())) slot.replaceChildren();
   } catch (error) {
     if (error.name !== "AbortError") slot.replaceChildren();
   }

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.utils import timezone
 
 from common.wareki import BLANK, DateTextError, PartialDate, Precision, format_date, parse
 from common.wareki.errors import (
@@ -135,3 +136,9 @@ def test_days_that_do_not_fit_the_precision_make_no_date(start, end, precision):
 def test_a_column_text_of_another_shape_is_refused(serial):
     with pytest.raises(ValueError):
         PartialDate.deserialise(serial)
+
+
+def test_a_date_without_a_year_is_shown_with_this_year():
+    year = format_date(timezone.localdate()).partition("年")[0]
+    with pytest.raises(YearMissingError, match=f"{year}年12月24日 のように"):
+        parse("12月24日")

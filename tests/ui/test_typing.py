@@ -157,6 +157,15 @@ def test_a_date_that_does_not_exist_is_refused_before_sending(ui, watched):
     watched.get_by_role("status").get_by_text("2月30日はありません。").wait_for()
 
 
+def test_an_echo_does_not_repeat_the_error_under_its_field(ui, watched):
+    watched.goto(ui + "/editor/", wait_until="networkidle")
+    echo = watched.locator("#id_r1-linked_on_echo")
+    error = "<p id='id_r1-linked_on_error'>2月30日はありません。</p>"
+    echo.evaluate("(slot, error) => slot.insertAdjacentHTML('afterend', error)", error)
+    watched.get_by_label("結合年月日").fill("R4.2.30")
+    watched.wait_for_function("element => element.textContent === ''", arg=echo.element_handle())
+
+
 def test_an_emptied_date_empties_its_echo(ui, watched):
     watched.goto(ui + "/editor/")
     echo = watched.locator("#id_r1-linked_on_echo")

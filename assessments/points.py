@@ -43,6 +43,8 @@ class Point:
     citation: str
     action: str
     last: date | None = None
+    # Of a step: by when its round must be published.
+    publish_by: date | None = None
 
     def days_left(self, day: date) -> int | None:
         """Days from `day` to the last one."""
@@ -150,11 +152,12 @@ def _running(facts: Facts, running: Assessment, day: date) -> list[Point]:
     step = next_step(running, facts.policy, day)
     if step is None:
         return []
-    words, last = f"{running.kind_words}：{step.label}", last_day_of(facts, running)
-    if step is HEARING and running.heard_until is not None:
-        words += f"（{format_date(running.heard_until)}まで）"
-        last = last or running.heard_until
-    return [Point(PointKind.STEP, words, step.citation, step.action, last)]
+    heard_until, publish_by = running.heard_until if step is HEARING else None, last_day_of(facts, running)
+    days = [f"{format_date(heard_until)}まで"] if heard_until else []
+    days += [f"公表の期限は{format_date(publish_by)}"] if publish_by else []
+    words = f"{running.kind_words}：{step.label}" + (f"（{'、'.join(days)}）" if days else "")
+    last = min(filter(None, [heard_until, publish_by]), default=None)
+    return [Point(PointKind.STEP, words, step.citation, step.action, last, publish_by)]
 
 
 def last_day_of(facts: Facts, running: Assessment) -> date | None:
@@ -200,7 +203,7 @@ def _renewal(last: Assessment | None) -> list[Point]:
     if known is None:
         return []
     day, name = known
-    words = f"評価を再実施する（{name}{format_date(day)}から{RENEWAL_YEARS}年を経過する前）"
+    words = f"評価を再実施する（{name}である{format_date(day)}から{RENEWAL_YEARS}年を経過する前）"
     return [Point(PointKind.RENEW, words, "規則第15条", "start_assessment", years_after(day, RENEWAL_YEARS))]
 
 

@@ -1,7 +1,7 @@
 """The steps of a 事務's assessment (評価の手順), from `assessments.procedure` and the points that are due."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from django.urls import reverse
@@ -100,17 +100,24 @@ class Progress:
         has_sheet, following = procedure.has_sheet(row), procedure.next_step(row, self.policy, self.today)
         attach = None if has_sheet else self._button("attach_assessment_sheet", "評価書を添付", row.pk)
         yield Step(_sheet_title(row), done=has_sheet, note="委員会に提出する評価書のファイル", button=attach)
-        last = next((one.last for one in self.standing.points if one.kind == PointKind.STEP), None)
+        point = next((one for one in self.standing.points if one.kind == PointKind.STEP), None)
         for one in procedure.steps_of(row, self.policy):
-            day, due = getattr(row, one.field), last if one == following else None
-            if day is not None:
-                note = f"{format_date(day)}まで実施中" if one == following else format_date(day)
-                yield Step(one.label, done=one != following, note=note, links=self._link(one.action, "編集"), due=due)
-            elif missing := procedure.missing_before(row, one.field, self.policy, self.today, has_sheet=has_sheet):
-                yield Step(one.label, note=f"{one.citation}。先に必要な手順：{'、'.join(missing)}", due=due)
-            else:
-                note = str(one.citation) if one.action in self.may else localize("情報公開課が登録します。")
-                yield Step(one.label, note=note, button=self._button(one.action), due=due)
+            step = self._step(row, one, is_next=one == following, has_sheet=has_sheet)
+            if point and one == following:
+                limit = f"。公表の期限は{format_date(point.publish_by)}です。" if point.publish_by else ""
+                step = replace(
+                    step, note=f"{step.note.removesuffix('。')}{limit}" if limit else step.note, due=point.last
+                )
+            yield step
+
+    def _step(self, row: Assessment, one: procedure.Step, *, is_next: bool, has_sheet: bool) -> Step:
+        if (day := getattr(row, one.field)) is not None:
+            note = f"{format_date(day)}まで実施中" if is_next else format_date(day)
+            return Step(one.label, done=not is_next, note=note, links=self._link(one.action, "編集"))
+        if missing := procedure.missing_before(row, one.field, self.policy, self.today, has_sheet=has_sheet):
+            return Step(one.label, note=f"{one.citation}。先に必要な手順：{'、'.join(missing)}")
+        note = str(one.citation) if one.action in self.may else localize("情報公開課が登録します。")
+        return Step(one.label, note=note, button=self._button(one.action))
 
     def _point(self, point: Point, title: str = "") -> Step:
         """A point that does not press yet never takes the primary button."""

@@ -165,6 +165,8 @@ def _figure(label: str, help_text: str) -> forms.IntegerField:
 class CountWorkForm(CaseForm):
     """人数の記入."""
 
+    optional_notes = dict.fromkeys(("persons", "handlers"), "少なくとも一方は必須")
+
     counted_on = day_box("基準日")
     persons = _figure("対象人数（人）", "事務のすべての特定個人情報ファイルに記録されている本人の数")
     handlers = _figure("取扱者数（人）", "特定個人情報ファイルを取り扱う職員と委託先の従業者の数")

@@ -23,7 +23,7 @@ def test_nerima_has_the_two_reviews_of_its_report_and_no_other_day():
     client = Client()
     client.force_login(User.objects.get(username="kokai-tanto"))
     page = client.get(AssessedWork.objects.get(name="予防接種に関する事務").get_absolute_url()).content.decode()
-    assert "第三者点検の日令和3年11月17日から5年を経過する前" in page
+    assert "第三者点検の日である令和3年11月17日から5年を経過する前" in page
     assert client.get(reverse("assessed_work_list")).context["list"]["count"] == "2件"
 
 

@@ -71,13 +71,14 @@ def test_the_next_step_of_an_assessment_is_due_before_the_change():
     assessed(row, Level.ALL)
     running = started(row, occasion=Occasion.CHANGE, change_on=date(2024, 10, 1))
     (found,) = standings(AssessedWork.objects.all(), TODAY)
-    assert found.points[0].words == "全項目再評価：公示と住民等の意見聴取"
+    assert found.points[0].words == "全項目再評価：公示と住民等の意見聴取（公表の期限は令和6年9月30日）"
     assert points()[0] == ("step", date(2024, 9, 30))
     heard(running)
     (found,) = standings(AssessedWork.objects.all(), TODAY)
-    assert found.points[0].words.endswith("（令和6年7月2日まで）")
+    assert found.points[0].words.endswith("（令和6年7月2日まで、公表の期限は令和6年9月30日）")
+    assert found.points[0].last == date(2024, 7, 2)
     (found,) = standings(AssessedWork.objects.all(), date(2024, 7, 3))
-    assert found.points[0].words == "全項目再評価：第三者点検"
+    assert found.points[0].words == "全項目再評価：第三者点検（公表の期限は令和6年9月30日）"
 
 
 def test_after_its_end_the_commission_is_told_and_the_sheet_stays_published_for_three_years():

@@ -24,6 +24,7 @@ def test_the_steps_lead_from_the_figures_to_the_submission():
     department, today = DepartmentFactory(), timezone.localdate()
     row, office, clerk = work(department), signed_in(Role.OFFICE), signed_in(Role.CLERK, department)
     assert next_button(clerk, row).label == "人数を入力"
+    assert clerk.get(next_button(clerk, row).url).content.decode().count("少なくとも一方は必須") == 2
     counted(row, 300_000, 10)
     form = clerk.get(next_button(clerk, row).url).context["form"]
     assert [value for value, _ in form.fields["occasion"].widget.choices] == [Occasion.FIRST]

@@ -100,9 +100,9 @@ def actor_words(incident: Incident) -> str:
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
-    """The template's context: sheet, lead, corrections, caption, labels, tables [{rows, groups}].
+    """The template's context: sheet, mark, lead, corrections, caption, labels, tables [{rows, groups}].
 
-    Beside the keys of `values`: page_starts (rows that begin a page), in_full (every cause in words).
+    Beside the keys of `values`: page_starts (rows that begin a page), in_full (every cause in words), mark.
     """
     wording = layout["wording"]
     labels, phrases = wording["labels"], wording["phrases"]
@@ -110,6 +110,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     year = values.get("year", "")
     return {
         "sheet": {"code": layout["code"], "title": layout["title"]},
+        "mark": values.get("mark", ""),
         "lead": phrases["lead" if rows else "none"].format(year=year),
         "corrections": [_correction_words(one) for one in values.get("corrections", ())],
         "caption": phrases["caption"],
@@ -185,9 +186,14 @@ def fragment(table: YearlyTable, told: Mapping[str, Any], today: date) -> SafeSt
     return sheets.render_fragment(sheet, told, sheets.layout_for(sheet, table, today=today))
 
 
+def draft_mark(table: YearlyTable) -> str:
+    """What a file says of itself while it is not the published table."""
+    return "下書き" if table.issued_on is None and table.fiscal_year > _LAST_ON_PAPER else ""
+
+
 def printed(table: YearlyTable, today: date, allow_missing: bool) -> bytes:
     """The table as PDF. Raises MissingGlyphs unless `allow_missing`, NoLayout."""
-    told = values(table)
+    told = {**values(table), "mark": draft_mark(table)}
 
     def paged(paging: Mapping[str, Any]) -> list[str]:
         return output.checked([fragment(table, {**told, **paging}, today)], allow_missing=allow_missing)

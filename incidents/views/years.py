@@ -72,7 +72,8 @@ def print_incident_year(request: HttpRequest, year: int) -> HttpResponse:
 def export_incident_year(request: HttpRequest, year: int) -> HttpResponse:
     """年度別一覧の出力（Word）: every cause in words, since Word makes its own pages."""
     table = YearlyTable.objects.of_year(_real(year))
-    fragment = sheet.fragment(table, {**sheet.values(table), "in_full": True}, timezone.localdate())
+    told = {**sheet.values(table), "in_full": True, "mark": sheet.draft_mark(table)}
+    fragment = sheet.fragment(table, told, timezone.localdate())
     return word_response(fragment, str(table), title=str(table), day=table.issued_on)
 
 

@@ -53,6 +53,15 @@ def layout():
     return next(seed for seed in read_seeds() if seed["code"] == yearly_table.CODE)
 
 
+def test_the_files_of_an_unpublished_table_say_that_they_are_drafts(ward, client):
+    client.force_login(User.objects.get(username="kokai-tanto"))
+    assert "下書き" in text_of(yearly_table.printed(YearlyTable(fiscal_year=2024), TODAY, False))
+    word = client.get(reverse("export_incident_year", args=[2024])).getvalue()
+    assert "下書き" in [one.text for one in Document(BytesIO(word)).paragraphs]
+    for table in (YearlyTable(fiscal_year=2021), YearlyTable(fiscal_year=2024, issued_on=TODAY)):
+        assert yearly_table.draft_mark(table) == ""
+
+
 def causes(rows, **more):
     """The column 原因 of each printed table."""
     filled = [

@@ -102,10 +102,14 @@ def unfilled(sections: Iterable[StatementSection]) -> list[str]:
     return [str(row) for row in sections if not row.is_removed and is_unfilled(row.text)]
 
 
+def is_named_gap(text: str) -> bool:
+    """Whether it reads 「不明（理由：…）」."""
+    return bool(_NAMED_GAP.fullmatch(unicodedata.normalize("NFKC", text).strip()))
+
+
 def states_a_fact(text: str) -> bool:
     """Whether an answer says more than that something is not known, or that there is none."""
-    is_gap = _NAMED_GAP.fullmatch(unicodedata.normalize("NFKC", text).strip())
-    return _says_something(text) and not (is_gap or is_unfilled(text) or letters(text) in _NOTHING)
+    return _says_something(text) and not (is_named_gap(text) or is_unfilled(text) or letters(text) in _NOTHING)
 
 
 def _is_required(kind: str, row: StatementSection) -> bool:

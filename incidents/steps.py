@@ -1,7 +1,7 @@
 """対応の手順 of an incident, from the predicates that its services enforce and from what the user may do."""
 
 import uuid
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -142,22 +142,47 @@ class Progress:
         step = Step(title, optional=is_urgent or self._is_closed, links=links)
         suggested = {question.head: question.suggestion.reply for question in duties.unsettled}
         likely = [*duties.found, *(head for head, reply in suggested.items() if reply == DutyReply.YES)]
-        unknown = list(suggested.values()).count(DutyReply.UNKNOWN)
-        if needs_review or unknown:
-            note = "判定後に事案の内容が変わりました。" if needs_review else f"確認が必要な号が{unknown}件あります。"
-            note = f"判定（参考）：{_applying(likely)}。{note}" if likely else note
-            if not needs_review and lacking.for_duties(self.incident, duties):
-                links = [*links, *self._links("号ごとに判定", "answer_duties")]
-                return replace(step, note=note, links=links, button=self._ask("未確認の項目を入力", lacking.DUTIES))
-            return replace(step, note=note, button=self._button("報告義務を判定", "answer_duties"))
-        fields = {"lock": self.incident.lock, **{f"reply_{head.code}": reply for head, reply in suggested.items()}}
+        known = {head: reply for head, reply in suggested.items() if reply != DutyReply.UNKNOWN}
+        note = f"判定（参考）：{_applying(likely)}"
+        if not needs_review and known == suggested:
+            links += self._links("判定を変更", "answer_duties")
+            return replace(step, note=note, links=links, button=self._confirm(known))
+        left = f"確認が必要な号が{len(suggested) - len(known)}件あります。"
+        note = (f"{note}。" if likely else "") + ("判定後に事案の内容が変わりました。" if needs_review else left)
+        judge = self._button("報告義務を判定", "answer_duties")
+        if needs_review:
+            return replace(step, note=note, button=judge)
+        lacks_facts = bool(lacking.for_duties(self.incident, duties))
+        ask = self._ask("未確認の項目を入力", lacking.DUTIES) if lacks_facts else judge
+        by_head = self._links("号ごとに判定", "answer_duties")
+        if DutyReply.YES in known.values() and (confirm := self._confirm(known)):
+            links += [Link(ask.label, ask.url)] if ask and lacks_facts else []
+            return replace(step, note=note, links=[*links, *by_head], button=confirm)
+        links += by_head if lacks_facts else []
+        return replace(step, note=note, links=links, button=ask, optional=step.optional or self._cannot_wait)
+
+    def _confirm(self, replies: Mapping[Head, DutyReply]) -> Button | None:
+        """Answers these heads in one click; the others stay open."""
+        fields = {"lock": self.incident.lock, **{f"reply_{head.code}": reply for head, reply in replies.items()}}
         confirm = Button("この判定で確定", self._url("answer_duties"), post=True, fields=fields)
-        return replace(
-            step,
-            note=f"判定（参考）：{_applying(likely)}",
-            links=[*links, *self._links("判定を変更", "answer_duties")],
-            button=confirm if "answer_duties" in self.may else None,
-        )
+        return confirm if "answer_duties" in self.may else None
+
+    @property
+    def _cannot_wait(self) -> bool:
+        """Whether something is due that must not wait for facts which may stay unknown for weeks."""
+        duties = self.duties
+        is_looked_into = all(question.answer for question in duties.unsettled)
+        return bool(duties.running) or (duties.lacks_guideline_report and is_looked_into) or self._is_due_to_publish
+
+    @property
+    def _is_due_to_publish(self) -> bool:
+        """直ちに公表: as decided, or before a decision as the criteria say."""
+        incident, policy = self.incident, self.policy
+        if self._is_closed or is_published(incident):
+            return False
+        if incident.publication:
+            return bool(incident.publication == Publication.AT_ONCE)
+        return policy is not None and any(map(policy.names, self.duties.found))
 
     def _severity(self) -> Iterator[Step]:
         if (severity := self.duties.severity) is None:
@@ -258,7 +283,9 @@ class Progress:
         if incident.publication == Publication.WITHHELD:
             return Step(title, unneeded=True, note="公表しないことに決定しています。")
         # Closing does not wait for it, and the reports that the law asks for come first.
-        step = Step(title, optional=self._is_closed or bool(self.duties.open_points))
+        duties, is_due = self.duties, self._is_due_to_publish
+        waits = bool(duties.running) or duties.lacks_guideline_report if is_due else bool(duties.open_points)
+        step = Step(title, optional=self._is_closed or waits, due=duties.day if is_due else None)
         decide = self._button("公表方法を決定", "decide_publication")
         if changed := publishing.overtaken(incident, self.policy, self.duties):
             return replace(step, note=f"公表方法の見直しが必要です。{changed.why}", button=decide)
@@ -268,10 +295,16 @@ class Progress:
         if incident.publication == Publication.AT_ONCE:
             url = f"{self._url('draft_statement')}?kind={StatementKind.PRESS_RELEASE}"
             links = [Link("プレスリリースを作成", url)] if "draft_statement" in self.may else []
+            links += self._links("公表方法・内容を変更", "decide_publication")
             button = self._button("公表日を登録", "publish_incident")
             return replace(step, note="直ちに公表することに決定しています。", links=links, button=button)
         told = publishing.suggestion(incident, self.policy, self.duties)
         note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""
+        if decide and is_due:
+            # The 確報 tells how the case is published, so this one click comes before it.
+            fields = {"publication": Publication.AT_ONCE, "public_summary": incident.public_summary}
+            at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields={**fields, "lock": incident.lock})
+            return replace(step, note=note, links=[Link(decide.label, decide.url)], button=at_once, optional=False)
         return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)
 
     def _closing(self) -> Step:

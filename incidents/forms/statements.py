@@ -15,7 +15,7 @@ from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
 from incidents.duties.facts import persons_of
 from incidents.forms.tellings import MOST_PERSONS
-from incidents.issuing import UNHEADED, missing_parts
+from incidents.issuing import UNHEADED, is_named_gap, missing_parts
 from incidents.joint_releases import candidates
 from incidents.models import (
     LEAK_REPORTS,
@@ -49,6 +49,7 @@ _HELP = {
     "other": "ない場合は「なし」と入力します。",
     "events": "時系列で、1行に1つ入力します。",
 }
+_FACT_HELP = {"measures": "1行に1つ入力します。", "persons": "「150名分」のように、数と単位を入力します。"}
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
 _ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
@@ -182,6 +183,8 @@ class CompleteStatementForm(CaseForm):
                 self._ask_blanks(section, actor)
             elif f"text_{section.key}" in self.needed or section.text == UNKNOWN_YET:
                 self._ask(section, is_fact=section.key in facts)
+            if section.key == "discovered" and "text_discovered" in self.fields:
+                first.add(self._ask_day_of_discovery(section))
             if is_headed and section.key == "contact":
                 first.add(self._offer_contact(section))
         if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
@@ -189,6 +192,16 @@ class CompleteStatementForm(CaseForm):
             first.add("text_secondary_damage")
         folded = tuple(name for name in self.fields if name not in first | self.needed)
         self.SECTIONS = (("調査中の項目（判明している場合に入力）", folded),)
+
+    def _ask_day_of_discovery(self, section: StatementSection) -> str:
+        """The name of its field, which takes a date and is never folded away: the deadlines count from that day."""
+        field = self.fields["text_discovered"]
+        field.widget = forms.TextInput(attrs=ECHO)
+        field.help_text = f"報告期限の起算日です。年月日まで入力します。{field.help_text}"
+        if section.text == UNKNOWN_YET:
+            self.initial["text_discovered"] = ""
+            self.optional_notes = {"text_discovered": f"空欄の場合は「{UNKNOWN_YET}」"}
+        return "text_discovered"
 
     def _offer_contact(self, section: StatementSection) -> str:
         """The name of the field in which the contact can be changed; its blanks keep their own fields."""
@@ -223,7 +236,7 @@ class CompleteStatementForm(CaseForm):
         name = section.heading or UNHEADED.get(section.key, "本文")
         hint = _HELP.get(section.key) or _HINTS.get(Style(section.style), "")
         if is_fact:
-            hint = f"{'1行に1つ入力します。' if section.key == 'measures' else ''}事案にも登録されます。"
+            hint = f"{_FACT_HELP.get(section.key, '')}事案にも登録されます。"
         if is_fact and section.key == "secondary_damage":
             self.fields["secondary_damage"] = forms.ChoiceField(
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect
@@ -241,6 +254,15 @@ class CompleteStatementForm(CaseForm):
     def of(cls, statement: Statement) -> dict[str, Any]:
         """The initial values."""
         return StatementForm.of(statement)
+
+    def clean_text_discovered(self) -> str:
+        """A whole date, or words that say that it is not known."""
+        text: str = self.cleaned_data["text_discovered"]
+        if not text:
+            return "" if "text_discovered" in self.needed else UNKNOWN_YET
+        if text == UNKNOWN_YET or is_named_gap(text):
+            return text
+        return format_date(WholeDateField().clean(text))
 
     def clean_text_cause(self) -> str:
         """The case refuses 「同上」 as its cause."""

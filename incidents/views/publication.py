@@ -89,6 +89,10 @@ class PublishIncidentView(IncidentFormView):
     heading = "事故の公表"
     submit_label = "公表日を登録"
 
+    def get_explanation(self) -> str:
+        """After a decision in one click, nobody has yet read the words as those for the public."""
+        return f"つぎの内容が一般に公開されます：{publishing.public_words(self.object)}"
+
 
 def publish_batch(request: HttpRequest) -> HttpResponse:
     """一括公表: the cases that wait at the end of a period, with the words that everybody will read."""

@@ -60,10 +60,11 @@ def test_the_office_takes_an_incident_of_150_persons_to_both_reports_and_the_not
     issue(walk, "速報を作成", "見本第1号")
     issue(walk, "通知文を作成", "見本第2号", cause=CAUSE, other="誤って届いた督促状は、職員が回収に伺います。")
     rest = {"finder": "本人以外の住民", "media": "紙", "events": "住民からの連絡で発覚し、同日から回収を開始した。"}
-    rest |= {"publication": "公表を予定している。", "measures": "封入後に2人で宛名を照合する。", "other": "なし"}
+    rest |= {"measures": "封入後に2人で宛名を照合する。", "other": "なし"}
+    walk.next("「直ちに公表」に決定")
     issue(walk, "確報を作成", "見本第3号", **rest)
     assert walk.loads <= 14
-    walk.primary("公表方法を決定")
+    walk.primary("公表日を登録")
     ward.settle()
     incident = Incident.objects.get(title=TITLE, filed_on=timezone.localdate(), cause=CAUSE)
     texts = {row.kind: fold(text_of(content_of(row.file))) for row in incident.statements.all()}

@@ -1,13 +1,16 @@
 """The steps of an incident lead to what its services accept, and its papers are complete."""
 
+from datetime import date
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from history.writing import SYSTEM
 from incidents import drafting
-from incidents.models import Incident, StatementKind
+from incidents.models import Incident, Publication, PublicationPolicy, Statement, StatementKind
 from incidents.services import statement_checks as checks
+from incidents.services import statements as services
 from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import answered, edited, known, reported, sent
@@ -57,6 +60,29 @@ def test_what_the_facts_leave_open_is_asked_and_does_not_hold_up_a_report_that_i
     assert "7件残っています" in office.get(incident.get_absolute_url()).content.decode()
     assert list(incident.duty_answers.values_list("head", "reply")) == [("rule43-4", "yes")]
     assert step(office, incident).button.label == "速報を作成"
+
+
+def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown():
+    PublicationPolicy(basis="公表基準", at_once_heads="rule43-4").save_as(SYSTEM, action="load_demo")
+    incident, office = known(figures="150名分", **CLEAR | {"is_wrongful": None}), signed_in(Role.OFFICE)
+    today = timezone.localdate()
+    press(office, incident, "この判定で確定")
+    assert not incident.duty_answers.filter(head="rule43-3").exists()
+    assert step(office, incident).button.label == "速報を作成"
+    sent(incident, StatementKind.PROMPT, today, law="act")
+    sent(incident, StatementKind.NOTICE, today)
+    assert press(office, incident, "「直ちに公表」に決定").status_code == 303
+    assert (step(office, incident).button.label, listed(incident)["公表"].due) == ("確報を作成", today)
+    sent(incident, StatementKind.FINAL, today, law="act")
+    url = step(office, incident).button.url
+    assert incident.summary in office.get(url).content.decode()
+    office.post(url, boxes(office, url))
+    assert step(office, incident).button.label == "未確認の項目を入力"
+
+
+def test_heads_that_are_being_looked_into_do_not_hold_up_the_report_of_a_my_number_leak():
+    incident = answered(known(**CLEAR | {"has_my_number": True}), timezone.localdate(), mynumber_1="unknown")
+    assert step(signed_in(Role.OFFICE), incident).button.label == "速報を作成"
 
 
 def listed(incident):
@@ -132,6 +158,38 @@ def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_wa
     assert office.post(issue, boxes(office, issue) | {"means": "letter"}).status_code == 303
     told = incident.tellings.get()
     assert (told.audience, told.persons, told.told_on.start) == ("persons", 101, timezone.localdate())
+
+
+def test_a_report_asks_for_the_day_of_discovery_as_a_date_and_stores_it_with_the_figures():
+    seed_layouts(SYSTEM)
+    today, office = timezone.localdate(), signed_in(Role.OFFICE)
+    incident = known(department_knew_on="", figures="", has_special_care=True)
+    report = drafted(answered(incident, today, rule43_1="yes"), StatementKind.PROMPT, "act", today)
+    url = page("complete_statement", report)
+    assert "text_discovered" in [field.name for field in office.get(url).context["form"].first_fields]
+    for wrong in ("テスト", "令和6年5月", "令和6年5月9日", "令和99年1月1日"):
+        refused = office.post(url, boxes(office, url) | {"text_discovered": wrong})
+        assert list(refused.context["form"].errors) == ["text_discovered"], wrong
+    for unknown, said in (("", "調査中"), ("不明（理由：記録なし）", "不明（理由：記録なし）"), ("調査中", "調査中")):
+        services.redraft_section(report, key="discovered", actor=SYSTEM)
+        assert office.post(url, boxes(office, url) | {"text_discovered": unknown}).status_code == 303
+        assert texts(report)["discovered"] == said
+    office.post(url, boxes(office, url) | {"text_discovered": "R6.5.11", "text_persons": "3名分"})
+    incident.refresh_from_db()
+    assert (incident.noticed_on.start, texts(report)["discovered"]) == (date(2024, 5, 11), "令和6年5月11日（土）")
+    assert [str(row) for row in incident.quantities.all()] == ["3名分"]
+    assert not checks.behind_the_facts(Statement.objects.get())
+
+
+def test_a_cause_reaches_a_case_that_is_to_be_published_unless_it_may_name_somebody():
+    seed_layouts(SYSTEM)
+    incident, office = case(cause=""), signed_in(Role.OFFICE)
+    incident.publication = Publication.AT_ONCE
+    incident.save_as(SYSTEM, action="decide_publication")
+    for cause, stored in (("山田さんの確認不足", ""), ("確認不足", "確認不足")):
+        url = page("complete_statement", drafted(incident, StatementKind.NOTICE))
+        assert office.post(url, boxes(office, url) | {"text_cause": cause}).status_code == 303
+        assert Incident.objects.get().cause == stored
 
 
 def test_a_reused_document_number_is_warned_of_and_no_telling_is_recorded_unasked():

@@ -71,7 +71,7 @@ def _wrong_offer(letter: Letter, words: Words) -> Iterator[Gap]:
     """No day is offered before the letter's own, or before a third party who objects has had their time."""
     first = waiting.first_day(letter) if tells_disclosure(letter) else None
     offered = "".join(one["text"] for one in words["sections"] if one["key"] == waiting.EXECUTION)
-    if first and any(day < first for day in waiting.days_in(offered, letter.paper_day)):
+    if first and any(day < first for day in waiting.days_in(waiting.without_unmet_wish(offered), letter.paper_day)):
         problem = f"第三者が反対しているため、{format_date(first)}以後の日にしてください"
         yield Gap(f"text_{waiting.EXECUTION}", "開示の実施の日", problem)
     for problem in dict.fromkeys(offer.problems_of(offered, letter.paper_day)):

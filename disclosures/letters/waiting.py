@@ -12,6 +12,7 @@ from disclosures.services.executing import earliest
 
 EXECUTION = "execution"
 _DAY = re.compile(r"((?:(?:令和|R)(?:\d+|元)|\d{4})[年./-])?(\d{1,2})(?(1)[月./-]|[月/])(\d{1,2})(?!\d)")
+_UNMET_WISH = re.compile(r"ご希望（.*?）のとおり(?=には実施できません|の実施の可否)")
 
 
 def first_day(letter: Letter) -> date | None:
@@ -25,6 +26,11 @@ def first_day(letter: Letter) -> date | None:
 def sentence(day: date) -> str:
     """What the requester is told."""
     return f"・開示の実施は、{format_date(day)}以後となります。"
+
+
+def without_unmet_wish(text: str) -> str:
+    """A wished day that the letter quotes without granting it is no day that it offers."""
+    return _UNMET_WISH.sub("", text)
 
 
 def days_in(text: str, since: date) -> Iterator[date]:

@@ -252,6 +252,9 @@ def test_a_letter_offers_no_day_of_disclosure_before_the_objector_has_had_two_we
     for day, is_early in days.items():
         section["text"] = f"・事務所で実施できる日　{day}から7月31日まで、8時30分から17時まで、本町6-6-20"
         assert ("開示の実施の日" in [gap.label for gap in gaps_of(letter, words)]) is is_early, day
+    for answer, is_early in {"には実施できません": False, "実施できます": True}.items():
+        section["text"] = f"・ご希望（閲覧、令和6年6月20日）のとおり{answer}。"
+        assert ("開示の実施の日" in [gap.label for gap in gaps_of(letter, words)]) is is_early
 
 
 def test_a_representative_who_loses_authority_gets_no_disclosure():

@@ -23,7 +23,12 @@ from records.forms.parts import (
 from records.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, checked_number, date_boxes, typed_fields
 from records.kinds import OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion
+from records.services.drafting import SHEET_SPACE
 from web.forms import area
+
+
+def _printed_name(department: Department) -> str:
+    return department.full_name.replace(" ", SHEET_SPACE)
 
 
 class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
@@ -33,12 +38,16 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
         "activity_number": "using_number",
         "department_name": "using_department",
         "activity_name": "using_activity_name",
-        "providing_department": "",  # asked for, not printed: the sheet prints its name as typed
+        "providing_department": "",  # asked for, not printed: the sheet prints the name beside it
         "providing_department_name": "providing_department",
         "ground_documents": "",
     }
-    needed = frozenset(OUT_OF_PURPOSE.required)
-    optional_notes = PERIOD_NOTES | GROUND_NOTES | {"activity_number": NUMBER_NOTE}
+    needed = frozenset(OUT_OF_PURPOSE.required) - {"providing_department_name"}
+    optional_notes = (
+        PERIOD_NOTES
+        | GROUND_NOTES
+        | {"activity_number": NUMBER_NOTE, "providing_department_name": "空欄の場合は、提供する課の名称になります"}
+    )
     folds = (
         BUSINESS,
         Fold("期間を定めない場合", ("continues_from",)),
@@ -74,6 +83,18 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
         field = self.fields["providing_department"]
         field.queryset = Department.objects.sections().as_of(today).select_related("parent")
         field.empty_label = "選択してください"
+
+    def clean(self) -> dict[str, Any]:
+        """The printed name follows the chosen department, unless somebody has worded it otherwise."""
+        given = super().clean()
+        self.name_from_number("providing_activity_name", "providing_number")
+        chosen, typed = given.get("providing_department"), given.get("providing_department_name")
+        if chosen is None or typed is None:
+            return given
+        former = self.instance.providing_department
+        if not typed or (former not in (None, chosen) and typed == _printed_name(former)):
+            given["providing_department_name"] = _printed_name(chosen)
+        return given
 
     def clean_providing_number(self) -> str:
         """業務登録番号 of the providing business, kept as typed."""

@@ -12,6 +12,7 @@ from common.rows import RowsWidget
 from common.validators import reason_text
 from records.forms.folding import Fold
 from records.kinds import RecordKind, kind_of
+from records.kinds.base import find_activity
 from records.models import RecordVersion
 from records.wording import reworded
 from web.forms import ECHO, area
@@ -119,6 +120,19 @@ class RecordForm(WardModelForm):
     def clean_activity_number(self) -> str:
         """業務登録番号: any of the four spellings, kept as typed."""
         return checked_number(self.cleaned_data["activity_number"])
+
+    def clean(self) -> dict[str, Any]:
+        """The name of a registered business need not be typed beside its number."""
+        super().clean()
+        self.name_from_number("activity_name", "activity_number")
+        return self.cleaned_data
+
+    def name_from_number(self, name: str, number: str) -> None:
+        """Fill the field `name`, where it was left empty, with the business of the field `number`."""
+        given = self.cleaned_data
+        if given.get(name) == "" and (activity := find_activity(given.get(number, ""))):
+            versions = activity.versions.filter(valid_from__isnull=False).order_by("-valid_from")
+            given[name] = versions.values_list("name", flat=True).first() or ""
 
     def values(self) -> dict[str, Any]:
         """The service's `values`."""

@@ -28,6 +28,7 @@ from records.models import (
     SurveySheet,
     SurveyStatus,
 )
+from records.registrations import awaits_department
 from registry.models import ActivityVersion
 from reports.models import AnnualReport, CommissionMatter
 
@@ -76,6 +77,9 @@ def _exists(user: User, today: date) -> QuerySet:
     asked: dict[str, Any] = {
         action: Exists(rules.permitted(rows, user, action)) for action, rows in _ROWS.items() if rules.may(user, action)
     }
+    if rules.may(user, "request_approval"):
+        unregistered = Proposal.objects.filter(awaits_department(today))
+        asked["start_registration"] = Exists(rules.permitted(unregistered, user, "start_registration"))
     if rules.may(user, "issue_annual_report"):
         issued = AnnualReport.objects.exclude(issued_on=None).filter(fiscal_year=fiscal_year.of(today) - 1)
         asked["issue_annual_report"] = ~Exists(issued)

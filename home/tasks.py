@@ -33,7 +33,7 @@ _COUNTED_IN = {
     code: page
     for page, codes in {
         "proposal_list": "confirmations inquiries requested_papers to_approve to_accept drafts own_drafts "
-        "incomplete_records",
+        "incomplete_records unregistered",
         "request_list": "requests requests_to_erase",
         "referral_list": "referrals",
         "incident_list": "incident_clocks incidents_to_accept own_incidents",

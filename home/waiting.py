@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 
-from django.db.models import Count, F, Q, QuerySet, Subquery, Window
+from django.db.models import Case, Count, F, Q, QuerySet, Subquery, When, Window
 from django.db.models.functions import RowNumber
 from django.urls import reverse
 from django.utils import timezone
@@ -21,6 +21,7 @@ from organization import rules
 from organization.models import Role, User
 from records.inquiring import waiting_for
 from records.models import Confirmation, Inquiry, OutOfPurposeUseVersion, Proposal
+from records.registrations import awaits_department
 from records.states import Status
 from registry.models import ActivityStatus, ActivityVersion
 
@@ -73,6 +74,7 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
     """
     decides = "decide_proposal" in pending and rules.may(user, "accept_proposal")
     at_office = "decide_proposal" if decides else "accept_proposal"
+    at_department = "start_registration" if "start_registration" in pending else "request_approval"
     makers = [
         ("confirm_provision", _confirmations),
         ("answer_inquiry", _inquiries),
@@ -80,7 +82,7 @@ def groups(user: User, today: date, pending: set[str]) -> list[Group]:
         ("approve_proposal", _to_approve),
         (at_office, partial(_at_the_office, today=today)),
         ("register_activity", _to_register),
-        ("request_approval", _drafts),
+        (at_department, partial(_at_the_department, today=today, pending=pending)),
         ("submit_proposal", _own_drafts),
         ("submit_activity", _activity_drafts),
     ]
@@ -146,11 +148,27 @@ def _at_the_office(user: User, today: date) -> list[Group]:
     return found
 
 
-def _drafts(user: User) -> Group:
-    """Drafts of the department, returned ones first."""
+def _at_the_department(user: User, today: date, pending: set[str]) -> list[Group]:
+    """Drafts, returned ones first, and proposals that lack their 業務登録; one statement for both."""
     rows = rules.permitted(Proposal.objects.all(), user, "request_approval")
     url = f"{reverse('proposal_list')}?status={Status.DRAFT}"
-    return group_of("drafts", "作成中の案件", "", "編集", _returned_first(rows), _draft_row, url)
+    drafts = Group("drafts", "作成中の案件", "", "編集", [], 0, url)
+    if "start_registration" not in pending:
+        return [group_of(drafts.code, drafts.title, "", drafts.action, _returned_first(rows), _draft_row, url)]
+    lacking = rules.permitted(Proposal.objects.filter(awaits_department(today)), user, "start_registration")
+    is_draft = Case(When(status=Status.DRAFT, then=1), default=0)
+    order = [Case(When(return_reason="", then=1), default=0).asc(), F("pk").desc()]
+    numbered = Proposal.objects.filter(Q(pk__in=rows.values("pk")) | Q(pk__in=lacking.values("pk"))).annotate(
+        total_rows=Window(Count("pk"), partition_by=is_draft),
+        place=Window(RowNumber(), partition_by=is_draft, order_by=order),
+    )
+    first = list(numbered.filter(place__lte=SHOWN).select_related("department__parent").order_by("place"))
+    written = [row for row in first if row.status == Status.DRAFT]
+    sent = [row for row in first if row.status != Status.DRAFT]
+    return [
+        replace(drafts, rows=[_draft_row(row) for row in written], total=_total(written)),
+        Group("unregistered", "業務登録が必要な案件", "提出日", "開く", [*map(proposal_row, sent)], _total(sent)),
+    ]
 
 
 def _own_drafts(user: User) -> Group:

@@ -21,9 +21,11 @@ class RecordsConfig(AppConfig):
         from records.papers.sheets import register_papers
         from records.search import register_documents
         from records.services.endings import send_reminders
+        from records.services.linking import link_registered
         from records.shares import register_shares
         from records.sheets.registration import register_sheets
         from records.sheets.survey import register_survey_sheet
+        from registry.signals import activity_registered
 
         for kind in KINDS.values():
             register_kind(kind.code, kind.model, kind.related)
@@ -38,3 +40,4 @@ class RecordsConfig(AppConfig):
         register_resources()
         housekeeping.register(lambda now: send_reminders(timezone.localdate(now)))
         register_offers()
+        activity_registered.connect(link_registered)

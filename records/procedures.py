@@ -16,6 +16,7 @@ from records import procedure_entries
 from records.kinds import RecordKind
 from records.models import Proposal, RecordVersion
 from records.procedure_entries import Entry
+from records.registrations import start_url
 from records.states import Status
 from registry.models import Activity, ActivityVersion
 
@@ -137,7 +138,8 @@ def _noted(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion
     else:
         entries = procedure_entries.work_entries(activity, user)
     start = _prefilled(procedure(code, True), proposal.department_id, record.activity_name, activity)
-    return replace(start, entries=entries)
+    url = start_url(proposal, record.activity_name) if code == "activity" else start.url
+    return replace(start, url=url, entries=entries)
 
 
 def _registration(plan: Plan) -> Procedure:

@@ -27,6 +27,7 @@ _ACTIONS = (
     *HANDING_ON, "approve_proposal", "send_back_proposal", "accept_proposal", "return_proposal", "comment_on_proposal",
     "decide_proposal", "reject_proposal", "report_proposal", "undo_decision", "withdraw_proposal", "edit_proposal",
     "ask_inquiry", "number_proposal", "request_paper", "supplement_paper", "submit_papers", "record_contract",
+    "start_registration", "link_activity",
 )  # fmt: skip
 _ROUTES = {
     "decide_proposal": Route.CONSULTATION,
@@ -75,7 +76,7 @@ def _open_comments(proposal: Proposal) -> list[ReviewComment]:
 
 
 class Progress:
-    """The steps of one proposal as one user sees them; `actions` are from `open_actions`."""
+    """The steps of one proposal as one user sees them; `actions` and `registrations` are that user's too."""
 
     def __init__(
         self,
@@ -84,7 +85,9 @@ class Progress:
         papers: Sequence[Paper],
         unsaved: Sequence[Unsaved],
         actions: set[str],
+        registrations: Sequence[Step] = (),
     ) -> None:
+        self.registrations = registrations
         self.proposal, self.cards, self.papers, self.actions = proposal, cards, papers, actions
         self.records = [card.record for card in cards]
         self.unsaved = {one.row for one in unsaved}
@@ -105,6 +108,7 @@ class Progress:
             self._request(),
             self._approval(),
             *self._providers(),
+            *self.registrations,
             self._acceptance(),
             *self._requested_paper(),
             *self._council(),
@@ -236,8 +240,11 @@ class Progress:
         yield Step("資料の提出", note=note, button=button, due=self.proposal.paper_due_on)
 
     def _council(self) -> Iterator[Step]:
+        waits = any(step.is_open for step in self.registrations)
         if self.status not in FINAL or self.status == Status.SUBMITTED:
-            yield Step("報告・諮問", note="届出の場合は、受理で手続が完了します。")
+            yield Step(
+                "報告・諮問", note="届出の場合は不要です。" if waits else "届出の場合は、受理で手続が完了します。"
+            )
             return
         routes = {record.route for record in self.records}
         if Route.CONSULTATION in routes:
@@ -245,7 +252,8 @@ class Progress:
         if Route.REPORT in routes:
             yield self._settling(Route.REPORT, "審議会への報告", "report_proposal", "報告を登録")
         if not routes & {Route.CONSULTATION, Route.REPORT}:
-            yield Step("報告・諮問", unneeded=True, note="届出として受理したため、手続は完了しています。")
+            rest = "不要です。業務登録が残っています。" if waits else "手続は完了しています。"
+            yield Step("報告・諮問", unneeded=True, note=f"届出として受理したため、{rest}")
 
     def _settling(self, route: Route, title: str, action: str, label: str) -> Step:
         if not open_records(self.records, route):

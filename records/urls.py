@@ -23,6 +23,7 @@ from records.views import (
     proposals,
     record_ends,
     records,
+    registrations,
     steps,
     supervision,
     supplements,
@@ -66,6 +67,10 @@ urlpatterns = [
         path("proposals/<int:pk>/copy/", proposals.CopyProposalView.as_view(), name="copy_proposal"),
         path("proposals/<int:pk>/edit/", proposals.EditProposalView.as_view(), name="edit_proposal"),
         path("proposals/<int:pk>/number/", filing.NumberProposalView.as_view(), name="number_proposal"),
+        path(
+            "proposals/<int:pk>/activity/new/", registrations.StartRegistrationView.as_view(), name="start_registration"
+        ),
+        path("proposals/<int:pk>/activity/link/", registrations.LinkActivityView.as_view(), name="link_activity"),
         path("proposals/<int:pk>/filing/", filing.filing_text, name="filing_text"),
         path("proposals/<int:pk>/filing.txt", filing.export_filing_text, name="export_filing_text"),
         path("proposals/<int:pk>/filing.docx", filing.export_filing_word, name="export_filing_word"),

@@ -19,6 +19,7 @@ from organization.services import one_at_a_time
 from registry import collecting, coming
 from registry.coming import Course, course_of
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.signals import activity_registered
 
 # What a person fills in; number, state and dates of validity are set by the steps of the procedure.
 EDITABLE = [
@@ -158,6 +159,7 @@ def register_activity(
     version.full_clean()
     version.save_as(actor, action="register_activity", reason=reason)
     coming.carry_over(version, later, actor=actor)
+    activity_registered.send(ActivityVersion, version=version, actor=actor)
     return version
 
 

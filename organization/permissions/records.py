@@ -260,3 +260,9 @@ RECORDS["answer_ending"] = Rule("事業の継続の確認", {Role.CLERK: own(*_I
 RECORDS["record_contract"] = Rule(
     "委託の契約内容の登録", {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE), Role.OFFICE: ward(*_IN_FORCE)}
 )
+
+# A new business is registered beside its proposal. A sheet that has taken effect also needs `correct_record`.
+_NOT_CLOSED = [*OPEN, *CONCLUDED]
+_REGISTER = {Role.CLERK: own(*_NOT_CLOSED), Role.HEAD: own(*_NOT_CLOSED)}
+RECORDS["start_registration"] = Rule("案件からの業務登録の起案", _REGISTER)
+RECORDS["link_activity"] = Rule("記録票と業務登録の関連付け", {**_REGISTER, Role.OFFICE: ward(*_NOT_CLOSED)})

@@ -17,6 +17,7 @@ from organization.scoping import DepartmentScoped
 from records.models.record_versions import RecordVersion, taken_out
 from records.models.retention import RetentionPeriod
 from records.states import FINAL, WAITING, Route, Status
+from registry.models import Activity
 
 
 class _Kind(NamedTuple):
@@ -94,6 +95,10 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     token = models.UUIDField("送信票", unique=True, editable=False)
     # What 必要な手続を調べる found to be needed, or to be looked into, beside the records.
     further_procedures = models.JSONField("関連する手続", default=list, blank=True, editable=False)
+    # The business whose 業務登録 was last started from here; its registration links the sheets.
+    new_activity = models.ForeignKey(
+        Activity, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="新規登録の業務"
+    )
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
 
     CODE_LISTS = {"further_procedures": {"file": "個人情報ファイルの登録", "assessment": "特定個人情報保護評価"}}

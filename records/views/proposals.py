@@ -17,6 +17,7 @@ from records.kinds import kind_of
 from records.models import Proposal
 from records.presenting import cards, trail_subjects
 from records.progress import Progress, open_actions
+from records.registration_steps import registration_steps
 from records.services import copying, drafting
 from records.supervising import earlier_parts
 from records.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
@@ -35,11 +36,12 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     may_edit = "edit_proposal" in rights
     sheets = cards(request.user, records)
     unsaved = buffering.unsaved(request.user, [*records, *papers]) if may_edit else []
+    registrations = registration_steps(proposal, records, request.user, rights)
     context = {
         "proposal": proposal,
         "cards": sheets,
         "papers": papers,
-        "steps": Progress(proposal, sheets, papers, unsaved, rights).steps(),
+        "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),
         "further": procedures.noted_for(proposal, records, request.user) if _is_own(request.user, proposal) else [],
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),

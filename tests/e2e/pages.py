@@ -103,6 +103,7 @@ EXCUSED = {
     "close_inquiry": "answers a POST and leads to the thread",
     "remove_paper": "answers a POST and leads to the file",
     "cancel_paper_request": "answers a POST and leads to the file",
+    "link_activity": "answers a POST and leads to the file",
     "submit_papers": "answers a POST and leads to the file",
     "print_paper": "a PDF",
     "answer_check": "answers a POST and leads to the checks",
@@ -420,6 +421,7 @@ def asked():
     )  # fmt: skip
     return [
         Page("ask_inquiry", "kokai-tanto", [sent.pk]),
+        Page("start_registration", clerk.username, [sent.pk]),
         Page("number_proposal", "kokai-tanto", [sent.pk]),
         Page("filing_text", "kansa", [sent.pk]),
         Page("view_inquiry", clerk.username, [thread.pk]),

@@ -14,7 +14,7 @@ from reports.models import AnnualReport
 from tests.ending import end_transaction
 from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files
-from tests.registry.factories import activity_draft, submitted_activity
+from tests.registry.factories import activity_draft, registered_activity, submitted_activity
 
 
 def group(code, days, total=0):
@@ -48,8 +48,9 @@ def test_a_case_keeps_its_deadline_and_legal_deadlines_within_a_week_are_tasks()
 @pytest.mark.django_db
 def test_other_pages_fetch_the_counts_of_the_home_page_for_one_query(client, django_assert_num_queries):
     department = files.section("収納課")
+    business = registered_activity(department).activity
     for make in (files.draft, files.submitted, files.accepted):
-        make(department=department)
+        make(department=department, activity=business)
     submitted_activity(department)
     url = reverse("menu_counts")
     for role, counts in ((Role.OFFICE, {"proposal_list": 1, "activity_list": 1}), (Role.CLERK, {"proposal_list": 1})):

@@ -108,6 +108,7 @@ NOT_TRIED_HERE = {
     "filing_text", "correct_paper", "carry_correction", "supervision", "add_supervision", "correct_supervision",
     "answer_ending", "edit_end", "comment_on_proposal", "answer_comments", "end_activity_records", "copy_proposal",
     "request_paper", "cancel_paper_request", "supplement_paper", "submit_papers", "record_contract", "find_procedures",
+    "start_registration", "link_activity",
 }  # fmt: skip
 
 

@@ -14,6 +14,7 @@ from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import add_sheet, decided, draft, provider_of, submitted, the_record, token
 from tests.records.test_comments import signed_in, typed_of
+from tests.registry.factories import registered_activity
 from web.steps import current
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
@@ -36,7 +37,8 @@ def editor(record, kind):
 
 
 def test_each_role_has_the_primary_button_in_its_turn():
-    proposal = draft(OUT_OF_PURPOSE)
+    business = registered_activity(number_as_printed="9003-01")
+    proposal = draft(OUT_OF_PURPOSE, department=business.department, activity_number="9003-01")
     people = [own(Role.CLERK, proposal), own(Role.HEAD, proposal), signed_in(person(Role.OFFICE))]
 
     def buttons():

@@ -1,0 +1,5 @@
+"""What the applications above the registry may react to."""
+
+from django.dispatch import Signal
+
+activity_registered = Signal()  # version, actor; sent inside the registration's transaction

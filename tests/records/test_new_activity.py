@@ -1,0 +1,137 @@
+"""A business that is registered after its proposal was written reaches the proposal's sheets."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from history.writing import SYSTEM
+from home import pending, waiting
+from organization.models import Role
+from records.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.services import drafting
+from registry import services
+from registry.models import ActivityVersion
+from tests.organization.factories import person
+from tests.records.factories import LINKAGE_VALUES, USE_VALUES, add_sheet, draft, proposal_in, the_record, token
+from tests.records.test_comments import signed_in, typed_of
+from tests.registry.factories import STARTS, form_data, registered_activity
+from web.steps import current
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+NAME, NUMBER = LINKAGE_VALUES["activity_name"], "9003-77"
+
+
+def button(client, proposal):
+    step = current(client.get(proposal.get_absolute_url()).context["steps"])
+    return step and step.button
+
+
+def start(client, url, proposal, name):
+    assert client.post(url, form_data(name=name, department=proposal.department_id, token=token())).status_code == 303
+    return ActivityVersion.objects.latest("pk")
+
+
+def register(version, number=NUMBER):
+    services.submit_activity(version, actor=SYSTEM)
+    return services.register_activity(version, on=STARTS, number=number, actor=person(Role.OFFICE))
+
+
+def at_home(user):
+    return [group.code for group in waiting.groups(user, timezone.localdate(), pending.actions(user))]
+
+
+def test_a_registration_started_from_the_proposal_is_its_step_and_reaches_the_sheet_in_force():
+    proposal = proposal_in("notified", OUT_OF_PURPOSE, period_to="令和30年3月31日")
+    user = person(Role.CLERK, proposal.department)
+    clerk, office, name = signed_in(user), signed_in(person(Role.OFFICE)), USE_VALUES["activity_name"]
+    assert "手続は完了しています" not in clerk.get(proposal.get_absolute_url()).text
+    assert (at_home(user), button(office, proposal)) == (["unregistered"], None)
+    url = button(clerk, proposal).url
+    assert clerk.get(url).context["form"]["name"].value() == name
+    services.withdraw_activity(start(clerk, url, proposal, name), reason="誤り", actor=SYSTEM)
+    assert at_home(user) == ["unregistered"]
+    version = start(clerk, button(clerk, proposal).url, proposal, name)
+    assert (at_home(user), button(clerk, proposal).label) == (["activity_drafts"], "業務登録を提出")
+    services.submit_activity(version, actor=SYSTEM)
+    assert (button(clerk, proposal), button(office, proposal).label) == (None, "業務登録を審査")
+    office.post(button(office, proposal).url, {"number": NUMBER, "on": "R3.4.1"})
+    record = the_record(proposal)
+    assert (record.activity, record.activity_number) == (version.activity, NUMBER)
+    assert record.history.latest().action == "correct_record"
+    assert "手続は完了しています" in clerk.get(proposal.get_absolute_url()).text
+    assert at_home(user) == []
+
+
+@pytest.mark.both_engines
+def test_only_the_sheets_of_that_name_are_linked_and_an_open_editor_cannot_undo_it():
+    proposal = draft()
+    record, clerk = the_record(proposal), signed_in(person(Role.CLERK, proposal.department))
+    other = add_sheet(proposal, LINKAGE, activity_name="別の業務")
+    editor = reverse("edit_record", args=[LINKAGE, record.pk])
+    typed = typed_of(clerk.get(editor).context["form"])
+    version = register(start(clerk, reverse("start_registration", args=[proposal.pk]), proposal, NAME))
+    assert clerk.post(editor, typed).status_code == 422
+    assert [(one.activity, one.activity_number) for one in proposal.records()] == [
+        (version.activity, NUMBER),
+        (None, other.activity_number),
+    ]
+
+
+@pytest.mark.parametrize("case", ["same name", "renamed", "number typed ahead", "numbered later"])
+def test_anything_less_certain_is_linked_by_one_click(case):
+    proposal = draft(activity_number=NUMBER if case == "number typed ahead" else "")
+    head, url = signed_in(person(Role.HEAD, proposal.department)), reverse("link_activity", args=[proposal.pk])
+    if case == "renamed":
+        version = register(start(head, reverse("start_registration", args=[proposal.pk]), proposal, "別の名称"))
+    elif case == "numbered later":
+        version, record = registered_activity(proposal.department), the_record(proposal)
+        drafting.edit_record(record, values={"activity": version.activity}, lock=record.lock, actor=SYSTEM)
+        version.activity.number = NUMBER
+        version.activity.save_as(SYSTEM, action="register_activity")
+    else:
+        name = NAME if case == "same name" else "別の名称"
+        version = registered_activity(proposal.department, name=name, number_as_printed=NUMBER)
+    before, click = the_record(proposal).lock, button(head, proposal)
+    for wrong in ("", "x", registered_activity(name=NAME).activity_id):
+        answer = head.post(url, {**click.fields, "activity": wrong})
+        assert "関連付けできません" in head.get(answer["Location"]).text
+    assert signed_in(person(Role.CLERK)).post(url, click.fields).status_code in (403, 404)
+    assert the_record(proposal).lock == before
+    head.post(click.url, click.fields)
+    assert (the_record(proposal).activity, the_record(proposal).activity_number) == (version.activity, NUMBER)
+    assert button(head, proposal) is None
+
+
+def test_a_sheet_in_force_is_linked_to_a_namesake_by_the_office_alone():
+    proposal = proposal_in("decided")
+    version = registered_activity(proposal.department, name=NAME)
+    clerk, office = signed_in(person(Role.CLERK, proposal.department)), signed_in(person(Role.OFFICE))
+    click = button(office, proposal)
+    assert button(clerk, proposal).label == "照会で依頼"
+    clerk.post(click.url, click.fields)
+    assert the_record(proposal).activity is None
+    office.post(click.url, click.fields)
+    assert the_record(proposal).activity == version.activity
+
+
+def test_names_left_empty_come_from_the_choice_and_the_numbers_and_typed_ones_stay():
+    proposal = draft(OUT_OF_PURPOSE)
+    clerk = signed_in(person(Role.CLERK, proposal.department))
+    url = reverse("edit_record", args=[OUT_OF_PURPOSE, the_record(proposal).pk])
+    own = registered_activity(proposal.department, name="利用する業務", number_as_printed="9003-01")
+    other = registered_activity(name="保有する業務", number_as_printed="9004-01")
+
+    def saved(**typed):
+        assert clerk.post(url, typed_of(clerk.get(url).context["form"]) | typed).status_code == 303
+        return the_record(proposal)
+
+    empty = dict.fromkeys(("activity_name", "providing_activity_name", "providing_department_name"), "")
+    numbers = {"activity_number": "9003-01", "providing_number": "9004-01"}
+    record = saved(**empty, **numbers, providing_department=other.department_id)
+    assert [getattr(record, name) for name in empty] == [
+        own.name,
+        other.name,
+        other.department.full_name.replace(" ", "　"),
+    ]
+    assert saved(providing_department=own.department_id).providing_department_name.endswith(own.department.name)
+    assert saved(providing_department_name="区立中学校").providing_department_name == "区立中学校"

@@ -6,13 +6,12 @@ from typing import NamedTuple
 from django.db.models import Min
 from django.urls import reverse
 
-from common.text import name_key
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFile, PersonalFileVersion
 from organization import rules
 from organization.models import User
 from records.models import Proposal
-from registry.models import Activity, ActivityStatus, ActivityVersion
+from registry.models import Activity, ActivityVersion
 
 
 class Entry(NamedTuple):
@@ -21,13 +20,6 @@ class Entry(NamedTuple):
     name: str
     state: str
     url: str
-
-
-def activities_named(name: str, proposal: Proposal, user: User) -> list[ActivityVersion]:
-    """The department's businesses of this name, registered or under way."""
-    own = ActivityVersion.objects.latest_of_each().filter(department=proposal.department_id, abolished_on=None)
-    rows = rules.permitted(own.exclude(status=ActivityStatus.WITHDRAWN), user, "view_activityversion")
-    return [row for row in rows.select_related("activity").order_by("pk") if name_key(row.name) == name_key(name)]
 
 
 def activity_entries(versions: Sequence[ActivityVersion]) -> list[Entry]:

@@ -16,7 +16,7 @@ from records import procedure_entries
 from records.kinds import RecordKind
 from records.models import Proposal, RecordVersion
 from records.procedure_entries import Entry
-from records.registrations import start_url
+from records.registrations import Unlinked, start_url
 from records.states import Status
 from registry.models import Activity, ActivityVersion
 
@@ -113,20 +113,21 @@ def further_procedures(plan: Plan, day: date) -> list[Procedure]:
     return [_prefilled(one, plan.department.pk, plan.activity_name, activity) for one in found]
 
 
-def noted_for(proposal: Proposal, records: Sequence[RecordVersion], user: User) -> list[Procedure]:
+def noted_for(
+    proposal: Proposal, records: Sequence[RecordVersion], waiting: Sequence[Unlinked], user: User
+) -> list[Procedure]:
     """What a proposal's page reminds its department of: a business to register, and what the answers called for."""
     if proposal.status in (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED):
         return []
     unregistered = [one for one in records if one.activity_name and not (one.activity_id or one.is_change)]
     asked = [("activity", one) for one in unregistered[:1]]
     asked += [(code, one) for one in records[:1] for code in proposal.further_procedures]
-    names = {one.activity_name for _, one in asked if one.activity_id is None}
-    namesakes = {name: procedure_entries.activities_named(name, proposal, user) for name in names}
-    return [_noted(code, one, [] if one.activity_id else namesakes[one.activity_name], user) for code, one in asked]
+    candidates = {sheet: group.candidates for group in waiting for sheet in group.sheets}
+    return [_noted(code, one, candidates.get(one, []), user) for code, one in asked]
 
 
 def _noted(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion], user: User) -> Procedure:
-    """`namesakes`: the businesses that bear the name on a sheet which is linked to none; of two, neither is taken."""
+    """`namesakes`: the businesses that an unlinked sheet may mean; of two, neither is taken."""
     proposal = record.proposal
     activity = namesakes[0].activity if len(namesakes) == 1 else record.activity
     if code == "activity":

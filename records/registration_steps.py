@@ -8,7 +8,7 @@ from common.municipality import localize
 from organization import rules
 from organization.models import User
 from records.models import Proposal, RecordVersion
-from records.registrations import Unlinked, start_url, unlinked
+from records.registrations import Unlinked, start_url
 from records.services.linking import sheet_key
 from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
 from registry.services import REQUIRED_TO_SUBMIT
@@ -17,9 +17,11 @@ from web.steps import Button, Link, Step
 TITLE = "業務登録"
 
 
-def registration_steps(proposal: Proposal, records: Sequence[RecordVersion], user: User, may: set[str]) -> list[Step]:
+def registration_steps(
+    proposal: Proposal, records: Sequence[RecordVersion], groups: Sequence[Unlinked], user: User, may: set[str]
+) -> list[Step]:
     """One for each business that waits, or for each of its namesakes; `may` is from `open_actions`."""
-    if groups := unlinked(proposal, records, user):
+    if groups:
         return [step for group in groups for step in _steps(proposal, group, user, may)]
     linked = [one for one in records if one.activity_id and one.activity_id == proposal.new_activity_id]
     return [Step(TITLE, done=True, note=f"{one.activity_number} {one.activity_name}".strip()) for one in linked[:1]]

@@ -18,6 +18,7 @@ from records.models import Proposal
 from records.presenting import cards, trail_subjects
 from records.progress import Progress, open_actions
 from records.registration_steps import registration_steps
+from records.registrations import unlinked
 from records.services import copying, drafting
 from records.supervising import earlier_parts
 from records.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
@@ -36,13 +37,14 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     may_edit = "edit_proposal" in rights
     sheets = cards(request.user, records)
     unsaved = buffering.unsaved(request.user, [*records, *papers]) if may_edit else []
-    registrations = registration_steps(proposal, records, request.user, rights)
+    waiting, is_own = unlinked(proposal, records, request.user), _is_own(request.user, proposal)
+    registrations = registration_steps(proposal, records, waiting, request.user, rights)
     context = {
         "proposal": proposal,
         "cards": sheets,
         "papers": papers,
         "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),
-        "further": procedures.noted_for(proposal, records, request.user) if _is_own(request.user, proposal) else [],
+        "further": procedures.noted_for(proposal, records, waiting, request.user) if is_own else [],
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),
         "inquiries": of_file(request.user, proposal, records),
@@ -50,7 +52,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "may_number": "number_proposal" in rights,
         "rights": rights,
         "may_ask": "ask_inquiry" in rights,
-        "may_copy": _is_own(request.user, proposal) and rules.may(request.user, "copy_proposal"),
+        "may_copy": is_own and rules.may(request.user, "copy_proposal"),
     }
     return render(request, "records/proposal.html", context)
 

@@ -46,7 +46,7 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
     optional_notes = (
         PERIOD_NOTES
         | GROUND_NOTES
-        | {"activity_number": NUMBER_NOTE, "providing_department_name": "空欄の場合は、提供する課の名称になります"}
+        | {"activity_number": NUMBER_NOTE, "providing_department_name": "空欄の場合は、選択した課の名称になります"}
     )
     folds = (
         BUSINESS,

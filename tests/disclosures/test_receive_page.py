@@ -71,8 +71,8 @@ def test_what_is_refused_stays_in_the_boxes_and_nowhere_else(office):
     assert not [one for one in Session.objects.all() if PERSON["name"] in str(one.get_decoded())]
 
 
-def test_a_correction_of_the_91st_day_gets_a_box_that_lets_it_in(office):
-    late = format_date(timezone.localdate() - timedelta(days=91))
+def test_a_correction_after_the_90_days_gets_a_box_that_lets_it_in(office):
+    late = format_date(timezone.localdate() - timedelta(days=100))  # the 90th day moves off closed days
     given = typed(office, kind="correction", disclosed_on=late)
     assert "is_late_checked" not in text_of(office.get(reverse(URL)))
     refused = office.post(reverse(URL), given)

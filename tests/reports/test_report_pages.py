@@ -66,7 +66,9 @@ def test_a_paper_that_is_made_before_its_year_is_over_says_so():
         content = office.get(reverse("export_annual_report", args=[of])).content
         return [one.text for one in Document(BytesIO(content)).paragraphs]
 
-    assert paragraphs(year)[1].startswith(f"（{fiscal_year.label(year)}の途中のもの")
+    mark, _title, caution, *_ = paragraphs(year)
+    assert mark == "下書き"
+    assert caution.startswith(f"（{fiscal_year.label(year)}の途中のもの")
     assert "途中のもの" not in "".join(paragraphs(year - 1))
 
 

@@ -104,5 +104,6 @@ def awaits_department(today: date) -> Q:
     under_way = ActivityVersion.objects.filter(status__in=UNDECIDED, activity=OuterRef("new_activity"))
     waits = Q(activity=None, ends_on=None) & (Q(replaces=None) | Q(valid_from__isnull=False))
     waits &= ~Q(status__in=_CLOSED) & ~Q(valid_to__lte=today)
-    sheets = (Exists(kind.model.objects.filter(waits, proposal=OuterRef("pk")).order_by()) for kind in KINDS.values())
-    return Q(status__in=[one for one in FINAL if one not in _CLOSED]) & reduce(or_, sheets) & ~Exists(under_way)
+    # The few unlinked sheets are found once by their index; `Exists` would search them for every proposal.
+    sheets = (Q(pk__in=kind.model.objects.filter(waits).values("proposal")) for kind in KINDS.values())
+    return Q(reduce(or_, sheets), ~Exists(under_way), status__in=[one for one in FINAL if one not in _CLOSED])

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from copy import deepcopy
 from functools import cache, partial
+from itertools import count
 from pathlib import Path
 from typing import TypeVar
 
@@ -24,6 +25,7 @@ from tests.ending import end_transaction
 from tests.kept import digest, kept
 
 Loaded = TypeVar("Loaded")
+_NUMBERS = count(1000)  # pytest sets up automatic fixtures in the order of their names
 NOT_THE_WARDS = {"tests", "docs", "var", "bin", "static"}
 
 
@@ -81,19 +83,24 @@ def standing_ward(name: str, blocker: DjangoDbBlocker) -> Iterator[None]:
         yield
 
 
-def shared(build: Callable[[], Loaded]) -> tuple:
+def shared(build: Callable[[], Loaded], scope: str = "module") -> tuple:
     """Two fixtures for costly rows: one builds them once for the module, the other gives each test its own objects.
 
-    `_rows, business = shared(build)`. Every test of the module finds the rows in the database.
+    `_rows, business = shared(build)`. Every test of the module finds the rows in the database; it may have several.
+    Inside a class, `scope="class"` keeps them from the module's other tests.
     """
+    name = f"_shared_rows_{next(_NUMBERS)}"
 
-    @pytest.fixture(scope="module", autouse=True, name="_shared_rows")
     def rows_of_the_module(django_db_setup, django_db_blocker):
         with standing(build, django_db_blocker) as built:
             yield built
 
-    @pytest.fixture
-    def own_copy(_shared_rows, db):
-        return deepcopy(_shared_rows)
+    def own_copy(request, db):
+        return deepcopy(request.getfixturevalue(name))
 
-    return rows_of_the_module, own_copy
+    # A static method, so that a class can hold them too.
+    unbound = staticmethod if scope == "class" else lambda function: function
+    return (
+        pytest.fixture(unbound(rows_of_the_module), scope=scope, autouse=True, name=name),
+        pytest.fixture(unbound(own_copy)),
+    )

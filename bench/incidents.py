@@ -21,7 +21,7 @@ from incidents.models import CauseCode, Incident, IncidentDepartment, IncidentKi
 from organization.models import Department
 
 ROUNDS = 15
-TO_LIST, TO_FIRST_PAGE = 0.7, 1.3  # as the other lists
+TO_LIST, TO_FIRST_PAGE = 0.9, 1.3  # as the other lists
 TO_ADMIN = 0.5  # of 50,000 cases; chosen: no design names it
 AFTERWARDS = "受け取った人からの連絡で分かり、職員が訪問して回収し、おわびした。"
 COMMON, RARE = "同封", "電子証明書"

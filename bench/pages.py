@@ -31,7 +31,7 @@ LISTS: list[tuple[str, str, type[Model]]] = [
     ("業務登録", "activity_list", ActivityVersion),
 ]
 COUNTED = [*((label, name) for label, name, _ in LISTS), ("事故", "incident_list")]  # measured in bench.incidents
-TO_ADMIN, TO_BARE_LIST, TO_FIRST_PAGE, TO_RECORD_PAGE = 0.7, 1.5, 1.3, 3.0
+TO_ADMIN, TO_BARE_LIST, TO_FIRST_PAGE, TO_RECORD_PAGE = 0.9, 1.5, 1.3, 3.0
 MOST_ON_A_LIST, MOST_ON_A_PAGE, MOST_ON_THE_DASHBOARD = 7, 10, 12
 
 

@@ -45,7 +45,7 @@ BARE_PRINTS = 5
 SHEETS, FEW_SHEETS, BATCH_ROUNDS = 50, 5, 5  # few: where each pair is measured once, in a test
 RECORDS, FEW_RECORDS = 500, 30
 TO_BARE, FIRST_TO_BARE, GLYPHS_TO_BARE, BATCH_TO_BARE = 1.3, 1.5, 0.02, 1.0
-SECOND_TO_FIRST, KEPT_ROUNDS = 0.1, 7
+SECOND_TO_FIRST, LETTER_SECOND_TO_FIRST, KEPT_ROUNDS = 0.1, 0.3, 7  # a letter is logged and decrypted each time
 LETTER_DAY, LETTER_SERIAL = date(2024, 6, 3), 9000
 LETTERS = {"発出した通知書": OutcomeKind.ABSENT, "発出した部分開示決定通知書": OutcomeKind.PARTIAL}
 RECORDS_TO_BARE = 0.9  # printing.md §8: one process, in chunks of 25
@@ -72,15 +72,15 @@ def kept_lines(ward: BenchWard) -> Iterator[Line]:
     """A download of an issued paper from its kept PDF, against the download that has to print and keep it."""
     table = YearlyTable.objects.exclude(issued_on=None).earliest("pk")
     url = reverse("print_incident_year", args=[table.fiscal_year])
-    yield _kept_line("公表した年度の表", ward, url, sheet=yearly_table.CODE, row=table.pk)
+    yield _kept_line("公表した年度の表", ward, url, SECOND_TO_FIRST, sheet=yearly_table.CODE, row=table.pk)
     # The shortest letter, and the one that is issued most often.
     for serial, (name, outcome) in enumerate(LETTERS.items(), LETTER_SERIAL):
         letter = _issued_letter(outcome, serial)
         url = reverse("print_letter", args=[letter.case_id, letter.pk])
-        yield _kept_line(name, ward, url, sheet=LETTER, row=letter.pk, key=letter.case.key)
+        yield _kept_line(name, ward, url, LETTER_SECOND_TO_FIRST, sheet=LETTER, row=letter.pk, key=letter.case.key)
 
 
-def _kept_line(name: str, ward: BenchWard, url: str, **owed: Any) -> Line:
+def _kept_line(name: str, ward: BenchWard, url: str, target: float, **owed: Any) -> Line:
     """As a rule the PDF is made with the issue; here each round owes it anew, as after a store that was away."""
     download = partial(Visitor(ward.office).get, url)
     first, second = [], []
@@ -88,7 +88,7 @@ def _kept_line(name: str, ward: BenchWard, url: str, **owed: Any) -> Line:
         KeptPaper(title=name, **owed).save_as(SYSTEM, action=issued.ACTION)
         first.append(milliseconds(download))
         second.append(milliseconds(download))
-    return line(f"{name}：2回目の取得／1回目", second[1:], first[1:], target=SECOND_TO_FIRST)
+    return line(f"{name}：2回目の取得／1回目", second[1:], first[1:], target=target)
 
 
 def _issued_letter(kind: OutcomeKind, serial: int) -> Letter:

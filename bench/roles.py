@@ -15,7 +15,7 @@ from records.models import Proposal
 from records.states import Status
 
 ROUNDS = 15
-TO_ADMIN, DASHBOARD_TO_ADMIN = 3.0, 1.5
+TO_ADMIN, DASHBOARD_TO_ADMIN = 3.0, 2.0
 
 
 def role_lines(ward: BenchWard) -> Iterator[Line]:

@@ -16,7 +16,6 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from common import municipality
-from common.compiled import CompiledQuery
 from files import purposes, sealing, services
 from files.errors import ContentChanged
 from files.kinds import MEGABYTE, FileType
@@ -142,13 +141,7 @@ def _serve(code: str, numbers_unkept: bool, row: Any, allow_missing: bool) -> by
 
 
 def _last(code: str, pk: int) -> KeptPaper | None:
-    paper: KeptPaper | None = _newest.first(code, pk)
-    return paper
-
-
-@CompiledQuery
-def _newest(code: str, pk: int) -> QuerySet[KeptPaper]:
-    return KeptPaper.objects.filter(sheet=code, row=pk).select_related("file", "key").order_by("-pk")[:1]
+    return KeptPaper.objects.filter(sheet=code, row=pk).select_related("file", "key").order_by("-pk").first()
 
 
 def _print_owed(paper: KeptPaper) -> None:

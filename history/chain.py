@@ -16,7 +16,6 @@ from django.db import connection, models
 from django.db.backends.base.base import BaseDatabaseWrapper
 
 from common.batches import batched
-from common.compiled import CompiledQuery
 from common.wareki import PartialDate
 from history import keys, signing
 from history.links import Link
@@ -90,19 +89,16 @@ def _contents(unlinked: Mapping[Any, Collection[int]]) -> Iterator[tuple[str, in
 def contents_of(model: Any, rows: Sequence[int]) -> Iterator[tuple[int, str]]:
     """The key and the canonical form of these history rows, in the order of their keys."""
     names = _names(model)
-    # Most transactions write one row of a table.
-    found = _one_row(model)(rows[0]) if len(rows) == 1 else _values(model).filter(pk__in=rows).iterator(_BATCH)
-    for key, *values in found:
+    found = _values(model).filter(pk__in=rows)
+    # On PostgreSQL an iterator takes a server-side cursor, and most transactions write one row of a table.
+    for key, *values in found if len(rows) == 1 else found.iterator(_BATCH):
         yield key, content_of(model._meta.db_table, key, dict(zip(names, values, strict=True)))
 
 
-def _values(model: Any) -> Any:
-    return models.QuerySet(model).order_by("pk").values_list("pk", *_names(model))
-
-
 @cache
-def _one_row(model: Any) -> CompiledQuery:
-    return CompiledQuery(lambda pk: _values(model).filter(pk=pk))
+def _values(model: Any) -> Any:
+    """Never evaluated itself: resolving the names of all columns costs more than fetching a row."""
+    return models.QuerySet(model).order_by("pk").values_list("pk", *_names(model))
 
 
 def content_of(table: str, row: int, values: Mapping[str, Any]) -> str:

@@ -12,7 +12,6 @@ from typing import Any, Generic, NamedTuple, TypeVar
 from django.db import connection
 from django.db.models import QuerySet
 
-from common.compiled import CompiledQuery
 from history import chain
 from history.links import Link
 
@@ -67,7 +66,7 @@ class Memo(Generic[T]):
 
 def _advanced(kept: _Kept | None) -> tuple[_Kept | None, _Position | None]:
     """`kept` unless one of its tables has changed since, and the end of the trail."""
-    newer = _links_from(kept.position.sequence) if kept and kept.position else []
+    newer = _links().filter(sequence__gte=kept.position.sequence)[:_MOST_LINKS] if kept and kept.position else []
     since = [_Position(*row) for row in newer or _links()[:1]]
     # The oldest is another one after too many changes, or where a backup was restored.
     if kept and since[-1:] == [kept.position] and not any(link.table in kept.tables for link in since[:-1]):
@@ -77,11 +76,6 @@ def _advanced(kept: _Kept | None) -> tuple[_Kept | None, _Position | None]:
 
 def _links() -> QuerySet:
     return Link.objects.order_by("-sequence").values_list(*_Position._fields)
-
-
-@CompiledQuery
-def _links_from(sequence: int) -> QuerySet:
-    return _links().filter(sequence__gte=sequence)[:_MOST_LINKS]
 
 
 def _computed(compute: Callable[[], Any], last: _Position | None) -> _Kept:

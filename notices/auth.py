@@ -7,9 +7,8 @@ a list that nobody keeps filters of.
 from typing import Any
 
 from django.contrib.auth.backends import ModelBackend
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, OuterRef, Q
 
-from common.compiled import CompiledQuery
 from organization.models import SavedList, User
 
 
@@ -18,12 +17,7 @@ class NoticeBackend(ModelBackend):
 
     def get_user(self, user_id: Any) -> User | None:
         """The active user of a session."""
-        user = _users.first(user_id)
+        unread = Count("notices", filter=Q(notices__read_at__isnull=True))
+        kept = Exists(SavedList.objects.filter(user=OuterRef("pk")))
+        user = User.objects.annotate(unread_notices=unread, has_saved_lists=kept).filter(pk=user_id).first()
         return user if user is not None and self.user_can_authenticate(user) else None
-
-
-@CompiledQuery
-def _users(pk: Any) -> QuerySet:
-    unread = Count("notices", filter=Q(notices__read_at__isnull=True))
-    kept = Exists(SavedList.objects.filter(user=OuterRef("pk")))
-    return User.objects.annotate(unread_notices=unread, has_saved_lists=kept).filter(pk=pk)

@@ -7,7 +7,6 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import QueryDict
 
-from common.compiled import CompiledQuery
 from common.text import row_number
 from common.views import url_with
 from organization.models import Department, DepartmentKind
@@ -41,17 +40,12 @@ def standing(kind: RecordKind, state: str, day: date) -> QuerySet:
 def departments(asked: QueryDict, day: date) -> list[tuple[str, str]]:
     """所管課 to choose from, each after its 部: those of `day`, and the former ones where the list goes back."""
     chosen = row_number(asked.get("holder", "")) or 0
-    every = _holders() if asked.get("state") in STATES else _holders_on(day, chosen)
+    every = _holders() if asked.get("state") in STATES else _holders().as_of(day) | _holders().filter(pk=chosen)
     return sorted(((str(one.pk), one.full_name) for one in every), key=lambda option: option[1])
 
 
 def _holders() -> QuerySet:
     return Department.objects.exclude(kind=DepartmentKind.ORGAN).select_related("parent")
-
-
-@CompiledQuery
-def _holders_on(day: date, chosen: int) -> QuerySet:
-    return _holders().as_of(day) | _holders().filter(pk=chosen)
 
 
 def narrowed(rows: QuerySet, asked: QueryDict, day: date) -> tuple[QuerySet, dict[str, Any]]:

@@ -11,8 +11,6 @@ from django.contrib.auth import SESSION_KEY
 from django.contrib.sessions.backends.db import SessionStore as DatabaseStore
 from django.utils import timezone
 
-from common.compiled import CompiledQuery
-
 
 def row_key(session_key: str) -> str:
     """Under which key the table holds the session of this cookie: 160 bits, as many as the cookie has."""
@@ -46,12 +44,7 @@ class SessionStore(DatabaseStore):
             super().delete(row_key(ended))
 
     def _get_session_from_db(self) -> Any:
-        row = _unexpired.first(row_key(self.session_key), timezone.now())
+        row = self.model.objects.filter(session_key=row_key(self.session_key), expire_date__gt=timezone.now()).first()
         if row is None:
             self._session_key = None
         return row
-
-
-@CompiledQuery
-def _unexpired(key: Any, now: Any) -> Any:
-    return SessionStore.get_model_class().objects.filter(session_key=key, expire_date__gt=now)

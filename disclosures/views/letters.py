@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -10,7 +9,6 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common.compiled import CompiledQuery
 from disclosures.forms.letters import DraftLetterForm, IssueLetterForm, LetterForm
 from disclosures.holders import is_outside_the_act
 from disclosures.letters import cautions
@@ -123,17 +121,12 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
 @require_GET
 def print_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等の印刷: word for word as it stands, or as it went out."""
-    letter = _with_key.first(pk, number)
+    # Without the other joins of `_find`: a kept PDF needs none of them.
+    letter = Letter.objects.filter(case=pk, pk=number).select_related("case__key").first()
     if letter is None or not rules.may_on(request.user, "view_disclosurerequest", letter.case):
         raise Http404
     admit(request, "print_letter", letter.case)
     return _print(request, letter, LETTER, "印刷")
-
-
-@CompiledQuery
-def _with_key(case: int, pk: int) -> QuerySet[Letter]:
-    """Without the other joins of `_find`: a kept PDF needs none of them."""
-    return Letter.objects.filter(case=case, pk=pk).select_related("case__key")
 
 
 @confidential

@@ -12,7 +12,6 @@ from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from common import municipality
-from common.compiled import CompiledQuery
 from history.models import TrackedModel, TrackedQuerySet, TrackedWrites, trail
 from history.writing import ActorText
 from organization.models.departments import Department, Succession, each_with_predecessors
@@ -98,7 +97,7 @@ class User(AbstractBaseUser, TrackedWrites):
         """
         if self.pk is None or not self.is_active:
             return []
-        found = _charges_of(self.pk, timezone.localdate())
+        found = list(_charges_of(self.pk, timezone.localdate()))
         for charge in found:
             charge.user = self
         if found:
@@ -225,7 +224,6 @@ class Assignment(TrackedModel):
         return f"{label}（{self.stands_in_for.name}の代理）" if self.stands_in_for else label
 
 
-@CompiledQuery
 def _charges_of(user: int, day: date) -> AssignmentQuerySet:
     took_over = Succession.objects.filter(after=OuterRef("department"), on__lte=day)
     handed_over = HandOver.objects.filter(after=OuterRef("user"), on__lte=day)

@@ -56,15 +56,18 @@ def _from_sqlite(table: str, columns: list[str]) -> list[tuple]:
 
 
 def _into_sqlite(rows: Rows) -> None:
-    refusing = triggers.drop(connection)  # what stood there before has a history too
-    with connection.cursor() as cursor:
-        for table, (columns, found) in rows.tables.items():
-            cursor.execute(f'DELETE FROM "{table}"')
-            places = f"({', '.join(['%s'] * len(columns))})"
-            for some in batched(found, 200):  # the index of words is written out after every statement
-                statement = f'INSERT INTO "{table}" ({", ".join(columns)}) VALUES {", ".join([places] * len(some))}'
-                cursor.execute(statement, [value for row in some for value in row])
-    triggers.install(connection, refusing)
+    driver = connection.connection  # Django's cursor would search each of these long queries for placeholders
+    used = [table for table in rows.tables if driver.execute(f'SELECT 1 FROM "{table}"').fetchone()]
+    refusing = triggers.drop(connection) if used else ()  # what stood there before has a history too
+    for table in used:
+        driver.execute(f'DELETE FROM "{table}"')
+    for table, (columns, found) in rows.tables.items():
+        places = f"({', '.join('?' * len(columns))})"
+        for some in batched(found, 200):  # the index of words is written out after every statement
+            statement = f'INSERT INTO "{table}" ({", ".join(columns)}) VALUES {", ".join([places] * len(some))}'
+            driver.execute(statement, [value for row in some for value in row])
+    if refusing:
+        triggers.install(connection, refusing)
 
 
 def _from_postgresql(table: str, columns: list[str]) -> bytes:

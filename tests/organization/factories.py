@@ -18,7 +18,19 @@ class TrackedFactory(factory.django.DjangoModelFactory):
     def _create(cls, model_class: Any, *args: Any, **kwargs: Any) -> Any:
         row = model_class(*args, **kwargs)
         row.full_clean()
-        return row.save_as(SYSTEM, action="edit_organization", reason="試験のため")
+        return _saved(row)
+
+
+class _Unvalidated:
+    """For the units above a department, which nearly every test has several of and none looks at."""
+
+    @classmethod
+    def _create(cls, model_class: Any, *args: Any, **kwargs: Any) -> Any:
+        return _saved(model_class(*args, **kwargs))
+
+
+def _saved(row: Any) -> Any:
+    return row.save_as(SYSTEM, action="edit_organization", reason="試験のため")
 
 
 class OrganFactory(TrackedFactory):
@@ -31,6 +43,10 @@ class OrganFactory(TrackedFactory):
     name = "区長"
 
 
+class _ParentOrgan(_Unvalidated, OrganFactory):
+    pass
+
+
 class DivisionFactory(TrackedFactory):
     """部."""
 
@@ -39,7 +55,11 @@ class DivisionFactory(TrackedFactory):
 
     kind = DepartmentKind.DIVISION
     name = "区民部"
-    parent = factory.SubFactory(OrganFactory)
+    parent = factory.SubFactory(_ParentOrgan)
+
+
+class _ParentDivision(_Unvalidated, DivisionFactory):
+    pass
 
 
 class DepartmentFactory(TrackedFactory):
@@ -50,7 +70,7 @@ class DepartmentFactory(TrackedFactory):
 
     kind = DepartmentKind.SECTION
     name = "収納課"
-    parent = factory.SubFactory(DivisionFactory)
+    parent = factory.SubFactory(_ParentDivision)
     head_title = factory.LazyAttribute(lambda row: f"{row.name}長")
 
 
@@ -78,6 +98,7 @@ class AssignmentFactory(TrackedFactory):
 
 def person(role: Role, department: Department | None = None, name: str = "") -> User:
     """A user with one charge, today and always."""
-    user = UserFactory(name=name) if name else UserFactory()
-    AssignmentFactory(user=user, department=department or DepartmentFactory(name="別の課"), role=role)
+    user = _saved(UserFactory.build(name=name) if name else UserFactory.build())
+    department = department or _saved(DepartmentFactory.build(name="別の課", parent=_ParentDivision()))
+    _saved(Assignment(user=user, department=department, role=role))
     return user

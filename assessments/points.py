@@ -46,10 +46,6 @@ class Point:
     # Of a step: by when its round must be published.
     publish_by: date | None = None
 
-    def days_left(self, day: date) -> int | None:
-        """Days from `day` to the last one."""
-        return (self.last - day).days if self.last else None
-
     def urgency(self, day: date) -> tuple[int, date]:
         """What sorts the points of a day: overdue, due without a day, due later."""
         if self.last is None:

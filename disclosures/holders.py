@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from django.utils.functional import cached_property
 
 from common.regime import Body, Regime
+from disclosures import related_rows
 from disclosures.models import Appeal, DisclosureRequest, Document, Outcome, OutcomeKind, Referral
 from organization.models import Department
 
@@ -21,11 +22,11 @@ class Holders:
     @cached_property
     def _referrals(self) -> dict[int, Referral]:
         """Revoked ones too: their documents stay with the request."""
-        return {row.pk: row for row in self.case.referrals.select_related("department__parent__parent__parent")}
+        return {row.pk: row for row in related_rows.every(self.case, "referrals")}
 
     @cached_property
     def _documents(self) -> list[Document]:
-        return list(self.case.documents.standing())
+        return related_rows.standing(self.case, "documents")
 
     def organ_of(self, department: Department) -> Department:
         """Its 実施機関. Rows of the chart that write under one name, as 区長 and 区長部局 do, count as one."""

@@ -78,7 +78,7 @@ def _preparation(meeting: Meeting, today: date) -> dict:
         "items": len(lines),
         "consultations": sum(line.item.block.kind == BlockKind.CONSULTATION for line in lines),
         "with_paper": with_paper,
-        "days_for_papers": (meeting.papers_due_on - today).days if papers_wait else None,
+        "papers_wait": papers_wait,
         "answers": [(answer.label, answers[answer]) for answer in Answer if answers[answer]],
         "missing": len(readiness.remarks(meeting, parts)),
     }

@@ -8,6 +8,7 @@ from common.municipality import localize
 from organization import rules
 from organization.models import Role, User
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from reports.models import AnnualReport
 from web.routes import url_of
 
 _INTENTIONS = [
@@ -29,14 +30,16 @@ class Shortcut:
     css: str = "btn-n"
 
 
-def buttons(user: User, today: date, pending: set[str]) -> list[Shortcut]:
+def buttons(user: User, today: date) -> list[Shortcut]:
     """Of a person with several roles only the last main button is the primary one."""
-    report = f"{url_of('annual_report')}?year={fiscal_year.of(today) - 1}"
+    year = fiscal_year.of(today) - 1
+    report, issued = f"{url_of('annual_report')}?year={year}", AnnualReport.objects.exclude(issued_on=None)
+    owes_report = rules.may(user, "issue_annual_report") and not issued.filter(fiscal_year=year).exists()
     audits, administers = rules.may(user, "change_list"), rules.may(user, "edit_organization")
     others = [
         (audits, Shortcut("履歴の検証", url_of("trail_check_list"), "shield")),
         (administers, Shortcut("マスタ管理", url_of("master_list"), "db")),
-        ("issue_annual_report" in pending, Shortcut("運用状況を作成", report, "chart")),
+        (owes_report, Shortcut("運用状況を作成", report, "chart")),
         (rules.may(user, "report_incident"), Shortcut("事故を報告", url_of("report_incident"), "alert", css="btn-d")),
     ]
     main = [

@@ -8,38 +8,39 @@ from django.views.decorators.http import require_GET
 
 from common.fields import PartialDateFormField
 from common.wareki import PartialDate, Precision, era_of, readings_without_era
-from home import administration, first_steps, in_force, pending, shortcuts, tasks, waiting
+from home import administration, arrivals, dashboard, first_steps, newest, shortcuts
 from organization import rules
 from organization.models import Role
+from web.menu_counts import remember
+from web.tasks import Place, queries
 
 
 def home(request: HttpRequest) -> HttpResponse:
     """ホーム: what waits for this person, and the ways to start, by role."""
     user = request.user
-    has_tasks, today = waiting.has_tasks(user), timezone.localdate()
-    found = pending.actions(user)
-    groups, ending = tasks.groups(user, today, found), in_force.ending(user, today)
-    answers_endings = tasks.answers_endings(user)
-    to_do = [*filter(tasks.is_task, groups), *([ending] if ending and answers_endings else [])]
-    lacks_meeting = Role.SECRETARIAT in user.roles_today and all(group.code != "meetings" for group in groups)
-    request.waiting = tasks.by_list(to_do)  # for the menu
+    has_tasks, today = bool(user.roles_today & {Role.CLERK, Role.HEAD, Role.OFFICE}), timezone.localdate()
+    sources = queries.offered(user, today)
+    found = queries.find(sources)
+    groups = dashboard.groups(found, arrivals.note_visit(request, found) if sources else {})
+    empty = [source for source in sources if source.when_empty and all(one.source is not source for one in found)]
+    remember(request, queries.counts(found))
     context = {
-        "buttons": shortcuts.buttons(user, today, found),
+        "buttons": shortcuts.buttons(user, today),
         "tiles": shortcuts.tiles(user),
-        "groups": [group for group in groups if not group.is_clock],
-        "to_do": tasks.table([tasks.pressing(group) if group.is_clock else group for group in to_do], room=7),
-        "under_way": tasks.table([group for group in groups if not tasks.is_task(group)], room=4),
-        "clocks": [group for group in groups if group.is_clock],
+        "groups": [group for group in groups if group.source.place is Place.TABLE],
+        "to_do": dashboard.to_do(groups),
+        "under_way": dashboard.under_way(groups),
+        "clocks": [group for group in groups if group.source.place is Place.CLOCK],
+        "watched": [group for group in groups if group.source.place is Place.FOLDED],
+        "empty": empty,
         # Only where nothing waits: a ward that works needs no guide, and no statement for it.
         "first_steps": 0 if groups else first_steps.left_for(user),
         "has_tasks": has_tasks,
         "administration": administration.figures(user, today),
-        "lacks_meeting": lacks_meeting,
-        "ending": ending,
-        "watches_endings": not answers_endings,
-        "newest": [] if has_tasks else in_force.newest(user, today),
+        "newest": [] if has_tasks else newest.records(user, today),
         "may_see_year": rules.may(user, "year_so_far"),
-        "may_see_meeting": rules.may(user, "next_meeting") and not lacks_meeting,
+        # Where no meeting is ahead, the secretariat has read that already.
+        "may_see_meeting": rules.may(user, "next_meeting") and all(one.counted_in != "meeting_list" for one in empty),
         "may_search_changes": rules.may(user, "change_list"),
     }
     return render(request, "home/home.html", context)
@@ -47,8 +48,11 @@ def home(request: HttpRequest) -> HttpResponse:
 
 @require_GET
 def menu_counts(request: HttpRequest) -> HttpResponse:
-    """The numbers of the menu, by list, for every page but the dashboard (static/js/counts.js)."""
-    return JsonResponse(tasks.counts(request.user, timezone.localdate()))
+    """The numbers of the menu, by list, for a page that has no recent ones (static/js/counts.js)."""
+    sources = queries.offered(request.user, timezone.localdate())
+    counts = queries.counts(queries.find(source for source in sources if source.counted_in))
+    remember(request, counts)
+    return JsonResponse(counts)
 
 
 def date_echo(request: HttpRequest) -> HttpResponse:

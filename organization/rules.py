@@ -28,6 +28,7 @@ __all__ = [
     "find",
     "is_refused_by_state",
     "may",
+    "may_in_state",
     "may_on",
     "may_on_all",
     "permitted",
@@ -79,6 +80,12 @@ def may_on_all(user: User, action: str) -> bool:
     """Whether `permitted` would leave every row."""
     grants = [RULES[action].grants[Role(charge.role)] for charge in charges(user, action)]
     return any(grant.scope is Scope.WARD and grant.states is ANY for grant in grants)
+
+
+def may_in_state(user: User, action: str, state: str) -> bool:
+    """Whether `permitted` would leave every row that is in `state`; no query."""
+    grants = [RULES[action].grants[Role(charge.role)] for charge in charges(user, action)]
+    return any(grant.scope is Scope.WARD and (grant.states is ANY or state in grant.states) for grant in grants)
 
 
 def may_on(actor: Actor, action: str, row: Model) -> bool:

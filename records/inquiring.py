@@ -8,7 +8,6 @@ from organization import rules
 from organization.models import User
 from records.models import Inquiry, InquiryEntry, InquiryState, Proposal, RecordVersion
 from records.models.about import COLUMNS
-from records.states import Status
 
 
 def questions(rows: QuerySet) -> QuerySet:
@@ -31,9 +30,3 @@ def of_file(user: User, proposal: Proposal, records: Iterable[RecordVersion]) ->
             if record := at_hand.get((name, getattr(inquiry, f"{name}_id"))):
                 setattr(inquiry, name, record)
     return found
-
-
-def waiting_for(user: User) -> QuerySet:
-    """照会への回答待ち: what `user` is asked, the oldest first; nothing of files that were withdrawn."""
-    rows = rules.permitted(Inquiry.objects.all(), user, "answer_inquiry")
-    return questions(rows.exclude(proposal__status=Status.WITHDRAWN)).order_by("pk")

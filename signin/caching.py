@@ -1,7 +1,7 @@
-"""The setting CACHES, "default": what every host must know for some minutes, in the database that they share.
+"""The setting CACHES, "default": what every host must know for a while, in the database that they share.
 
-Which codes were used just now, how many were wrong. Django's own cache in the database would keep pickled objects:
-whoever can write to the database could then run programs on the hosts.
+Which codes were used just now, how many were wrong, which tasks a user has seen. Django's own cache in the database
+would keep pickled objects: whoever can write to the database could then run programs on the hosts.
 """
 
 from datetime import UTC, datetime
@@ -29,7 +29,10 @@ class SharedCache(BaseCache):
 
     def set(self, key: str, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> None:
         """Keep the value, in place of an earlier one."""
-        SharedNote(key=self._key(key, version), value=value, ends_at=self._end(timeout)).save()
+        note = SharedNote(key=self._key(key, version), value=value, ends_at=self._end(timeout))
+        SharedNote.objects.bulk_create(
+            [note], update_conflicts=True, update_fields=["value", "ends_at"], unique_fields=["key"]
+        )
 
     def add(self, key: str, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
         """Keep the value unless there is one; of several who try at once, one is told True."""

@@ -13,6 +13,7 @@ from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
 from common import exporting
+from common.countdown import Countdown
 from common.templatetags.ui import due, moment_text, state_chip
 from common.templatetags.wording import grouped, wareki_dense
 from common.wareki import PartialDate
@@ -94,16 +95,14 @@ def words_column(label: str, words: Callable[[Any], list[str]]) -> Column:
     return Column(label, lambda row: " ".join(words(row)), html=html)
 
 
-def days_left_column(label: str, days: Callable[[Any], int | None]) -> Column:
+def days_left_column(label: str, deadline: Callable[[Any], date | None], today: date) -> Column:
     """「あと5日」 or 「3日超過」; empty where nothing is due."""
 
     def text(row: Any) -> str:
-        left = days(row)
-        return "" if left is None else f"あと{left}日" if left >= 0 else f"{-left}日超過"
+        return str(Countdown.to(day, today)) if (day := deadline(row)) else ""
 
     def html(row: Any) -> SafeString:
-        left = days(row)
-        return SafeString() if left is None else render_to_string("ui/_due.html", due(left))
+        return render_to_string("ui/_due.html", due(day, today)) if (day := deadline(row)) else SafeString()
 
     return Column(label, text, "nowrap", html=html)
 

@@ -10,6 +10,7 @@ from django.utils.functional import SimpleLazyObject
 
 from organization import rules, saved_lists
 from organization.permissions import PUBLISHED
+from web import menu_counts
 from web.menu import PAGES, Entry, current_page, menu_of
 from web.routes import url_of
 
@@ -23,7 +24,7 @@ class Item:
     url: str
     icon: str
     current: bool
-    count: int | None = None  # of what waits there, on a page that has counted it (`request.waiting`)
+    count: int | None = None  # of what waits there, where that is known (`web.menu_counts`)
     pages: str = ""  # the lists whose counts it shows, separated by spaces
 
 
@@ -77,16 +78,17 @@ def _shell(request: HttpRequest) -> Shell:
     actor = request.user.acting_as()
     who = Who(actor.name, actor.department, actor.role)
     may_search = rules.may(request.user, "search")
-    nav, tabs = _navigation(request)
-    counts_url = "" if hasattr(request, "waiting") else url_of("menu_counts")
+    counts = menu_counts.known(request)
+    nav, tabs = _navigation(request, counts or {})
+    counts_url = url_of("menu_counts") if counts is None else ""
     return Shell(timezone.localdate(), who, nav, may_search, connection.is_read_only, tabs, counts_url)
 
 
-def _navigation(request: HttpRequest) -> tuple[tuple[Section, ...], tuple[Item, ...]]:
+def _navigation(request: HttpRequest, waiting: dict[str, int]) -> tuple[tuple[Section, ...], tuple[Item, ...]]:
     """The menu, and the tabs of its current entry. Only the lists themselves have tabs: a case has its own."""
     menu = menu_of(frozenset(request.user.roles_today))
     route = request.resolver_match.url_name or "" if request.resolver_match else ""
-    current, waiting = current_page(menu, route), getattr(request, "waiting", {})
+    current = current_page(menu, route)
 
     def item(entry: Entry) -> Item:
         pages = entry.pages

@@ -63,5 +63,5 @@ class AssessedWorkListView(ListView):
                 "要対応事項", lambda row: row.points[0].words if row.points else "なし", export_label="つぎに行うこと"
             ),
             Column("期限", lambda row: row.points[0].last if row.points else None, "nowrap"),
-            days_left_column("残り", lambda row: row.points[0].days_left(self.day) if row.points else None),
+            days_left_column("残り", lambda row: row.points[0].last if row.points else None, self.day),
         ]

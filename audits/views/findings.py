@@ -5,7 +5,6 @@ from typing import Any
 from django.db.models import F, Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from audits.forms.findings import EditFindingForm, FindingForm, ImprovementForm, MoveFindingDueForm
@@ -60,8 +59,8 @@ def view_auditfinding(request: HttpRequest, pk: int) -> HttpResponse:
     may = rules.allowed(request.user, _ACTIONS, finding)
     settled = finding.audit.status == AuditStatus.SETTLED
     may -= {"edit_finding"} if settled else {"report_improvement"}
-    days_left = (finding.due_on - timezone.localdate()).days if finding.due_on and finding.status == "open" else None
-    return render(request, "audits/finding.html", {"finding": finding, "may": may, "days_left": days_left})
+    due_on = finding.due_on if finding.status == "open" else None
+    return render(request, "audits/finding.html", {"finding": finding, "may": may, "due_on": due_on})
 
 
 class AddFindingView(AuditFormView):

@@ -13,6 +13,7 @@ from django.utils.safestring import SafeString
 
 from common import wareki
 from common.choosing import Choice
+from common.countdown import Countdown
 
 register = template.Library()
 
@@ -108,15 +109,17 @@ def crumbs(*steps: str) -> dict[str, Any]:
 
 
 @register.inclusion_tag("ui/_due.html")
-def due(days: int) -> dict[str, Any]:
-    """`{% due 5 %}`: days left; red at 2 days or less and when late (negative), yellow from 3 to 7, grey after that."""
-    if days <= 2:
-        look = "due-3"
-    elif days <= 7:
-        look = "due-7"
-    else:
-        look = ""
-    return {"days": abs(days), "late": days < 0, "look": look, "icon": "alert" if days <= 2 else "clock"}
+def due(end: date | Countdown | int, today: date | None = None) -> dict[str, Any]:
+    """`{% due deadline %}`: the days left until a deadline, from today unless another day is given.
+
+    A number is the days until an event, which takes place also on a closed day. Red at 2 days or less and when late,
+    yellow from 3 to 7, grey after that.
+    """
+    if isinstance(end, date):
+        end = Countdown.to(end, today or timezone.localdate())
+    left = Countdown(end) if isinstance(end, int) else end
+    look = "due-3" if left.days <= 2 else "due-7" if left.days <= 7 else ""
+    return {"left": left, "days": abs(left.days), "look": look, "icon": "alert" if left.days <= 2 else "clock"}
 
 
 @register.inclusion_tag("ui/_note.html")

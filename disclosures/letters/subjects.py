@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common.regime import Regime
 from common.wareki import format_date
-from disclosures import appeal_rules
+from disclosures import appeal_rules, related_rows
 from disclosures.holders import Holders, Organ
 from disclosures.letters.drafting import OWN, RECIPIENT, decision_code
 from disclosures.models import (
@@ -81,8 +81,17 @@ class Subject:
 
 def subjects_of(case: DisclosureRequest) -> list[Subject]:
     """What one can write about a request as it stands, in the order of its course; once for each 実施機関."""
+    return _by_writer(case, [*_on_the_way(case), *_decided(case), *_complaints(case), *_corrected(case), *_own()])
+
+
+def course_subjects(case: DisclosureRequest) -> list[Subject]:
+    """Those of them that are steps of the request."""
+    return _by_writer(case, [*_on_the_way(case), *_decided(case), *_complaints(case)])
+
+
+def _by_writer(case: DisclosureRequest, subjects: Sequence[Subject]) -> list[Subject]:
     holders, found = Holders(case), []
-    for subject in (*_on_the_way(case), *_decided(case), *_complaints(case), *_corrected(case), *_own()):
+    for subject in subjects:
         organs = _writers(subject, holders)
         found += [replace(subject, organ=organ, is_one_of_several=len(organs) > 1) for organ in organs]
     return found
@@ -97,21 +106,22 @@ def _writers(subject: Subject, holders: Holders) -> Sequence[Organ]:
 
 
 def _on_the_way(case: DisclosureRequest) -> Iterator[Subject]:
-    for correction in case.corrections.standing():
+    for correction in related_rows.standing(case, "corrections"):
         words = f"{format_date(correction.asked_on)}に求めた補正"
         yield Subject(LetterKind.CORRECTION, words, correction=correction)
     if case.extended_on is not None:
         yield Subject(LetterKind.EXTENSION)
     if case.mass_notified_on is not None:
         yield Subject(LetterKind.MASS)
-    for number, party in enumerate(case.third_parties.standing(), 1):
+    for number, party in enumerate(related_rows.standing(case, "third_parties"), 1):
         words = f"第三者{number}、{format_date(party.asked_on)}照会"
         yield Subject(LetterKind.THIRD_PARTY, words, third_party=party)
 
 
 def _decided(case: DisclosureRequest) -> Iterator[Subject]:
-    heard = list(case.third_parties.standing().select_related("document"))
-    for outcome in case.outcomes.standing().exclude(kind=OutcomeKind.WITHDRAWN):
+    heard = related_rows.standing(case, "third_parties")
+    decisions = [row for row in related_rows.standing(case, "outcomes") if row.kind != OutcomeKind.WITHDRAWN]
+    for outcome in decisions:
         decided = f"{format_date(outcome.decided_on)}決定"
         yield Subject(LetterKind.DECISION, f"{words_of(outcome)}、{decided}", outcome=outcome)
         if outcome.kind == OutcomeKind.TRANSFERRED:
@@ -123,7 +133,7 @@ def _decided(case: DisclosureRequest) -> Iterator[Subject]:
 
 
 def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
-    for number, appeal in enumerate(case.appeals.standing().select_related("outcome"), 1):
+    for number, appeal in enumerate(related_rows.standing(case, "appeals"), 1):
         words = f"{number}件目、{format_date(appeal.filed_on)}の審査請求"
         yield Subject(LetterKind.CONSULTATION, words, outcome=appeal.outcome, appeal=appeal)
         for place, party in enumerate(appeal_rules.parties_of(appeal), 1):

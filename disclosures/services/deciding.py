@@ -10,6 +10,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from common.wareki import format_date
+from disclosures import related_rows
 from disclosures.holders import Holders, Organ
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, SpecialBasis, Unheard
 from disclosures.outcomes import ACCEPTING, REASONED, SHOWING, WITHOUT_DOCUMENTS, outcomes_of
@@ -73,16 +74,16 @@ class Particulars:
 def waits(case: DisclosureRequest, on: date) -> list[str]:
     """決定できない理由, a sentence each: 補正, proof of the person, departments and third parties still to answer."""
     found = []
-    if case.corrections.standing().filter(corrected_on=None).exists():
+    if any(row.corrected_on is None for row in related_rows.standing(case, "corrections")):
         found.append("補正が完了していません。")
     if missing := unproven(case):
         found.append(f"{'と、'.join(missing)}を確認した書類がありません。")
-    asked = case.referrals.standing().filter(answered_on=None).select_related("department")
+    asked = [row for row in related_rows.standing(case, "referrals") if row.answered_on is None]
     if names := "、".join(row.department.name for row in asked):
         found.append(f"{names}の回答を待っています。")
-    heard = case.third_parties.standing().filter(answered_on=None, due_on__gte=on).order_by("-due_on").first()
-    if heard is not None:
-        found.append(f"第三者の意見書を待っています（{format_date(heard.due_on)}まで）。")
+    heard = [row.due_on for row in related_rows.standing(case, "third_parties") if row.answered_on is None]
+    if heard and max(heard) >= on:
+        found.append(f"第三者の意見書を待っています（{format_date(max(heard))}まで）。")
     return found
 
 

@@ -6,11 +6,10 @@ from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import QuerySet
 from django.utils import timezone
 
-from common.compiled import CompiledQuery
 from common.regime import Regime
+from disclosures import related_rows
 from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
 from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked, require
@@ -54,15 +53,10 @@ def unlock_requester(case: DisclosureRequest, *, reason: str, actor: Actor) -> d
 def note_reading(case: DisclosureRequest, *, actor: User, at: datetime) -> None:
     """請求の内容の閲覧: that `actor` has what is asked for before them; once a day for each request."""
     day_began = timezone.localtime(at).replace(hour=0, minute=0, second=0, microsecond=0)
-    if not _readings_since(case.pk, actor.pk, day_began):
+    if not Look.objects.at_contents().filter(case=case, user=actor, looked_at__gte=day_began).exists():
         look = Look(case=case, user=actor, looked_at=at)
         look.full_clean(exclude=["purpose"])
         look.save_as(actor, action="read_request_subject")
-
-
-@CompiledQuery
-def _readings_since(case: int, user: int, since: datetime) -> QuerySet:
-    return Look.objects.at_contents().filter(case=case, user=user, looked_at__gte=since).values("pk")[:1]
 
 
 @transaction.atomic
@@ -124,7 +118,7 @@ def unproven(case: DisclosureRequest) -> list[str]:
     """
     if case.transferred_on is not None:
         return []
-    papers = set(case.proofs.standing().values_list("kind__proves", "kind__fresh_days"))
+    papers = {(row.kind.proves, row.kind.fresh_days) for row in related_rows.standing(case, "proofs")}
     seen = {proves for proves, _ in papers}
     # A proof of identity that must be recent is the set of 令第22条第2項: a copy with a 住民票の写し.
     if any(proves == Proves.IDENTITY and fresh_days is not None for proves, fresh_days in papers):

@@ -15,6 +15,7 @@ from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Role
+from web.tasks import open_rows
 
 
 def remind_request_ends(day: date, *, actor: Actor = SYSTEM) -> int:
@@ -23,8 +24,8 @@ def remind_request_ends(day: date, *, actor: Actor = SYSTEM) -> int:
     longest = TermPolicy.objects.aggregate(most=Max("reminder_days"))["most"] or 0
     # The part of a mass of documents has an end of its own, which the column does not hold.
     near = Q(due_on__lte=day + timedelta(days=longest)) | Q(mass_notified_on__isnull=False)
-    rows = DisclosureRequest.objects.running().filter(near).order_by("due_on", "pk")
-    return sum(_remind(case, day, actor) for case in rows)
+    (rows,) = open_rows("requests", day)
+    return sum(_remind(case, day, actor) for case in rows.filter(near).order_by("due_on", "pk"))
 
 
 @transaction.atomic

@@ -100,6 +100,8 @@ def _execute(progress: Progress, title: str, awaited: Sequence[AwaitedExecution]
 
 def fees(progress: Progress) -> Iterator[Step]:
     """What is still to be paid for copies."""
+    if not progress.has_outcome_or_appeal:
+        return
     for row in progress.case.executions.standing().filter(fee__gt=0, paid_on=None):
         yield Step("費用の受領", note=f"{row.fee:,}円", button=progress.button("受領を登録", "pay_fee", row.pk))
 
@@ -107,7 +109,7 @@ def fees(progress: Progress) -> Iterator[Step]:
 def recipients(progress: Progress) -> Iterator[Step]:
     """提供先への通知 of what a decision or a ruling corrects."""
     case, title = progress.case, "提供先への通知"
-    if corrected_on(case) is None:
+    if not progress.has_outcome_or_appeal or corrected_on(case) is None:
         if case.kind == RequestKind.CORRECTION and progress.is_open:
             yield Step(title, note="訂正を決定したときに、提供先を確認して通知します。")
         return

@@ -8,7 +8,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import LetterKind, OutcomeKind, Referral
 from disclosures.outcomes import words_of
 from disclosures.services.deciding import waits
-from disclosures.services.documents import PARTIAL_NEEDS_PARTS, undecided, withholds
+from disclosures.services.documents import PARTIAL_NEEDS_PARTS
 from disclosures.services.people import unproven
 from disclosures.steps.progress import TO_LETTER, Progress, day_text
 from web.steps import Button, Link, Step
@@ -30,7 +30,7 @@ def receipt(progress: Progress) -> Iterator[Step]:
 
 def corrections(progress: Progress) -> Iterator[Step]:
     """補正: its letter, and its completion."""
-    for row in progress.case.corrections.standing():
+    for row in progress.rows("corrections"):
         is_awaited = progress.is_open and row.corrected_on is None
         yield from _letters(progress, "補正の求め", LetterKind.CORRECTION, row.asked_on, is_awaited, correction=row)
         if row.corrected_on is not None:
@@ -43,8 +43,9 @@ def corrections(progress: Progress) -> Iterator[Step]:
 def search(progress: Progress) -> Iterator[Step]:
     """所管課への照会, and the documents that it finds."""
     case = progress.case
-    referrals = list(case.referrals.standing().select_related("department"))
-    count = case.documents.standing().count()
+    referrals = progress.rows("referrals")
+    documents = progress.rows("documents")
+    count = len(documents)
     awaited = [row for row in referrals if row.answered_on is None]
     title = "所管課への照会"
     if not referrals:
@@ -59,7 +60,9 @@ def search(progress: Progress) -> Iterator[Step]:
         yield Step(title, done=not awaited, unneeded=bool(awaited) and not progress.is_open, links=links, due=due)
     if count or progress.is_open:
         note = f"{count}件　" if count else "所管課の回答から登録されます。"
-        if progress.is_open and case.kind == RequestKind.DISCLOSURE and not withholds(undecided(case)):
+        undecided = {row.pk for row in documents if row.outcome_id is None}
+        withholds = any(part.document_id in undecided for part in progress.rows("withholdings"))
+        if progress.is_open and case.kind == RequestKind.DISCLOSURE and not withholds:
             note += PARTIAL_NEEDS_PARTS
         button = progress.button("対象文書を編集" if count else "対象文書を入力", "edit_documents")
         yield Step(
@@ -88,7 +91,7 @@ def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:
 
 def third_parties(progress: Progress) -> Iterator[Step]:
     """第三者への意見照会: the letter to each, and their 意見書."""
-    rows = list(progress.case.third_parties.standing())
+    rows = progress.rows("third_parties")
     if not rows and progress.is_open and progress.case.kind == RequestKind.DISCLOSURE:
         button = progress.button("意見照会を登録", "ask_third_party")
         yield Step("第三者への意見照会", optional=True, note="第三者に関する情報を含むときに行います。", button=button)

@@ -4,11 +4,13 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import cached_property
+from typing import Any
 
 from django.urls import reverse
 
 from common.wareki import format_date
-from disclosures.letters.subjects import Subject, subjects_of
+from disclosures import related_rows
+from disclosures.letters.subjects import Subject, course_subjects
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from disclosures.services.closing import AwaitedExecution, awaited_executions
 from organization.municipality import organ_name
@@ -30,15 +32,22 @@ class Progress:
         self.case, self.may, self.today = case, may, today
         self.is_open = case.status == RequestStatus.OPEN
         self.is_closed = case.status == RequestStatus.CLOSED
-        self.outcomes = list(case.outcomes.standing())
-        self.appeals = list(case.appeals.standing().select_related("outcome"))
-        self.letters = list(case.letters.exclude(status=LetterStatus.DROPPED))
-        self._subjects = subjects_of(case)
+        self.outcomes, self.appeals = self.rows("outcomes"), self.rows("appeals")
+        self.letters: list[Letter] = [
+            one for one in related_rows.every(case, "letters") if one.status != LetterStatus.DROPPED
+        ]
+        # Until then nothing can be disclosed, paid for or corrected, and no query needs to ask.
+        self.has_outcome_or_appeal = bool(self.outcomes or self.appeals)
+        self._subjects = course_subjects(case)
+
+    def rows(self, name: str) -> list[Any]:
+        """Those of a relation that are not revoked."""
+        return related_rows.standing(self.case, name)
 
     @cached_property
     def awaited(self) -> list[AwaitedExecution]:
         """The disclosures that were notified and not carried out."""
-        return awaited_executions(self.case)
+        return awaited_executions(self.case) if self.has_outcome_or_appeal else []
 
     def button(self, label: str, action: str, *rows: int, then: str = "") -> Button | None:
         """None for a reader who may not."""

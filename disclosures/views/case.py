@@ -8,6 +8,7 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
+from disclosures import related_rows
 from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.outcomes import words_of
 from disclosures.steps import steps_of
@@ -50,6 +51,7 @@ def view_disclosurerequest(request: HttpRequest, pk: int) -> HttpResponse:
     context: dict[str, Any] = {"case": case, "may": rules.allowed(request.user, _ACTIONS, case)}
     if case.erased_on is not None:
         return render(request, "disclosures/erased_request.html", context | _panels(request, case, ERASED_PANELS))
+    related_rows.prefetch([case])
     context |= _panels(request, case, SUMMARY_PANELS)
     if rules.may(request.user, "view_request_outcome"):
         context |= _tab(request, case, context["may"])

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from django.db.models import Min, QuerySet, Value
@@ -65,13 +66,13 @@ class RequestListView(ListView):
             replace(state_column(css="nowrap"), export_value=_released_state),
             Column("未了の事項", lambda row: WAITS.get(row.waits_for, ""), "nowrap", export_label="待っていること"),
             Column("決定の期限", "due_on", "nowrap"),
-            days_left_column("残り", self.days_left),
+            days_left_column("残り", self.running_until, self.day),
             Column("期限の根拠", lambda row: STATUTORY_MAXIMUM if row.is_statutory_maximum else "", "nowrap"),
         ]
 
-    def days_left(self, row: Any) -> int | None:
+    def running_until(self, row: Any) -> date | None:
         """None once it is decided, and while a 補正 is open."""
-        return (row.due_on - self.day).days if row.state == RequestStatus.OPEN and row.due_on else None
+        return row.due_on if row.state == RequestStatus.OPEN else None
 
     def get_rows(self) -> Any:
         rows = self.get_queryset().as_of(self.day).with_state_on(self.day)

@@ -6,6 +6,7 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils import timezone
 
+from common.countdown import Countdown
 from disclosures.forms.terms import AskCorrectionForm, ExtendForm, MassForm, SettleCorrectionForm
 from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.services import corrections, extending
@@ -23,8 +24,8 @@ def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, A
     today = timezone.localdate()
     runs = case.status == RequestStatus.OPEN
 
-    def left(day: date | None) -> int | None:
-        return (day - today).days if runs and day else None
+    def left(day: date | None) -> Countdown | None:
+        return Countdown.to(day, today) if runs and day else None
 
     return {"deadline": deadline, "days_left": left(deadline.day), "part_left": left(deadline.part_by)}
 

@@ -6,7 +6,7 @@ from hashlib import sha256
 
 from django.utils import timezone
 
-from home.due.items import Due
+from web.tasks import Due
 
 
 def calendar_file(found: Iterable[Due], absolute: Callable[[str], str]) -> bytes:
@@ -23,11 +23,11 @@ def calendar_file(found: Iterable[Due], absolute: Callable[[str], str]) -> bytes
     calendar.add_component(Timezone.from_tzid(timezone.get_current_timezone_name(), first_date=date(2000, 1, 1)))
     for due in found:
         event, url = Event(), absolute(due.url)
-        event.add("uid", sha256(f"{url} {due.sort} {due.part}".encode()).hexdigest()[:32])
+        event.add("uid", sha256(f"{url} {due.category.code} {due.part}".encode()).hexdigest()[:32])
         event.add("dtstamp", timezone.now())
         event.add("dtstart", due.day)
         event.add("dtend", due.day + timedelta(days=1))
-        event.add("summary", f"【{due.sort_label}】{due.title}")
+        event.add("summary", f"【{due.category.label}】{due.title}")
         event.add("url", url)
         if due.department:
             event.add("location", due.department)

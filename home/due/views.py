@@ -15,9 +15,9 @@ from common.views import download
 from common.wareki import format_date
 from common.working_days import is_closed
 from home.due.feed import calendar_file
-from home.due.items import SORTS, Due
-from home.due.sources import dues
 from web.filters import select_box
+from web.tasks import Calendar, Due
+from web.tasks.queries import dues
 
 IN_A_BOX = 4  # what a day of the month names; all of it stands on the day's own page
 LATE_OF_A_SORT = 50  # overdue rows of one sort, until the calendar is filtered by that sort
@@ -67,27 +67,26 @@ def due_calendar_file(request: HttpRequest) -> HttpResponse:
 
 def _narrowed(found: list[Due], asked: QueryDict) -> list[Due]:
     sort, department = asked.get("sort", ""), asked.get("department", "")
-    return [due for due in found if sort in ("", due.sort) and department in ("", *due.departments)]
+    return [due for due in found if sort in ("", due.category.code) and department in ("", *due.departments)]
 
 
 def _shortened(late: list[Due], asked: QueryDict) -> tuple[list[Due], list[tuple[str, int, str]]]:
     """The rows to show; and for each sort that has more, its label, their number and the URL that lists all."""
     if asked.get("sort"):
         return late, []
-    counts: Counter[str] = Counter()
+    counts: Counter[Calendar] = Counter()
     shown = []
     for due in late:
-        counts[due.sort] += 1
-        if counts[due.sort] <= LATE_OF_A_SORT:
+        counts[due.category] += 1
+        if counts[due.category] <= LATE_OF_A_SORT:
             shown.append(due)
     hidden = {sort: count - LATE_OF_A_SORT for sort, count in counts.items() if count > LATE_OF_A_SORT}
-    return shown, [(SORTS[sort], count, _address(asked, sort=sort)) for sort, count in hidden.items()]
+    return shown, [(sort.label, count, _address(asked, sort=sort.code)) for sort, count in hidden.items()]
 
 
 def _boxes(every: list[Due], asked: QueryDict) -> list[dict[str, Any]]:
     """What the person's own calendar holds can be chosen."""
-    sorts = {due.sort for due in every}
-    offered = [(code, words) for code, words in SORTS.items() if code in sorts]
+    offered = [(one.code, one.label) for one in sorted({due.category for due in every}, key=lambda one: one.order)]
     departments = sorted({name for due in every for name in due.departments})
     return [
         select_box("sort", "種類", offered, asked.get("sort", "")),

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from common import leaks
+from common.countdown import Countdown
 from common.leaks import PROMPT_DAYS, Clock, Law
 from common.wareki import format_date, month_day
 from incidents.models import Statement, StatementKind
@@ -81,7 +82,7 @@ class Deadline:
     @property
     def is_pressing(self) -> bool:
         """Whether less than three days are left, and the report is not out."""
-        return not self.is_met and not self.is_before_the_law and self.days_left <= _PRESSING
+        return not self.is_met and not self.is_before_the_law and Countdown.to(self.last, self.day).days <= _PRESSING
 
 
 def deadlines(

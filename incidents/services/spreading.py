@@ -15,6 +15,7 @@ from incidents.services.rows import locked
 from incidents.staff_names import require_no_staff_names
 from organization import rules
 from records.services.campaigns import Reminded, due_words, move_due, remind, require_due, tell_department
+from web.tasks import open_rows
 
 
 class NobodyAsked(DomainError):
@@ -61,7 +62,8 @@ def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
     """督促: to the departments that have not answered, once a day. Raises NobodyToRemind."""
     spread = locked_spread(spread, actor, "remind_spread")
     words = f"横展開の照会が未回答です。{due_words(spread.due_on, on)}"
-    waiting = spread.answers.waiting().filter(department__isnull=False)
+    (unanswered,) = open_rows("spreads", on)
+    waiting = unanswered.filter(spread=spread, department__isnull=False)
     return remind(waiting, words, action="remind_spread", actor=actor, on=on)
 
 

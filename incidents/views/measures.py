@@ -21,6 +21,7 @@ class Shown:
     measure: Measure
     is_done: bool
     days_left: int | None
+    on: date
 
 
 def measures_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
@@ -62,5 +63,5 @@ def _shown(measures: Iterable[Measure], on: date) -> list[Shown]:
     for measure in measures:
         is_done = bool(measure.done_on and measure.done_on <= on)
         left = (measure.due_on - on).days if measure.due_on and not is_done else None
-        rows.append(Shown(measure, is_done, left))
+        rows.append(Shown(measure, is_done, left, on))
     return sorted(rows, key=lambda row: row.is_done)

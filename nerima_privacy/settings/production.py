@@ -25,6 +25,7 @@ CSRF_COOKIE_SECURE = True
 SESSION_COOKIE_NAME = "__Host-sessionid"
 CSRF_COOKIE_NAME = "__Host-csrftoken"
 VISIT_COOKIE_NAME = "__Host-last_visit"
+COUNTS_COOKIE_NAME, WRITE_COOKIE_NAME = "__Host-menu_counts", "__Host-last_write"
 CSRF_TRUSTED_ORIGINS = env.words("CSRF_TRUSTED_ORIGINS")
 SECURE_SSL_REDIRECT = env.flag("SSL_REDIRECT", True)
 SECURE_REDIRECT_EXEMPT = [r"^health/", r"^metrics$"]  # asked on the machine itself, behind the proxy

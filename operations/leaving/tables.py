@@ -18,7 +18,7 @@ LEFT_OUT = {
     "search.SearchDocument": "検索のための文書（台帳から再作成できます）",
     "signin.FormBuffer": "入力画面の一時保存",
     "signin.Session": "ログイン中の端末",
-    "signin.SharedNote": "数分で削除される一時データ（使用済みの確認コードなど）",
+    "signin.SharedNote": "期限付きの一時データ（使用済みの確認コード、ホームに表示済みの事項など）",
 }
 SECRET_COLUMNS = frozenset({"password"})
 SCHEMA_HEADINGS = ["表", "列", "列の名称", "型", "主キー", "空欄は値なし", "参照先の表", "参照先の列", "値の意味"]

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
 
+from common.countdown import Countdown
 from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor
@@ -62,8 +63,8 @@ def move_due(campaign: Any, due_on: date, *, action: str, reason: str, actor: Ac
 
 def due_words(due_on: date, on: date) -> str:
     """「回答期限（令和5年5月8日）は、あと3日です。」"""
-    days = (due_on - on).days
-    return f"回答期限（{format_date(due_on)}）は、{f'あと{days}日です' if days >= 0 else '過ぎています'}。"
+    left = f"{Countdown.to(due_on, on)}です" if due_on >= on else "過ぎています"
+    return f"回答期限（{format_date(due_on)}）は、{left}。"
 
 
 def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date) -> Reminded:

@@ -19,11 +19,12 @@ from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Role
-from records.kinds import KINDS, RecordKind, kind_of
+from records.kinds import RecordKind, kind_of
 from records.models import EndingAnswer, PeriodEnd, RecordVersion, ReminderDay
 from records.models.about import column_of
 from records.services.locks import lock_record
 from records.states import UNDECIDED, Status
+from web.tasks import open_rows
 
 # Until the ward has decided otherwise (基礎データ: 継続の確認の時期).
 USUAL_DAYS = (90, 30)
@@ -76,9 +77,9 @@ def send_reminders(day: date, *, actor: Actor = SYSTEM) -> int:
     rules.require_action(actor, "send_reminders")
     times = reminder_days(day)
     told = 0
-    for kind in KINDS.values():
-        changing = kind.model.objects.filter(replaces__isnull=False, status__in=UNDECIDED).values("replaces")
-        rows = ending(kind, day, times[0]).exclude(pk__in=changing).select_related("proposal__department__parent")
+    for ends in open_rows("ending", day):
+        changing = ends.model.objects.filter(replaces__isnull=False, status__in=UNDECIDED).values("replaces")
+        rows = ends.exclude(pk__in=changing).select_related("proposal__department__parent")
         told += sum(_remind(record, times, day, actor) for record in rows.order_by("valid_to", "pk"))
     return told
 

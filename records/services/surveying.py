@@ -18,6 +18,7 @@ from records import surveys
 from records.models import SheetStatus, Survey, SurveyRow, SurveySheet, SurveyStatus
 from records.services.campaigns import Reminded, due_words, move_due, remind, tell_department
 from records.surveys import Due
+from web.tasks import open_rows
 
 COUNTED = "調査の開始後に、この課の対象となる記録が追加されました。"
 
@@ -142,9 +143,9 @@ def remind_survey(survey: Survey, *, actor: Actor, on: date) -> Reminded:
     """
     survey = lock_survey(survey)
     rules.require(actor, "remind_survey", survey)
-    waiting = survey.sheets.filter(status=SheetStatus.DRAFT)
+    (waiting,) = open_rows("surveys", on)
     words = f"{survey}の調査票が未提出です。{due_words(survey.due_on, on)}"
-    return remind(waiting, words, action="remind_survey", actor=actor, on=on)
+    return remind(waiting.filter(survey=survey), words, action="remind_survey", actor=actor, on=on)
 
 
 @transaction.atomic

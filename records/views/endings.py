@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from common.countdown import Countdown
 from organization import rules
 from records.forms import EndingForm
 from records.presenting import facts
@@ -22,7 +23,7 @@ class AnswerEndingView(RecordFormView):
         record, in_force = self.object, self.object.in_force(self.today)
         return {
             "facts": facts(record),
-            "days_left": (record.last_day - self.today).days if in_force and record.last_day else None,
+            "days_left": Countdown.to(record.last_day, self.today) if in_force and record.last_day else None,
             "answer": endings.answer_of(record),
             "may_revise": in_force and rules.may_on(self.user, "revise_record", record),
         }

@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.models import DisclosureRequest, Intake, Letter, LetterKind, OutcomeKind, Ruling
+from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, RequestStatus, Ruling
 from disclosures.recipients import Recipient
 from disclosures.services import appeals
 from disclosures.services.closing import NotFinished, close_request
@@ -16,10 +16,9 @@ from disclosures.services.documents import Found
 from disclosures.services.extending import extend_request
 from disclosures.services.recipients import list_recipients, tell_recipient
 from disclosures.steps import steps_of
-from disclosures.steps.upcoming import with_next_step
 from history.writing import SYSTEM
 from organization import rules
-from organization.models import Role
+from organization.models import Role, User
 from organization.permissions.disclosures import DISCLOSURES
 from tests.disclosures.factories import received
 from tests.disclosures.letters import LATER, drafted, issued, text, ward
@@ -38,8 +37,9 @@ from tests.disclosures.steps import (
     notified,
 )
 from tests.disclosures.test_law_requests import won
+from tests.home.dashboards import groups
 from tests.incidents.pages import boxes, signed_in
-from tests.organization.factories import DepartmentFactory
+from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from web.steps import current
 
@@ -56,8 +56,10 @@ def steps(case, on=ON):
 
 def next_step(case, on=ON):
     step = current(steps(case, on))
-    if listed := with_next_step(DisclosureRequest.objects.running().filter(pk=case.pk), on).first():
-        assert listed.next_step == (step.title.replace("第三者1", "第三者") if step else "所管課の回答待ち")
+    if again(case).status == RequestStatus.OPEN:
+        office = User.objects.filter(assignments__role=Role.OFFICE).first() or person(Role.OFFICE)
+        listed = {task.url: task.detail for task in groups(office, on, "requests")[0].rows}
+        assert listed[case.get_absolute_url()] == f"つぎの処理：{step.title if step else '所管課の回答待ち'}"
     return step and step.title
 
 
@@ -125,6 +127,16 @@ def test_two_holders_each_notify_and_an_objection_holds_the_execution_back():
     assert next_step(case, ON + 15 * DAY) == "開示の実施"
     executed(outcome, on=ON + 15 * DAY)
     assert (next_step(case, LATER), note(case, "終了", LATER)) == ("費用の受領", "未受領の費用があります。")
+
+
+def test_the_dashboard_names_the_holder_whose_letter_is_next():
+    case, board = received(), DepartmentFactory(kind="organ", name="教育委員会", parent=None)
+    asked(case, DepartmentFactory(name="収納課"), DepartmentFactory(name="指導課", parent=board))
+    extend_request(case, extended_on=ON, extension_reason="大量のため", lock=again(case).lock, **BY)
+    for title in ("期限の延長の通知（練馬区長）", "期限の延長の通知（練馬区教育委員会）"):
+        assert next_step(case) == title
+        send(case)
+    assert next_step(case) is None
 
 
 def test_a_request_dismissed_for_want_of_a_correction_can_be_closed():

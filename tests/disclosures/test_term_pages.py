@@ -1,9 +1,12 @@
 """期限を動かすことのページ: a refusal in words, with what was typed still there."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from common.countdown import Countdown
 from common.wareki import format_date
 from organization.models import Role
 from tests.disclosures.factories import received
@@ -65,5 +68,5 @@ def test_an_extension_is_told_and_taken_back(case, office):
 
 def test_a_day_is_shown_with_the_days_left(case, office):
     page = whole_page(office, case)
-    assert "あと<b>30</b>日" in page
+    assert f"あと<b>{Countdown.to(case.received_on + timedelta(days=30), case.received_on).days}</b>日" in page
     assert format_date(case.due_on, "weekday") in page

@@ -29,7 +29,7 @@ EXEMPT = {
     "organization.SavedList": "one person's own filters of a list: they change nothing but that screen",
     "reports.PresumedCompletion": "written once by a migration; what the office declares is tracked and overrides it",
     "signin.Session": "who sits where now; that somebody signed in is noted by django-axes",
-    "signin.SharedNote": "what is forgotten after minutes: codes that were used, how many were wrong",
+    "signin.SharedNote": "a cache: codes that were used, how many were wrong, which tasks a user has seen",
     "search.SearchDocument": "derived: written anew from the registers, which have their own history (rebuild_search)",
     "signin.FormBuffer": "autosave of the other forms: as records.EditBuffer",
     "records.EditBuffer": "autosave: what was typed and not saved yet is nobody's decision (architecture §4, Typing)",

@@ -6,20 +6,21 @@ import pytest
 
 from audits.services.findings import confirm_improvement
 from history.writing import SYSTEM
-from home import audit_waiting, pending
 from organization.models import Role
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, found, planned, reported
+from tests.home import dashboards
+from tests.home.dashboards import days_left
 from tests.organization.factories import DepartmentFactory, person
 
 pytestmark = pytest.mark.django_db
 
 
 def groups(user, day):
-    return audit_waiting.groups(user, day, pending.actions(user))
+    return dashboards.groups(user, day, "audit")
 
 
 def waiting(user, on=TODAY):
-    return {group.code: [(row.title, row.days_left) for row in group.rows] for group in groups(user, on)}
+    return {group.code: [(row.title, days_left(row, on)) for row in group.rows] for group in groups(user, on)}
 
 
 def test_a_finding_waits_for_its_department_then_for_the_office_until_it_is_done():

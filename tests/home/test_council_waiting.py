@@ -12,10 +12,10 @@ from councils.services.meetings import close_meeting
 from councils.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.services.utterances import add_utterance
 from history.writing import SYSTEM
-from home.council_waiting import groups
 from organization.models import Role
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import sitting
+from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records.factories import accepted
 

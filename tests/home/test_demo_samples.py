@@ -20,7 +20,6 @@ from disclosures.services.letters import draft_letter, words_of
 from history.links import Link
 from history.writing import SYSTEM
 from home.demo.loading import finish
-from home.due.sources import dues
 from incidents.models import Incident, IncidentStatus
 from organization.models import User
 from printing import sheets
@@ -35,6 +34,7 @@ from reports.facts import stocks_on
 from reports.models import AnnualReport
 from tests.ending import end_transaction
 from tests.wards import add_samples, copy_ward
+from web.tasks.queries import dues
 
 pytestmark = pytest.mark.django_db
 ROLES = ["shuno-tanto", "shuno-kacho", "zeimu-tanto", "kokai-tanto", "shingikai", "kansa", "kanri"]

@@ -13,8 +13,6 @@ from bench.visitors import Visitor
 from common.wareki import format_date
 from disclosures.models import Referral
 from home.due.feed import calendar_file
-from home.due.items import SORTS, Due
-from home.due.sources import dues
 from home.due.views import IN_A_BOX
 from organization.models import Role
 from tests.assessments.factories import assessed, work
@@ -24,6 +22,9 @@ from tests.disclosures.factories import received
 from tests.disclosures.standing import decided, row_of
 from tests.incidents.factories import answered, known
 from tests.organization.factories import DepartmentFactory, person
+from web.tasks import Calendar as Category
+from web.tasks import Due
+from web.tasks.queries import dues
 
 pytestmark = pytest.mark.django_db
 PAGE, FILE = "due_calendar", "due_calendar_file"
@@ -34,7 +35,7 @@ def days_ago(days):
 
 
 def told(role, department=None):
-    return {(due.sort, due.title) for due in dues(person(role, department), timezone.localdate())}
+    return {(due.category.code, due.title) for due in dues(person(role, department), timezone.localdate())}
 
 
 def asked_about(case, department):
@@ -94,7 +95,7 @@ def test_a_department_has_its_assessments_and_the_requests_that_it_was_asked_abo
     asked_about(received(days_ago(40)), section)
     assessed(work(section, persons=5000))
     page = Visitor(person(Role.OFFICE)).get(f"{reverse(PAGE)}?department={section.full_name}")
-    assert {due.sort for _, rows in page.context["lists"] for due in rows} == {"requests", "assessments"}
+    assert {due.category.code for _, rows in page.context["lists"] for due in rows} == {"requests", "assessments"}
 
 
 def test_the_secretariat_says_by_when_papers_are_due_and_the_office_sees_it(client):
@@ -115,7 +116,7 @@ def test_the_file_holds_what_is_overdue_and_what_is_to_come():
     coming, late = received(days_ago(1)), received(days_ago(40))
     calendar = Calendar.from_ical(Visitor(person(Role.OFFICE)).get(reverse(FILE)).content)
     events = [(event["dtstart"].dt, str(event["summary"])) for event in calendar.walk("VEVENT")]
-    assert events == [(case.due_on, f"【{SORTS['requests']}】{case}（法の上限）") for case in (late, coming)]
+    assert events == [(case.due_on, f"【開示等請求の決定】{case}（法の上限）") for case in (late, coming)]
 
 
 def test_an_event_keeps_its_uid_when_title_and_day_change():
@@ -123,7 +124,7 @@ def test_an_event_keeps_its_uid_when_title_and_day_change():
         (event,) = Calendar.from_ical(calendar_file([due], str)).walk("VEVENT")
         return event["uid"]
 
-    due = Due(days_ago(1), "meetings", "第1回", "/council/meetings/1/")
+    due = Due(days_ago(1), Category("meetings", "会議", 0), "第1回", "/council/meetings/1/")
     assert uid(due) == uid(replace(due, title="第2回", day=days_ago(2))) != uid(replace(due, part="資料の提出期限"))
 
 

@@ -19,6 +19,7 @@ from records.services.drafting import edit_proposal
 from records.states import Status
 from registry.services import return_activity
 from tests.ending import end_transaction
+from tests.home.dashboards import days_left
 from tests.organization.factories import person
 from tests.records import factories as files
 from tests.registry.factories import activity_draft, registered_activity, submitted_activity
@@ -78,7 +79,10 @@ def test_of_the_office_shows_submitted_files_oldest_first_and_those_without_a_de
     titled("承認待ち", Status.AWAITING_HEAD, department)
     groups = opened(person(Role.OFFICE)).context["groups"]
     assert [group.code for group in groups] == ["to_accept", "to_decide"]
-    assert [(row.title, row.day) for row in groups[0].rows] == [("さき", "R3.12.20"), ("あと", "R4.1.24")]
+    assert [(row.title, row.day) for row in groups[0].rows] == [
+        ("さき", date(2021, 12, 20)),
+        ("あと", date(2022, 1, 24)),
+    ]
     assert groups[1].total == 1
 
 
@@ -105,6 +109,11 @@ def test_of_the_providing_department_shows_what_it_is_asked_to_confirm_until_it_
     assert waiting(provider) == {}
 
 
+def endings(user):
+    page = opened(user).context
+    return [group for group in (*page["groups"], *page["watched"]) if "ending" in group.code]
+
+
 def ending_on(last_day, department, **values):
     """A use in force whose 期間 ends on `last_day`."""
     days = {"period_from": format_date(last_day - timedelta(days=200)), "period_to": format_date(last_day)}
@@ -118,10 +127,10 @@ def test_shows_uses_that_end_within_ninety_days_to_their_department_and_the_offi
         ending_on(today + timedelta(days=days), department)
     ending_on(today + timedelta(days=5), files.section("税務課"))
     for user, expected in ((person(Role.CLERK, department), [0, 90]), (person(Role.OFFICE), [0, 5, 90])):
-        group = opened(user).context["ending"]
-        assert ([row.days_left for row in group.rows], group.total) == (expected, len(expected))
+        (group,) = endings(user)
+        assert ([days_left(row) for row in group.rows], group.total) == (expected, len(expected))
     for role in (Role.HEAD, Role.AUDITOR):
-        assert opened(person(role, department)).context["ending"] is None
+        assert endings(person(role, department)) == []
 
 
 def test_shows_every_kind_of_record_that_ends_and_none_that_goes_on(department):
@@ -132,7 +141,7 @@ def test_shows_every_kind_of_record_that_ends_and_none_that_goes_on(department):
     files.decided(OUTSOURCING, department=department, **period, **goes_on)
     files.decided(LINKAGE, department=department, linked_until=format_date(last_day))
     files.carry_on(files.submitted(PROVISION, department=department, **period), Status.REPORTED)
-    group = opened(person(Role.CLERK, department)).context["ending"]
+    (group,) = endings(person(Role.CLERK, department))
     assert sorted(row.detail.split("　")[0] for row in group.rows) == ["外部委託", "外部提供", "電算結合"]
     assert all(row.detail.endswith(department.full_name) for row in group.rows)
 
@@ -143,19 +152,17 @@ def test_leaves_out_a_use_that_a_change_already_follows(department):
     longer = format_date(last_day + timedelta(days=365))
     start = format_date(last_day)
     files.accepted_under_the_act(files.change_of(record, period_from=start, period_to=longer))
-    group = opened(person(Role.CLERK, department)).context["ending"]
-    assert group.rows == []
+    assert endings(person(Role.CLERK, department)) == []
 
 
-@pytest.mark.parametrize("role", [Role.AUDITOR, Role.IT, Role.SECRETARIAT, Role.ADMIN])
-def test_of_all_others_shows_the_newest_records_in_force(role):
+def test_of_all_others_shows_the_newest_records_in_force():
     files.decided()
     files.submitted()
-    if role == Role.AUDITOR:
-        ending_on(timezone.localdate() + timedelta(days=260), files.section("税務課"))  # begins in 60 days
-    page = opened(person(role))
-    assert [row.title for row in page.context["newest"]] == [files.LINKAGE_VALUES["activity_name"]]
-    assert "新たに効力が生じた記録票" in page.content.decode()
+    ending_on(timezone.localdate() + timedelta(days=260), files.section("税務課"))  # begins in 60 days
+    for role in (Role.AUDITOR, Role.IT, Role.SECRETARIAT, Role.ADMIN):
+        page = opened(person(role))
+        assert [row.title for row in page.context["newest"]] == [files.LINKAGE_VALUES["activity_name"]], role
+        assert "新たに効力が生じた記録票" in page.content.decode()
 
 
 def test_tells_the_administrator_of_people_departments_and_then_what_stands_still(client):

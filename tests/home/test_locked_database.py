@@ -34,6 +34,7 @@ def test_an_upload_while_another_writes_is_answered_in_words(tmp_path):
     try:
         sent = SimpleUploadedFile("台帳.csv", "業務の名称,所管課,登録年月日\nあ,い,R3.4.1".encode())
         answer = client.post(reverse("import_register", args=["registry"]), {"file": sent})
+        assert client.get(reverse("home")).status_code == 200  # though it cannot note the visit
     finally:
         other.rollback()
         other.close()

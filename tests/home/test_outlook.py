@@ -10,6 +10,7 @@ from common.wareki import PartialDate
 from organization.models import Role
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import sitting, told
+from tests.home import dashboards
 from tests.incidents.factories import reported
 from tests.organization.factories import person
 from tests.records import factories as files
@@ -43,7 +44,7 @@ def test_the_next_meeting_is_the_nearest_ahead_with_what_it_lacks(office):
     meeting_of(term, today + timedelta(days=40))
     told(nearest)
     page = office.get(reverse("next_meeting"))
-    assert [page.context[name] for name in ("meeting", "days_left", "days_for_papers")] == [nearest, 12, 5]
+    assert [page.context[name] for name in ("meeting", "days_left", "papers_wait")] == [nearest, 12, True]
     assert "1件のうち 0件" in page.text
     assert "資料一式をPDF出力" not in page.text
 
@@ -51,7 +52,7 @@ def test_the_next_meeting_is_the_nearest_ahead_with_what_it_lacks(office):
 def test_a_submitted_file_has_the_days_left_until_the_papers_of_the_next_meeting_are_due(office):
     def days_left():
         (group,) = (one for one in office.get(reverse("home")).context["groups"] if one.code == "to_accept")
-        return group.rows[0].days_left
+        return dashboards.days_left(group.rows[0])
 
     files.submitted()
     term, today = sitting().term, timezone.localdate()

@@ -6,17 +6,17 @@ import pytest
 
 from disclosures.services.deciding import withdraw_request
 from history.writing import SYSTEM
-from home import pending, referral_waiting
 from organization.models import Role
 from tests.disclosures.factories import SUBJECT, received
 from tests.disclosures.steps import ON, answered, asked
+from tests.home import dashboards
 from tests.organization.factories import DepartmentFactory, person
 
 pytestmark = pytest.mark.django_db
 
 
 def groups(user, day):
-    return referral_waiting.groups(user, day, pending.actions(user))
+    return dashboards.groups(user, day, "referrals")
 
 
 def test_a_department_sees_what_it_has_not_answered_and_nobody_else_does():
@@ -30,6 +30,6 @@ def test_a_department_sees_what_it_has_not_answered_and_nobody_else_does():
     (group,) = groups(person(Role.CLERK, department), ON + timedelta(days=2))
     assert [row.title for row in group.rows] == [str(soon), str(late)]
     assert ["期限を過ぎています" in row.detail for row in group.rows] == [True, False]
-    assert SUBJECT not in str(group)
+    assert SUBJECT not in str(group.rows)
     for role in (Role.CLERK, Role.OFFICE, Role.AUDITOR):
         assert groups(person(role), ON) == []

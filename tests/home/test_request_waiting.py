@@ -8,22 +8,23 @@ from django.utils import timezone
 
 from bench.timing import statements
 from bench.visitors import Visitor
-from home import pending, request_waiting
 from organization.models import Role
 from tests.disclosures.factories import PERSON, received
 from tests.disclosures.standing import closed
+from tests.home import dashboards
+from tests.home.dashboards import days_left
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db
 
 
 def groups(user, day):
-    return request_waiting.groups(user, day, pending.actions(user))
+    return dashboards.groups(user, day, "requests")
 
 
 def waiting(user):
     found = groups(user, timezone.localdate())
-    return {group.code: [(row.title, row.days_left) for row in group.rows] for group in found}
+    return {group.code: [(row.title, days_left(row)) for row in group.rows] for group in found}
 
 
 def test_the_nearest_day_stands_first():

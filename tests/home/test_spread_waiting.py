@@ -6,10 +6,10 @@ import pytest
 from django.utils import timezone
 
 from history.writing import SYSTEM
-from home import pending, spread_waiting
 from incidents.services.spread_answers import answer_spread
 from incidents.services.spreading import close_spread
 from organization.models import Role
+from tests.home import dashboards
 from tests.incidents.factories import known, spread
 from tests.organization.factories import DepartmentFactory, person
 
@@ -19,7 +19,7 @@ LATE = "期限を過ぎています"
 
 
 def groups(user, day):
-    return spread_waiting.groups(user, day, pending.actions(user))
+    return dashboards.groups(user, day, "spreads")
 
 
 def waiting(user, on=None):

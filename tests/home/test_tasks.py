@@ -1,71 +1,138 @@
 """要対応 and the ways to start: one table of what waits, whose numbers the menu repeats on every page."""
 
+import time
+from datetime import date
+
 import pytest
+from django.core.exceptions import ImproperlyConfigured
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
 from common import fiscal_year
+from common.countdown import Countdown
 from history.writing import SYSTEM
 from home import shortcuts
-from home.tasks import by_list, pressing, table
-from home.waiting import Group, Row
-from organization.models import Role
+from home.dashboard import Group, table, to_do
+from organization.models import Role, User
+from registry.services import return_activity, submit_activity
 from reports.models import AnnualReport
-from tests.ending import end_transaction
+from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files
 from tests.registry.factories import activity_draft, registered_activity, submitted_activity
+from web.tasks import Task, TaskSource, register, sources_for
+
+
+def source(code):
+    return next(one for one in sources_for(User(), date.min) if one.code == code)
+
+
+def task(url, left):
+    return Task(url, url, countdown=None if left is None else Countdown(left))
 
 
 def group(code, days, total=0):
-    rows = [Row(f"{code}{left}", f"/{code}/{place}/", "", "", "", days_left=left) for place, left in enumerate(days)]
-    return Group(code, "", "", "", rows, total or len(rows))
+    rows = [task(f"/{code}/{place}/", left) for place, left in enumerate(days)]
+    return Group(source(code), rows, total or len(rows))
+
+
+def days(lines):
+    return [row.countdown and row.countdown.days for _, row in lines]
+
+
+def signed_in(user):
+    client = Client()
+    client.force_login(user)
+    return client
 
 
 def test_the_nearest_deadline_comes_first_and_a_long_group_hides_no_other():
     found = table([group("drafts", [None]), group("inspections", range(-9, 0), 30), group("referrals", [2])], room=5)
-    assert [row.days_left for _, row in found.shown] == [-9, -8, -7, 2, None]
+    assert days(found.shown) == [-9, -8, -7, 2, None]
     assert (len(found.folded), [one.code for one in found.cut], found.total) == (6, ["inspections"], 32)
 
 
-def test_a_case_that_waits_in_two_ways_is_one_and_rows_that_are_not_shown_count():
-    case = Row("誤送付", "/incidents/1/", "", "", "")
-    groups = [Group(code, "", "", "", [case], total) for code, total in (("incident_clocks", 1), ("own_incidents", 4))]
-    assert by_list([*groups, group("scheduled", [None])]) == {"incident_list": 4}
-    assert table(groups, room=7).total == 4
-
-
 def test_a_case_keeps_its_deadline_and_legal_deadlines_within_a_week_are_tasks():
-    reported, owed = (Row("誤送付", "/incidents/1/", "", "", "", days_left=left) for left in (None, 3))
     incidents = [
-        Group("incidents_to_accept", "", "", "", [reported], 1),
-        Group("incident_clocks", "", "", "", [owed], 1),
+        Group(source(code), [task("/incidents/1/", left)], 1)
+        for code, left in (("incidents_to_accept", None), ("incident_clocks", 3))
     ]
-    found = table([*incidents, pressing(group("requests", [7, 8, None], 20))], room=7)
-    assert ([row.days_left for _, row in found.shown], found.total) == ([3, 7], 2)
+    found = to_do([*incidents, group("requests", [7, 8, None], 20), group("scheduled", [None])])
+    assert (days(found.shown), found.total) == ([3, 7], 2)
+
+
+@pytest.mark.parametrize(
+    "declared",
+    [
+        {"actions": ("accept_proposal",)},
+        {"actions": ("accept",), "counted_in": None},
+        {"actions": (), "counted_in": "x"},
+    ],
+)
+def test_a_source_that_would_be_counted_nowhere_or_be_nobodys_is_refused(declared):
+    with pytest.raises(ImproperlyConfigured):
+        register(TaskSource, code="new", order=0, **declared)
 
 
 @pytest.mark.django_db
-def test_other_pages_fetch_the_counts_of_the_home_page_for_one_query(client, django_assert_num_queries):
+def test_the_menu_counts_what_the_dashboard_lists_and_a_case_that_waits_in_two_ways_once():
     department = files.section("収納課")
     business = registered_activity(department).activity
     for make in (files.draft, files.submitted, files.accepted):
         make(department=department, activity=business)
     submitted_activity(department)
-    url = reverse("menu_counts")
-    for role, counts in ((Role.OFFICE, {"proposal_list": 1, "activity_list": 1}), (Role.CLERK, {"proposal_list": 1})):
-        client.force_login(person(role, department))
-        end_transaction()
+    reported(department)
+    both = {"proposal_list": 1, "incident_list": 1}
+    for role, counts in ((Role.OFFICE, both | {"activity_list": 1}), (Role.CLERK, both)):
+        client = signed_in(person(role, department))
         home = client.get(reverse("home"))
-        assert ("案件（要対応 1件）" in home.text, url in home.text) == (True, False)
-        assert client.get(url).json() == counts
+        assert ("案件（要対応 1件）" in home.text, "data-counts" in home.text) == (True, False)
+        assert client.get(reverse("menu_counts")).json() == counts
         assert home.context["to_do"].total == sum(counts.values())
-        with django_assert_num_queries(4):  # three say who is signed in
-            client.get(url)
-    activity_draft(department)
-    end_transaction()
-    assert client.get(url).json() == {"proposal_list": 1, "activity_list": 1}
-    assert f'data-counts="{url}"' in client.get(reverse("activity_list")).text
+
+
+@pytest.mark.django_db
+def test_the_counts_are_kept_for_a_minute_but_not_after_ones_own_write_or_for_another_role(monkeypatch):
+    department = files.section("収納課")
+    clerk = person(Role.CLERK, department)
+    draft, client = activity_draft(department), signed_in(clerk)
+
+    def shown():
+        page = client.get(reverse("proposal_list")).text
+        return "fetched" if f'data-counts="{reverse("menu_counts")}"' in page else page.count("業務登録（要対応 1件）")
+
+    assert shown() == "fetched"
+    client.get(reverse("menu_counts"))
+    activity_draft(department, name="他の人が作成した業務")
+    assert shown() == 1
+    with monkeypatch.context() as later:
+        now = time.time()
+        later.setattr(time, "time", lambda: now + 62)
+        assert shown() == "fetched"
+    client.post(reverse("submit_activity", args=[draft.pk]))
+    assert shown() == "fetched"
+    client.get(reverse("menu_counts"))
+    assert shown() != "fetched"
+    AssignmentFactory(user=clerk, department=department, role=Role.HEAD)
+    assert shown() == "fetched"
+
+
+@pytest.mark.django_db
+def test_what_arrived_since_the_last_visit_is_never_folded_away():
+    department, office = files.section("収納課"), person(Role.OFFICE)
+    waiting = [submitted_activity(department, name=f"業務{number}") for number in range(11)]
+
+    def shown(client):
+        return [row.title for _, row in client.get(reverse("home")).context["to_do"].shown]
+
+    client, first = signed_in(office), [f"業務{number}" for number in range(7)]
+    assert shown(client) == first
+    submitted_activity(department, name="新着")  # beyond the ten that are read
+    submit_activity(return_activity(waiting[8], reason="誤り", actor=office), actor=SYSTEM)
+    elsewhere = signed_in(office)
+    assert shown(elsewhere) == shown(elsewhere) == [*first, "業務8", "新着"]
+    assert shown(signed_in(office)) == first
 
 
 @pytest.mark.django_db

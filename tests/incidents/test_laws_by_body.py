@@ -7,7 +7,6 @@ import pytest
 from common.leaks import NOTICE_ARTICLES, Law
 from common.wareki import format_date
 from history.writing import SYSTEM
-from home.incident_waiting import groups
 from incidents import publishing
 from incidents.duties import owed_laws
 from incidents.duties.asking import likely
@@ -17,6 +16,7 @@ from incidents.services.duties import exempt_notice
 from incidents.services.reporting import StillOpen, close_incident, reopen_incident
 from incidents.steps import tab_url
 from organization.models import Role
+from tests.home.dashboards import groups
 from tests.incidents.factories import answered, edited, known, sent
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
@@ -71,7 +71,7 @@ def test_the_office_sees_that_report_on_the_page_and_the_dashboard():
     incident = answered(leak(has_my_number=True), DAY)
     said = page(incident)
     assert ("要報告" in said, "報告義務はありません" in said) == (True, False)
-    (clocks,) = groups(person(Role.OFFICE), DAY, {"view_incident"})
+    (clocks,) = groups(person(Role.OFFICE), DAY, "incident")
     assert "特定個人情報の漏えい等報告" in clocks.rows[0].detail
 
 

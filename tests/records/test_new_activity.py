@@ -2,15 +2,14 @@
 
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 
 from history.writing import SYSTEM
-from home import pending, waiting
 from organization.models import Role
 from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.services import drafting
 from registry import services
 from registry.models import ActivityVersion
+from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, USE_VALUES, add_sheet, draft, proposal_in, the_record, token
 from tests.records.test_comments import signed_in, typed_of
@@ -37,7 +36,7 @@ def register(version, number=NUMBER):
 
 
 def at_home(user):
-    return [group.code for group in waiting.groups(user, timezone.localdate(), pending.actions(user))]
+    return [group.code for group in groups(user)]
 
 
 def test_a_registration_started_from_the_proposal_is_its_step_and_reaches_the_sheet_in_force():

@@ -203,9 +203,9 @@ def test_the_pages_ask_lead_to_the_change_and_take_the_answer(client, department
     assert (refused.status_code, "長長長" in refused.text) == (422, True)
     assert client.post(address, {"note": "契約を終える。"}).status_code == 303
     assert "契約を終える。" in client.get(address).text
-    assert client.get(reverse("home")).context["ending"].rows == []
+    assert "期間が満了する記録票" not in client.get(reverse("home")).text
     client.force_login(person(Role.OFFICE))
-    assert client.get(reverse("home")).context["ending"].rows == []
+    assert "期間が満了する記録票" not in client.get(reverse("home")).text
 
 
 def test_a_record_whose_end_is_filed_is_asked_about_again_only_when_the_end_is_withdrawn(outsourced, clerk):

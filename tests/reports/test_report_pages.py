@@ -139,7 +139,7 @@ def test_what_the_commission_asks_stands_on_the_first_page_until_it_is_answered(
     assert office.post(new, typed).status_code == 303  # the second click lands on the first's page
     row = CommissionMatter.objects.get()
     groups = {group.code: group for group in office.get(reverse("home")).context["clocks"]}
-    assert [(one.title, one.days_left) for one in groups["matters"].rows] == [("資料の提出の求め", 10)]
+    assert [(one.title, (one.day - today).days) for one in groups["matters"].rows] == [("資料の提出の求め", 10)]
     url = reverse("answer_matter", args=[row.pk])
     assert office.post(url, boxes(office, url) | {"answer": ""}).status_code == 422
     assert office.post(url, boxes(office, url) | {"answer": "資料を提出した。"}).status_code == 303

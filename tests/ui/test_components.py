@@ -68,7 +68,7 @@ def test_every_state_has_a_picture_beside_its_word(state):
     ("days", "look", "words"),
     [
         (-1, "due due-3", "<b>1</b>日超過"),
-        (0, "due due-3", "あと<b>0</b>日"),
+        (0, "due due-3", "本日まで"),
         (2, "due due-3", "あと<b>2</b>日"),
         (3, "due due-7", "あと<b>3</b>日"),
         (7, "due due-7", "あと<b>7</b>日"),

@@ -37,19 +37,19 @@ def test_panels_tables_and_terms_escape_what_users_wrote():
 
 
 def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button():
-    tomorrow = timezone.localdate() + timedelta(days=1)
+    yesterday = timezone.localdate() - timedelta(days=1)
     listed = [
-        Step("受付", done=True, button=Button("編集", "/edit/"), due=tomorrow),
+        Step("受付", done=True, button=Button("編集", "/edit/"), due=yesterday),
         Step("照会", optional=True, button=Button("照会を作成", "/ask/")),
         Step("延長", unneeded=True),
         Step("確報", note="<原因>の入力が必要です。", links=[Link("原因を入力", "/cause/")]),
-        Step("判定", button=Button("確定", "/confirm/", post=True, fields={"lock": 1200}), due=tomorrow),
+        Step("判定", button=Button("確定", "/confirm/", post=True, fields={"lock": 1200}), due=yesterday),
         Step("公表", button=Button("公表文を作成", "/publish/")),
     ]
     page = drawn('{% steps listed "手順" %}', listed=listed)
     assert re.findall(r'<li class="is-(\w+)"', page) == ["done", "open", "later", "later", "now", "open"]
     assert re.findall(r"btn-p[^>]*>([^<]*)", page) == ["確定"]
-    assert page.count("あと<b>1</b>日") == 1
+    assert page.count("<b>1</b>日超過") == 1
     for part in ("6件中1件完了（不要1件）", "&lt;原因&gt;", '<a href="/cause/">', 'name="lock" value="1200"'):
         assert part in page
 

@@ -1,0 +1,48 @@
+"""What waits of 特定個人情報保護評価."""
+
+from collections.abc import Iterator
+
+from django.db.models import QuerySet
+from django.urls import reverse_lazy
+
+from assessments.listing import by_urgency
+from assessments.models import AssessedWork
+from assessments.standing import Standing, standings
+from organization.models import Role
+from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+
+
+@register
+class Assessments(TaskSource):
+    """What is overdue, due soon or to be done now; the calendar has every day."""
+
+    code, title, order = "assessments", "特定個人情報保護評価", 80
+    actions, roles = ("view_assessedwork",), [Role.CLERK, Role.HEAD, Role.OFFICE]
+    counted_in, list_url = "assessed_work_list", reverse_lazy("assessed_work_list", query={"state": "pressing"})
+    day_label, button, is_computed = "期限", "確認", True
+    calendar = Calendar("assessments", title, 120, actions=actions)
+
+    def rows(self) -> QuerySet:
+        return AssessedWork.objects.as_of(self.day)
+
+    def read(self, rows: QuerySet) -> list[Standing]:
+        return by_urgency(standings(rows, self.day), self.day)
+
+    def key(self, item: Standing) -> int:
+        return item.work.pk
+
+    def is_pressing(self, item: Standing) -> bool:
+        return any(point.is_pressing(self.day) for point in item.points)
+
+    def task(self, row: Standing) -> Task:
+        point = row.points[0]
+        detail, words = "　".join(filter(None, [row.departments, point.words])), str(point.kind.label)
+        return self.line(
+            row.work, title=row.work.name, detail=detail, state="accepted", state_words=words, day=point.last
+        )
+
+    def dates(self, row: Standing) -> Iterator[Due]:
+        sharing = [name for share in row.work.shares for name in department_names(share) or [share.name]]
+        for point in row.points:
+            title, part = f"{row.work.name}：{point.words}", f"{point.kind} {point.action}"
+            yield from self.entry(row.work, day=point.last, title=title, departments=sharing, part=part)

@@ -1,0 +1,138 @@
+"""What waits of the 審議会."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.urls import reverse
+
+from common.countdown import Countdown
+from common.wareki import format_date
+from councils import readiness
+from councils.candidates import candidates
+from councils.models import BlockKind, FollowUp, FollowUpStatus, Meeting, MeetingPaper, MeetingStatus, MinutesStatus
+from organization.models import Role
+from records.states import Status
+from records.tasks import Proposals, proposals_in
+from web.tasks import Calendar, Due, Task, TaskSource, register
+
+# What comes next for the minutes in each state; "": they were not begun.
+_NEXT = {
+    "": "会議要録を作成してください",
+    MinutesStatus.DRAFT: "発言を入力し、確認を依頼してください",
+    MinutesStatus.CHECKING: "内容を確認し、確定してください",
+    MinutesStatus.SETTLED: "公開してください",
+}
+
+
+@register
+class MeetingsAhead(TaskSource):
+    """Also those that should have been opened, closed or cancelled."""
+
+    code, title, order = "meetings", "開催予定の会議", 50
+    actions, roles, counted_in = ("arrange_agenda",), [Role.SECRETARIAT], "meeting_list"
+    due, day_label, button = "held_on", "開催日", "準備"
+    calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
+    when_empty = "開催予定の会議はありません。「会議を登録」から、次第、資料、出欠の準備を始められます。"
+    related = ["body"]
+
+    def rows(self) -> QuerySet:
+        return Meeting.objects.filter(status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN])
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        paper = MeetingPaper.objects.filter(item=OuterRef("items__pk"), is_removed=False)
+        kept, is_asked = Q(items__is_removed=False), Q(items__block__kind=BlockKind.CONSULTATION)
+        counted = rows.annotate(
+            reply_by=F("convocation__reply_by"),
+            asked=Count("items", filter=kept & is_asked),
+            told=Count("items", filter=kept & ~is_asked),
+            bare=Count("items", filter=kept & ~Exists(paper)),
+        )
+        return super().read(counted)
+
+    def task(self, row: Any) -> Task:
+        missing = f"　資料のない議題 {row.bare}件" if row.bare else ""
+        late = "　開催日を過ぎています" if row.held_on < self.day else ""
+        detail = f"諮問 {row.asked}件　報告 {row.told}件{missing}{late}"
+        # A meeting is held on its day, also on a closed one.
+        return self.line(row, detail=detail, countdown=Countdown((row.held_on - self.day).days))
+
+    def dates(self, row: Any) -> Iterator[Due]:
+        """Never late here: whether papers or answers are still missing, the meeting's own page says."""
+        yield from self.entry(row, is_event=True)
+        for words, day in (("資料の提出期限", row.papers_due_on), ("出欠の回答期限", row.reply_by)):
+            yield from self.entry(row, day=day, title=f"{words}：{row}", is_event=True, part=words)
+
+
+@register
+class Candidates(Proposals):
+    """Accepted proposals that are on no agenda yet."""
+
+    code, title, order = "candidates", "付議待ちの案件", 51
+    actions, roles, counted_in = ("decide_proposal",), [Role.SECRETARIAT], "meeting_list"
+    button = "確認"
+
+    def rows(self) -> QuerySet:
+        return candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
+
+
+@register
+class MinutesToWrite(TaskSource):
+    """Meetings that are over and whose minutes are not out; those of a closed session are done once settled."""
+
+    code, title, order = "minutes", "会議要録", 52
+    actions, roles, counted_in = ("begin_minutes",), [Role.SECRETARIAT], "meeting_list"
+    due, day_label, button = "held_on", "開催日", "編集"
+    related = ["body", "minutes"]
+
+    def rows(self) -> QuerySet:
+        unsettled = Q(minutes=None) | Q(minutes__status__in=[MinutesStatus.DRAFT, MinutesStatus.CHECKING])
+        unpublished = Q(minutes__status=MinutesStatus.SETTLED, is_public=True)
+        return Meeting.objects.filter(unsettled | unpublished, status=MeetingStatus.CLOSED)
+
+    def task(self, row: Meeting) -> Task:
+        minutes = getattr(row, "minutes", None)
+        return self.line(
+            row,
+            url=reverse("meeting_minutes", args=[row.pk]),
+            detail=_NEXT[minutes.status if minutes else ""],
+            state="scheduled" if minutes and minutes.status == MinutesStatus.SETTLED else "draft",
+            state_words=minutes.get_status_display() if minutes else "未作成",
+            counts_down=False,
+        )
+
+
+@register
+class ProposalsToAccept(Proposals):
+    """A proposal has no term of its own: its days are those until the papers of the next meeting are due."""
+
+    code, title, order = "to_accept", "審査待ちの案件", 64
+    actions, list_url = ("accept_proposal",), proposals_in(Status.SUBMITTED)
+    button, can_return = "審査", True
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        meetings = Meeting.objects.filter(status__in=readiness.UNDER_WAY, papers_due_on__gte=self.day)
+        first = meetings.order_by("papers_due_on").values("papers_due_on")[:1]
+        return super().read(rows.annotate(papers_due_on=Subquery(first)))
+
+    def task(self, row: Any) -> Task:
+        step_url = reverse("accept_proposal", args=[row.pk])
+        if (due := row.papers_due_on) is None:
+            return self.proposal_line(row, step_url=step_url)
+        detail = f"{row.department.full_name}　会議資料の期限 {format_date(due, 'short')}"
+        return self.line(row, detail=detail, day=due, step_url=step_url)
+
+
+@register
+class FollowUps(TaskSource):
+    """In the calendar only."""
+
+    code, order, actions, counted_in = "follow_ups", 53, (), None
+    due, related = "due_on", ["department__parent"]
+    calendar = Calendar("follow_ups", "要対応事項", 60, actions=("view_followup",))
+
+    def rows(self) -> QuerySet:
+        return FollowUp.objects.filter(status=FollowUpStatus.OPEN)
+
+    def dates(self, row: FollowUp) -> Iterator[Due]:
+        return self.entry(row, title=row.task)

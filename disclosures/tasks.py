@@ -1,0 +1,96 @@
+"""What waits of 開示等請求. A request is named by its number alone."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.db.models import F, QuerySet
+from django.urls import reverse_lazy
+
+from disclosures import related_rows
+from disclosures.models import DisclosureRequest, Referral, RequestStatus
+from disclosures.narrowing import KEPT_ENOUGH
+from disclosures.steps import steps_of
+from disclosures.terms import STATUTORY_MAXIMUM
+from organization import rules
+from organization.permissions.disclosures import DISCLOSURES
+from web.steps import current
+from web.tasks import Calendar, Due, Place, Task, TaskSource, register
+
+
+@register
+class RequestsToDecide(TaskSource):
+    code, title, order = "requests", "処理中の開示等請求", 20
+    actions = ("decide_request",)
+    counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": RequestStatus.OPEN})
+    due, day_label, button, place = "due_on", "期限", "対応", Place.CLOCK
+    calendar = Calendar("requests", "開示等請求の決定", 20)
+    related, ordering = ["requester_kind"], [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
+
+    def rows(self) -> QuerySet:
+        return DisclosureRequest.objects.running()
+
+    def read(self, rows: Any) -> QuerySet:
+        return super().read(rows.with_statutory_maximum())
+
+    def tasks(self, items: list[Any]) -> list[Task]:
+        related_rows.prefetch(items)
+        may = {action for action in DISCLOSURES if rules.may_in_state(self.user, action, RequestStatus.OPEN)}
+        return [self.line(case, detail=f"つぎの処理：{self._next_step(case, may)}") for case in items]
+
+    def _next_step(self, case: DisclosureRequest, may: set[str]) -> str:
+        steps = steps_of(case, may, self.day)
+        if step := current(steps):
+            return step.title
+        if any(row.answered_on is None for row in related_rows.standing(case, "referrals")):
+            return "所管課の回答待ち"
+        return next(step.title for step in steps if step.is_open and not step.optional)
+
+    def note(self, items: list[Any]) -> str:
+        unconfirmed = any(case.due_on and case.is_statutory_maximum for case in items)
+        return f"条例の日数が未確認のため、{STATUTORY_MAXIMUM}の日数で計算した期限を含みます。" if unconfirmed else ""
+
+    def calendar_items(self) -> list[Any]:
+        cases = list(super().calendar_items())
+        related_rows.prefetch(cases, "referrals")
+        return cases
+
+    def dates(self, row: Any) -> Iterator[Due]:
+        asked = sorted({one.department.full_name for one in related_rows.standing(row, "referrals")})
+        title = f"{row}（{STATUTORY_MAXIMUM}）" if row.is_statutory_maximum else str(row)
+        return self.entry(row, title=title, departments=asked)
+
+
+@register
+class RequestsToErase(TaskSource):
+    code, title, order = "requests_to_erase", "保存年限が経過した開示等請求", 21
+    actions = ("erase_request",)
+    counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": KEPT_ENOUGH})
+    due, day_label, button, assumed_days = "due_on", "期限", "消去", 365
+    ordering = ["-fiscal_year", "-serial"]
+
+    def rows(self) -> QuerySet:
+        return DisclosureRequest.objects.kept_long_enough(self.day)
+
+    def task(self, row: DisclosureRequest) -> Task:
+        return self.line(row, counts_down=False)
+
+
+@register
+class ReferralsToAnswer(TaskSource):
+    code, title, order = "referrals", "回答待ちの開示等請求の照会", 40
+    actions = ("answer_referral",)
+    counted_in, list_url = "referral_list", reverse_lazy("referral_list")
+    due, day_label, button = "due_on", "回答期限", "回答"
+    calendar = Calendar("referrals", "開示等請求の照会", 70)
+    related, can_return = ["case", "department__parent"], True
+
+    def rows(self) -> QuerySet:
+        return Referral.objects.standing().filter(answered_on=None)
+
+    def task(self, row: Referral) -> Task:
+        state, words = ("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち")
+        detail = f"{row.department.name}　対象文書の有無を回答してください。{self.late(row)}"
+        return self.line(row, title=str(row.case), detail=detail, state=state, state_words=words)
+
+    def dates(self, row: Referral) -> Iterator[Due]:
+        return self.entry(row, title=str(row.case))

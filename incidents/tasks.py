@@ -1,0 +1,134 @@
+"""What waits of incidents and of their 横展開."""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
+
+from django.db.models import Count, Q, QuerySet
+from django.urls import reverse_lazy
+
+from incidents.duties.standing import Duties, owing
+from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus
+from incidents.narrowing import TO_FINISH, TO_REPORT
+from organization.models import Role
+from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+
+Owing = tuple[Incident, Duties]
+_SPREADS = Calendar("spreads", "横展開の照会", 90)
+
+
+class Incidents(TaskSource):
+    counted_in = "incident_list"
+    related = ["department__parent"]
+    button, assumed_days = "確認", 0
+
+    def rows(self) -> QuerySet:
+        return Incident.objects.unfinished()
+
+    def task(self, row: Incident) -> Task:
+        return self.line(row, detail="　".join([*department_names(row), f"発生：{row.occurred_on.text}"]))
+
+
+@register
+class ReportsOwed(TaskSource):
+    """Incidents in which a report, a judgement or a notice is owed."""
+
+    code, title, order = "incident_clocks", "報告の期限がある事故", 10
+    actions, roles = ("answer_duties",), [Role.OFFICE]
+    counted_in, list_url = "incident_list", reverse_lazy("incident_list", query={"todo": TO_REPORT})
+    day_label, button = "期限", "対応"
+    calendar = Calendar("incidents", "事故の報告", 10)
+    related, is_computed = ["department__parent"], True
+
+    def rows(self) -> QuerySet:
+        return Incident.objects.unfinished()
+
+    def read(self, rows: QuerySet) -> list[Owing]:
+        """First those whose day of knowing is not exact: more of their time may have run than it seems."""
+        cases = list(super().read(rows))
+        found = owing(cases, self.day) if cases else []
+        return sorted(found, key=lambda item: (not item[1].lacks_the_day, _next_day(item[1]) or date.max))
+
+    def key(self, item: Owing) -> int:
+        return item[0].pk
+
+    def task(self, row: Owing) -> Task:
+        case, duties = row
+        return self.line(case, detail="　".join([*department_names(case), *_owed_words(duties)]), day=_next_day(duties))
+
+    def dates(self, row: Owing) -> Iterator[Due]:
+        """Also while it is not yet judged whether the reports are owed."""
+        case, duties = row
+        for deadline in duties.awaited:
+            title = f"{deadline.label}{'' if duties.running else '（判定待ち）'}：{case}"
+            yield from self.entry(case, day=deadline.last, title=title, part=f"{deadline.law} {deadline.kind}")
+
+
+def _next_day(duties: Duties) -> date | None:
+    return min((deadline.last for deadline in duties.awaited), default=None)
+
+
+def _owed_words(duties: Duties) -> list[str]:
+    if not duties.is_known:
+        return [duties.knowing.words]
+    words = ["発覚日が未確定"] if duties.lacks_the_day else []
+    words += ["報告義務の再判定が必要"] if duties.strays else []
+    words += ["報告義務が未判定"] if duties.unsettled else []
+    if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
+        words.append(reports)
+    words += ["特定個人情報の漏えい等報告"] if duties.lacks_guideline_report else []
+    return words + (["本人への通知"] if duties.notice.is_open else [])
+
+
+@register
+class IncidentsToAccept(Incidents):
+    code, title, order = "incidents_to_accept", "受付待ちの事故", 11
+    actions = ("accept_incident",)
+    list_url = reverse_lazy("incident_list", query={"status": IncidentStatus.REPORTED})
+
+
+@register
+class OwnIncidents(Incidents):
+    code, title, order = "own_incidents", "対応中の事故", 12
+    actions, except_roles = ("edit_timeline",), [Role.OFFICE]
+    list_url = reverse_lazy("incident_list", query={"todo": TO_FINISH})
+
+
+@register
+class SpreadsToAnswer(TaskSource):
+    code, title, order = "spreads", "回答待ちの横展開の照会", 100
+    actions = ("answer_spread",)
+    counted_in, list_url = "spread_answer_list", reverse_lazy("spread_answer_list")
+    due, day_label, button = "spread__due_on", "回答期限", "回答"
+    calendar, related = _SPREADS, ["spread", "department__parent"]
+
+    def rows(self) -> QuerySet:
+        return SpreadAnswer.objects.waiting()
+
+    def task(self, row: SpreadAnswer) -> Task:
+        return self.line(row, title=row.spread.title, detail=f"{row.name}{self.late(row)}")
+
+    def dates(self, row: SpreadAnswer) -> Iterator[Due]:
+        return self.entry(row, title=row.spread.title)
+
+
+@register
+class SpreadsUnderWay(TaskSource):
+    code, title, order = "spreads_under_way", "実施中の横展開", 101
+    actions = ("close_spread",)
+    counted_in, list_url = None, reverse_lazy("spread_list", query={"status": SpreadStatus.OPEN})
+    due, day_label, calendar = "due_on", "回答期限", _SPREADS
+
+    def rows(self) -> QuerySet:
+        return Spread.objects.filter(status=SpreadStatus.OPEN)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        counted = rows.annotate(asked=Count("answers"), waiting=Count("answers", filter=Q(answers__reply="")))
+        return super().read(counted)
+
+    def task(self, row: Any) -> Task:
+        detail = f"未回答 {row.waiting}／{row.asked}件{self.late(row) if row.waiting else ''}"
+        return self.line(row, title=row.title, detail=detail, counts_down=False)
+
+    def dates(self, row: Spread) -> Iterator[Due]:
+        return self.entry(row, title=f"{row.title}の締切り")

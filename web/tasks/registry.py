@@ -1,0 +1,54 @@
+"""The task sources of all apps."""
+
+from datetime import date
+from functools import cache
+from typing import Any, TypeVar
+
+from django.core.exceptions import ImproperlyConfigured
+from django.db.models import QuerySet
+from django.utils.module_loading import autodiscover_modules
+
+from organization.models import User
+from organization.permissions import RULES
+from web.menu import PAGES
+from web.tasks.sources import TaskSource
+
+Source = TypeVar("Source", bound=type[TaskSource])
+_SOURCES: list[tuple[type[TaskSource], dict[str, Any]]] = []
+
+
+def register(source: Source, **options: Any) -> Source:
+    """A class decorator. Called with `options`, which replace attributes, it registers one class several times.
+
+    Raises ImproperlyConfigured for a source that would silently be nobody's task, or be counted nowhere.
+    """
+    declared = source(User(), date.min, {}, **options)
+    missing = [name for name in ("code", "order", "actions", "counted_in") if not hasattr(declared, name)]
+    if missing:
+        raise ImproperlyConfigured(f"{source.__name__} lacks {', '.join(missing)}")
+    actions = {*declared.actions, *(declared.calendar.actions if declared.calendar else ())}
+    if unknown := (actions - RULES.keys()) | ({declared.counted_in} - {None, *PAGES}):
+        raise ImproperlyConfigured(f"{source.__name__} names what is no action or no list of the menu: {unknown}")
+    _SOURCES.append((source, options))
+    return source
+
+
+@cache
+def _discover() -> None:
+    """On first use, so that a command that shows no tasks does not import them."""
+    autodiscover_modules("tasks")
+
+
+def sources_for(user: User, day: date) -> list[TaskSource]:
+    """All sources, in their order."""
+    _discover()
+    shared: dict[Any, Any] = {}
+    return sorted((source(user, day, shared, **options) for source, options in _SOURCES), key=lambda one: one.order)
+
+
+def open_rows(code: str, day: date) -> list[QuerySet]:
+    """For reminders: what is open of each source with this code, whoever's task it is. Raises LookupError."""
+    found = [source.rows() for source in sources_for(User(), day) if source.code == code]
+    if not found:
+        raise LookupError(code)
+    return found

@@ -1,0 +1,216 @@
+"""The declaration of one kind of thing that waits, and what the dashboard and the calendar get from it."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from enum import Enum, auto
+from functools import reduce
+from operator import attrgetter, or_
+from typing import Any, TypeVar
+
+from django.db.models import Case, F, QuerySet, When
+from django.utils.text import Truncator
+
+from common.countdown import Countdown
+from organization import rules
+from organization.models import User
+
+T = TypeVar("T")
+WEEK, MONTH = 7, 30
+RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0), "-pk"]  # an `ordering` for drafts
+
+
+class Place(Enum):
+    """Where the dashboard shows a source."""
+
+    TABLE = auto()  # 要対応, or 進行中・予定 for a source that no list counts
+    CLOCK = auto()  # legal terms: a panel of their own, and in 要対応 during their last week
+    FOLDED = auto()  # a closed panel, for what is only watched
+
+
+@dataclass(frozen=True)
+class Task:
+    """One line of the dashboard. Without a countdown, `day` is shown under its source's `day_label`."""
+
+    title: str
+    url: str
+    detail: str = ""
+    state: str = ""
+    state_words: str = ""
+    day: date | None = None
+    countdown: Countdown | None = None
+    step_url: str = ""  # where its button leads, if not to `url`
+    button: str = ""  # if not that of its source
+
+
+@dataclass(frozen=True)
+class Calendar:
+    """A source's category in the calendar. `actions`: who sees it there, if others than those whose task it is."""
+
+    code: str
+    label: str
+    order: int
+    actions: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class Due:
+    """An entry of the calendar: the last `day` for something, or the day of an event, which is never late."""
+
+    day: date
+    category: Calendar
+    title: str
+    url: str
+    departments: Sequence[str] = ()  # by their full names
+    is_event: bool = False
+    part: str = ""  # tells several deadlines of one row apart, and stays when the row is edited
+
+    @property
+    def department(self) -> str:
+        """所管課 in words."""
+        return "、".join(self.departments)
+
+    def is_late(self, today: date) -> bool:
+        """Whether its day has passed."""
+        return self.day < today and not self.is_event
+
+
+class TaskSource:
+    """One kind of thing that waits. An instance is bound to a user and a day, as a view is to a request."""
+
+    code: str
+    title: str
+    order: int  # among tasks that are equally urgent, the lowest comes first
+    actions: tuple[str, ...]  # any of them settles it, so the permission table says whose task it is
+    counted_in: str | None  # the menu's list; None where the next step is somebody else's
+
+    # For where the permission table also lets others help out: whose task it is, and whose it is not.
+    roles: Collection[str] = ()
+    except_roles: Collection[str] = ()
+
+    due = ""  # the field of its day, which may lie across a relation
+    day_label = ""
+    assumed_days = MONTH  # a task without a countdown is sorted as if it had so many days left
+    button = "開く"
+    list_url: Any = ""  # the list of all of them
+    place = Place.TABLE
+    calendar: Calendar | None = None
+    when_empty = ""  # what the dashboard says where there is none; as a rule nothing
+
+    related: Sequence[str] = ()  # for `select_related`
+    ordering: Sequence[Any] = ()  # by default the nearest day first
+    limit: int | None = 10  # so many are read; the others are counted
+    case_field = "pk"  # a case that waits in two ways counts once: the foreign key to it, where the row is its part
+    can_return = False  # a row that was sent back and forth arrives again each time
+    is_computed = False  # `read` decides in Python what waits, and returns a list
+    is_memoized = False  # keep that list in `history.memo`; only where the bench needs it
+
+    def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
+        self.user, self.day, self._shared = user, day, shared
+        vars(self).update(options)
+
+    def rows(self) -> QuerySet:
+        """What is open on the day, for whomever. Filters only: all sources' rows are asked for in one query."""
+        raise NotImplementedError
+
+    def is_offered(self) -> bool:
+        """Whether anything of this kind can wait for the user; no query."""
+        held = self.user.roles_today
+        fits = not (self.roles and held.isdisjoint(self.roles)) and held.isdisjoint(self.except_roles)
+        return fits and self.may(self.actions)
+
+    def own_rows(self) -> QuerySet:
+        """Those of `rows` that wait for the user."""
+        return self.permitted(self.rows(), self.actions)
+
+    def read(self, rows: QuerySet) -> Any:
+        """`rows` in their order, with all that `task` and `dates` show."""
+        by_day = [F(self.due).asc(nulls_last=True)] if self.due else []
+        rows = rows.order_by(*self.ordering or [*by_day, "pk"])
+        return rows.select_related(*self.related) if self.related else rows
+
+    def key(self, item: Any) -> int:
+        """Of a computed source: the primary key of the case that an item of `read` is about."""
+        return int(item.pk)
+
+    def is_pressing(self, item: Any) -> bool:
+        """Of a computed source: whether an item is a task already, or as yet only in the calendar."""
+        return True
+
+    def tasks(self, items: list[Any]) -> list[Task]:
+        """The lines of the items that the dashboard shows."""
+        return [self.task(item) for item in items]
+
+    def task(self, row: Any) -> Task:
+        """The line of one item."""
+        return self.line(row)
+
+    def note(self, items: list[Any]) -> str:
+        """What holds for those items together."""
+        return ""
+
+    def calendar_items(self) -> Any:
+        """The items whose `dates` the user's calendar has."""
+        if self.calendar and self.calendar.actions:
+            actions = self.calendar.actions
+            return self.read(self.permitted(self.rows(), actions)) if self.may(actions) else []
+        return self.read(self.own_rows()) if self.is_offered() else []
+
+    def dates(self, row: Any) -> Iterator[Due]:
+        """The calendar's entries for one item."""
+        yield from self.entry(row)
+
+    # For the declarations to call.
+
+    def line(self, row: Any, *, counts_down: bool = True, return_reason: str = "", **fields: Any) -> Task:
+        """A task with `fields`, and otherwise with the row's name, URL, state and day."""
+        if "url" not in fields:
+            fields["url"] = row.get_absolute_url()
+        if "state" not in fields:
+            fields["state"], fields["state_words"] = row.shown_state
+        if return_reason:
+            fields |= {"state": "returned", "state_words": "差戻し", "button": "修正"}
+            fields["detail"] = f"差戻し：{Truncator(return_reason).chars(60)}"
+        day = fields.setdefault("day", self.day_of(row))
+        if day and counts_down and "countdown" not in fields:
+            fields["countdown"] = Countdown.to(day, self.day)
+        return Task(title=fields.pop("title", None) or str(row), **fields)
+
+    def entry(self, row: Any, **fields: Any) -> Iterator[Due]:
+        """A calendar entry with `fields`, and otherwise with the row's name, URL, department and day, if it has one."""
+        day = fields.pop("day") if "day" in fields else self.day_of(row)
+        if day and self.calendar:
+            if "departments" not in fields:
+                fields["departments"] = department_names(row)
+            title, url = fields.pop("title", None) or str(row), fields.pop("url", None) or row.get_absolute_url()
+            yield Due(day, self.calendar, title, url, **fields)
+
+    def day_of(self, row: Any) -> date | None:
+        """The value of `due`."""
+        return attrgetter(self.due.replace("__", "."))(row) if self.due else None
+
+    def late(self, row: Any) -> str:
+        """For the end of a detail."""
+        return "　期限を過ぎています" if (day := self.day_of(row)) and day < self.day else ""
+
+    def may(self, actions: Sequence[str]) -> bool:
+        """Whether the user has any of `actions` at all."""
+        return any(rules.may(self.user, action) for action in actions)
+
+    def permitted(self, rows: QuerySet, actions: Sequence[str]) -> QuerySet:
+        """Those of `rows` on which the user may do any of `actions`."""
+        held = [action for action in actions if rules.may(self.user, action)]
+        return reduce(or_, (rules.permitted(rows, self.user, action) for action in held))
+
+    def shared(self, key: str, read: Callable[[], T]) -> T:
+        """What several sources need, read once for a page."""
+        if key not in self._shared:
+            self._shared[key] = read()
+        found: T = self._shared[key]
+        return found
+
+
+def department_names(row: Any) -> list[str]:
+    """The full name of the row's department, if it has one."""
+    department = getattr(row, "department", None)
+    return [department.full_name] if department else []

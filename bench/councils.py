@@ -1,4 +1,4 @@
-"""審議会の速さ: the packet, an old 要録 taken over, and the search over many meetings (printing.md §8)."""
+"""審議会の速さ: the packet, an old 要録 taken over, and the search over many meetings."""
 
 import uuid
 from collections.abc import Callable, Iterator

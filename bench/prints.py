@@ -48,7 +48,7 @@ TO_BARE, FIRST_TO_BARE, GLYPHS_TO_BARE, BATCH_TO_BARE = 1.3, 1.5, 0.02, 1.0
 SECOND_TO_FIRST, KEPT_ROUNDS = 0.1, 7
 LETTER_DAY, LETTER_SERIAL = date(2024, 6, 3), 9000
 LETTERS = {"発出した通知書": OutcomeKind.ABSENT, "発出した部分開示決定通知書": OutcomeKind.PARTIAL}
-RECORDS_TO_BARE = 0.9  # printing.md §8: one process, in chunks of 25
+RECORDS_TO_BARE = 0.9  # one process, in chunks of 25
 
 
 class NotTheSamePaper(RuntimeError):
@@ -184,7 +184,7 @@ def first_print(code: str, values: dict[str, Any], layout: dict[str, Any]) -> tu
 
 
 def bare_print(html: str) -> Callable[[], bytes]:
-    """WeasyPrint alone on finished HTML; style sheets and fonts are parsed once and shared, as printing.md §8 asks."""
+    """WeasyPrint alone on finished HTML; style sheets and fonts are parsed once and shared."""
     write = bare_prints([html])
     return lambda: write()[0]
 

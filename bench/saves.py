@@ -17,7 +17,7 @@ from records.models import LinkageVersion
 
 ROUNDS = 50
 PAGE_ROUNDS = 20
-# performance.md §6: (SQLite, PostgreSQL)
+# The targets: (SQLite, PostgreSQL)
 WITH_HISTORY = {"sqlite": 7.0, "postgresql": 4.5}
 TO_ADMIN = {"sqlite": 1.3, "postgresql": 2.0}
 MOST_IN_A_SAVE = 18

@@ -16,7 +16,7 @@ from search import queries
 ROUNDS = 15
 WORDS = ["保健", "埋葬", "要介護認定", "保健 申請"]
 ONE_CHARACTER = "保"
-# The limits of performance.md §6 are those of 100,000 rows; a scan of few rows costs nothing that could be saved.
+# The limits are those of 100,000 rows; a scan of few rows costs nothing that could be saved.
 MANY = 50_000
 TO_LIST = {"sqlite": 1.5, "postgresql": 3.0}
 TO_ADMIN = {"sqlite": 1 / 15, "postgresql": 1 / 25}

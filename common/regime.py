@@ -52,7 +52,7 @@ class Rules:
     outside_citation: str = ""
 
 
-# Domain §3.3, §3.8 and §8.1.
+# Domain §3.3, §3.8 and §8-1.
 TABLE = (
     Rules(
         regime=Regime.ORDINANCE,

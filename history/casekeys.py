@@ -1,7 +1,7 @@
 """案件ごとの鍵: personal data of residents stands encrypted, one key per case; erasing the key erases the data.
 
 History rows copy the encrypted text, so that 廃棄 (destroying the key) makes every copy unreadable while the trail
-stays whole, row for row (architecture §4, Trail).
+stays whole, row for row (docs/decisions/0017).
 
 The keys stand in the database encrypted themselves, under the ward's keys of `settings.CASE_KEYS`, which lie outside of
 it: whoever has the database alone, or a copy of it, reads nothing.

@@ -27,7 +27,7 @@ class IssuedIsFrozen(RuntimeError):
 
 
 class ReasonRequired(DomainError):
-    """理由の未記入: the action demands a typed reason (architecture §4, Trail)."""
+    """理由の未記入: the action demands a typed reason."""
 
     def __init__(self, label: str) -> None:
         super().__init__(f"「{label}」には理由の記入が必要です。")

@@ -1,4 +1,4 @@
-"""版: identity and version are two tables; this is the base of the second (architecture §4, Time)."""
+"""版: identity and version are two tables; this is the base of the second (docs/decisions/0001)."""
 
 from datetime import date, datetime, timedelta
 from typing import Any, Self

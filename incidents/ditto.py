@@ -1,4 +1,4 @@
-"""同上: a cause that repeats the one above, as the yearly table prints it, and what it stands for (§5.1)."""
+"""同上: a cause that repeats the one above, as the yearly table prints it, and what it stands for (domain §5.1)."""
 
 import re
 import unicodedata

@@ -1,4 +1,4 @@
-"""年度別一覧の「種別」: 「誤送付 (6)」 stands in the first row of a kind, with how many rows it has (§5.1)."""
+"""年度別一覧の「種別」: 「誤送付 (6)」 stands in the first row of a kind, with how many rows it has (domain §5.1)."""
 
 import re
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""年度別一覧の「内容」: 【3年5月】 (委託事業者)…を紛失（2名分）, from the cell to its facts and back (§5.1)."""
+"""年度別一覧の「内容」: 【3年5月】 (委託事業者)…を紛失（2名分）, from the cell to its facts and back (domain §5.1)."""
 
 import re
 import unicodedata

@@ -1,4 +1,4 @@
-"""年度の表: 個人情報に係る事務処理ミス of a fiscal year, as the 運用状況 report prints them (表6; §5.1, §6.10)."""
+"""年度の表: 個人情報に係る事務処理ミス of a fiscal year, as the 運用状況 prints them (表6; domain §5.1, §6.10)."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -1,4 +1,4 @@
-"""権限表: the one table of who may do what (architecture §3.5); pages, lists, buttons, admin and commands ask it.
+"""権限表: the one table of who may do what (decision 0003); pages, lists, buttons, admin and commands ask it.
 
 A row that a person may not see does not exist for them (404); a row they see but may not act on is refused (403).
 The tables themselves stand in `organization.permissions`; here is how they are read.

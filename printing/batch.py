@@ -1,4 +1,4 @@
-"""合本: many sheets as one PDF with a table of contents, page numbers and bookmarks (printing.md §2.2, §7b).
+"""合本: many sheets as one PDF with a table of contents, page numbers and bookmarks.
 
 Sheets are laid out in chunks, one document each: one huge document takes five times the memory, single ones a set of
 fonts each. Which page a sheet begins on is read off the laid-out pages, so a sheet of two pages counts as two. Numbers

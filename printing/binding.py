@@ -1,4 +1,4 @@
-"""製本: many papers as one PDF for a meeting, with stamps on every page and an outline (printing.md §7c).
+"""製本: many papers as one PDF for a meeting, with stamps on every page and an outline.
 
 A stamp says which paper a page belongs to, the paper's own page, and the page of the whole: continuous numbers beside
 each paper's own. PDFs from elsewhere get the 資料番号 in a box too, which our own sheets print themselves.

@@ -1,6 +1,6 @@
 """印刷のひかえ: the PDF of a fragment that was printed before with the same styles; equal input gives equal bytes.
 
-A changed 資料 then costs one print, not that of the whole packet (printing.md §7c).
+A changed 資料 then costs one print, not that of the whole packet.
 """
 
 import os

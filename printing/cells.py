@@ -71,7 +71,7 @@ class Row:
 
 
 def label_lines(label: str) -> list[LabelLine]:
-    """A label cut at its line breaks, each line with its spacing class .w2 … .w11 (printing.md §3); w0 does not fit."""
+    """A label cut at its line breaks, each line with its spacing class .w2 … .w11; w0 does not fit."""
     return [
         LabelLine(line, f"w{len(line)}" if 1 < len(line) <= LABEL_EM else "w0") for line in label.splitlines() if line
     ]

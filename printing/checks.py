@@ -1,4 +1,4 @@
-"""起動時の検査: what a machine must have to print (printing.md §1 and §4)."""
+"""起動時の検査: what a machine must have to print."""
 
 import ctypes
 from typing import Any

@@ -1,6 +1,6 @@
 """What WeasyPrint may read while it prints: the project's own static files and the pictures handed to this one print.
 
-Nothing else (printing.md §6). A picture has the address `attachment:<digest>`: no path, and nobody can type it in.
+Nothing else. A picture has the address `attachment:<digest>`: no path, and nobody can type it in.
 """
 
 from collections.abc import Mapping

@@ -111,7 +111,7 @@ def _untag(page: pikepdf.Object) -> None:
 
 
 def quieten(page: pikepdf.Object) -> None:
-    """Take off what acts by itself: actions of the page, and every annotation but plain links (printing.md §6)."""
+    """Take off what acts by itself: actions of the page, and every annotation but plain links."""
     import pikepdf
 
     if "/AA" in page:

@@ -1,4 +1,4 @@
-"""Which characters of a text the form's fonts cannot show (printing.md §4).
+"""Which characters of a text the form's fonts cannot show.
 
 The fonts stand in the same order as in sheet.css. DejaVu is there for the check mark alone, which no Japanese font of
 the distribution has; any other character that only DejaVu knows counts as missing, because it would look foreign.

@@ -1,4 +1,4 @@
-"""一つのPDFに: own sheets and PDFs from elsewhere, one after the other, each findable (printing.md §6, §7c)."""
+"""一つのPDFに: own sheets and PDFs from elsewhere, one after the other, each findable."""
 
 from __future__ import annotations
 

@@ -73,7 +73,7 @@ def html(pieces: Sequence[Run]) -> SafeString:
 
 
 def _escaped(text: str) -> str:
-    # Between full-width digits a line may break, between half-width ones not (printing.md §3).
+    # Between full-width digits a line may break, between half-width ones not.
     return _WIDE_NUMBER.sub(r'<span class="number">\g<0></span>', escape(text))
 
 

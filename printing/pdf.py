@@ -1,4 +1,4 @@
-"""From sheet fragments to one PDF (printing.md §7a).
+"""From sheet fragments to one PDF.
 
 WeasyPrint is loaded with the first print: that takes a fifth of a start, and most processes print nothing.
 """
@@ -45,7 +45,7 @@ class LaidOut(NamedTuple):
 
 
 class _Tools(threading.local):
-    """Parsed style sheets and font configuration: costly, and never shared between threads (printing.md §7a)."""
+    """Parsed style sheets and font configuration: costly, and never shared between threads."""
 
     def __init__(self) -> None:
         from weasyprint import CSS

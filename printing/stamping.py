@@ -1,4 +1,4 @@
-"""スタンプ: short words laid over finished pages, the right way up however a page is turned (printing.md §7c)."""
+"""スタンプ: short words laid over finished pages, the right way up however a page is turned."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""書きかけの保存: autosave, without history and without a lock (architecture §4, Typing)."""
+"""書きかけの保存: autosave, without history and without a lock."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""前回との比べ: what a 変更 changes and what a 差戻し had mended, text by text, for those who review it (ux §2)."""
+"""前回との比べ: what a 変更 changes and what a 差戻し had mended, text by text, for those who review it."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

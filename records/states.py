@@ -1,4 +1,4 @@
-"""案件の状態: one list for all documents (architecture §1), and the groups that the procedure speaks of."""
+"""案件の状態: one list for all documents, and the groups that the procedure speaks of."""
 
 from django.db import models
 

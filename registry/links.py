@@ -1,4 +1,4 @@
-"""業務のつながり: what the applications above know of a business, counted on a day (architecture §2).
+"""業務のつながり: what the applications above know of a business, counted on a day.
 
 They register a kind of link while they start; the registry shows the figures without knowing their tables.
 """

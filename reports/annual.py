@@ -1,4 +1,4 @@
-"""運用状況: the figures of a fiscal year as data (architecture.md §5); what is not known is None, never 0."""
+"""運用状況: the figures of a fiscal year as data (docs/annual-report.md); what is not known is None, never 0."""
 
 from dataclasses import asdict
 from typing import Any

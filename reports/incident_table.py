@@ -23,7 +23,7 @@ def texts(table: YearlyTable) -> Sequence[Mapping[str, Any]]:
 
 
 def data_of(row: Mapping[str, Any]) -> dict[str, Any]:
-    """One of `texts` with the keys of architecture.md §5; of a case that is not published number and kind alone."""
+    """One of `texts` with the keys of docs/annual-report.md; of a case that is not published number and kind alone."""
     is_told = bool(row["month"])  # no case that is told is without its day
     return {
         "number": row["number"],

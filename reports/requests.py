@@ -1,4 +1,4 @@
-"""開示等請求 in the yearly report as data: the keys `requests`, `days` and `checks` (architecture.md §5)."""
+"""開示等請求 in the yearly report as data: the keys `requests`, `days` and `checks` (docs/annual-report.md)."""
 
 from typing import Any
 

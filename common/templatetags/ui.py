@@ -16,7 +16,7 @@ from common.choosing import Choice
 
 register = template.Library()
 
-# The states of every document (architecture §1): kind of chip and icon. Colour never speaks alone.
+# The states of every document: kind of chip and icon. Colour never speaks alone.
 STATE_LOOKS = {
     "draft": ("", "pen"),
     "awaiting_head": ("wait", "clock"),
@@ -62,7 +62,7 @@ def icon(name: str, extra: str = "") -> SafeString:
 
 @register.simple_tag
 def chip(words: str, kind: str = "", symbol: str = "") -> SafeString:
-    """`{% chip "審査中" "wait" "pen" %}`: a state. Kinds: "" at rest, wait, warn, ok, err (mockups README)."""
+    """`{% chip "審査中" "wait" "pen" %}`: a state. Kinds: "" at rest, wait, warn, ok, err."""
     # Without a template of its own: a list draws one a row.
     look = f"chip c-{kind}" if kind else "chip"
     return format_html('<span class="{}">{}{}</span>', look, icon(symbol) if symbol else "", words)

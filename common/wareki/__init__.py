@@ -1,4 +1,4 @@
-"""和暦: dates as the ward writes them, read and written (domain: forms of the sources, architecture: partial dates)."""
+"""和暦: dates as the ward writes them, read and written."""
 
 from datetime import date
 

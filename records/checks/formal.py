@@ -1,4 +1,4 @@
-"""形式の点検 F1–F11: what the sheets must say, may not say, and should say (ux.md §2.2).
+"""形式の点検 F1–F11: what the sheets must say, may not say, and should say (docs/decisions/0010).
 
 What keeps a file back stands in records.services (completeness, contradictions, criteria) and is asked there; here it
 is only gathered, so that a clerk sees it before the step refuses.

@@ -1,4 +1,4 @@
-"""審議会の問い K1–K7: what council members asked about data and machines, as checks before 付議 (checks.md §2)."""
+"""審議会の問い K1–K7: what council members asked about data and machines, as checks before 付議 (decision 0010)."""
 
 from records.checks.base import Finding, Passage, Rule, of_parts
 from records.checks.items import Item, read_items

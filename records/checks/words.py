@@ -1,8 +1,8 @@
-"""点検のことば: the words that the rules look for in a list of items, in one place (checks.md §2, K7)."""
+"""点検のことば: the words that the rules look for in a list of items, in one place (decision 0010, K7)."""
 
 import re
 
-# 配慮を要する項目: the words of checks.md §2 (K7), and 不登校 (its hint for the 目的外利用 sheets).
+# 配慮を要する項目: the words of K7, and 不登校 (for the 目的外利用 sheets).
 SENSITIVE = (
     "犯罪歴",
     "病歴",

@@ -8,7 +8,7 @@ from organization.models import User
 class EditBuffer(models.Model):
     """書きかけ: the autosaved fields of one form, for one user and one object.
 
-    Not tracked: it holds what nobody has saved yet, and goes with the next save (architecture §4, Typing).
+    Not tracked: it holds what nobody has saved yet, and goes with the next save.
     """
 
     user = models.ForeignKey(User, models.CASCADE, related_name="+", verbose_name="利用者")

@@ -130,7 +130,7 @@ class Side(models.TextChoices):
 
 
 class MeasureKind(models.TextChoices):
-    """保護措置の種別: what the measure is about (checks.md §1 asks for each)."""
+    """保護措置の種別: what the measure is about."""
 
     ROUTE = "route", "通信経路・接続"
     ACCESS = "access", "認証・操作者の限定"

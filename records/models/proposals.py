@@ -148,7 +148,7 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
 
     @property
     def shown_state(self) -> ShownState:
-        """The state as pages show it: a returned file is a draft again (architecture §1), but says so."""
+        """The state as pages show it: a returned file is a draft again, but says so."""
         if self.status == Status.DRAFT and self.return_reason:
             return ShownState("returned", "差戻し")
         return ShownState(self.status, Status(self.status).label)  # a list asks for each of its rows

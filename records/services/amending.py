@@ -59,7 +59,7 @@ def add_change(
         **{name: getattr(record, name) for name in kind.editable},
     )
     if kind.change_bracket is not None:
-        # 結合年月日 keeps its own bracket; the change's is filled by the coming decision (architecture §4).
+        # 結合年月日 keeps its own bracket; the change's is filled by the coming decision.
         draft.council_date, draft.consultation_number = record.council_date, record.consultation_number
         draft.changed_on = _template(record.changed_on)
         draft.change_council_date = _template(record.change_council_date)

@@ -164,7 +164,7 @@ def _require_plausible(council_day: date, proposal: Proposal, actor: Actor) -> N
 
 
 def _fill_bracket(record: RecordVersion, council_date: PartialDate, number: str) -> None:
-    """New: the bracket of 結合年月日; 変更: that of 結合変更年月日, the first stays (architecture §4)."""
+    """New: the bracket of 結合年月日; 変更: that of 結合変更年月日, the first stays."""
     bracket = kind_of(record).change_bracket if record.is_change else None
     day_field, number_field = bracket or ("council_date", "consultation_number")
     setattr(record, day_field, council_date)

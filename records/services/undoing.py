@@ -1,6 +1,6 @@
 """結果の取消し: a decision, a report, a refusal or a 届出 that was entered wrongly is taken back, with the reason.
 
-The trail keeps what was believed meanwhile (architecture §4, Trail); the right outcome is entered afterwards.
+The trail keeps what was believed meanwhile; the right outcome is entered afterwards.
 """
 
 from django.db import transaction

@@ -1,4 +1,4 @@
-"""Every spelling of a date that the sources print or that ux.md lets a clerk type."""
+"""Every spelling of a date that the sources print or that a clerk may type."""
 
 from datetime import date
 

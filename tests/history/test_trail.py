@@ -32,7 +32,7 @@ EXEMPT = {
     "signin.SharedNote": "what is forgotten after minutes: codes that were used, how many were wrong",
     "search.SearchDocument": "derived: written anew from the registers, which have their own history (rebuild_search)",
     "signin.FormBuffer": "autosave of the other forms: as records.EditBuffer",
-    "records.EditBuffer": "autosave: what was typed and not saved yet is nobody's decision (architecture §4, Typing)",
+    "records.EditBuffer": "autosave: what was typed and not saved yet is nobody's decision",
 }
 WRITES_WITHOUT_HISTORY = re.compile(
     r"\.(update|bulk_create|bulk_update|update_change_reason|update_or_create|_raw_delete)\("

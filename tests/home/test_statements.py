@@ -1,4 +1,4 @@
-"""SQL statements of every page: the same with few rows and with many, and not more than performance.md §6 allows."""
+"""SQL statements of every page: the same with few rows and with many, and not more than its limit."""
 
 from collections.abc import Callable, Iterator
 from copy import deepcopy

@@ -1,4 +1,4 @@
-"""Which characters cannot be printed, and what is done about them (printing.md §4)."""
+"""Which characters cannot be printed, and what is done about them."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Whatever is typed into a field comes out as text: nothing is fetched, embedded or laid out (printing.md §6)."""
+"""Whatever is typed into a field comes out as text: nothing is fetched, embedded or laid out."""
 
 import logging
 from html.parser import HTMLParser

@@ -1,4 +1,4 @@
-"""print_sheet: the sheets on the command line (architecture.md §5)."""
+"""print_sheet: the sheets on the command line."""
 
 import io
 import json

@@ -20,7 +20,7 @@ from tests.records.cast import REASON
 from tests.records.factories import COUNCIL_DATE, FOR_COUNCIL, SUBMITTED_ON, VALUES, add_sheet, draft, section, token
 from tests.records.paper_factories import layout, paper_draft, texts_of
 
-# What may follow upon what (architecture §1); "draft" after itself is an edit.
+# What may follow upon what; "draft" after itself is an edit.
 FOLLOWS = {
     "draft": {"draft", "awaiting_head", "submitted", "withdrawn"},
     "awaiting_head": {"awaiting_head", "submitted", "draft", "withdrawn"},

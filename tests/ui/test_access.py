@@ -120,7 +120,7 @@ def test_printing_an_editor_prints_its_sheet_alone(ui, watched):
 
 @pytest.mark.parametrize("path", ["/", "/list/", "/editor/"])
 def test_a_page_stays_light(ui, watched, path):
-    """ux.md §4: at most 60 kB of compressed script and 150 kB for the whole page, compressed as a proxy would."""
+    """At most 60 kB of compressed script and 150 kB for the whole page, compressed as a proxy would."""
     weights: dict[str, int] = {}
 
     def weigh(answer):

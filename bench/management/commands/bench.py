@@ -1,4 +1,4 @@
-"""速さを測る: every line a ratio to a baseline of the same run (architecture.md §5, docs/performance.md)."""
+"""速さを測る: every line a ratio to a baseline of the same run (docs/performance.md)."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -24,7 +24,7 @@ class Command(ProjectCommand):
     requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of architecture.md §5."""
+        """The options of docs/performance.md."""
         parser.add_argument("--rows", type=int, default=ROWS, help=f"各台帳に足す件数（初期値: {ROWS}）")
         parser.add_argument("--rounds", type=int, default=ROUNDS, help=f"各項目を測る回数の上限（初期値: {ROUNDS}）")
         parser.add_argument("--format", choices=["table", "json"], default="table", help="出力の形（初期値: table）")

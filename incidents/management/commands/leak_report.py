@@ -1,4 +1,4 @@
-"""漏えい等報告期限: by when a case has to be reported, and why (architecture.md §5)."""
+"""漏えい等報告期限: by when a case has to be reported, and why (docs/leak-report.md)."""
 
 import json
 from argparse import ArgumentParser
@@ -23,7 +23,7 @@ class Command(ProjectCommand):
     help = "知った日と、該当する号から、速報と確報の期限を法律ごとに示します（docs/leak-report.md）。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of architecture.md §5."""
+        """The options of docs/leak-report.md."""
         parser.add_argument(
             "--known-on", required=True, metavar="DATE", help="事態を知った日（2023-12-01、R5.12.1 など）"
         )

@@ -1,4 +1,4 @@
-"""様式を印刷: lists what can be printed and writes official sheets as PDF files (architecture.md §5)."""
+"""様式を印刷: lists what can be printed and writes official sheets as PDF files."""
 
 import json
 import tempfile
@@ -30,7 +30,7 @@ class Command(ProjectCommand):
     requires_system_checks = [checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of architecture.md §5."""
+        """The command's options."""
         parser.add_argument("code", nargs="?", metavar="CODE", help="様式（例: linkage-record）")
         parser.add_argument("id", nargs="?", metavar="ID", help="記録の版の番号")
         parser.add_argument("--out", metavar="FILE", type=Path, help="出力先のPDFファイル")

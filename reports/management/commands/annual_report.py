@@ -1,4 +1,4 @@
-"""運用状況: the report of a year as data, as PDF, and its 表6 as CSV (architecture.md §5)."""
+"""運用状況: the report of a year as data, as PDF, and its 表6 as CSV (docs/annual-report.md)."""
 
 import json
 from argparse import ArgumentParser
@@ -30,7 +30,7 @@ class Command(ProjectCommand):
     requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of architecture.md §5."""
+        """The options of docs/annual-report.md."""
         parser.add_argument("year", metavar="YEAR", type=int, help="年度の始まる年（令和3年度は 2021）")
         parser.add_argument(
             "--format",

@@ -1,4 +1,4 @@
-"""検索: what the application finds, as data (architecture.md §5)."""
+"""検索: what the application finds, as data (docs/operations.md)."""
 
 import json
 from argparse import ArgumentParser
@@ -19,7 +19,7 @@ class Command(ProjectCommand):
     help = "台帳を検索します。既定では「システム」として、--public では公表している台帳のみを検索します。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of architecture.md §5."""
+        """The command's options."""
         parser.add_argument("text", metavar="TEXT", help="検索語（空白で区切ると、すべてを含むものを検索）")
         parser.add_argument("--format", choices=["json"], default="json", help="出力形式（初期値: json）")
         parser.add_argument("--public", action="store_true", help="公表している記載のみを検索する")

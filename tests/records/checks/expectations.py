@@ -1,4 +1,4 @@
-"""What checks.md §2 expects of the real papers, word for word.
+"""The questions expected of the real papers (docs/decisions/0010), word for word.
 
 What a rule that reads the text cannot say as the list does is named with its reason, here and nowhere else.
 """
@@ -39,7 +39,7 @@ UNREACHABLE = {
     ("family-register-2013", "K12"): "that the specification had not come yet was said at the meeting (MIN 355–365); "
     "no word of the paper leaves anything open",
 }
-# Found beyond the list. The papers say nothing of these either; checks.md §2 does not call them "not".
+# Found beyond the list. The papers say nothing of these either; the list does not call them "not".
 BEYOND = {
     ("notices", "K1"): "nobody reads in the papers who of the company sees the parents' entries",
     ("notices", "K4"): "neither how often nor where the ward's responsibility ends",

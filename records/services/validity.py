@@ -1,7 +1,7 @@
 """効力の期間: from the dates on a record's paper to the days on which it is in force.
 
 The versions of one record that took effect follow each other; each ends on the first of: its own last day on paper, the
-day on which the next one starts. Only `put_into_force`, `take_out_of_force` and
+day on which the next one starts. Within the procedure only `put_into_force`, `take_out_of_force` and
 `take_back_force` write the two dates.
 """
 

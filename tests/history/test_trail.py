@@ -32,7 +32,7 @@ EXEMPT = {
     "signin.SharedNote": "a cache: codes that were used, how many were wrong, which tasks a user has seen",
     "search.SearchDocument": "derived: written anew from the registers, which have their own history (rebuild_search)",
     "signin.FormBuffer": "autosave of the other forms: as records.EditBuffer",
-    "records.EditBuffer": "autosave: what was typed and not saved yet is nobody's decision (architecture §4, Typing)",
+    "records.EditBuffer": "autosave: what was typed and not saved yet is nobody's decision",
 }
 WRITES_WITHOUT_HISTORY = re.compile(
     r"\.(update|bulk_create|bulk_update|update_change_reason|update_or_create|_raw_delete)\("
@@ -65,6 +65,12 @@ def test_every_table_is_tracked_or_exempt_with_a_reason(model):
 
 def test_no_exemption_outlives_its_table():
     assert set(EXEMPT) <= {model._meta.label for model in models()}
+
+
+def test_the_docs_list_the_exempt_tables():
+    page = (Path(settings.BASE_DIR) / "docs" / "architecture.md").read_text(encoding="utf-8")
+    cells = re.findall(r"^\| (.+?) \|", page.partition("## What is not tracked")[2], re.MULTILINE)
+    assert set(re.findall(r"`(\w+)`", "".join(cells))) == {label.partition(".")[2] for label in EXEMPT}
 
 
 @pytest.mark.parametrize("model", models(), ids=lambda model: model._meta.label)

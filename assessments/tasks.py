@@ -19,7 +19,8 @@ class Assessments(TaskSource):
     code, title, order = "assessments", "特定個人情報保護評価", 80
     actions, roles = ("view_assessedwork",), [Role.CLERK, Role.HEAD, Role.OFFICE]
     counted_in, list_url = "assessed_work_list", reverse_lazy("assessed_work_list", query={"state": "pressing"})
-    day_label, button, is_computed = "期限", "確認", True
+    day_label, button = "期限", "確認"
+    is_computed, memo = True, code
     calendar = Calendar("assessments", title, 120, actions=actions)
 
     def rows(self) -> QuerySet:

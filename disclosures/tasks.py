@@ -24,6 +24,7 @@ class RequestsToDecide(TaskSource):
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": RequestStatus.OPEN})
     due, day_label, button, place = "due_on", "期限", "対応", Place.CLOCK
     calendar = Calendar("requests", "開示等請求の決定", 20)
+    memo = code
     related, ordering = ["requester_kind"], [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
 
     def rows(self) -> QuerySet:

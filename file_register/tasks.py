@@ -44,13 +44,11 @@ class FileDuties(Files):
     """Those that the user can do."""
 
     code, title, order = "file_duties", "個人情報ファイル", 90
-    actions, button, is_computed = ("revise_personal_file",), "確認", True
+    actions, button = ("revise_personal_file",), "確認"
+    is_computed, memo = True, code
     list_url = reverse_lazy("personal_file_list", query={"duty": 1})
 
     def read(self, rows: QuerySet) -> list[Owed]:
-        return self.shared("file_duties", lambda: self._owed(rows))
-
-    def _owed(self, rows: QuerySet) -> list[Owed]:
         versions = super().read(duties.with_facts(rows, self.day).filter(duties.waiting(self.day)))
         return [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
 

@@ -46,13 +46,16 @@ class Memo(Generic[T]):
     def __init__(self) -> None:
         self._kept: dict[Hashable, _Kept] = {}
 
-    def get(self, key: Hashable, compute: Callable[[], T]) -> T:
-        """The kept result after one query, or else that of `compute`."""
+    def get(self, key: Hashable, compute: Callable[[], T], trail: dict[int, Any] | None = None) -> T:
+        """The kept result after one query, or else that of `compute`.
+
+        Calls that share a dict `trail`, as those of one page that writes nothing may, share that query.
+        """
         if connection.unlinked:  # type: ignore[attr-defined]  # this transaction's writes have no links yet
             return compute()
         token = _READ.set(set())
         try:
-            kept, last = _advanced(self._kept.pop(key, None))
+            kept, last = _advanced(self._kept.pop(key, None), {} if trail is None else trail)
             kept = kept or _computed(compute, last)
         finally:
             _READ.reset(token)
@@ -64,10 +67,13 @@ class Memo(Generic[T]):
         return kept.result
 
 
-def _advanced(kept: _Kept | None) -> tuple[_Kept | None, _Position | None]:
+def _advanced(kept: _Kept | None, trail: dict[int, Any]) -> tuple[_Kept | None, _Position | None]:
     """`kept` unless one of its tables has changed since, and the end of the trail."""
-    newer = _links().filter(sequence__gte=kept.position.sequence)[:_MOST_LINKS] if kept and kept.position else []
-    since = [_Position(*row) for row in newer or _links()[:1]]
+    first = kept.position.sequence if kept and kept.position else 0
+    if first not in trail:
+        newer = _links().filter(sequence__gte=first)[:_MOST_LINKS] if first else []
+        trail[first] = [_Position(*row) for row in newer or _links()[:1]]
+    since = trail[first]
     # The oldest is another one after too many changes, or where a backup was restored.
     if kept and since[-1:] == [kept.position] and not any(link.table in kept.tables for link in since[:-1]):
         return kept._replace(position=since[0]), since[0]

@@ -1,7 +1,7 @@
 """What waits of records in force: the end of their period, and an outsourcing's yearly inspection."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django.db.models import QuerySet
@@ -26,7 +26,7 @@ class Endings(TaskSource):
     code, order = "ending", 150
     actions, roles, except_roles = ("answer_ending", "correct_record"), [Role.CLERK], [Role.OFFICE]
     day_label, button = "期限まで", "回答"
-    calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140)
+    calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140, actions)
     related, ordering = ["proposal__department__parent"], ["valid_to", "pk"]
     limit: int | None = None
 
@@ -36,6 +36,10 @@ class Endings(TaskSource):
 
     def _within(self) -> int:
         return self.shared("reminder_days", lambda: max(reminder_days(self.day)))
+
+    def probe(self) -> QuerySet:
+        last = self.day + timedelta(days=self._within() + 1)
+        return self.kind.model.objects.filter(valid_to__gt=self.day, valid_to__lte=last)
 
     def rows(self) -> QuerySet:
         return ending(self.kind, self.day, self._within())
@@ -59,8 +63,6 @@ class Endings(TaskSource):
         )
 
     def calendar_items(self) -> Any:
-        if not self.may(self.actions):
-            return []
         return self.read(self.permitted(ending(self.kind, self.day, AHEAD), self.actions))
 
     def dates(self, row: Any) -> Iterator[Due]:
@@ -87,7 +89,8 @@ class Inspections(TaskSource):
     actions = ("add_supervision",)
     counted_in, list_url = "inspection_list", reverse_lazy("inspection_list")
     due, day_label, button = "due_on", "期限", "記録"
-    calendar, is_computed = Calendar("inspections", "委託先の実地検査", 130), True
+    calendar = Calendar("inspections", "委託先の実地検査", 130)
+    is_computed, memo = True, code
 
     def rows(self) -> QuerySet:
         return OutsourcingVersion.objects.all()

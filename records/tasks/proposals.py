@@ -173,5 +173,8 @@ class IncompleteRecords(Proposals):
     list_url = reverse_lazy("incomplete_record_list")
     due, day_label, button, assumed_days = "", "", "補記", 365
 
+    def probe(self) -> QuerySet:
+        return Proposal.objects.filter(status=Status.MIGRATED, department__in=self.user.department_ids_today)
+
     def own_rows(self) -> QuerySet:
         return incomplete_proposals(self.user, self.day).filter(department__in=self.user.department_ids_today)

@@ -103,7 +103,9 @@ class TaskSource:
     case_field = "pk"  # a case that waits in two ways counts once: the foreign key to it, where the row is its part
     can_return = False  # a row that was sent back and forth arrives again each time
     is_computed = False  # `read` decides in Python what waits, and returns a list
-    is_memoized = False  # keep that list in `history.memo`; only where the bench needs it
+    # Keep what is read in `history.memo` under this name, for all who have the same roles and departments.
+    # Only where the bench shows that the dashboard needs it.
+    memo = ""
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
         self.user, self.day, self._shared = user, day, shared
@@ -122,6 +124,10 @@ class TaskSource:
     def own_rows(self) -> QuerySet:
         """Those of `rows` that wait for the user."""
         return self.permitted(self.rows(), self.actions)
+
+    def probe(self) -> QuerySet | None:
+        """Where `own_rows` or `read` is costly: simpler rows, without which nothing waits and neither is called."""
+        return self.permitted(self.rows(), self.actions) if self.is_computed else None
 
     def read(self, rows: QuerySet) -> Any:
         """`rows` in their order, with all that `task` and `dates` show."""
@@ -149,12 +155,16 @@ class TaskSource:
         """What holds for those items together."""
         return ""
 
+    def is_in_calendar(self) -> bool:
+        """Whether the user's calendar has this source; no query."""
+        if self.calendar is None:
+            return False
+        return self.may(self.calendar.actions) if self.calendar.actions else self.is_offered()
+
     def calendar_items(self) -> Any:
-        """The items whose `dates` the user's calendar has."""
-        if self.calendar and self.calendar.actions:
-            actions = self.calendar.actions
-            return self.read(self.permitted(self.rows(), actions)) if self.may(actions) else []
-        return self.read(self.own_rows()) if self.is_offered() else []
+        """The items whose `dates` it has."""
+        actions = self.calendar and self.calendar.actions
+        return self.read(self.permitted(self.rows(), actions) if actions else self.own_rows())
 
     def dates(self, row: Any) -> Iterator[Due]:
         """The calendar's entries for one item."""
@@ -203,7 +213,7 @@ class TaskSource:
         return reduce(or_, (rules.permitted(rows, self.user, action) for action in held))
 
     def shared(self, key: str, read: Callable[[], T]) -> T:
-        """What several sources need, read once for a page."""
+        """What several sources need, read once for a page. Not inside `memo`, which would not see it change."""
         if key not in self._shared:
             self._shared[key] = read()
         found: T = self._shared[key]

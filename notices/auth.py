@@ -4,11 +4,14 @@ Asked in the statement that fetches the person anyway, so that the figure in the
 a list that nobody keeps filters of.
 """
 
+from functools import cache
 from typing import Any
 
 from django.contrib.auth.backends import ModelBackend
-from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef, QuerySet
 
+from common.expressions import CountOf
+from notices.models import Notice
 from organization.models import SavedList, User
 
 
@@ -17,7 +20,13 @@ class NoticeBackend(ModelBackend):
 
     def get_user(self, user_id: Any) -> User | None:
         """The active user of a session."""
-        unread = Count("notices", filter=Q(notices__read_at__isnull=True))
-        kept = Exists(SavedList.objects.filter(user=OuterRef("pk")))
-        user = User.objects.annotate(unread_notices=unread, has_saved_lists=kept).filter(pk=user_id).first()
+        user = next(iter(_users().filter(pk=user_id)), None)
         return user if user is not None and self.user_can_authenticate(user) else None
+
+
+@cache
+def _users() -> QuerySet:
+    """Never evaluated itself, like the `queryset` of a generic view: each request filters a copy."""
+    unread = Notice.objects.filter(user=OuterRef("pk"), read_at__isnull=True)
+    kept = Exists(SavedList.objects.filter(user=OuterRef("pk")))
+    return User.objects.annotate(unread_notices=CountOf(unread), has_saved_lists=kept).order_by()

@@ -44,7 +44,8 @@ class SessionStore(DatabaseStore):
             super().delete(row_key(ended))
 
     def _get_session_from_db(self) -> Any:
-        row = self.model.objects.filter(session_key=row_key(self.session_key), expire_date__gt=timezone.now()).first()
+        rows = self.model.objects.filter(session_key=row_key(self.session_key), expire_date__gt=timezone.now())
+        row = next(iter(rows), None)
         if row is None:
             self._session_key = None
         return row

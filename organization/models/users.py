@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Any, Self
 
 from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
@@ -97,7 +97,7 @@ class User(AbstractBaseUser, TrackedWrites):
         """
         if self.pk is None or not self.is_active:
             return []
-        found = list(_charges_of(self.pk, timezone.localdate()))
+        found = sorted(_charges_on(timezone.localdate()).filter(user=self.pk), key=lambda charge: charge.pk)
         for charge in found:
             charge.user = self
         if found:
@@ -224,10 +224,13 @@ class Assignment(TrackedModel):
         return f"{label}（{self.stands_in_for.name}の代理）" if self.stands_in_for else label
 
 
-def _charges_of(user: int, day: date) -> AssignmentQuerySet:
+@lru_cache(maxsize=2)
+def _charges_on(day: date) -> AssignmentQuerySet:
+    """Never evaluated itself, like the `queryset` of a generic view: each request filters a copy."""
     took_over = Succession.objects.filter(after=OuterRef("department"), on__lte=day)
     handed_over = HandOver.objects.filter(after=OuterRef("user"), on__lte=day)
     charges = Assignment.objects.as_of(day).annotate(
         department_took_over=Exists(took_over), user_took_over=Exists(handed_over), facts=facts_subquery()
     )
-    return charges.filter(user=user).select_related("department__parent", "stands_in_for").order_by("pk")
+    # Unordered: to compile an ORDER BY, Django compares it with every column and subquery.
+    return charges.select_related("department__parent", "stands_in_for").order_by()

@@ -4,12 +4,14 @@ from itertools import count
 from urllib.parse import urlencode, urljoin
 
 import pytest
+from django import forms
 from django.db import transaction
 from django.test import Client
 from lxml import html
 
 from organization.models import User
 from tests.e2e import pages
+from tests.home.test_text_limits import unlimited
 from tests.wards import standing_ward
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
@@ -144,7 +146,7 @@ def forms_of(listed):
     """(browser of whoever opens the page, address to which the form goes, form), each form of the pages once."""
     clients, known = {}, set()
     for page in listed:
-        client = clients.setdefault(page.username, signed_in(page.username))
+        client = clients[page.username] = clients.get(page.username) or signed_in(page.username)
         for form in html.fromstring(client.get(page.address).content).forms:
             address = urljoin(page.address, form.action or "")
             shape = (form.method, address.partition("?")[0], *fields_of(form))
@@ -156,9 +158,15 @@ def forms_of(listed):
 @pytest.mark.sweep
 @pytest.mark.usefixtures("_ward")
 @pytest.mark.parametrize("part", pages.PARTS, ids=lambda part: part.__name__)
-def test_a_form_full_of_nonsense_is_answered_with_a_message_and_with_what_was_typed(part):
-    nonsense, wrong = Nonsense(), []
-    for client, address, form in forms_of(part()):
+def test_a_form_full_of_nonsense_is_answered_with_a_message_and_with_what_was_typed(part, monkeypatch):
+    """And each of its text fields has a limit: checked here, because opening all pages takes long."""
+    nonsense, wrong, listed, made, plain = Nonsense(), [], part(), [], forms.BaseForm.__init__
+    with monkeypatch.context() as watched:
+        watched.setattr(forms.BaseForm, "__init__", lambda form, *a, **k: made.append(form) or plain(form, *a, **k))
+        found = list(forms_of(listed))
+    assert set().union(*map(unlimited, made)) == set()
+    assert made or not any(form.xpath(".//textarea") for _, _, form in found)
+    for client, address, form in found:
         for turn in range(ROUNDS if form.method == "POST" else 1):
             sent = nonsense.filled(form, turn)
             answer = send(client, address, form, sent)

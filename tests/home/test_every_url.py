@@ -1,11 +1,15 @@
 """Dates and numbers in URLs: whatever stands there, the answer is a page or 404."""
 
 import re
+from functools import cache
 from urllib.parse import urlencode
 
 import pytest
 from django.urls import resolve
 
+from organization import rules
+from organization.models import User
+from organization.permissions import PUBLISHED, RULES
 from tests.e2e import pages
 from tests.home.test_every_form import _ward, signed_in  # noqa: F401
 from tests.upgrade.interface import routes
@@ -35,7 +39,10 @@ def test_a_day_before_the_calendar_or_at_its_end_is_no_server_error():
 @pytest.mark.sweep
 @pytest.mark.parametrize("username", ["kokai-tanto", "kanri", "shuno-tanto"])
 def test_no_number_in_a_path_is_a_server_error(username):
-    patterns = {line.partition(" ")[2] for line in routes() if "<int:" in line}
+    user = User.objects.get(username=username)
+    named = (line.split(" ", 1) for line in routes() if "<int:" in line)
+    # The permission table refuses the others before any view reads a number.
+    patterns = {pattern for name, pattern in named if name not in RULES or name in PUBLISHED or rules.may(user, name)}
     words = {"<kind:kind>": "linkage", "<slug:kind>": "activity", "<slug:day>": DAYS[0], "<slug:rule>": "K8"}
     urls = set()
     for pattern in patterns:
@@ -49,9 +56,9 @@ def test_no_number_in_a_path_is_a_server_error(username):
 @pytest.mark.sweep
 @pytest.mark.parametrize("part", pages.PARTS, ids=lambda part: part.__name__)
 def test_no_number_or_date_in_a_query_is_a_server_error(part):
-    found = []
+    found, signed = [], cache(signed_in)
     for page in {page.name: page for page in part()}.values():
         path = page.address.partition("?")[0]
         if "<int:pk>" not in resolve(path).route or page.query:
-            found += failures(signed_in(page.username), [f"{path}?{urlencode(query)}" for query in QUERIES])
+            found += failures(signed(page.username), [f"{path}?{urlencode(query)}" for query in QUERIES])
     assert found == []

@@ -13,13 +13,11 @@ from common.limits import MAX_TEXT, has_limit
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import Job
-from organization.models import Role, User
-from tests.e2e import pages
+from organization.models import Role
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity
 from tests.seeds import seed_layouts
-from tests.wards import copy_ward
 
 pytestmark = pytest.mark.django_db
 LONG = "あ" * (MAX_TEXT + 1)
@@ -41,18 +39,6 @@ def unlimited(form):
     form.full_clean()
     texts = {name: field for name, field in form.fields.items() if isinstance(field, forms.CharField)}
     return {f"{type(form).__name__}.{name}" for name, field in texts.items() if not has_limit(field)}
-
-
-@pytest.mark.sweep
-def test_every_text_field_of_every_page_has_a_limit(client, monkeypatch):
-    copy_ward("nerima")
-    listed, made, plain = pages.everything(), [], forms.BaseForm.__init__
-    monkeypatch.setattr(forms.BaseForm, "__init__", lambda form, *a, **k: made.append(form) or plain(form, *a, **k))
-    for page in {page.name: page for page in listed if page.username}.values():
-        client.force_login(User.objects.get(username=page.username))
-        client.get(page.address)
-    assert len({type(form) for form in made}) > 150
-    assert set().union(*map(unlimited, made)) == set()
 
 
 def test_every_text_field_of_the_admin_has_a_limit(rf):

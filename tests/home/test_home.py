@@ -211,7 +211,7 @@ def test_asks_the_same_few_statements_with_three_and_with_twelve_rows(department
             ending_on(timezone.localdate() + timedelta(days=9), department)
         figures.append({role: statements_of(user) for role, user in people.items()})
     assert figures[0] == figures[1]
-    assert all(figures[1][role] <= most for role, most in MOST.items())
+    assert {role: figures[1][role] for role, most in MOST.items() if figures[1][role] > most} == {}
 
 
 def statements_of(user):
@@ -219,7 +219,9 @@ def statements_of(user):
     client.force_login(user)
     with CaptureQueriesContext(connection) as statements:
         client.get(reverse("home"))
-    return len(statements)
+    noted = [one["sql"].split()[0] for one in statements if not one["sql"].startswith("SELECT")]
+    assert noted == ["PRAGMA", "INSERT", "PRAGMA"]  # the first visit of a session notes which tasks were seen
+    return len(statements) - len(noted)
 
 
 def test_of_the_auditor_fetches_whether_the_trail_is_whole_and_what_was_changed_last(client, department):

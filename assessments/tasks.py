@@ -43,7 +43,8 @@ class Assessments(TaskSource):
         )
 
     def dates(self, row: Standing) -> Iterator[Due]:
-        sharing = [name for share in row.work.shares for name in department_names(share) or [share.name]]
+        shares = row.work.shares  # type: ignore[attr-defined]  # prefetched by `standings`
+        sharing = [name for share in shares for name in department_names(share) or [share.name]]
         for point in row.points:
             title, part = f"{row.work.name}：{point.words}", f"{point.kind} {point.action}"
             yield from self.entry(row.work, day=point.last, title=title, departments=sharing, part=part)

@@ -69,7 +69,9 @@ class Progress:
         if audit.held_on:
             note = f"結果が未入力の監査項目：{'、'.join(item.mark for item in self.gaps.unanswered)}"
         due = None if audit.held_on else audit.planned_on
-        return Step(title, note=note, links=links, button=self._button("answer_audit", "結果を入力"), due=due)
+        return Step(
+            title, note=note, links=links, button=self._button("answer_audit", "結果を入力"), due=due, is_event=True
+        )
 
     def _findings(self) -> Step:
         title, gaps = "指摘事項の登録", self.gaps

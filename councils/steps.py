@@ -138,7 +138,12 @@ class MeetingSteps:
             button = self._button("record_presence", "出欠を記録", self._url("run_meeting"))
             return Step(title, note="開会済みです。出欠が記録されていません。", links=links, button=button)
         if not can_open_on(meeting, self.today):
-            return Step(title, note=f"{format_date(meeting.held_on, 'weekday')}から開会できます。", due=meeting.held_on)
+            return Step(
+                title,
+                note=f"{format_date(meeting.held_on, 'weekday')}から開会できます。",
+                due=meeting.held_on,
+                is_event=True,
+            )
         if is_recorded:
             return Step(title, links=links, button=self._button("open_meeting", "開会", post=True))
         button = self._button("open_meeting", "全員出席で開会", post=True, everyone="1")

@@ -46,7 +46,7 @@ class MeetingsAhead(TaskSource):
             reply_by=F("convocation__reply_by"),
             asked=Count("items", filter=kept & is_asked),
             told=Count("items", filter=kept & ~is_asked),
-            bare=Count("items", filter=kept & ~Exists(paper)),
+            bare=Count("items", filter=kept & Q(~Exists(paper))),
         )
         return super().read(counted)
 

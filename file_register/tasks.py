@@ -46,7 +46,7 @@ class FileDuties(Files):
     code, title, order = "file_duties", "個人情報ファイル", 90
     actions, button = ("revise_personal_file",), "確認"
     is_computed, memo = True, code
-    list_url = reverse_lazy("personal_file_list", query={"duty": 1})
+    list_url: Any = reverse_lazy("personal_file_list", query={"duty": 1})
 
     def read(self, rows: QuerySet) -> list[Owed]:
         versions = super().read(duties.with_facts(rows, self.day).filter(duties.waiting(self.day)))

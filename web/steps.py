@@ -4,6 +4,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
+from common.countdown import Countdown
+
 
 @dataclass(frozen=True)
 class Link:
@@ -29,6 +31,7 @@ class Step:
 
     unneeded  this case does not need it
     optional  it may be taken, but never holds up the steps after it
+    is_event  it takes place on the day `due`, also if that is a closed day
     """
 
     title: str
@@ -39,11 +42,18 @@ class Step:
     links: Sequence[Link] = ()
     button: Button | None = None
     due: date | None = None
+    is_event: bool = False
 
     @property
     def is_open(self) -> bool:
         """Whether it is still to be taken."""
         return not (self.done or self.unneeded)
+
+    def countdown(self, today: date) -> Countdown | None:
+        """The days left, while it is open."""
+        if self.due is None or not self.is_open:
+            return None
+        return Countdown((self.due - today).days) if self.is_event else Countdown.to(self.due, today)
 
 
 def current(steps: Iterable[Step]) -> Step | None:

@@ -105,8 +105,15 @@ class Inspections(TaskSource):
         return item.due_on < self.day
 
     def task(self, row: Inspection) -> Task:
-        detail, state = f"{row.department}　{row.partner}", {"state": "returned", "state_words": "期限超過"}
-        return self.line(row, title=row.title, url=row.url, detail=detail, step_url=row.add_url, **state)
+        return self.line(
+            row,
+            title=row.title,
+            url=row.url,
+            detail=f"{row.department}　{row.partner}",
+            state="returned",
+            state_words="期限超過",
+            step_url=row.add_url,
+        )
 
     def dates(self, row: Inspection) -> Iterator[Due]:
         title = f"実地検査：{row.title}（{row.partner}）"

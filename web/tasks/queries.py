@@ -63,7 +63,7 @@ class Found:
 def find(sources: Iterable[TaskSource]) -> list[Found]:
     """Those of `sources` in which something waits. Most are empty most of the time, and cost no query of their own."""
     sources = list(sources)
-    probes = {source: rows for source in sources if (rows := source.probe()) is not None}
+    probes = {source: probe for source in sources if (probe := source.probe()) is not None}
     rows = {source: source.own_rows() for source in sources if source not in probes}
     keys = _fetch(rows, probes)
     probed = {source: source.own_rows() for source in probes if keys.pop(source, None)}

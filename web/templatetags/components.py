@@ -10,6 +10,7 @@ from django.template import Context
 from django.template.defaulttags import CsrfTokenNode
 from django.template.loader import render_to_string
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
 
@@ -95,13 +96,13 @@ def panel(content: str, key: str, heading: Any, css: str = "") -> SafeString:
 @register.inclusion_tag("web/_steps.html")
 def steps(listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str, Any]:
     """`{% steps steps "対応の手順" %}`: the steps of a case, with the next one as the primary button."""
-    now = current(listed)
+    now, today = current(listed), timezone.localdate()
     rows = [
         (
             step,
             "now" if step is now else "done" if step.done else "open" if step.is_open and step.button else "later",
             "btn-p" if step is now else "btn-s" if step.is_open else "btn-s btn-n",
-            step.due if step.is_open else None,
+            step.countdown(today),
         )
         for step in listed
     ]

@@ -19,7 +19,7 @@ class Assessments(TaskSource):
     code, title, order = "assessments", "特定個人情報保護評価", 80
     actions, roles = ("view_assessedwork",), [Role.CLERK, Role.HEAD, Role.OFFICE]
     counted_in, list_url = "assessed_work_list", reverse_lazy("assessed_work_list", query={"state": "pressing"})
-    day_label, button = "期限", "確認"
+    name, day_label, button = "{row.name}", "期限", "確認"
     is_computed, memo = True, code
     calendar = Calendar("assessments", title, 120, actions=actions)
 
@@ -37,10 +37,8 @@ class Assessments(TaskSource):
 
     def task(self, row: Standing) -> Task:
         point = row.points[0]
-        detail, words = "　".join(filter(None, [row.departments, point.words])), str(point.kind.label)
-        return self.line(
-            row.work, title=row.work.name, detail=detail, state="accepted", state_words=words, day=point.last
-        )
+        detail = "　".join(filter(None, [row.departments, point.words]))
+        return self.line(row.work, detail=detail, state=("accepted", str(point.kind.label)), day=point.last)
 
     def dates(self, row: Standing) -> Iterator[Due]:
         shares = row.work.shares  # type: ignore[attr-defined]  # prefetched by `standings`

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from django.db.models import QuerySet
 from django.urls import reverse_lazy
 
 from audits.models import Audit, AuditFinding, AuditStatus, FindingStatus
@@ -16,16 +15,15 @@ class Findings(TaskSource):
     code, title, order = "audit_findings", "監査の指摘事項", 110
     actions = ("report_improvement", "confirm_improvement")
     counted_in, list_url = "finding_list", reverse_lazy("finding_list")
-    due, day_label, button = "due_on", "改善の期限", "確認"
+    detail, due, day_label, button = "{row.audit.name}{late}", "due_on", "改善の期限", "確認"
     calendar = Calendar("findings", title, 100, actions=("view_auditfinding",))
     related, can_return = ["audit__department__parent"], True
-
-    def rows(self) -> QuerySet:
-        return AuditFinding.objects.followed_up()
+    queryset = AuditFinding.objects.followed_up()
 
     def task(self, row: AuditFinding) -> Task:
-        is_open = row.status == FindingStatus.OPEN
-        return self.line(row, detail=f"{row.audit.name}{self.late(row) if is_open else ''}", counts_down=is_open)
+        if row.status == FindingStatus.OPEN:
+            return self.line(row)
+        return self.line(row, detail=row.audit.name, countdown=None)
 
     def dates(self, row: AuditFinding) -> Iterator[Due]:
         if row.status == FindingStatus.OPEN:
@@ -41,13 +39,11 @@ class PlannedAudits(TaskSource):
     counted_in, list_url = None, reverse_lazy("audit_list")
     due, day_label, related = "planned_on", "予定日", ["department__parent"]
     calendar = Calendar("audits", "監査", 110)
-
-    def rows(self) -> QuerySet:
-        return Audit.objects.filter(status=AuditStatus.PLANNED)
+    queryset = Audit.objects.filter(status=AuditStatus.PLANNED)
 
     def task(self, row: Audit) -> Task:
-        detail = "予定日を過ぎています" if self.late(row) and not row.held_on else ""
-        return self.line(row, detail=detail, counts_down=False)
+        is_late = not row.held_on and (row.planned_on or self.day) < self.day
+        return self.line(row, detail="予定日を過ぎています" if is_late else "", countdown=None)
 
     def dates(self, row: Audit) -> Iterator[Due]:
         if not row.held_on:

@@ -120,7 +120,7 @@ class MeetingSteps:
         note = "前回の作成は失敗しました。" if has_failed else explanation
         button = self._button("distribute_papers", label, post=True, then="meeting")
         due = None if self.has_opened else self.meeting.held_on
-        return Step(title, optional=self.has_opened, note=note, links=links, button=button, due=due)
+        return Step(title, optional=self.has_opened, note=note, links=links, button=button, due=due, is_event=True)
 
     def _remedy(self, obstacle: Remark) -> Button | None:
         if obstacle.action == "number_file_papers":

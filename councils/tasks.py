@@ -35,9 +35,7 @@ class MeetingsAhead(TaskSource):
     calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
     when_empty = "開催予定の会議はありません。「会議を登録」から、次第、資料、出欠の準備を始められます。"
     related = ["body"]
-
-    def rows(self) -> QuerySet:
-        return Meeting.objects.filter(status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN])
+    queryset = Meeting.objects.filter(status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN])
 
     def read(self, rows: QuerySet) -> QuerySet:
         paper = MeetingPaper.objects.filter(item=OuterRef("items__pk"), is_removed=False)
@@ -69,11 +67,8 @@ class Candidates(Proposals):
     """Accepted proposals that are on no agenda yet."""
 
     code, title, order = "candidates", "付議待ちの案件", 51
-    actions, roles, counted_in = ("decide_proposal",), [Role.SECRETARIAT], "meeting_list"
-    button = "確認"
-
-    def rows(self) -> QuerySet:
-        return candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
+    actions, roles, counted_in, button = ("decide_proposal",), [Role.SECRETARIAT], "meeting_list", "確認"
+    queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
 
 
 @register
@@ -83,7 +78,7 @@ class MinutesToWrite(TaskSource):
     code, title, order = "minutes", "会議要録", 52
     actions, roles, counted_in = ("begin_minutes",), [Role.SECRETARIAT], "meeting_list"
     due, day_label, button = "held_on", "開催日", "編集"
-    related = ["body", "minutes"]
+    related, page = ["body", "minutes"], "meeting_minutes"
 
     def rows(self) -> QuerySet:
         unsettled = Q(minutes=None) | Q(minutes__status__in=[MinutesStatus.DRAFT, MinutesStatus.CHECKING])
@@ -92,14 +87,9 @@ class MinutesToWrite(TaskSource):
 
     def task(self, row: Meeting) -> Task:
         minutes = getattr(row, "minutes", None)
-        return self.line(
-            row,
-            url=reverse("meeting_minutes", args=[row.pk]),
-            detail=_NEXT[minutes.status if minutes else ""],
-            state="scheduled" if minutes and minutes.status == MinutesStatus.SETTLED else "draft",
-            state_words=minutes.get_status_display() if minutes else "未作成",
-            counts_down=False,
-        )
+        look = "scheduled" if minutes and minutes.status == MinutesStatus.SETTLED else "draft"
+        state = look, minutes.get_status_display() if minutes else "未作成"
+        return self.line(row, detail=_NEXT[minutes.status if minutes else ""], state=state, countdown=None)
 
 
 @register
@@ -118,9 +108,9 @@ class ProposalsToAccept(Proposals):
     def task(self, row: Any) -> Task:
         step_url = reverse("accept_proposal", args=[row.pk])
         if (due := row.papers_due_on) is None:
-            return self.proposal_line(row, step_url=step_url)
+            return self.line(row, step_url=step_url)
         detail = f"{row.department.full_name}　会議資料の期限 {format_date(due, 'short')}"
-        return self.line(row, detail=detail, day=due, step_url=step_url)
+        return self.line(row, detail=detail, day=due, countdown=Countdown.to(due, self.day), step_url=step_url)
 
 
 @register
@@ -128,11 +118,6 @@ class FollowUps(TaskSource):
     """In the calendar only."""
 
     code, order, actions, counted_in = "follow_ups", 53, (), None
-    due, related = "due_on", ["department__parent"]
+    name, due, related = "{row.task}", "due_on", ["department__parent"]
     calendar = Calendar("follow_ups", "要対応事項", 60, actions=("view_followup",))
-
-    def rows(self) -> QuerySet:
-        return FollowUp.objects.filter(status=FollowUpStatus.OPEN)
-
-    def dates(self, row: FollowUp) -> Iterator[Due]:
-        return self.entry(row, title=row.task)
+    queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN)

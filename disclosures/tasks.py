@@ -24,11 +24,9 @@ class RequestsToDecide(TaskSource):
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": RequestStatus.OPEN})
     due, day_label, button, place = "due_on", "期限", "対応", Place.CLOCK
     calendar = Calendar("requests", "開示等請求の決定", 20)
-    memo = code
-    related, ordering = ["requester_kind"], [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
-
-    def rows(self) -> QuerySet:
-        return DisclosureRequest.objects.running()
+    related, memo = ["requester_kind"], code
+    ordering = [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
+    queryset = DisclosureRequest.objects.running()
 
     def read(self, rows: Any) -> QuerySet:
         return super().read(rows.with_statutory_maximum())
@@ -67,13 +65,10 @@ class RequestsToErase(TaskSource):
     actions = ("erase_request",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": KEPT_ENOUGH})
     due, day_label, button, assumed_days = "due_on", "期限", "消去", 365
-    ordering = ["-fiscal_year", "-serial"]
+    ordering, counts_down = ["-fiscal_year", "-serial"], False
 
     def rows(self) -> QuerySet:
         return DisclosureRequest.objects.kept_long_enough(self.day)
-
-    def task(self, row: DisclosureRequest) -> Task:
-        return self.line(row, counts_down=False)
 
 
 @register
@@ -81,17 +76,11 @@ class ReferralsToAnswer(TaskSource):
     code, title, order = "referrals", "回答待ちの開示等請求の照会", 40
     actions = ("answer_referral",)
     counted_in, list_url = "referral_list", reverse_lazy("referral_list")
+    name, detail = "{row.case}", "{row.department.name}　対象文書の有無を回答してください。{late}"
     due, day_label, button = "due_on", "回答期限", "回答"
     calendar = Calendar("referrals", "開示等請求の照会", 70)
     related, can_return = ["case", "department__parent"], True
-
-    def rows(self) -> QuerySet:
-        return Referral.objects.standing().filter(answered_on=None)
+    queryset = Referral.objects.standing().filter(answered_on=None)
 
     def task(self, row: Referral) -> Task:
-        state, words = ("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち")
-        detail = f"{row.department.name}　対象文書の有無を回答してください。{self.late(row)}"
-        return self.line(row, title=str(row.case), detail=detail, state=state, state_words=words)
-
-    def dates(self, row: Referral) -> Iterator[Due]:
-        return self.entry(row, title=str(row.case))
+        return self.line(row, state=("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち"))

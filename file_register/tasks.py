@@ -1,9 +1,10 @@
 """What waits of 個人情報ファイル: what was submitted or returned, and what the law still asks for (令第21条)."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.db.models import QuerySet
-from django.urls import reverse, reverse_lazy
+from django.urls import reverse_lazy
 
 from common.municipality import localize
 from file_register import duties
@@ -12,7 +13,7 @@ from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
 from organization import rules
 from organization.models import Role
-from web.tasks import Task, TaskSource, register
+from web.tasks import Drafts, Task, TaskSource, register
 from web.tasks.sources import RETURNED_FIRST
 
 Owed = tuple[PersonalFileVersion, Duty]
@@ -20,23 +21,13 @@ Owed = tuple[PersonalFileVersion, Duty]
 
 class Files(TaskSource):
     counted_in: str | None = "personal_file_list"
-    related, ordering, case_field = ["file", "department__parent"], [RETURNED_FIRST[0], "pk"], "file"
-
-    def rows(self) -> QuerySet:
-        return PersonalFileVersion.objects.all()
+    name, page, case_field = "{row.name}", "view_personalfile", "file"
+    related = ["file", "department__parent"]
+    ordering: Sequence[Any] = [RETURNED_FIRST[0], "pk"]
+    queryset = PersonalFileVersion.objects.all()
 
     def task(self, row: Any) -> Task:
-        return self.file_line(
-            row,
-            detail=f"{'変更' if row.replaces_id else '新規'}　{row.department.full_name}",
-            state=row.status,
-            state_words=row.get_status_display(),
-            return_reason=row.return_reason if row.status == FileStatus.DRAFT else "",
-        )
-
-    def file_line(self, row: PersonalFileVersion, **fields: Any) -> Task:
-        """With the version's name, and the URL of its file."""
-        return self.line(row, title=row.name, url=reverse("view_personalfile", args=[row.file_id]), **fields)
+        return self.line(row, detail=f"{'変更' if row.replaces_id else '新規'}　{row.department.full_name}")
 
 
 @register
@@ -61,7 +52,7 @@ class FileDuties(Files):
     def task(self, row: Owed) -> Task:
         version, duty = row
         detail = f"{version.department.full_name}　{duty.words}"
-        return self.file_line(version, detail=detail, state="submitted", state_words=duty.kind.label)
+        return self.line(version, detail=detail, state=("submitted", duty.kind.label))
 
 
 @register
@@ -77,7 +68,7 @@ class FileDutiesOfTheOffice(FileDuties):
     def task(self, row: Owed) -> Task:
         version, duty = row
         detail = f"{localize('情報公開課が個人情報ファイル簿の')}{duty.kind.label}を行います。"
-        return self.file_line(version, detail=detail, state="accepted", state_words=f"{duty.kind.label}待ち")
+        return self.line(version, detail=detail, state=("accepted", f"{duty.kind.label}待ち"))
 
 
 @register
@@ -88,11 +79,7 @@ class FilesToRegister(Files):
 
 
 @register
-class FileDrafts(Files):
+class FileDrafts(Files, Drafts):
     code, title, order = "file_drafts", "作成中の個人情報ファイル", 93
-    actions, button, assumed_days, can_return = ("submit_personal_file",), "編集", 90, True
+    actions = ("submit_personal_file",)
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.DRAFT})
-
-    def own_rows(self) -> QuerySet:
-        """The office may submit the drafts of others, but they do not wait for it."""
-        return super().own_rows().filter(PersonalFileVersion.owned_by(self.user.department_ids_today))

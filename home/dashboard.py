@@ -102,4 +102,4 @@ def _urgency(line: tuple[Group, Task]) -> int:
     group, task = line
     if task.countdown:
         return task.countdown.days
-    return WEEK if task.state == "returned" else group.source.assumed_days
+    return WEEK if task.state[0] == "returned" else group.source.assumed_days

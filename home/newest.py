@@ -35,7 +35,6 @@ def _line(row: Mapping[str, Any]) -> Task:
         title=row["activity_name"],
         url=reverse(kind.view_page, args=[row["pk"]]),
         detail=f"{kind.label}　{row['department_name']}",
-        state=row["status"],
-        state_words=str(Status(row["status"]).label),
+        state=(row["status"], str(Status(row["status"]).label)),
         day=row["valid_from"],
     )

@@ -18,12 +18,8 @@ _SPREADS = Calendar("spreads", "横展開の照会", 90)
 
 
 class Incidents(TaskSource):
-    counted_in = "incident_list"
-    related = ["department__parent"]
-    button, assumed_days = "確認", 0
-
-    def rows(self) -> QuerySet:
-        return Incident.objects.unfinished()
+    counted_in, related, button, assumed_days = "incident_list", ["department__parent"], "確認", 0
+    queryset = Incident.objects.unfinished()
 
     def task(self, row: Incident) -> Task:
         return self.line(row, detail="　".join([*department_names(row), f"発生：{row.occurred_on.text}"]))
@@ -39,9 +35,7 @@ class ReportsOwed(TaskSource):
     day_label, button = "期限", "対応"
     calendar = Calendar("incidents", "事故の報告", 10)
     related, is_computed = ["department__parent"], True
-
-    def rows(self) -> QuerySet:
-        return Incident.objects.unfinished()
+    queryset = Incident.objects.unfinished()
 
     def read(self, rows: QuerySet) -> list[Owing]:
         """First those whose day of knowing is not exact: more of their time may have run than it seems."""
@@ -99,17 +93,10 @@ class SpreadsToAnswer(TaskSource):
     code, title, order = "spreads", "回答待ちの横展開の照会", 100
     actions = ("answer_spread",)
     counted_in, list_url = "spread_answer_list", reverse_lazy("spread_answer_list")
+    name, detail = "{row.spread.title}", "{row.name}{late}"
     due, day_label, button = "spread__due_on", "回答期限", "回答"
     calendar, related = _SPREADS, ["spread", "department__parent"]
-
-    def rows(self) -> QuerySet:
-        return SpreadAnswer.objects.waiting()
-
-    def task(self, row: SpreadAnswer) -> Task:
-        return self.line(row, title=row.spread.title, detail=f"{row.name}{self.late(row)}")
-
-    def dates(self, row: SpreadAnswer) -> Iterator[Due]:
-        return self.entry(row, title=row.spread.title)
+    queryset = SpreadAnswer.objects.waiting()
 
 
 @register
@@ -117,18 +104,13 @@ class SpreadsUnderWay(TaskSource):
     code, title, order = "spreads_under_way", "実施中の横展開", 101
     actions = ("close_spread",)
     counted_in, list_url = None, reverse_lazy("spread_list", query={"status": SpreadStatus.OPEN})
-    due, day_label, calendar = "due_on", "回答期限", _SPREADS
-
-    def rows(self) -> QuerySet:
-        return Spread.objects.filter(status=SpreadStatus.OPEN)
+    name, detail, calendar_name = "{row.title}", "未回答 {row.waiting}／{row.asked}件{late}", "{name}の締切り"
+    due, day_label, calendar, counts_down = "due_on", "回答期限", _SPREADS, False
+    queryset = Spread.objects.filter(status=SpreadStatus.OPEN)
 
     def read(self, rows: QuerySet) -> QuerySet:
         counted = rows.annotate(asked=Count("answers"), waiting=Count("answers", filter=Q(answers__reply="")))
         return super().read(counted)
 
     def task(self, row: Any) -> Task:
-        detail = f"未回答 {row.waiting}／{row.asked}件{self.late(row) if row.waiting else ''}"
-        return self.line(row, title=row.title, detail=detail, counts_down=False)
-
-    def dates(self, row: Spread) -> Iterator[Due]:
-        return self.entry(row, title=f"{row.title}の締切り")
+        return self.line(row) if row.waiting else self.line(row, detail=f"未回答 0／{row.asked}件")

@@ -97,7 +97,7 @@ def test_of_a_department_shows_its_businesses_that_came_back(department):
     version = submitted_activity(department, name="差し戻された業務")
     return_activity(version, reason="対象者が広すぎます。", actor=person(Role.OFFICE))
     (group,) = opened(person(Role.CLERK, department)).context["groups"]
-    assert [(row.title, row.state_words) for row in group.rows] == [("差し戻された業務", "差戻し")]
+    assert [(row.title, row.state[1]) for row in group.rows] == [("差し戻された業務", "差戻し")]
 
 
 @pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD])

@@ -21,7 +21,8 @@ from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files
 from tests.registry.factories import activity_draft, registered_activity, submitted_activity
-from web.tasks import Task, TaskSource, register, sources_for
+from web.tasks import Task, TaskSource, register
+from web.tasks.registry import sources_for
 
 
 def source(code):

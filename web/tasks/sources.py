@@ -9,6 +9,7 @@ from operator import attrgetter, or_
 from typing import Any, TypeVar
 
 from django.db.models import Case, F, QuerySet, When
+from django.urls import reverse
 from django.utils.text import Truncator
 
 from common.countdown import Countdown
@@ -17,7 +18,7 @@ from organization.models import User
 
 T = TypeVar("T")
 WEEK, MONTH = 7, 30
-RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0), "-pk"]  # an `ordering` for drafts
+RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0), "-pk"]
 
 
 class Place(Enum):
@@ -35,8 +36,7 @@ class Task:
     title: str
     url: str
     detail: str = ""
-    state: str = ""
-    state_words: str = ""
+    state: tuple[str, str] = ("", "")  # the code of its look, and its words
     day: date | None = None
     countdown: Countdown | None = None
     step_url: str = ""  # where its button leads, if not to `url`
@@ -81,6 +81,7 @@ class TaskSource:
     code: str
     title: str
     order: int  # among tasks that are equally urgent, the lowest comes first
+    queryset: QuerySet  # what is open, for whomever; override `rows` where that depends on the day
     actions: tuple[str, ...]  # any of them settles it, so the permission table says whose task it is
     counted_in: str | None  # the menu's list; None where the next step is somebody else's
 
@@ -88,8 +89,12 @@ class TaskSource:
     roles: Collection[str] = ()
     except_roles: Collection[str] = ()
 
+    # Format strings over `row`. A detail may end in `{late}`, and the calendar may use `{name}`.
+    name, detail, calendar_name = "{row}", "", "{name}"
+    page = ""  # the route of the case's page, where the row has no URL of its own
     due = ""  # the field of its day, which may lie across a relation
     day_label = ""
+    counts_down = True  # False: the day is only shown, under `day_label`
     assumed_days = MONTH  # a task without a countdown is sorted as if it had so many days left
     button = "開く"
     list_url: Any = ""  # the list of all of them
@@ -112,8 +117,8 @@ class TaskSource:
         vars(self).update(options)
 
     def rows(self) -> QuerySet:
-        """What is open on the day, for whomever. Filters only: all sources' rows are asked for in one query."""
-        raise NotImplementedError
+        """What is open on the day. Filters only: all sources' rows are asked for in one query."""
+        return self.queryset.all()
 
     def is_offered(self) -> bool:
         """Whether anything of this kind can wait for the user; no query."""
@@ -168,40 +173,37 @@ class TaskSource:
 
     def dates(self, row: Any) -> Iterator[Due]:
         """The calendar's entries for one item."""
-        yield from self.entry(row)
+        return self.entry(row)
 
     # For the declarations to call.
 
-    def line(self, row: Any, *, counts_down: bool = True, return_reason: str = "", **fields: Any) -> Task:
-        """A task with `fields`, and otherwise with the row's name, URL, state and day."""
-        if "url" not in fields:
-            fields["url"] = row.get_absolute_url()
-        if "state" not in fields:
-            fields["state"], fields["state_words"] = row.shown_state
-        if return_reason:
-            fields |= {"state": "returned", "state_words": "差戻し", "button": "修正"}
-            fields["detail"] = f"差戻し：{Truncator(return_reason).chars(60)}"
+    def line(self, row: Any, **fields: Any) -> Task:
+        """The declared task of `row`, but for `fields`."""
         day = fields.setdefault("day", self.day_of(row))
-        if day and counts_down and "countdown" not in fields:
-            fields["countdown"] = Countdown.to(day, self.day)
-        return Task(title=fields.pop("title", None) or str(row), **fields)
+        late = "　期限を過ぎています" if day and day < self.day else ""
+        fields.setdefault("countdown", Countdown.to(day, self.day) if day and self.counts_down else None)
+        fields.setdefault("detail", self.detail.format(row=row, late=late))
+        if "state" not in fields:
+            fields["state"] = getattr(row, "shown_state", None) or (row.status, row.get_status_display())
+        return Task(self.name.format(row=row), self.url_of(row), **fields)
 
     def entry(self, row: Any, **fields: Any) -> Iterator[Due]:
-        """A calendar entry with `fields`, and otherwise with the row's name, URL, department and day, if it has one."""
-        day = fields.pop("day") if "day" in fields else self.day_of(row)
-        if day and self.calendar:
+        """The declared calendar entry of `row`, but for `fields`; none without a day."""
+        if fields.setdefault("day", self.day_of(row)) and self.calendar:
+            fields.setdefault("title", self.calendar_name.format(row=row, name=self.name.format(row=row)))
             if "departments" not in fields:
                 fields["departments"] = department_names(row)
-            title, url = fields.pop("title", None) or str(row), fields.pop("url", None) or row.get_absolute_url()
-            yield Due(day, self.calendar, title, url, **fields)
+            yield Due(category=self.calendar, url=self.url_of(row), **fields)
+
+    def url_of(self, row: Any) -> str:
+        """The page of its case."""
+        return (
+            reverse(self.page, args=[row.serializable_value(self.case_field)]) if self.page else row.get_absolute_url()
+        )
 
     def day_of(self, row: Any) -> date | None:
         """The value of `due`."""
         return attrgetter(self.due.replace("__", "."))(row) if self.due else None
-
-    def late(self, row: Any) -> str:
-        """For the end of a detail."""
-        return "　期限を過ぎています" if (day := self.day_of(row)) and day < self.day else ""
 
     def may(self, actions: Sequence[str]) -> bool:
         """Whether the user has any of `actions` at all."""
@@ -218,6 +220,22 @@ class TaskSource:
             self._shared[key] = read()
         found: T = self._shared[key]
         return found
+
+
+class Drafts(TaskSource):
+    """A department's drafts. Those that were returned come first, and say what to correct."""
+
+    button, assumed_days, ordering, can_return = "編集", 90, RETURNED_FIRST, True
+
+    def own_rows(self) -> QuerySet:
+        """The office may submit the drafts of others, but they do not wait for it."""
+        return super().own_rows().filter(self.queryset.model.owned_by(self.user.department_ids_today))
+
+    def line(self, row: Any, **fields: Any) -> Task:
+        if row.return_reason:
+            fields["detail"] = f"差戻し：{Truncator(row.return_reason).chars(60)}"
+            fields |= {"state": ("returned", "差戻し"), "button": "修正"}
+        return super().line(row, **fields)
 
 
 def department_names(row: Any) -> list[str]:

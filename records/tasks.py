@@ -1,0 +1,278 @@
+"""What waits of proposals, of records in force and of the yearly survey.
+
+Proposals to be accepted count down to a meeting, so `councils.tasks` declares them.
+"""
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+from typing import Any
+
+from django.db.models import Count, Q, QuerySet
+from django.urls import reverse, reverse_lazy
+from django.utils import timezone
+from django.utils.text import Truncator
+
+from common.wareki import format_date
+from organization import rules
+from organization.models import Role
+from records import models
+from records.inquiring import questions
+from records.inspections import Inspection, next_inspections
+from records.kinds import KINDS, RecordKind
+from records.models import Confirmation, Inquiry, Proposal, SheetStatus, Survey, SurveySheet, SurveyStatus
+from records.registrations import awaits_department
+from records.services.completing import incomplete_proposals
+from records.services.endings import ending, reminder_days
+from records.states import Status
+from web.tasks import Calendar, Drafts, Due, Place, Task, TaskSource, department_names, register
+from web.tasks.sources import RETURNED_FIRST
+
+AHEAD = 366  # days for which the calendar has the ends of periods
+_SURVEYS = Calendar("surveys", "状況調査", 80)
+
+
+def proposals_in(status: Status) -> Any:
+    """The URL of their list."""
+    return reverse_lazy("proposal_list", query={"status": status})
+
+
+class Proposals(TaskSource):
+    """Those in a state in which the action can be taken, with their 提出日."""
+
+    counted_in: str | None = "proposal_list"
+    detail, related = "{row.department.full_name}", ["department__parent"]
+    due, day_label, counts_down = "form_date", "提出日", False
+    queryset: QuerySet = Proposal.objects.all()
+
+
+@register
+class ProvisionsToConfirm(TaskSource):
+    code, title, order = "confirmations", "提供課としての確認", 60
+    actions, counted_in = ("confirm_provision",), "proposal_list"
+    due, day_label, button = "proposal__form_date", "提出日", "確認"
+    name, page, case_field = "{row.proposal.title}", "view_proposal", "proposal"
+    detail = "{row.providing_department_name} → {row.department_name}　{row.activity_name}"
+    related, can_return = ["proposal"], True
+    queryset = models.OutOfPurposeUseVersion.objects.filter(confirmation=Confirmation.PENDING, ends_on__isnull=True)
+
+    def task(self, row: Any) -> Task:
+        return self.line(row, state=(row.status, row.get_confirmation_display()), countdown=None)
+
+
+@register
+class InquiriesToAnswer(TaskSource):
+    code, title, order = "inquiries", "照会への回答待ち", 61
+    actions, counted_in = ("answer_inquiry",), "proposal_list"
+    name, day_label, button, counts_down = "{row.proposal.title}", "照会日", "回答", False
+    related, can_return = ["proposal__department__parent"], True
+    queryset = Inquiry.objects.exclude(proposal__status=Status.WITHDRAWN)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        return super().read(questions(rows))
+
+    def task(self, row: Any) -> Task:
+        detail = f"{row.asking_words}から：{Truncator(row.first_text).chars(60)}"
+        state = "submitted", row.get_state_display()
+        return self.line(row, detail=detail, state=state, day=timezone.localdate(row.asked_at))
+
+
+@register
+class RequestedPapers(Proposals):
+    code, title, order = "requested_papers", "資料の提出を依頼されている案件", 62
+    actions = ("submit_papers",)
+    due, day_label, button, counts_down = "paper_due_on", "提出期限", "提出", True
+    calendar = Calendar("papers", "資料の提出依頼", 50, actions=("supplement_paper",))
+    queryset = Proposal.objects.exclude(paper_due_on=None)
+
+    def dates(self, row: Proposal) -> Iterator[Due]:
+        return self.entry(row, title=f"資料の提出：{row}", part="paper")
+
+
+@register
+class ProposalsToApprove(Proposals):
+    code, title, order = "to_approve", "承認待ちの案件", 63
+    actions, list_url = ("approve_proposal",), proposals_in(Status.AWAITING_HEAD)
+    day_label, button, ordering, can_return = "", "確認", ["pk"], True
+
+    def task(self, row: Proposal) -> Task:
+        return self.line(row, step_url=reverse("approve_proposal", args=[row.pk]))
+
+
+@register
+class ScheduledProposals(Proposals):
+    code, title, order = "scheduled", "付議済みの案件", 65
+    actions, roles = ("decide_proposal",), [Role.OFFICE]
+    counted_in, list_url = None, proposals_in(Status.SCHEDULED)
+    queryset = Proposal.objects.filter(status=Status.SCHEDULED)
+
+
+@register
+class UnregisteredProposals(Proposals):
+    code, title, order = "unregistered", "業務登録が必要な案件", 67
+    actions, roles, ordering = ("start_registration",), [Role.CLERK], RETURNED_FIRST
+
+    def rows(self) -> QuerySet:
+        return Proposal.objects.filter(awaits_department(self.day))
+
+
+@register
+class AcceptedProposals(Proposals):
+    code, title, order = "to_decide", "審議会の決定・報告待ちの案件", 70
+    actions, roles = ("decide_proposal",), [Role.OFFICE]
+    counted_in, list_url = None, proposals_in(Status.ACCEPTED)
+    queryset = Proposal.objects.filter(status=Status.ACCEPTED)
+
+
+@register
+class ProposalDrafts(Proposals, Drafts):
+    code, title, order = "drafts", "作成中の案件", 71
+    actions, list_url, day_label = ("request_approval",), proposals_in(Status.DRAFT), ""
+
+
+@register
+class OwnDrafts(ProposalDrafts):
+    """A head's own: the clerks' drafts do not wait for the head yet."""
+
+    code, order, actions, list_url = "own_drafts", 72, ("submit_proposal",), ""
+
+    def own_rows(self) -> QuerySet:
+        return super().own_rows().filter(written_by__in=self.user.writer_ids_today)
+
+
+@register
+class IncompleteRecords(Proposals):
+    """The office may complete any migrated record, but none waits for it."""
+
+    code, title, order = "incomplete_records", "未記入の項目がある記録票（移行）", 130
+    actions, roles = ("complete_record",), [Role.CLERK, Role.HEAD]
+    list_url = reverse_lazy("incomplete_record_list")
+    due, day_label, button, assumed_days = "", "", "補記", 365
+
+    def probe(self) -> QuerySet:
+        return Proposal.objects.filter(status=Status.MIGRATED, department__in=self.user.department_ids_today)
+
+    def own_rows(self) -> QuerySet:
+        return incomplete_proposals(self.user, self.day).filter(department__in=self.user.department_ids_today)
+
+
+class Endings(TaskSource):
+    """Records whose period ends soon. A department answers each of its own, and no list has them all."""
+
+    kind: RecordKind
+    code, order = "ending", 150
+    actions, roles, except_roles = ("answer_ending", "correct_record"), [Role.CLERK], [Role.OFFICE]
+    name, day_label, button = "{row.activity_name}", "期限まで", "回答"
+    calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140, actions)
+    related, ordering = ["proposal__department__parent"], ["valid_to", "pk"]
+    limit: int | None = None
+
+    @property
+    def title(self) -> str:  # type: ignore[override]
+        return f"期間が満了する記録票（{self._within()}日以内）"
+
+    def _within(self) -> int:
+        return self.shared("reminder_days", lambda: max(reminder_days(self.day)))
+
+    def probe(self) -> QuerySet:
+        last = self.day + timedelta(days=self._within() + 1)
+        return self.kind.model.objects.filter(valid_to__gt=self.day, valid_to__lte=last)
+
+    def rows(self) -> QuerySet:
+        return ending(self.kind, self.day, self._within())
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        return super().read(rows.defer("purpose", *self.kind.long_texts))
+
+    def day_of(self, row: Any) -> date | None:
+        return row.last_day
+
+    def task(self, row: Any) -> Task:
+        asks = rules.may(self.user, "answer_ending")
+        question, department = "事業は継続しますか　" if asks else "", row.proposal.department.full_name
+        detail = f"{self.kind.short}　{format_date(row.last_day)}まで　{question}{department}"
+        step_url = reverse("answer_ending", args=[self.kind, row.pk]) if asks else ""
+        return self.line(row, detail=detail, state=(row.status, row.get_status_display()), step_url=step_url)
+
+    def calendar_items(self) -> Any:
+        return self.read(self.permitted(ending(self.kind, self.day, AHEAD), self.actions))
+
+    def dates(self, row: Any) -> Iterator[Due]:
+        return self.entry(row, title=f"{self.kind.short}：{row}", departments=department_names(row.proposal))
+
+
+class WatchedEndings(Endings):
+    """The office sees those of all departments, and only watches them."""
+
+    code, roles, except_roles, counted_in = "watched_ending", [Role.OFFICE], [], None
+    place, limit, calendar = Place.FOLDED, 10, None
+
+
+for _kind in KINDS.values():
+    register(Endings, kind=_kind, counted_in=_kind.list_page)
+    register(WatchedEndings, kind=_kind)
+
+
+@register
+class Inspections(TaskSource):
+    """In the calendar from the start, and a task once it is overdue."""
+
+    code, title, order = "inspections", "実地検査の期限を過ぎた外部委託", 120
+    actions = ("add_supervision",)
+    counted_in, list_url = "inspection_list", reverse_lazy("inspection_list")
+    name, detail, calendar_name = "{row.title}", "{row.department}　{row.partner}", "実地検査：{name}（{row.partner}）"
+    due, day_label, button = "due_on", "期限", "記録"
+    calendar = Calendar("inspections", "委託先の実地検査", 130)
+    is_computed, memo = True, code
+    queryset = models.OutsourcingVersion.objects.all()
+
+    def read(self, rows: QuerySet) -> list[Inspection]:
+        return next_inspections(rows, self.day)
+
+    def key(self, item: Inspection) -> int:
+        return item.record
+
+    def is_pressing(self, item: Inspection) -> bool:
+        return item.due_on < self.day
+
+    def url_of(self, row: Inspection) -> str:
+        return row.url
+
+    def task(self, row: Inspection) -> Task:
+        return self.line(row, state=("returned", "期限超過"), step_url=row.add_url)
+
+    def dates(self, row: Inspection) -> Iterator[Due]:
+        return self.entry(row, departments=[row.department])
+
+
+@register
+class SheetsToAnswer(TaskSource):
+    code, title, order = "surveys", "回答待ちの状況調査", 95
+    actions = ("answer_survey",)
+    counted_in, list_url = "survey_sheet_list", reverse_lazy("survey_sheet_list")
+    name, calendar_name = "{row.survey.year_label}の状況調査", "{name}の回答"
+    detail = "{row.department.full_name}　{row.asked}件中{row.answered}件入力済み{late}"
+    due, day_label, button = "survey__due_on", "回答期限", "入力"
+    calendar, related, can_return = _SURVEYS, ["survey", "department__parent"], True
+    queryset = SurveySheet.objects.filter(status=SheetStatus.DRAFT)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        asked = Q(rows__in_scope=True, rows__by_consent=False)
+        answered = asked & Q(rows__persons__isnull=False)
+        return super().read(rows.annotate(asked=Count("rows", filter=asked), answered=Count("rows", filter=answered)))
+
+
+@register
+class SurveysUnderWay(TaskSource):
+    code, title, order = "surveys_under_way", "実施中の状況調査", 96
+    actions = ("close_survey",)
+    counted_in, list_url = None, reverse_lazy("survey_list")
+    detail, calendar_name = "提出 {row.submitted}／{row.asked}課", "{name}の締切り"
+    due, day_label, calendar = "due_on", "回答期限", _SURVEYS
+    queryset = Survey.objects.filter(status=SurveyStatus.OPEN)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        submitted = Count("sheets", filter=Q(sheets__status=SheetStatus.SUBMITTED))
+        return super().read(rows.annotate(asked=Count("sheets"), submitted=submitted))
+
+    def task(self, row: Any) -> Task:
+        return self.line(row, state=("in_force", row.get_status_display()), countdown=None)

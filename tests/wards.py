@@ -18,6 +18,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 
+from common import municipality
 from home.demo import loading, reports
 from records.demo import DatabaseFilled, database_is_empty, load_ward
 from tests import rows
@@ -25,7 +26,7 @@ from tests.ending import end_transaction
 from tests.kept import digest, kept
 
 Loaded = TypeVar("Loaded")
-_NUMBERS = count(1000)  # pytest sets up automatic fixtures in the order of their names
+_NUMBERS = count()
 NOT_THE_WARDS = {"tests", "docs", "var", "bin", "static"}
 
 
@@ -71,6 +72,7 @@ def standing(load: Callable[[], Loaded], blocker: DjangoDbBlocker) -> Iterator[L
 
     For a module-scoped fixture. What commits for real or wants an empty database belongs to another module.
     """
+    municipality.remember(municipality.Municipality())  # not that of an earlier test, which was rolled back
     with blocker.unblock(), transaction.atomic():
         yield load()
         transaction.set_rollback(True)
@@ -86,7 +88,8 @@ def standing_ward(name: str, blocker: DjangoDbBlocker) -> Iterator[None]:
 def shared(build: Callable[[], Loaded], scope: str = "module") -> tuple:
     """Two fixtures for costly rows: one builds them once for the module, the other gives each test its own objects.
 
-    `_rows, business = shared(build)`. Every test of the module finds the rows in the database; it may have several.
+    `_rows, business = shared(build)`. Every test of the module finds the rows in the database; it may have several,
+    which are built in the alphabetical order of their first names.
     Inside a class, `scope="class"` keeps them from the module's other tests.
     """
     name = f"_shared_rows_{next(_NUMBERS)}"

@@ -1,9 +1,10 @@
 """Who holds the data of an incident: the 実施機関 that reports, and the kind of body, which decides the law."""
 
 from collections.abc import Collection
+from functools import cache
 from typing import NamedTuple
 
-from django.db.models import FilteredRelation, Q
+from django.db.models import FilteredRelation, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from common import municipality
@@ -26,17 +27,23 @@ def holders_of(incidents: Collection[int]) -> dict[int, list[Holder]]:
     A department that only supervises holds nothing, unless no other is named. A 所管 that is not in the register is
     taken to belong where the reporting department does.
     """
-    shares = FilteredRelation("departments", condition=Q(departments__is_removed=False))
-    rows = Incident.objects.filter(pk__in=incidents).annotate(share=shares).order_by("share__position", "share__pk")
-    named = ("share__department", body_of("share__department"), _organ_name("share__department"))
-    reporting = ("department", body_of("department"), _organ_name("department"))
     holding: dict[int, list[Holder]] = {}
     supervising: dict[int, list[Holder]] = {}
-    for pk, part, *columns in rows.values_list("pk", "share__part", *named, *reporting):
+    for pk, part, *columns in _shares().filter(pk__in=incidents):
         department, body, organ = columns[:3] if columns[0] else columns[3:]
         found = supervising if part == Part.SUPERVISES else holding
         found.setdefault(pk, []).append(Holder(department, Body(body), organ_key(organ) if organ else ""))
     return supervising | holding
+
+
+@cache
+def _shares() -> QuerySet:
+    """Of every incident, a row for each 所管; only to be narrowed. Its joins take longer to build than to run."""
+    shares = FilteredRelation("departments", condition=Q(departments__is_removed=False))
+    rows = Incident.objects.annotate(share=shares).order_by("share__position", "share__pk")
+    named = ("share__department", body_of("share__department"), _organ_name("share__department"))
+    reporting = ("department", body_of("department"), _organ_name("department"))
+    return rows.values_list("pk", "share__part", *named, *reporting)
 
 
 def organ_key(name: str) -> str:

@@ -57,7 +57,7 @@ def name_departments(
         if row.name not in named:
             row.is_removed = True
             row.save_as(actor, action=action, reason=reason)
-    new = named - before.keys()
+    new = named - before.keys() - ({own.name} if own else set())
     known = tied(DepartmentBook(), new, incident.occurred_on, timezone.localdate()) if new else {}
     if own is not None:
         known[own.name] = own

@@ -92,9 +92,9 @@ def decided(
     return outcome
 
 
-def on_the_way(kind, day=RECEIVED_ON):
+def on_the_way(kind, day=RECEIVED_ON, case=None):
     """A request that has something of this kind to tell before or after its decision."""
-    case, later = asked(day=day), day + timedelta(days=22)
+    case, later = case or asked(day=day), day + timedelta(days=22)
     if kind == LetterKind.EXTENSION:
         case.extended_on, case.extension_reason = later, "対象となる文書の確認に時間を要するため。（見本）"
     elif kind == LetterKind.MASS:

@@ -24,6 +24,8 @@ from tests.disclosures.steps import ON, answered, asked, correction, decided, ex
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import decided as linkage
 from tests.records.factories import proposal_in, the_record
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -31,8 +33,12 @@ DAY = timedelta(days=1)
 COPY = FitCopy("0" * 64)
 
 
-def test_who_objects_is_told_and_has_two_weeks():
-    case = received()
+_case, case = shared(received)
+_outcome, outcome = shared(notified)
+_correction, to_correct = shared(correction)
+
+
+def test_who_objects_is_told_and_has_two_weeks(case):
     row = heard(case)
     with pytest.raises(NothingShown):
         tell_third_party(row, told_on=ON, on=ON, actor=SYSTEM)
@@ -48,14 +54,12 @@ def test_who_objects_is_told_and_has_two_weeks():
         executed(outcome, on=ON + 20 * DAY, executed_on=ON + 19 * DAY)
 
 
-def test_who_does_not_object_delays_nothing():
-    case = received()
+def test_who_does_not_object_delays_nothing(case):
     heard(case, opposes=False)
     assert executed(notified(case))
 
 
-def test_a_copy_is_handed_out_once_and_its_fee_paid_later():
-    outcome = notified()
+def test_a_copy_is_handed_out_once_and_its_fee_paid_later(outcome):
     first, again = executed(outcome), executed(outcome)
     assert first == again
     assert pay_fee(first, paid_on=ON + DAY, on=ON + DAY, actor=SYSTEM).paid_on == ON + DAY
@@ -63,20 +67,19 @@ def test_a_copy_is_handed_out_once_and_its_fee_paid_later():
         pay_fee(first, paid_on=ON + 2 * DAY, on=ON + DAY, actor=SYSTEM)
 
 
-def test_what_leaves_as_a_file_was_examined():
-    outcome = notified()
+def test_what_leaves_as_a_file_was_examined(outcome):
     with pytest.raises(ValidationError, match="PDFを選択して"):
         executed(outcome, method="online")
     assert executed(outcome, COPY, method="online").copy_digest == COPY.digest
 
 
-def test_a_copy_on_paper_is_sent_without_a_file():
-    assert executed(notified(), method="sending").copy_digest == ""
+def test_a_copy_on_paper_is_sent_without_a_file(outcome):
+    assert executed(outcome, method="sending").copy_digest == ""
 
 
-def test_a_fee_is_not_paid_before_the_decision():
+def test_a_fee_is_not_paid_before_the_decision(outcome):
     with pytest.raises(ValidationError, match="決定した日より前"):
-        executed(notified(), paid_on=ON - DAY)
+        executed(outcome, paid_on=ON - DAY)
 
 
 @pytest.mark.parametrize(
@@ -88,30 +91,29 @@ def test_a_fee_is_not_paid_before_the_decision():
         ({"fee": 0, "paid_on": ON}, ValidationError),
     ],
 )
-def test_days_that_cannot_be_and_a_fee_of_nothing_are_refused(values, refusal):
-    outcome = notified()
+def test_days_that_cannot_be_and_a_fee_of_nothing_are_refused(values, refusal, outcome):
     with pytest.raises(refusal):
         executed(outcome, **values)
     assert not outcome.executions.exists()
 
 
-def test_nothing_is_shown_before_the_notice_or_of_a_refusal():
+def test_nothing_is_shown_before_the_notice_or_of_a_refusal(case):
     with pytest.raises(NotExecutable, match="通知"):
-        executed(decided(received()))
+        executed(decided(case))
     with pytest.raises(NotExecutable, match="開示しない決定"):
         executed(notified(kind=OutcomeKind.REFUSED, reason="理由"))
 
 
-def test_an_application_after_thirty_days_needs_a_good_reason():
-    outcome, later = notified(), ON + 34 * DAY
+def test_an_application_after_thirty_days_needs_a_good_reason(outcome):
+    later = ON + 34 * DAY
     assert executed(outcome, on=later, applied_on=ON + 33 * DAY)  # the thirtieth begins a long weekend
     with pytest.raises(LateApplication, match="正当な理由"):
         executed(outcome, on=later, applied_on=later)
     assert executed(outcome, on=later, applied_on=later, is_late_excused=True)
 
 
-def test_a_complaint_goes_to_the_council_and_is_ruled_upon_in_this_order():
-    outcome = notified(kind=OutcomeKind.REFUSED, reason="理由")
+def test_a_complaint_goes_to_the_council_and_is_ruled_upon_in_this_order(case):
+    outcome = notified(case, kind=OutcomeKind.REFUSED, reason="理由")
     appeal = file_appeal(outcome, filed_on=ON, claim="開示を求める。", on=ON, actor=SYSTEM)
     given = {"on": ON + 9 * DAY, "actor": SYSTEM}
     with pytest.raises(OutOfTurn, match="先に諮問"):
@@ -129,14 +131,14 @@ def test_a_complaint_goes_to_the_council_and_is_ruled_upon_in_this_order():
         report_appeal(appeal, reported_on=ON + 3 * DAY, **given)
 
 
-def test_what_is_withdrawn_or_inadmissible_needs_no_council():
+def test_what_is_withdrawn_or_inadmissible_needs_no_council(outcome):
     for number, ruling in enumerate((Ruling.INADMISSIBLE, Ruling.WITHDRAWN)):
-        appeal = file_appeal(notified(), filed_on=ON, claim=str(number), on=ON, actor=SYSTEM)
+        appeal = file_appeal(outcome, filed_on=ON, claim=str(number), on=ON, actor=SYSTEM)
         assert rule_appeal(appeal, ruled_on=ON, ruling=ruling, on=ON, actor=SYSTEM).ruled_on == ON
 
 
-def test_a_partial_correction_needs_a_reason_and_has_recipients_too():
-    case = correction()
+def test_a_partial_correction_needs_a_reason_and_has_recipients_too(to_correct):
+    case = to_correct
     with pytest.raises(ValidationError, match="「一部訂正」には、理由が必要"):
         decided(case, OutcomeKind.PARTLY_ACCEPTED, reason="")
     decided(case, OutcomeKind.PARTLY_ACCEPTED, reason="住所のみ事実と異なるため")
@@ -144,10 +146,10 @@ def test_a_partial_correction_needs_a_reason_and_has_recipients_too():
     assert case.recipient_notices.get().name == "東京都"
 
 
-def test_only_a_correction_has_recipients_and_each_is_told_or_not_with_a_reason():
+def test_only_a_correction_has_recipients_and_each_is_told_or_not_with_a_reason(outcome, to_correct):
     with pytest.raises(NothingCorrected):
-        list_recipients(notified().case, recipients=[Recipient("東京都")], actor=SYSTEM)
-    case = correction()
+        list_recipients(outcome.case, recipients=[Recipient("東京都")], actor=SYSTEM)
+    case = to_correct
     notified(case, kind=OutcomeKind.ACCEPTED)
     for _click in range(2):
         list_recipients(case, recipients=[Recipient("東京都"), Recipient("年金事務所")], actor=SYSTEM)
@@ -163,11 +165,11 @@ def test_only_a_correction_has_recipients_and_each_is_told_or_not_with_a_reason(
     assert tell_recipient(second, notified_on=None, needless_reason="提供していない項目", **given)
 
 
-def test_who_is_given_the_data_of_a_department_that_holds_it_is_proposed_once():
+def test_who_is_given_the_data_of_a_department_that_holds_it_is_proposed_once(to_correct):
     linked = the_record(linkage())
     provided = the_record(proposal_in("decided", PROVISION, department=linked.proposal.department))
     the_record(linkage(department=DepartmentFactory(name="別の部の課")))  # concerned by nothing
-    case = correction()
+    case = to_correct
     (referral,) = asked(case, linked.proposal.department)
     assert recipients_of(case, ON) == []
     answered(referral)
@@ -181,8 +183,8 @@ def test_who_is_given_the_data_of_a_department_that_holds_it_is_proposed_once():
     assert [one.linkage for one in recipients_of(case, linked.valid_from)] == [linked.linkage]
 
 
-def test_nobody_is_proposed_while_no_department_holds_the_data():
-    assert recipients_of(correction(), ON) == []
+def test_nobody_is_proposed_while_no_department_holds_the_data(to_correct):
+    assert recipients_of(to_correct, ON) == []
 
 
 @pytest.mark.parametrize(
@@ -192,8 +194,8 @@ def test_nobody_is_proposed_while_no_department_holds_the_data():
         ("remove_recipient", "recipient_notices"),
     ],
 )  # fmt: skip
-def test_each_row_is_taken_back_once_by_the_office_with_a_reason(action, rows):
-    case = correction() if rows == "recipient_notices" else received()
+def test_each_row_is_taken_back_once_by_the_office_with_a_reason(action, rows, case, to_correct):
+    case = to_correct if rows == "recipient_notices" else case
     if rows == "third_parties":
         heard(case)
     elif rows == "recipient_notices":
@@ -213,17 +215,18 @@ def test_each_row_is_taken_back_once_by_the_office_with_a_reason(action, rows):
         remove_row(row, action=action, reason="誤り", actor=SYSTEM)
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.AUDITOR])
-def test_only_the_office_carries_a_decision_out(role):
-    case = received()
+def test_only_the_office_carries_a_decision_out(case):
     (referral,) = asked(case)
     answered(referral)
-    outcome, actor = notified(case), person(role, referral.department)
-    steps = [
-        lambda: executed(outcome, actor=actor),
-        lambda: file_appeal(outcome, filed_on=ON, claim="", on=ON, actor=actor),
-        lambda: list_recipients(case, recipients=[], actor=actor),
-    ]
-    for step in steps:
-        with pytest.raises(NotPermitted):
-            step()
+    outcome = notified(case)
+    for role in (Role.CLERK, Role.HEAD, Role.AUDITOR):
+        with rolled_back(role):
+            actor = person(role, referral.department)
+            steps = [
+                lambda: executed(outcome, actor=actor),
+                lambda: file_appeal(outcome, filed_on=ON, claim="", on=ON, actor=actor),
+                lambda: list_recipients(case, recipients=[], actor=actor),
+            ]
+            for step in steps:
+                with pytest.raises(NotPermitted):
+                    step()

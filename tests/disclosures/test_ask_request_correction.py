@@ -20,6 +20,8 @@ from organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.disclosures.standing import again, in_state
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -36,8 +38,10 @@ def settled(row, days, on=TODAY):
     return settle_request_correction(row, corrected_on=ASKED_ON + timedelta(days=days), on=on, actor=SYSTEM)
 
 
-def test_while_it_is_open_there_is_no_last_day_and_its_days_are_left_out_afterwards():
-    case = received()
+_case, case = shared(received)
+
+
+def test_while_it_is_open_there_is_no_last_day_and_its_days_are_left_out_afterwards(case):
     usual = case.due_on
     row = asked(case, actor=person(Role.OFFICE))
     assert (again(case).due_on, row.opened("text"), TEXT in row.text) == (None, TEXT, False)
@@ -47,8 +51,7 @@ def test_while_it_is_open_there_is_no_last_day_and_its_days_are_left_out_afterwa
     assert again(case).due_on == usual + timedelta(days=4)
 
 
-def test_what_is_taken_back_counts_as_never_asked():
-    case = received()
+def test_what_is_taken_back_counts_as_never_asked(case):
     row = asked(case)
     with pytest.raises(ReasonRequired):
         take_back_request_correction(row, reason=" ", actor=SYSTEM)
@@ -70,30 +73,28 @@ def test_what_is_taken_back_counts_as_never_asked():
         ({"text": "あ" * 2001}, ValidationError),
     ],
 )
-def test_what_cannot_be_is_refused_and_the_deadline_stays(given, error):
-    case = received()
+def test_what_cannot_be_is_refused_and_the_deadline_stays(given, error, case):
     with pytest.raises(error):
         asked(case, **given)
     assert not RequestCorrection.objects.exists()
     assert again(case).due_on == case.due_on
 
 
-def test_one_is_settled_before_the_next():
-    case = received()
+def test_one_is_settled_before_the_next(case):
     asked(case)
     with pytest.raises(ValidationError, match="完了していない補正"):
         asked(case)
 
 
 @pytest.mark.parametrize("status", [RequestStatus.DECIDED, RequestStatus.WITHDRAWN])
-def test_it_is_refused_once_the_request_is_decided(status):
-    case = in_state(received(), status)
+def test_it_is_refused_once_the_request_is_decided(status, case):
+    case = in_state(case, status)
     with pytest.raises(NotPermitted):
         asked(case, actor=person(Role.OFFICE))
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.AUDITOR, Role.ADMIN])
-def test_only_the_office_asks(role):
-    case = received()
-    with pytest.raises(NotPermitted):
-        asked(case, actor=person(role, DepartmentFactory()))
+def test_only_the_office_asks(case):
+    department = DepartmentFactory()
+    for role in (Role.CLERK, Role.HEAD, Role.AUDITOR, Role.ADMIN):
+        with rolled_back(role), pytest.raises(NotPermitted):
+            asked(case, actor=person(role, department))

@@ -24,8 +24,12 @@ from organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.disclosures.standing import CLOSED_ON, DECIDED_ON, again, closed, decided, row_of
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
+
+
+_case, case = shared(decided)
 
 
 def refusal(case):
@@ -73,8 +77,7 @@ def correction(case):
         (recipient, "通知していない提供先"), (referral, "回答のない照会"), (correction, "補正が完了していません"),
     ],
 )  # fmt: skip
-def test_what_is_left_to_do_is_named(left, words):
-    case = decided()
+def test_what_is_left_to_do_is_named(left, words, case):
     left(case)
     assert words in refusal(case)
 
@@ -83,8 +86,7 @@ def test_nothing_decided_is_named_too():
     assert "決定がありません" in refusal(received())
 
 
-def test_everything_left_is_named_at_once():
-    case = decided()
+def test_everything_left_is_named_at_once(case):
     for left in (fee, appeal, recipient):
         left(case)
     words = refusal(case)
@@ -98,8 +100,8 @@ def test_nobody_decides_about_the_documents_of_a_withdrawn_request():
     assert closed(case).status == RequestStatus.CLOSED
 
 
-def test_a_closed_request_is_kept_for_some_years_and_can_be_opened_again():
-    case = close_request(decided(), retention_years=5, on=CLOSED_ON, actor=person(Role.OFFICE))
+def test_a_closed_request_is_kept_for_some_years_and_can_be_opened_again(case):
+    case = close_request(case, retention_years=5, on=CLOSED_ON, actor=person(Role.OFFICE))
     assert (case.status, case.closed_on, case.retention_years) == ("closed", CLOSED_ON, 5)
     with pytest.raises(ReasonRequired):
         reopen_request(case, reason="", actor=SYSTEM)
@@ -113,16 +115,16 @@ def test_what_was_withdrawn_is_withdrawn_again_when_it_is_opened():
 
 
 @pytest.mark.parametrize("years", [0, 101])
-def test_a_number_of_years_that_cannot_be_is_refused(years):
+def test_a_number_of_years_that_cannot_be_is_refused(years, case):
     with pytest.raises(ValidationError, match="保存年限"):
-        closed(decided(), years=years)
+        closed(case, years=years)
 
 
-def test_only_the_office_closes_and_only_once():
-    case = decided()
+def test_only_the_office_closes_and_only_once(case):
+    department = DepartmentFactory()
     for role in (Role.CLERK, Role.HEAD, Role.AUDITOR):
         with pytest.raises(NotPermitted):
-            close_request(case, retention_years=5, on=date(2024, 7, 1), actor=person(role, DepartmentFactory()))
+            close_request(case, retention_years=5, on=date(2024, 7, 1), actor=person(role, department))
     closed(case)
     with pytest.raises(NotPermitted):
         closed(case)

@@ -1,6 +1,7 @@
 """終了と消去のページ: what is left to do is listed; afterwards number, days and outcomes stay."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.urls import reverse
@@ -16,16 +17,20 @@ from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.disclosures.standing import again, closed, decided, row_of
 from tests.incidents.pages import boxes, signed_in
 from tests.seeds import seed_layouts
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
+
+
+_case, case = shared(decided)
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def url(action, case):
     return reverse(action, args=[case.pk])
 
 
-def test_what_is_left_to_do_is_listed_and_the_years_stay_typed():
-    case, office = decided(), signed_in(Role.OFFICE)
+def test_what_is_left_to_do_is_listed_and_the_years_stay_typed(office, case):
     document = row_of(case, Document, {"title": "健康相談票"})
     page = office.get(url("close_request", case)).content.decode()
     assert "未決定の文書があります" in page
@@ -39,21 +44,21 @@ def test_what_is_left_to_do_is_listed_and_the_years_stay_typed():
     assert boxes(office, url("close_request", received()))["retention_years"] == "7"
 
 
-def test_it_is_opened_again_with_a_reason():
-    case, office = closed(), signed_in(Role.OFFICE)
+def test_it_is_opened_again_with_a_reason(office, case):
+    case = closed(case)
     assert office.post(url("reopen_request", case), {"reason": ""}).status_code == 422
     assert office.post(url("reopen_request", case), {"reason": "審査請求があったため"}).status_code == 303
 
 
-def test_too_early_an_erasure_is_refused_on_the_page():
-    case, office = closed(years=99), signed_in(Role.OFFICE)
+def test_too_early_an_erasure_is_refused_on_the_page(office, case):
+    case = closed(case, years=99)
     assert office.post(url("erase_request", case), {"is_understood": ""}).status_code == 422
     refused = office.post(url("erase_request", case), {"is_understood": "on"})
     assert "保存年限が経過していません" in refused.content.decode()
 
 
-def test_an_erased_request_shows_number_days_and_outcomes():
-    case, office = closed(years=1), signed_in(Role.OFFICE)
+def test_an_erased_request_shows_number_days_and_outcomes(office, case):
+    case = closed(case, years=1)
     assert office.post(url("erase_request", case), {"is_understood": "on"}).status_code == 303
     page = office.get(case.get_absolute_url()).content.decode()
     for words in (case.number, "全部開示", "令和6年7月3日", "消去しました"):
@@ -64,8 +69,8 @@ def test_an_erased_request_shows_number_days_and_outcomes():
     assert office.post(url("repeat_request", case)).status_code == 409
 
 
-def test_the_certificate_says_what_when_by_whom_and_why():
-    case, auditor = closed(), signed_in(Role.AUDITOR)
+def test_the_certificate_says_what_when_by_whom_and_why(case):
+    case, auditor = closed(case), signed_in(Role.AUDITOR)
     assert auditor.get(url("print_erasure", case)).status_code == 404
     case = erase_request(case, on=date(2030, 4, 1), actor=SYSTEM)
     seed_layouts(SYSTEM)

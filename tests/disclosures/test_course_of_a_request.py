@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
-from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule, run_state_machine_as_test
+from hypothesis.stateful import RuleBasedStateMachine, rule, run_state_machine_as_test
 
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from disclosures.services.deciding import notify_outcome, remove_outcome, withdraw_request
@@ -28,23 +28,14 @@ ACTORS = st.sampled_from(["office", "office", "office", "clerk", "auditor"])
 class Course(RuleBasedStateMachine):
     """One request, its two departments, and everybody who has a hand in it."""
 
-    def __init__(self):
+    def __init__(self, pk, departments, people):
         super().__init__()
+        self.pk, self.departments, self.people = pk, departments, people
         self.before = transaction.savepoint()
 
     def teardown(self):
-        """Each example starts from an empty database."""
+        """Each example starts from the request as it was received."""
         transaction.savepoint_rollback(self.before)
-
-    @initialize()
-    def begin(self):
-        self.departments = [DepartmentFactory(name=name) for name in ("健康推進課", "収納課")]
-        self.pk = received().pk
-        self.people = {
-            "office": person(Role.OFFICE),
-            "clerk": person(Role.CLERK, self.departments[0]),
-            "auditor": person(Role.AUDITOR),
-        }
 
     @property
     def case(self):
@@ -56,7 +47,12 @@ class Course(RuleBasedStateMachine):
             with transaction.atomic():
                 step()
         except (DomainError, ValidationError):
-            return
+            return  # rolled back: all stands as it did
+        case = self.case
+        self.the_state_follows_from_the_results(case)
+        self.nothing_hangs_on_what_was_taken_back(case)
+        self.days_are_in_order(case)
+        self.what_is_withheld_fits_the_result(case)
 
     def row(self, rows, which):
         standing = list(getattr(self.case, rows).standing())
@@ -121,9 +117,7 @@ class Course(RuleBasedStateMachine):
         if outcome := self.row("outcomes", which):
             self.attempt(lambda: executed(outcome, executed_on=day))
 
-    @invariant()
-    def the_state_follows_from_the_results(self):
-        case = self.case
+    def the_state_follows_from_the_results(self, case):
         kinds = {row.kind for row in case.outcomes.standing()}
         left = case.documents.standing().filter(outcome=None).exists()
         if case.status == RequestStatus.DECIDED:
@@ -135,23 +129,19 @@ class Course(RuleBasedStateMachine):
         else:
             assert case.status == RequestStatus.OPEN
 
-    @invariant()
-    def nothing_hangs_on_what_was_taken_back(self):
-        case = self.case
+    def nothing_hangs_on_what_was_taken_back(self, case):
         assert not case.documents.standing().filter(outcome__is_removed=True).exists()
         assert not case.withholdings.standing().filter(document__is_removed=True).exists()
         assert not case.executions.standing().filter(outcome__is_removed=True).exists()
 
-    @invariant()
-    def days_are_in_order(self):
-        for outcome in self.case.outcomes.standing():
-            assert self.case.received_on <= outcome.decided_on <= ON
+    def days_are_in_order(self, case):
+        for outcome in case.outcomes.standing():
+            assert case.received_on <= outcome.decided_on <= ON
             for execution in outcome.executions.standing():
                 assert outcome.decided_on <= outcome.notified_on <= execution.executed_on
 
-    @invariant()
-    def what_is_withheld_fits_the_result(self):
-        for document in self.case.documents.standing().exclude(outcome=None).select_related("outcome"):
+    def what_is_withheld_fits_the_result(self, case):
+        for document in case.documents.standing().exclude(outcome=None).select_related("outcome"):
             withheld = document.withholdings.standing().exists()
             assert not (withheld and document.outcome.kind == OutcomeKind.FULL)
             assert document.outcome.kind not in {OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED}
@@ -161,6 +151,14 @@ class Course(RuleBasedStateMachine):
 @pytest.mark.parametrize("examples", [4, pytest.param(12, marks=pytest.mark.sweep)])
 def test_no_order_of_steps_tears_a_request_apart(examples):
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
+    departments = [DepartmentFactory(name=name) for name in ("健康推進課", "収納課")]
+    people = {
+        "office": person(Role.OFFICE),
+        "clerk": person(Role.CLERK, departments[0]),
+        "auditor": person(Role.AUDITOR),
+    }
+    pk = received().pk
     run_state_machine_as_test(
-        Course, settings=settings(max_examples=examples, stateful_step_count=25, suppress_health_check=checks)
+        lambda: Course(pk, departments, people),
+        settings=settings(max_examples=examples, stateful_step_count=25, suppress_health_check=checks),
     )

@@ -31,11 +31,16 @@ from organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON, received, reference, ticket
 from tests.disclosures.steps import ON, TITLE, answered, asked, correction, decided, documented, name_withheld, notified
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
 REASON = "対象となる文書を作成していないため。"
 BEFORE_THE_ACT = date(2022, 6, 1)
+
+
+_case, case = shared(received)
 
 
 def state(case):
@@ -52,8 +57,8 @@ def old_request(kind=RequestKind.DISCLOSURE):
     return receive_request(asked_for, token=uuid.uuid4(), on=BEFORE_THE_ACT, actor=SYSTEM)
 
 
-def test_a_request_is_decided_once_everything_has_its_result():
-    case = documented(received(), Found(TITLE), Found("もう一つの票", 2, [name_withheld()]))
+def test_a_request_is_decided_once_everything_has_its_result(case):
+    case = documented(case, Found(TITLE), Found("もう一つの票", 2, [name_withheld()]))
     first, second = case.documents.all()
     decided(case, documents=[first])
     assert state(case) == RequestStatus.OPEN
@@ -62,16 +67,15 @@ def test_a_request_is_decided_once_everything_has_its_result():
     assert (state(case), second.outcome) == (RequestStatus.DECIDED, outcome)
 
 
-def test_a_part_in_words_leaves_the_rest_for_later():
-    case = received()
+def test_a_part_in_words_leaves_the_rest_for_later(case):
     decided(case, part="令和5年度の分", leaves_rest=True)
     assert state(case) == RequestStatus.OPEN
     decided(case, OutcomeKind.ABSENT, part="令和4年度の分", reason=REASON)
     assert (state(case), case.outcomes.count()) == (RequestStatus.DECIDED, 2)
 
 
-def test_one_request_may_have_more_results_than_documents_and_two_clicks_make_one():
-    case = documented(received(), Found(TITLE))
+def test_one_request_may_have_more_results_than_documents_and_two_clicks_make_one(case):
+    case = documented(case, Found(TITLE))
     for _click in range(2):
         decided(case, OutcomeKind.ABSENT, part="録音", reason=REASON, leaves_rest=True)
     decided(case)
@@ -79,16 +83,15 @@ def test_one_request_may_have_more_results_than_documents_and_two_clicks_make_on
 
 
 @pytest.mark.parametrize("kind", ["refused", "absent", "existence_refused", "dismissed", "transferred"])
-def test_who_does_not_get_what_was_asked_for_is_told_why(kind):
-    case = received()
+def test_who_does_not_get_what_was_asked_for_is_told_why(kind, case):
     with pytest.raises(ValidationError, match="理由が必要"):
         decided(case, OutcomeKind(kind))
     assert (state(case), case.outcomes.count()) == (RequestStatus.OPEN, 0)
     assert decided(case, OutcomeKind(kind), reason=REASON).opened("reason") == REASON
 
 
-def test_each_regime_has_its_results_and_its_words():
-    old, new = old_request(), received()
+def test_each_regime_has_its_results_and_its_words(case):
+    old, new = old_request(), case
     assert (outcomes_of(old)["refused"], outcomes_of(new)["refused"]) == ("非開示", "不開示")
     assert words_of(decided(old, OutcomeKind.REFUSED, reason=REASON)) == "非開示"
     assert words_of(decided(correction(), OutcomeKind.ACCEPTED)) == "訂正する"
@@ -97,22 +100,20 @@ def test_each_regime_has_its_results_and_its_words():
 
 
 @pytest.mark.parametrize("kind", [OutcomeKind.ACCEPTED, OutcomeKind.WITHDRAWN])
-def test_a_result_that_the_request_cannot_have_is_refused(kind):
+def test_a_result_that_the_request_cannot_have_is_refused(kind, case):
     with pytest.raises(ValidationError, match="この決定を選択できません"):
-        decided(received(), kind)
+        decided(case, kind)
 
 
 @pytest.mark.parametrize("day", [RECEIVED_ON - timedelta(days=1), ON + timedelta(days=1)])
-def test_nothing_is_decided_before_it_was_asked_or_on_a_day_to_come(day):
-    case = received()
+def test_nothing_is_decided_before_it_was_asked_or_on_a_day_to_come(day, case):
     with pytest.raises(WrongDay):
         decided(case, decided_on=day)
     assert not case.outcomes.exists()
 
 
-def test_a_late_decision_is_taken():
+def test_a_late_decision_is_taken(case):
     late = RECEIVED_ON + timedelta(days=45)
-    case = received()
     assert decided(case, decided_on=late, on=late).decided_on > case.due_on
 
 
@@ -124,8 +125,8 @@ def test_a_late_decision_is_taken():
         (OutcomeKind.ABSENT, [False], "対象の文書があります"),
     ],
 )
-def test_what_is_withheld_has_to_fit_the_result(kind, withheld, words):
-    case = documented(received(), *(Found(TITLE, 1, [name_withheld()] if one else []) for one in withheld))
+def test_what_is_withheld_has_to_fit_the_result(kind, withheld, words, case):
+    case = documented(case, *(Found(TITLE, 1, [name_withheld()] if one else []) for one in withheld))
     with pytest.raises(ValidationError, match=words):
         decided(case, kind, reason=REASON)
     assert state(case) == RequestStatus.OPEN
@@ -148,8 +149,8 @@ def test_the_ordinance_withholds_for_a_reason_without_a_head():
     assert decided(case, OutcomeKind.PARTIAL).documents.get().withholdings.get().ground is None
 
 
-def test_a_withdrawn_request_is_not_decided_and_nobody_has_to_answer_for_it():
-    case = documented(received(), Found(TITLE))
+def test_a_withdrawn_request_is_not_decided_and_nobody_has_to_answer_for_it(case):
+    case = documented(case, Found(TITLE))
     (referral,) = asked(case)
     clerk = person(Role.CLERK, referral.department)
     withdraw_request(case, withdrawn_on=ON, on=ON, actor=SYSTEM)
@@ -161,8 +162,8 @@ def test_a_withdrawn_request_is_not_decided_and_nobody_has_to_answer_for_it():
         answered(referral)
 
 
-def test_what_turns_out_not_to_be_asked_for_leaves_a_decided_request():
-    case = documented(received(), Found(TITLE), Found("別の人の票"))
+def test_what_turns_out_not_to_be_asked_for_leaves_a_decided_request(case):
+    case = documented(case, Found(TITLE), Found("別の人の票"))
     decided(case, documents=[case.documents.first()])
     documented(case)
     assert state(case) == RequestStatus.DECIDED
@@ -172,8 +173,8 @@ def test_what_turns_out_not_to_be_asked_for_leaves_a_decided_request():
     assert state(other) == RequestStatus.OPEN
 
 
-def test_a_part_is_withdrawn_and_the_rest_decided():
-    case = documented(received(), Found(TITLE), Found("もう一つの票"))
+def test_a_part_is_withdrawn_and_the_rest_decided(case):
+    case = documented(case, Found(TITLE), Found("もう一つの票"))
     outcome = withdraw_request(case, withdrawn_on=ON, documents=[case.documents.first()], on=ON, actor=SYSTEM)
     withdraw_request(case, withdrawn_on=ON, part="録音", on=ON, actor=SYSTEM)
     assert state(case) == RequestStatus.OPEN
@@ -183,8 +184,8 @@ def test_a_part_is_withdrawn_and_the_rest_decided():
         notify_outcome(outcome, notified_on=ON, on=ON, actor=SYSTEM)
 
 
-def test_a_decision_is_taken_back_with_a_reason_and_its_documents_wait_again():
-    case = documented(received(), Found(TITLE))
+def test_a_decision_is_taken_back_with_a_reason_and_its_documents_wait_again(case):
+    case = documented(case, Found(TITLE))
     outcome = notified(case)
     with pytest.raises(ReasonRequired):
         remove_outcome(outcome, reason="", actor=SYSTEM)
@@ -194,14 +195,14 @@ def test_a_decision_is_taken_back_with_a_reason_and_its_documents_wait_again():
     assert not case.outcomes.standing().exists()
 
 
-def test_nothing_is_told_before_it_is_decided():
-    outcome = decided(received())
+def test_nothing_is_told_before_it_is_decided(case):
+    outcome = decided(case)
     with pytest.raises(ValidationError, match="決定した日より前"):
         notify_outcome(outcome, notified_on=ON - timedelta(days=1), on=ON, actor=SYSTEM)
 
 
-def test_documents_are_the_offices_until_they_are_decided():
-    case = documented(received(), Found(TITLE), Found("もう一つの票", 1, [name_withheld()]))
+def test_documents_are_the_offices_until_they_are_decided(case):
+    case = documented(case, Found(TITLE), Found("もう一つの票", 1, [name_withheld()]))
     first = case.documents.first()
     decided(case, documents=[first])
     documented(case, Found("もう一つの票", 2))
@@ -215,33 +216,32 @@ def test_documents_are_the_offices_until_they_are_decided():
         documented(stale)
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.AUDITOR, Role.IT, Role.ADMIN])
-def test_only_the_office_decides(role):
-    case = received()
+def test_only_the_office_decides(case):
     (referral,) = asked(case)
     answered(referral)
-    actor = person(role, referral.department)
-    steps = [
-        lambda: decided(case, actor=actor),
-        lambda: documented(case, actor=actor),
-        lambda: withdraw_request(case, withdrawn_on=ON, on=ON, actor=actor),
-    ]
-    for step in steps:
-        with pytest.raises(NotPermitted):
-            step()
+    for role in (Role.CLERK, Role.HEAD, Role.AUDITOR, Role.IT, Role.ADMIN):
+        with rolled_back(role):
+            actor = person(role, referral.department)
+            steps = [
+                lambda: decided(case, actor=actor),
+                lambda: documented(case, actor=actor),
+                lambda: withdraw_request(case, withdrawn_on=ON, on=ON, actor=actor),
+            ]
+            for step in steps:
+                with pytest.raises(NotPermitted):
+                    step()
 
 
 @pytest.mark.parametrize("status", ["decided", "closed", "withdrawn"])
-def test_only_an_open_request_is_decided(status):
-    case = received()
+def test_only_an_open_request_is_decided(status, case):
     case.status, case.closed_on = status, ON if status == "closed" else None
     case.save_as(SYSTEM, action="edit_request")
     with pytest.raises(NotPermitted):
         decided(case)
 
 
-def test_nothing_of_a_decision_is_kept_when_its_last_row_cannot_be_written(monkeypatch):
-    case = documented(received(), Found(TITLE))
+def test_nothing_of_a_decision_is_kept_when_its_last_row_cannot_be_written(monkeypatch, case):
+    case = documented(case, Found(TITLE))
 
     def broken(*_args):
         raise OSError
@@ -252,8 +252,8 @@ def test_nothing_of_a_decision_is_kept_when_its_last_row_cannot_be_written(monke
     assert (Outcome.objects.count(), case.documents.get().outcome) == (0, None)
 
 
-def test_a_decision_on_which_something_rests_is_not_taken_back():
-    outcome = notified()
+def test_a_decision_on_which_something_rests_is_not_taken_back(case):
+    outcome = notified(case)
     file_appeal(outcome, filed_on=ON, claim="", on=ON, actor=SYSTEM)
     with pytest.raises(OutcomeInUse, match="審査請求"):
         remove_outcome(outcome, reason="誤り", actor=SYSTEM)

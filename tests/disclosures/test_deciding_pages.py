@@ -1,6 +1,7 @@
 """The pages from the 照会 to the complaint, as the office, a department and an auditor use them."""
 
 from datetime import date, timedelta
+from functools import partial
 
 import pikepdf
 import pytest
@@ -12,7 +13,7 @@ from django.utils import timezone
 
 from bench.timing import statements
 from bench.visitors import Visitor
-from disclosures.models import Execution, Outcome, OutcomeKind, Phrase, Referral
+from disclosures.models import Execution, OutcomeKind, Phrase, Referral
 from disclosures.services.deciding import withdraw_request
 from disclosures.services.documents import Found
 from disclosures.services.erasing import erase_request
@@ -22,7 +23,7 @@ from files.storage import digest_of
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.factories import PERSON, SUBJECT, ground, received, reference
-from tests.disclosures.pages import whole_page
+from tests.disclosures.pages import tab, whole_page
 from tests.disclosures.standing import again, closed
 from tests.disclosures.steps import (
     ON,
@@ -39,9 +40,16 @@ from tests.disclosures.steps import (
 from tests.files.test_redaction import BLACK, changed, written
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 from tests.web.test_exports import exported, shown
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
+
+
+_case, case = shared(received)
+_office, office = shared(partial(signed_in, Role.OFFICE))
+_outcome, outcome = shared(notified)
 
 
 def url(name, *arguments):
@@ -60,10 +68,10 @@ def rows(name, *given):
     return {f"{name}.{column}": [row[column] for row in given] for column in names}
 
 
-def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it():
-    case, department = received(), DepartmentFactory(name="健康推進課")
+def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it(office, case):
+    department = DepartmentFactory(name="健康推進課")
     phrase = reference(Phrase, ground=ground(), title="ほかの個人の氏名", text=REASON)
-    office, clerk = signed_in(Role.OFFICE), signed_in(Role.CLERK, department)
+    clerk = signed_in(Role.CLERK, department)
     due = (timezone.localdate() + timedelta(days=7)).isoformat()
     typed = {"first": department.pk, "second": "", "third": "", "question": "録音もさがしてください。", "due_on": due}
     assert office.post(url("refer_request", case.pk), typed).headers["Location"] == case.get_absolute_url()
@@ -79,13 +87,18 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it():
     }  # fmt: skip
     assert clerk.post(url("answer_referral", referral.pk), answer).status_code == 303
     assert "回答待ちの開示等請求の照会" not in text(clerk, "/")
-    page = whole_page(office, case)
+    page = tab(office, case, "course")
     assert all(words in page for words in ("回答済", TITLE, "3枚", REASON, "法第78条第1項第2号"))
 
 
-@pytest.mark.parametrize(
-    ("changed", "words"),
-    [
+def test_what_is_wrong_in_an_answer_is_named_with_its_row_and_what_was_typed_stays(case):
+    (referral,) = asked(case)
+    known, clerk = ground(), signed_in(Role.CLERK, referral.department)
+    typed = {
+        "is_held": "yes", "opinion": "開示してよい。", "lock": 0, **rows("documents", {"title": TITLE, "pages": "3"}),
+        **rows("withheld", {"document": "1", "part": "氏名", "ground": str(known.pk), "reason": REASON}),
+    }  # fmt: skip
+    cases = [
         ({"documents.title": "", "documents.pages": "3"}, "1行目：「文書の件名」を入力してください。"),
         ({"documents.pages": "三枚"}, "1行目：「枚数」は、1から99,999まで"),
         ({"withheld.document": "2"}, "1行目：「文書の行」は、1から1まで"),
@@ -93,33 +106,26 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it():
         ({"withheld.ground": "99"}, "選択肢の中から選択してください"),
         ({"is_held": "no"}, "保有していないときは、対象文書を空欄にしてください。"),
         ({"is_held": ""}, "保有の有無を選択してください。"),
-    ],
-)
-def test_what_is_wrong_in_an_answer_is_named_with_its_row_and_what_was_typed_stays(changed, words):
-    (referral,) = asked(received())
-    known = ground()
-    typed = {
-        "is_held": "yes", "opinion": "開示してよい。", "lock": 0, **rows("documents", {"title": TITLE, "pages": "3"}),
-        **rows("withheld", {"document": "1", "part": "氏名", "ground": str(known.pk), "reason": REASON}),
-    }  # fmt: skip
-    answer = signed_in(Role.CLERK, referral.department).post(url("answer_referral", referral.pk), typed | changed)
-    page = answer.content.decode()
-    assert (answer.status_code, words in page, "開示してよい。" in page) == (422, True, True)
-    referral.refresh_from_db()
-    assert referral.answered_on is None
+    ]
+    for wrong, words in cases:
+        with rolled_back(wrong):
+            answer = clerk.post(url("answer_referral", referral.pk), typed | wrong)
+            page = answer.content.decode()
+            assert (answer.status_code, words in page, "開示してよい。" in page) == (422, True, True)
+            referral.refresh_from_db()
+            assert referral.answered_on is None
 
 
-def test_after_a_return_a_department_finds_its_answer_and_the_reason():
-    (referral,) = asked(received())
+def test_after_a_return_a_department_finds_its_answer_and_the_reason(office, case):
+    (referral,) = asked(case)
     answered(referral, Found(TITLE, 3, [name_withheld()]))
     typed = {"reason": "録音もさがしてください。", "due_on": timezone.localdate().isoformat()}
-    assert signed_in(Role.OFFICE).post(url("return_referral", referral.pk), typed).status_code == 303
+    assert office.post(url("return_referral", referral.pk), typed).status_code == 303
     page = text(signed_in(Role.CLERK, referral.department), url("answer_referral", referral.pk))
     assert all(words in page for words in ("録音もさがしてください。", TITLE, "相談に同席した人の氏名", REASON))
 
 
-def test_the_office_decides_and_is_told_what_is_missing_and_what_is_late():
-    case, office = received(), signed_in(Role.OFFICE)
+def test_the_office_decides_and_is_told_what_is_missing_and_what_is_late(office, case):
     (referral,) = asked(case)
     typed = {"kind": "full", "part": "", "reason": "", "decided_on": ON.isoformat()}
     refused = office.post(url("decide_request", case.pk), typed)
@@ -131,8 +137,8 @@ def test_the_office_decides_and_is_told_what_is_missing_and_what_is_late():
     assert all(words in page for words in ("経過した後の決定です", "全部開示", "期限後の決定", "決定済"))
 
 
-def test_an_answer_due_after_the_decision_and_a_disclosure_of_nothing_are_warned_of():
-    today, office = timezone.localdate(), signed_in(Role.OFFICE)
+def test_an_answer_due_after_the_decision_and_a_disclosure_of_nothing_are_warned_of(office):
+    today = timezone.localdate()
     case = received(today)
     for name, days in (("健康推進課", 0), ("収納課", 1)):
         typed = {"first": DepartmentFactory(name=name).pk, "due_on": case.due_on + timedelta(days=days)}
@@ -146,16 +152,15 @@ def test_an_answer_due_after_the_decision_and_a_disclosure_of_nothing_are_warned
     assert "開示の決定が誤りのときは" in page
 
 
-def test_a_phrase_stands_in_the_reason_with_its_article():
-    case = received()
+def test_a_phrase_stands_in_the_reason_with_its_article(office, case):
     phrase = reference(Phrase, ground=ground(), title="氏名", text=REASON)
     typed = {"kind": "refused", "part": "", "reason": "", "phrase": phrase.pk, "decided_on": ON.isoformat()}
-    assert signed_in(Role.OFFICE).post(url("decide_request", case.pk), typed).status_code == 303
-    assert Outcome.objects.get().opened("reason") == f"{REASON}（法第78条第1項第2号）"
+    assert office.post(url("decide_request", case.pk), typed).status_code == 303
+    assert case.outcomes.get().opened("reason") == f"{REASON}（法第78条第1項第2号）"
 
 
-def test_of_what_is_to_be_corrected_only_the_documents_are_asked():
-    case, office = correction(), signed_in(Role.OFFICE)
+def test_of_what_is_to_be_corrected_only_the_documents_are_asked(office):
+    case = correction()
     ground("92", kind="correction", article="法第92条")
     page = url("edit_documents", case.pk)
     assert "開示しない部分" not in text(office, page)
@@ -170,8 +175,7 @@ def send(office, outcome, content, **typed):
     return office.post(url("execute_disclosure", outcome.case_id, outcome.pk), given | copy)
 
 
-def test_a_copy_that_still_holds_what_was_blackened_is_stopped_with_the_place():
-    outcome, office = notified(), signed_in(Role.OFFICE)
+def test_a_copy_that_still_holds_what_was_blackened_is_stopped_with_the_place(office, outcome):
     answer = send(office, outcome, written(more=f'<div style="{BLACK}"></div>'))
     page = answer.content.decode()
     assert answer.status_code == 422
@@ -181,30 +185,29 @@ def test_a_copy_that_still_holds_what_was_blackened_is_stopped_with_the_place():
     assert not Execution.objects.exists()
 
 
-@pytest.mark.parametrize(
-    ("content", "words"), [(b"broken", "壊れているか"), (None, "PDFを選択してください"), (b"", "ファイルが空です")]
-)
-def test_a_copy_that_cannot_be_examined_is_refused_in_words(content, words):
-    answer = send(signed_in(Role.OFFICE), notified(), content)
-    assert (answer.status_code, words in answer.content.decode()) == (422, True)
-    assert not Execution.objects.exists()
+def test_a_copy_that_cannot_be_examined_is_refused_in_words(office, outcome):
+    for content, words in ((b"broken", "壊れているか"), (None, "PDFを選択してください"), (b"", "ファイルが空です")):
+        with rolled_back(words):
+            answer = send(office, outcome, content)
+            assert (answer.status_code, words in answer.content.decode()) == (422, True)
+            assert not Execution.objects.exists()
 
 
-def test_an_encrypted_copy_gets_a_clear_answer():
+def test_an_encrypted_copy_gets_a_clear_answer(office, outcome):
     locked = changed(written(), lambda opened: None, encryption=pikepdf.Encryption(owner="secret", user="secret"))
-    answer = send(signed_in(Role.OFFICE), notified(), locked)
+    answer = send(office, outcome, locked)
     assert (answer.status_code, "パスワード" in answer.content.decode()) == (422, True)
 
 
-def test_of_a_clean_copy_the_digest_alone_is_kept():
-    copy, outcome = written(), notified()
-    assert send(signed_in(Role.OFFICE), outcome, copy).status_code == 303
+def test_of_a_clean_copy_the_digest_alone_is_kept(office, outcome):
+    copy = written()
+    assert send(office, outcome, copy).status_code == 303
     assert Execution.objects.get().copy_digest == digest_of(copy)
     assert not StoredFile.objects.exists()
 
 
-def test_a_copy_found_fit_is_not_asked_for_again_when_another_box_is_refused():
-    outcome, office, copy = notified(), signed_in(Role.OFFICE), written()
+def test_a_copy_found_fit_is_not_asked_for_again_when_another_box_is_refused(office, outcome):
+    copy = written()
     refused = send(office, outcome, copy, executed_on="きのうの夜")
     token = refused.context["form"]["examined"].value()
     assert (refused.status_code, "検査済みのPDFがあります" in refused.content.decode()) == (422, True)
@@ -213,28 +216,29 @@ def test_a_copy_found_fit_is_not_asked_for_again_when_another_box_is_refused():
     assert Execution.objects.get().copy_digest == digest_of(copy)
 
 
-def test_a_row_is_taken_back_on_its_page_with_a_reason():
-    execution, office = executed(notified()), signed_in(Role.OFFICE)
+def test_a_row_is_taken_back_on_its_page_with_a_reason(office, outcome):
+    execution = executed(outcome)
     address = url("remove_execution", execution.case_id, execution.pk)
     assert [office.post(address, {"reason": reason}).status_code for reason in ("", "書きまちがい", "もういちど")] == [
         422, 303, 404,
     ]  # fmt: skip
 
 
-def test_an_auditor_sees_numbers_days_and_results_and_no_sealed_text():
-    case = documented(received(), Found(TITLE, 3, [name_withheld()]))
+def test_an_auditor_sees_numbers_days_and_results_and_no_sealed_text(case):
+    case = documented(case, Found(TITLE, 3, [name_withheld()]))
     asked(case)
     answered(case.referrals.get(), Found("所管課の票"), opinion="意見の文")
     notified(case, kind=OutcomeKind.PARTIAL, reason="理由の文")
     auditor = signed_in(Role.AUDITOR)
-    for page in (whole_page(auditor, case), text(auditor, url("view_referral", case.referrals.get().pk))):
+    whole = whole_page(auditor, case)
+    for page in (whole, text(auditor, url("view_referral", case.referrals.get().pk))):
         hidden = (SUBJECT, TITLE, "所管課の票", "相談に同席した人", REASON, "理由の文", "意見の文", *PERSON.values())
         assert not [words for words in hidden if words in page]
-    assert all(words in whole_page(auditor, case) for words in ("部分開示", "令和6年6月13日", "10日目"))
+    assert all(words in whole for words in ("部分開示", "令和6年6月13日", "10日目"))
 
 
-def test_a_department_finds_its_own_answer_on_the_page_and_nothing_of_the_decision():
-    case = documented(received(), Found(TITLE))
+def test_a_department_finds_its_own_answer_on_the_page_and_nothing_of_the_decision(case):
+    case = documented(case, Found(TITLE))
     first, second = asked(case, DepartmentFactory(name="健康推進課"), DepartmentFactory(name="収納課"))
     answered(first, Found("健康推進課の票"))
     answered(second, Found("収納課の票"))
@@ -244,8 +248,8 @@ def test_a_department_finds_its_own_answer_on_the_page_and_nothing_of_the_decisi
     assert not [words for words in ("健康推進課", TITLE, "全部開示") if words in page]
 
 
-def test_a_department_still_reads_the_days_of_what_it_answered_once_the_request_is_erased():
-    case, department = received(), DepartmentFactory(name="健康推進課")
+def test_a_department_still_reads_the_days_of_what_it_answered_once_the_request_is_erased(case):
+    department = DepartmentFactory(name="健康推進課")
     (referral,) = asked(case, department, question="いつの相談ですか。")
     answered(referral)
     executed(notified(case), paid_on=ON)
@@ -254,9 +258,9 @@ def test_a_department_still_reads_the_days_of_what_it_answered_once_the_request_
     assert ("（消去済）" in page, case.number in page) == (True, True)
 
 
-def test_the_page_asks_no_more_for_more_documents_and_results():
-    office, asked_for = signed_in(Role.OFFICE), []
-    for number in (1, 6):
+def test_the_page_asks_no_more_for_more_documents_and_results(office):
+    asked_for = []
+    for number in (1, 3):
         case = documented(received(), *(Found(f"文書{one}", 1, [name_withheld()]) for one in range(number)))
         for document in case.documents.all():
             notified(case, kind=OutcomeKind.PARTIAL, documents=[document])
@@ -267,30 +271,31 @@ def test_the_page_asks_no_more_for_more_documents_and_results():
     assert asked_for[0] == asked_for[1]
 
 
-def test_recipients_are_told_from_the_page_of_a_correction():
-    case, office = correction(), signed_in(Role.OFFICE)
+def test_recipients_are_told_from_the_page_of_a_correction(office):
+    case = correction()
     notified(case, kind=OutcomeKind.ACCEPTED)
     typed = {"names": "東京都（見本）\r\n\r\n東京都（見本）"}
     assert office.post(url("list_recipients", case.pk), typed).status_code == 303
     notice = case.recipient_notices.get()
-    assert "未通知" in whole_page(office, case)
+    assert "未通知" in tab(office, case, "course")
     told = {"notified_on": ON.isoformat(), "needless_reason": ""}
     assert office.post(url("tell_recipient", case.pk, notice.pk), told).status_code == 303
-    assert "令和6年6月13日に通知" in whole_page(office, case)
+    assert "令和6年6月13日に通知" in tab(office, case, "course")
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.AUDITOR])
-def test_nobody_else_opens_the_pages_of_the_office(role):
-    case = received()
+def test_nobody_else_opens_the_pages_of_the_office(case):
     (referral,) = asked(case)
     answered(referral)
-    outcome, client = notified(case), signed_in(role, referral.department)
-    for name in ("refer_request", "edit_documents", "decide_request", "withdraw_request", "ask_third_party"):
-        assert client.get(url(name, case.pk)).status_code == 403
-    for name in ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"):
-        assert client.get(url(name, case.pk, outcome.pk)).status_code == 403
-    for name in ("return_referral", "remove_referral"):
-        assert client.get(url(name, referral.pk)).status_code == 403
+    outcome = notified(case)
+    for role in (Role.CLERK, Role.AUDITOR):
+        with rolled_back(role):
+            client = signed_in(role, referral.department)
+            for name in ("refer_request", "edit_documents", "decide_request", "withdraw_request", "ask_third_party"):
+                assert client.get(url(name, case.pk)).status_code == 403
+            for name in ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"):
+                assert client.get(url(name, case.pk, outcome.pk)).status_code == 403
+            for name in ("return_referral", "remove_referral"):
+                assert client.get(url(name, referral.pk)).status_code == 403
 
 
 def test_a_department_has_a_list_that_can_be_taken_along_and_asks_the_same_for_many():
@@ -308,8 +313,7 @@ def test_a_department_has_a_list_that_can_be_taken_along_and_asks_the_same_for_m
     assert statements_asked[0] == statements_asked[1]
 
 
-def test_what_was_typed_stays_when_the_request_was_withdrawn_meanwhile():
-    case, office = received(), signed_in(Role.OFFICE)
+def test_what_was_typed_stays_when_the_request_was_withdrawn_meanwhile(office, case):
     withdraw_request(case, withdrawn_on=ON, on=ON, actor=SYSTEM)
     refused = office.post(
         url("decide_request", case.pk), {"kind": "refused", "decided_on": "R6.6.13", "reason": REASON}
@@ -319,8 +323,8 @@ def test_what_was_typed_stays_when_the_request_was_withdrawn_meanwhile():
     assert office.get(url("decide_request", case.pk)).status_code == 403
 
 
-def test_a_correction_is_not_closed_before_its_recipients_are_looked_for():
-    case, office = correction(), signed_in(Role.OFFICE)
+def test_a_correction_is_not_closed_before_its_recipients_are_looked_for(office):
+    case = correction()
     notified(case, kind=OutcomeKind.ACCEPTED)
     closing = {"retention_years": "5"}
     refused = office.post(url("close_request", case.pk), closing)

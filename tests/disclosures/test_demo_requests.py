@@ -1,5 +1,6 @@
 """見本の請求: those of 令和3年度 give the tables that the ward printed, through the queries of every other year."""
 
+import json
 from datetime import date
 from pathlib import Path
 
@@ -8,10 +9,11 @@ from django.conf import settings
 
 from bench.timing import statements
 from common.working_days import is_closed
-from disclosures.models import DisclosureRequest, Outcome, RequesterIdentity
+from disclosures.models import DisclosureRequest, Outcome, RequesterIdentity, TermPolicy
 from disclosures.statistics.checks import checks
 from disclosures.statistics.printed import headings, lead, remark
 from disclosures.statistics.reading import figures_of, requests_by_year
+from tests.disclosures.test_term_policies import told
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
@@ -99,3 +101,26 @@ def test_the_running_samples_stand_at_different_points(ward):
     ]
     assert [case.referrals.count() for case in cases] == [1, 1, 1, 2, 0]
     assert cases[0].withholdings.get().ground.code == "78-1-2"
+
+
+def test_the_demo_ward_counts_by_the_rows_of_its_sources(ward):
+    rows = {(row.kind, row.regime): row.days for row in TermPolicy.objects.all()}
+    assert rows[("disclosure", "ordinance")] == 15
+    assert {rows[(kind, "ordinance")] for kind in ("correction", "deletion", "stop_use", "stop_provision")} == {20}
+    assert {rows[(kind, "act")] for kind in ("disclosure", "correction", "suspension")} == {30}
+    assert all("推定" in row.source_note for row in TermPolicy.objects.filter(regime="ordinance"))
+    answer = json.loads(
+        told(
+            "--kind", "disclosure", "--received-on", "R6.6.3", "--correction", "R6.6.5", "R6.6.15", "--extended-on",
+            "R6.7.13", "--format", "json",
+        )
+    )  # fmt: skip
+    assert (answer["day"], answer["part_by"]) == ("2024-08-12", None)
+    assert [step["article"] for step in answer["why"]] == ["法第83条第1項", "法第83条第1項", "法第83条第2項"]
+    words = told("--kind", "disclosure", "--received-on", "令和6年6月3日", "--mass", "R6.7.3", "R6.12.27")
+    assert words.startswith("決定の期限：令和6年12月27日（金）")
+    assert "相当の部分は60日目の令和6年8月2日（金）まで（法第84条）" in words
+    waiting = json.loads(
+        told("--kind", "disclosure", "--received-on", "R6.6.3", "--correction", "R6.6.5", "--format", "json")
+    )
+    assert (waiting["day"], waiting["why"][-1]["day"]) == (None, None)

@@ -18,6 +18,7 @@ from tests.disclosures.factories import received
 from tests.disclosures.standing import again, in_state
 from tests.disclosures.steps import decided
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -43,13 +44,16 @@ def told_of_mass(case, actor=SYSTEM, **given):
     return notify_mass(case, **call | given)
 
 
-def test_an_extension_told_on_the_last_day_gives_thirty_days_more():
-    case = extended(received(), actor=person(Role.OFFICE))
+_case, case = shared(received)
+
+
+def test_an_extension_told_on_the_last_day_gives_thirty_days_more(case):
+    case = extended(case, actor=person(Role.OFFICE))
     assert (case.due_on, again(case).due_on) == (date(2024, 8, 2), date(2024, 8, 2))
 
 
-def test_of_a_mass_of_documents_a_part_is_decided_first_and_the_rest_by_the_day_that_was_told():
-    case = again(told_of_mass(received()))
+def test_of_a_mass_of_documents_a_part_is_decided_first_and_the_rest_by_the_day_that_was_told(case):
+    case = again(told_of_mass(case))
     assert case.due_on == date(2024, 8, 2)
     outcome = decided(case, part="相談票", leaves_rest=True, decided_on=TODAY, on=TODAY)
     assert again(case).due_on == date(2024, 12, 27)
@@ -69,15 +73,14 @@ def test_of_a_mass_of_documents_a_part_is_decided_first_and_the_rest_by_the_day_
         (told_of_mass, {"mass_reason": ""}, ValidationError),
     ],
 )
-def test_what_comes_too_late_or_without_a_reason_is_refused_and_nothing_changes(step, given, error):
-    case = received()
+def test_what_comes_too_late_or_without_a_reason_is_refused_and_nothing_changes(step, given, error, case):
     with pytest.raises(error):
         step(case, **given)
     assert (again(case).due_on, again(case).lock) == (LAST, case.lock)
 
 
-def test_who_was_told_of_one_is_not_told_of_the_other_until_it_is_taken_back():
-    case = extended(received())
+def test_who_was_told_of_one_is_not_told_of_the_other_until_it_is_taken_back(case):
+    case = extended(case)
     with pytest.raises(NoExtension):
         told_of_mass(case)
     with pytest.raises(ReasonRequired):
@@ -89,8 +92,7 @@ def test_who_was_told_of_one_is_not_told_of_the_other_until_it_is_taken_back():
     assert told_of_mass(case).rest_by == date(2024, 12, 27)
 
 
-def test_of_two_who_extend_at_once_the_second_is_told():
-    case = received()
+def test_of_two_who_extend_at_once_the_second_is_told(case):
     lock = case.lock
     extended(case)
     with pytest.raises(StaleEdit):
@@ -98,10 +100,10 @@ def test_of_two_who_extend_at_once_the_second_is_told():
 
 
 @pytest.mark.parametrize("step", [extended, told_of_mass])
-def test_only_the_office_does_it_and_only_before_the_decision(step):
-    case = received()
+def test_only_the_office_does_it_and_only_before_the_decision(step, case):
+    department = DepartmentFactory()
     for role in (Role.CLERK, Role.HEAD, Role.AUDITOR):
         with pytest.raises(NotPermitted):
-            step(case, actor=person(role, DepartmentFactory()))
+            step(case, actor=person(role, department))
     with pytest.raises(NotPermitted):
         step(in_state(case, RequestStatus.DECIDED), actor=person(Role.OFFICE))

@@ -18,6 +18,7 @@ from tests.disclosures.standing import again, closed
 from tests.disclosures.steps import ON, answered, asked
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -33,8 +34,11 @@ def is_refused(client, referral):
     return is_silent and response.status_code in (403, 404, 422)
 
 
-def test_the_department_reads_name_and_address_for_a_logged_purpose():
-    (referral,) = asked(received())
+_case, case = shared(received)
+
+
+def test_the_department_reads_name_and_address_for_a_logged_purpose(case):
+    (referral,) = asked(case)
     clerk = signed_in(Role.CLERK, referral.department)
     page = clerk.get(referral.get_absolute_url()).text
     assert ("対象者を表示" in page, PERSON["name"] in page) == (True, False)
@@ -55,8 +59,7 @@ def test_of_a_representative_only_the_principal_is_shown():
     assert not [words for words in PERSON.values() if words in page]
 
 
-def test_nobody_else_and_no_department_that_is_no_longer_asked():
-    case = received()
+def test_nobody_else_and_no_department_that_is_no_longer_asked(case):
     referral, other = asked(case, DepartmentFactory(name="健康推進課"), DepartmentFactory(name="収納課"))
     clerk, neighbour = (signed_in(Role.CLERK, one.department) for one in (referral, other))
     strangers = [signed_in(role, referral.department) for role in (Role.ADMIN, Role.AUDITOR, Role.IT)]

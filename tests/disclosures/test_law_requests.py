@@ -7,6 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.test import Client
 from django.urls import reverse
 
 from disclosures.kinds import RequestKind
@@ -33,17 +34,17 @@ from disclosures.sheets.request_form import blank_form
 from disclosures.statistics.reading import figures_of
 from files import issued as kept
 from history.writing import SYSTEM
-from organization.models import Role
+from organization.models import User
 from printing import sheets
 from printing.errors import BrokenLayout
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.letters import LATER, drafted, edited, issued, own_layout, text, ward
-from tests.disclosures.pages import whole_page
+from tests.disclosures.pages import tab
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, asked, correction, decided, documented, executed, heard, name_withheld, notified
-from tests.incidents.pages import boxes, signed_in
+from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
 from web.sheets import sheet_html
@@ -69,7 +70,28 @@ def _departments():
     }
 
 
-_rows, units = shared(_departments)
+def _ward():
+    units, office = _departments(), Client()
+    office.force_login(User.objects.get())
+    return {"units": units, "case": received(), "office": office}
+
+
+_rows, rows = shared(_ward)
+
+
+@pytest.fixture
+def units(rows):
+    return rows["units"]
+
+
+@pytest.fixture
+def case(rows):
+    return rows["case"]
+
+
+@pytest.fixture
+def office(rows):
+    return rows["office"]
 
 
 def held(case, *answers):
@@ -101,8 +123,8 @@ def test_row_22_a_request_by_post_waits_for_a_recent_proof_of_residence(day, pap
 
 
 @pytest.mark.parametrize(("holder", "organ"), [("school", "練馬区教育委員会"), ("election", "練馬区選挙管理委員会")])
-def test_row_23_the_holder_decides_and_hears_the_appeal(units, holder, organ):
-    case = held(received(), (units["tax"], []), (units[holder], [Found("指導の記録")]))
+def test_row_23_the_holder_decides_and_hears_the_appeal(units, holder, organ, case):
+    case = held(case, (units["tax"], []), (units[holder], [Found("指導の記録")]))
     decided(case)
     (letter,) = decision_letters(case)
     assert letters.words_of(letter)["issuer"] == organ
@@ -110,9 +132,9 @@ def test_row_23_the_holder_decides_and_hears_the_appeal(units, holder, organ):
     assert "区長" not in page(letter)
 
 
-def test_two_holders_send_two_letters_and_each_hears_its_own_appeal(units):
+def test_two_holders_send_two_letters_and_each_hears_its_own_appeal(units, case):
     case = held(
-        received(),
+        case,
         (units["tax"], [Found("納税の記録", 1, [name_withheld()])]),
         (units["school"], [Found("指導の記録")]),
     )
@@ -136,9 +158,9 @@ def test_two_holders_send_two_letters_and_each_hears_its_own_appeal(units):
     assert letters.words_of(drafted(case, LetterKind.CONSULTATION))["issuer"] == "練馬区教育委員会"
 
 
-def test_the_office_says_who_holds_a_document_that_no_department_named(units):
+def test_the_office_says_who_holds_a_document_that_no_department_named(units, case):
     case = documented(
-        held(received(), (units["tax"], [Found("甲")]), (units["school"], [Found("乙")])), *map(Found, "甲乙丙")
+        held(case, (units["tax"], [Found("甲")]), (units["school"], [Found("乙")])), *map(Found, "甲乙丙")
     )
     with pytest.raises(ValidationError, match="保有する実施機関を選択して"):
         decided(case)
@@ -165,8 +187,8 @@ def test_row_24_a_disclosure_says_days_and_postage_and_asks_for_no_needless_appl
 
 
 @pytest.mark.parametrize("days", [0, 100])
-def test_row_25_an_appeal_is_not_upheld_against_an_objection_without_the_board(days):
-    case, day = received(), ON + days * DAY
+def test_row_25_an_appeal_is_not_upheld_against_an_objection_without_the_board(days, case):
+    day = ON + days * DAY
     third = heard(case)
     outcome = notified(case, kind=OutcomeKind.REFUSED, reason="第三者の情報のため。")
     appeal = appeals.file_appeal(outcome, filed_on=day, claim="", **BY)
@@ -177,9 +199,9 @@ def test_row_25_an_appeal_is_not_upheld_against_an_objection_without_the_board(d
 
 
 @pytest.mark.parametrize("withheld", [[], [Held("氏名", "他の個人の情報のため。")]])
-def test_row_26_the_assembly_does_not_decide_under_the_act(units, withheld):
-    case = held(received(), (units["assembly"], [Found("陳情の記録", 1, withheld)]))
-    assert "法第2条第11項第2号" in signed_in(Role.OFFICE).get(case.get_absolute_url()).content.decode()
+def test_row_26_the_assembly_does_not_decide_under_the_act(units, withheld, office, case):
+    case = held(case, (units["assembly"], [Found("陳情の記録", 1, withheld)]))
+    assert "法第2条第11項第2号" in office.get(case.get_absolute_url()).content.decode()
     decided(case, OutcomeKind.PARTIAL if withheld else OutcomeKind.FULL)
     (letter,) = decision_letters(case)
     paper = page(letter)
@@ -192,9 +214,9 @@ def suspension(**values):
     return received(kind=RequestKind.SUSPENSION, values={"disclosed_on": RECEIVED_ON} | values)
 
 
-def test_a_suspension_rests_on_other_articles_in_a_clinic_and_on_none_for_exchange_records(units):
+def test_a_suspension_rests_on_other_articles_in_a_clinic_and_on_none_for_exchange_records(units, office):
     case = held(suspension(), (units["clinic"], [Found("診療録")]))
-    assert "第27条第1項または第28条" in signed_in(Role.OFFICE).get(case.get_absolute_url()).content.decode()
+    assert "第27条第1項または第28条" in office.get(case.get_absolute_url()).content.decode()
     assert "第125条第3項" in text(drafted(decided(case, OutcomeKind.ACCEPTED).case), "request_article")
     for case, kind in (
         (suspension(is_exchange_record=True), OutcomeKind.ACCEPTED),
@@ -204,8 +226,8 @@ def test_a_suspension_rests_on_other_articles_in_a_clinic_and_on_none_for_exchan
             decided(case, kind, reason="理由")
 
 
-def test_a_disclosure_on_a_special_basis_follows_the_mandatory_hearing():
-    case, special = received(), {"reason": "生命の保護のため。", "particulars": Particulars(basis="discretion")}
+def test_a_disclosure_on_a_special_basis_follows_the_mandatory_hearing(case):
+    special = {"reason": "生命の保護のため。", "particulars": Particulars(basis="discretion")}
     heard(case, opposes=False)
     with pytest.raises(ValidationError, match="第86条第2項"):
         decided(case, **special)
@@ -231,9 +253,9 @@ def test_a_case_that_was_transferred_here_runs_from_the_original_request():
             wrong()
 
 
-def test_a_transfer_has_a_letter_to_the_receiver_and_a_notice_without_advice():
+def test_a_transfer_has_a_letter_to_the_receiver_and_a_notice_without_advice(case):
     moved = Particulars(transferred_to="東京都知事", conferred_on=ON)
-    case = decided(received(), OutcomeKind.TRANSFERRED, reason="都が作成したため。", particulars=moved).case
+    case = decided(case, OutcomeKind.TRANSFERRED, reason="都が作成したため。", particulars=moved).case
     notice = drafted(case)
     assert "審査請求" not in page(notice)
     assert letters.gaps(letters.words_of(notice)) == ["移送先の連絡先"]
@@ -241,8 +263,7 @@ def test_a_transfer_has_a_letter_to_the_receiver_and_a_notice_without_advice():
     assert (words["to_name"], words["to_address"], letters.gaps(words)) == ("東京都知事　様", "", [])
 
 
-def test_a_letter_offers_no_day_of_disclosure_before_the_objector_has_had_two_weeks():
-    case = received()
+def test_a_letter_offers_no_day_of_disclosure_before_the_objector_has_had_two_weeks(case):
     heard(case)
     letter = drafted(decided(case).case)
     words = letters.words_of(letter)
@@ -257,7 +278,7 @@ def test_a_letter_offers_no_day_of_disclosure_before_the_objector_has_had_two_we
         assert ("開示の実施の日" in [gap.label for gap in gaps_of(letter, words)]) is is_early
 
 
-def test_a_representative_who_loses_authority_gets_no_disclosure():
+def test_a_representative_who_loses_authority_gets_no_disclosure(office):
     proofs = [Proof(proof_kind(proves), RECEIVED_ON) for proves in (Proves.IDENTITY, Proves.AUTHORITY)]
     agent = {"requester_kind": requester_kind("任意代理人", is_representative=True)}
     open_case, other = (received(values=agent, person={"principal_name": "本人"}, proofs=proofs) for _ in range(2))
@@ -265,14 +286,13 @@ def test_a_representative_who_loses_authority_gets_no_disclosure():
     assert revoke_authority_loss(open_case, reason="誤り", actor=SYSTEM).status == "open"
     outcome = notified(other)
     url = reverse("report_authority_loss", args=[other.pk])
-    assert signed_in(Role.OFFICE).post(url, {"reported_on": ON}).status_code == 303
+    assert office.post(url, {"reported_on": ON}).status_code == 303
     with pytest.raises(NotExecutable, match="令第22条第5項"):
         executed(outcome)
     assert close_request(other, retention_years=1, on=ON, actor=SYSTEM).status == "closed"
 
 
-def test_an_appeal_against_inaction_needs_no_decision_and_is_counted():
-    case, office = received(), signed_in(Role.OFFICE)
+def test_an_appeal_against_inaction_needs_no_decision_and_is_counted(office, case):
     url = reverse("file_inaction_appeal", args=[case.pk])
     assert office.post(url, {"filed_on": ON, "claim": "決定を求める。"}).status_code == 303
     letter = drafted(case, LetterKind.CONSULTATION)
@@ -290,8 +310,7 @@ def ruled(appeal, ruling, day):
     return appeals.rule_appeal(appeal, ruled_on=day, ruling=ruling, reason="答申のとおり。", **BY)
 
 
-def test_everybody_concerned_is_told_of_the_consultation_and_the_ruling_has_its_advice():
-    case, office = received(), signed_in(Role.OFFICE)
+def test_everybody_concerned_is_told_of_the_consultation_and_the_ruling_has_its_advice(office, case):
     heard(case, name="反対法人")
     outcome = notified(case)
     typed = {"filed_on": ON, "who": "other", "name": "不服法人"}
@@ -301,7 +320,7 @@ def test_everybody_concerned_is_told_of_the_consultation_and_the_ruling_has_its_
     remove_participant(joined, reason="誤り", actor=SYSTEM)
     ruled(appeal, Ruling.REJECTED, ON)
     assert refusals(case) == ["諮問をした旨を通知していない関係人がいます", "裁決書を送付していない関係人がいます"]
-    assert "未了" in whole_page(office, case)
+    assert "未了" in tab(office, case, "course")
     notices = [issued(drafted(case, LetterKind.CONSULTATION_TOLD, party=one)) for one in appeal.parties.standing()]
     assert [letters.words_of(one)["to_name"] for one in notices] == ["不服法人　様", "見本　花子　様", "反対法人　様"]
     assert PERSON["name"] not in page(notices[0])
@@ -311,8 +330,8 @@ def test_everybody_concerned_is_told_of_the_consultation_and_the_ruling_has_its_
 
 
 @pytest.mark.parametrize("by_third_party", [True, False])
-def test_after_a_ruling_against_a_third_party_two_weeks_and_a_notice_come_again(by_third_party):
-    case, day = received(), date(2024, 10, 1)
+def test_after_a_ruling_against_a_third_party_two_weeks_and_a_notice_come_again(by_third_party, case):
+    day = date(2024, 10, 1)
     third = heard(case)
     if by_third_party:
         outcome = notified(case)
@@ -339,13 +358,13 @@ def won(outcome, ruling=Ruling.UPHELD):
 
 
 @pytest.mark.parametrize(("ruling", "title"), [(Ruling.UPHELD, "開示"), (Ruling.PARTLY_UPHELD, "部分開示")])
-def test_who_wins_an_appeal_is_told_and_shown_before_the_request_is_closed(ruling, title):
-    outcome = notified(documented(received(), Found("相談票")), kind=OutcomeKind.REFUSED, reason="元の理由")
+def test_who_wins_an_appeal_is_told_and_shown_before_the_request_is_closed(ruling, title, office, case):
+    outcome = notified(documented(case, Found("相談票")), kind=OutcomeKind.REFUSED, reason="元の理由")
     case, appeal, day = outcome.case, won(outcome, ruling), ON + 20 * DAY
     closing = {"retention_years": 1, "on": day, "actor": SYSTEM}
     with pytest.raises(NotFinished, match="裁決に基づく決定を通知していません"):
         close_request(case, **closing)
-    assert "裁決に基づく決定の通知" in signed_in(Role.OFFICE).get(case.get_absolute_url()).text
+    assert "裁決に基づく決定の通知" in office.get(case.get_absolute_url()).text
     letter = drafted(case, paper_day=ON, appeal=appeal)
     with pytest.raises(ValidationError, match="裁決した日"):
         issued(letter)
@@ -372,8 +391,8 @@ def test_a_correction_that_a_ruling_grants_in_part_is_told_as_such():
     assert letters.words_of(letter)["title"] == "保有個人情報一部訂正決定通知書"
 
 
-def test_an_earlier_execution_does_not_carry_out_a_ruling_and_a_closed_request_stays():
-    outcome = notified()
+def test_an_earlier_execution_does_not_carry_out_a_ruling_and_a_closed_request_stays(case):
+    outcome = notified(case)
     executed(outcome, fee=0)
     won(outcome)
     case = again(outcome.case)
@@ -382,8 +401,8 @@ def test_an_earlier_execution_does_not_carry_out_a_ruling_and_a_closed_request_s
     assert refusals(case.save_as(SYSTEM, action="close_request")) == []
 
 
-def test_no_letter_goes_out_without_advice_or_under_the_name_of_another_body(units):
-    case = decided(held(received(), (units["school"], [Found("指導の記録")]))).case
+def test_no_letter_goes_out_without_advice_or_under_the_name_of_another_body(units, case):
+    case = decided(held(case, (units["school"], [Found("指導の記録")]))).case
     letter = edited(drafted(case), appeal="なし")
     given = {"number": "1", "paper_day": ON, "texts": {}, "lock": letter.lock, "actor": SYSTEM}
     letter = letters.edit_letter(letter, head={"issuer": "練馬区長"}, **given)
@@ -391,15 +410,14 @@ def test_no_letter_goes_out_without_advice_or_under_the_name_of_another_body(uni
         issued(letter)
 
 
-def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_pointed_out(units):
-    case = held(received(), (units["tax"], [Found("甲")]), (units["school"], [Found("乙")]))
+def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_pointed_out(units, office, case):
+    case = held(case, (units["tax"], [Found("甲")]), (units["school"], [Found("乙")]))
     case = extend_request(case, extended_on=ON, extension_reason="確認のため。", lock=case.lock, **BY)
     first, second = (
         edited(letters.draft_letter(case, about=one.key, paper_day=ON, actor=SYSTEM)) for one in subjects_of(case)
     )
     issued(first)
-    office = signed_in(Role.OFFICE)
-    assert "練馬区教育委員会の決定期間延長通知書が未発出" in whole_page(office, case)
+    assert "練馬区教育委員会の決定期間延長通知書が未発出" in tab(office, case, "letters")
     assert list(cautions.warnings_of(second, letters.words_of(second))) == []
     other = edited(drafted(decided(received()).case), number="６総第１号")
     shown = office.get(reverse("issue_letter", args=[other.case_id, other.pk])).text
@@ -408,8 +426,8 @@ def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_p
     assert office.get(settings, follow=True).status_code == 200
 
 
-def test_issuing_shows_the_finished_page_and_links_to_what_is_missing():
-    letter, office = drafted(decided(received()).case), signed_in(Role.OFFICE)
+def test_issuing_shows_the_finished_page_and_links_to_what_is_missing(office, case):
+    letter = drafted(decided(case).case)
     url, editor = (reverse(name, args=[letter.case_id, letter.pk]) for name in ("issue_letter", "edit_letter"))
     refused = office.post(url, boxes(office, url))
     assert refused.status_code == 422
@@ -435,9 +453,8 @@ def test_issuing_shows_the_finished_page_and_links_to_what_is_missing():
     assert "6総第7号" in ZipFile(BytesIO(word.getvalue())).read("word/document.xml").decode()
 
 
-def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again():
+def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again(case):
     given = {"extended_on": ON, "extension_reason": "確認のため。", **BY}
-    case = received()
     case = extend_request(case, extension_days=10, lock=case.lock, **given)
     letter = edited(drafted(case, LetterKind.EXTENSION, ON))
     assert text(letter, "due") == "10日間延長し、令和6年7月13日までとします。"
@@ -456,8 +473,8 @@ def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again():
     assert (new.number, "仮" in page(new), issued(new).status) == (old.number, False, LetterStatus.ISSUED)
 
 
-def test_the_office_sends_a_letter_of_its_own_and_a_wrong_placeholder_is_named():
-    layout, case = own_layout(), received()
+def test_the_office_sends_a_letter_of_its_own_and_a_wrong_placeholder_is_named(case):
+    layout = own_layout()
     assert letters.words_of(issued(drafted(case, LetterKind.OWN)))["title"] == "保有個人情報の開示請求について（通知）"
     layout.wording["lead"] = "{phone}"
     layout.save_as(SYSTEM, action="load_demo")
@@ -471,18 +488,18 @@ def test_every_layout_has_a_preview_and_none_of_today_is_provisional():
         assert not [words for words in ("仮", "{") if words in paper], layout.code
 
 
-def test_the_forms_say_what_they_are_about():
+def test_the_forms_say_what_they_are_about(case):
     assert "開示を受けた" in blank_form("correction", LATER)
     assert "委任する事項" in blank_form("proxy", LATER)
-    letter = edited(drafted(decided(documented(received(), Found("相談票"))).case))
+    letter = edited(drafted(decided(documented(case, Found("相談票"))).case))
     form = enclosure_html(letter, letters.words_of(letter))
     assert [words for words in ("練馬区長", letter.number, "相談票", "令和6年7月25日") if words not in form] == []
 
 
-def test_the_issued_pdf_goes_with_the_case_and_the_certificate_says_what_went():
-    case = decided(received(), OutcomeKind.ABSENT, reason="作成していないため。").case
+def test_the_issued_pdf_goes_with_the_case_and_the_certificate_says_what_went(office, case):
+    case = decided(case, OutcomeKind.ABSENT, reason="作成していないため。").case
     letter = issued(drafted(case))
-    office, url = signed_in(Role.OFFICE), reverse("print_letter", args=[case.pk, letter.pk])
+    url = reverse("print_letter", args=[case.pk, letter.pk])
     assert office.get(url).content.startswith(b"%PDF")
     assert kept.files_under(case.key).count() == 1
     close_request(case, retention_years=1, on=LATER, actor=SYSTEM)

@@ -2,6 +2,7 @@
 
 import json
 from datetime import date
+from functools import partial
 
 import pytest
 from django.urls import reverse
@@ -25,6 +26,7 @@ from tests.disclosures.steps import ON, decided, notified
 from tests.disclosures.test_law_requests import won
 from tests.disclosures.test_request_steps import next_step, steps
 from tests.incidents.pages import boxes, signed_in
+from tests.wards import shared
 from web.steps import current
 
 pytestmark = pytest.mark.django_db
@@ -33,9 +35,13 @@ BLANKS = ["R6.7.1", "７月３１日", "8:30", "午後５時", "３日", "1,100�
 FILLED = ["令和6年7月1日から令和6年7月31日まで", "8時30分から17時まで", "日数　3日、送付に要する費用　1,100円\n"]
 
 
-@pytest.fixture(autouse=True)
-def forms():
+def _draft():
     ward()
+    return drafted(decided(received()).case)
+
+
+_letter, letter = shared(_draft)
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def url(name, letter):
@@ -66,9 +72,9 @@ def test_no_step_leads_to_a_new_decision_after_a_ruling_once_authority_is_lost()
     assert next_step(case, LATER) == "終了"
 
 
-def test_no_decision_is_sent_to_a_representative_who_has_lost_authority():
+def test_no_decision_is_sent_to_a_representative_who_has_lost_authority(office):
     case = decided(by_agent()).case
-    letter, office = edited(drafted(case, paper_day=ON)), signed_in(Role.OFFICE)
+    letter = edited(drafted(case, paper_day=ON))
     report_authority_loss(case, reported_on=LATER, on=LATER, actor=SYSTEM)
     for refused in (lambda: issued(letter), lambda: services.redraft_letter(letter, actor=SYSTEM)):
         with pytest.raises(services.AuthorityLost, match="令第22条第5項"):
@@ -86,9 +92,9 @@ def test_no_decision_is_sent_to_a_representative_who_has_lost_authority():
     assert issued(drafted(again(case))).status == LetterStatus.ISSUED
 
 
-def test_a_letter_without_a_title_gets_one_in_the_editor_before_it_goes_out():
+def test_a_letter_without_a_title_gets_one_in_the_editor_before_it_goes_out(office):
     reword("letter-decision-full", lambda layout: setattr(layout, "title", "{principal}様に係る開示決定通知書"))
-    letter, office = drafted(decided(received()).case), signed_in(Role.OFFICE)
+    letter = drafted(decided(received()).case)
     with pytest.raises(services.Incomplete, match="標題"):
         issued(letter)
     for title in ("誤り", "開示決定通知書"):
@@ -96,8 +102,7 @@ def test_a_letter_without_a_title_gets_one_in_the_editor_before_it_goes_out():
     assert words_of(issued(letter))["title"] == "開示決定通知書"
 
 
-def test_the_blanks_of_the_execution_take_usual_spellings_and_refuse_impossible_days_and_hours():
-    letter, office = drafted(decided(received()).case), signed_in(Role.OFFICE)
+def test_the_blanks_of_the_execution_take_usual_spellings_and_refuse_impossible_days_and_hours(office, letter):
     page = f"{url('edit_letter', letter)}?then=issue"
     sent = boxes(office, page) | typed(BLANKS)
     answer = office.post(page, sent | typed(["令和6年6月10日", "令和6年5月15日", "17", "9"]))
@@ -118,8 +123,8 @@ def test_the_blanks_of_the_execution_take_usual_spellings_and_refuse_impossible_
         issued(edited(letter, paper_day=date(2024, 7, 2)))
 
 
-def test_a_rewritten_execution_is_checked_too():
-    letter = edited(drafted(decided(received()).case))
+def test_a_rewritten_execution_is_checked_too(letter):
+    letter = edited(letter)
     words = words_of(letter)
     assert list(warnings_of(letter, words)) == []
     (section,) = (one for one in words["sections"] if one["key"] == "execution")
@@ -134,8 +139,7 @@ def test_a_rewritten_execution_is_checked_too():
     assert "場所" in "".join(warnings_of(letter, words))
 
 
-def test_a_new_draft_keeps_what_was_typed_unless_the_facts_or_the_layout_have_changed_there():
-    letter, office = drafted(decided(received()).case), signed_in(Role.OFFICE)
+def test_a_new_draft_keeps_what_was_typed_unless_the_facts_or_the_layout_have_changed_there(office, letter):
     page = f"{url('edit_letter', letter)}?then=issue"
     head = {"to_postcode": "176-0001", "seal": "公印省略", "to_name": "別名　様", "lead": "書き換えた前文です。"}
     sent = boxes(office, page) | typed(BLANKS) | head | {"text_contact": "窓口", "text_appeal": ""}

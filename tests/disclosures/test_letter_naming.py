@@ -1,5 +1,7 @@
 """請求者を示す言葉: no third party reads who asks unless somebody has said why the words found are none."""
 
+from functools import partial
+
 import pytest
 from django.urls import reverse
 
@@ -10,6 +12,7 @@ from organization.models import Role
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import drafted, edited, issued, on_the_way, ward
 from tests.incidents.pages import boxes, signed_in
+from tests.wards import shared
 
 WHO = {
     "name": "髙山　花子", "kana": "タカヤマ　ハナコ", "address": "練馬区豊玉北九丁目99番99号　見本荘",
@@ -39,47 +42,47 @@ def test_a_family_name_of_one_character_is_looked_for_with_the_rest(name, text, 
     assert bool(telling([("題名", text)], WHO | {"name": name})) is is_found
 
 
-@pytest.fixture
-def letter():
+def naming_letter():
     """A letter that asks somebody about 「見本　花子の面談記録」, which 見本 花子 wants to see."""
     ward()
     letter = drafted(on_the_way(LetterKind.THIRD_PARTY), LetterKind.THIRD_PARTY)
     return edited(letter, information="見本　花子の面談記録")
 
 
-@pytest.mark.django_db
-def test_the_page_names_the_words_and_sends_nothing_without_a_tick_and_its_reason(letter):
-    office, url = signed_in(Role.OFFICE), reverse("issue_letter", args=[letter.case_id, letter.pk])
-    for page in (url, letter.get_absolute_url()):
-        assert "「見本　花子」は、請求者の氏名または住所と同じ語句です" in office.get(page).content.decode()
-    typed = boxes(office, url)
-    reason = "同姓同名の別の人であることを、所管課に確かめた。"
-    for given, words in [
-        ({}, "「上記の語句は、請求者を示すものではない」にチェックを入れてください。"),
-        ({"is_harmless": "on"}, "判断の理由を入力してください。"),
-        (
-            {"is_harmless": "on", "harmless": "見本さんとは別の人"},
-            "請求者の氏名や住所と同じ語句は、理由に入力できません",
-        ),
-    ]:
-        answer = office.post(url, typed | {"is_harmless": ""} | given)
-        assert (answer.status_code, words in answer.content.decode()) == (422, True)
-    letter.refresh_from_db()
-    assert letter.status == LetterStatus.DRAFT
-    assert office.post(url, typed | {"is_harmless": "on", "harmless": reason}).status_code == 303
-    letter.refresh_from_db()
-    assert letter.status == LetterStatus.ISSUED
-    assert letter.history.first().history_change_reason == reason
-    assert "見本　花子" not in whole_database()
+class TestALetterThatNamesWhoAsks:
+    _letter, letter = shared(naming_letter, scope="class")
+    _office, office = shared(partial(signed_in, Role.OFFICE), scope="class")
 
+    def test_the_page_names_the_words_and_sends_nothing_without_a_tick_and_its_reason(self, letter, office):
+        url = reverse("issue_letter", args=[letter.case_id, letter.pk])
+        for page in (url, letter.get_absolute_url()):
+            assert "「見本　花子」は、請求者の氏名または住所と同じ語句です" in office.get(page).content.decode()
+        typed = boxes(office, url)
+        reason = "同姓同名の別の人であることを、所管課に確かめた。"
+        for given, words in [
+            ({}, "「上記の語句は、請求者を示すものではない」にチェックを入れてください。"),
+            ({"is_harmless": "on"}, "判断の理由を入力してください。"),
+            (
+                {"is_harmless": "on", "harmless": "見本さんとは別の人"},
+                "請求者の氏名や住所と同じ語句は、理由に入力できません",
+            ),
+        ]:
+            answer = office.post(url, typed | {"is_harmless": ""} | given)
+            assert (answer.status_code, words in answer.content.decode()) == (422, True)
+        letter.refresh_from_db()
+        assert letter.status == LetterStatus.DRAFT
+        assert office.post(url, typed | {"is_harmless": "on", "harmless": reason}).status_code == 303
+        letter.refresh_from_db()
+        assert letter.status == LetterStatus.ISSUED
+        assert letter.history.first().history_change_reason == reason
+        assert "見本　花子" not in whole_database()
 
-@pytest.mark.django_db
-def test_once_the_name_is_taken_out_nothing_more_is_asked(letter):
-    with pytest.raises(TellsWhoAsks, match="記録されている情報の内容"):
-        issued(letter, harmless="")
-    office, url = signed_in(Role.OFFICE), reverse("edit_letter", args=[letter.case_id, letter.pk])
-    office.post(url, boxes(office, url) | {"text_information": "面談の記録"})
-    url = reverse("issue_letter", args=[letter.case_id, letter.pk])
-    assert set(boxes(office, url)) == {"lock"}
-    assert office.post(url, boxes(office, url)).status_code == 303
-    assert letter.history.filter(action="issue_letter").get().history_change_reason == "通知書等の発出"
+    def test_once_the_name_is_taken_out_nothing_more_is_asked(self, letter, office):
+        with pytest.raises(TellsWhoAsks, match="記録されている情報の内容"):
+            issued(letter, harmless="")
+        url = reverse("edit_letter", args=[letter.case_id, letter.pk])
+        office.post(url, boxes(office, url) | {"text_information": "面談の記録"})
+        url = reverse("issue_letter", args=[letter.case_id, letter.pk])
+        assert set(boxes(office, url)) == {"lock"}
+        assert office.post(url, boxes(office, url)).status_code == 303
+        assert letter.history.filter(action="issue_letter").get().history_change_reason == "通知書等の発出"

@@ -3,14 +3,16 @@
 import json
 from datetime import date
 from io import StringIO
+from typing import NamedTuple
 
 import pytest
 from django.core.management import call_command
 from django.urls import reverse
+from django.utils.html import strip_tags
 
 from disclosures.kinds import kinds_on
 from disclosures.letters.drafting import SHARED, code_of
-from disclosures.models import LetterKind, OutcomeKind, Proves
+from disclosures.models import Letter, LetterKind, OutcomeKind, Proves
 from disclosures.services.letters import words_of
 from disclosures.services.people import Proof
 from disclosures.sheets.request_form import blank_form
@@ -23,6 +25,8 @@ from tests.disclosures.steps import ON, answered
 from tests.incidents.pages import signed_in
 from tests.printing.papers import fold, fonts_of, pages_of, poppler, text_of
 from tests.wards import standing, standing_ward
+from tests.writes import rolled_back
+from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
 
@@ -38,6 +42,33 @@ def letters(django_db_setup, django_db_blocker):
 
 def printed(letter, code="letter"):
     return output.print_rows(sheets.get(code), [letter], today=TODAY)
+
+
+def shown(row, code="letter"):
+    """The words of the sheet, for what does not depend on its pages."""
+    sheets.get(code).complete([row], TODAY)
+    return fold(strip_tags(sheet_html(code, row)))
+
+
+class Paper(NamedTuple):
+    letter: Letter
+    pdf: bytes
+    pages: list[str]  # folded
+
+    @property
+    def text(self):
+        return "".join(self.pages)
+
+
+@pytest.fixture(scope="module")
+def papers(letters):
+    """Each of them printed."""
+    prints = [(letter, printed(letter)) for letter in letters]
+    return [Paper(letter, pdf, [fold(page) for page in text_of(pdf).split("\f")[:-1]]) for letter, pdf in prints]
+
+
+def texts_of(papers, code):
+    return [paper.text for paper in papers if code_of(paper.letter) == code]
 
 
 def is_appealable(letter):
@@ -63,17 +94,16 @@ def said(letter):
     return [fold(text) for text in texts]
 
 
-def test_every_letter_says_all_its_words_in_their_order(letters):
-    for letter in letters:
-        paper, at = fold(text_of(printed(letter))).replace("下書き", ""), 0
+def test_every_letter_says_all_its_words_in_their_order(papers):
+    for letter, _pdf, pages in papers:
+        paper, at = "".join(pages).replace("下書き", ""), 0
         for text in said(letter):
             assert text in paper[at:], f"{code_of(letter)}: {text}"
             at = paper.index(text, at) + len(text)
 
 
-def test_a_letter_fits_on_one_page_a_disclosure_on_two_with_the_way_to_complain_whole_on_one_of_them(letters):
-    for letter in letters:
-        pages = [fold(page) for page in pages_of(printed(letter))]
+def test_a_letter_fits_on_one_page_a_disclosure_on_two_with_the_way_to_complain_whole_on_one_of_them(papers):
+    for letter, _pdf, pages in papers:
         is_disclosure = code_of(letter) in ("letter-decision-full", "letter-decision-partial")
         assert len(pages) <= 1 + is_disclosure, code_of(letter)
         if is_appealable(letter):
@@ -81,16 +111,45 @@ def test_a_letter_fits_on_one_page_a_disclosure_on_two_with_the_way_to_complain_
             assert len(whole) == 1, code_of(letter)
 
 
+def test_the_letters_have_the_forms_own_characters_alone(papers):
+    fonts = {font.split("-")[0] for paper in papers[:2] for font in fonts_of(paper.pdf)}
+    assert fonts <= {"BIZUDMincho", "BIZ"}
+
+
+def test_every_decision_says_where_one_may_complain_and_until_when(papers):
+    for letter, _pdf, pages in papers:
+        if not is_appealable(letter):
+            continue
+        paper = "".join(pages)
+        told = ["知った日の翌日から起算して3か月以内に、練馬区長に対して審査請求", "6か月以内に、練馬区を被告として"]
+        assert [text for text in told if fold(text) not in paper] == [], code_of(letter)
+
+
+def test_a_disclosure_names_the_last_day_to_apply_for_it_and_the_old_words_are_the_ordinances(papers):
+    new, old = texts_of(papers, "letter-decision-full")
+    assert fold("令和6年7月25日までに、求める開示の実施の方法を申し出てください") in new
+    assert "申し出てください" not in old
+    refused = texts_of(papers, "letter-decision-refused")
+    assert ["非開示" in text for text in refused] == [False, True]
+
+
+def test_a_partial_disclosure_says_for_each_document_what_is_withheld_on_which_ground_and_why(papers):
+    paper, _old = texts_of(papers, "letter-decision-partial")
+    assert fold("1 健康相談の記録（見本） 3枚 2 相談の受付票（見本） 4枚") in paper
+    assert fold("2 相談員以外の者の氏名（見本2） 法第78条第1項第2号 開示請求者以外の個人に関する情報") in paper
+
+
+def test_a_third_party_learns_nothing_of_who_asks(papers):
+    (paper,) = (one.text for one in papers if one.letter.kind == LetterKind.THIRD_PARTY)
+    assert fold("見本法人　みほん　様") in paper
+    assert not [text for text in (*PERSON.values(), SUBJECT) if fold(text) in paper]
+
+
 def test_no_last_line_of_the_application_or_of_the_contact_goes_to_the_next_page_alone(letters):
     objected = edited(drafted(on_the_way(LetterKind.THIRD_PARTY_TOLD)))
     old = edited(letters[11], contact="練馬区　情報公開課\n見本町1-1\n電話　000-000-0000")
     for letter, heading in ((objected, "6開示の実施の申出"), (old, "問合せ")):
         assert heading in fold(pages_of(printed(letter))[-1])
-
-
-def test_the_letters_have_the_forms_own_characters_alone(letters):
-    fonts = {font.split("-")[0] for letter in letters[:2] for font in fonts_of(printed(letter))}
-    assert fonts <= {"BIZUDMincho", "BIZ"}
 
 
 def test_each_layout_is_drafted_from_with_every_place_filled(letters):
@@ -108,18 +167,9 @@ def test_each_layout_is_drafted_from_with_every_place_filled(letters):
     assert not [letter for letter in letters if "{" in json.dumps(words_of(letter))[1:].replace('{"', "")]
 
 
-def test_every_decision_says_where_one_may_complain_and_until_when(letters):
-    for letter in letters:
-        if not is_appealable(letter):
-            continue
-        paper = fold(text_of(printed(letter)))
-        told = ["知った日の翌日から起算して3か月以内に、練馬区長に対して審査請求", "6か月以内に、練馬区を被告として"]
-        assert [text for text in told if fold(text) not in paper] == [], code_of(letter)
-
-
-@pytest.mark.parametrize(
-    ("kind", "articles"),
-    [
+def test_why_a_request_is_refused_is_offered_from_the_articles_about_its_kind():
+    office = signed_in(Role.OFFICE)
+    cases = [
         ("disclosure", {f"法第78条第1項第{number}号" for number in (1, 2, 3, 6, 7)}),
         ("correction", {"法第92条", "法第90条第1項", "法第90条第1項ただし書", "法第90条第3項"}),
         (
@@ -134,34 +184,27 @@ def test_every_decision_says_where_one_may_complain_and_until_when(letters):
                 "番号法第31条第1項",
             },
         ),
-    ],
-)
-def test_why_a_request_is_refused_is_offered_from_the_articles_about_its_kind(kind, articles):
-    case, office = asked(kind), signed_in(Role.OFFICE)
-    url = reverse("decide_request", args=[case.pk])
-    shown = [
-        (key, words.split("：")[0]) for key, words in office.get(url).context["form"].fields["phrase"].choices if key
     ]
-    assert {article for _key, article in shown} == articles
-    answered(case.referrals.get())
-    declined = "refused" if kind == "disclosure" else "declined"
-    typed = {"kind": declined, "phrase": shown[0][0], "reason": "自由に書く理由", "decided_on": ON.isoformat()}
-    assert office.post(url, typed).status_code == 303
-    assert fold(f"（{shown[0][1]}）自由に書く理由") in fold(text_of(printed(drafted(case))))
-
-
-def test_a_disclosure_names_the_last_day_to_apply_for_it_and_the_old_words_are_the_ordinances(letters):
-    (new, old) = [text_of(printed(one)) for one in letters if code_of(one) == "letter-decision-full"]
-    assert fold("令和6年7月25日までに、求める開示の実施の方法を申し出てください") in fold(new)
-    assert "申し出てください" not in old
-    refused = [fold(text_of(printed(one))) for one in letters if code_of(one) == "letter-decision-refused"]
-    assert ["非開示" in text for text in refused] == [False, True]
-
-
-def test_a_partial_disclosure_says_for_each_document_what_is_withheld_on_which_ground_and_why():
-    paper = fold(text_of(printed(drafted(decided().case))))
-    assert fold("1 健康相談の記録（見本） 3枚 2 相談の受付票（見本） 4枚") in paper
-    assert fold("2 相談員以外の者の氏名（見本2） 法第78条第1項第2号 開示請求者以外の個人に関する情報") in paper
+    for kind, articles in cases:
+        with rolled_back(kind):
+            case = asked(kind)
+            url = reverse("decide_request", args=[case.pk])
+            offered = [
+                (key, words.split("：")[0])
+                for key, words in office.get(url).context["form"].fields["phrase"].choices
+                if key
+            ]
+            assert {article for _key, article in offered} == articles
+            answered(case.referrals.get())
+            declined = "refused" if kind == "disclosure" else "declined"
+            typed = {
+                "kind": declined,
+                "phrase": offered[0][0],
+                "reason": "自由に書く理由",
+                "decided_on": ON.isoformat(),
+            }
+            assert office.post(url, typed).status_code == 303
+            assert fold(f"（{offered[0][1]}）自由に書く理由") in shown(drafted(case))
 
 
 def test_a_long_table_goes_on_over_the_page_under_its_headings():
@@ -173,8 +216,8 @@ def test_a_long_table_goes_on_over_the_page_under_its_headings():
 
 
 def test_a_bar_or_a_line_end_in_a_title_tears_no_table():
-    paper = text_of(printed(drafted(decided(OutcomeKind.FULL, titles=["甲｜乙\n丙"]).case)))
-    assert fold("1 甲／乙 丙 3枚") in fold(paper)
+    paper = shown(drafted(decided(OutcomeKind.FULL, titles=["甲｜乙\n丙"]).case))
+    assert fold("1 甲／乙 丙 3枚") in paper
 
 
 def test_the_address_stands_in_the_window_of_an_envelope(letters):
@@ -193,18 +236,12 @@ def test_a_representative_reads_of_whom_the_letter_speaks_but_the_envelope_does_
     proofs = [Proof(proof_kind(), RECEIVED_ON), Proof(proof_kind(Proves.AUTHORITY), RECEIVED_ON, RECEIVED_ON)]
     given = {"values": {"requester_kind": kind}, "person": {"principal_name": "見本　一郎"}, "proofs": proofs}
     letter = drafted(decided(OutcomeKind.FULL, asked(**given)).case)
-    assert fold("（本人：見本　一郎）") in fold(text_of(printed(letter)))
-    assert "一郎" not in text_of(printed(letter, "address-page"))
-
-
-def test_a_third_party_learns_nothing_of_who_asks():
-    paper = fold(text_of(printed(drafted(on_the_way(LetterKind.THIRD_PARTY), LetterKind.THIRD_PARTY))))
-    assert fold("見本法人　みほん　様") in paper
-    assert not [text for text in (*PERSON.values(), SUBJECT) if fold(text) in paper]
+    assert fold("（本人：見本　一郎）") in shown(letter)
+    assert "一郎" not in shown(letter, "address-page")
 
 
 def test_a_request_prints_as_the_form_that_one_fills_in():
-    paper = fold(text_of(printed(asked(), "request-form")))
+    paper = shown(asked(), "request-form")
     for text in ("保有個人情報開示請求書", *PERSON.values(), SUBJECT, "第77条第1項", "個人番号カード"):
         assert fold(text) in paper
 

@@ -1,6 +1,7 @@
 """通知書等のもとになる事実: each letter tells of the decision, the person and the complaint that it is about."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from django.urls import reverse
@@ -28,17 +29,22 @@ from tests.disclosures.letters import (
     text,
     ward,
 )
-from tests.disclosures.pages import whole_page
-from tests.incidents.pages import boxes, signed_in
+from tests.disclosures.pages import tab
+from tests.incidents.pages import signed_in
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 DECIDED_ON = RECEIVED_ON + timedelta(days=21)
 
 
-@pytest.fixture(autouse=True)
-def forms():
+def _request():
     ward()
+    return asked()
+
+
+_case, case = shared(_request)
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def heard(case, document=None, opposes=True):
@@ -52,18 +58,17 @@ def subjects(case, kind):
     return [one for one in subjects_of(case) if one.kind == kind]
 
 
-def refusal(letter, paper_day):
+def refusal(office, letter, paper_day):
     """What the page of the letter answers when it is to go out with that day."""
     letter = edited(letter, paper_day=paper_day)
-    office, url = signed_in(Role.OFFICE), reverse("issue_letter", args=[letter.case_id, letter.pk])
-    answer = office.post(url, boxes(office, url) | {"is_harmless": "on", "harmless": "題名の一部であるため。"})
+    url = reverse("issue_letter", args=[letter.case_id, letter.pk])
+    answer = office.post(url, {"lock": letter.lock, "is_harmless": "on", "harmless": "題名の一部であるため。"})
     letter.refresh_from_db()
     assert (answer.status_code, letter.status) == (422, LetterStatus.DRAFT)
     return answer.content.decode()
 
 
-def test_who_objects_is_told_of_the_decision_that_shows_their_document_and_of_no_other():
-    case = asked()
+def test_who_objects_is_told_of_the_decision_that_shows_their_document_and_of_no_other(case):
     first = decided(OutcomeKind.FULL, case, titles=["甲の記録"], days=10)
     refused = decided(OutcomeKind.REFUSED, case, titles=["乙の記録"], days=15)
     last = decided(OutcomeKind.FULL, case, titles=["丙の記録"], days=21)
@@ -79,8 +84,7 @@ def test_who_objects_is_told_of_the_decision_that_shows_their_document_and_of_no
     assert facts == ["甲の記録", "令和6年6月13日", "令和6年6月28日以後"]
 
 
-def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carried_out():
-    case = asked()
+def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carried_out(office, case):
     outcomes = [decided(OutcomeKind.FULL, case, titles=[title], days=days) for title, days in (("甲", 10), ("乙", 21))]
     party = heard(case)
     for outcome in outcomes:
@@ -91,7 +95,7 @@ def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carri
     execute_disclosure(outcomes[0], **given)
     with pytest.raises(NotExecutable, match="開示決定を通知していません"):
         execute_disclosure(outcomes[1], **given)
-    page = whole_page(signed_in(Role.OFFICE), case)
+    page = tab(office, case, "course")
     assert reverse("tell_third_party", args=[case.pk, party.pk]) in page
     issued(drafted(case, LetterKind.THIRD_PARTY_TOLD, DECIDED_ON, outcome=outcomes[1]))
     party.refresh_from_db()
@@ -99,8 +103,8 @@ def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carri
     execute_disclosure(outcomes[1], **given)
 
 
-def test_each_of_two_complaints_about_one_decision_is_put_to_the_council():
-    case = on_the_way(LetterKind.CONSULTATION)
+def test_each_of_two_complaints_about_one_decision_is_put_to_the_council(case):
+    on_the_way(LetterKind.CONSULTATION, case=case)
     first = case.appeals.get()
     filed_on = first.filed_on + timedelta(days=3)
     second = row(Appeal, case, {"claim": "別の請求（見本）"}, outcome=first.outcome, filed_on=filed_on)
@@ -120,48 +124,45 @@ def test_each_of_two_complaints_about_one_decision_is_put_to_the_council():
         (LetterKind.CONSULTATION, "consult_appeal", "consulted_on"),
     ],
 )
-def test_a_letter_is_refused_on_a_day_that_the_page_of_its_step_refuses(kind, step, day):
-    case = decided().case if kind == LetterKind.DECISION else on_the_way(kind)
+def test_a_letter_is_refused_on_a_day_that_the_page_of_its_step_refuses(kind, step, day, office, case):
+    case = decided(case=case).case if kind == LetterKind.DECISION else on_the_way(kind, case=case)
     (subject, *_) = subjects(case, kind)
     about = subject.appeal or subject.third_party or subject.outcome
     early = DECIDED_ON - timedelta(days=1)
-    page = signed_in(Role.OFFICE).post(
-        reverse(step, args=[case.pk, about.pk]), {day: early.isoformat(), "number": "諮問第1号"}
-    )
+    page = office.post(reverse(step, args=[case.pk, about.pk]), {day: early.isoformat(), "number": "諮問第1号"})
     (words,) = {error for errors in page.context["form"].errors.values() for error in errors}
-    assert words in refusal(drafted(case, kind), early)
+    assert words in refusal(office, drafted(case, kind), early)
 
 
 @pytest.mark.parametrize("kind", [LetterKind.EXTENSION, LetterKind.MASS, LetterKind.CORRECTION, LetterKind.THIRD_PARTY])
-def test_what_was_told_on_a_day_goes_out_on_no_other_nor_after_the_end(kind):
-    case = on_the_way(kind)
-    assert "に通知したと登録されています" in refusal(drafted(case, kind), RECEIVED_ON + timedelta(days=60))
+def test_what_was_told_on_a_day_goes_out_on_no_other_nor_after_the_end(kind, office, case):
+    on_the_way(kind, case=case)
+    assert "に通知したと登録されています" in refusal(office, drafted(case, kind), RECEIVED_ON + timedelta(days=60))
 
 
-def test_a_decision_that_was_taken_back_is_told_to_no_third_party():
-    case = on_the_way(LetterKind.THIRD_PARTY_TOLD)
+def test_a_decision_that_was_taken_back_is_told_to_no_third_party(office, case):
+    on_the_way(LetterKind.THIRD_PARTY_TOLD, case=case)
     letter = drafted(case, LetterKind.THIRD_PARTY_TOLD)
     issued(letter)
     again = drafted(case, LetterKind.THIRD_PARTY_TOLD)
     remove_outcome(letter.outcome, reason="誤り", actor=SYSTEM)
-    assert "登録されていないか、取り消されています" in refusal(again, again.paper_day)
+    assert "登録されていないか、取り消されています" in refusal(office, again, again.paper_day)
 
 
-def test_a_complaint_that_is_ruled_upon_is_put_to_nobody():
-    case = on_the_way(LetterKind.CONSULTATION)
+def test_a_complaint_that_is_ruled_upon_is_put_to_nobody(office, case):
+    on_the_way(LetterKind.CONSULTATION, case=case)
     letter = drafted(case, LetterKind.CONSULTATION, LATER)
     appeal = case.appeals.get()
     appeal.ruled_on, appeal.ruling = LATER, "withdrawn"
     appeal.save_as(SYSTEM, action="rule_appeal")
-    assert "裁決済みの審査請求です" in refusal(letter, LATER)
+    assert "裁決済みの審査請求です" in refusal(office, letter, LATER)
 
 
-def test_an_extension_that_was_taken_back_is_not_told():
-    case = on_the_way(LetterKind.EXTENSION)
+def test_an_extension_that_was_taken_back_is_not_told(office, case):
+    on_the_way(LetterKind.EXTENSION, case=case)
     letter = drafted(case, LetterKind.EXTENSION)
-    office = signed_in(Role.OFFICE)
     office.post(reverse("take_back_extension", args=[case.pk]), {"reason": "誤り"})
-    assert "登録されていないか、取り消されています" in refusal(letter, letter.paper_day)
+    assert "登録されていないか、取り消されています" in refusal(office, letter, letter.paper_day)
 
 
 def test_a_correction_has_a_notice_to_its_recipients_that_says_nothing_of_who_asked():
@@ -175,6 +176,6 @@ def test_a_correction_has_a_notice_to_its_recipients_that_says_nothing_of_who_as
     assert issued(letter).status == LetterStatus.ISSUED
 
 
-def test_a_dismissal_cites_the_article_of_the_request_and_none_for_itself():
-    lead = words_of(drafted(decided(OutcomeKind.DISMISSED).case))["lead"]
+def test_a_dismissal_cites_the_article_of_the_request_and_none_for_itself(case):
+    lead = words_of(drafted(decided(OutcomeKind.DISMISSED, case).case))["lead"]
     assert ("第76条第1項の規定による" in lead, lead.count("条")) == (True, 1)

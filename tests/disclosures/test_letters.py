@@ -2,8 +2,10 @@
 
 import json
 from datetime import timedelta
+from functools import partial
 
 import pytest
+from django.test import Client
 from django.urls import reverse
 
 from disclosures.kinds import RequestKind
@@ -20,19 +22,36 @@ from printing.prose.filling import TO_FILL
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received, terms
 from tests.disclosures.letters import LATER, asked, decided, drafted, edited, issued, on_the_way, text, ward
-from tests.disclosures.pages import whole_page
+from tests.disclosures.pages import tab, whole_page
 from tests.incidents.pages import boxes, signed_in
-from tests.organization.factories import person
+from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, text_of
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 TOLD_ON = RECEIVED_ON + timedelta(days=22)
 
 
-@pytest.fixture(autouse=True)
-def forms():
+def _requests():
     ward()
+    return {"letter": drafted(decided().case), "decided": decided().case, "asked": asked()}
+
+
+_rows, rows = shared(_requests)
+_office, office = shared(partial(signed_in, Role.OFFICE))
+
+
+@pytest.fixture
+def letter(rows):
+    """The draft about the first request."""
+    return rows["letter"]
+
+
+@pytest.fixture
+def case(rows):
+    """A decided request without a letter."""
+    return rows["decided"]
 
 
 def test_a_request_has_as_many_letters_as_it_has_to_tell():
@@ -43,39 +62,36 @@ def test_a_request_has_as_many_letters_as_it_has_to_tell():
     assert [one.label for one in subjects_of(case)] == ["決定通知書（部分開示、令和6年6月24日決定）"]
 
 
-def test_what_is_not_registered_is_not_told():
+def test_what_is_not_registered_is_not_told(case):
     with pytest.raises(services.NothingToTell):
-        services.draft_letter(received(), about="extension", paper_day=TOLD_ON, actor=SYSTEM)
+        services.draft_letter(case, about="extension", paper_day=TOLD_ON, actor=SYSTEM)
 
 
-def test_two_clicks_make_one_draft_and_after_it_went_out_another_one():
-    case = decided().case
-    first = drafted(case)
-    assert drafted(case) == first
-    issued(first)
-    assert drafted(case) != first
+def test_two_clicks_make_one_draft_and_after_it_went_out_another_one(letter):
+    case = letter.case
+    assert drafted(case) == letter
+    issued(letter)
+    assert drafted(case) != letter
 
 
-def test_no_letter_is_dated_before_the_request():
+def test_no_letter_is_dated_before_the_request(case):
     with pytest.raises(WrongDay):
-        drafted(decided().case, paper_day=RECEIVED_ON - timedelta(days=1))
+        drafted(case, paper_day=RECEIVED_ON - timedelta(days=1))
 
 
-def test_the_last_day_to_apply_follows_the_day_on_the_paper():
-    letter = drafted(decided().case)
+def test_the_last_day_to_apply_follows_the_day_on_the_paper(letter):
     assert "令和6年7月25日までに" in text(letter, "application")
     assert "令和6年7月29日までに" in text(edited(letter, paper_day=TOLD_ON + timedelta(days=2)), "application")
 
 
-def test_of_two_who_edit_the_second_is_told():
-    letter = drafted(decided().case)
+def test_of_two_who_edit_the_second_is_told(letter):
     edited(letter)
     with pytest.raises(StaleEdit):
         services.issue_letter(letter, lock=0, on=LATER, actor=SYSTEM)
 
 
-def test_a_letter_with_words_left_to_fill_or_without_its_reason_stays():
-    letter = drafted(decided(OutcomeKind.REFUSED, reason="").case)
+def test_a_letter_with_words_left_to_fill_or_without_its_reason_stays(rows):
+    letter = drafted(decided(OutcomeKind.REFUSED, rows["asked"], reason="").case)
     with pytest.raises(services.Incomplete, match="開示しない理由"):
         services.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
     letter = edited(letter, appeal="")
@@ -83,8 +99,8 @@ def test_a_letter_with_words_left_to_fill_or_without_its_reason_stays():
         services.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
 
 
-def test_nothing_goes_out_on_a_day_to_come():
-    letter = edited(drafted(decided().case))
+def test_nothing_goes_out_on_a_day_to_come(letter):
+    letter = edited(letter)
     with pytest.raises(WrongDay):
         services.issue_letter(letter, lock=letter.lock, on=TOLD_ON - timedelta(days=1), actor=SYSTEM)
 
@@ -100,29 +116,29 @@ def test_nothing_goes_out_on_a_day_to_come():
         (LetterKind.THIRD_PARTY_TOLD, lambda letter: letter.third_party.told_on),
     ],
 )
-def test_what_a_letter_tells_counts_as_told_from_its_day(kind, day):
-    case = decided().case if kind == LetterKind.DECISION else on_the_way(kind)
-    letter = Letter.objects.get(pk=issued(drafted(case, kind)).pk)
-    assert (letter.status, letter.issued_on, day(letter)) == (LetterStatus.ISSUED, TOLD_ON, TOLD_ON)
+def test_what_a_letter_tells_counts_as_told_from_its_day(kind, day, letter, rows):
+    draft = letter if kind == LetterKind.DECISION else drafted(on_the_way(kind, case=rows["asked"]), kind)
+    sent = Letter.objects.get(pk=issued(draft).pk)
+    assert (sent.status, sent.issued_on, day(sent)) == (LetterStatus.ISSUED, TOLD_ON, TOLD_ON)
 
 
-def test_a_consultation_gives_the_complaint_its_day():
+def test_a_consultation_gives_the_complaint_its_day(rows):
     day = TOLD_ON + timedelta(days=40)
-    case = on_the_way(LetterKind.CONSULTATION)
+    case = on_the_way(LetterKind.CONSULTATION, case=rows["asked"])
     issued(drafted(case, LetterKind.CONSULTATION, day))
     assert case.appeals.get().consulted_on == day
 
 
-def test_a_day_other_than_the_registered_one_is_refused_and_nothing_changes():
-    letter = edited(drafted(on_the_way(LetterKind.EXTENSION), LetterKind.EXTENSION, TOLD_ON + timedelta(days=1)))
+def test_a_day_other_than_the_registered_one_is_refused_and_nothing_changes(rows):
+    case = on_the_way(LetterKind.EXTENSION, case=rows["asked"])
+    letter = edited(drafted(case, LetterKind.EXTENSION, TOLD_ON + timedelta(days=1)))
     with pytest.raises(services.OtherDay, match="令和6年6月25日に通知した"):
         services.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
     assert Letter.objects.get(pk=letter.pk).status == LetterStatus.DRAFT
 
 
-def test_what_went_out_never_changes_and_reprints_word_for_word():
-    letter = issued(drafted(decided().case))
-    office = signed_in(Role.OFFICE)
+def test_what_went_out_never_changes_and_reprints_word_for_word(letter, office):
+    letter = issued(letter)
     url = reverse("print_letter", args=[letter.case_id, letter.pk])
     first = office.get(url)
     for service in (services.edit_letter, services.drop_letter, services.issue_letter):
@@ -142,23 +158,21 @@ def test_what_went_out_never_changes_and_reprints_word_for_word():
     assert "下書き" not in text_of(first.content)
 
 
-def test_a_dropped_draft_says_so_on_paper():
-    letter = services.drop_letter(drafted(decided().case), actor=SYSTEM)
-    pdf = signed_in(Role.OFFICE).get(reverse("print_letter", args=[letter.case_id, letter.pk])).content
+def test_a_dropped_draft_says_so_on_paper(letter, office):
+    letter = services.drop_letter(letter, actor=SYSTEM)
+    pdf = office.get(reverse("print_letter", args=[letter.case_id, letter.pk])).content
     assert "取りやめ" in text_of(pdf)
 
 
-def test_the_words_of_a_letter_stand_nowhere_in_clear():
-    letter = issued(drafted(decided().case))
+def test_the_words_of_a_letter_stand_nowhere_in_clear(letter):
+    letter = issued(letter)
     database = whole_database()
     assert letter.kind in database
     for words in (*PERSON.values(), SUBJECT, "健康相談の記録", "相談員以外の者", "見本　花子"):
         assert words not in database
 
 
-def test_a_file_is_named_by_the_number_alone_and_each_reader_is_written_down():
-    letter = drafted(decided().case)
-    office = signed_in(Role.OFFICE)
+def test_a_file_is_named_by_the_number_alone_and_each_reader_is_written_down(letter, office):
     before = letter.case.looks.at_names().count()
     for action in ("view_letter", "print_letter", "print_address"):
         answer = office.get(reverse(action, args=[letter.case_id, letter.pk]))
@@ -168,19 +182,19 @@ def test_a_file_is_named_by_the_number_alone_and_each_reader_is_written_down():
     assert purposes == ["決定通知書の表示", "決定通知書の印刷", "決定通知書の宛名の印刷"]
 
 
-@pytest.mark.parametrize("role", [Role.AUDITOR, Role.CLERK, Role.HEAD, Role.IT])
-def test_who_does_not_work_on_the_request_reads_no_letter(role):
-    letter = drafted(decided().case)
-    for action in ("view_letter", "print_letter", "print_address", "edit_letter"):
-        assert signed_in(role).get(reverse(action, args=[letter.case_id, letter.pk])).status_code in (403, 404)
-    with pytest.raises(NotPermitted):
-        services.drop_letter(letter, actor=person(role))
+def test_who_does_not_work_on_the_request_reads_no_letter(letter):
+    elsewhere = DepartmentFactory()
+    for role in (Role.AUDITOR, Role.CLERK, Role.HEAD, Role.IT):
+        client, user = Client(), person(role, elsewhere)
+        client.force_login(user)
+        for action in ("view_letter", "print_letter", "print_address", "edit_letter"):
+            assert client.get(reverse(action, args=[letter.case_id, letter.pk])).status_code in (403, 404), role
+        with pytest.raises(NotPermitted):
+            services.drop_letter(letter, actor=user)
 
 
-def test_on_screen_from_the_request_to_the_letter_that_went_out():
-    case = decided().case
-    office = signed_in(Role.OFFICE)
-    page = whole_page(office, case)
+def test_on_screen_from_the_request_to_the_letter_that_went_out(case, office):
+    page = tab(office, case, "letters")
     assert reverse("draft_letter", args=[case.pk]) in page
     url = reverse("draft_letter", args=[case.pk])
     sent = boxes(office, url) | {"about": subjects_of(case)[0].key, "paper_day": "R6.6.25"}
@@ -201,16 +215,13 @@ def test_on_screen_from_the_request_to_the_letter_that_went_out():
     assert PERSON["name"] not in page
 
 
-def test_a_draft_is_dropped_on_its_page():
-    letter = drafted(decided().case)
-    signed_in(Role.OFFICE).post(reverse("drop_letter", args=[letter.case_id, letter.pk]))
+def test_a_draft_is_dropped_on_its_page(letter, office):
+    office.post(reverse("drop_letter", args=[letter.case_id, letter.pk]))
     letter.refresh_from_db()
     assert letter.status == LetterStatus.DROPPED
 
 
-def test_the_forms_of_requests_print_blank_and_filled():
-    case = received()
-    office = signed_in(Role.OFFICE)
+def test_the_forms_of_requests_print_blank_and_filled(office, case):
     filled = office.get(reverse("print_request_form", args=[case.pk]))
     assert fold(PERSON["name"]) in fold(text_of(filled.content))
     assert case.looks.at_names().get().purpose == "請求書の印刷"
@@ -219,8 +230,8 @@ def test_the_forms_of_requests_print_blank_and_filled():
     assert office.get(reverse("blank_request_form", args=["deletion"])).status_code == 404
 
 
-def test_the_words_are_whole_without_their_layout():
-    words = words_of(drafted(decided().case))
+def test_the_words_are_whole_without_their_layout(letter):
+    words = words_of(letter)
     assert set(words) >= {"title", "form_label", "seal", "sections", *HEAD}
     assert json.loads(json.dumps(words)) == words
 

@@ -1,19 +1,25 @@
 """閲覧履歴: whoever has the personal data of a request before them is written down, and 監査 finds it again."""
 
+from functools import partial
+
 import pytest
 from django.urls import reverse
 
 from disclosures.models import Look
 from organization.models import Role
 from tests.disclosures.factories import received
-from tests.disclosures.standing import closed
+from tests.disclosures.standing import closed, decided
 from tests.incidents.pages import signed_in
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
-def test_who_reads_what_is_asked_is_written_down_once_a_day():
-    case, office = received(), signed_in(Role.OFFICE)
+_case, case = shared(received)
+_office, office = shared(partial(signed_in, Role.OFFICE))
+
+
+def test_who_reads_what_is_asked_is_written_down_once_a_day(case, office):
     for name in ("view_disclosurerequest", "view_disclosurerequest", "edit_request"):
         assert office.get(reverse(name, args=[case.pk])).status_code == 200
     look = case.looks.get()
@@ -22,14 +28,14 @@ def test_who_reads_what_is_asked_is_written_down_once_a_day():
     assert case.looks.count() == 2
 
 
-def test_who_sees_numbers_and_days_alone_has_read_nothing():
-    case = closed()
+def test_who_sees_numbers_and_days_alone_has_read_nothing(case):
+    closed(decided(case))
     signed_in(Role.AUDITOR).get(case.get_absolute_url())
     assert not case.looks.exists()
 
 
-def test_the_auditor_finds_a_look_by_number_person_purpose_and_kind():
-    first, second, office = received(), received(), signed_in(Role.OFFICE)
+def test_the_auditor_finds_a_look_by_number_person_purpose_and_kind(case, office):
+    first, second = case, received()
     office.get(second.get_absolute_url())
     office.post(reverse("look_at_requester", args=[first.pk]), {"purpose": "電話での連絡"})
     by_name = Look.objects.at_names().get()

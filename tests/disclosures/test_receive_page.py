@@ -18,17 +18,23 @@ from tests.disclosures.factories import PERSON, SUBJECT, proof_kind, received, r
 from tests.disclosures.standing import again
 from tests.disclosures.steps import decided, executed, notified
 from tests.incidents.pages import boxes, signed_in
+from tests.organization.factories import DepartmentFactory
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 URL = "receive_request"
 
 
-@pytest.fixture
-def office():
+def _office_with_terms():
     terms()
     terms(RequestKind.CORRECTION, after_disclosure_days=90, after_disclosure_article="法第90条第3項")
+    requester_kind()
+    proof_kind()
     return signed_in(Role.OFFICE)
+
+
+_rows, office = shared(_office_with_terms)
 
 
 def typed(office, **given):
@@ -136,9 +142,10 @@ def test_the_receipt_is_put_right_without_a_look_at_the_person(office):
     assert "別の記録" in text_of(stale)
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.AUDITOR, Role.ADMIN])
-def test_nobody_else_receives(role):
-    assert signed_in(role).get(reverse(URL)).status_code == 403
+def test_nobody_else_receives():
+    department = DepartmentFactory()
+    for role in (Role.CLERK, Role.HEAD, Role.AUDITOR, Role.ADMIN):
+        assert signed_in(role, department).get(reverse(URL)).status_code == 403, role
 
 
 def test_who_asks_again_under_the_same_name_is_asked_for_once_and_counted_as_one(office):

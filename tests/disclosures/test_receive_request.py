@@ -31,6 +31,7 @@ from tests.disclosures.factories import (
     ticket,
 )
 from tests.organization.factories import DepartmentFactory, person
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -102,24 +103,23 @@ def test_one_person_files_many_requests():
     assert received().requester != first.requester
 
 
-@pytest.mark.parametrize(
-    ("given", "field"),
-    [
+def test_what_cannot_be_is_refused_at_its_box_and_nothing_is_kept():
+    terms()
+    terms(RequestKind.CORRECTION, after_disclosure_days=90, after_disclosure_article="法第90条第3項")
+    cases = [
         ({"received_on": RECEIVED_ON + timedelta(days=1)}, "received_on"),
         ({"kind": RequestKind.DELETION}, "kind"),
         ({"kind": RequestKind.CORRECTION}, "disclosed_on"),
         ({"subject": "あ" * 10_001}, "subject"),
         ({"person": {"name": ""}}, "name"),
         ({"subject": ""}, "subject"),
-    ],
-)
-def test_what_cannot_be_is_refused_at_its_box_and_nothing_is_kept(given, field):
-    terms()
-    terms(RequestKind.CORRECTION, after_disclosure_days=90, after_disclosure_article="法第90条第3項")
-    with pytest.raises(ValidationError) as refusal:
-        receive_request(ticket(**given), token=uuid.uuid4(), on=RECEIVED_ON, actor=SYSTEM)
-    assert field in refusal.value.message_dict
-    assert not DisclosureRequest.objects.exists()
+    ]
+    for given, field in cases:
+        with rolled_back(field):
+            with pytest.raises(ValidationError) as refusal:
+                receive_request(ticket(**given), token=uuid.uuid4(), on=RECEIVED_ON, actor=SYSTEM)
+            assert field in refusal.value.message_dict
+            assert not DisclosureRequest.objects.exists()
 
 
 def test_a_kind_of_person_that_the_day_does_not_know_is_refused():
@@ -165,7 +165,8 @@ def test_a_correction_too_long_after_the_disclosure_is_told_and_taken_only_knowi
     assert taken.disclosed_on == late["disclosed_on"]
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.IT, Role.SECRETARIAT, Role.ADMIN, Role.AUDITOR])
-def test_only_the_office_receives(role):
-    with pytest.raises(NotPermitted):
-        received(actor=person(role, DepartmentFactory()))
+def test_only_the_office_receives():
+    department = DepartmentFactory()
+    for role in (Role.CLERK, Role.HEAD, Role.IT, Role.SECRETARIAT, Role.ADMIN, Role.AUDITOR):
+        with rolled_back(role), pytest.raises(NotPermitted):
+            received(actor=person(role, department))

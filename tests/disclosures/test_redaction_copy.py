@@ -1,6 +1,7 @@
 """交付用の写し on the page: a job, private files, each page confirmed."""
 
 from datetime import timedelta
+from functools import partial
 from zipfile import ZipFile
 
 import pytest
@@ -19,6 +20,7 @@ from organization.models import Role, User
 from tests.disclosures.test_redaction_page import send
 from tests.files.test_redaction import BLACK, kinds, written
 from tests.incidents.pages import signed_in
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -29,9 +31,7 @@ def _own_store(settings, tmp_path):
     settings.STORAGES = {**settings.STORAGES, "files": files}
 
 
-@pytest.fixture
-def office():
-    return signed_in(Role.OFFICE)
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 @pytest.fixture

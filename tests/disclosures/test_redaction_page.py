@@ -1,5 +1,6 @@
 """墨塗りの検査 on its page: a clerk sees what a copy still holds before it is handed out; nothing of it is kept."""
 
+from functools import partial
 from unittest.mock import patch
 
 import pytest
@@ -11,44 +12,54 @@ from files.models import StoredFile
 from organization.models import Role
 from tests.files.test_redaction import BLACK, NAME, written
 from tests.incidents.pages import signed_in
+from tests.organization.factories import DepartmentFactory
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
+
+
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def send(client, content, name="写し.pdf"):
     return client.post(reverse("check_redaction"), {"file": SimpleUploadedFile(name, content, "application/pdf")})
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.OFFICE])
-def test_what_can_be_lifted_off_is_told_with_its_place(role):
-    answer = send(signed_in(role), written(more=f'<div style="{BLACK}"></div>'))
-    words = answer.content.decode()
-    assert answer.status_code == 200
-    assert all(
-        text in words
-        for text in ("交付できません", "塗りつぶしの下に文字が残っています（4文字）", "1ページ、左から22mm")
-    )
-    assert NAME not in words
-    assert not StoredFile.objects.exists()
+def test_what_can_be_lifted_off_is_told_with_its_place():
+    copy, department = written(more=f'<div style="{BLACK}"></div>'), DepartmentFactory()
+    for role in (Role.CLERK, Role.HEAD, Role.OFFICE):
+        with rolled_back(role):
+            answer = send(signed_in(role, department), copy)
+            words = answer.content.decode()
+            assert answer.status_code == 200
+            assert all(
+                text in words
+                for text in ("交付できません", "塗りつぶしの下に文字が残っています（4文字）", "1ページ、左から22mm")
+            )
+            assert NAME not in words
+            assert not StoredFile.objects.exists()
 
 
-def test_a_clean_copy_is_told_to_be_one_and_pictures_are_left_to_the_eye():
-    words = send(signed_in(Role.OFFICE), written()).content.decode()
+def test_a_clean_copy_is_told_to_be_one_and_pictures_are_left_to_the_eye(office):
+    words = send(office, written()).content.decode()
     assert "見つかりませんでした" in words
     assert "画像の中の文字は、目視で確認してください" in words
 
 
-@pytest.mark.parametrize(
-    ("content", "message"),
-    [(b"not a pdf", "壊れているか途中で切れている"), (b"", "ファイルが空です"), (written()[:-400], "壊れているか")],
-)
-def test_what_cannot_be_examined_is_refused_in_words(content, message):
-    answer = send(signed_in(Role.OFFICE), content)
-    assert (answer.status_code, message in answer.content.decode()) == (422, True)
+def test_what_cannot_be_examined_is_refused_in_words(office):
+    cases = [
+        (b"not a pdf", "壊れているか途中で切れている"),
+        (b"", "ファイルが空です"),
+        (written()[:-400], "壊れているか"),
+    ]
+    for content, message in cases:
+        with rolled_back(message):
+            answer = send(office, content)
+            assert (answer.status_code, message in answer.content.decode()) == (422, True)
 
 
-def test_a_file_too_large_or_with_too_many_pages_is_refused():
-    office = signed_in(Role.OFFICE)
+def test_a_file_too_large_or_with_too_many_pages_is_refused(office):
     with patch.object(redaction, "MOST_PAGES", 0):
         answer = send(office, written())
     assert (answer.status_code, "ページあります" in answer.content.decode()) == (422, True)
@@ -63,6 +74,6 @@ def test_the_page_is_there_for_those_who_hand_out_and_nobody_else(client):
     assert "墨塗りの検査" in signed_in(Role.CLERK).get(reverse("referral_list")).content.decode()
 
 
-def test_the_name_of_the_copy_stays_out_of_the_logs(caplog):
-    send(signed_in(Role.OFFICE), b"broken", name="見本太郎の写し.pdf")
+def test_the_name_of_the_copy_stays_out_of_the_logs(caplog, office):
+    send(office, b"broken", name="見本太郎の写し.pdf")
     assert "見本太郎" not in caplog.text

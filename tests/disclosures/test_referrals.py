@@ -25,6 +25,7 @@ from records.services.campaigns import DuePassed
 from tests.disclosures.factories import PERSON, SUBJECT, ground, received
 from tests.disclosures.steps import ON, TITLE, answered, asked, decided, name_withheld
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -35,8 +36,11 @@ def returned(referral, reason="別の年度の票もさがしてください。"
     return return_referral(referral, reason=reason, **{"due_on": DUE, "on": ON, "actor": SYSTEM} | given)
 
 
-def test_each_department_is_asked_and_told_by_the_number_alone():
-    case, departments = received(), [DepartmentFactory(name=name) for name in ("健康推進課", "収納課")]
+_case, case = shared(received)
+
+
+def test_each_department_is_asked_and_told_by_the_number_alone(case):
+    departments = [DepartmentFactory(name=name) for name in ("健康推進課", "収納課")]
     clerks = [person(Role.CLERK, department) for department in departments]
     first, second = asked(case, *departments, question="氏名は見本花子さんです。")
     assert [row.opened("question") for row in (first, second)] == ["氏名は見本花子さんです。"] * 2
@@ -45,8 +49,8 @@ def test_each_department_is_asked_and_told_by_the_number_alone():
     assert all("令和6年度第1号" in notice.text and "花子" not in notice.text for notice in notices)
 
 
-def test_two_clicks_ask_once_and_a_second_question_to_the_same_department_is_refused():
-    case, department = received(), DepartmentFactory()
+def test_two_clicks_ask_once_and_a_second_question_to_the_same_department_is_refused(case):
+    department = DepartmentFactory()
     asked(case, department)
     asked(case, department)
     assert case.referrals.count() == 1
@@ -57,8 +61,8 @@ def test_two_clicks_ask_once_and_a_second_question_to_the_same_department_is_ref
 @pytest.mark.parametrize(
     ("given", "refusal"), [({"due_on": ON - timedelta(days=1)}, DuePassed), ({"actor": "clerk"}, NotPermitted)]
 )
-def test_a_day_that_is_over_and_somebody_else_are_refused(given, refusal):
-    case, department = received(), DepartmentFactory()
+def test_a_day_that_is_over_and_somebody_else_are_refused(given, refusal, case):
+    department = DepartmentFactory()
     if "actor" in given:
         given = {"actor": person(Role.CLERK, department)}
     with pytest.raises(refusal):
@@ -66,8 +70,8 @@ def test_a_day_that_is_over_and_somebody_else_are_refused(given, refusal):
     assert not case.referrals.exists()
 
 
-def test_a_department_answers_with_documents_and_what_to_withhold_and_the_office_is_told():
-    case, office = received(), person(Role.OFFICE)
+def test_a_department_answers_with_documents_and_what_to_withhold_and_the_office_is_told(case):
+    office = person(Role.OFFICE)
     (referral,) = asked(case)
     clerk = person(Role.CLERK, referral.department)
     answered(referral, Found(TITLE, 3, [name_withheld()]), opinion="開示してよい。", actor=clerk)
@@ -79,8 +83,7 @@ def test_a_department_answers_with_documents_and_what_to_withhold_and_the_office
     assert (notice.url, TITLE in notice.text) == (case.get_absolute_url(), False)
 
 
-def test_no_department_answers_for_another_or_sees_its_answer():
-    case = received()
+def test_no_department_answers_for_another_or_sees_its_answer(case):
     first, second = asked(case, DepartmentFactory(name="健康推進課"), DepartmentFactory(name="収納課"))
     clerk = person(Role.CLERK, second.department)
     with pytest.raises(NotPermitted):
@@ -94,16 +97,16 @@ def test_no_department_answers_for_another_or_sees_its_answer():
 @pytest.mark.parametrize(
     ("is_held", "found", "words"), [(False, [Found(TITLE)], "保有していないとき"), (True, [], "1件以上")]
 )
-def test_an_answer_that_contradicts_itself_is_refused_and_nothing_is_kept(is_held, found, words):
-    (referral,) = asked(received())
+def test_an_answer_that_contradicts_itself_is_refused_and_nothing_is_kept(is_held, found, words, case):
+    (referral,) = asked(case)
     with pytest.raises(ValidationError, match=words):
         answer_referral(referral, is_held=is_held, found=found, opinion="", lock=0, on=ON, actor=SYSTEM)
     referral.refresh_from_db()
     assert (referral.answered_on, referral.lock, referral.case.documents.count()) == (None, 0, 0)
 
 
-def test_a_ground_that_the_ward_does_not_have_is_refused_and_nothing_is_kept():
-    (referral,) = asked(received())
+def test_a_ground_that_the_ward_does_not_have_is_refused_and_nothing_is_kept(case):
+    (referral,) = asked(case)
     ground()
     police = ground("78-1-5", article="法第78条第1項第5号", valid_to=ON - timedelta(days=300))
     for held, refusal in ((Held("氏名", "理由", police), NoSuchGround), (Held("氏名", "理由"), ValidationError)):
@@ -112,8 +115,8 @@ def test_a_ground_that_the_ward_does_not_have_is_refused_and_nothing_is_kept():
     assert not referral.case.documents.exists()
 
 
-def test_an_answer_changes_only_after_the_office_has_given_it_back():
-    (referral,) = asked(received())
+def test_an_answer_changes_only_after_the_office_has_given_it_back(case):
+    (referral,) = asked(case)
     clerk = person(Role.CLERK, referral.department)
     with pytest.raises(NotAnswered):
         returned(referral)
@@ -135,8 +138,8 @@ def test_an_answer_changes_only_after_the_office_has_given_it_back():
     ("given", "refusal"),
     [({"reason": " "}, ValidationError), ({"due_on": ON - timedelta(days=1)}, DuePassed)],
 )
-def test_an_answer_goes_back_with_a_reason_and_time(given, refusal):
-    (referral,) = asked(received())
+def test_an_answer_goes_back_with_a_reason_and_time(given, refusal, case):
+    (referral,) = asked(case)
     answered(referral)
     with pytest.raises(refusal):
         returned(referral, **given)
@@ -144,8 +147,7 @@ def test_an_answer_goes_back_with_a_reason_and_time(given, refusal):
     assert referral.answered_on == ON
 
 
-def test_a_referral_is_taken_back_with_a_reason_and_the_department_sees_no_more_of_it():
-    case = received()
+def test_a_referral_is_taken_back_with_a_reason_and_the_department_sees_no_more_of_it(case):
     (referral,) = asked(case)
     clerk = person(Role.CLERK, referral.department)
     with pytest.raises(ReasonRequired):
@@ -156,8 +158,7 @@ def test_a_referral_is_taken_back_with_a_reason_and_the_department_sees_no_more_
     assert asked(case, referral.department)  # and may be asked anew
 
 
-def test_what_has_been_decided_upon_is_not_taken_from_under_the_decision():
-    case = received()
+def test_what_has_been_decided_upon_is_not_taken_from_under_the_decision(case):
     (referral,) = asked(case)
     answered(referral, Found(TITLE), Found("もう一つの票"))
     decided(case, documents=[case.documents.first()])
@@ -166,8 +167,8 @@ def test_what_has_been_decided_upon_is_not_taken_from_under_the_decision():
             step(referral)
 
 
-def test_the_trail_of_an_answer_names_nobody_and_no_document():
-    (referral,) = asked(received(), question=PERSON["name"])
+def test_the_trail_of_an_answer_names_nobody_and_no_document(case):
+    (referral,) = asked(case, question=PERSON["name"])
     answered(referral, Found(TITLE, 1, [name_withheld()]))
     written = [str(vars(row)) for model in (Referral, type(referral.documents.get())) for row in model.history.all()]
     assert written

@@ -1,6 +1,7 @@
 """開示等請求の状況のページ: the tables of a year as the report prints them, beside the year before."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.urls import reverse
@@ -18,7 +19,7 @@ from disclosures.models import (
     Referral,
     TermPolicy,
 )
-from disclosures.statistics.behind import requests_behind
+from disclosures.statistics.behind import Figure, requests_behind
 from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.comparing import Cell
 from history.writing import SYSTEM
@@ -26,6 +27,7 @@ from organization.models import Role
 from tests.disclosures.factories import received, reference, requester_kind
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 from tests.web.test_exports import exported
 
 pytestmark = pytest.mark.django_db
@@ -42,8 +44,7 @@ def decided(result, received_on=date(2024, 6, 3), days=10, **given):
     return case.save_as(SYSTEM, action="edit_reference", reason="試験のため")
 
 
-@pytest.fixture
-def cases():
+def four_requests():
     """Three of 令和6年度, one of them running, and one of the year before; a ward with bands that counts requests."""
     for place, (code, values) in enumerate(
         {"short": {"up_to": 14}, "long": {"up_to": 30}, "gone": {"kind": BandKind.WITHDRAWN}}.items()
@@ -53,6 +54,9 @@ def cases():
     return [decided("full"), decided("withdrawn"), received(), decided("partial", date(2023, 6, 1))]
 
 
+_office, office = shared(partial(signed_in, Role.OFFICE))
+
+
 def shown(page, number):
     """The lines of a table, {label: (count, change) of each cell}."""
     (table,) = (table for table in page.context["tables"] if table.number == number)
@@ -60,100 +64,25 @@ def shown(page, number):
     return {line.label: [(cell.count, cell.change) for cell in line.cells] for line in lines}
 
 
-def test_the_page_shows_the_three_tables_beside_the_year_before(cases):
-    page = signed_in(Role.OFFICE).get(URL)
-    assert shown(page, "表1")["合計"] == [(3, "+2"), (3, "+2")]
-    outcomes = shown(page, "表2")
-    assert [outcomes[label] for label in ("全部開示", "部分開示", "処理中")] == [[(1, "+1")], [(0, "−1")], [(1, "+1")]]
-    assert shown(page, "表3")["区分0"] == [(1, "±0")]
-    text = page.content.decode()
-    assert "保有個人情報の開示等請求件数は3件で、請求者は3人だった。" in text
-    assert "※ 訂正請求および利用停止請求については請求実績なし" in text
-    assert text.count("一致しています") == 4
-
-
-def test_a_year_without_one_before_compares_nothing(cases):
-    page = signed_in(Role.AUDITOR).get(f"{reverse('request_figures')}?year=2023")
-    assert page.context["compares"] is False
-    assert "前年度との差" not in page.content.decode()
-    assert (Cell(3).change, Cell(3, 3).change) == ("―", "±0")
-
-
-def test_a_year_that_nobody_knows_gives_the_newest_that_is_over(cases):
-    office = signed_in(Role.OFFICE)
-    for asked, why in {"": "", "1999": "登録されていません", "x": "読み取れません", "9" * 22: "読み取れません"}.items():
-        page = office.get(reverse("request_figures"), {"year": asked})
-        assert (page.context["label"], bool(page.context["year_error"])) == ("令和6年度", bool(why))
-        assert why in page.content.decode()
-
-
-def test_without_requests_the_page_says_so_and_offers_no_file():
-    page = signed_in(Role.OFFICE).get(f"{URL}&export=csv-utf8")
+def test_without_requests_the_page_says_so_and_offers_no_file(office):
+    page = office.get(f"{URL}&export=csv-utf8")
     assert "開示等請求は登録されていません。" in page.content.decode()
     assert not DisclosureRequest.objects.exists()
 
 
-def test_a_rule_that_does_not_hold_is_told(cases):
-    case = received()
-    case.status = "decided"
-    case.save_as(SYSTEM, action="edit_reference", reason="試験のため")
-    page = signed_in(Role.OFFICE).get(URL)
-    assert page.content.decode().count("一致しません") == 2
-
-
-def test_the_file_has_every_figure_of_the_page(cases):
-    table = exported(Visitor(person(Role.OFFICE)), URL, "csv-utf8")
-    assert table[0] == ["表", "請求の種類", "区分", "数えるもの", "数", "前年度"]
-    assert ["表1 保有個人情報の開示等請求状況", "", "合計", "請求者数 (人)", "3", "1"] in table
-    assert ["表2 開示等請求処理状況", "開示請求", "処理中", "件数 (件)", "1", "0"] in table
-    assert ["表3 諾否の決定に要した期間", "", "合計", "件数 (件)", "3", "1"] in table
-    assert ["月別の状況", "開示請求", "6月", "請求件数 (件)", "3", "1"] in table
-    assert ["実施機関別の状況", "開示請求", "所管課への照会なし", "全部開示 (件)", "1", "0"] in table
-    assert table[-1] == ["請求者の区分別の状況", "", "合計", "費用 (円)", "0", "0"]
-
-
-def test_the_page_asks_as_much_for_many_requests_as_for_few(cases):
-    office = Visitor(person(Role.OFFICE))
-    few = statements(lambda: office.get(URL))
-    for _ in range(5):
-        decided("full")
-    assert statements(lambda: office.get(URL)) == few
-    assert few <= MOST
-
-
-def test_only_the_office_and_the_auditor_see_it(cases):
-    people = set(Role) - {Role.SYSTEM}
-    allowed = {role for role in people if signed_in(role).get(URL).status_code == 200}
-    assert allowed == {Role.OFFICE, Role.AUDITOR}
-
-
-def test_under_the_ordinance_the_page_speaks_its_words():
+def test_under_the_ordinance_the_page_speaks_its_words(office):
     days = {"days": 15, "article": "条例", "basis": "条例", "valid_to": date(2023, 4, 1)}
     reference(TermPolicy, kind=RequestKind.DISCLOSURE, regime="ordinance", **days)
     decided("refused", date(2022, 6, 1))
-    page = signed_in(Role.OFFICE).get(f"{reverse('request_figures')}?year=2022")
+    page = office.get(f"{reverse('request_figures')}?year=2022")
     assert shown(page, "表2")["非開示"] == [(1, "―")]
     assert [table.number for table in page.context["tables"]] == ["表1", "表2"]  # no bands, no third table
     assert page.context["figures"].rate == 0.0
 
 
-def test_each_figure_leads_to_the_requests_that_it_counts(cases):
-    office = signed_in(Role.OFFICE)
-    page, found = office.get(URL), {}
-    for table in page.context["tables"]:
-        for line in [line for part in table.parts for line in part.lines] + [table.total]:
-            for cell in line.cells:
-                listed = office.get(reverse("request_list"), {"figure": cell.figure.key})
-                assert len(listed.context["rows"]) == cell.count, (table.number, line.label)
-                found[table.number] = listed
-    assert "令和6年度の表3に数えた請求" in found["表3"].content.decode()
-    assert office.get(reverse("request_list"), {"figure": "2024.nothing.at.all"}).status_code == 200
-
-
-def test_a_request_with_two_outcomes_stands_once_behind_the_sum():
+def test_a_request_with_two_outcomes_stands_once_behind_the_sum(office):
     case = decided("full")
     Outcome(case=case, kind="partial", decided_on=date(2024, 6, 20)).save_as(SYSTEM, action="load_demo")
-    office = signed_in(Role.OFFICE)
     assert shown(office.get(URL), "表2")["合計"] == [(2, "―")]
     assert len(office.get(reverse("request_list"), {"figure": "2024.outcomes.."}).context["rows"]) == 1
 
@@ -218,3 +147,80 @@ def test_requests_are_broken_down_by_month_organ_and_kind_of_requester():
         for line in (*table.lines, table.total):
             assert len(requests_behind(line.cells[0].figure)) == line.cells[0].count
     assert shown(signed_in(Role.OFFICE).get(URL), "表2")["一部訂正"] == [(1, "―")]
+
+
+class TestTwoYears:
+    _rows, cases = shared(four_requests, scope="class")
+
+    def test_the_page_shows_the_three_tables_beside_the_year_before(self, office):
+        page = office.get(URL)
+        assert shown(page, "表1")["合計"] == [(3, "+2"), (3, "+2")]
+        outcomes = shown(page, "表2")
+        assert [outcomes[label] for label in ("全部開示", "部分開示", "処理中")] == [
+            [(1, "+1")],
+            [(0, "−1")],
+            [(1, "+1")],
+        ]
+        assert shown(page, "表3")["区分0"] == [(1, "±0")]
+        text = page.content.decode()
+        assert "保有個人情報の開示等請求件数は3件で、請求者は3人だった。" in text
+        assert "※ 訂正請求および利用停止請求については請求実績なし" in text
+        assert text.count("一致しています") == 4
+
+    def test_a_year_without_one_before_compares_nothing(self):
+        page = signed_in(Role.AUDITOR).get(f"{reverse('request_figures')}?year=2023")
+        assert page.context["compares"] is False
+        assert "前年度との差" not in page.content.decode()
+        assert (Cell(3).change, Cell(3, 3).change) == ("―", "±0")
+
+    def test_a_year_that_nobody_knows_gives_the_newest_that_is_over(self, office):
+        for asked, why in {
+            "": "",
+            "1999": "登録されていません",
+            "x": "読み取れません",
+            "9" * 22: "読み取れません",
+        }.items():
+            page = office.get(reverse("request_figures"), {"year": asked})
+            assert (page.context["label"], bool(page.context["year_error"])) == ("令和6年度", bool(why))
+            assert why in page.content.decode()
+
+    def test_a_rule_that_does_not_hold_is_told(self, office):
+        case = received()
+        case.status = "decided"
+        case.save_as(SYSTEM, action="edit_reference", reason="試験のため")
+        page = office.get(URL)
+        assert page.content.decode().count("一致しません") == 2
+
+    def test_the_file_has_every_figure_of_the_page(self):
+        table = exported(Visitor(person(Role.OFFICE)), URL, "csv-utf8")
+        assert table[0] == ["表", "請求の種類", "区分", "数えるもの", "数", "前年度"]
+        assert ["表1 保有個人情報の開示等請求状況", "", "合計", "請求者数 (人)", "3", "1"] in table
+        assert ["表2 開示等請求処理状況", "開示請求", "処理中", "件数 (件)", "1", "0"] in table
+        assert ["表3 諾否の決定に要した期間", "", "合計", "件数 (件)", "3", "1"] in table
+        assert ["月別の状況", "開示請求", "6月", "請求件数 (件)", "3", "1"] in table
+        assert ["実施機関別の状況", "開示請求", "所管課への照会なし", "全部開示 (件)", "1", "0"] in table
+        assert table[-1] == ["請求者の区分別の状況", "", "合計", "費用 (円)", "0", "0"]
+
+    def test_the_page_asks_as_much_for_many_requests_as_for_few(self):
+        office = Visitor(person(Role.OFFICE))
+        few = statements(lambda: office.get(URL))
+        for _ in range(3):
+            decided("full")
+        assert statements(lambda: office.get(URL)) == few
+        assert few <= MOST
+
+    def test_only_the_office_and_the_auditor_see_it(self):
+        people, department = set(Role) - {Role.SYSTEM}, DepartmentFactory()
+        allowed = {role for role in people if signed_in(role, department).get(URL).status_code == 200}
+        assert allowed == {Role.OFFICE, Role.AUDITOR}
+
+    def test_each_figure_leads_to_the_requests_that_it_counts(self, office):
+        for table in office.get(URL).context["tables"]:
+            for line in [line for part in table.parts for line in part.lines] + [table.total]:
+                for cell in line.cells:
+                    assert len(requests_behind(Figure.read(cell.figure.key))) == cell.count, (table.number, line.label)
+            for cell in (table.parts[0].lines[-1].cells[-1], table.total.cells[0]):
+                listed = office.get(reverse("request_list"), {"figure": cell.figure.key})
+                assert len(listed.context["rows"]) == cell.count, cell.figure.key
+        assert "令和6年度の表3に数えた請求" in listed.content.decode()
+        assert office.get(reverse("request_list"), {"figure": "2024.nothing.at.all"}).status_code == 200

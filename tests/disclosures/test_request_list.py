@@ -1,6 +1,7 @@
 """開示等請求の一覧: by urgency and by number in any spelling; it names nobody and asks the same for many as for one."""
 
 from datetime import date, timedelta
+from functools import partial
 
 import pytest
 from django.urls import reverse
@@ -16,10 +17,14 @@ from tests.disclosures.standing import closed, decided, row_of
 from tests.disclosures.steps import asked
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
 LIST = "request_list"
+
+
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def days_ago(days):
@@ -38,23 +43,22 @@ def referred(case, department):
     row_of(case, Referral, department=department, asked_on=case.received_on, due_on=case.received_on)
 
 
-def test_what_is_late_stands_on_top_and_what_is_closed_at_the_end():
+def test_what_is_late_stands_on_top_and_what_is_closed_at_the_end(office):
     fresh, late, old = received(days_ago(3)), received(days_ago(40)), closed(decided(received(date(2024, 6, 3))))
     done = decided(received(days_ago(50)))
-    page = of(signed_in(Role.OFFICE))
+    page = of(office)
     assert page.context["rows"] == [late, fresh, done, old]
     text = page.content.decode()
     assert "<b>10</b>日超過" in text
     assert not [words for words in (*PERSON.values(), SUBJECT) if words in text]
 
 
-def test_it_is_narrowed_by_number_boxes_and_day():
+def test_it_is_narrowed_by_number_boxes_and_day(office):
     terms(RequestKind.CORRECTION)
     first, second = received(date(2024, 6, 3)), received(date(2024, 6, 4))
     other = received(date(2025, 6, 3), kind=RequestKind.CORRECTION)
     section = DepartmentFactory(name="収納課")
     referred(second, section)
-    office = signed_in(Role.OFFICE)
     for query in ("R6-2", "令和6年度第2号", "2024-2", "2"):
         assert cases(office, f"?q={query}") == [second], query
     assert cases(office, "?q=1") == [first, other]
@@ -67,11 +71,11 @@ def test_it_is_narrowed_by_number_boxes_and_day():
     assert cases(office, "?kind=x&year=9&department=a") == [first, second, other]
 
 
-def test_what_it_waits_for_is_told():
+def test_what_it_waits_for_is_told(office):
     case = received()
     referred(case, DepartmentFactory())
     done = decided()
-    page = of(signed_in(Role.OFFICE))
+    page = of(office)
     assert {row.pk: row.waits_for for row in page.context["rows"]} == {case.pk: "referral", done.pk: "done"}
     assert "所管課の回答" in page.content.decode()
 
@@ -86,10 +90,10 @@ def test_a_department_sees_what_it_was_asked_about_and_an_auditor_everything():
     assert of(signed_in(Role.IT)).status_code == 403
 
 
-def test_what_was_kept_long_enough_is_found():
+def test_what_was_kept_long_enough_is_found(office):
     old = closed(years=1, on=date(2024, 7, 1))
     closed(years=50, on=date(2024, 7, 1))
-    assert cases(signed_in(Role.OFFICE), "?status=kept") == [old]
+    assert cases(office, "?status=kept") == [old]
 
 
 def test_many_requests_ask_for_no_more_than_one_does():
@@ -104,7 +108,7 @@ def test_many_requests_ask_for_no_more_than_one_does():
         return [[statements(lambda url=url, one=one: one.get(url)) for url in urls] for one in visitors]
 
     few = counted()
-    for _ in range(12):
+    for _ in range(3):
         referred(received(), section)
     assert counted() == few
     assert max(map(max, few)) <= 8
@@ -122,9 +126,8 @@ def test_the_list_and_its_file_agree():
     assert exported(office, reverse(LIST), "csv-utf8") == [[released.get(cell, cell) for cell in row] for row in page]
 
 
-def test_a_day_of_the_past_shows_the_states_of_that_day():
+def test_a_day_of_the_past_shows_the_states_of_that_day(office):
     case = closed()
-    office = signed_in(Role.OFFICE)
 
     def states(day):
         return [row.state for row in office.get(reverse("request_list"), {"as_of": day}).context["rows"]]

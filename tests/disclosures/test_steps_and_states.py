@@ -4,7 +4,6 @@ from contextlib import contextmanager
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.db import transaction
 from simple_history.signals import post_create_historical_record
 
 from disclosures.models import OutcomeKind, RequestStatus, Ruling
@@ -15,10 +14,11 @@ from disclosures.services.entries import remove_row
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.rules import NotPermitted
-from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.steps import ON, TITLE, answered, asked, decided, executed, heard, name_withheld, notified
 from tests.organization.factories import DepartmentFactory
+from tests.wards import shared
+from tests.writes import rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -86,6 +86,9 @@ class ARequest:
         self.case.save_as(SYSTEM, action="edit_request")
 
 
+_rows, found = shared(ARequest)
+
+
 def is_refused(step, found):
     """Whether the state of the request forbids it."""
     try:
@@ -96,8 +99,7 @@ def is_refused(step, found):
 
 
 @pytest.mark.parametrize("status", [DECIDED, CLOSED, WITHDRAWN])
-def test_a_step_is_refused_from_every_state_but_its_own(status):
-    found = ARequest()
+def test_a_step_is_refused_from_every_state_but_its_own(status, found):
     found.put(status)
     others = {name: step for name, (states, step) in STEPS.items() if status not in states}
     assert [name for name, step in others.items() if not is_refused(step, found)] == []
@@ -105,14 +107,12 @@ def test_a_step_is_refused_from_every_state_but_its_own(status):
 
 
 @contextmanager
-def counted(most=None):
-    """The history rows that are written; the one after `most` cannot be."""
+def counted():
+    """The history rows that are written."""
     written = []
 
     def note(sender, **kwargs):
         written.append(sender)
-        if most is not None and len(written) > most:
-            raise OSError("the trail is full")
 
     post_create_historical_record.connect(note)
     try:
@@ -122,22 +122,19 @@ def counted(most=None):
 
 
 @pytest.mark.parametrize("name", sorted(STEPS.keys() - set(REFUSED_ANYHOW)))
-def test_a_step_is_taken_in_its_state_and_leaves_nothing_when_its_last_row_cannot_be_written(name):
-    found, (states, step) = ARequest(), STEPS[name]
+def test_a_step_is_taken_in_its_state_and_leaves_nothing_when_its_last_row_cannot_be_written(found, name):
+    states, step = STEPS[name]
     found.put(OPEN if OPEN in states else DECIDED)
-    before = whole_database()
-    with counted() as written, transaction.atomic():
+    with counted() as written, rolled_back():
         assert step(found)
-        transaction.set_rollback(True)
     assert written
-    with counted(len(written) - 1), pytest.raises(OSError, match="full"):
+    with trail_breaks(after=len(written)):
         step(found)
-    assert whole_database() == before
 
 
 @pytest.mark.parametrize("name", REFUSED_ANYHOW)
-def test_what_is_missing_is_told_where_the_state_allows_the_step(name):
-    found, (_states, step) = ARequest(), STEPS[name]
+def test_what_is_missing_is_told_where_the_state_allows_the_step(name, found):
+    _states, step = STEPS[name]
     with pytest.raises((DomainError, ValidationError)) as refusal:
         step(found)
     assert not isinstance(refusal.value, NotPermitted)

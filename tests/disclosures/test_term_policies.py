@@ -1,6 +1,5 @@
 """期限の方針: a row for each kind and period, never two at once, and none is guessed."""
 
-import json
 from datetime import date
 from io import StringIO
 
@@ -19,7 +18,7 @@ from organization.models import Role
 from tests.disclosures.factories import received, terms
 from tests.disclosures.standing import again
 from tests.incidents.pages import signed_in
-from tests.wards import copy_ward
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -47,9 +46,9 @@ def test_where_nothing_says_how_many_days_there_are_nobody_guesses():
             TermPolicy.objects.of(kind, day)
 
 
-@pytest.mark.parametrize(
-    ("changed", "field", "words"),
-    [
+def test_what_does_not_fit_is_refused_beside_its_box():
+    policy(regime="ordinance", days=15, valid_to=ACT)
+    cases = [
         ({"kind": "deletion"}, "kind", "この請求はありません"),
         ({"regime": "ordinance", "kind": "suspension"}, "kind", "この請求はありません"),
         ({"days": 0}, "days", "1以上"),
@@ -58,14 +57,13 @@ def test_where_nothing_says_how_many_days_there_are_nobody_guesses():
         ({"extension_days": 0, "extension_article": "法第83条第2項"}, "extension_days", "1以上"),
         ({"valid_from": date(2023, 3, 1)}, "valid_from", "重なっています"),
         ({"valid_from": ACT, "valid_to": ACT}, "__all__", "より後の日"),
-    ],
-)
-def test_what_does_not_fit_is_refused_beside_its_box(changed, field, words):
-    policy(regime="ordinance", days=15, valid_to=ACT)
-    with pytest.raises(ValidationError) as refusal:
-        policy(**{"valid_from": ACT} | changed)
-    assert words in "".join(refusal.value.message_dict[field])
-    assert TermPolicy.objects.count() == 1
+    ]
+    for changed, field, words in cases:
+        with rolled_back(changed):
+            with pytest.raises(ValidationError) as refusal:
+                policy(**{"valid_from": ACT} | changed)
+            assert words in "".join(refusal.value.message_dict[field])
+            assert TermPolicy.objects.count() == 1
 
 
 @pytest.mark.both_engines
@@ -98,33 +96,9 @@ def told(*arguments):
     return out.getvalue()
 
 
-def test_the_demo_ward_counts_by_the_rows_of_its_sources():
-    copy_ward("nerima")
-    rows = {(row.kind, row.regime): row.days for row in TermPolicy.objects.all()}
-    assert rows[("disclosure", "ordinance")] == 15
-    assert {rows[(kind, "ordinance")] for kind in ("correction", "deletion", "stop_use", "stop_provision")} == {20}
-    assert {rows[(kind, "act")] for kind in ("disclosure", "correction", "suspension")} == {30}
-    assert all("推定" in row.source_note for row in TermPolicy.objects.filter(regime="ordinance"))
-    answer = json.loads(
-        told(
-            "--kind", "disclosure", "--received-on", "R6.6.3", "--correction", "R6.6.5", "R6.6.15", "--extended-on",
-            "R6.7.13", "--format", "json",
-        )
-    )  # fmt: skip
-    assert (answer["day"], answer["part_by"]) == ("2024-08-12", None)
-    assert [step["article"] for step in answer["why"]] == ["法第83条第1項", "法第83条第1項", "法第83条第2項"]
-    words = told("--kind", "disclosure", "--received-on", "令和6年6月3日", "--mass", "R6.7.3", "R6.12.27")
-    assert words.startswith("決定の期限：令和6年12月27日（金）")
-    assert "相当の部分は60日目の令和6年8月2日（金）まで（法第84条）" in words
-    waiting = json.loads(
-        told("--kind", "disclosure", "--received-on", "R6.6.3", "--correction", "R6.6.5", "--format", "json")
-    )
-    assert (waiting["day"], waiting["why"][-1]["day"]) == (None, None)
-
-
-@pytest.mark.parametrize(
-    ("arguments", "words"),
-    [
+def test_a_wrong_call_is_told_in_words():
+    policy(valid_from=ACT)
+    cases = [
         (["--kind", "disclosure", "--received-on", "令和6年6月"], "年月日で指定"),
         (["--kind", "disclosure", "--received-on", "2024-02-30"], "2月30日"),
         (["--kind", "correction", "--received-on", "2024-06-03"], "期限の方針がありません"),
@@ -133,13 +107,12 @@ def test_the_demo_ward_counts_by_the_rows_of_its_sources():
             ["--kind", "disclosure", "--received-on", "2024-06-03", "--correction", "R6.6.4", "R6.6.5", "R6.6.6"],
             "2つまで",
         ),
-    ],
-)
-def test_a_wrong_call_is_told_in_words(arguments, words):
-    policy(valid_from=ACT)
-    with pytest.raises(CommandError, match=words) as refusal:
-        told(*arguments)
-    assert refusal.value.returncode == 2
+    ]
+    for arguments, words in cases:
+        with rolled_back(arguments):
+            with pytest.raises(CommandError, match=words) as refusal:
+                told(*arguments)
+            assert refusal.value.returncode == 2
 
 
 def test_a_policy_that_is_put_right_moves_the_ends_of_its_requests_and_breaks_none():

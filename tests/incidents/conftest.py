@@ -7,14 +7,7 @@ import pytest
 from django.core.management import call_command
 
 from common.tables.writing import csv_bytes
-from tests.incidents.factories import IncidentKindFactory
-from tests.incidents.tables import HEADER, KINDS
-
-
-@pytest.fixture
-def kinds():
-    """The kinds of the ward, in the order of its table."""
-    return [IncidentKindFactory(name=name, position=place) for place, name in enumerate(KINDS)]
+from tests.incidents.tables import HEADER
 
 
 @pytest.fixture

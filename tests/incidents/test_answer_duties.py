@@ -1,6 +1,7 @@
 """報告義務の判定: each head is asked by the law of the day of knowing, answered with reasons, and kept as it was."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -20,13 +21,18 @@ from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, edited, known, reported, sent
-from tests.incidents.test_incident_pages import boxes, signed_in
+from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 DAY = date(2024, 5, 10)
 YES, NO, UNKNOWN = DutyReply.YES, DutyReply.NO, DutyReply.UNKNOWN
+
+
+_case, incident = shared(known)
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def url(incident):
@@ -82,19 +88,19 @@ def test_the_count_begins_with_the_first_day_on_which_anybody_of_the_ward_notice
     assert (knowing.day, knowing.is_exact) == (first, True)
 
 
-def test_the_page_says_from_which_day_it_counts_and_why():
+def test_the_page_says_from_which_day_it_counts_and_why(office):
     incident = known("R6.5.2", noticed_on="R6.5.2", department_knew_on="", office_knew_on="R6.5.18")
-    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    page = office.get(tab_url(incident, "duties")).content.decode()
     assert "発覚日（1日目）は令和6年5月2日（木）です。区または委託先などが最初に事態を知った" in page
 
 
-def test_a_report_with_the_required_boxes_alone_is_counted_from_its_own_day_until_a_day_is_written():
+def test_a_report_with_the_required_boxes_alone_is_counted_from_its_own_day_until_a_day_is_written(office):
     incident, today = known("R6.5.10", department_knew_on=""), timezone.localdate()
     for office_knew_on in ("", today.isoformat()):  # the office knows from the department
         incident = edited(incident, "2名分", office_knew_on=office_knew_on)
         duties = duties_of(incident, today)
         assert (duties.knowing.day, duties.lacks_the_day, len(duties.reference)) == (today, True, 2)
-    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    page = office.get(tab_url(incident, "duties")).content.decode()
     assert "には知っていたため、この日を1日目として数えています。" in page
 
 
@@ -127,9 +133,7 @@ def test_a_department_answers_what_it_knows_and_the_rest_stays_open():
     assert ("規則第43条第4号" in shown, "速報" in shown, "本人への通知が必要です" in shown) == (True, True, True)
 
 
-def test_a_no_needs_its_reason_and_what_was_typed_stays():
-    incident = known()
-    office = signed_in(Role.OFFICE)
+def test_a_no_needs_its_reason_and_what_was_typed_stays(office, incident):
     given = typed(
         office, incident, **{"reply_rule43-3": "no", "reply_rule43-4": "yes", "reason_rule43-4": "名簿のため"}
     )
@@ -140,9 +144,8 @@ def test_a_no_needs_its_reason_and_what_was_typed_stays():
     assert not DutyAnswer.objects.exists()
 
 
-def test_a_no_that_the_facts_say_themselves_takes_their_reason():
+def test_a_no_that_the_facts_say_themselves_takes_their_reason(office):
     incident = known(has_my_number=False)
-    office = signed_in(Role.OFFICE)
     heads = [f"mynumber-{number}" for number in (1, 2, 3, 4)]
     given = typed(office, incident, **{f"reply_{code}": "no" for code in heads})
     assert office.post(url(incident), given).status_code == 303
@@ -150,16 +153,15 @@ def test_a_no_that_the_facts_say_themselves_takes_their_reason():
     assert list(answers.values_list("reply", "reason")) == [("no", "特定個人情報を含みません。")] * 4
 
 
-def test_a_refused_answer_leaves_none_of_the_others():
-    incident = known()
+def test_a_refused_answer_leaves_none_of_the_others(incident):
     answers = {"rule43-1": (YES, ""), "rule43-2": (NO, "")}
     with pytest.raises(ValidationError, match="理由が必要"):
         answer_duties(incident, answers=answers, lock=incident.lock, on=DAY, actor=SYSTEM)
     assert not DutyAnswer.objects.exists()
 
 
-def test_an_answer_that_is_changed_stays_as_it_was_for_the_days_before():
-    incident = answered(known(), DAY, rule43_2="unknown")
+def test_an_answer_that_is_changed_stays_as_it_was_for_the_days_before(incident):
+    incident = answered(incident, DAY, rule43_2="unknown")
     incident = answered(incident, date(2024, 5, 13), rule43_2="yes")
     states = {day: duties_of(incident, date(2024, 5, day)) for day in (9, 10, 12, 13)}
     assert not states[9].is_known
@@ -216,9 +218,7 @@ def test_what_is_not_asked_is_not_answered():
             answer_duties(incident, answers={"rule43-4": (YES, "")}, lock=incident.lock, on=DAY, actor=SYSTEM)
 
 
-def test_of_two_who_answer_at_once_the_second_sees_what_the_first_saved():
-    incident = known()
-    office = signed_in(Role.OFFICE)
+def test_of_two_who_answer_at_once_the_second_sees_what_the_first_saved(office, incident):
     mine = typed(office, incident, **{"reply_rule43-2": "unknown"})
     first = typed(office, incident, **{"reply_rule43-2": "no", "reason_rule43-2": "口座の情報はないため"})
     assert office.post(url(incident), first).status_code == 303
@@ -246,10 +246,9 @@ def test_who_may_answer_in_which_state():
         answer_duties(incident, answers=answers, lock=incident.lock, on=DAY, actor=person(Role.OFFICE))
 
 
-def test_the_page_shows_the_clocks_as_they_stood_on_a_day():
+def test_the_page_shows_the_clocks_as_they_stood_on_a_day(office):
     incident = answered(known("R5.11.30"), date(2023, 12, 1), rule43_1="yes")
     sent(incident, "leak-report-prompt", date(2023, 12, 4), law="act")
-    office = signed_in(Role.OFFICE)
     early, later = (
         office.get(f"{incident.get_absolute_url()}?as_of={day}").content.decode() for day in ("R5.12.3", "R5.12.4")
     )
@@ -258,9 +257,9 @@ def test_the_page_shows_the_clocks_as_they_stood_on_a_day():
     assert "発覚していません" in office.get(f"{incident.get_absolute_url()}?as_of=R5.11.29").content.decode()
 
 
-def test_a_case_before_the_law_shows_its_days_for_reference_only():
+def test_a_case_before_the_law_shows_its_days_for_reference_only(office):
     incident = known("R3.11.30")
-    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    page = office.get(tab_url(incident, "duties")).content.decode()
     assert "参考（施行前の事案）" in page
     assert "令和4年1月4日（火）まで" in page
     assert url(incident) not in page
@@ -298,15 +297,15 @@ def test_the_page_of_a_case_and_its_questions_ask_the_same_for_many_answers_as_f
     assert max(many) <= 26
 
 
-def test_a_cancelled_case_shows_no_clock():
-    incident = reporting.cancel_incident(answered(known(), DAY, rule43_4="yes"), reason="事故ではない", actor=SYSTEM)
-    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+def test_a_cancelled_case_shows_no_clock(office, incident):
+    incident = reporting.cancel_incident(answered(incident, DAY, rule43_4="yes"), reason="事故ではない", actor=SYSTEM)
+    page = office.get(tab_url(incident, "duties")).content.decode()
     assert ("期限はありません" in page, "本人への通知が必要です" in page) == (True, False)
 
 
-def test_the_questions_stand_under_their_law_with_why_some_are_not_asked():
+def test_the_questions_stand_under_their_law_with_why_some_are_not_asked(office):
     incident = known("R4.6.1")
-    page = signed_in(Role.OFFICE).get(url(incident)).content.decode()
+    page = office.get(url(incident)).content.decode()
     heads = [
         "個人情報の保護に関する法律第68条第1項</h2>",
         "施行前：令和5年4月1日から適用されます。",

@@ -27,6 +27,7 @@ from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, known, spread
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -34,17 +35,27 @@ TODAY = date(2024, 6, 3)
 LATER = TODAY + timedelta(days=2)
 
 
+def _questions():
+    department, incident = DepartmentFactory(name="税務課", parent=DivisionFactory(name="区民部")), known()
+    return {
+        "department": spread(incident, on=TODAY).answers.get(department=department),
+        "school": spread(incident, on=TODAY, whom=Whom(names=["第一小学校"])).answers.get(),
+    }
+
+
+_rows, rows = shared(_questions)
+
+
 @pytest.fixture
-def asked():
+def asked(rows):
     """The row of 税務課, one of all departments asked."""
-    department = DepartmentFactory(name="税務課", parent=DivisionFactory(name="区民部"))
-    return spread(known(), on=TODAY).answers.get(department=department)
+    return rows["department"]
 
 
 @pytest.fixture
-def school():
+def school(rows):
     """The row of a school, which is no department here."""
-    return spread(known(), on=TODAY, whom=Whom(names=["第一小学校"])).answers.get()
+    return rows["school"]
 
 
 def answer(row, reply="none", note="確かめたが、なかった", **changed):

@@ -13,8 +13,9 @@ from incidents.services.reporting import StillOpen, close_incident, reopen_incid
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, edited, known, reported, sent
-from tests.incidents.test_incident_pages import boxes, signed_in
+from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -37,14 +38,17 @@ def closed(incident, on=LATER):
     return close_incident(incident, on=on, actor=SYSTEM).status == IncidentStatus.CLOSED
 
 
-def test_each_question_is_answered_first_and_being_looked_into_is_no_answer():
-    assert "規則第43条第1号、規則第43条第2号" in refusal(ready())
-    words = refusal(answered(ready(), DAY, rule43_2="unknown"))
+_case, incident = shared(ready)
+
+
+def test_each_question_is_answered_first_and_being_looked_into_is_no_answer(incident):
+    assert "規則第43条第1号、規則第43条第2号" in refusal(incident)
+    words = refusal(answered(incident, DAY, rule43_2="unknown"))
     assert ("規則第43条第2号" in words, "規則第43条第1号" in words) == (True, False)
 
 
-def test_with_every_answer_no_nothing_is_owed():
-    assert closed(answered(ready(), DAY))
+def test_with_every_answer_no_nothing_is_owed(incident):
+    assert closed(answered(incident, DAY))
 
 
 def test_each_report_and_the_notice_go_out_first():
@@ -62,8 +66,8 @@ def test_each_report_and_the_notice_go_out_first():
     assert closed(incident)
 
 
-def test_a_notice_that_is_excused_is_not_waited_for():
-    incident = answered(ready(), DAY, rule43_1="yes")
+def test_a_notice_that_is_excused_is_not_waited_for(incident):
+    incident = answered(incident, DAY, rule43_1="yes")
     for kind in ("leak-report-prompt", "leak-report-final"):
         sent(incident, kind, date(2024, 5, 14), law="act")
     incident = exempt_notice(incident, exemption="difficult", measure="公表", lock=incident.lock, on=DAY, actor=SYSTEM)
@@ -122,11 +126,11 @@ def test_a_case_whose_figures_left_an_answer_is_closed_when_it_was_answered_anew
     incident = reopen_incident(close_incident(incident, on=LATER, actor=SYSTEM), reason="追加の判明", actor=SYSTEM)
     incident = edited(incident, "5,000名分")
     assert refusal(incident).endswith("事案の変更に伴う再判定（規則第43条第4号）")
-    assert "再判定" in refusal(answered(Incident.objects.get(), LATER))  # the same words again
+    assert "再判定" in refusal(answered(Incident.objects.get(pk=incident.pk), LATER))  # the same words again
     given = {"rule43-4": (DutyReply.NO, "未開封のまま、すべて戻ったため")}
-    incident = Incident.objects.get()
+    incident = Incident.objects.get(pk=incident.pk)
     answer_duties(incident, answers=given, lock=incident.lock, on=LATER, actor=SYSTEM)
-    incident = edited(Incident.objects.get(), "5,001名分")  # says no more than when it was answered
+    incident = edited(Incident.objects.get(pk=incident.pk), "5,001名分")  # says no more than when it was answered
     assert closed(incident)
 
 
@@ -135,8 +139,8 @@ def test_an_answer_that_the_facts_no_longer_bear_out_is_looked_at_again():
     assert "事案の変更に伴う再判定（規則第43条第4号）" in refusal(incident)
 
 
-def test_only_the_office_closes_and_only_what_it_has_accepted():
-    incident = answered(ready(), DAY)
+def test_only_the_office_closes_and_only_what_it_has_accepted(incident):
+    incident = answered(incident, DAY)
     with pytest.raises(NotPermitted):
         close_incident(incident, on=LATER, actor=person(Role.CLERK, incident.department))
     with pytest.raises(NotPermitted):

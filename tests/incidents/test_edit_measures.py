@@ -1,6 +1,7 @@
 """再発防止策: who sees to it by when, and whether it is done on the day that is asked."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -19,14 +20,14 @@ from organization.rules import NotPermitted
 from tests.incidents.factories import edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 7, 1)
 
 
-@pytest.fixture
-def incident():
-    return reported(DepartmentFactory(), occurred_on="R6.5.10")
+_case, incident = shared(lambda: reported(DepartmentFactory(), occurred_on="R6.5.10"))
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def a_measure(incident, text="送付前に2人で確かめる", actor=SYSTEM, **more):
@@ -48,11 +49,10 @@ def test_a_clerk_writes_a_measure_and_says_later_that_it_is_done(incident):
     assert "令和6年6月20日に完了" in clerk.get(tab_url(incident, "facts")).content.decode()
 
 
-def test_open_measures_come_first_and_late_ones_are_marked_as_of_the_day_asked(incident):
+def test_open_measures_come_first_and_late_ones_are_marked_as_of_the_day_asked(incident, office):
     a_measure(incident, "済んだ措置", done_on=date(2024, 6, 20))
     a_measure(incident, "遅れた措置", due_on=date(2024, 6, 28))
     a_measure(incident, "期限のない措置")
-    office = signed_in(Role.OFFICE)
 
     def on(day):
         answer = office.get(f"{incident.get_absolute_url()}?tab=facts&as_of={day}")
@@ -71,14 +71,14 @@ def test_a_measure_is_done_after_the_case_and_not_in_days_to_come(incident, day,
     assert not Measure.objects.exists()
 
 
-def test_whoever_saves_second_is_told_and_what_was_taken_out_is_gone(incident):
+def test_whoever_saves_second_is_told_and_what_was_taken_out_is_gone(incident, office):
     measure = a_measure(incident)
     lock = stamp(measure)
     values = {"text": "二人で確かめる", "by_whom": "", "due_on": None, "done_on": None}
     edit_measure(measure, values=values, on=TODAY, lock=lock, actor=SYSTEM)
     with pytest.raises(StaleEdit):
         edit_measure(measure, values=values, on=TODAY, lock=lock, actor=SYSTEM)
-    signed_in(Role.OFFICE).post(reverse("remove_measure", args=[incident.pk, measure.pk]))
+    office.post(reverse("remove_measure", args=[incident.pk, measure.pk]))
     with pytest.raises(RowGone):
         remove_measure(measure, actor=SYSTEM)
 

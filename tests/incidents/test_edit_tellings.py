@@ -1,6 +1,7 @@
 """報告・通知先: by whom, how, when; the letter that went out is kept and never exchanged."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -24,15 +25,15 @@ from tests.files.conftest import SAMPLES
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2021, 12, 20)
 LETTER = SAMPLES[FileType.PDF]
 
 
-@pytest.fixture
-def incident():
-    return reported(DepartmentFactory(), occurred_on="R3.11.19", department_knew_on="R3.11.30")
+_case, incident = shared(lambda: reported(DepartmentFactory(), occurred_on="R3.11.19", department_knew_on="R3.11.30"))
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def values(**more):
@@ -92,9 +93,8 @@ def test_a_file_that_is_no_pdf_is_refused_beside_its_box_and_nothing_is_saved(in
     assert not Telling.objects.exists()
 
 
-def test_a_telling_is_put_right_but_its_letter_stays(incident):
+def test_a_telling_is_put_right_but_its_letter_stays(incident, office):
     telling = a_telling(incident, letter=Upload("謝罪文.pdf", LETTER))
-    office = signed_in(Role.OFFICE)
     url = reverse("edit_telling", args=[incident.pk, telling.pk])
     assert "letter" not in office.get(url).context["form"].fields
     lock = stamp(telling)
@@ -105,9 +105,8 @@ def test_a_telling_is_put_right_but_its_letter_stays(incident):
         edit_telling(telling, values=values(), on=TODAY, lock=lock, actor=SYSTEM)
 
 
-def test_a_telling_is_taken_out_with_a_reason_and_its_letter_is_kept(incident):
+def test_a_telling_is_taken_out_with_a_reason_and_its_letter_is_kept(incident, office):
     telling = a_telling(incident, letter=Upload("謝罪文.pdf", LETTER))
-    office = signed_in(Role.OFFICE)
     url = reverse("remove_telling", args=[incident.pk, telling.pk])
     assert office.post(url, {"reason": ""}).status_code == 422
     with pytest.raises(ReasonRequired):

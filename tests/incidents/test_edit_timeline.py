@@ -1,5 +1,7 @@
 """経緯: entered in seconds, put where its days belong, put right by two people at once."""
 
+from functools import partial
+
 import pytest
 from django.urls import reverse
 
@@ -18,13 +20,15 @@ from organization.rules import NotPermitted
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def incident():
-    return reported(DepartmentFactory(name="教育指導課"), occurred_on="R3.11.19", department_knew_on="R3.11.30")
+_case, incident = shared(
+    lambda: reported(DepartmentFactory(name="教育指導課"), occurred_on="R3.11.19", department_knew_on="R3.11.30")
+)
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def enter(incident, text, actor=SYSTEM, **more):
@@ -103,9 +107,9 @@ def test_two_clicks_enter_a_line_once(incident):
     assert texts(incident) == ["通知", "会議"]
 
 
-def test_of_two_who_edit_a_line_the_second_sees_what_the_first_saved(incident):
+def test_of_two_who_edit_a_line_the_second_sees_what_the_first_saved(incident, office):
     (event,) = enter(incident, "12/1 通知")
-    clerk, office = signed_in(Role.CLERK, incident.department), signed_in(Role.OFFICE)
+    clerk = signed_in(Role.CLERK, incident.department)
     url = page(incident, "edit_event", event.pk)
     mine, hers = boxes(clerk, url), boxes(office, url)
     assert office.post(url, hers | {"is_key": "", "text": "全校に通知"}).status_code == 303
@@ -118,9 +122,8 @@ def test_of_two_who_edit_a_line_the_second_sees_what_the_first_saved(incident):
     assert (event.text, event.time, event.is_key) == ("全校に通知", "午後７時30分頃から翌日", True)
 
 
-def test_a_line_that_only_went_elsewhere_meanwhile_is_saved(incident):
+def test_a_line_that_only_went_elsewhere_meanwhile_is_saved(incident, office):
     (event,) = enter(incident, "12/1 通知")
-    office = signed_in(Role.OFFICE)
     url = page(incident, "edit_event", event.pk)
     given = boxes(office, url)
     enter(incident, "R3.11.30 判明")
@@ -135,9 +138,8 @@ def boxes_of(answer):
     return {name: form[name].value() or "" for name in form.fields}
 
 
-def test_lines_are_moved_and_taken_out_on_the_page_and_the_trail_keeps_them(incident):
+def test_lines_are_moved_and_taken_out_on_the_page_and_the_trail_keeps_them(incident, office):
     enter(incident, "12/1 通知\n12/2 会議")
-    office = signed_in(Role.OFFICE)
     later = incident.events.get(text="会議")
     office.post(page(incident, "move_event", later.pk), {"to": "up"})
     assert texts(incident) == ["会議", "通知"]

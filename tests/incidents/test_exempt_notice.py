@@ -1,6 +1,7 @@
 """本人に通知しない場合: the ground with its measure, taken back as it was given."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -16,8 +17,9 @@ from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, known, sent
-from tests.incidents.test_incident_pages import boxes, signed_in
+from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -38,8 +40,11 @@ def exempted(incident, actor=SYSTEM, **given):
     return exempt_notice(incident, actor=actor, **values)
 
 
-def test_the_office_excuses_the_notice_with_a_measure_and_takes_it_back():
-    incident, office = owed(), signed_in(Role.OFFICE)
+_case, incident = shared(owed)
+_office, office = shared(partial(signed_in, Role.OFFICE))
+
+
+def test_the_office_excuses_the_notice_with_a_measure_and_takes_it_back(incident, office):
     given = {"exemption": "difficult", "measure": "ホームページで公表"}
     assert office.post(url(incident), boxes(office, url(incident)) | given).status_code == 303
     page = office.get(tab_url(incident, "duties")).content.decode()
@@ -51,8 +56,7 @@ def test_the_office_excuses_the_notice_with_a_measure_and_takes_it_back():
     assert [row.notice_exemption for row in incident.history.order_by("history_id")][-2:] == ["difficult", ""]
 
 
-def test_a_difficult_notice_needs_its_measure():
-    incident, office = owed(), signed_in(Role.OFFICE)
+def test_a_difficult_notice_needs_its_measure(incident, office):
     refused = office.post(url(incident), boxes(office, url(incident)) | {"exemption": "difficult"})
     assert (refused.status_code, "通知に代わる措置を入力してください" in refused.content.decode()) == (422, True)
     with pytest.raises(ValidationError, match="代替措置が必要"):
@@ -60,11 +64,11 @@ def test_a_difficult_notice_needs_its_measure():
     assert Incident.objects.get().notice_exemption == ""
 
 
-def test_what_is_not_owed_is_not_excused():
+def test_what_is_not_owed_is_not_excused(office):
     incident = answered(known(), DAY)
     with pytest.raises(NoticeNotOwed):
         exempted(incident)
-    assert "本人への通知が必要です" not in signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    assert "本人への通知が必要です" not in office.get(tab_url(incident, "duties")).content.decode()
 
 
 def test_the_notice_is_owed_under_each_law_until_it_went_out():
@@ -75,8 +79,7 @@ def test_the_notice_is_owed_under_each_law_until_it_went_out():
     assert (before.is_open, after.is_open, after.issued_on) == (True, False, date(2024, 5, 12))
 
 
-def test_only_the_office_excuses_it_and_only_of_an_open_case():
-    incident = owed()
+def test_only_the_office_excuses_it_and_only_of_an_open_case(incident):
     for role in (Role.CLERK, Role.HEAD, Role.AUDITOR):
         with pytest.raises(NotPermitted):
             exempted(incident, actor=person(role, incident.department))
@@ -87,8 +90,8 @@ def test_only_the_office_excuses_it_and_only_of_an_open_case():
         exempted(cancelled, actor=person(Role.OFFICE))
 
 
-def test_on_an_earlier_day_the_notice_was_not_yet_excused_or_excused_otherwise():
-    incident = exempted(owed(), on=date(2024, 5, 12))
+def test_on_an_earlier_day_the_notice_was_not_yet_excused_or_excused_otherwise(incident):
+    incident = exempted(incident, on=date(2024, 5, 12))
     incident = exempted(incident, measure="掲示板でも公表", on=date(2024, 5, 14))
     incident = exempted(incident, exemption="", on=date(2024, 5, 20))
     stood = [duties_of(incident, date(2024, 5, day)).notice for day in (11, 12, 14, 20)]

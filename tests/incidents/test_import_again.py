@@ -13,11 +13,15 @@ from incidents.services.reporting import close_incident
 from organization.models import Role
 from tests.incidents.factories import answered, known
 from tests.incidents.pages import signed_in
-from tests.incidents.tables import HEADER, RESTORED, figures
+from tests.incidents.tables import HEADER, RESTORED, figures, ward_kinds
 from tests.organization.factories import DepartmentFactory, OrganFactory
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 ROW = ("1", "誤送付", "【3年5月】 通知を同封し、送付（2名分）", "確認不足", "生活衛生課")
+
+
+_kinds, kinds = shared(ward_kinds)
 
 
 def struck(table, number):
@@ -32,7 +36,7 @@ def facts():
     return list(Incident.objects.order_by("pk").values_list("pk", "summary", "occurred_on", "cause", "lock"))
 
 
-def test_a_table_with_a_row_struck_out_overwrites_no_case_and_makes_no_double(kinds, run):
+def test_a_table_with_a_row_struck_out_overwrites_no_case_and_makes_no_double(run):
     run(RESTORED)
     before = facts()
     answer, code = run(struck(RESTORED, 10))
@@ -43,7 +47,7 @@ def test_a_table_with_a_row_struck_out_overwrites_no_case_and_makes_no_double(ki
     assert moved[0]["message"] == f"番号が変わった、同じ内容の事故（管理番号{before[10][0]}）と読みました。"
 
 
-def test_in_a_renumbered_table_another_text_is_no_correction_unless_it_names_its_case(kinds, run):
+def test_in_a_renumbered_table_another_text_is_no_correction_unless_it_names_its_case(run):
     run(RESTORED)
     before = facts()
     table = struck(RESTORED, 10).replace("医療費支払通知書」を紛失", "医療費のお知らせ」を紛失")
@@ -56,7 +60,7 @@ def test_in_a_renumbered_table_another_text_is_no_correction_unless_it_names_its
     assert figures(run(unnumbered, "--dry-run")[0]) == {"rows": 27, "new": 1, "changed": 0, "same": 26, "wrong": 0}
 
 
-def test_a_table_may_bring_the_codes_of_causes_and_gives_them_to_cases_that_are_there(kinds, run):
+def test_a_table_may_bring_the_codes_of_causes_and_gives_them_to_cases_that_are_there(run):
     code = CauseCode(name="送付物の確認不足", position=1).save_as(SYSTEM, action="edit_reference")
     run([ROW])
     assert Incident.objects.get().cause_code is None
@@ -71,7 +75,7 @@ def test_a_table_may_bring_the_codes_of_causes_and_gives_them_to_cases_that_are_
     assert told[0] == "送付物の確認不足：24か月で2回目"
 
 
-def test_a_correction_takes_the_title_and_the_sight_of_the_case_along(kinds, run):
+def test_a_correction_takes_the_title_and_the_sight_of_the_case_along(run):
     first, second = DepartmentFactory(name="生活衛生課"), DepartmentFactory(name="保健予防課")
     run([ROW])
     case = Incident.objects.get()
@@ -95,7 +99,7 @@ def test_a_title_that_somebody_wrote_and_the_department_that_reported_stay(kinds
     assert (case.title, case.department) == ("通知の封入誤り", section)
 
 
-def test_a_name_means_the_department_that_bore_it_when_the_case_occurred(kinds, run):
+def test_a_name_means_the_department_that_bore_it_when_the_case_occurred(run):
     organs = [OrganFactory(name=name) for name in ("区長", "教育委員会")]
     then = DepartmentFactory(name="生活衛生課", parent=organs[0], valid_to=date(2023, 4, 1))
     DepartmentFactory(name="生活衛生課", parent=organs[1], valid_from=date(2023, 4, 1))
@@ -108,7 +112,7 @@ def test_a_name_means_the_department_that_bore_it_when_the_case_occurred(kinds, 
 
 
 @pytest.mark.both_engines
-def test_a_name_that_two_bore_when_the_case_occurred_is_not_that_of_the_one_left_today(kinds, run):
+def test_a_name_that_two_bore_when_the_case_occurred_is_not_that_of_the_one_left_today(run):
     for organ, end in (("区長", None), ("教育委員会", date(2023, 4, 1))):
         DepartmentFactory(name="生活衛生課", parent=OrganFactory(name=organ), valid_to=end)
     run([ROW])

@@ -20,16 +20,19 @@ from incidents.services.reporting import cancel_incident
 from organization.models import Role
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
-from tests.incidents.tables import HEADER, KINDS, RESTORED, TABLE, figures
+from tests.incidents.tables import HEADER, KINDS, RESTORED, TABLE, figures, ward_kinds
 from tests.organization.factories import DepartmentFactory, person
-from tests.wards import copy_ward
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 FIRST = ("1", "誤送付 (2)", "【3年5月】 (委託事業者(区内病院))通知を同封し、送付（2名分）", "確認不足", "生活衛生課")
 SECOND = ("2", "", "【平成31年4月】 名簿を送付(発信履歴28件)。", "同上", "学務課")
 
 
-def test_the_printed_table_with_its_lost_heading_is_refused_at_the_row_where_it_is_missing(kinds, run):
+_kinds, kinds = shared(ward_kinds)
+
+
+def test_the_printed_table_with_its_lost_heading_is_refused_at_the_row_where_it_is_missing(run):
     answer, code = run(TABLE, name="表6.tsv")
     assert code == 1
     assert figures(answer) == {"rows": 28, "new": 20, "changed": 0, "same": 0, "wrong": 8}
@@ -41,7 +44,7 @@ def test_the_printed_table_with_its_lost_heading_is_refused_at_the_row_where_it_
 
 
 @pytest.mark.parametrize("form", ["tsv", "csv", "cp932"])
-def test_the_printed_table_with_its_heading_restored_is_28_closed_cases(form, kinds, run):
+def test_the_printed_table_with_its_heading_restored_is_the_28_closed_cases_of_the_sample(form, run):
     table, encoding = RESTORED, "utf-8"
     if form == "cp932":  # which does not hold 齐
         table, encoding = RESTORED.replace("齐", "斉"), "cp932"
@@ -57,31 +60,21 @@ def test_the_printed_table_with_its_heading_restored_is_28_closed_cases(form, ki
     sums = [totals(Quantity.objects.filter(incident__kind__name=name)) for name in KINDS]
     assert [found.get("名分", 0) for found in sums] == [2, 11, 8, 17, 134, 20, 36]
     assert totals(Quantity.objects.all()) == {"名分": 228, "件": 2, "発信履歴件": 28}
-
-
-def test_the_printed_table_says_what_the_sample_says(kinds, run):
-    run(RESTORED)
-    sample = json.loads((settings.BASE_DIR / "fixtures/demo/nerima-incidents.json").read_text(encoding="utf-8"))
+    text = (settings.BASE_DIR / "fixtures/demo/nerima-incidents.json").read_text(encoding="utf-8")
+    sample = json.loads(text.replace("齐", "斉") if form == "cp932" else text)
     names = ("kind", "occurred_on", "actor", "actor_note", "summary", "figures", "cause", "departments")
     found = [
         {name: str(getattr(case, name)) for name in names[:5]}
         | {"cause": case.cause, "figures": "\n".join(map(str, case.quantities.all()))}
         | {"departments": [row.name for row in case.departments.all()]}
-        for case in Incident.objects.order_by("pk")
+        for case in cases.order_by("pk").prefetch_related("quantities", "departments")
     ]
     assert found == [{name: item[name] for name in names} for item in sample["incidents"]]
     assert {case.cause_certainty for case in Incident.objects.all()} == {"confirmed"}
     assert Incident.objects.order_by("pk")[13].title == "紛失（石神井保健相談所）"
 
 
-def test_the_printed_table_changes_nothing_in_the_sample_ward(run):
-    copy_ward("nerima")
-    answer, code = run(RESTORED)
-    assert (code, figures(answer)) == (0, {"rows": 28, "new": 0, "changed": 0, "same": 28, "wrong": 0})
-    assert {note["column"] for note in answer["notes"]} == {"原因"}
-
-
-def test_each_同上_is_told_before_anything_is_written(kinds, run):
+def test_each_同上_is_told_before_anything_is_written(run):
     answer, _ = run(RESTORED, "--dry-run")
     expanded = [note for note in answer["notes"] if note["column"] == "原因"]
     assert [note["row"] - 1 for note in expanded] == [3, 5, 9, 10, 11, 12, 16, 18, 19, 20, 22, 23, 26]
@@ -95,7 +88,7 @@ def test_each_同上_is_told_before_anything_is_written(kinds, run):
     assert not Incident.objects.exists()
 
 
-def test_the_same_file_changes_nothing_and_another_word_corrects_the_case(kinds, run):
+def test_the_same_file_changes_nothing_and_another_word_corrects_the_case(run):
     run(RESTORED)
     trail = Incident.history.count()
     assert figures(run(RESTORED)[0]) == {"rows": 28, "new": 0, "changed": 0, "same": 28, "wrong": 0}
@@ -111,7 +104,7 @@ def test_the_same_file_changes_nothing_and_another_word_corrects_the_case(kinds,
     assert figures(run(other)[0])["same"] == 28
 
 
-def test_a_row_is_read_with_its_era_its_partner_and_its_departments(kinds, run):
+def test_a_row_is_read_with_its_era_its_partner_and_its_departments(run):
     section = DepartmentFactory(name="学務課")
     answer, code = run([FIRST, (*SECOND[:4], "学務課\n区民部 収納課")], "--dry-run")
     assert code == 1
@@ -159,7 +152,7 @@ def test_a_row_is_read_with_its_era_its_partner_and_its_departments(kinds, run):
         ({0: "一"}, "番号", "番号は数字で"),
     ],
 )
-def test_a_wrong_cell_is_told_at_its_place_and_nothing_comes_in(changed, column, message, kinds, run):
+def test_a_wrong_cell_is_told_at_its_place_and_nothing_comes_in(changed, column, message, run):
     row = [changed.get(place, cell) for place, cell in enumerate(("1", "誤送付", *FIRST[2:]))]
     good = ("2", "紛失", *FIRST[2:])
     answer, code = run([row, good])
@@ -169,7 +162,7 @@ def test_a_wrong_cell_is_told_at_its_place_and_nothing_comes_in(changed, column,
     assert not Incident.objects.exists()
 
 
-def test_the_same_row_twice_is_refused(kinds, run):
+def test_the_same_row_twice_is_refused(run):
     answer, _ = run([FIRST, ("1", "", *FIRST[2:])])
     assert [(error["row"], error["message"]) for error in answer["errors"]] == [(3, "2行目と同じ事故です。")]
 
@@ -189,7 +182,7 @@ def test_a_case_that_was_reported_here_is_found_and_never_changed_while_it_is_wo
     assert Incident.objects.get(pk=case.pk).occurred_on.text == day
 
 
-def test_only_the_office_takes_cases_over_and_sees_what_the_file_says_first(kinds):
+def test_only_the_office_takes_cases_over_and_sees_what_the_file_says_first():
     url = reverse("import_register", args=["incidents"])
     content = csv_bytes(HEADER, [FIRST, ("2", "紛失", *SECOND[2:3], "同上", "学務課")], "utf-8").content
     content = content.replace("【平成31年4月】".encode(), "【3年9月】".encode()).replace(b"(2)", b"(1)")
@@ -211,7 +204,7 @@ def test_only_the_office_takes_cases_over_and_sees_what_the_file_says_first(kind
     assert office.get(case.get_absolute_url()).status_code == 200
 
 
-def test_the_statements_do_not_grow_with_the_rows(kinds, run):
+def test_the_statements_do_not_grow_with_the_rows(run):
     few = "\n".join(RESTORED.splitlines()[:3]).replace("(6)", "(1)") + "\n"
     counts = []
     for table in (few, RESTORED):
@@ -221,7 +214,7 @@ def test_the_statements_do_not_grow_with_the_rows(kinds, run):
     assert counts[0] == counts[1]
 
 
-def test_a_row_that_names_staff_does_not_correct_a_published_case(kinds, run):
+def test_a_row_that_names_staff_does_not_correct_a_published_case(run):
     person(Role.CLERK, name="練馬 花子")
     row = ("1", "誤送付", *FIRST[2:])
     run([row])

@@ -5,8 +5,9 @@ import pytest
 from common.tables.writing import csv_bytes
 from incidents.case_book import state_of, with_parts
 from incidents.models import Incident
-from tests.incidents.tables import figures
+from tests.incidents.tables import figures, ward_kinds
 from tests.organization.factories import DepartmentFactory
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 LIST = ["発生日", "発覚日", "種別", "内容", "件数", "人数", "原因", "所管"]
@@ -19,9 +20,10 @@ ROWS = [
 FIRST = ("1", "誤送付", "【3年5月】 就学通知を別人に送付（2名分）", "確認不足", "学務課")
 
 
-@pytest.fixture
-def sections():
-    return [DepartmentFactory(name=name) for name in ("収納課", "税務課", "大泉総合福祉事務所")]
+_kinds, kinds = shared(ward_kinds)
+_sections, sections = shared(
+    lambda: [DepartmentFactory(name=name) for name in ("収納課", "税務課", "大泉総合福祉事務所")]
+)
 
 
 def table(rows, header=LIST):
@@ -33,7 +35,7 @@ def stored():
     return [(str(state["told"]), *(one.name for one in state["departments"])) for state in states]
 
 
-def test_a_list_with_columns_of_its_own_comes_in_once_and_goes_out_and_in_again(kinds, sections, run):
+def test_a_list_with_columns_of_its_own_comes_in_once_and_goes_out_and_in_again(run):
     answer, code = run(table(ROWS))
     assert (code, answer["errors"]) == (0, [])
     assert stored() == [
@@ -53,7 +55,7 @@ def test_a_list_with_columns_of_its_own_comes_in_once_and_goes_out_and_in_again(
     assert figures(run(exported)[0])["same"] == 4
 
 
-def test_what_a_list_leaves_open_is_asked_at_its_cell(kinds, sections, run):
+def test_what_a_list_leaves_open_is_asked_at_its_cell(run):
     header = ["発生日", "種別", "内容", "件数・人数", "発生元", "原因", "所管"]
     good = dict(zip(header, ("R3.5.14", "誤送付", "送付", "2名", "受託者", "確認不足", "収納課"), strict=True))
     asked = [
@@ -73,7 +75,7 @@ def test_what_a_list_leaves_open_is_asked_at_its_cell(kinds, sections, run):
     assert stored() == [("【R3.5.14】 （委託事業者）送付（2名分）", "税務課", "収納課")]
 
 
-def test_dittos_serials_and_a_row_for_each_department_are_read_in_a_list(kinds, sections, run):
+def test_dittos_serials_and_a_row_for_each_department_are_read_in_a_list(run):
     header = ["No.", "発生年月日", "類型", "概要", "対象者数", "発生原因", "担当課"]
     rows = [
         ("1", "43599", "誤送付", "通知を送付", "2", "確認不足", "収納課 収納係"),
@@ -87,7 +89,7 @@ def test_dittos_serials_and_a_row_for_each_department_are_read_in_a_list(kinds, 
     ]
 
 
-def test_an_offices_own_管理番号_overwrites_no_incident(kinds, run):
+def test_an_offices_own_管理番号_overwrites_no_incident(run):
     run([FIRST])
     row = (str(Incident.objects.get().pk), "誤送付", "【3年9月】 名簿を送付（2名分）", "確認不足", "学務課")
     file = table([row], ["管理番号", "種別", "内容", "原因", "所管"])
@@ -95,7 +97,7 @@ def test_an_offices_own_管理番号_overwrites_no_incident(kinds, run):
     assert [(one["wrong"], one["new"], one["changed"]) for one in outcomes] == [(1, 0, 0), (0, 1, 0), (0, 0, 1)]
 
 
-def test_a_row_that_shares_only_its_number_is_new_and_is_found_by_it_later(kinds, run):
+def test_a_row_that_shares_only_its_number_is_new_and_is_found_by_it_later(run):
     run([FIRST])
     other = ("1", "誤送付", "【3年11月】 入園案内を別人に送付（2名分）", "確認不足", "保育課")
     next_year = ("1", *FIRST[1:2], "【4年5月】 名簿を送付（1件）", *FIRST[3:])
@@ -109,7 +111,7 @@ def test_a_row_that_shares_only_its_number_is_new_and_is_found_by_it_later(kinds
     assert (error["column"], "を直す行か、別の事故の行か" in error["message"]) == ("番号", True)
 
 
-def test_another_width_or_line_break_changes_nothing_and_equal_rows_stay_two(kinds, sections, run):
+def test_another_width_or_line_break_changes_nothing_and_equal_rows_stay_two(run):
     row = ("", "誤送信", "【3年5月】 BCCにせず送信（2名分）", "確認不足 (2回)", "収納課\n大泉総合福祉事務所")
     assert run([row, row])[0]["new"] == 2
     respelt = (

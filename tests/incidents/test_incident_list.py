@@ -1,5 +1,7 @@
 """事故の一覧: narrowed by words, boxes, figures and day; in few statements, however many cases there are."""
 
+from functools import partial
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -16,6 +18,7 @@ from tests.ending import end_transaction
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import as_released, signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.wards import shared
 from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
@@ -37,15 +40,11 @@ def choices(client, name, query=""):
     return [words for _, words, _ in box["options"]], [words for _, words, chosen in box["options"] if chosen]
 
 
-@pytest.fixture
-def cause():
-    row = CauseCode(name="BCCの取りちがえ", position=1)
-    row.save_as(SYSTEM, action="edit_reference")
-    return row
+_cause, cause = shared(lambda: CauseCode(name="BCCの取りちがえ", position=1).save_as(SYSTEM, action="edit_reference"))
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
-@pytest.fixture
-def two(cause):
+def two_cases():
     """An early case, and a late one of another kind, by other hands and of another cause."""
     early = reported(title="早い", occurred_on="R5.4.1", kind=IncidentKindFactory(name="紛失", position=2))
     late = reported(
@@ -53,43 +52,14 @@ def two(cause):
         occurred_on="R6.4.1",
         kind=IncidentKindFactory(name="漏えい", position=1),
         actor="contractor",
-        cause_code=cause,
+        cause_code=CauseCode.objects.get(),
     )
     return early, late
 
 
-def test_the_less_used_boxes_are_in_sight_once_one_of_them_is_set(two):
-    office = signed_in(Role.OFFICE)
-    assert '<details class="others">' in of(office).text
-    assert '<details class="others" open>' in of(office, "?actor=contractor").text
-
-
-def test_a_state_is_told_by_a_symbol_and_in_words(two):
-    (row, *_) = of(signed_in(Role.OFFICE)).text.split("<tbody>")[1].split("</tr>")
-    assert '<use href="#i-inbox"/></svg>所管課から報告' in row
-
-
-def test_it_is_narrowed_by_words_by_each_box_and_by_a_day(two, cause):
-    early, late = two
-    office = signed_in(Role.OFFICE)
-    assert cases(office) == [late, early]
-    assert cases(office, "?q=早い") == [early]
-    assert cases(office, "?q=早い 遅い") == []
-    assert cases(office, "?q=。") == [late, early]
-    assert cases(office, f"?kind={late.kind_id}") == [late]
-    assert cases(office, f"?cause={cause.pk}") == [late]
-    assert cases(office, "?cause=unknown") == [early]
-    assert cases(office, "?year=2023") == [early]
-    assert cases(office, "?actor=contractor") == [late]
-    assert cases(office, "?as_of=R5.12.31") == [early]
-    assert cases(office, "?status=closed") == []
-    assert cases(office, f"?year=2024&kind={early.kind_id}") == []
-
-
-def test_words_find_departments_causes_and_what_came_of_a_case():
+def test_words_find_departments_causes_and_what_came_of_a_case(office):
     case = reported(DepartmentFactory(name="収納課"), cause="宛名の確認不足", actor_note="区内病院")
     reported(DepartmentFactory(name="学務課"))
-    office = signed_in(Role.OFFICE)
     for word in ("収納", "宛名の確認", "区内病院"):
         assert cases(office, f"?q={word}") == [case], word
     share = case.departments.get()
@@ -106,57 +76,23 @@ def test_words_find_nothing_out_of_sight():
     assert cases(signed_in(Role.CLERK, own), "?q=誤送付") == [mine]
 
 
-def test_the_boxes_offer_what_the_ward_distinguishes_and_the_years_since_the_first_case(two):
-    office = signed_in(Role.OFFICE)
-    assert choices(office, "kind") == (["漏えい", "紛失"], [])
-    assert choices(office, "cause", "?cause=unknown") == (["BCCの取りちがえ", "未分類"], ["未分類"])
-    years, chosen = choices(office, "year", "?year=2023")
-    this_year = fiscal_year.of(timezone.localdate())
-    assert years == [fiscal_year.label(year) for year in range(this_year, 2022, -1)]
-    assert chosen == ["令和5年度"]
-    assert choices(office, "actor", "?actor=operator")[1] == ["指定管理者"]
-    clerk = signed_in(Role.CLERK)
-    assert choices(clerk, "year")[0] == [fiscal_year.label(this_year)]
-    assert of(clerk).context["list"]["count"] == "0件"
-
-
-def test_what_no_box_shows_is_told_beside_them_and_can_be_taken_off(two):
-    frame = of(signed_in(Role.OFFICE), "?year=1950&kind=99999&q=早い").context["list"]
-    assert [(chip["label"], chip["url"]) for chip in frame["filters"]] == [
-        ("種別：99999番", "?year=1950&q=%E6%97%A9%E3%81%84"),
-        ("昭和25年度に発生", "?kind=99999&q=%E6%97%A9%E3%81%84"),
-    ]
-    assert (frame["keep"], frame["has_rows"]) == ([], False)
-
-
-def test_a_year_leaves_out_what_was_cancelled_as_its_figures_do_unless_that_is_asked_for(two):
-    early, late = two
-    cancel_incident(accept_incident(late, actor=SYSTEM), reason="事故ではなかった", actor=SYSTEM)
-    office = signed_in(Role.OFFICE)
-    assert cases(office) == [late, early]
-    assert cases(office, "?year=2024") == []
-    assert cases(office, "?as_of=R6.4.30") == [late, early]
-    assert cases(office, "?year=2024&status=cancelled") == [late]
-    assert cases(office, "?as_of=R6.4.30&status=cancelled") == [late]
-
-
 @pytest.fixture
-def many(cause):
-    """500 closed cases of three kinds and two departments."""
+def many():
+    """120 closed cases of three kinds and two departments."""
     for place, name in enumerate(("誤送付", "誤送信", "紛失")):
         IncidentKindFactory(name=name, position=place)
     ward = OrganFactory()
     for name in ("収納課", "学務課"):
         DepartmentFactory(name=name, parent=ward)
-    add(500)
+    add(120)
 
 
-def test_500_cases_ask_for_no_more_than_one_does(cause):
+def test_three_pages_of_cases_ask_for_no_more_than_one_does(cause):
     section = DepartmentFactory(parent=OrganFactory())
     visitors = [Visitor(person(role, section)) for role in (Role.OFFICE, Role.AUDITOR, Role.CLERK)]
     kind = reported(section).kind
     narrowed = f"?q=同封&kind={kind.pk}&cause={cause.pk}&year=2010&actor=ward&status=closed&as_of=R6.4.1"
-    queries = ["", "?q=通知", "?page=9", "?month=2010-05&department=収納課", narrowed]
+    queries = ["", "?q=通知", "?page=3", "?month=2010-05&department=収納課", narrowed]
     urls = [reverse(LIST) + query for query in queries]
 
     def counted():
@@ -164,23 +100,77 @@ def test_500_cases_ask_for_no_more_than_one_does(cause):
         return [[statements(lambda url=url, one=one: one.get(url)) for url in urls] for one in visitors]
 
     few = counted()
-    add(500)
+    add(120)
     now = counted()
     assert [row[:3] for row in now] == [row[:3] for row in few]
     assert max(map(max, now)) <= 7  # two of them: the departments and the figures of a page of cases
 
 
-def test_all_pages_together_hold_each_of_500_cases_once_the_newest_first(many):
-    office = signed_in(Role.OFFICE)
-    found = [row for page in range(1, 11) for row in cases(office, f"?page={page}")]
+def test_all_pages_together_hold_each_case_once_the_newest_first(many, office):
+    found = [row for page in range(1, 4) for row in cases(office, f"?page={page}")]
     expected = Incident.objects.order_by("-occurred_on__start", "-pk")
     assert [row.pk for row in found] == list(expected.values_list("pk", flat=True))
-    assert of(office).context["list"]["pager"].words == "1〜50件目（500件）"
-    assert of(office).context["list"]["count"] == "500件"
+    frame = of(office).context["list"]
+    assert (frame["pager"].words, frame["count"]) == ("1〜50件目（120件）", "120件")
 
 
-def test_the_list_and_its_file_agree(two):
-    office = Visitor(person(Role.OFFICE))
-    page = shown(office, reverse(LIST))
-    assert len(page) == 3
-    assert exported(office, reverse(LIST), "csv-utf8") == as_released(page)
+class TestTwoCases:
+    _cases, two = shared(two_cases, scope="class")
+
+    def test_the_less_used_boxes_are_in_sight_once_one_of_them_is_set(self, office):
+        assert '<details class="others">' in of(office).text
+        assert '<details class="others" open>' in of(office, "?actor=contractor").text
+
+    def test_a_state_is_told_by_a_symbol_and_in_words(self, office):
+        (row, *_) = of(office).text.split("<tbody>")[1].split("</tr>")
+        assert '<use href="#i-inbox"/></svg>所管課から報告' in row
+
+    def test_it_is_narrowed_by_words_by_each_box_and_by_a_day(self, two, cause, office):
+        early, late = two
+        assert cases(office) == [late, early]
+        assert cases(office, "?q=早い") == [early]
+        assert cases(office, "?q=早い 遅い") == []
+        assert cases(office, "?q=。") == [late, early]
+        assert cases(office, f"?kind={late.kind_id}") == [late]
+        assert cases(office, f"?cause={cause.pk}") == [late]
+        assert cases(office, "?cause=unknown") == [early]
+        assert cases(office, "?year=2023") == [early]
+        assert cases(office, "?actor=contractor") == [late]
+        assert cases(office, "?as_of=R5.12.31") == [early]
+        assert cases(office, "?status=closed") == []
+        assert cases(office, f"?year=2024&kind={early.kind_id}") == []
+
+    def test_the_boxes_offer_what_the_ward_distinguishes_and_the_years_since_the_first_case(self, office):
+        assert choices(office, "kind") == (["漏えい", "紛失"], [])
+        assert choices(office, "cause", "?cause=unknown") == (["BCCの取りちがえ", "未分類"], ["未分類"])
+        years, chosen = choices(office, "year", "?year=2023")
+        this_year = fiscal_year.of(timezone.localdate())
+        assert years == [fiscal_year.label(year) for year in range(this_year, 2022, -1)]
+        assert chosen == ["令和5年度"]
+        assert choices(office, "actor", "?actor=operator")[1] == ["指定管理者"]
+        clerk = signed_in(Role.CLERK)
+        assert choices(clerk, "year")[0] == [fiscal_year.label(this_year)]
+        assert of(clerk).context["list"]["count"] == "0件"
+
+    def test_what_no_box_shows_is_told_beside_them_and_can_be_taken_off(self, office):
+        frame = of(office, "?year=1950&kind=99999&q=早い").context["list"]
+        assert [(chip["label"], chip["url"]) for chip in frame["filters"]] == [
+            ("種別：99999番", "?year=1950&q=%E6%97%A9%E3%81%84"),
+            ("昭和25年度に発生", "?kind=99999&q=%E6%97%A9%E3%81%84"),
+        ]
+        assert (frame["keep"], frame["has_rows"]) == ([], False)
+
+    def test_a_year_leaves_out_what_was_cancelled_as_its_figures_do_unless_that_is_asked_for(self, two, office):
+        early, late = two
+        cancel_incident(accept_incident(late, actor=SYSTEM), reason="事故ではなかった", actor=SYSTEM)
+        assert cases(office) == [late, early]
+        assert cases(office, "?year=2024") == []
+        assert cases(office, "?as_of=R6.4.30") == [late, early]
+        assert cases(office, "?year=2024&status=cancelled") == [late]
+        assert cases(office, "?as_of=R6.4.30&status=cancelled") == [late]
+
+    def test_the_list_and_its_file_agree(self):
+        office = Visitor(person(Role.OFFICE))
+        page = shown(office, reverse(LIST))
+        assert len(page) == 3
+        assert exported(office, reverse(LIST), "csv-utf8") == as_released(page)

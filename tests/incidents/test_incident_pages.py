@@ -1,6 +1,7 @@
 """事故のページ: a department reports in minutes, the office completes and closes; others do not see it."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -19,8 +20,13 @@ from organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
+
+
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def typed(client, **given):
@@ -65,22 +71,22 @@ def test_the_page_of_a_report_sent_again_with_another_case_keeps_it_and_sends_it
     assert list(Incident.objects.order_by("pk").values_list("title", flat=True)) == ["通知の誤送付", "鍵の紛失"]
 
 
-@pytest.mark.parametrize("name", ["occurred_on", "noticed_on", "department_knew_on"])
-def test_a_day_to_come_is_refused_beside_its_box(name):
+def test_a_day_to_come_is_refused_beside_its_box():
     department = DepartmentFactory()
     clerk = signed_in(Role.CLERK, department)
     given = typed(clerk, department=department.pk)
-    for day in ("R30.1.1", format_date(timezone.localdate() + timedelta(days=1))):
-        answer = clerk.post(reverse("report_incident"), given | {name: day})
-        assert (answer.status_code, "より後です" in answer.content.decode()) == (422, True)
-    assert not Incident.objects.exists()
-    today = {name: format_date(timezone.localdate()) for name in ("occurred_on", name)}
-    assert clerk.post(reverse("report_incident"), given | today).status_code == 303
+    for name in ("occurred_on", "noticed_on", "department_knew_on"):
+        with rolled_back(name):
+            for day in ("R30.1.1", format_date(timezone.localdate() + timedelta(days=1))):
+                answer = clerk.post(reverse("report_incident"), given | {name: day})
+                assert (answer.status_code, "より後です" in answer.content.decode()) == (422, True)
+            assert not Incident.objects.exists()
+            today = {name: format_date(timezone.localdate()) for name in ("occurred_on", name)}
+            assert clerk.post(reverse("report_incident"), given | today).status_code == 303
 
 
-def test_a_report_to_the_outside_before_the_office_knew_is_refused():
+def test_a_report_to_the_outside_before_the_office_knew_is_refused(office):
     incident = reported(occurred_on="R6.5.1")
-    office = signed_in(Role.OFFICE)
     url = reverse("edit_incident", args=[incident.pk])
     wrong = boxes(office, url) | {"office_knew_on": "R6.5.10", "reported_on": "R6.5.9"}
     answer = office.post(url, wrong)
@@ -88,24 +94,24 @@ def test_a_report_to_the_outside_before_the_office_knew_is_refused():
     assert (answer.status_code, words in answer.content.decode()) == (422, True)
 
 
-@pytest.mark.parametrize(
-    ("given", "words"),
-    [
+def test_what_does_not_fit_is_told_beside_its_box_and_nothing_is_saved():
+    department = DepartmentFactory()
+    clerk = signed_in(Role.CLERK, department)
+    usual = typed(clerk, department=department.pk)
+    cases = [
         ({"noticed_on": "R6.5.9"}, "より前です"),
         ({"department_knew_on": "令和6年4月"}, "より前です"),
         ({"quantities": "36"}, "単位がありません"),
         ({"occurred_on": "令和6年2月30日"}, "2月30日"),
         ({"occurred_on": ""}, "発生日を入力してください"),
         ({"summary": "<script>alert(1)</script>"}, "HTMLのタグ"),
-    ],
-)
-def test_what_does_not_fit_is_told_beside_its_box_and_nothing_is_saved(given, words):
-    department = DepartmentFactory()
-    clerk = signed_in(Role.CLERK, department)
-    answer = clerk.post(reverse("report_incident"), typed(clerk, department=department.pk, **given))
-    assert (answer.status_code, words in answer.content.decode()) == (422, True)
-    assert "通知の誤送付" in answer.content.decode()
-    assert not Incident.objects.exists()
+    ]
+    for given, words in cases:
+        with rolled_back(given):
+            answer = clerk.post(reverse("report_incident"), usual | given)
+            assert (answer.status_code, words in answer.content.decode()) == (422, True)
+            assert "通知の誤送付" in answer.content.decode()
+            assert not Incident.objects.exists()
 
 
 def test_a_case_published_before_it_was_known_is_refused_and_a_month_is_not_before_its_days():
@@ -120,17 +126,16 @@ def test_a_case_published_before_it_was_known_is_refused_and_a_month_is_not_befo
 def test_a_department_sees_its_own_and_those_it_shares_and_no_others():
     mine, other = DepartmentFactory(name="教育施策課"), DepartmentFactory(name="教育指導課")
     incident = reported(other)
-    clerk, office = signed_in(Role.CLERK, mine), person(Role.OFFICE)
+    clerk, editor = signed_in(Role.CLERK, mine), person(Role.OFFICE)
     assert clerk.get(incident.get_absolute_url()).status_code == 404
-    edited(incident, departments="教育指導課\n教育施策課", actor=office)
+    edited(incident, departments="教育指導課\n教育施策課", actor=editor)
     assert clerk.get(incident.get_absolute_url()).status_code == 200
     assert str(incident) in clerk.get(reverse("incident_list")).content.decode()
     assert signed_in(Role.IT).get(reverse("incident_list")).status_code == 403
 
 
-def test_the_office_accepts_completes_and_closes_and_can_take_the_closing_back():
+def test_the_office_accepts_completes_and_closes_and_can_take_the_closing_back(office):
     incident = reported(figures="", occurred_on="令和3年5月", department_knew_on="R3.5.10")  # before the law asks
-    office = signed_in(Role.OFFICE)
     steps = {name: reverse(f"{name}_incident", args=[incident.pk]) for name in ("accept", "close", "reopen", "edit")}
     assert office.post(steps["accept"]).status_code == 303
     office.post(steps["close"])
@@ -145,10 +150,10 @@ def test_the_office_accepts_completes_and_closes_and_can_take_the_closing_back()
     assert Incident.objects.get().status == IncidentStatus.OPEN
 
 
-def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved():
+def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved(office):
     department = DepartmentFactory()
     incident = reported(department)
-    clerk, office = signed_in(Role.CLERK, department), signed_in(Role.OFFICE)
+    clerk = signed_in(Role.CLERK, department)
     url = reverse("edit_incident", args=[incident.pk])
     mine, hers = boxes(clerk, url), boxes(office, url)
     assert office.post(url, hers | {"cause": "確認が不十分であったため"}).status_code == 303
@@ -157,9 +162,8 @@ def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved():
     assert (refused.status_code, "確認が不十分であったため" in words, "未確認" in words) == (422, True, True)
 
 
-def test_whoever_saves_second_sees_the_departments_and_figures_of_the_first():
+def test_whoever_saves_second_sees_the_departments_and_figures_of_the_first(office):
     incident = reported(DepartmentFactory(name="国保年金課"))
-    office = signed_in(Role.OFFICE)
     url = reverse("edit_incident", args=[incident.pk])
     given = boxes(office, url)
     first = {"departments": "国保年金課\r\n福祉部管理課", "quantities": "約36名分"}
@@ -198,10 +202,10 @@ def test_cases_of_a_year_go_by_when_they_occurred():
     assert {before, after}.isdisjoint(Incident.objects.in_fiscal_year(2024))
 
 
-def test_the_office_chooses_for_which_department_it_reports_and_a_clerk_need_not():
+def test_the_office_chooses_for_which_department_it_reports_and_a_clerk_need_not(office):
     department = DepartmentFactory()
     DepartmentFactory()
-    office, clerk = signed_in(Role.OFFICE), signed_in(Role.CLERK, department)
+    clerk = signed_in(Role.CLERK, department)
     forms = [client.get(reverse("report_incident")).context["form"] for client in (office, clerk)]
     choices = [form.fields["department"].choices for form in forms]
     assert [next(iter(one))[1] for one in choices] == ["選択してください", department.full_name]
@@ -232,16 +236,19 @@ def test_a_name_that_two_departments_bear_ties_the_case_to_neither():
     assert named.departments.get(is_removed=False, name="福祉部庶務課").department == sections[1]
 
 
-@pytest.mark.parametrize("cause", ["同上", "（同 上）。", "〃", "″", "仝上", "上に同じ"])
-def test_a_cause_that_points_at_another_case_is_refused_beside_its_box(cause):
-    department = DepartmentFactory()
+def test_a_cause_that_points_at_another_case_is_refused_beside_its_box():
+    words, department = "この事故の原因を入力してください", DepartmentFactory()
     clerk = signed_in(Role.CLERK, department)
-    answer = clerk.post(reverse("report_incident"), typed(clerk, department=department.pk, cause=cause))
-    assert (answer.status_code, "この事故の原因を入力してください" in answer.content.decode()) == (422, True)
+    answer = clerk.post(reverse("report_incident"), typed(clerk, department=department.pk, cause="同上"))
+    assert (answer.status_code, words in answer.content.decode()) == (422, True)
+    for cause in ("（同 上）。", "〃", "″", "仝上", "上に同じ"):
+        with rolled_back(cause), pytest.raises(ValidationError, match=words):
+            reported(department, cause=cause)
 
 
-@pytest.mark.parametrize("month", ["0000-05", "1800-05", "1868-01", "2021-13"])
-def test_a_month_that_is_none_narrows_nothing(month):
+def test_a_month_that_is_none_narrows_nothing(office):
     incident = reported()
-    page = signed_in(Role.OFFICE).get(reverse("incident_list"), {"month": month})
-    assert (page.status_code, str(incident) in page.content.decode()) == (200, True)
+    for month in ("0000-05", "1800-05", "1868-01", "2021-13"):
+        with rolled_back(month):
+            page = office.get(reverse("incident_list"), {"month": month})
+            assert (page.status_code, str(incident) in page.content.decode()) == (200, True)

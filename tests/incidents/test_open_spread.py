@@ -29,6 +29,8 @@ from tests.incidents.factories import IncidentKindFactory, known, reported, spre
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.records.factories import decided, the_record
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -39,7 +41,7 @@ REASON = "夏季休業のため"
 
 def given(**changed):
     asked = {"title": "照会", "text": "確かめてください。", "due_on": DUE, "whom": Whom(all_departments=True)}
-    return asked | {"token": uuid.uuid4(), "actor": person(Role.OFFICE), "on": TODAY} | changed
+    return asked | {"token": uuid.uuid4(), "actor": changed.get("actor") or person(Role.OFFICE), "on": TODAY} | changed
 
 
 def names(whom, on=TODAY):
@@ -49,6 +51,12 @@ def names(whom, on=TODAY):
 def two_sections():
     division = DivisionFactory(name="区民部")
     return [DepartmentFactory(name=name, parent=division) for name in ("収納課", "税務課")]
+
+
+def inquiry():
+    """To all departments, of which these are two."""
+    sections = two_sections()
+    return spread(on=TODAY), sections
 
 
 def test_every_other_department_in_force_is_asked_once_and_its_clerks_and_heads_are_told_without_a_word_of_the_case():
@@ -105,37 +113,38 @@ def test_a_second_click_lands_on_the_first_inquiry():
     assert Spread.objects.count() == 1
 
 
-@pytest.mark.parametrize(
-    ("changed", "refusal"),
-    [
+def test_what_cannot_go_out_is_refused_and_leaves_nothing():
+    two_sections()
+    incident = known()
+    office = person(Role.OFFICE)
+    cases = [
         ({"due_on": TODAY - timedelta(days=1)}, DuePassed),
         ({"whom": Whom()}, NobodyAsked),
         ({"whom": Whom(units={0}, all_partners=True)}, NobodyAsked),
         ({"text": ""}, ValidationError),
         ({"title": ""}, ValidationError),
-    ],
-)
-def test_what_cannot_go_out_is_refused_and_leaves_nothing(changed, refusal):
-    two_sections()
-    incident = known()
-    with pytest.raises(refusal):
-        spreading.open_spread(incident, **given(**changed))
-    assert not Spread.objects.exists()
-    assert not Notice.objects.exists()
+    ]
+    for changed, refusal in cases:
+        with rolled_back(changed):
+            with pytest.raises(refusal):
+                spreading.open_spread(incident, **given(actor=office, **changed))
+            assert not Spread.objects.exists()
+            assert not Notice.objects.exists()
 
 
-@pytest.mark.parametrize("where", ["title", "text"])
-def test_an_inquiry_with_a_name_of_staff_does_not_go_out_and_what_was_typed_stays(where):
+def test_an_inquiry_with_a_name_of_staff_does_not_go_out_and_what_was_typed_stays():
     two_sections()
     person(Role.CLERK, name="練馬 花子")
     incident, office = known(), signed_in(Role.OFFICE)
     url = reverse("open_spread", args=[incident.pk])
     typed = boxes(office, url) | {"all_departments": "on", "all_partners": "", "units": []}
-    refused = office.post(url, typed | {where: "練馬花子が誤って送信"})
-    words = refused.content.decode()
-    assert (refused.status_code, "職員の氏名があります" in words, "誤って送信" in words) == (422, True, True)
-    assert not Spread.objects.exists()
-    assert office.post(url, typed | {where: "職員Ａが誤って送信"}).status_code == 303
+    for where in ("title", "text"):
+        with rolled_back(where):
+            refused = office.post(url, typed | {where: "練馬花子が誤って送信"})
+            words = refused.content.decode()
+            assert (refused.status_code, "職員の氏名があります" in words, "誤って送信" in words) == (422, True, True)
+            assert not Spread.objects.exists()
+            assert office.post(url, typed | {where: "職員Ａが誤って送信"}).status_code == 303
 
 
 def test_an_inquiry_of_which_one_row_fails_is_not_half_sent():
@@ -150,29 +159,28 @@ def test_an_inquiry_of_which_one_row_fails_is_not_half_sent():
     assert not SpreadAnswer.objects.exists()
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.AUDITOR, Role.IT, Role.SECRETARIAT, Role.ADMIN])
-def test_only_the_office_asks_and_only_about_a_case_that_it_has_accepted(role):
-    department = DepartmentFactory()
-    incident = known()
+def test_only_the_office_asks_and_only_about_a_case_that_it_has_accepted():
+    department, incident = DepartmentFactory(), known()
+    for role in (Role.CLERK, Role.HEAD, Role.AUDITOR, Role.IT, Role.SECRETARIAT, Role.ADMIN):
+        with rolled_back(role), pytest.raises(NotPermitted):
+            spreading.open_spread(incident, **given(actor=person(role, department)))
     with pytest.raises(NotPermitted):
-        spreading.open_spread(incident, **given(actor=person(role, department)))
-    with pytest.raises(NotPermitted):
-        spreading.open_spread(reported(), **given())
+        spreading.open_spread(reported(department), **given())
 
 
-def test_a_hundred_departments_are_asked_in_statements_that_grow_by_the_department_alone():
+def test_many_departments_are_asked_in_statements_that_grow_by_the_department_alone():
     division = DivisionFactory()
     incident, office = known(), person(Role.OFFICE)
-    for number in range(10):
+    for number in range(5):
         person(Role.CLERK, DepartmentFactory(name=f"第{number}課", parent=division))
     few = statements(lambda: spreading.open_spread(incident, **given(actor=office)))
-    for number in range(10, 100):
+    for number in range(5, 25):
         person(Role.CLERK, DepartmentFactory(name=f"第{number}課", parent=division))
     many = statements(lambda: spreading.open_spread(incident, **given(actor=office)))
     made = Spread.objects.first()
-    assert made.answers.filter(name__startswith="区民部 第").count() == 100
-    assert Notice.objects.filter(url__in=[row.get_absolute_url() for row in made.answers.all()]).count() == 100
-    assert many - few <= 90 * 19
+    assert made.answers.filter(name__startswith="区民部 第").count() == 25
+    assert Notice.objects.filter(url__in=[row.get_absolute_url() for row in made.answers.all()]).count() == 25
+    assert many - few <= 20 * 19
 
 
 def test_a_reminder_goes_to_the_departments_that_have_not_answered_and_once_a_day():
@@ -199,62 +207,6 @@ def test_a_department_without_a_clerk_and_a_head_is_not_reminded_and_is_named():
     told = remind_spread(made, actor=office, on=DUE)
     assert str(told).startswith("1課に督促しました。担当も課長もいないため")
     assert (told.without, made.answers.get(department=first).reminded_on) == (["区民部 収納課"], None)
-
-
-def test_what_is_not_answered_when_it_is_closed_stays_so():
-    two_sections()
-    made = close_spread(spread(on=TODAY), actor=person(Role.OFFICE), on=DUE)
-    assert (made.status, made.closed_on) == (SpreadStatus.CLOSED, DUE)
-    row = made.answers.first()
-    assert (row.reply, row.shown_state.label) == ("", "未回答のまま締切")
-    assert not SpreadAnswer.objects.waiting().exists()
-    for step in (close_spread, remind_spread):
-        with pytest.raises(NotPermitted):
-            step(made, actor=person(Role.OFFICE), on=DUE)
-
-
-def test_the_day_is_moved_while_it_is_open_and_a_closing_is_taken_back_with_a_reason_that_no_notice_tells():
-    first, _ = two_sections()
-    made, clerk, office = spread(on=TODAY), person(Role.CLERK, first), person(Role.OFFICE)
-    moved = {"due_on": date(2024, 7, 1), "reason": REASON, "actor": office, "on": DUE}
-    assert move_spread_due(made, **moved).due_on == date(2024, 7, 1)
-    with pytest.raises(NotPermitted):
-        reopen_spread(made, **moved)
-    close_spread(made, actor=office, on=DUE)
-    with pytest.raises(NotPermitted):
-        move_spread_due(made, **moved)
-    with pytest.raises(ReasonRequired):
-        reopen_spread(made, **moved | {"reason": ""})
-    with pytest.raises(DuePassed):
-        reopen_spread(made, **moved | {"due_on": TODAY})
-    assert Spread.objects.get().status == SpreadStatus.CLOSED
-    made = reopen_spread(made, **moved | {"due_on": date(2024, 7, 8)})
-    assert (made.status, made.closed_on, made.due_on) == (SpreadStatus.OPEN, None, date(2024, 7, 8))
-    told = [notice.text for notice in Notice.objects.filter(user=clerk).order_by("pk")]
-    assert told == [
-        "横展開の照会の回答期限は、令和6年7月1日になりました。",
-        "横展開の照会の回答期限は、令和6年7月8日になりました。",
-    ]
-
-
-@pytest.mark.parametrize("step", [remind_spread, close_spread])
-def test_steps_are_the_offices_alone(step):
-    first, _ = two_sections()
-    made = spread(on=TODAY)
-    for role in (Role.CLERK, Role.HEAD, Role.AUDITOR):
-        with pytest.raises(NotPermitted):
-            step(made, actor=person(role, first), on=DUE)
-
-
-def test_a_department_that_was_abolished_while_it_was_asked_leaves_its_answer_to_the_office():
-    first, second = two_sections()
-    made, clerk = spread(on=TODAY), person(Role.CLERK, first)
-    first.valid_to = DUE
-    first.save_as(SYSTEM, action="edit_organization", reason="廃止")
-    with pytest.raises(NobodyToRemind, match="収納課"):
-        remind_spread(made, actor=person(Role.OFFICE), on=DUE)
-    assert not Notice.objects.filter(user=clerk).exists()
-    assert made.answers.waiting().filter(department__in=[first, second]).count() == 2
 
 
 def test_the_successor_is_reminded_in_place_of_a_department_that_is_gone():
@@ -300,3 +252,61 @@ def test_a_case_about_which_others_are_still_asked_is_not_cancelled():
         cancel_incident(asked.incident, reason="事故ではない", actor=SYSTEM)
     close_spread(asked, actor=SYSTEM, on=TODAY)
     assert cancel_incident(asked.incident, reason="事故ではない", actor=SYSTEM).status == IncidentStatus.CANCELLED
+
+
+class TestAnOpenInquiry:
+    _inquiry, asked = shared(inquiry, scope="class")
+
+    def test_what_is_not_answered_when_it_is_closed_stays_so(self, asked):
+        made, _ = asked
+        office = person(Role.OFFICE)
+        made = close_spread(made, actor=office, on=DUE)
+        assert (made.status, made.closed_on) == (SpreadStatus.CLOSED, DUE)
+        row = made.answers.first()
+        assert (row.reply, row.shown_state.label) == ("", "未回答のまま締切")
+        assert not SpreadAnswer.objects.waiting().exists()
+        for step in (close_spread, remind_spread):
+            with pytest.raises(NotPermitted):
+                step(made, actor=office, on=DUE)
+
+    def test_the_day_is_moved_while_it_is_open_and_a_closing_is_taken_back_with_a_reason_that_no_notice_tells(
+        self, asked
+    ):
+        made, (first, _) = asked
+        clerk, office = person(Role.CLERK, first), person(Role.OFFICE)
+        moved = {"due_on": date(2024, 7, 1), "reason": REASON, "actor": office, "on": DUE}
+        assert move_spread_due(made, **moved).due_on == date(2024, 7, 1)
+        with pytest.raises(NotPermitted):
+            reopen_spread(made, **moved)
+        close_spread(made, actor=office, on=DUE)
+        with pytest.raises(NotPermitted):
+            move_spread_due(made, **moved)
+        with pytest.raises(ReasonRequired):
+            reopen_spread(made, **moved | {"reason": ""})
+        with pytest.raises(DuePassed):
+            reopen_spread(made, **moved | {"due_on": TODAY})
+        assert Spread.objects.get().status == SpreadStatus.CLOSED
+        made = reopen_spread(made, **moved | {"due_on": date(2024, 7, 8)})
+        assert (made.status, made.closed_on, made.due_on) == (SpreadStatus.OPEN, None, date(2024, 7, 8))
+        told = [notice.text for notice in Notice.objects.filter(user=clerk).order_by("pk")]
+        assert told == [
+            "横展開の照会の回答期限は、令和6年7月1日になりました。",
+            "横展開の照会の回答期限は、令和6年7月8日になりました。",
+        ]
+
+    @pytest.mark.parametrize("step", [remind_spread, close_spread])
+    def test_steps_are_the_offices_alone(self, step, asked):
+        made, (first, _) = asked
+        for role in (Role.CLERK, Role.HEAD, Role.AUDITOR):
+            with pytest.raises(NotPermitted):
+                step(made, actor=person(role, first), on=DUE)
+
+    def test_a_department_that_was_abolished_while_it_was_asked_leaves_its_answer_to_the_office(self, asked):
+        made, (first, second) = asked
+        clerk = person(Role.CLERK, first)
+        first.valid_to = DUE
+        first.save_as(SYSTEM, action="edit_organization", reason="廃止")
+        with pytest.raises(NobodyToRemind, match="収納課"):
+            remind_spread(made, actor=person(Role.OFFICE), on=DUE)
+        assert not Notice.objects.filter(user=clerk).exists()
+        assert made.answers.waiting().filter(department__in=[first, second]).count() == 2

@@ -1,6 +1,7 @@
 """速報, 確報 and 本人通知 are complete papers: letterhead, the Commission's details, preview and copy page."""
 
 from datetime import date
+from functools import partial
 from io import BytesIO
 
 import docx
@@ -32,13 +33,13 @@ from tests.incidents.test_statements import (
     edited,
     event,
     issued,
-    office,
     page,
     texts,
 )
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.printing.papers import fold, pages_of
 from tests.seeds import seed_layouts
+from tests.wards import shared
 from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
@@ -46,13 +47,13 @@ pytestmark = pytest.mark.django_db
 PROMPT, FINAL, NOTICE = StatementKind.PROMPT, StatementKind.FINAL, StatementKind.NOTICE
 
 
-@pytest.fixture(autouse=True)
-def city():
+def _case_of_a_city():
     seed_layouts(SYSTEM)
     name_ward("札幌市", actor=SYSTEM)
     ward = Ward.objects.get()
     ward.address, ward.telephone = "見本町1-1", "000-000-0000"
     ward.save_as(SYSTEM, action="load_demo")
+    return of_the_board()
 
 
 def of_the_board():
@@ -62,6 +63,18 @@ def of_the_board():
             SYSTEM, action="load_demo"
         )
     return case(DepartmentFactory(name="学務課", parent=board), channel="mail_to")
+
+
+_case, incident = shared(_case_of_a_city)
+_office, office = shared(partial(pages.signed_in, Role.OFFICE))
+
+
+@pytest.fixture(autouse=True)
+def _words_of_the_city(db):
+    """Each test begins with the usual words, and modules that build their rows after it expect them too."""
+    municipality.current()
+    yield
+    municipality.remember(municipality.Municipality())
 
 
 def printed(statement):
@@ -75,8 +88,7 @@ def assert_in_order(text, *parts):
         at = text.index(fold(part), at) + len(fold(part))
 
 
-def test_a_report_names_who_reports_and_what_the_commissions_form_asks():
-    incident = of_the_board()
+def test_a_report_names_who_reports_and_what_the_commissions_form_asks(incident):
     event(incident, "令和6年5月10日", "全校に注意喚起", strand="response")
     event(incident, "令和6年5月9日", "メールを送信")
     said = printed(edited(drafted(incident, PROMPT, "act")))
@@ -89,8 +101,8 @@ def test_a_report_names_who_reports_and_what_the_commissions_form_asks():
     assert "仮" not in said
 
 
-def test_a_notice_cites_the_laws_that_ask_for_it_and_none_where_none_does():
-    said = printed(edited(drafted(of_the_board(), NOTICE)))
+def test_a_notice_cites_the_laws_that_ask_for_it_and_none_where_none_does(incident):
+    said = printed(edited(drafted(incident, NOTICE)))
     assert_in_order(
         said, "6練総情第12号", "皆様", "教育長", "お詫び申し上げます", "第68条第2項に基づく", "記", "1概要",
         "発生日：令和6年5月9日", "以上", f"札幌市{municipality.current().office}", "000-000-0000",
@@ -99,8 +111,7 @@ def test_a_notice_cites_the_laws_that_ask_for_it_and_none_where_none_does():
     assert "基づく" not in printed(drafted(answered(known(), KNOWN), NOTICE))
 
 
-def test_the_next_report_names_the_earlier_one_and_keeps_what_was_typed_there():
-    incident = of_the_board()
+def test_the_next_report_names_the_earlier_one_and_keeps_what_was_typed_there(incident):
     assert texts(drafted(incident, FINAL, "act"))["report_type"] == "新規・確報（速報を兼ねる）"
     for name in ("見本 前任", "見本 担当者"):  # those who sign and answer are users, and may be named
         person(Role.OFFICE, name=name)
@@ -141,62 +152,61 @@ def test_the_contact_of_a_report_never_stands_on_a_page_alone():
     assert_in_order(last, "九その他", "問合せ先", "6練総情第12号")
 
 
-def test_the_short_form_changes_the_contact_with_or_without_blanks_in_it():
-    incident, client, ours = of_the_board(), office(), "札幌市　学務課\n電話　内線200"
+def test_the_short_form_changes_the_contact_with_or_without_blanks_in_it(office, incident):
+    ours = "札幌市　学務課\n電話　内線200"
     notice, report = drafted(incident, NOTICE), drafted(incident, PROMPT, "act")
     assert "学務課" not in texts(notice)["contact"]
     blanks = {"blank_contact_3": "見本", "blank_contact_4": "なし"}
     for row, typed in ((notice, {"text_contact": ours}), (report, {"contact_lines": ours, **blanks})):
         url = page("complete_statement", row)
-        shown = pages.boxes(client, url)
+        shown = pages.boxes(office, url)
         assert typed.keys() <= shown.keys()
-        assert client.post(url, shown | typed).status_code == 303
+        assert office.post(url, shown | typed).status_code == 303
     assert (texts(notice)["contact"], texts(report)["contact"]) == (ours, f"{ours}\n担当者　見本\nメール　なし")
 
 
-def test_the_issuer_follows_the_day_to_the_next_head():
-    row = drafted(of_the_board(), NOTICE)
+def test_the_issuer_follows_the_day_to_the_next_head(incident):
+    row = drafted(incident, NOTICE)
     given = {"title": row.title, "issuer": row.issuer, "words": {}, "lock": row.lock, "actor": SYSTEM}
     assert services.edit_statement(row, paper_day=date(2024, 5, 15), **given).issuer.endswith("見本 後任")
 
 
-def test_issuing_shows_the_finished_page_and_is_refused_with_links_while_a_part_is_missing():
-    statement, client = complete(drafted(kind=FINAL, law="act")), office()
+def test_issuing_shows_the_finished_page_and_is_refused_with_links_while_a_part_is_missing(office, incident):
+    statement = complete(drafted(incident, kind=FINAL, law="act"))
     edit, issue = page("edit_statement", statement), page("issue_statement", statement)
-    whole = boxes(client, statement)
-    assert client.post(edit, whole | {"number": "", "text_finder": "調査中"}).status_code == 303
-    refused = client.post(issue, {"issued_on": "R6.5.10", "lock": statement.lock + 1})
+    whole = boxes(office, statement)
+    assert office.post(edit, whole | {"number": "", "text_finder": "調査中"}).status_code == 303
+    refused = office.post(issue, {"issued_on": "R6.5.10", "lock": statement.lock + 1})
     said = refused.content.decode()
     assert (refused.status_code, f'{edit}#id_number"' in said, f'{edit}#id_text_finder"' in said) == (422, True, True)
-    assert client.post(edit, whole | {"number": " ", "lock": statement.lock + 1}).status_code == 303
+    assert office.post(edit, whole | {"number": " ", "lock": statement.lock + 1}).status_code == 303
     with pytest.raises(checks.PartsMissing, match="文書番号"):
         issued(statement)
-    assert client.post(edit, whole | {"seal": "公印", "lock": statement.lock}).status_code == 303
-    said = client.get(issue).content.decode()
+    assert office.post(edit, whole | {"seal": "公印", "lock": statement.lock}).status_code == 303
+    said = office.get(issue).content.decode()
     assert ("6練総情第12号" in said, "letterhead-seal" in said) == (True, True)
     assert ("statement-mark" in said, "#id_" in said) == (False, False)
 
 
-def test_an_edit_that_sends_the_released_fields_alone_leaves_the_new_ones():
-    statement, client = complete(drafted(kind=PROMPT, law="act")), office()
+def test_an_edit_that_sends_the_released_fields_alone_leaves_the_new_ones(office, incident):
+    statement = complete(drafted(incident, kind=PROMPT, law="act"))
     new = ("number", "seal", "text_reporter", "heading_reporter")
-    old = {name: value for name, value in boxes(client, statement).items() if name not in new}
-    assert client.post(page("edit_statement", statement), old).status_code == 303
+    old = {name: value for name, value in boxes(office, statement).items() if name not in new}
+    assert office.post(page("edit_statement", statement), old).status_code == 303
     statement.refresh_from_db()
     assert (statement.number, "札幌市" in texts(statement)["reporter"]) == ("6練総情第12号", True)
 
 
-def test_a_draft_of_the_earlier_layout_gains_the_new_sections_when_it_is_edited():
+def test_a_draft_of_the_earlier_layout_gains_the_new_sections_when_it_is_edited(office, incident):
     old, new = SheetLayout.objects.filter(code=PROMPT)
     wording, new.wording = new.wording, old.wording
     new.save_as(SYSTEM, action="load_demo")
-    statement = complete(drafted(kind=PROMPT, law="act"))
+    statement = complete(drafted(incident, kind=PROMPT, law="act"))
     new.wording = wording
     new.save_as(SYSTEM, action="load_demo")
     with pytest.raises(checks.PartsMissing, match="報告種別"):
         issued(statement)
-    client = office()
-    assert client.post(page("edit_statement", statement), boxes(client, statement)).status_code == 303
+    assert office.post(page("edit_statement", statement), boxes(office, statement)).status_code == 303
     assert list(texts(statement)) == [spec["key"] for spec in wording["sections"]]
 
 
@@ -206,16 +216,16 @@ def test_a_paper_dated_before_the_act_keeps_its_wording():
     assert (fold("（様式は仮）") in said, "報告種別" in said, "公印" in said) == (True, False, False)
 
 
-def test_each_item_of_a_report_is_offered_for_copying():
-    incident, client = case(summary="<b>誤送付</b>"), office()
-    said = client.get(page("copy_statement", drafted(incident, PROMPT, "act"))).content.decode()
+def test_each_item_of_a_report_is_offered_for_copying(office):
+    incident = case(summary="<b>誤送付</b>")
+    said = office.get(page("copy_statement", drafted(incident, PROMPT, "act"))).content.decode()
     assert said.count("data-copy=") == 19
     assert "readonly>&lt;b&gt;誤送付&lt;/b&gt;</textarea>" in said
-    assert client.get(page("copy_statement", drafted(incident))).status_code == 404
+    assert office.get(page("copy_statement", drafted(incident))).status_code == 404
 
 
-def test_a_notice_comes_as_a_word_file_by_its_organ():
-    response = office().get(page("export_statement", edited(drafted(of_the_board(), NOTICE))))
+def test_a_notice_comes_as_a_word_file_by_its_organ(office, incident):
+    response = office.get(page("export_statement", edited(drafted(incident, NOTICE))))
     document = docx.Document(BytesIO(response.content))
     assert document.core_properties.author == "札幌市教育委員会"
     assert_in_order(fold("".join(one.text for one in document.paragraphs)), "6練総情第12号", "記", "1概要")

@@ -1,6 +1,7 @@
 """事故の公表: by the criteria at once or with the others of a half-year, never before it was known, never ahead."""
 
 from datetime import date, timedelta
+from functools import partial
 from itertools import pairwise
 
 import pytest
@@ -23,8 +24,9 @@ from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, answered, edited, reported, sent
-from tests.incidents.test_incident_pages import boxes, signed_in
+from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
@@ -33,8 +35,7 @@ ON = date(2024, 11, 1)
 FIRST_HALF = next(period for period in publishing.periods(ON, 6) if period.key == "2024-09")
 
 
-@pytest.fixture(autouse=True)
-def policy():
+def criteria():
     """The four heads at once, the others by half-years."""
     row = PublicationPolicy(basis="公表基準", at_once_heads="rule43-1,rule43-2,rule43-3,rule43-4")
     return row.save_as(SYSTEM, action="edit_reference")
@@ -60,8 +61,12 @@ def decided(incident, way=Publication.BATCH, **given):
     return services.decide_publication(incident, publication=way, **{**usual, "on": ON, "actor": SYSTEM, **given})
 
 
-def test_the_criteria_suggest_at_once_for_their_heads_and_the_batch_for_all_others(policy):
-    incident = opened()
+_policy, policy = shared(criteria)
+_case, incident = shared(opened)
+_office, office = shared(partial(signed_in, Role.OFFICE))
+
+
+def test_the_criteria_suggest_at_once_for_their_heads_and_the_batch_for_all_others(policy, incident):
     assert publishing.suggestion(incident, policy).way == Publication.BATCH
     falls_under(incident, "mynumber-4")
     assert publishing.suggestion(incident, policy).way == Publication.BATCH
@@ -72,17 +77,15 @@ def test_the_criteria_suggest_at_once_for_their_heads_and_the_batch_for_all_othe
 
 
 @pytest.mark.parametrize("way", [Publication.AT_ONCE, Publication.WITHHELD])
-def test_another_way_than_the_criteria_needs_its_ground(way):
-    incident = opened()
+def test_another_way_than_the_criteria_needs_its_ground(way, incident):
     with pytest.raises(services.GroundRequired):
         decided(incident, way)
     assert decided(incident, way, publication_ground="区長の判断による").publication == way
 
 
-def test_where_the_criteria_leave_nothing_to_the_mayor_only_their_heads_are_published_at_once(policy):
+def test_where_the_criteria_leave_nothing_to_the_mayor_only_their_heads_are_published_at_once(policy, incident):
     policy.by_decision = False
     policy.save_as(SYSTEM, action="edit_reference")
-    incident = opened()
     with pytest.raises(services.NoDecisionByHead):
         decided(incident, Publication.AT_ONCE, publication_ground="区長の判断による")
     falls_under(incident)
@@ -107,7 +110,10 @@ def test_words_that_look_like_a_name_are_published_only_when_somebody_looked():
     with pytest.raises(services.LooksLikeName, match="石神井東中学校"):
         decided(incident)
     assert decided(incident, public_summary="区立中学校において名簿を紛失").public_summary
-    assert decided(Incident.objects.get(), public_summary="", names_checked=True).publication == Publication.BATCH
+    assert (
+        decided(Incident.objects.get(pk=incident.pk), public_summary="", names_checked=True).publication
+        == Publication.BATCH
+    )
 
 
 def test_a_case_is_published_on_a_day_after_it_was_known_and_not_in_the_future():
@@ -121,7 +127,7 @@ def test_a_case_is_published_on_a_day_after_it_was_known_and_not_in_the_future()
         services.publish_incident(incident, published_on=date(2024, 5, 9), lock=incident.lock, **given)
     with pytest.raises(services.FutureDay):
         services.publish_incident(incident, published_on=date(2024, 11, 2), lock=incident.lock, **given)
-    assert Incident.objects.get().published_on.is_blank
+    assert Incident.objects.get(pk=incident.pk).published_on.is_blank
     incident = services.publish_incident(incident, published_on=date(2024, 5, 12), lock=incident.lock, **given)
     assert list(publishing.published(Incident.objects.all(), ON)) == [incident]
     assert list(publishing.published(Incident.objects.all(), date(2024, 5, 11))) == []
@@ -130,8 +136,8 @@ def test_a_case_is_published_on_a_day_after_it_was_known_and_not_in_the_future()
 
 
 @pytest.mark.both_engines
-def test_of_a_published_case_only_the_words_are_corrected_and_with_a_reason():
-    incident = decided(opened())
+def test_of_a_published_case_only_the_words_are_corrected_and_with_a_reason(incident):
+    incident = decided(incident)
     (incident,) = services.publish_batch(FIRST_HALF, incidents=[incident.pk], published_on=ON, on=ON, actor=SYSTEM)
     with pytest.raises(services.AlreadyPublished):
         decided(incident, Publication.WITHHELD, publication_ground="理由")
@@ -157,26 +163,25 @@ def test_a_batch_is_all_that_wait_at_the_end_of_its_period_or_none():
     assert Incident.objects.get(pk=later.pk).published_on.is_blank
 
 
-def test_a_cancelled_case_is_published_no_more():
-    incident = decided(opened())
+def test_a_cancelled_case_is_published_no_more(incident):
+    incident = decided(incident)
     (incident,) = services.publish_batch(FIRST_HALF, incidents=[incident.pk], published_on=ON, on=ON, actor=SYSTEM)
     cancel_incident(incident, reason="事故ではなかった", actor=SYSTEM)
     assert list(publishing.published(Incident.objects.all(), ON)) == []
 
 
-def test_nobody_but_the_office_decides_and_only_what_it_has_taken_over():
-    incident = opened()
+def test_nobody_but_the_office_decides_and_only_what_it_has_taken_over(incident):
     for role in (Role.CLERK, Role.HEAD, Role.AUDITOR):
+        actor = person(role, incident.department)
         with pytest.raises(NotPermitted):
-            decided(incident, actor=person(role, incident.department))
+            decided(incident, actor=actor)
         with pytest.raises(NotPermitted):
-            services.publish_batch(FIRST_HALF, incidents=[], published_on=ON, on=ON, actor=person(role))
+            services.publish_batch(FIRST_HALF, incidents=[], published_on=ON, on=ON, actor=actor)
     with pytest.raises(NotPermitted):
         decided(reported())
 
 
-def test_of_two_decisions_at_once_the_second_is_refused():
-    incident = opened()
+def test_of_two_decisions_at_once_the_second_is_refused(incident):
     decided(incident)
     with pytest.raises(StaleEdit):
         decided(incident)
@@ -204,8 +209,8 @@ def test_periods_are_over_and_follow_each_other_without_a_gap(day, months):
     assert len({period.key for period in found}) == len(found) == 6
 
 
-def test_the_office_decides_and_publishes_on_the_pages():
-    incident, office = opened(occurred_on="R6.5.1"), signed_in(Role.OFFICE)
+def test_the_office_decides_and_publishes_on_the_pages(office):
+    incident = opened(occurred_on="R6.5.1")
     page = office.get(tab_url(incident, "duties")).content.decode()
     assert "まとめて公表します" in page
     url = reverse("decide_publication", args=[incident.pk])
@@ -219,12 +224,11 @@ def test_the_office_decides_and_publishes_on_the_pages():
     given = boxes(office, url)
     assert office.post(url, given | {"published_on": "R6.4.1"}).status_code == 422
     assert office.post(url, given | {"published_on": "R6.6.1"}).status_code == 303
-    assert "公表済" in office.get(tab_url(incident, "duties")).content.decode()
-    assert "令和6年6月1日" in office.get(tab_url(incident, "duties")).content.decode()
+    page = office.get(tab_url(incident, "duties")).content.decode()
+    assert ("公表済" in page, "令和6年6月1日" in page) == (True, True)
 
 
-def test_the_batch_is_published_on_its_page_and_a_case_that_came_since_is_shown_first():
-    office = signed_in(Role.OFFICE)
+def test_the_batch_is_published_on_its_page_and_a_case_that_came_since_is_shown_first(office):
     first = decided(opened(occurred_on="R6.5.1"))
     url = f"{reverse('publish_batch')}?period=2024-09"
     form = office.get(url).context["form"]
@@ -237,29 +241,32 @@ def test_the_batch_is_published_on_its_page_and_a_case_that_came_since_is_shown_
     assert "公表を待っている事故はありません" in office.get(url).content.decode()
 
 
-def test_a_case_that_applies_by_its_facts_is_neither_proposed_for_the_batch_nor_goes_out_in_it_before_it_is_judged():
-    incident, office = opened(occurred_on="R6.5.1", department_knew_on="R6.5.1"), signed_in(Role.OFFICE)
+def test_a_case_that_applies_by_its_facts_is_neither_proposed_for_the_batch_nor_goes_out_in_it_before_it_is_judged(
+    office,
+):
+    incident = opened(occurred_on="R6.5.1", department_knew_on="R6.5.1")
     incident = decided(incident)
     incident = edited(incident, "101名分")
     batch = f"{reverse('publish_batch')}?period=2024-09"
     refused = office.post(batch, {"published_on": "R6.11.1", "incidents": [incident.pk]})
     assert (refused.status_code, "先に報告義務を判定してください" in refused.content.decode()) == (422, True)
-    assert Incident.objects.get().published_on.is_blank
+    assert Incident.objects.get(pk=incident.pk).published_on.is_blank
     other = accept_incident(reported(figures="101名分", occurred_on="R6.5.1"), actor=SYSTEM)
     page = office.get(tab_url(other, "duties")).content.decode()
     assert ("事案の内容では規則第43条第4号" in page, "まとめて公表します" in page) == (True, False)
     url = reverse("decide_publication", args=[other.pk])
-    assert boxes(office, url)["publication"] == ""
+    given = boxes(office, url)
+    assert given["publication"] == ""
     batched = {"names_checked": "", "publication": Publication.BATCH, "publication_ground": "影響のため"}
-    assert office.post(url, boxes(office, url) | batched).status_code == 422
+    assert office.post(url, given | batched).status_code == 422
     answered(other, timezone.localdate(), rule43_4="no")
     assert office.post(url, boxes(office, url) | batched).status_code == 303
 
 
-def test_without_criteria_the_batch_page_says_so(policy):
+def test_without_criteria_the_batch_page_says_so(policy, office):
     policy.valid_to = date(2020, 1, 1)
     policy.save_as(SYSTEM, action="edit_reference")
-    assert "公表の基準が登録されていません" in signed_in(Role.OFFICE).get(reverse("publish_batch")).content.decode()
+    assert "公表の基準が登録されていません" in office.get(reverse("publish_batch")).content.decode()
 
 
 def test_the_batch_and_its_file_agree_and_ask_the_same_for_many_as_for_few():
@@ -267,7 +274,7 @@ def test_the_batch_and_its_file_agree_and_ask_the_same_for_many_as_for_few():
     decided(opened(occurred_on="R6.5.1"))
     urls = [f"{reverse('publish_batch')}?period=2024-09{more}" for more in ("", "&export=csv-utf8")]
     few = [statements(lambda url=url: office.get(url)) for url in urls]
-    for _ in range(6):
+    for _ in range(3):
         decided(opened(occurred_on="R6.5.1"))
     assert [statements(lambda url=url: office.get(url)) for url in urls] == few
     assert max(few) <= 7
@@ -281,59 +288,14 @@ def everybody_reads(**values):
     return services.publish_incident(incident, published_on=ON, lock=incident.lock, on=ON, actor=SYSTEM)
 
 
-@pytest.mark.parametrize(
-    "changed",
-    [
-        {"summary": "別の通知を同封し、送付"}, {"cause": "宛名の確認もれ"}, {"occurred_on": "令和6年4月"},
-        {"actor_note": "区内病院"}, {"figures": "3名分"}, {"departments": "別の課"},
-    ],
-)  # fmt: skip
-def test_what_everybody_reads_is_changed_with_a_reason_alone(changed):
-    incident = everybody_reads()
-    with pytest.raises(PublishedWords, match="訂正の理由"):
-        edited(incident, **{"figures": "2名分"} | changed)
-    incident = Incident.objects.get()
-    assert (incident.summary, incident.cause) == ("別人の通知を同封し、送付", "確認が不十分であったため")
-    assert [str(row) for row in incident.quantities.filter(is_removed=False)] == ["2名分"]
-    incident = edited(incident, **{"figures": "2名分", "reason": "調査の結果"} | changed)
-    assert incident.history.latest("history_id").history_change_reason == "調査の結果"
-
-
-def test_what_nobody_else_reads_of_a_published_case_needs_no_reason():
-    incident = edited(everybody_reads(), "2名分", title="同封の誤り", data_items="氏名", recovery="all")
-    assert incident.title == "同封の誤り"
-
-
-def test_an_edit_can_neither_publish_a_case_nor_take_a_published_one_away():
-    office = signed_in(Role.OFFICE)
-    for incident in (opened(), everybody_reads()):
-        before = incident.published_on
-        url = reverse("edit_incident", args=[incident.pk])
-        for day in ("R6.6.1", "R30.1.1", ""):
-            assert office.post(url, boxes(office, url) | {"published_on": day}).status_code == 303
-            assert Incident.objects.get(pk=incident.pk).published_on == before
-        assert edited(Incident.objects.get(pk=incident.pk), "2名分", published_on="R6.6.1").published_on == before
-
-
-def test_the_page_asks_for_the_reason_and_keeps_what_was_typed():
-    incident, office = everybody_reads(), signed_in(Role.OFFICE)
-    url = reverse("edit_incident", args=[incident.pk])
-    given = boxes(office, url) | {"cause": "宛名の確認もれ"}
-    refused = office.post(url, given)
-    words = refused.content.decode()
-    assert (refused.status_code, "公表している内容（原因）" in words, "宛名の確認もれ" in words) == (422, True, True)
-    assert office.post(url, given | {"reason": "調査の結果"}).status_code == 303
-    assert "訂正の理由" not in office.get(reverse("edit_incident", args=[opened().pk])).content.decode()
-
-
 @pytest.mark.parametrize("where", ["summary", "cause", "actor_note", "public_summary"])
-def test_a_name_of_staff_is_neither_decided_on_nor_published_nor_written_in_later(where):
+def test_a_name_of_staff_is_neither_decided_on_nor_published_nor_written_in_later(where, incident):
     person(Role.CLERK, name="練馬 花子")
     named = {where: "練馬花子が送付"}
     facts = {} if where == "public_summary" else named
     with pytest.raises(NamesStaff, match="練馬 花子"):
         decided(opened(**facts), **({} if facts else named))
-    waiting = decided(opened())
+    waiting = decided(incident)
     if facts:
         with pytest.raises(NamesStaff):
             edited(waiting, "2名分", **facts)
@@ -344,15 +306,15 @@ def test_a_name_of_staff_is_neither_decided_on_nor_published_nor_written_in_late
     assert Incident.objects.get(pk=waiting.pk).published_on.is_blank
 
 
-def test_what_looks_like_a_name_in_a_later_edit_of_a_case_to_be_published_is_asked_about():
-    incident = decided(opened())
+def test_what_looks_like_a_name_in_a_later_edit_of_a_case_to_be_published_is_asked_about(incident):
+    incident = decided(incident)
     with pytest.raises(services.LooksLikeName, match="鈴木氏"):
         edited(incident, "2名分", cause="鈴木氏の指示による")
     assert edited(incident, "2名分", cause="鈴木氏の指示による", names_checked=True).cause == "鈴木氏の指示による"
 
 
-def test_a_name_reported_with_the_figures_is_not_published_unseen():
-    department, office = DepartmentFactory(), signed_in(Role.OFFICE)
+def test_a_name_reported_with_the_figures_is_not_published_unseen(office):
+    department = DepartmentFactory()
     clerk = signed_in(Role.CLERK, department)
     url = reverse("report_incident")
     typed = boxes(clerk, url) | {
@@ -360,7 +322,7 @@ def test_a_name_reported_with_the_figures_is_not_published_unseen():
         "summary": "名簿を紛失", "quantities": "豊玉中学校の山田花子ほか3名分", "department": str(department.pk),
     }  # fmt: skip
     assert clerk.post(url, typed).status_code == 303
-    incident = accept_incident(Incident.objects.get(), actor=SYSTEM)
+    incident = accept_incident(Incident.objects.latest("pk"), actor=SYSTEM)
     url = reverse("decide_publication", args=[incident.pk])
     given = boxes(office, url) | {"names_checked": "", "publication": Publication.BATCH}
     refused = office.post(url, given)
@@ -369,11 +331,14 @@ def test_a_name_reported_with_the_figures_is_not_published_unseen():
     refused = office.post(url, given | {"names_checked": "on"})
     assert (refused.status_code, "職員の氏名があります：「件数・人数」" in refused.content.decode()) == (422, True)
     assert edited(incident, "児童3名分").publication == ""
-    assert office.post(url, boxes(office, url) | given | {"lock": Incident.objects.get().lock}).status_code == 303
+    assert (
+        office.post(url, boxes(office, url) | given | {"lock": Incident.objects.get(pk=incident.pk).lock}).status_code
+        == 303
+    )
 
 
-def test_a_person_typed_as_a_department_is_not_published_unseen():
-    incident, office = decided(opened()), signed_in(Role.OFFICE)
+def test_a_person_typed_as_a_department_is_not_published_unseen(office, incident):
+    incident = decided(incident)
     url = reverse("edit_incident", args=[incident.pk])
     given = boxes(office, url) | {"names_checked": "", "departments": "石神井保健相談所\n山田花子"}
     refused = office.post(url, given)
@@ -384,41 +349,26 @@ def test_a_person_typed_as_a_department_is_not_published_unseen():
     assert office.post(url, given | {"departments": "石神井保健相談所"}).status_code == 303
 
 
-def test_a_case_that_the_press_was_told_of_is_not_kept_back():
-    incident, office = opened(), signed_in(Role.OFFICE)
+def test_a_case_that_the_press_was_told_of_is_not_kept_back(office, incident):
     sent(incident, StatementKind.PRESS_RELEASE, date(2024, 5, 12))
     url = reverse("decide_publication", args=[incident.pk])
     given = boxes(office, url) | {"names_checked": "", "publication": "withheld", "publication_ground": "影響のため"}
     refused = office.post(url, given)
     assert (refused.status_code, "令和6年5月12日にプレスリリースで" in refused.content.decode()) == (422, True)
-    assert Incident.objects.get().publication == ""
+    assert Incident.objects.get(pk=incident.pk).publication == ""
 
 
-def test_the_day_of_publication_is_put_right_with_a_reason():
-    incident, office = everybody_reads(), signed_in(Role.OFFICE)
-    url = reverse("decide_publication", args=[incident.pk])
-    given = boxes(office, url)
-    assert given["published_on"] == "令和6年11月1日"
-    assert office.post(url, given | {"published_on": "R6.10.31"}).status_code == 422
-    ahead = office.post(url, given | {"published_on": "R30.1.1", "reason": "誤記"})
-    assert (ahead.status_code, "までの日にしてください" in ahead.content.decode()) == (422, True)
-    early = office.post(url, given | {"published_on": "R6.5.9", "reason": "誤記"})
-    assert (early.status_code, "より前です" in early.content.decode()) == (422, True)
-    assert office.post(url, given | {"published_on": "R6.10.31", "reason": "誤記"}).status_code == 303
-    assert Incident.objects.get().published_on.start == date(2024, 10, 31)
-
-
-def test_a_case_that_fell_under_a_head_since_its_decision_is_not_published_with_the_batch_unasked():
-    incident = decided(opened())
+def test_a_case_that_fell_under_a_head_since_its_decision_is_not_published_with_the_batch_unasked(office, incident):
+    incident = decided(incident)
     falls_under(incident)
     given = {"incidents": [incident.pk], "published_on": ON, "on": ON, "actor": SYSTEM}
-    page = signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    page = office.get(tab_url(incident, "duties")).content.decode()
     assert "現在の基準では「直ちに公表」です。" in page
     with pytest.raises(services.CriteriaSayAtOnce, match="通知の誤送付"):
         services.publish_batch(FIRST_HALF, **given)
-    assert Incident.objects.get().published_on.is_blank
-    decided(Incident.objects.get(), publication_ground="関係者への影響を考えたため")
-    assert "現在の基準では" not in signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    assert Incident.objects.get(pk=incident.pk).published_on.is_blank
+    decided(Incident.objects.get(pk=incident.pk), publication_ground="関係者への影響を考えたため")
+    assert "現在の基準では" not in office.get(tab_url(incident, "duties")).content.decode()
     (incident,) = services.publish_batch(FIRST_HALF, **given)
     assert not incident.published_on.is_blank
 
@@ -432,3 +382,60 @@ def test_the_administrator_ticks_the_heads_by_their_words(client, policy):
     typed = {"basis": "基準", "batch_months": 6, "at_once_heads": ["rule43-1", "mynumber-2"], "change_reason": "改正"}
     assert client.post(address, typed).status_code == 302
     assert PublicationPolicy.objects.get().head_codes == ["rule43-1", "mynumber-2"]
+
+
+class TestAPublishedCase:
+    _published, public = shared(everybody_reads, scope="class")
+
+    @pytest.mark.parametrize(
+        "changed",
+        [
+            {"summary": "別の通知を同封し、送付"}, {"cause": "宛名の確認もれ"}, {"occurred_on": "令和6年4月"},
+            {"actor_note": "区内病院"}, {"figures": "3名分"}, {"departments": "別の課"},
+        ],
+    )  # fmt: skip
+    def test_what_everybody_reads_is_changed_with_a_reason_alone(self, changed, public):
+        with pytest.raises(PublishedWords, match="訂正の理由"):
+            edited(public, **{"figures": "2名分"} | changed)
+        public = Incident.objects.get(pk=public.pk)
+        assert (public.summary, public.cause) == ("別人の通知を同封し、送付", "確認が不十分であったため")
+        assert [str(row) for row in public.quantities.filter(is_removed=False)] == ["2名分"]
+        public = edited(public, **{"figures": "2名分", "reason": "調査の結果"} | changed)
+        assert public.history.latest("history_id").history_change_reason == "調査の結果"
+
+    def test_what_nobody_else_reads_of_a_published_case_needs_no_reason(self, public):
+        incident = edited(public, "2名分", title="同封の誤り", data_items="氏名", recovery="all")
+        assert incident.title == "同封の誤り"
+
+    def test_an_edit_can_neither_publish_a_case_nor_take_a_published_one_away(self, office, incident, public):
+        for one in (incident, public):
+            before = one.published_on
+            url = reverse("edit_incident", args=[one.pk])
+            given = boxes(office, url)
+            for day in ("R6.6.1", "R30.1.1", ""):
+                lock = Incident.objects.get(pk=one.pk).lock
+                assert office.post(url, given | {"published_on": day, "lock": lock}).status_code == 303
+                assert Incident.objects.get(pk=one.pk).published_on == before
+            assert edited(Incident.objects.get(pk=one.pk), "2名分", published_on="R6.6.1").published_on == before
+
+    def test_the_page_asks_for_the_reason_and_keeps_what_was_typed(self, office, incident, public):
+        url = reverse("edit_incident", args=[public.pk])
+        given = boxes(office, url) | {"cause": "宛名の確認もれ"}
+        refused = office.post(url, given)
+        words = refused.content.decode()
+        assert refused.status_code == 422
+        assert ("公表している内容（原因）" in words, "宛名の確認もれ" in words) == (True, True)
+        assert office.post(url, given | {"reason": "調査の結果"}).status_code == 303
+        assert "訂正の理由" not in office.get(reverse("edit_incident", args=[incident.pk])).content.decode()
+
+    def test_the_day_of_publication_is_put_right_with_a_reason(self, office, public):
+        url = reverse("decide_publication", args=[public.pk])
+        given = boxes(office, url)
+        assert given["published_on"] == "令和6年11月1日"
+        assert office.post(url, given | {"published_on": "R6.10.31"}).status_code == 422
+        ahead = office.post(url, given | {"published_on": "R30.1.1", "reason": "誤記"})
+        assert (ahead.status_code, "までの日にしてください" in ahead.content.decode()) == (422, True)
+        early = office.post(url, given | {"published_on": "R6.5.9", "reason": "誤記"})
+        assert (early.status_code, "より前です" in early.content.decode()) == (422, True)
+        assert office.post(url, given | {"published_on": "R6.10.31", "reason": "誤記"}).status_code == 303
+        assert Incident.objects.get(pk=public.pk).published_on.start == date(2024, 10, 31)

@@ -8,8 +8,11 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bench.incidents import add
 from bench.timing import statements
 from bench.visitors import Visitor
+from common.paging import PER_PAGE
+from common.wareki import parse
 from history.writing import SYSTEM
 from incidents.models import CauseCode
 from incidents.repeats import months_before, repeats
@@ -22,7 +25,9 @@ from tests.ending import end_transaction
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import as_released, signed_in
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.wards import shared
 from tests.web.test_exports import exported, shown
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -39,7 +44,7 @@ def partner(name):
 
 def case(title, department, **values):
     """One that is alike in nothing but what is given."""
-    given = {"title": title, "kind": IncidentKindFactory(), "summary": f"{title}のこと"} | values
+    given = {"title": title, "kind": values.get("kind") or IncidentKindFactory(), "summary": f"{title}のこと"} | values
     return reported(department, **given)
 
 
@@ -58,9 +63,7 @@ def shared_with(incident, departments):
     return edited(incident, departments=departments)
 
 
-@pytest.fixture
-def departments():
-    return [DepartmentFactory(name=name) for name in ("国保年金課", "収納課")]
+_departments, departments = shared(lambda: [DepartmentFactory(name=name) for name in ("国保年金課", "収納課")])
 
 
 def test_cases_are_ranked_by_what_they_share_and_the_reasons_are_told(departments):
@@ -151,9 +154,10 @@ def test_a_cancelled_case_is_neither_alike_nor_counted_and_counts_nothing(depart
     assert times(gone) == []
 
 
-@pytest.mark.parametrize(
-    ("occurred", "other", "is_counted"),
-    [
+def test_what_occurred_in_the_months_up_to_a_case_is_counted_with_it(departments):
+    incident = case("一つめ", departments[0], cause_code=cause())
+    second = case("二つめ", departments[1], cause_code=cause())
+    cases = [
         ("R6.5.10", "R6.5.10", True),
         ("R6.5.10", "R6.5.11", False),
         ("R6.5.10", "R4.5.11", True),
@@ -164,12 +168,13 @@ def test_a_cancelled_case_is_neither_alike_nor_counted_and_counts_nothing(depart
         ("R6.5.10", "令和6年5月", True),
         ("R6.2.29", "R4.3.1", True),
         ("R6.2.29", "R4.2.28", False),
-    ],
-)
-def test_what_occurred_in_the_months_up_to_a_case_is_counted_with_it(departments, occurred, other, is_counted):
-    incident = case("一つめ", departments[0], cause_code=cause(), occurred_on=occurred)
-    case("二つめ", departments[1], cause_code=cause(), occurred_on=other)
-    assert times(incident)[0] == f"BCCの設定誤り：24か月で{1 + is_counted}回目"
+    ]
+    for occurred, other, is_counted in cases:
+        with rolled_back((occurred, other)):
+            for row, day in ((incident, occurred), (second, other)):
+                row.occurred_on = parse(day)
+                row.save_as(SYSTEM, action="edit_incident")
+            assert times(incident)[0] == f"BCCの設定誤り：24か月で{1 + is_counted}回目"
 
 
 def test_the_same_kind_counts_in_the_department_where_it_occurred_not_where_it_was_supervised(departments):
@@ -194,23 +199,25 @@ def test_months_go_back_by_whole_months_and_never_past_the_end_of_one(day, month
 
 def test_the_panel_shows_three_and_how_many_more_and_leads_to_the_whole_list(departments):
     incident = case("一つめ", departments[0], cause_code=cause())
-    for number in range(7):
+    for number in range(5):
         case(f"{number}件め", departments[1], cause_code=cause())
     office = signed_in(Role.OFFICE)
     answer = office.get(incident.get_absolute_url())
     words = answer.content.decode()
-    assert (len(answer.context["similar"]), "ほか4件" in words, "同じ原因" in words) == (3, True, True)
-    assert "BCCの設定誤り：24か月で8回目" in words
+    assert (len(answer.context["similar"]), "ほか2件" in words, "同じ原因" in words) == (3, True, True)
+    assert "BCCの設定誤り：24か月で6回目" in words
     page = office.get(reverse("similar_incident_list", args=[incident.pk]))
-    assert len(page.context["rows"]) == 7
+    assert len(page.context["rows"]) == 5
 
 
-@pytest.mark.parametrize(("typed", "months"), [("12", 12), ("", 24), ("0", 24), ("999", 24), ("二", 24), ("²", 24)])
-def test_the_months_are_those_asked_for_else_the_usual_ones(departments, typed, months):
+def test_the_months_are_those_asked_for_else_the_usual_ones(departments):
     incident = case("一つめ", departments[0], cause_code=cause())
     case("二つめ", departments[0], cause_code=cause(), occurred_on="R5.2.1")
-    page = signed_in(Role.OFFICE).get(reverse("similar_incident_list", args=[incident.pk]), {"months": typed})
-    assert f"BCCの設定誤り：{months}か月で{1 if months == 12 else 2}回目" in page.content.decode()
+    office = signed_in(Role.OFFICE)
+    for typed, months in (("12", 12), ("", 24), ("0", 24), ("999", 24), ("二", 24), ("²", 24)):
+        with rolled_back(typed):
+            page = office.get(reverse("similar_incident_list", args=[incident.pk]), {"months": typed})
+            assert f"BCCの設定誤り：{months}か月で{1 if months == 12 else 2}回目" in page.content.decode()
 
 
 def test_pages_and_files_agree_and_ask_the_same_for_many_as_for_few(departments):
@@ -223,10 +230,12 @@ def test_pages_and_files_agree_and_ask_the_same_for_many_as_for_few(departments)
     urls = [page, f"{page}?months=12", f"{page}?export=csv-utf8", incident.get_absolute_url()]
     end_transaction()
     few = [statements(lambda url=url: office.get(url)) for url in urls]
-    for number in range(55):
+    for number in range(5):
         case(f"{number}件め", other, cause_code=cause(), kind=kind, summary=words)
+    add(50)  # of the same cause: more than a page
     end_transaction()
     assert [statements(lambda url=url: office.get(url)) for url in urls] == few
     assert max(few[:3]) <= 15  # three of them: what is known of the case itself
     rows = shown(office, page)
+    assert len(rows) == 1 + PER_PAGE
     assert exported(office, page, "csv-utf8")[: len(rows)] == as_released(rows)

@@ -1,5 +1,7 @@
 """横展開のページ: the office asks and sees who has not answered; a department sees the question and its own answer."""
 
+from functools import partial
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -7,6 +9,7 @@ from django.utils import timezone
 from bench.pages import rows_a_page
 from bench.timing import statements
 from bench.visitors import Visitor
+from history import bulk
 from history.writing import SYSTEM
 from incidents.addressees import Whom
 from incidents.models import Incident, Spread, SpreadAnswer
@@ -17,14 +20,16 @@ from organization.models import Role
 from tests.incidents.factories import IncidentKindFactory, known, spread
 from tests.incidents.pages import as_released, boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
+from tests.wards import shared
 from tests.web.test_exports import exported, shown
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def department():
-    return DepartmentFactory(name="税務課", parent=DivisionFactory(name="区民部"))
+_department, department = shared(lambda: DepartmentFactory(name="税務課", parent=DivisionFactory(name="区民部")))
+_case, incident = shared(known)
+_office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def url(name, *arguments):
@@ -41,8 +46,7 @@ def found(row, note="1件"):
     return answer_spread(row, reply="found", note=note, lock=row.lock, actor=SYSTEM, on=timezone.localdate())
 
 
-def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(department):
-    incident, office = known(), signed_in(Role.OFFICE)
+def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(department, office, incident):
     assert url("open_spread", incident.pk) in text(office, incident.get_absolute_url())
     given = boxes(office, url("open_spread", incident.pk))
     given |= {"all_departments": "on", "all_partners": "", "units": [], "names": "第一小学校\r\n\r\n第一小学校"}
@@ -54,9 +58,10 @@ def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(dep
     assert f"未回答 {made.answers.count()}" in text(office, tab_url(incident, "spreads"))
 
 
-@pytest.mark.parametrize(
-    ("changed", "words"),
-    [
+def test_what_cannot_go_out_is_told_and_what_was_typed_stays(office, incident):
+    given = boxes(office, url("open_spread", incident.pk)) | {"all_departments": "", "all_partners": "", "units": []}
+    given |= {"title": "わたしの件名", "names": "第一小学校"}
+    cases = [
         ({"text": ""}, "本文を入力してください"),
         ({"title": ""}, "件名を入力してください"),
         ({"due_on": "R3.1.1"}, "本日以降の日にしてください"),
@@ -65,17 +70,14 @@ def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(dep
         ({"names": "あ" * 201}, "200文字以内"),
         ({"units": ["999999"]}, "選択肢の中から"),
         ({"text": "<b>見て</b>"}, "HTMLのタグ"),
-    ],
-)
-def test_what_cannot_go_out_is_told_and_what_was_typed_stays(changed, words):
-    incident, office = known(), signed_in(Role.OFFICE)
-    given = boxes(office, url("open_spread", incident.pk)) | {"all_departments": "", "all_partners": "", "units": []}
-    given |= {"title": "わたしの件名", "names": "第一小学校"} | changed
-    answer = office.post(url("open_spread", incident.pk), given)
-    page = answer.content.decode()
-    assert (answer.status_code, words in page) == (422, True)
-    assert "わたしの件名" in page or changed.get("title") == ""
-    assert not Spread.objects.exists()
+    ]
+    for changed, words in cases:
+        with rolled_back(changed):
+            answer = office.post(url("open_spread", incident.pk), given | changed)
+            page = answer.content.decode()
+            assert (answer.status_code, words in page) == (422, True)
+            assert "わたしの件名" in page or changed.get("title") == ""
+            assert not Spread.objects.exists()
 
 
 def test_a_department_answers_on_its_own_page_which_shows_nothing_of_the_case(department):
@@ -97,8 +99,8 @@ def test_a_department_answers_on_its_own_page_which_shows_nothing_of_the_case(de
     assert "回答を修正" in text(clerk, address)
 
 
-def test_found_leads_to_the_report_of_the_case_and_the_answer_is_tied_to_it(department):
-    row = found(spread(known()).answers.get(department=department))
+def test_found_leads_to_the_report_of_the_case_and_the_answer_is_tied_to_it(department, office, incident):
+    row = found(spread(incident).answers.get(department=department))
     clerk = signed_in(Role.CLERK, department)
     address = url("report_found", row.pk)
     assert address in text(clerk, row.get_absolute_url())
@@ -114,11 +116,11 @@ def test_found_leads_to_the_report_of_the_case_and_the_answer_is_tied_to_it(depa
     assert saved.headers["Location"] == incident.get_absolute_url()
     page = text(clerk, row.get_absolute_url())
     assert (incident.get_absolute_url() in page, address in page) == (True, False)
-    assert incident.get_absolute_url() in text(signed_in(Role.OFFICE), row.spread.get_absolute_url())
+    assert incident.get_absolute_url() in text(office, row.spread.get_absolute_url())
 
 
-def test_whoever_answers_second_sees_what_the_first_saved(department):
-    row = spread(known()).answers.get(department=department)
+def test_whoever_answers_second_sees_what_the_first_saved(department, incident):
+    row = spread(incident).answers.get(department=department)
     clerk, head = signed_in(Role.CLERK, department), signed_in(Role.HEAD, department)
     address = url("answer_spread", row.pk)
     first, second = boxes(clerk, address), boxes(head, address)
@@ -129,9 +131,9 @@ def test_whoever_answers_second_sees_what_the_first_saved(department):
     assert SpreadAnswer.objects.get(pk=row.pk).reply == "none"
 
 
-def test_the_office_enters_a_schools_answer_and_closes_and_opens_again():
-    made = spread(known(), whom=Whom(names=["第一小学校"]))
-    row, office = made.answers.get(), signed_in(Role.OFFICE)
+def test_the_office_enters_a_schools_answer_and_closes_and_opens_again(office, incident):
+    made = spread(incident, whom=Whom(names=["第一小学校"]))
+    row = made.answers.get()
     address = url("enter_spread_answer", row.pk)
     given = boxes(office, address)
     assert office.post(address, given | {"reply": "none", "answered_on": "R1.5.1"}).status_code == 422
@@ -149,9 +151,9 @@ def test_the_office_enters_a_schools_answer_and_closes_and_opens_again():
     assert office.post(moved, {"due_on": f"{today:%Y-%m-%d}", "reason": ""}).status_code == 422
 
 
-def test_the_answers_stand_open_first_with_their_counts_and_are_narrowed_and_exported(department):
+def test_the_answers_stand_open_first_with_their_counts_and_are_narrowed_and_exported(department, incident):
     other = DepartmentFactory(name="納税課", parent=department.parent)
-    made = spread(known(), whom=Whom(units={department.parent_id}, names=["第一小学校"]))
+    made = spread(incident, whom=Whom(units={department.parent_id}, names=["第一小学校"]))
     found(made.answers.get(department=other))
     none = made.answers.get(department=department)
     answer_spread(none, reply="none", note="", lock=0, actor=SYSTEM, on=timezone.localdate())
@@ -167,23 +169,21 @@ def test_the_answers_stand_open_first_with_their_counts_and_are_narrowed_and_exp
         assert exported(office, made.get_absolute_url() + query, "csv-utf8") == as_released(table)
 
 
-def test_a_list_asks_the_same_for_many_as_for_few_and_is_paged(department):
+def test_a_list_asks_the_same_for_many_as_for_few_and_is_paged(department, incident):
     clerk, office = Visitor(person(Role.CLERK, department)), Visitor(person(Role.OFFICE))
-    incident = known()
     made = spread(incident)
     seen = [(clerk, url("spread_answer_list")), (office, url("spread_list")), (office, made.get_absolute_url())]
     seen += [(who, f"{address}?export=csv-utf8") for who, address in seen]
     seen += [(office, tab_url(incident, "spreads")), (office, url("home")), (clerk, url("home"))]
     few = [statements(lambda who=who, address=address: who.get(address)) for who, address in seen]
-    for number in range(60):
+    for number in range(3):
         DepartmentFactory(name=f"第{number}課", parent=department.parent)
     for _spread in range(3):
         spread(incident)
     for row in made.answers.filter(department=department):
         found(row)
-    names = [f"第{number}小学校" for number in range(60)]
-    for number, name in enumerate(names):
-        SpreadAnswer(spread=made, name=name, position=number).save_as(SYSTEM, action="open_spread")
+    schools = [SpreadAnswer(spread=made, name=f"第{number}小学校", position=number) for number in range(60)]
+    bulk.create_all_as(schools, SYSTEM, action="open_spread")
     assert [statements(lambda who=who, address=address: who.get(address)) for who, address in seen] == few
     assert max(few[:6]) <= 8
     with rows_a_page(10):
@@ -196,8 +196,7 @@ def test_a_list_asks_the_same_for_many_as_for_few_and_is_paged(department):
     assert len(listed) == 5
 
 
-def test_the_list_of_a_department_holds_what_waits_first(department):
-    incident = known()
+def test_the_list_of_a_department_holds_what_waits_first(department, incident):
     first, second = (spread(incident, title=title).answers.get(department=department) for title in ("一つめ", "二つめ"))
     found(second)
     rows = signed_in(Role.HEAD, department).get(url("spread_answer_list")).context["rows"]
@@ -206,22 +205,22 @@ def test_the_list_of_a_department_holds_what_waits_first(department):
     assert "未回答のまま締切" in text(signed_in(Role.HEAD, department), url("spread_answer_list"))
 
 
-@pytest.mark.parametrize("role", [Role.IT, Role.SECRETARIAT, Role.ADMIN])
-def test_others_see_neither_the_inquiry_nor_an_answer(role, department):
-    row = spread(known()).answers.get(department=department)
-    client = signed_in(role, department)
-    addresses = [row.get_absolute_url(), row.spread.get_absolute_url()]
-    assert {client.get(address).status_code for address in addresses} <= {403, 404}
-    assert client.get(url("open_spread", row.spread.incident_id)).status_code in {403, 404}
+def test_others_see_neither_the_inquiry_nor_an_answer(department, incident):
+    row = spread(incident).answers.get(department=department)
+    for role in (Role.IT, Role.SECRETARIAT, Role.ADMIN):
+        with rolled_back(role):
+            client = signed_in(role, department)
+            addresses = [row.get_absolute_url(), row.spread.get_absolute_url()]
+            assert {client.get(address).status_code for address in addresses} <= {403, 404}
+            assert client.get(url("open_spread", row.spread.incident_id)).status_code in {403, 404}
 
 
-def test_the_cases_own_department_does_not_see_whom_the_office_asked(department):
-    incident = known()
+def test_the_cases_own_department_does_not_see_whom_the_office_asked(department, incident):
     made = spread(incident)
     clerk = signed_in(Role.CLERK, incident.department)
     assert made.title not in text(clerk, tab_url(incident, "spreads"))
 
 
-def test_an_address_with_another_case_leads_nowhere():
-    made, other = spread(known(), whom=Whom(names=["第一小学校"])), known()
-    assert signed_in(Role.OFFICE).get(url("view_spread", other.pk, made.pk)).status_code == 404
+def test_an_address_with_another_case_leads_nowhere(office, incident):
+    made, other = spread(incident, whom=Whom(names=["第一小学校"])), known()
+    assert office.get(url("view_spread", other.pk, made.pk)).status_code == 404

@@ -8,16 +8,19 @@ from incidents import staff_names as module
 from incidents.staff_names import NameFound, NamesStaff, require_no_staff_names, staff_names
 from organization.models import Role
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def staff():
+def _people():
     """Persons as the system knows them."""
     department = DepartmentFactory(name="高松図書館")
     for name in ("髙山　花子", "渡辺 斎", "林 一郎", "高松図書館長", "情報公開課 担当", "監査"):
         person(Role.CLERK, department, name=name)
+
+
+_rows, staff = shared(_people)
 
 
 @pytest.mark.parametrize(

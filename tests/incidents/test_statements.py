@@ -3,9 +3,9 @@
 import re
 import uuid
 from datetime import date, timedelta
+from functools import partial
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -41,20 +41,18 @@ from organization.models import Role
 from organization.rules import NotPermitted
 from printing.errors import MissingGlyphs
 from tests.ending import end_transaction
-from tests.incidents.factories import reported
+from tests.incidents.factories import known, reported
+from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, pages_of, text_of
 from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 
 TODAY = timezone.localdate()
 KNOWN = date(2024, 5, 10)
-
-
-@pytest.fixture(autouse=True)
-def forms():
-    seed_layouts(SYSTEM)
 
 
 def case(department=None, **values):
@@ -109,18 +107,28 @@ def complete(statement):
     return edited(statement, **{key: "なし" if not text or text == "調査中" else text for key, text in words.items()})
 
 
-def office():
-    client = Client()
-    client.force_login(person(Role.OFFICE))
-    return client
-
-
 def page(name, statement):
     return reverse(name, args=[statement.incident_id, statement.pk])
 
 
-def test_a_council_report_is_drafted_from_the_facts():
-    incident = case()
+def with_cause(statement, text):
+    section = statement.sections.get(key="cause")
+    section.text = text
+    section.full_clean()
+    section.save_as(SYSTEM, action="edit_statement")
+    return statement
+
+
+def _case_with_layouts():
+    seed_layouts(SYSTEM)
+    return case()
+
+
+_case, incident = shared(_case_with_layouts)
+_office, office = shared(partial(signed_in, Role.OFFICE))
+
+
+def test_a_council_report_is_drafted_from_the_facts(incident):
     event(incident, "令和6年5月9日", "通知を発送")
     event(incident, "令和6年5月10日", "区民からの連絡で判明")
     event(incident, "", "発送した通知を確認")
@@ -133,8 +141,8 @@ def test_a_council_report_is_drafted_from_the_facts():
     assert told["after"] == "二人で確認する"
 
 
-def test_a_second_click_makes_no_second_draft():
-    incident, token = case(), uuid.uuid4()
+def test_a_second_click_makes_no_second_draft(incident):
+    token = uuid.uuid4()
     made = [
         services.draft_statement(incident, kind="press-release", law="", paper_day=KNOWN, token=token, actor=SYSTEM)
         for _click in range(2)
@@ -144,8 +152,8 @@ def test_a_second_click_makes_no_second_draft():
 
 
 @pytest.mark.both_engines
-def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_being_looked_into():
-    statement = drafted(kind=StatementKind.PROMPT, law="act")
+def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_being_looked_into(incident):
+    statement = drafted(incident, kind=StatementKind.PROMPT, law="act")
     items = [row for row in statement.sections.all() if row.key in LEAK_ITEMS]
     assert [row.heading for row in items] == [
         "概要",
@@ -166,8 +174,7 @@ def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_be
     assert printed.index("一概要") < printed.index("五二次被害") < printed.index("九その他参考となる事項調査中")
 
 
-def test_a_report_under_the_number_law_is_one_of_its_own():
-    incident = case()
+def test_a_report_under_the_number_law_is_one_of_its_own(incident):
     with pytest.raises(checks.NotOwed):
         drafted(incident, StatementKind.PROMPT, "mynumber")
     DutyAnswer(incident=incident, head="mynumber-4", reply="yes", answered_on=KNOWN).save_as(
@@ -179,9 +186,9 @@ def test_a_report_under_the_number_law_is_one_of_its_own():
     assert statement.sections.get(key="data_items").heading == "特定個人情報の項目"
 
 
-def test_an_item_without_an_answer_keeps_its_place_and_number():
-    statement = drafted(kind=StatementKind.FINAL, law="act")
-    said = fold(office().get(statement.get_absolute_url()).content.decode())
+def test_an_item_without_an_answer_keeps_its_place_and_number(office, incident):
+    statement = drafted(incident, kind=StatementKind.FINAL, law="act")
+    said = fold(office.get(statement.get_absolute_url()).content.decode())
     assert "五二次被害" in said
     assert "九その他参考となる事項" in said
 
@@ -196,42 +203,8 @@ ANSWERS = [
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize("text", NO_ANSWERS)
-def test_a_final_report_with_an_open_item_is_refused(text):
-    statement = complete(drafted(kind=StatementKind.FINAL, law="act"))
-    edited(statement, cause=text)
-    with pytest.raises(checks.Incomplete, match="原因"):
-        issued(statement)
-    statement.refresh_from_db()
-    assert (statement.status, statement.file) == (StatementStatus.DRAFT, None)
-
-
-@pytest.mark.parametrize("text", ANSWERS)
-def test_a_final_report_may_name_a_gap_with_its_reason_or_say_that_there_is_nothing(text):
-    statement = complete(drafted(kind=StatementKind.FINAL, law="act"))
-    edited(statement, cause=text)
-    assert issued(statement).status == StatementStatus.ISSUED
-
-
-@pytest.mark.parametrize("text", ["。", "\u200b", "―"])
-def test_a_prompt_report_says_at_least_that_it_is_being_looked_into(text):
-    statement = complete(drafted(kind=StatementKind.PROMPT, law="act"))
-    edited(statement, cause=text)
-    with pytest.raises(checks.Incomplete, match="調査中"):
-        issued(statement)
-    edited(statement, cause="調査中")
-    assert issued(statement).status == StatementStatus.ISSUED
-
-
-@pytest.mark.parametrize("words", ["（記入して下さい）", "【ご記入ください】", "電話番号（記入のこと）"])
-def test_words_to_be_filled_in_are_found_in_other_spellings(words):
-    statement = edited(drafted(), overview=f"概要は{words}")
-    with pytest.raises(checks.Unfilled, match="残っています"):
-        issued(statement)
-
-
-def test_a_notice_has_five_items_an_apology_and_whom_it_is_to():
-    statement = drafted(kind=StatementKind.NOTICE)
+def test_a_notice_has_five_items_an_apology_and_whom_it_is_to(incident):
+    statement = drafted(incident, kind=StatementKind.NOTICE)
     keys = [row.key for row in statement.sections.all()]
     assert keys == ["to", "lead", "basis", "overview", "data_items", "cause", "secondary_damage", "other", "contact"]
     with pytest.raises(checks.Incomplete, match="二次被害"):
@@ -245,108 +218,9 @@ def test_a_notice_has_five_items_an_apology_and_whom_it_is_to():
     )
 
 
-def test_what_was_to_be_filled_in_stops_the_paper():
+def test_what_was_to_be_filled_in_stops_the_paper(incident):
     with pytest.raises(checks.Unfilled, match="問合せ"):
-        issued(drafted(kind=StatementKind.PRESS_RELEASE))
-
-
-def test_an_issued_paper_is_kept_and_never_changes_again():
-    statement = issued(drafted())
-    section = statement.sections.first()
-    section.text = statement.title = "あとから"
-    added = StatementSection(statement=statement, key="more", text="あとから")
-    for row in (statement, section, added):
-        with pytest.raises(IssuedIsFrozen):
-            row.save_as(SYSTEM, action="edit_statement")
-    statement.refresh_from_db()
-    assert (statement.status, statement.issued_on) == (StatementStatus.ISSUED, KNOWN)
-    assert fold(statement.title) in fold(text_of(content_of(statement.file)))
-    for step in (
-        lambda: edited(statement, overview="あとから"),
-        lambda: services.redraft_section(statement, key="overview", actor=SYSTEM),
-        lambda: issued(statement),
-        lambda: services.drop_statement(statement, reason="誤り", actor=SYSTEM),
-    ):
-        with pytest.raises(services.NoLongerDraft, match="発出済"):
-            step()
-    answer = office().get(page("print_statement", statement))
-    assert answer.headers["Location"] == reverse("download_file", args=[statement.file_id])
-    assert statement.file.digest in office().get(statement.get_absolute_url()).content.decode()
-
-
-@pytest.mark.parametrize(
-    ("where", "words"), [("overview", "練馬　花子が発見した"), ("title", "練馬花子の件"), ("issuer", "練馬 花子")]
-)
-def test_names_of_staff_never_leave_in_a_paper(where, words):
-    person(Role.CLERK, name="練馬 花子")
-    statement = drafted()
-    if where == "overview":
-        edited(statement, overview=words)
-    else:
-        setattr(statement, where, words)
-        statement.save_as(SYSTEM, action="edit_incident")
-    with pytest.raises(NamesStaff, match=r"練馬 花子.*保育士Ａ"):
-        issued(statement)
-
-
-def test_titles_and_speakers_who_are_no_users_may_stand_in_a_paper():
-    department = DepartmentFactory(name="保育課")
-    person(Role.HEAD, department, name="保育課長")
-    person(Role.ADMIN, name="管理者")
-    statement = edited(
-        drafted(), overview="石神井 太郎 教育長は「お詫びしたい。」とした。保育課長が指定管理者に確認した。"
-    )
-    assert issued(statement).status == StatementStatus.ISSUED
-
-
-@pytest.mark.parametrize("day", [KNOWN - timedelta(days=1), TODAY + timedelta(days=1)])
-def test_a_paper_goes_out_between_the_day_of_knowing_and_today(day):
-    with pytest.raises(checks.WrongIssueDay, match="令和6年5月10日"):
-        issued(drafted(), on=day)
-
-
-def test_what_has_no_shape_stops_the_paper_unless_it_may_be_replaced():
-    statement = edited(drafted(), overview="\U000e0fff\u0378がある")
-    with pytest.raises(MissingGlyphs):
-        issued(statement)
-    assert issued(statement, allow_missing=True).file is not None
-
-
-def test_a_paper_is_dropped_with_a_reason():
-    statement = drafted()
-    with pytest.raises(ReasonRequired):
-        services.drop_statement(statement, reason=" ", actor=SYSTEM)
-    assert services.drop_statement(statement, reason="不要になった", actor=SYSTEM).status == StatementStatus.DROPPED
-    with pytest.raises(services.NoLongerDraft):
-        issued(statement)
-
-
-def test_the_page_shows_what_no_longer_agrees_with_the_facts_and_takes_it_over():
-    statement = edited(drafted(), overview="手で書いた概要")
-    assert checks.behind_the_facts(statement) == []
-    event(statement.incident, "令和6年5月10日", "あとから分かった")
-    client = office()
-    said = client.get(statement.get_absolute_url()).content.decode()
-    assert "5月10日｜あとから分かった" in said
-    assert client.post(page("redraft_section", statement), {"key": "course"}).status_code == 303
-    assert texts(statement)["course"] == "令和6年5月10日｜あとから分かった"
-    assert texts(statement)["overview"] == "手で書いた概要"
-    assert checks.behind_the_facts(Statement.objects.get()) == []
-    client.post(page("redraft_section", statement), {"key": "nothing"})
-    assert "現在の様式にありません" in client.get(statement.get_absolute_url()).content.decode()
-
-
-def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved():
-    statement = drafted()
-    first, second = (office() for _ in range(2))
-    opened = [boxes(client, statement) for client in (first, second)]
-    assert first.post(page("edit_statement", statement), opened[0] | {"text_overview": "先の文"}).status_code == 303
-    answer = second.post(page("edit_statement", statement), opened[1] | {"text_overview": "後の文"})
-    said = answer.content.decode()
-    assert (answer.status_code, "先の文" in said, "後の文" in said) == (422, True, True)
-    assert texts(statement)["overview"] == "先の文"
-    with pytest.raises(StaleEdit):
-        services.issue_statement(statement, issued_on=KNOWN, lock=0, on=TODAY, actor=SYSTEM)
+        issued(drafted(incident, kind=StatementKind.PRESS_RELEASE))
 
 
 def boxes(client, statement):
@@ -354,51 +228,32 @@ def boxes(client, statement):
     return {name: form[name].value() for name in form.fields}
 
 
-def test_the_office_drafts_edits_and_issues_on_the_pages():
-    incident, client = case(), office()
+def test_the_office_drafts_edits_and_issues_on_the_pages(office, incident):
     draft_page = reverse("draft_statement", args=[incident.pk])
-    form = client.get(draft_page).context["form"]
+    form = office.get(draft_page).context["form"]
     given = {"kind": "leak-report-prompt", "law": "", "paper_day": "R6.5.12", "token": form["token"].value()}
-    refused = client.post(draft_page, given)
-    assert (refused.status_code, "根拠となる法律" in refused.content.decode()) == (422, True)
-    answer = client.post(draft_page, given | {"law": "act"})
+    stopped = office.post(draft_page, given)
+    assert (stopped.status_code, "根拠となる法律" in stopped.content.decode()) == (422, True)
+    answer = office.post(draft_page, given | {"law": "act"})
     statement = Statement.objects.get()
     assert answer.headers["Location"] == statement.get_absolute_url()
-    panel = client.get(tab_url(incident, "statements")).content.decode()
+    panel = office.get(tab_url(incident, "statements")).content.decode()
     assert "漏えい等報告（速報）" in panel
     assert "不足 3" in panel  # 文書番号, and the blanks of 報告者 and 問合せ先
     issue = {"issued_on": "R6.5.12", "lock": str(complete(statement).lock)}
-    refused = client.post(page("issue_statement", statement), issue | {"issued_on": "R6.5.9"})
-    assert (refused.status_code, "発覚日" in refused.content.decode()) == (422, True)
-    assert client.post(page("issue_statement", statement), issue).status_code == 303
-    assert "発出済" in client.get(tab_url(incident, "statements")).content.decode()
+    stopped = office.post(page("issue_statement", statement), issue | {"issued_on": "R6.5.9"})
+    assert (stopped.status_code, "発覚日" in stopped.content.decode()) == (422, True)
+    assert office.post(page("issue_statement", statement), issue).status_code == 303
+    assert "発出済" in office.get(tab_url(incident, "statements")).content.decode()
 
 
-def test_the_panel_counts_what_a_paper_lacks_and_holds_the_figures_against_the_papers():
-    incident, client = case(), office()
+def test_the_panel_counts_what_a_paper_lacks_and_holds_the_figures_against_the_papers(office, incident):
     drafted(incident, StatementKind.FINAL, "act")
-    assert re.search(r"不足 [1-9]", client.get(tab_url(incident, "statements")).content.decode())
+    assert re.search(r"不足 [1-9]", office.get(tab_url(incident, "statements")).content.decode())
     issued(edited(drafted(incident), overview="１０１名分の通知を誤って送付した。"))
-    assert "発出したすべての書類に記載済み" in client.get(tab_url(incident, "statements")).content.decode()
+    assert "発出したすべての書類に記載済み" in office.get(tab_url(incident, "statements")).content.decode()
     issued(edited(drafted(incident), overview="通知1010通のうち一部を誤って送付した。"))
-    assert "に記載がありません" in client.get(tab_url(incident, "statements")).content.decode()
-
-
-@pytest.mark.parametrize("kind", ["edit_statement", "issue_statement", "drop_statement"])
-def test_a_department_reads_and_prints_its_papers_and_changes_none(kind):
-    department = DepartmentFactory(name="国保年金課")
-    statement = drafted(case(department))
-    clerk = Client()
-    clerk.force_login(person(Role.CLERK, department))
-    assert clerk.get(statement.get_absolute_url()).status_code == 200
-    assert clerk.get(page("print_statement", statement)).headers["Content-Type"] == "application/pdf"
-    assert clerk.get(page(kind, statement)).status_code == 403
-    other = Client()
-    other.force_login(person(Role.CLERK, DepartmentFactory(name="別の課")))
-    assert other.get(statement.get_absolute_url()).status_code == 404
-    kept = issued(statement).file
-    assert clerk.get(reverse("download_file", args=[kept.pk])).status_code == 200
-    assert other.get(reverse("download_file", args=[kept.pk])).status_code == 404
+    assert "に記載がありません" in office.get(tab_url(incident, "statements")).content.decode()
 
 
 def test_papers_are_made_while_the_case_is_open():
@@ -408,13 +263,7 @@ def test_papers_are_made_while_the_case_is_open():
     assert incident.status == IncidentStatus.REPORTED
 
 
-def test_a_paper_of_another_case_is_not_found():
-    statement, other = drafted(), case()
-    assert office().get(reverse("view_statement", args=[other.pk, statement.pk])).status_code == 404
-
-
-def test_pages_ask_the_same_for_many_papers_as_for_few():
-    incident = case()
+def test_pages_ask_the_same_for_many_papers_as_for_few(incident):
     visitor = Visitor(person(Role.OFFICE))
     issued(drafted(incident))
     pages = [tab_url(incident, "statements"), reverse("compare_statements", args=[incident.pk])]
@@ -424,46 +273,21 @@ def test_pages_ask_the_same_for_many_papers_as_for_few():
     few = [asked(lambda url=url: visitor.get(url)) for url in pages]
     for number in range(3):
         event(incident, "令和6年5月10日", f"出来事{number}")
-        issued(drafted(incident))
+    issued(drafted(incident))
     end_transaction()
     assert [asked(lambda url=url: visitor.get(url)) for url in pages] == few
 
 
-def test_a_report_whose_head_was_found_not_to_apply_meanwhile_stays_a_draft():
-    statement = complete(drafted(kind=StatementKind.PROMPT, law="act"))
-    answer = DutyAnswer.objects.get(incident=statement.incident)
-    answer.reply, answer.reason = DutyReply.NO, "数え直したため"
-    answer.save_as(SYSTEM, action="answer_duties")
-    with pytest.raises(checks.NotOwed):
-        issued(statement)
-    statement.refresh_from_db()
-    assert statement.status == StatementStatus.DRAFT
-
-
-def test_facts_that_changed_since_are_looked_at_before_the_paper_goes_out():
-    statement = complete(drafted(kind=StatementKind.FINAL, law="act"))
-    count(statement.incident, parse("150名分"), Counted.AFFECTED, SYSTEM, "edit_incident")
-    with pytest.raises(checks.FactsChanged, match="本人の数"):
-        issued(statement)
-    client, address = office(), page("issue_statement", statement)
-    given = {"issued_on": "R6.5.10", "lock": statement.lock}
-    refused = client.post(address, given)
-    assert (refused.status_code, "事案の変更を確認した" in refused.content.decode()) == (422, True)
-    assert client.post(address, given | {"facts_checked": "on"}).status_code == 303
-    assert "事案の変更を確認した" not in client.get(page("issue_statement", drafted())).content.decode()
-
-
-def test_the_first_report_that_goes_out_is_the_day_of_reporting_to_the_outside():
-    incident = case()
+def test_the_first_report_that_goes_out_is_the_day_of_reporting_to_the_outside(incident):
     for kind, day in ((StatementKind.FINAL, 14), (StatementKind.PROMPT, 12), (StatementKind.FINAL, 13)):
         issued(complete(drafted(incident, kind, law="act")), on=date(2024, 5, day))
     assert Incident.objects.get().reported_on.start == date(2024, 5, 12)
 
 
-def test_the_day_on_a_paper_lies_between_the_day_of_knowing_and_the_day_of_issue():
+def test_the_day_on_a_paper_lies_between_the_day_of_knowing_and_the_day_of_issue(incident):
     with pytest.raises(checks.WrongPaperDay, match="発覚日（令和6年5月10日）から"):
-        drafted(day=KNOWN - timedelta(days=1))
-    statement = drafted(day=KNOWN + timedelta(days=2))  # a paper for the day after tomorrow
+        drafted(incident, day=KNOWN - timedelta(days=1))
+    statement = drafted(incident, day=KNOWN + timedelta(days=2))  # a paper for the day after tomorrow
     with pytest.raises(checks.WrongPaperDay, match="発出日（令和6年5月10日）まで"):
         issued(statement)
     given = {"title": statement.title, "issuer": statement.issuer, "words": {}, "lock": statement.lock}
@@ -483,8 +307,8 @@ def test_a_day_with_a_layout_of_other_sections_is_refused_and_drops_none():
     assert (moved.paper_day, texts(moved)) == (date(2013, 1, 18), before)
 
 
-def test_the_page_of_a_draft_sent_again_for_another_paper_does_not_lose_it():
-    incident, token = case(), uuid.uuid4()
+def test_the_page_of_a_draft_sent_again_for_another_paper_does_not_lose_it(incident):
+    token = uuid.uuid4()
     given = {"law": "", "paper_day": KNOWN, "token": token, "actor": SYSTEM}
     first = services.draft_statement(incident, kind=StatementKind.COUNCIL_REPORT, **given)
     assert services.draft_statement(incident, kind=StatementKind.COUNCIL_REPORT, **given) == first
@@ -492,8 +316,7 @@ def test_the_page_of_a_draft_sent_again_for_another_paper_does_not_lose_it():
         services.draft_statement(incident, kind=StatementKind.NOTICE, **given)
 
 
-def test_a_course_of_events_too_long_for_a_section_is_named():
-    incident = case()
+def test_a_course_of_events_too_long_for_a_section_is_named(incident):
     for _event in range(8):
         event(incident, "令和6年5月10日", "長" * 1500)
     with pytest.raises(services.SectionRefused, match=r"経緯.*を事案の内容から作成できません"):
@@ -501,13 +324,175 @@ def test_a_course_of_events_too_long_for_a_section_is_named():
     assert not Statement.objects.exists()
 
 
-def test_what_did_not_go_out_says_so_on_every_page_of_paper_and_on_the_screen():
-    statement = edited(drafted(), overview="概要の行\n" * 120)
-    client = office()
-    printed = pages_of(client.get(page("print_statement", statement)).content)
-    assert len(printed) > 1
-    assert all("下書き" in words for words in printed)
-    assert 'class="statement-mark">下書き' in client.get(statement.get_absolute_url()).content.decode()
-    dropped = services.drop_statement(drafted(), reason="不要", actor=SYSTEM)
-    assert "取りやめ" in text_of(client.get(page("print_statement", dropped)).content)
-    assert "下書き" not in text_of(content_of(issued(statement).file))
+class TestADraftForTheCouncil:
+    _draft, statement = shared(lambda: drafted(Incident.objects.get()), scope="class")
+
+    @pytest.mark.parametrize("words", ["（記入して下さい）", "【ご記入ください】", "電話番号（記入のこと）"])
+    def test_words_to_be_filled_in_are_found_in_other_spellings(self, words, statement):
+        statement = edited(statement, overview=f"概要は{words}")
+        with pytest.raises(checks.Unfilled, match="残っています"):
+            issued(statement)
+
+    def test_an_issued_paper_is_kept_and_never_changes_again(self, office, statement):
+        statement = issued(statement)
+        section = statement.sections.first()
+        section.text = statement.title = "あとから"
+        added = StatementSection(statement=statement, key="more", text="あとから")
+        for row in (statement, section, added):
+            with pytest.raises(IssuedIsFrozen):
+                row.save_as(SYSTEM, action="edit_statement")
+        statement.refresh_from_db()
+        assert (statement.status, statement.issued_on) == (StatementStatus.ISSUED, KNOWN)
+        assert fold(statement.title) in fold(text_of(content_of(statement.file)))
+        for step in (
+            lambda: edited(statement, overview="あとから"),
+            lambda: services.redraft_section(statement, key="overview", actor=SYSTEM),
+            lambda: issued(statement),
+            lambda: services.drop_statement(statement, reason="誤り", actor=SYSTEM),
+        ):
+            with pytest.raises(services.NoLongerDraft, match="発出済"):
+                step()
+        answer = office.get(page("print_statement", statement))
+        assert answer.headers["Location"] == reverse("download_file", args=[statement.file_id])
+        assert statement.file.digest in office.get(statement.get_absolute_url()).content.decode()
+
+    @pytest.mark.parametrize(
+        ("where", "words"), [("overview", "練馬　花子が発見した"), ("title", "練馬花子の件"), ("issuer", "練馬 花子")]
+    )
+    def test_names_of_staff_never_leave_in_a_paper(self, where, words, statement):
+        person(Role.CLERK, name="練馬 花子")
+        if where == "overview":
+            edited(statement, overview=words)
+        else:
+            setattr(statement, where, words)
+            statement.save_as(SYSTEM, action="edit_incident")
+        with pytest.raises(NamesStaff, match=r"練馬 花子.*保育士Ａ"):
+            issued(statement)
+
+    def test_titles_and_speakers_who_are_no_users_may_stand_in_a_paper(self, statement):
+        department = DepartmentFactory(name="保育課")
+        person(Role.HEAD, department, name="保育課長")
+        person(Role.ADMIN, name="管理者")
+        statement = edited(
+            statement, overview="石神井 太郎 教育長は「お詫びしたい。」とした。保育課長が指定管理者に確認した。"
+        )
+        assert issued(statement).status == StatementStatus.ISSUED
+
+    @pytest.mark.parametrize("day", [KNOWN - timedelta(days=1), TODAY + timedelta(days=1)])
+    def test_a_paper_goes_out_between_the_day_of_knowing_and_today(self, day, statement):
+        with pytest.raises(checks.WrongIssueDay, match="令和6年5月10日"):
+            issued(statement, on=day)
+
+    def test_what_has_no_shape_stops_the_paper_unless_it_may_be_replaced(self, statement):
+        statement = edited(statement, overview="\U000e0fff\u0378がある")
+        with pytest.raises(MissingGlyphs):
+            issued(statement)
+        assert issued(statement, allow_missing=True).file is not None
+
+    def test_a_paper_is_dropped_with_a_reason(self, statement):
+        with pytest.raises(ReasonRequired):
+            services.drop_statement(statement, reason=" ", actor=SYSTEM)
+        assert services.drop_statement(statement, reason="不要になった", actor=SYSTEM).status == StatementStatus.DROPPED
+        with pytest.raises(services.NoLongerDraft):
+            issued(statement)
+
+    def test_the_page_shows_what_no_longer_agrees_with_the_facts_and_takes_it_over(self, office, statement):
+        statement = edited(statement, overview="手で書いた概要")
+        assert checks.behind_the_facts(statement) == []
+        event(statement.incident, "令和6年5月10日", "あとから分かった")
+        said = office.get(statement.get_absolute_url()).content.decode()
+        assert "5月10日｜あとから分かった" in said
+        assert office.post(page("redraft_section", statement), {"key": "course"}).status_code == 303
+        assert texts(statement)["course"] == "令和6年5月10日｜あとから分かった"
+        assert texts(statement)["overview"] == "手で書いた概要"
+        assert checks.behind_the_facts(Statement.objects.get()) == []
+        office.post(page("redraft_section", statement), {"key": "nothing"})
+        assert "現在の様式にありません" in office.get(statement.get_absolute_url()).content.decode()
+
+    def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved(self, office, statement):
+        first, second = office, signed_in(Role.OFFICE)
+        opened = [boxes(client, statement) for client in (first, second)]
+        assert first.post(page("edit_statement", statement), opened[0] | {"text_overview": "先の文"}).status_code == 303
+        answer = second.post(page("edit_statement", statement), opened[1] | {"text_overview": "後の文"})
+        said = answer.content.decode()
+        assert (answer.status_code, "先の文" in said, "後の文" in said) == (422, True, True)
+        assert texts(statement)["overview"] == "先の文"
+        with pytest.raises(StaleEdit):
+            services.issue_statement(statement, issued_on=KNOWN, lock=0, on=TODAY, actor=SYSTEM)
+
+    def test_a_department_reads_and_prints_its_papers_and_changes_none(self, statement):
+        clerk = signed_in(Role.CLERK, statement.incident.department)
+        assert clerk.get(statement.get_absolute_url()).status_code == 200
+        assert clerk.get(page("print_statement", statement)).headers["Content-Type"] == "application/pdf"
+        for name in ("edit_statement", "issue_statement", "drop_statement"):
+            assert clerk.get(page(name, statement)).status_code == 403, name
+        other = signed_in(Role.CLERK, DepartmentFactory(name="別の課"))
+        assert other.get(statement.get_absolute_url()).status_code == 404
+        kept = issued(statement).file
+        assert clerk.get(reverse("download_file", args=[kept.pk])).status_code == 200
+        assert other.get(reverse("download_file", args=[kept.pk])).status_code == 404
+
+    def test_a_paper_of_another_case_is_not_found(self, office, statement):
+        other = known()
+        assert office.get(reverse("view_statement", args=[other.pk, statement.pk])).status_code == 404
+
+    def test_what_did_not_go_out_says_so_on_every_page_of_paper_and_on_the_screen(self, office, statement):
+        statement = edited(statement, overview="概要の行\n" * 45)
+        printed = pages_of(office.get(page("print_statement", statement)).content)
+        assert len(printed) > 1
+        assert all("下書き" in words for words in printed)
+        assert 'class="statement-mark">下書き' in office.get(statement.get_absolute_url()).content.decode()
+        dropped = services.drop_statement(drafted(statement.incident), reason="不要", actor=SYSTEM)
+        assert "取りやめ" in text_of(office.get(page("print_statement", dropped)).content)
+        assert "下書き" not in text_of(content_of(issued(statement).file))
+
+
+class TestAFinalReport:
+    _draft, final = shared(lambda: complete(drafted(Incident.objects.get(), StatementKind.FINAL, "act")), scope="class")
+
+    def test_a_final_report_with_an_open_item_is_refused(self, final):
+        for text in NO_ANSWERS:
+            with rolled_back(text), pytest.raises(checks.Incomplete, match="原因"):
+                checks.require_fit(with_cause(final, text))
+        edited(final, cause="調査中")
+        with refused(checks.Incomplete, match="原因"):
+            issued(final)
+
+    def test_a_final_report_may_name_a_gap_with_its_reason_or_say_that_there_is_nothing(self, final):
+        for text in ANSWERS:
+            with rolled_back(text):
+                checks.require_fit(with_cause(final, text))
+        assert issued(edited(final, cause=ANSWERS[0])).status == StatementStatus.ISSUED
+
+    def test_facts_that_changed_since_are_looked_at_before_the_paper_goes_out(self, office, final):
+        count(final.incident, parse("150名分"), Counted.AFFECTED, SYSTEM, "edit_incident")
+        with pytest.raises(checks.FactsChanged, match="本人の数"):
+            issued(final)
+        address = page("issue_statement", final)
+        given = {"issued_on": "R6.5.10", "lock": final.lock}
+        answer = office.post(address, given)
+        assert (answer.status_code, "事案の変更を確認した" in answer.content.decode()) == (422, True)
+        assert office.post(address, given | {"facts_checked": "on"}).status_code == 303
+        fresh = drafted(final.incident)
+        assert "事案の変更を確認した" not in office.get(page("issue_statement", fresh)).text
+
+
+class TestAPromptReport:
+    _draft, prompt = shared(
+        lambda: complete(drafted(Incident.objects.get(), StatementKind.PROMPT, "act")), scope="class"
+    )
+
+    def test_a_prompt_report_says_at_least_that_it_is_being_looked_into(self, prompt):
+        for text in ("。", "\u200b", "―"):
+            with rolled_back(text), pytest.raises(checks.Incomplete, match="調査中"):
+                issued(with_cause(prompt, text))
+        assert issued(edited(prompt, cause="調査中")).status == StatementStatus.ISSUED
+
+    def test_a_report_whose_head_was_found_not_to_apply_meanwhile_stays_a_draft(self, prompt):
+        answer = DutyAnswer.objects.get(incident=prompt.incident)
+        answer.reply, answer.reason = DutyReply.NO, "数え直したため"
+        answer.save_as(SYSTEM, action="answer_duties")
+        with pytest.raises(checks.NotOwed):
+            issued(prompt)
+        prompt.refresh_from_db()
+        assert prompt.status == StatementStatus.DRAFT

@@ -19,12 +19,21 @@ from tests.incidents.test_laws_by_body import assembly
 from tests.incidents.test_statements import case, complete, drafted, issued, page, texts
 from tests.printing.papers import fold
 from tests.seeds import seed_layouts
+from tests.wards import shared
 from tests.web.test_exports import exported
 from web.steps import current
 
 pytestmark = pytest.mark.django_db
 
 CLEAR = {"has_special_care": False, "has_my_number": False, "risks_property": False, "is_wrongful": False}
+
+
+def _office_with_layouts():
+    seed_layouts(SYSTEM)
+    return signed_in(Role.OFFICE)
+
+
+_rows, office = shared(_office_with_layouts)
 
 
 def step(client, incident):
@@ -37,9 +46,9 @@ def press(client, incident, label):
     return client.post(button.url, button.fields)
 
 
-def test_one_click_confirms_what_the_facts_suggest_unless_they_changed_meanwhile():
+def test_one_click_confirms_what_the_facts_suggest_unless_they_changed_meanwhile(office):
     incident = reported(figures="150名分", occurred_on="R6.5.9", noticed_on="R6.5.10", **CLEAR)
-    office, clerk = signed_in(Role.OFFICE), signed_in(Role.CLERK, incident.department)
+    clerk = signed_in(Role.CLERK, incident.department)
     assert step(clerk, incident).button.label == "経緯を入力"
     press(office, incident, "受付")
     stale = step(office, incident).button
@@ -53,8 +62,8 @@ def test_one_click_confirms_what_the_facts_suggest_unless_they_changed_meanwhile
     assert step(signed_in(Role.AUDITOR), incident) is None
 
 
-def test_what_the_facts_leave_open_is_asked_and_does_not_hold_up_a_report_that_is_owed():
-    incident, office = known(figures="150名分"), signed_in(Role.OFFICE)
+def test_what_the_facts_leave_open_is_asked_and_does_not_hold_up_a_report_that_is_owed(office):
+    incident = known(figures="150名分")
     url = reverse("answer_duties", args=[incident.pk])
     office.post(url, boxes(office, url))
     assert "7件残っています" in office.get(incident.get_absolute_url()).content.decode()
@@ -62,9 +71,9 @@ def test_what_the_facts_leave_open_is_asked_and_does_not_hold_up_a_report_that_i
     assert step(office, incident).button.label == "速報を作成"
 
 
-def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown():
+def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown(office):
     PublicationPolicy(basis="公表基準", at_once_heads="rule43-4").save_as(SYSTEM, action="load_demo")
-    incident, office = known(figures="150名分", **CLEAR | {"is_wrongful": None}), signed_in(Role.OFFICE)
+    incident = known(figures="150名分", **CLEAR | {"is_wrongful": None})
     today = timezone.localdate()
     press(office, incident, "この判定で確定")
     assert not incident.duty_answers.filter(head="rule43-3").exists()
@@ -72,7 +81,7 @@ def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown():
     sent(incident, StatementKind.PROMPT, today, law="act")
     sent(incident, StatementKind.NOTICE, today)
     assert press(office, incident, "「直ちに公表」に決定").status_code == 303
-    assert (step(office, incident).button.label, listed(incident)["公表"].due) == ("確報を作成", today)
+    assert (step(office, incident).button.label, listed(office, incident)["公表"].due) == ("確報を作成", today)
     sent(incident, StatementKind.FINAL, today, law="act")
     url = step(office, incident).button.url
     assert incident.summary in office.get(url).content.decode()
@@ -80,33 +89,33 @@ def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown():
     assert step(office, incident).button.label == "未確認の項目を入力"
 
 
-def test_heads_that_are_being_looked_into_do_not_hold_up_the_report_of_a_my_number_leak():
+def test_heads_that_are_being_looked_into_do_not_hold_up_the_report_of_a_my_number_leak(office):
     incident = answered(known(**CLEAR | {"has_my_number": True}), timezone.localdate(), mynumber_1="unknown")
-    assert step(signed_in(Role.OFFICE), incident).button.label == "速報を作成"
+    assert step(office, incident).button.label == "速報を作成"
 
 
-def listed(incident):
-    return {one.title: one for one in signed_in(Role.OFFICE).get(incident.get_absolute_url()).context["steps"]}
+def listed(office, incident):
+    return {one.title: one for one in office.get(incident.get_absolute_url()).context["steps"]}
 
 
-def test_a_my_number_leak_counts_down_until_it_is_judged_and_then_leaves_the_notice_to_the_office():
-    theft = listed(known(**CLEAR | {"has_my_number": True, "is_wrongful": True}))
+def test_a_my_number_leak_counts_down_until_it_is_judged_and_then_leaves_the_notice_to_the_office(office):
+    theft = listed(office, known(**CLEAR | {"has_my_number": True, "is_wrongful": True}))
     assert all(theft[f"個人情報保護委員会への{paper}"].due for paper in ("速報", "確報"))
-    small = listed(answered(known(**CLEAR | {"has_my_number": True}), timezone.localdate()))
+    small = listed(office, answered(known(**CLEAR | {"has_my_number": True}), timezone.localdate()))
     notice = small["本人への通知"]
     assert (notice.is_open, notice.optional, notice.button.label) == (True, True, "通知文を作成")
     assert "個人情報保護委員会への確報" not in small
 
 
-def test_the_assembly_is_pointed_to_its_own_ordinance():
+def test_the_assembly_is_pointed_to_its_own_ordinance(office):
     incident = answered(known(department=assembly(), figures="300名分", **CLEAR), timezone.localdate())
-    steps = listed(incident)
+    steps = listed(office, incident)
     assert all("議会の条例" in steps[title].note for title in ("報告義務の判定", "本人への通知"))
-    assert "第68条第1項" not in signed_in(Role.OFFICE).get(tab_url(incident, "duties")).content.decode()
+    assert "第68条第1項" not in office.get(tab_url(incident, "duties")).content.decode()
 
 
-def test_a_step_that_lacks_facts_asks_for_them_alone():
-    incident, office = known(), signed_in(Role.OFFICE)
+def test_a_step_that_lacks_facts_asks_for_them_alone(office):
+    incident = known()
     url = step(office, incident).button.url
     given = boxes(office, url)
     assert set(given) == {*CLEAR, "lock"}
@@ -120,8 +129,8 @@ def test_a_step_that_lacks_facts_asks_for_them_alone():
     assert office.get(incident.get_absolute_url()).context["steps"][-1].button.label == "対応を終了"
 
 
-def test_an_edit_of_the_released_fields_keeps_the_new_facts():
-    incident, office = known(**CLEAR), signed_in(Role.OFFICE)
+def test_an_edit_of_the_released_fields_keeps_the_new_facts(office):
+    incident = known(**CLEAR)
     url = reverse("edit_incident", args=[incident.pk])
     released = {name: value for name, value in boxes(office, url).items() if name != "is_wrongful"}
     assert office.post(url, released).status_code == 303
@@ -129,19 +138,17 @@ def test_an_edit_of_the_released_fields_keeps_the_new_facts():
 
 
 @pytest.mark.both_engines
-def test_incidents_are_numbered_as_they_are_accepted_and_every_tab_opens():
+def test_incidents_are_numbered_as_they_are_accepted_and_every_tab_opens(office):
     first, waiting, second = known(), reported(), known()
     assert [one.receipt_serial for one in (first, waiting, second)] == [1, None, 2]
-    office = signed_in(Role.OFFICE)
     for _, url, _ in office.get(second.get_absolute_url()).context["tabs"]:
         said = office.get(url).content.decode()
         assert (f'href="{url}" aria-current' in said, second.receipt_number in said) == (True, True)
     assert "事故の受付" in said
 
 
-def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_was_told():
-    seed_layouts(SYSTEM)
-    incident, office = case(cause=""), signed_in(Role.OFFICE)
+def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_was_told(office):
+    incident = case(cause="")
     notice = drafted(incident, StatementKind.NOTICE)
     url, issue = page("complete_statement", notice), page("issue_statement", notice)
     given = boxes(office, url) | {"text_cause": "確認不足", "text_data_items": "氏名", "secondary_damage": "none"}
@@ -160,15 +167,15 @@ def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_wa
     assert (told.audience, told.persons, told.told_on.start) == ("persons", 101, timezone.localdate())
 
 
-def test_a_report_asks_for_the_day_of_discovery_as_a_date_and_stores_it_with_the_figures():
-    seed_layouts(SYSTEM)
-    today, office = timezone.localdate(), signed_in(Role.OFFICE)
+def test_a_report_asks_for_the_day_of_discovery_as_a_date_and_stores_it_with_the_figures(office):
+    today = timezone.localdate()
     incident = known(department_knew_on="", figures="", has_special_care=True)
     report = drafted(answered(incident, today, rule43_1="yes"), StatementKind.PROMPT, "act", today)
     url = page("complete_statement", report)
     assert "text_discovered" in [field.name for field in office.get(url).context["form"].first_fields]
+    given = boxes(office, url)
     for wrong in ("テスト", "令和6年5月", "令和6年5月9日", "令和99年1月1日"):
-        refused = office.post(url, boxes(office, url) | {"text_discovered": wrong})
+        refused = office.post(url, given | {"text_discovered": wrong})
         assert list(refused.context["form"].errors) == ["text_discovered"], wrong
     for unknown, said in (("", "調査中"), ("不明（理由：記録なし）", "不明（理由：記録なし）"), ("調査中", "調査中")):
         services.redraft_section(report, key="discovered", actor=SYSTEM)
@@ -181,9 +188,8 @@ def test_a_report_asks_for_the_day_of_discovery_as_a_date_and_stores_it_with_the
     assert not checks.behind_the_facts(Statement.objects.get())
 
 
-def test_a_cause_reaches_a_case_that_is_to_be_published_unless_it_may_name_somebody():
-    seed_layouts(SYSTEM)
-    incident, office = case(cause=""), signed_in(Role.OFFICE)
+def test_a_cause_reaches_a_case_that_is_to_be_published_unless_it_may_name_somebody(office):
+    incident = case(cause="")
     incident.publication = Publication.AT_ONCE
     incident.save_as(SYSTEM, action="decide_publication")
     for cause, stored in (("山田さんの確認不足", ""), ("確認不足", "確認不足")):
@@ -192,12 +198,11 @@ def test_a_cause_reaches_a_case_that_is_to_be_published_unless_it_may_name_someb
         assert Incident.objects.get().cause == stored
 
 
-def test_a_reused_document_number_is_warned_of_and_no_telling_is_recorded_unasked():
-    seed_layouts(SYSTEM)
+def test_a_reused_document_number_is_warned_of_and_no_telling_is_recorded_unasked(office):
     first = issued(complete(drafted(kind=StatementKind.PROMPT, law="act")))
     second = complete(drafted(first.incident, StatementKind.NOTICE))
     assert not first.incident.tellings.exists()
-    assert "同じ文書番号" in signed_in(Role.OFFICE).get(page("issue_statement", second)).content.decode()
+    assert "同じ文書番号" in office.get(page("issue_statement", second)).content.decode()
     second.number = "6練総情第13号"
     assert checks.with_same_number(second) is None
 
@@ -209,7 +214,7 @@ def test_a_draft_in_the_words_of_an_earlier_release_is_behind_only_where_the_fac
     assert drafting.says_the_same("heads", "本人の数が100人をこえる", "本人の数が100人を超える")
 
 
-def test_the_file_of_the_figures_keeps_its_released_words():
+def test_the_file_of_the_figures_keeps_its_released_words(office):
     known()
-    rows = exported(signed_in(Role.OFFICE), f"{reverse('incident_figures')}?year=2024", "csv-utf8")
+    rows = exported(office, f"{reverse('incident_figures')}?year=2024", "csv-utf8")
     assert ["起こした者", "区直営", "1"] in rows

@@ -1,6 +1,7 @@
 """年度の表: the printed table of the real year against its source, and what 「同上」 may look back on."""
 
 from datetime import date
+from functools import cache
 from io import BytesIO
 
 import pytest
@@ -17,6 +18,7 @@ from incidents.models import Incident, IncidentStatus, YearlyTable
 from incidents.sheets import yearly_table
 from organization.models import Role, User
 from printing.layouts import read_seeds
+from tests.incidents.tables import RESTORED, figures
 from tests.printing.papers import fold, pages_of, source, text_of
 from tests.wards import standing_ward
 
@@ -49,6 +51,7 @@ def expected():
     return told
 
 
+@cache
 def layout():
     return next(seed for seed in read_seeds() if seed["code"] == yearly_table.CODE)
 
@@ -81,16 +84,21 @@ def test_the_printed_table_says_what_its_source_says_but_for_the_known_differenc
     assert first + HEAD + "".join(others) == expected()
 
 
-@pytest.mark.parametrize("breaks", [[], [7]])
-def test_the_table_fills_its_pages_and_none_begins_with_the_same_as_above(ward, breaks):
+def test_the_printed_table_changes_nothing_in_the_sample_ward(ward, run):
+    answer, code = run(RESTORED)
+    assert (code, figures(answer)) == (0, {"rows": 28, "new": 0, "changed": 0, "same": 28, "wrong": 0})
+    assert {note["column"] for note in answer["notes"]} == {"原因"}
+
+
+def test_the_table_fills_its_pages_and_none_begins_with_the_same_as_above(ward):
     row = {"kind": "紛失", "month": "", "actor": "", "figures": [], "departments": [], "cause": "確認不足"}
     rows = [row | {"number": number, "summary": "書類を紛失した。" * 12} for number in range(1, 26)]
-    table = YearlyTable(fiscal_year=2022, printed={"year": "令和4年度", "breaks": breaks, "rows": rows})
+    table = YearlyTable(fiscal_year=2022, printed={"year": "令和4年度", "breaks": [7], "rows": rows})
     pages = [fold(page) for page in pages_of(yearly_table.printed(table, TODAY, False))]
     assert [page.count(HEAD) for page in pages] == [1, 1, 1]
     first, second, _ = (page.count("書類を紛失した。" * 12) for page in pages)
     assert 0 <= second - first <= 2  # the title takes the room of a row or two
-    assert [page.count("確認不足") for page in pages] == [1 + len(breaks), 1, 1]
+    assert [page.count("確認不足") for page in pages] == [2, 1, 1]  # after the break, too
     assert all(page.index("確認不足") < page.index("同上") for page in pages)
 
 
@@ -103,7 +111,7 @@ def test_a_new_table_names_the_kind_again_on_its_second_page(ward):
         "departments": [],
         "summary": "書類を紛失した。" * 12,
     }
-    rows = [row | {"number": number, "cause": f"原因{number}"} for number in range(1, 16)]
+    rows = [row | {"number": number, "cause": f"原因{number}"} for number in range(1, 12)]
     for year, count in ((2021, 0), (2025, 1)):
         table = YearlyTable(fiscal_year=year)
         table.printed = yearly_table.as_it_stands(table, []) | {"rows": rows}

@@ -23,10 +23,11 @@ from incidents.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, edited, reported
-from tests.incidents.test_incident_pages import boxes, signed_in
+from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.printing.papers import fold, text_of
 from tests.seeds import seed_layouts
+from tests.wards import shared
 from tests.web.test_exports import exported
 
 pytestmark = pytest.mark.django_db
@@ -35,10 +36,8 @@ ON = date(2025, 6, 1)
 CALL = {"breaks": "", "note": "", "issued_on": None, "reason": "", "lock": 0, "on": ON, "actor": SYSTEM}
 
 
-@pytest.fixture
-def cases():
+def five_cases():
     """Cases of 令和6年度 in two kinds, three months and two departments, and one of the year before."""
-    seed_layouts(SYSTEM)
     lost, sent = IncidentKindFactory(name="紛失"), IncidentKindFactory(name="誤送信")
     first, second = DepartmentFactory(name="介護保険課"), DepartmentFactory(name="保育課")
     given = {"cause": "文書の管理体制が不十分であったため"}
@@ -51,6 +50,14 @@ def cases():
     ]
 
 
+def _office_with_layouts():
+    seed_layouts(SYSTEM)
+    return signed_in(Role.OFFICE)
+
+
+_rows, office = shared(_office_with_layouts)
+
+
 def cells(page, name):
     """The lines of the pictures and divisions of the page 件数, {label: (cases, url)} of one."""
     context = page.context
@@ -58,32 +65,11 @@ def cells(page, name):
     return {line["label"]: (line["cases"], line["url"]) for line in found[0]["lines"]}
 
 
-def test_every_count_of_a_year_leads_to_just_the_cases_that_it_counts(cases):
-    office = signed_in(Role.OFFICE)
-    page = office.get(f"{reverse('incident_figures')}?year=2024")
-    assert page.context["total"] == 3
-    names = ("month", "year", "kind", "cause", "actor", "department")
-    found = {name: cells(page, name) for name in names}
-    assert {label: number for label, (number, _) in found["kind"].items()} == {"紛失": 2, "誤送信": 1}
-    assert found["month"]["令和6年5月"][0] == 2
-    assert found["year"]["令和5年度"][0] == 2
-    for lines in found.values():
-        for cases_there, url in lines.values():
-            listed = office.get(url).context["rows"]
-            assert len(listed) == cases_there, url
-    totals = office.get(f"{reverse('incident_year')}?year=2024").context
-    assert totals["units"] == ["名分", "発信履歴件"]
-    for _, lines in totals["divisions"]:
-        for line in lines:
-            assert len(office.get(line["url"]).context["rows"]) == line["cases"]
-
-
-def test_two_departments_of_one_name_are_counted_apart_and_each_count_leads_to_its_cases():
+def test_two_departments_of_one_name_are_counted_apart_and_each_count_leads_to_its_cases(office):
     sections = [DepartmentFactory(name="学務課", parent=DivisionFactory(name=name)) for name in ("教育部", "こども部")]
     for section, times in zip(sections, (1, 2), strict=True):
         for _time in range(times):
             reported(section, occurred_on="R6.5.1")
-    office = signed_in(Role.OFFICE)
     found = cells(office.get(f"{reverse('incident_figures')}?year=2024"), "department")
     assert {label: number for label, (number, _) in found.items()} == {"こども部 学務課": 2, "教育部 学務課": 1}
     for number, url in found.values():
@@ -104,158 +90,25 @@ def test_a_case_counts_in_one_fiscal_year_and_a_calendar_year_in_that_of_its_nam
     assert [one.asked["year"] for one in trend if one.cases] == [str(year)]
 
 
-def test_a_sum_is_no_surer_than_its_parts():
-    seed_layouts(SYSTEM)
+def test_a_sum_is_no_surer_than_its_parts(office):
     for figures in ("約100名分", "3名分以上", "発信履歴28件"):
         reported(figures=figures, occurred_on="R6.5.1")
-    totals = signed_in(Role.OFFICE).get(f"{reverse('incident_year')}?year=2024").context["total"]
+    totals = office.get(f"{reverse('incident_year')}?year=2024").context["total"]
     assert totals["figures"] == ["約103以上", "28"]
 
 
-def test_a_department_counts_its_own_and_the_auditor_all(cases):
-    clerk = signed_in(Role.CLERK, cases[0].department)
-    url = f"{reverse('incident_figures')}?year=2024"
-    assert clerk.get(url).context["total"] == 2
-    assert signed_in(Role.AUDITOR).get(url).context["total"] == 3
-    assert clerk.get(reverse("incident_year")).status_code == 403
-
-
-def test_a_case_without_a_month_is_counted_as_such():
+def test_a_case_without_a_month_is_counted_as_such(office):
     reported(occurred_on="令和6年度")
-    office = signed_in(Role.OFFICE)
     number, url = cells(office.get(f"{reverse('incident_figures')}?year=2024"), "month")["月不明"]
     assert (number, len(office.get(url).context["rows"])) == (1, 1)
 
 
-def test_the_causes_are_counted_by_their_code():
+def test_the_causes_are_counted_by_their_code(office):
     code = CauseCode(name="BCCの取りちがえ", position=1).save_as(SYSTEM, action="edit_reference")
     reported(occurred_on="R6.5.1", cause_code=code)
     reported(occurred_on="R6.5.1")
-    found = cells(signed_in(Role.OFFICE).get(f"{reverse('incident_figures')}?year=2024"), "cause")
+    found = cells(office.get(f"{reverse('incident_figures')}?year=2024"), "cause")
     assert {label: number for label, (number, _) in found.items()} == {"BCCの取りちがえ": 1, "未分類": 1}
-
-
-def test_the_figures_of_a_past_day_know_nothing_of_what_came_after(cases):
-    page = signed_in(Role.OFFICE).get(f"{reverse('incident_figures')}?year=2024&as_of=R6.6.1")
-    assert page.context["total"] == 2
-    assert all("as_of=R6.6.1" in url for _, url in cells(page, "kind").values())
-
-
-def test_figures_ask_the_same_for_many_as_for_few_and_their_file_has_every_line(cases):
-    office = Visitor(person(Role.OFFICE))
-    urls = [f"{reverse(name)}?year=2024" for name in ("incident_figures", "incident_year")]
-    few = [statements(lambda url=url: office.get(url)) for url in urls]
-    for number in range(6):
-        reported(DepartmentFactory(name=f"第{number}課"), occurred_on="R6.7.1")
-    assert [statements(lambda url=url: office.get(url)) for url in urls] == few
-    assert few[0] <= 10
-    assert few[1] <= 9
-    table = exported(office, urls[0], "csv-utf8")
-    assert table[0] == ["分け方", "区分", "件数"]
-    assert ["種別", "紛失", "8"] in table
-    assert sum(int(row[2]) for row in table[1:] if row[0] == "月別") == 9
-
-
-def test_a_bad_filter_of_the_log_narrows_nothing_and_breaks_nothing(cases):
-    office = signed_in(Role.OFFICE)
-    for query in (
-        "year=9999", "month=2024-13", "told=2024-x", "actor=x", "cause=x", "cause=99999999999", "department=",
-    ):  # fmt: skip
-        assert len(office.get(f"{reverse('incident_list')}?{query}").context["rows"]) == 5
-
-
-def test_the_log_says_what_it_is_narrowed_by_and_a_chip_takes_it_off(cases):
-    answer = signed_in(Role.OFFICE).get(f"{reverse('incident_list')}?month=2024-05&department=保育課&page=1")
-    chips = answer.context["list"]["filters"]
-    assert [chip["label"] for chip in chips] == ["令和6年5月", "所管：保育課"]
-    assert parse_qs(urlsplit(chips[0]["url"]).query) == {"department": ["保育課"]}
-
-
-def test_a_table_is_frozen_when_it_is_issued_and_corrected_only_with_a_reason(cases):
-    with pytest.raises(NotReady, match="1番は、受付前です"):
-        edit_yearly_table(2024, **CALL | {"issued_on": ON})
-    cases = [accept_incident(case, actor=SYSTEM) for case in cases]
-    table = edit_yearly_table(2024, **CALL | {"issued_on": ON})
-    assert [row["number"] for row in table.printed["rows"]] == [1, 2, 3]
-    cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
-    office = signed_in(Role.OFFICE)
-    page = office.get(f"{reverse('incident_year')}?year=2024")
-    assert (page.context["differs"], "現在の記録と異なります" in page.content.decode()) == (True, True)
-    again = CALL | {"issued_on": ON, "lock": 1}
-    with pytest.raises(ReasonRequired):
-        edit_yearly_table(2024, **again)
-    table = edit_yearly_table(2024, **again | {"reason": "1件は事故ではなかった"})
-    assert len(table.printed["rows"]) == 2
-
-
-def test_a_corrected_table_says_when_and_why_and_the_office_reads_the_one_before(cases):
-    cases = [accept_incident(case, actor=SYSTEM) for case in cases]
-    edit_yearly_table(2024, **CALL | {"issued_on": ON})
-    cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
-    office, auditor = signed_in(Role.OFFICE), signed_in(Role.AUDITOR)
-    url = reverse("edit_yearly_table", args=[2024])
-    typed = boxes(office, url) | {"reason": "内部の理由", "public_reason": "1件を取り消したため"}
-    assert office.post(url, typed).status_code == 303
-    day = format_date(timezone.localdate())
-    public = Client().get(reverse("public_incident_year", args=[2024])).content.decode()
-    assert (f"{day}訂正（1件を取り消したため）" in public, "内部の理由" in public) == (True, False)
-    assert f"{day}訂正" in fold(text_of(Client().get(reverse("public_incident_year_pdf", args=[2024])).content))
-    assert office.post(url, boxes(office, url) | {"note": "注記", "reason": "注記"}).status_code == 303
-    assert len(YearlyTable.objects.get().printed["corrections"]) == 1  # a note corrects no row
-    page = f"{reverse('incident_year')}?year=2024"
-    (before,) = office.get(page).context["formers"]
-    former = office.get(f"{page}&issue={before.history_id}")
-    assert former.context["fragment"].count('id="row-') == 3
-    assert "過去に公表した版です" in former.content.decode()
-    hidden = auditor.get(f"{page}&issue={before.history_id}")
-    assert (hidden.context["former"], hidden.context["formers"]) == (None, [])
-
-
-def test_the_table_uses_the_words_for_the_public_and_of_a_case_kept_back_says_only_that_there_is_one(cases):
-    first, second, *_ = (accept_incident(case, actor=SYSTEM) for case in cases)
-    first.public_summary = "書類を紛失"
-    first.save_as(SYSTEM, action="decide_publication")
-    second.publication, second.publication_ground = "withheld", "本人が特定されるおそれがある"
-    second.save_as(SYSTEM, action="decide_publication")
-    rows = edit_yearly_table(2024, **CALL | {"issued_on": ON}).printed["rows"]
-    assert [row["summary"] for row in rows] == ["書類を紛失", "（内容は公表しない）", "別人の通知を同封し、送付"]
-    assert [rows[1][name] for name in ("kind", "month", "cause", "departments")] == ["紛失", "", "", []]
-
-
-@pytest.mark.parametrize(
-    ("given", "words"),
-    [
-        ({"breaks": "9"}, "この年度の一覧は3行です"),
-        ({"breaks": "1"}, "2から3まで"),
-        ({"breaks": "3,2"}, "小さい順に"),
-        ({"issued_on": date(2025, 3, 31)}, "年度が終わる前"),
-        ({"issued_on": date(2025, 6, 2)}, "本日"),
-    ],
-)
-def test_breaks_without_rows_and_wrong_days_are_refused(cases, given, words):
-    with pytest.raises(ValidationError, match=words):
-        edit_yearly_table(2024, **CALL | given)
-    assert not YearlyTable.objects.exists()
-
-
-def test_only_the_office_edits_the_table_and_of_two_the_second_is_told(cases):
-    for role in (Role.CLERK, Role.AUDITOR):
-        with pytest.raises(NotPermitted):
-            edit_yearly_table(2024, **CALL | {"actor": person(role)})
-    edit_yearly_table(2024, **CALL | {"breaks": "2"})
-    with pytest.raises(StaleEdit):
-        edit_yearly_table(2024, **CALL | {"breaks": "3"})
-
-
-def test_the_office_edits_the_table_on_its_page_and_prints_it(cases):
-    office = signed_in(Role.OFFICE)
-    url = reverse("edit_yearly_table", args=[2024])
-    mine = boxes(office, url)
-    assert office.post(url, mine | {"breaks": "2"}).status_code == 303
-    refused = office.post(url, mine | {"breaks": "3"})
-    assert (refused.status_code, [one.before for one in refused.context["differences"]]) == (422, ["2"])
-    assert office.get(reverse("print_incident_year", args=[2024])).headers["Content-Type"] == "application/pdf"
-    assert office.get(reverse("edit_yearly_table", args=[2998])).status_code == 404
 
 
 def test_the_axis_of_a_picture_reaches_every_column_with_whole_steps():
@@ -311,17 +164,152 @@ def test_a_table_goes_out_only_when_each_row_was_looked_at(facts, words):
     assert edit_yearly_table(2021, issued_on=None, **given).printed is None
 
 
-def test_a_table_names_what_it_waits_for_and_is_then_published_by_one_button_with_todays_date(cases):
-    office, page = signed_in(Role.OFFICE), f"{reverse('incident_year')}?year=2024"
-    publish = reverse("publish_yearly_table", args=[2024])
-    said = office.get(page).content.decode()
-    assert (f'"{cases[0].get_absolute_url()}">1番は、受付前です' in said, publish in said) == (True, False)
-    office.post(publish)
-    office.post(reverse("publish_yearly_table", args=[fiscal_year.of(timezone.localdate())]))
-    assert not YearlyTable.objects.exists()
-    for case in cases:
-        accept_incident(case, actor=SYSTEM)
-    assert publish in office.get(page).content.decode()
-    for asked, led in (("/reports/", "/reports/"), ("//example.invalid/", page)):
-        assert office.post(publish, {"next": asked}).headers["Location"] == led
-    assert [row.issued_on for row in YearlyTable.history.all()] == [timezone.localdate()]
+class TestFiveCases:
+    _cases, cases = shared(five_cases, scope="class")
+
+    def test_every_count_of_a_year_leads_to_just_the_cases_that_it_counts(self, office):
+        page = office.get(f"{reverse('incident_figures')}?year=2024")
+        assert page.context["total"] == 3
+        names = ("month", "year", "kind", "cause", "actor", "department")
+        found = {name: cells(page, name) for name in names}
+        assert {label: number for label, (number, _) in found["kind"].items()} == {"紛失": 2, "誤送信": 1}
+        assert found["month"]["令和6年5月"][0] == 2
+        assert found["year"]["令和5年度"][0] == 2
+        links = {link for lines in found.values() for link in lines.values()}
+        totals = office.get(f"{reverse('incident_year')}?year=2024").context
+        assert totals["units"] == ["名分", "発信履歴件"]
+        links |= {(line["cases"], line["url"]) for _, lines in totals["divisions"] for line in lines}
+        for cases_there, url in sorted(links):
+            assert len(office.get(url).context["rows"]) == cases_there, url
+
+    def test_a_department_counts_its_own_and_the_auditor_all(self, cases):
+        clerk = signed_in(Role.CLERK, cases[0].department)
+        url = f"{reverse('incident_figures')}?year=2024"
+        assert clerk.get(url).context["total"] == 2
+        assert signed_in(Role.AUDITOR).get(url).context["total"] == 3
+        assert clerk.get(reverse("incident_year")).status_code == 403
+
+    def test_the_figures_of_a_past_day_know_nothing_of_what_came_after(self, office):
+        page = office.get(f"{reverse('incident_figures')}?year=2024&as_of=R6.6.1")
+        assert page.context["total"] == 2
+        assert all("as_of=R6.6.1" in url for _, url in cells(page, "kind").values())
+
+    def test_figures_ask_the_same_for_many_as_for_few_and_their_file_has_every_line(self):
+        office = Visitor(person(Role.OFFICE))
+        urls = [f"{reverse(name)}?year=2024" for name in ("incident_figures", "incident_year")]
+        few = [statements(lambda url=url: office.get(url)) for url in urls]
+        for number in range(3):
+            reported(DepartmentFactory(name=f"第{number}課"), occurred_on="R6.7.1")
+        assert [statements(lambda url=url: office.get(url)) for url in urls] == few
+        assert few[0] <= 10
+        assert few[1] <= 9
+        table = exported(office, urls[0], "csv-utf8")
+        assert table[0] == ["分け方", "区分", "件数"]
+        assert ["種別", "紛失", "5"] in table
+        assert sum(int(row[2]) for row in table[1:] if row[0] == "月別") == 6
+
+    def test_a_bad_filter_of_the_log_narrows_nothing_and_breaks_nothing(self, office):
+        for query in (
+            "year=9999", "month=2024-13", "told=2024-x", "actor=x", "cause=x", "cause=99999999999", "department=",
+        ):  # fmt: skip
+            assert len(office.get(f"{reverse('incident_list')}?{query}").context["rows"]) == 5
+
+    def test_the_log_says_what_it_is_narrowed_by_and_a_chip_takes_it_off(self, office):
+        answer = office.get(f"{reverse('incident_list')}?month=2024-05&department=保育課&page=1")
+        chips = answer.context["list"]["filters"]
+        assert [chip["label"] for chip in chips] == ["令和6年5月", "所管：保育課"]
+        assert parse_qs(urlsplit(chips[0]["url"]).query) == {"department": ["保育課"]}
+
+    def test_a_table_is_frozen_when_it_is_issued_and_corrected_only_with_a_reason(self, cases, office):
+        with pytest.raises(NotReady, match="1番は、受付前です"):
+            edit_yearly_table(2024, **CALL | {"issued_on": ON})
+        cases = [accept_incident(case, actor=SYSTEM) for case in cases]
+        table = edit_yearly_table(2024, **CALL | {"issued_on": ON})
+        assert [row["number"] for row in table.printed["rows"]] == [1, 2, 3]
+        cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
+        page = office.get(f"{reverse('incident_year')}?year=2024")
+        assert (page.context["differs"], "現在の記録と異なります" in page.content.decode()) == (True, True)
+        again = CALL | {"issued_on": ON, "lock": 1}
+        with pytest.raises(ReasonRequired):
+            edit_yearly_table(2024, **again)
+        table = edit_yearly_table(2024, **again | {"reason": "1件は事故ではなかった"})
+        assert len(table.printed["rows"]) == 2
+
+    def test_a_corrected_table_says_when_and_why_and_the_office_reads_the_one_before(self, cases, office):
+        cases = [accept_incident(case, actor=SYSTEM) for case in cases]
+        edit_yearly_table(2024, **CALL | {"issued_on": ON})
+        cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
+        auditor = signed_in(Role.AUDITOR)
+        url = reverse("edit_yearly_table", args=[2024])
+        typed = boxes(office, url) | {"reason": "内部の理由", "public_reason": "1件を取り消したため"}
+        assert office.post(url, typed).status_code == 303
+        day = format_date(timezone.localdate())
+        public = Client().get(reverse("public_incident_year", args=[2024])).content.decode()
+        assert (f"{day}訂正（1件を取り消したため）" in public, "内部の理由" in public) == (True, False)
+        assert f"{day}訂正" in fold(text_of(Client().get(reverse("public_incident_year_pdf", args=[2024])).content))
+        assert office.post(url, boxes(office, url) | {"note": "注記", "reason": "注記"}).status_code == 303
+        assert len(YearlyTable.objects.get().printed["corrections"]) == 1  # a note corrects no row
+        page = f"{reverse('incident_year')}?year=2024"
+        (before,) = office.get(page).context["formers"]
+        former = office.get(f"{page}&issue={before.history_id}")
+        assert former.context["fragment"].count('id="row-') == 3
+        assert "過去に公表した版です" in former.content.decode()
+        hidden = auditor.get(f"{page}&issue={before.history_id}")
+        assert (hidden.context["former"], hidden.context["formers"]) == (None, [])
+
+    def test_the_table_uses_the_words_for_the_public_and_of_a_case_kept_back_says_only_that_there_is_one(self, cases):
+        first, second, *_ = (accept_incident(case, actor=SYSTEM) for case in cases)
+        first.public_summary = "書類を紛失"
+        first.save_as(SYSTEM, action="decide_publication")
+        second.publication, second.publication_ground = "withheld", "本人が特定されるおそれがある"
+        second.save_as(SYSTEM, action="decide_publication")
+        rows = edit_yearly_table(2024, **CALL | {"issued_on": ON}).printed["rows"]
+        assert [row["summary"] for row in rows] == ["書類を紛失", "（内容は公表しない）", "別人の通知を同封し、送付"]
+        assert [rows[1][name] for name in ("kind", "month", "cause", "departments")] == ["紛失", "", "", []]
+
+    @pytest.mark.parametrize(
+        ("given", "words"),
+        [
+            ({"breaks": "9"}, "この年度の一覧は3行です"),
+            ({"breaks": "1"}, "2から3まで"),
+            ({"breaks": "3,2"}, "小さい順に"),
+            ({"issued_on": date(2025, 3, 31)}, "年度が終わる前"),
+            ({"issued_on": date(2025, 6, 2)}, "本日"),
+        ],
+    )
+    def test_breaks_without_rows_and_wrong_days_are_refused(self, given, words):
+        with pytest.raises(ValidationError, match=words):
+            edit_yearly_table(2024, **CALL | given)
+        assert not YearlyTable.objects.exists()
+
+    def test_only_the_office_edits_the_table_and_of_two_the_second_is_told(self):
+        for role in (Role.CLERK, Role.AUDITOR):
+            with pytest.raises(NotPermitted):
+                edit_yearly_table(2024, **CALL | {"actor": person(role)})
+        edit_yearly_table(2024, **CALL | {"breaks": "2"})
+        with pytest.raises(StaleEdit):
+            edit_yearly_table(2024, **CALL | {"breaks": "3"})
+
+    def test_the_office_edits_the_table_on_its_page_and_prints_it(self, office):
+        url = reverse("edit_yearly_table", args=[2024])
+        mine = boxes(office, url)
+        assert office.post(url, mine | {"breaks": "2"}).status_code == 303
+        refused = office.post(url, mine | {"breaks": "3"})
+        assert (refused.status_code, [one.before for one in refused.context["differences"]]) == (422, ["2"])
+        assert office.get(reverse("print_incident_year", args=[2024])).headers["Content-Type"] == "application/pdf"
+        assert office.get(reverse("edit_yearly_table", args=[2998])).status_code == 404
+
+    def test_a_table_names_what_it_waits_for_and_is_then_published_by_one_button_with_todays_date(self, cases, office):
+        page = f"{reverse('incident_year')}?year=2024"
+        publish = reverse("publish_yearly_table", args=[2024])
+        said = office.get(page).content.decode()
+        assert (f'"{cases[0].get_absolute_url()}">1番は、受付前です' in said, publish in said) == (True, False)
+        office.post(publish)
+        office.post(reverse("publish_yearly_table", args=[fiscal_year.of(timezone.localdate())]))
+        assert not YearlyTable.objects.exists()
+        for case in cases:
+            accept_incident(case, actor=SYSTEM)
+        assert publish in office.get(page).content.decode()
+        for asked, led in (("/reports/", "/reports/"), ("//example.invalid/", page)):
+            assert office.post(publish, {"next": asked}).headers["Location"] == led
+        assert [row.issued_on for row in YearlyTable.history.all()] == [timezone.localdate()]

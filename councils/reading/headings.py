@@ -33,7 +33,7 @@ _WORDS = {
     ),
     "handouts": _HANDOUTS,
 }
-_HEADINGS = {key: re.compile(words) for key, words in _WORDS.items()}
+_HEADING = re.compile("|".join(f"(?P<{key}>{words})" for key, words in _WORDS.items()))
 _PREFIX = re.compile(rf"\s*{NUMBERING}?\s*[【〔［\[＜<《（(]?")
 _AFTER = re.compile(
     r"(?:\s*[（(](?:要旨|概要|要点|抄|敬称略)[）)])?(?:\s*[】〕］\]＞>》）)]\s*[：:]?|\s*[：:]|\s|$|(?=[（(]))\s*"
@@ -88,9 +88,11 @@ class Frame:
 def heading_of(line: str) -> Heading | None:
     """The heading that a line begins with; its words may be spaced out (日　時)."""
     start = prefix.end() if (prefix := _PREFIX.match(line)) else 0
+    if not _HEADING.match("".join(line[start : start + 30].split())):
+        return None  # nearly every line; trying each of its lengths would be most of the time of a reading
     for end in range(min(len(line), start + 30), start, -1):
         words = "".join(line[start:end].split())
-        key = next((key for key, pattern in _HEADINGS.items() if pattern.fullmatch(words)), None)
+        key = found.lastgroup if (found := _HEADING.fullmatch(words)) else None
         if key is None or line[end - 1].isspace():
             continue
         after = _AFTER.match(line, end)

@@ -58,6 +58,8 @@ def accidents_until(day: date) -> list[Accident]:
         severity = severity_of(case, case.counts, replies)
         if severity is not None and severity.is_serious is not False:
             weighed.append((case, severity))
+    if not weighed:
+        return []
     holders = holders_of([case.pk for case, _ in weighed])
     found = [
         _accident(case, severity, {holder.organ for holder in holders[case.pk]}, day, year_ago)

@@ -13,8 +13,14 @@ from tests.wards import copy_ward
 pytestmark = pytest.mark.django_db
 
 
-def test_nerima_has_the_two_reviews_of_its_report_and_no_other_day():
+def asks_more():
+    policy = AssessmentPolicy.objects.as_of(timezone.localdate()).get()
+    return policy.raises_priority, policy.reviews_priority
+
+
+def test_nerima_has_its_policy_the_two_reviews_of_its_report_and_no_other_day():
     copy_ward("nerima")
+    assert asks_more() == (False, True)
     assert [(one.kind, one.name, "／".join(one.departments), str(one.reviewed_on)) for one in reviewed_in(2021)] == [
         ("全項目再評価", "予防接種に関する事務", "保健予防課／住民接種担当課", "2021-11-17"),
         ("重点項目再評価", "健康増進法に基づく健康増進事業に関する事務", "健康推進課", "2022-03-29"),
@@ -27,8 +33,6 @@ def test_nerima_has_the_two_reviews_of_its_report_and_no_other_day():
     assert client.get(reverse("assessed_work_list")).context["list"]["count"] == "2件"
 
 
-@pytest.mark.parametrize(("ward", "raises", "reviews"), [("nerima", False, True), ("shinjuku", True, False)])
-def test_each_ward_asks_more_in_its_own_way(ward, raises, reviews):
-    copy_ward(ward)
-    policy = AssessmentPolicy.objects.as_of(timezone.localdate()).get()
-    assert (policy.raises_priority, policy.reviews_priority) == (raises, reviews)
+def test_shinjuku_raises_the_priority_items_and_has_them_not_reviewed():
+    copy_ward("shinjuku")
+    assert asks_more() == (True, False)

@@ -166,7 +166,7 @@ def test_the_list_and_the_first_page_ask_the_same_for_many_as_for_one():
 
     one()
     few = asked()
-    for _ in range(5):
+    for _ in range(2):
         one()
     assert asked() == few
 

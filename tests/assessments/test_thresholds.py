@@ -14,6 +14,7 @@ from tests.assessments.factories import TODAY, counted, policy, work
 from tests.file_register.factories import counted as file_counted
 from tests.file_register.factories import registered_file
 from tests.incidents.factories import reported
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -106,19 +107,17 @@ def test_a_grave_accident_of_the_last_year_counts_for_every_work():
     assert judged().level == Level.PRIORITY
 
 
-@pytest.mark.parametrize(
-    ("has_my_number", "figures", "found"),
-    [
+def test_what_the_log_does_not_settle_is_shown_but_not_counted():
+    work(persons=100_000)
+    for has_my_number, figures, found in [
         (True, "100名分", []),
         (False, "101名分", []),
         (None, "100名分", []),
         (None, "101名分", [False]),
         (True, "5件", [False]),
         (True, "101名分以上", [True]),
-    ],
-)
-def test_what_the_log_does_not_settle_is_shown_but_not_counted(has_my_number, figures, found):
-    work(persons=100_000)
-    reported(occurred_on="令和6年5月", has_my_number=has_my_number, figures=figures)
-    assert [accident.is_settled for accident in accidents_before(TODAY)] == found
-    assert judged().has_accident is (True in found)
+    ]:
+        with rolled_back((has_my_number, figures, found)):
+            reported(occurred_on="令和6年5月", has_my_number=has_my_number, figures=figures)
+            assert [accident.is_settled for accident in accidents_before(TODAY)] == found
+            assert judged().has_accident is (True in found)

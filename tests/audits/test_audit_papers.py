@@ -26,14 +26,17 @@ from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
 from tests.seeds import seed_layouts
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture(autouse=True)
-def layouts():
+def layouts_and_an_item():
     seed_layouts(SYSTEM)
     AuditItemFactory()
+
+
+_rows, _ = shared(layouts_and_an_item)
 
 
 def drafted(actor=SYSTEM):
@@ -67,71 +70,69 @@ def test_it_tells_each_finding_and_leaves_open_what_is_not_settled():
     ]
 
 
-def test_it_bears_the_department_of_who_drafts_it():
-    settled()
-    assert drafted(person(Role.OFFICE, DepartmentFactory(name="公開課"))).issuer == "区民部公開課"
+class TestAfterAnAudit:
+    _audit, _ = shared(settled, scope="class")
+
+    def test_it_bears_the_department_of_who_drafts_it(self):
+        assert drafted(person(Role.OFFICE, DepartmentFactory(name="公開課"))).issuer == "区民部公開課"
+
+    def test_nothing_goes_out_with_a_blank_or_on_a_wrong_day(self):
+        paper = drafted()
+        with pytest.raises(Unfilled, match="実施概要"):
+            issued(paper)
+        paper = filled(paper)
+        with pytest.raises(WrongIssueDay):
+            issued(paper, issued_on=TODAY + timedelta(days=1))
+        with pytest.raises(WrongPaperDay):
+            issued(paper, issued_on=TODAY - timedelta(days=1))
+        assert AuditPaper.objects.get().status == PaperStatus.DRAFT
+
+    def test_no_name_of_the_staff_goes_out(self):
+        person(Role.CLERK, name="練馬 花子")
+        paper = filled(drafted(), results="練馬主任が鍵を管理している。")
+        with pytest.raises(NamesStaff, match="結果概要の「練馬主任」"):
+            issued(paper)
+
+    def test_what_was_issued_stays_whatever_asks_for_a_change(self):
+        paper = issued(filled(drafted()))
+        for step in (lambda: filled(paper), lambda: drop_audit_paper(paper, reason="誤り", actor=SYSTEM)):
+            with pytest.raises(PaperIsOut, match="発出済"):
+                step()
+        paper.title = "別の件名"
+        with pytest.raises(IssuedIsFrozen):
+            paper.save_as(SYSTEM, action="edit_audit_paper")
+
+    def test_the_office_drafts_edits_and_issues_it_on_its_pages(self):
+        office = signed_in(Role.OFFICE)
+        paper = drafted()
+        page = reverse("edit_audit_paper", args=[paper.pk])
+        given = boxes(office, page)
+        given |= {name: given[name].replace("（記入してください）", "手引") for name in ("overview", "results")}
+        assert office.post(page, given | {"title": "監査について"}).status_code == 303
+        shown = office.get(paper.get_absolute_url()).content.decode()
+        assert "下書き" in shown
+        assert "監査について" in shown
+        page = reverse("issue_audit_paper", args=[paper.pk])
+        assert office.post(page, boxes(office, page)).status_code == 303
+        paper.refresh_from_db()
+        went_out = office.get(reverse("print_audit_paper", args=[paper.pk])).headers["Location"]
+        assert "監査について" in text_of(b"".join(office.get(went_out)))
+        readers = {
+            role: signed_in(role).get(paper.get_absolute_url()).status_code for role in Role if role != Role.SYSTEM
+        }
+        assert {role for role, status in readers.items() if status == 200} == {
+            Role.OFFICE,
+            Role.SECRETARIAT,
+            Role.AUDITOR,
+        }
+
+    def test_a_draft_is_dropped_with_its_reason(self):
+        office, paper = signed_in(Role.OFFICE), drafted()
+        page = reverse("drop_audit_paper", args=[paper.pk])
+        assert [office.post(page, {"reason": reason}).status_code for reason in ("", "二重に作ったため")] == [422, 303]
+        assert not AuditPaper.objects.standing().exists()
 
 
 def test_a_year_without_an_audit_has_no_paper():
     with pytest.raises(NothingAudited, match="令和6年度"):
         drafted()
-
-
-def test_nothing_goes_out_with_a_blank_or_on_a_wrong_day():
-    settled()
-    paper = drafted()
-    with pytest.raises(Unfilled, match="実施概要"):
-        issued(paper)
-    paper = filled(paper)
-    with pytest.raises(WrongIssueDay):
-        issued(paper, issued_on=TODAY + timedelta(days=1))
-    with pytest.raises(WrongPaperDay):
-        issued(paper, issued_on=TODAY - timedelta(days=1))
-    assert AuditPaper.objects.get().status == PaperStatus.DRAFT
-
-
-def test_no_name_of_the_staff_goes_out():
-    settled()
-    person(Role.CLERK, name="練馬 花子")
-    paper = filled(drafted(), results="練馬主任が鍵を管理している。")
-    with pytest.raises(NamesStaff, match="結果概要の「練馬主任」"):
-        issued(paper)
-
-
-def test_what_was_issued_stays_whatever_asks_for_a_change():
-    settled()
-    paper = issued(filled(drafted()))
-    for step in (lambda: filled(paper), lambda: drop_audit_paper(paper, reason="誤り", actor=SYSTEM)):
-        with pytest.raises(PaperIsOut, match="発出済"):
-            step()
-    paper.title = "別の件名"
-    with pytest.raises(IssuedIsFrozen):
-        paper.save_as(SYSTEM, action="edit_audit_paper")
-
-
-def test_the_office_drafts_edits_and_issues_it_on_its_pages():
-    settled()
-    office = signed_in(Role.OFFICE)
-    paper = drafted()
-    page = reverse("edit_audit_paper", args=[paper.pk])
-    given = boxes(office, page)
-    given |= {name: given[name].replace("（記入してください）", "手引") for name in ("overview", "results")}
-    assert office.post(page, given | {"title": "監査について"}).status_code == 303
-    shown = office.get(paper.get_absolute_url()).content.decode()
-    assert "下書き" in shown
-    assert "監査について" in shown
-    page = reverse("issue_audit_paper", args=[paper.pk])
-    assert office.post(page, boxes(office, page)).status_code == 303
-    paper.refresh_from_db()
-    went_out = office.get(reverse("print_audit_paper", args=[paper.pk])).headers["Location"]
-    assert "監査について" in text_of(b"".join(office.get(went_out)))
-    readers = {role: signed_in(role).get(paper.get_absolute_url()).status_code for role in Role if role != Role.SYSTEM}
-    assert {role for role, status in readers.items() if status == 200} == {Role.OFFICE, Role.SECRETARIAT, Role.AUDITOR}
-
-
-def test_a_draft_is_dropped_with_its_reason():
-    settled()
-    office, paper = signed_in(Role.OFFICE), drafted()
-    page = reverse("drop_audit_paper", args=[paper.pk])
-    assert [office.post(page, {"reason": reason}).status_code for reason in ("", "二重に作ったため")] == [422, 303]
-    assert not AuditPaper.objects.standing().exists()

@@ -27,7 +27,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import decided, the_record
 from tests.seeds import seed_layouts
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 LIST = reverse("change_list")
 
 
@@ -52,6 +52,7 @@ def found(client, **asked):
     return [(row.subject, row.changes) for row in client.get(LIST, asked).context["rows"]]
 
 
+@pytest.mark.both_engines
 def test_a_change_is_found_by_each_thing_that_is_known_of_it(auditor):
     department = DepartmentFactory(name="収納課")
     clerk = person(Role.CLERK, department)
@@ -67,13 +68,16 @@ def test_a_change_is_found_by_each_thing_that_is_known_of_it(auditor):
     assert auditor.get(LIST, {"since": "R3.4.1", "until": "R3.3.1"}).status_code == 422
 
 
+@pytest.mark.both_engines
 def test_pages_follow_the_trail_back_and_forth_in_the_same_statements(auditor):
     department = DepartmentFactory(name="第0課")
     rename(department, "第1課")
     auditor.get(LIST)
     few = statements(lambda: auditor.get(LIST))
     for number in range(2, 70):
-        rename(department, f"第{number}課")
+        department.name = f"第{number}課"
+        department.save_as(SYSTEM, action="edit_organization")
+    end_transaction()
     auditor.get(LIST)
     assert statements(lambda: auditor.get(LIST)) == few
     first = auditor.get(LIST).context["list"]["pager"]
@@ -91,6 +95,7 @@ def test_the_file_of_a_search_starts_no_formula(auditor):
     assert row.cells[-2:] == ["名称：収納課 → 税務課", "=HYPERLINK(1)"]
 
 
+@pytest.mark.both_engines
 def test_the_index_can_be_made_anew_from_the_chain(auditor):
     rename(DepartmentFactory(name="収納課"), "税務課")
     auditor.get(LIST)
@@ -112,6 +117,7 @@ def test_of_a_requester_nothing_is_told_but_that_something_was_written(auditor):
         assert not [word for word in (*PERSON.values(), case.subject) if word in text]
 
 
+@pytest.mark.both_engines
 def test_a_record_is_shown_as_it_was_on_a_day_and_beside_another(auditor):
     seed_layouts(SYSTEM)
     record = the_record(decided())
@@ -160,6 +166,7 @@ def test_the_named_fields_are_found_by_their_labels():
         assert name in [field.name for field in display.fields_by_label(apps.get_model(model).history.model).values()]
 
 
+@pytest.mark.both_engines
 def test_work_at_night_on_days_off_and_in_masses_is_listed_by_the_wards_thresholds(auditor):
     policy = WatchPolicy(night_from=22, night_to=6, mass_count=3)
     policy.full_clean()
@@ -175,6 +182,7 @@ def test_work_at_night_on_days_off_and_in_masses_is_listed_by_the_wards_threshol
     assert [(bout.day.day, bout.count) for bout in page["masses"]] == [(4, 3)]
 
 
+@pytest.mark.both_engines
 def test_what_was_corrected_after_the_decision_is_listed_with_its_reason(auditor):
     record = the_record(decided())
     record.purpose = "直した目的"

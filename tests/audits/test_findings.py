@@ -1,5 +1,6 @@
 """指摘事項: told with the result, put right with a proof, followed up until it is done."""
 
+from copy import deepcopy
 from datetime import date, timedelta
 
 import pytest
@@ -24,49 +25,84 @@ from organization.models import Role
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, found, picture, planned, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture(autouse=True)
-def item():
-    return AuditItemFactory()
+_item, item = shared(AuditItemFactory)
 
 
-def test_a_finding_is_put_right_returned_and_at_last_done():
-    """The whole way, as the department and the office go it."""
-    finding = found()
-    clerk, office = signed_in(Role.CLERK, finding.audit.department), signed_in(Role.OFFICE)
-    head = person(Role.HEAD, finding.audit.department)
-    page = reverse("report_improvement", args=[finding.pk])
-    said = boxes(clerk, page) | {"improvement": "貸出簿を作った", "improved_on": timezone.localdate().isoformat()}
-    assert clerk.post(page, said).status_code == 422  # without a proof
-    proof = SimpleUploadedFile("貸出簿.png", picture().content)
-    assert clerk.post(page, said | {"proof": proof}).status_code == 303
-    assert "改善の報告あり" in office.get(finding.get_absolute_url()).content.decode()
+class TestAFinding:
+    _rows, finding = shared(found, scope="class")
 
-    back = reverse("return_improvement", args=[finding.pk])
-    assert office.post(back, {"reason": "7月の分がありません。"}).status_code == 303
-    assert Notice.objects.filter(user=head, text__contains="差し戻されました").exists()
-    again = clerk.get(finding.get_absolute_url()).content.decode()
-    assert all(words in again for words in ("差戻し", "7月の分がありません。", "貸出簿を作った"))
+    def test_a_finding_is_put_right_returned_and_at_last_done(self, finding):
+        """The whole way, as the department and the office go it."""
+        clerk, office = signed_in(Role.CLERK, finding.audit.department), signed_in(Role.OFFICE)
+        head = person(Role.HEAD, finding.audit.department)
+        page = reverse("report_improvement", args=[finding.pk])
+        said = boxes(clerk, page) | {"improvement": "貸出簿を作った", "improved_on": timezone.localdate().isoformat()}
+        assert clerk.post(page, said).status_code == 422  # without a proof
+        proof = SimpleUploadedFile("貸出簿.png", picture().content)
+        assert clerk.post(page, said | {"proof": proof}).status_code == 303
+        assert "改善の報告あり" in office.get(finding.get_absolute_url()).content.decode()
 
-    said = boxes(clerk, page) | {"improved_on": timezone.localdate().isoformat()}
-    assert clerk.post(page, said | {"proof": ""}).status_code == 303  # the proof of before stays
-    assert office.post(reverse("confirm_improvement", args=[finding.pk])).status_code == 303
-    finding.refresh_from_db()
-    assert (finding.status, finding.proof.name) == (FindingStatus.DONE, "貸出簿.png")
+        back = reverse("return_improvement", args=[finding.pk])
+        assert office.post(back, {"reason": "7月の分がありません。"}).status_code == 303
+        assert Notice.objects.filter(user=head, text__contains="差し戻されました").exists()
+        again = clerk.get(finding.get_absolute_url()).content.decode()
+        assert all(words in again for words in ("差戻し", "7月の分がありません。", "貸出簿を作った"))
 
+        said = boxes(clerk, page) | {"improved_on": timezone.localdate().isoformat()}
+        assert clerk.post(page, said | {"proof": ""}).status_code == 303  # the proof of before stays
+        assert office.post(reverse("confirm_improvement", args=[finding.pk])).status_code == 303
+        finding.refresh_from_db()
+        assert (finding.status, finding.proof.name) == (FindingStatus.DONE, "貸出簿.png")
 
-def test_only_the_audited_department_and_the_office_see_it():
-    finding = reported(found())
-    pages = [finding.get_absolute_url(), reverse("download_file", args=[finding.proof_id])]
-    readers = [signed_in(Role.HEAD, finding.audit.department), signed_in(Role.AUDITOR), signed_in(Role.CLERK)]
-    assert [[reader.get(page).status_code for page in pages] for reader in readers] == [
-        [200, 200],
-        [200, 200],
-        [404, 404],
-    ]
+    def test_only_the_audited_department_and_the_office_see_it(self, finding):
+        finding = reported(finding)
+        pages = [finding.get_absolute_url(), reverse("download_file", args=[finding.proof_id])]
+        readers = [signed_in(Role.HEAD, finding.audit.department), signed_in(Role.AUDITOR), signed_in(Role.CLERK)]
+        assert [[reader.get(page).status_code for page in pages] for reader in readers] == [
+            [200, 200],
+            [200, 200],
+            [404, 404],
+        ]
+
+    def test_what_was_told_is_not_reworded(self, finding):
+        with pytest.raises(ResultStands):
+            edit_finding(finding, item=None, text="別の文", due_on=None, lock=finding.lock, actor=SYSTEM, on=TODAY)
+
+    def test_an_improvement_that_cannot_be_is_refused_by_name(self, finding):
+        for given, words in [
+            ({"improved_on": TODAY + timedelta(days=1)}, "本日以前の日"),
+            ({"improved_on": HELD_ON - timedelta(days=1)}, "監査実施日より前"),
+            ({"proof": None}, "改善を示す資料"),
+        ]:
+            with rolled_back((given, words)):
+                with pytest.raises(ValidationError, match=words):
+                    reported(deepcopy(finding), **given)
+                assert AuditFinding.objects.get().status == FindingStatus.OPEN
+
+    def test_a_later_day_is_given_with_a_reason_and_told(self, finding):
+        clerk = person(Role.CLERK, finding.audit.department)
+        later = DUE_ON + timedelta(days=30)
+        move_finding_due(finding, due_on=later, reason="規程の改正を待つため", actor=SYSTEM, on=TODAY)
+        assert AuditFinding.objects.get().due_on == later
+        assert Notice.objects.filter(user=clerk, text__contains="令和7年1月26日になりました").exists()
+        with pytest.raises(ValidationError, match="本日以後"):
+            move_finding_due(finding, due_on=TODAY - timedelta(days=1), reason="誤り", actor=SYSTEM, on=TODAY)
+
+    def test_as_of_a_day_it_is_open_until_it_was_put_right(self, finding):
+        finding = reported(finding)
+        days = [HELD_ON - timedelta(days=1), HELD_ON, TODAY - timedelta(days=1), TODAY]
+        assert [AuditFinding.objects.as_of(day).filter(pk=finding.pk).exists() for day in days] == [
+            False,
+            True,
+            True,
+            False,
+        ]
 
 
 def test_nothing_is_put_right_before_the_result_is_settled():
@@ -75,44 +111,12 @@ def test_nothing_is_put_right_before_the_result_is_settled():
         reported(finding)
 
 
-def test_what_was_told_is_not_reworded():
-    finding = found()
-    with pytest.raises(ResultStands):
-        edit_finding(finding, item=None, text="別の文", due_on=None, lock=finding.lock, actor=SYSTEM, on=TODAY)
-
-
-@pytest.mark.parametrize(
-    ("given", "words"),
-    [
-        ({"improved_on": TODAY + timedelta(days=1)}, "本日以前の日"),
-        ({"improved_on": HELD_ON - timedelta(days=1)}, "監査実施日より前"),
-        ({"proof": None}, "改善を示す資料"),
-    ],
-)
-def test_an_improvement_that_cannot_be_is_refused_by_name(given, words):
-    finding = found()
-    with pytest.raises(ValidationError, match=words):
-        reported(finding, **given)
-    assert AuditFinding.objects.get().status == FindingStatus.OPEN
-
-
 def test_nobody_confirms_the_improvement_of_the_own_department():
     disclosure = DepartmentFactory(name="開示の課")
     finding = reported(found(disclosure))
     with pytest.raises(OwnDepartment):
         confirm_improvement(finding, actor=person(Role.OFFICE, disclosure), on=TODAY)
     assert confirm_improvement(finding, actor=person(Role.AUDITOR), on=TODAY).status == FindingStatus.DONE
-
-
-def test_a_later_day_is_given_with_a_reason_and_told():
-    finding = found()
-    clerk = person(Role.CLERK, finding.audit.department)
-    later = DUE_ON + timedelta(days=30)
-    move_finding_due(finding, due_on=later, reason="規程の改正を待つため", actor=SYSTEM, on=TODAY)
-    assert AuditFinding.objects.get().due_on == later
-    assert Notice.objects.filter(user=clerk, text__contains="令和7年1月26日になりました").exists()
-    with pytest.raises(ValidationError, match="本日以後"):
-        move_finding_due(finding, due_on=TODAY - timedelta(days=1), reason="誤り", actor=SYSTEM, on=TODAY)
 
 
 def test_the_list_shows_what_is_open_what_is_late_and_all():
@@ -128,14 +132,3 @@ def test_the_list_shows_what_is_open_what_is_late_and_all():
     assert listed("late") == [late.text]
     assert set(listed("all")) == {done.text, late.text, "これからのもの"}
     assert signed_in(Role.CLERK).get(reverse("finding_list")).context["rows"] == []
-
-
-def test_as_of_a_day_it_is_open_until_it_was_put_right():
-    finding = reported(found())
-    days = [HELD_ON - timedelta(days=1), HELD_ON, TODAY - timedelta(days=1), TODAY]
-    assert [AuditFinding.objects.as_of(day).filter(pk=finding.pk).exists() for day in days] == [
-        False,
-        True,
-        True,
-        False,
-    ]

@@ -8,7 +8,7 @@ from django.urls import reverse
 from audits.precheck import precheck
 from bench.timing import statements
 from history.writing import SYSTEM
-from organization.models import Role, Succession
+from organization.models import Department, Role, Succession
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import Partner
 from records.models.record_versions import GROUND_DOCUMENTS
@@ -141,9 +141,24 @@ def address(row):
     return reverse("view_personalfile", args=[row.pk])
 
 
-def test_each_of_eight_planted_faults_is_found_and_nothing_else(department):
-    planted = [(mark, address(plant(department))) for mark, plant in PLANTS.items()]
-    assert faults(department) == [*planted, no_training(department)]
+def all_planted():
+    """(mark, address) of a fault for each item, beside what the department has in order."""
+    department = Department.objects.filter(name="収納課").earliest("pk")
+    return [(mark, address(plant(department))) for mark, plant in PLANTS.items()]
+
+
+class TestWithEveryFault:
+    _rows, planted = shared(all_planted, scope="class")
+
+    def test_each_of_eight_planted_faults_is_found_and_nothing_else(self, department, planted):
+        assert faults(department) == [*planted, no_training(department)]
+
+    def test_the_statements_do_not_grow_with_the_rows(self, department):
+        few = statements(lambda: faults(department))
+        in_force(OUT_OF_PURPOSE, department, activity_name="もう一つの利用", **LAST_YEAR)
+        counted(registered_file(department, name="もう一つのファイル"), "2,000人")
+        linked(department, route=Route.REPORT, activity_name="もう一つの結合", partner_name="丁社")
+        assert statements(lambda: faults(department)) == few
 
 
 def test_nothing_is_found_where_everything_is_in_order(department):
@@ -220,14 +235,3 @@ def test_a_page_that_the_reader_may_not_open_is_named_without_a_link(department)
     trained(department, date(2024, 5, 1))
     plant_unanswered_survey(department)
     assert faults(department, reader=person(Role.CLERK, DepartmentFactory(name="監査する課"))) == [("カ", "")]
-
-
-def test_the_statements_do_not_grow_with_the_rows(department):
-    for plant in PLANTS.values():
-        plant(department)
-    few = statements(lambda: faults(department))
-    for number in range(3):
-        in_force(OUT_OF_PURPOSE, department, activity_name=f"利用{number}", **LAST_YEAR)
-        counted(registered_file(department, name=f"ファイル{number}"), "2,000人")
-        linked(department, route=Route.REPORT, activity_name=f"結合{number}", partner_name=f"会社{number}")
-    assert statements(lambda: faults(department)) == few

@@ -71,55 +71,50 @@ def test_the_button_has_the_trail_checked_and_the_page_says_that_it_is_whole(org
 
 
 @pytest.mark.both_engines
-def test_what_is_found_is_told_once_and_named_with_both_sides(organ):
+def test_what_is_found_is_told_once_and_named_with_both_sides(organ, client):
     office, auditor = person(Role.OFFICE), person(Role.AUDITOR)
     row = organ.history.get().history_id
     tamper(f"UPDATE {TRAIL} SET name = '別の名称' WHERE history_id = {row}")
-    for _ in range(2):
-        check = checked()
+    checked()
+    check = checked()
     assert (check.fault_count, check.anchor, anchors.kept()) == (2, "", None)
     assert [notice.user for notice in Notice.objects.order_by("user")] == [office, auditor]
-    page = signed_in(Role.AUDITOR).get(Notice.objects.first().url).content.decode()
+    client.force_login(auditor)
+    page = client.get(Notice.objects.first().url).content.decode()
     assert (verifying.CHANGED in page, "最新の履歴と一致しません" in page) == (True, True)
     assert "名称：区長 → 別の名称" in page
     assert "名称：別の名称 → 区長" in page
-    changes = signed_in(Role.AUDITOR).get(reverse("change_list")).content.decode()
+    changes = client.get(reverse("change_list")).content.decode()
     assert str(check) in changes  # the check itself is a change like any other
 
 
 def test_a_cut_end_is_found_by_the_anchor_beside_the_database(organ):
-    assert checked().fault_count == 0
+    anchors.keep(Anchor.now(timezone.now()))
     last = Department.history.latest("history_id").history_id
     tamper(
         "DELETE FROM history_link WHERE sequence > 0",
         f"DELETE FROM {TRAIL} WHERE history_id = {last}",
-        "DELETE FROM audits_historicaltrailcheck",
-        "DELETE FROM audits_trailcheck",
         f"DELETE FROM organization_department WHERE id = {organ.pk}",
     )
     assert [fault.what for fault in checked().faults] == [verifying.CUT]
 
 
 def test_an_anchor_beside_the_database_that_was_changed_is_no_anchor(organ, settings):
-    checked()
+    anchors.keep(Anchor.now(timezone.now()))
     text = settings.HISTORY_ANCHOR.read_text(encoding="utf-8")
     settings.HISTORY_ANCHOR.write_text(text.replace("件数: 1", "件数: 0"), encoding="utf-8")
     assert [fault.what for fault in checked().faults] == [verifying.SPOILT]
 
 
 def test_a_later_check_reads_the_chain_from_where_it_was_whole_and_once_a_week_all_of_it(organ):
-    now = timezone.now()
-    read = []
-    for days in (0, 1, 6, 8):
-        told = []
-        night = trail_checks.check_nightly(now + timedelta(days=days))
-        checked(say=told.append)
-        read.append((night.is_full, told[0] - Anchor.read(night.anchor).count))
-    assert read == [(True, 1), (False, 1), (False, 1), (True, 1)]
+    now, told = timezone.now(), []
+    first = trail_checks.check_nightly(now)
     row = organ.history.get().history_id
     tamper(f"UPDATE {TRAIL} SET actor_name = '別人' WHERE history_id = {row}")
-    assert checked().fault_count == 0
-    assert [fault.row for fault in checked(in_full=True).faults] == [row]
+    later = checked(say=told.append)
+    assert (first.is_full, later.fault_count, told[0] - Anchor.read(first.anchor).count) == (True, 0, 1)
+    nights = [trail_checks.check_nightly(now + timedelta(days=days)) for days in (6, 8)]
+    assert [(night.is_full, [fault.row for fault in night.faults]) for night in nights] == [(False, []), (True, [row])]
 
 
 def test_an_anchor_is_mailed_to_the_auditors(organ, settings):

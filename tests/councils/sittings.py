@@ -4,9 +4,9 @@ from datetime import date
 
 from django.utils import timezone
 
-from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Subject, Term
+from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Presence, Subject, Term
 from councils.services.agenda import add_block, add_item, give_number
-from councils.services.attendance import call_members, record_presence
+from councils.services.attendance import call_members
 from history.writing import SYSTEM
 from records.models import Proposal
 from records.services.scheduling import schedule_proposal
@@ -23,7 +23,10 @@ def sitting(*, members: int = 7, present: int = 7, held_on: date = COUNCIL_DATE,
     called = call_members(meeting, actor=SYSTEM)
     # Nobody can be said to have come to a meeting of tomorrow.
     for place, attendance in enumerate(called if held_on <= timezone.localdate() else []):
-        record_presence(attendance, came=place < present, actor=SYSTEM)
+        attendance.came = place < present
+        attendance.save_as(SYSTEM, action="record_presence")
+        if attendance.came:
+            Presence(attendance=attendance).save_as(SYSTEM, action="record_presence")
     meeting.status = MeetingStatus.OPEN
     return meeting.save_as(SYSTEM, action="create_meeting")
 

@@ -23,19 +23,21 @@ from tests.organization.factories import person
 from tests.records.factories import accepted, carry_on
 from tests.records.paper_factories import paper_draft
 from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 TOKEN = str(uuid.uuid4())
 
 
-@pytest.fixture
-def meeting():
-    return meeting_of(TermFactory(), number=7)
+_rows, meeting = shared(lambda: meeting_of(TermFactory(), number=7))
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
 
 
 @pytest.fixture
-def secretariat():
-    return signed_in(Role.SECRETARIAT)
+def secretariat(client, staff):
+    client.force_login(staff)
+    return client
 
 
 def signed_in(role):
@@ -84,9 +86,10 @@ def test_reports_wait_under_their_own_heading(meeting, secretariat):
     assert proposal.title in page
 
 
-@pytest.mark.parametrize("given", [{"kind": "other"}, {"kind": "report", "proposal": "x"}, {"kind": "report"}])
-def test_what_no_page_offers_is_not_found(meeting, secretariat, given):
-    assert secretariat.post(reverse("put_on_agenda", args=[meeting.pk]), given).status_code == 404
+def test_what_no_page_offers_is_not_found(meeting, secretariat):
+    for given in [{"kind": "other"}, {"kind": "report", "proposal": "x"}, {"kind": "report"}]:
+        with rolled_back(given):
+            assert secretariat.post(reverse("put_on_agenda", args=[meeting.pk]), given).status_code == 404
 
 
 def test_the_buttons_and_the_boxes_move_an_item_without_javascript(meeting, secretariat):
@@ -122,11 +125,12 @@ def test_who_comes_second_sees_both_orders_and_can_still_take_the_chosen_one(mee
     assert titles(meeting) == ["二", "三", "一"]
 
 
-@pytest.mark.parametrize("broken", [{"order": "x"}, {"agenda_lock": "x"}, {"item-up": "x"}])
-def test_an_order_that_cannot_be_read_changes_nothing(meeting, secretariat, broken):
+def test_an_order_that_cannot_be_read_changes_nothing(meeting, secretariat):
     block_of(meeting, BlockKind.REPORT, "一", "二")
-    assert arrange(secretariat, meeting, shown(meeting) | broken).status_code == 303
-    assert titles(meeting) == ["一", "二"]
+    for broken in [{"order": "x"}, {"agenda_lock": "x"}, {"item-up": "x"}]:
+        with rolled_back(broken):
+            assert arrange(secretariat, meeting, shown(meeting) | broken).status_code == 303
+            assert titles(meeting) == ["一", "二"]
 
 
 def test_a_number_in_use_is_refused_in_words_beside_its_box(meeting, secretariat):

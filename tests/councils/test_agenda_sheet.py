@@ -20,6 +20,7 @@ from printing import sheets
 from tests.councils.factories import BodyFactory, BodyRuleFactory, TermFactory, meeting_of
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -69,8 +70,7 @@ AGENDA = [
 ]
 
 
-@pytest.fixture
-def meeting():
+def meeting_of_2013():
     """The meeting of 2013-01-17 with its agenda."""
     seed_layouts(SYSTEM)
     body = BodyRuleFactory(body=BodyFactory(name="練馬区情報公開および個人情報保護運営審議会")).body
@@ -88,6 +88,9 @@ def meeting():
             if number:
                 give_number(item, number=number, actor=SYSTEM)
     return meeting
+
+
+_rows, meeting = shared(meeting_of_2013)
 
 
 def fragment(meeting):

@@ -1,13 +1,12 @@
 """条例改正: its paper as the one of 2022-01-24, 新旧対照表 made from both texts, enacted and filed."""
 
-import re
 from datetime import date
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.comparing import align, compared, shortened
+from councils.comparing import align, shortened
 from councils.models import Amendment, BlockKind, Subject
 from councils.packet import print_paper
 from councils.services import amendments as services
@@ -16,66 +15,22 @@ from councils.services.papers import add_paper
 from councils.sheets.amendment import values as values_of
 from history.writing import SYSTEM
 from organization.models import Role
-from printing import output, sheets
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.organization.factories import person
-from tests.printing.papers import fold, text_of
+from tests.printing.papers import text_of
 from tests.seeds import seed_layouts
-from tests.wards import copy_ward
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
-# The paper of 2022-01-24 as it stands in the council papers, without its markup.
-SOURCE = """
-令和 4 年 1 月 24 日
-総務部情報公開課
-練馬区個人情報保護条例の一部改正について
-1 改正の理由
-行政手続における特定の個人を識別するための番号の利用等に関する法律（平成25年法律第27号）の一部改正に伴い、条例で引用している同法の規定が号ずれしたこと等から、規定の整備を行う。
-2 改正の内容
-第26条第3項中「総務大臣」を「内閣総理大臣」に、「第19条第7号」を「第19条第8号」に、「同条第8号」を「同条第9号」に改める。（第26条関係）
-3 施行期日
-公布の日（令和3年10月18日）
-4 新旧対照表
-裏面のとおり
-"""
+
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
 
 
 @pytest.fixture
-def secretary(client):
-    client.force_login(person(Role.SECRETARIAT))
+def secretary(client, staff):
+    client.force_login(staff)
     return client
-
-
-def marked(html):
-    return re.findall(r'<b class="chg">(.*?)</b>', str(html))
-
-
-def test_the_paper_of_2022_is_printed_again_with_its_table_on_the_back():
-    copy_ward("nerima")
-    row = Amendment.objects.get()
-    pages = text_of(output.print_rows(sheets.get("amendment"), [row], today=timezone.localdate())).split("\f")
-    assert fold(pages[0]) == fold(SOURCE)
-    back = fold(pages[1])
-    assert back.startswith(fold("練馬区個人情報保護条例新旧対照表"))
-    assert back.endswith(fold("付 則 この条例は、公布の日から施行する。"))
-    assert fold("現 行") in back
-    assert fold("改正案") in back
-
-
-def test_what_the_paper_underlines_comes_out_of_the_two_texts():
-    copy_ward("nerima")
-    rows = [compared(one.old_text, one.new_text) for one in Amendment.objects.get().provisions.all()]
-    old = "".join(word for row in rows for word in marked(row.old))
-    new = "".join(word for row in rows for word in marked(row.new))
-    assert fold(old) == fold("総務大臣番号法第19条第7号同条第8号")
-    assert fold(new) == fold("内閣総理大臣番号法第19条第8号同条第9号付則この条例は、公布の日から施行する。")
-
-
-def test_it_was_told_after_the_fact():
-    copy_ward("nerima")
-    row = Amendment.objects.get()
-    assert (row.enacted_on, row.effective_on) == (date(2021, 10, 18), date(2021, 10, 18))
 
 
 def test_provisions_are_paired_and_the_unchanged_ones_shortened():

@@ -22,12 +22,12 @@ from records.states import Status
 from tests.councils.factories import BodyRuleFactory, TermFactory, meeting_of
 from tests.organization.factories import person
 from tests.records.factories import FOR_COUNCIL, accepted, add_sheet, carry_on, draft, withdrawn
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def meeting():
+def three_blocks():
     """Three blocks: one report, three 諮問 under 8, 9, 10, two reports."""
     meeting = meeting_of(TermFactory(), number=7)
     for kind, titles in [
@@ -41,6 +41,9 @@ def meeting():
             if kind == BlockKind.CONSULTATION:
                 give_number(item, number=None if title != "戸籍" else 8, actor=SYSTEM)
     return meeting
+
+
+_rows, meeting = shared(three_blocks)
 
 
 def order_of(meeting):
@@ -68,27 +71,27 @@ def arrange(meeting, order):
     return arrange_agenda(meeting, order=order, agenda_lock=meeting.agenda_lock, actor=SYSTEM)
 
 
+@pytest.fixture
+def audit_paper(meeting):
+    return add_paper(item_of(meeting, "監査"), title="監査", actor=SYSTEM)
+
+
 @settings(suppress_health_check=[HealthCheck.function_scoped_fixture], max_examples=25)
 @given(steps=st.lists(st.tuples(st.integers(0, 5), st.integers(0, 2), st.integers(0, 5)), max_size=4))
-def test_whatever_is_moved_the_numbers_stay_and_reports_count_through(meeting, steps):
-    add_paper_once(meeting)
+def test_whatever_is_moved_the_numbers_stay_and_reports_count_through(meeting, audit_paper, steps):
     for which, block, place in steps:
-        order = order_of(meeting)
-        item = lines(meeting)[which].item
         parts = agenda.read(meeting)
+        item = [line.item for part in parts for line in part.lines][which]
         if not services.fits(item, parts[block].block.kind):
             continue
-        arrange(meeting, ordering.placed(order, {item.pk: (parts[block].block.pk, place)}))
-    assert numbers(meeting) == {"戸籍": 8, "住民税": 9, "軽自動車税": 10}
-    told = [line.number for part in agenda.read(meeting) if part.block.kind == "report" for line in part.lines]
+        arrange(meeting, ordering.placed(ordering.order_of(parts), {item.pk: (parts[block].block.pk, place)}))
+    parts = agenda.read(meeting)
+    by_title = {line.item.title: line for part in parts for line in part.lines}
+    numbered = {title: line.item.consultation.number for title, line in by_title.items() if line.item.consultation}
+    assert numbered == {"戸籍": 8, "住民税": 9, "軽自動車税": 10}
+    told = [line.number for part in parts if part.block.kind == "report" for line in part.lines]
     assert told == [f"（{agenda.fullwidth(count)}）" for count in range(1, len(told) + 1)]
-    assert [paper.label for paper in item_of(meeting, "監査").papers.all()] == ["資料1"]
-
-
-def add_paper_once(meeting):
-    item = item_of(meeting, "監査")
-    if not item.papers.exists():
-        add_paper(item, title="監査", actor=SYSTEM)
+    assert [paper.label for paper in by_title["監査"].papers] == ["資料1"]
 
 
 def test_the_agenda_of_10_11_9_stands_in_that_order():

@@ -16,13 +16,18 @@ from organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import sitting
 from tests.organization.factories import person
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
 
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
 @pytest.fixture
-def secretary(client):
-    client.force_login(person(Role.SECRETARIAT))
+def secretary(client, staff):
+    client.force_login(staff)
     return client
 
 
@@ -117,13 +122,13 @@ def test_times_without_the_tick_that_somebody_came_are_asked_about_and_not_dropp
     assert (answer.status_code, "「出席」を選択してください" in answer.content.decode()) == (422, True)
 
 
-@pytest.mark.parametrize("stretch", [(time(12), None), (None, time(10)), (time(9), time(9, 30))])
-def test_nobody_is_there_only_before_the_opening_or_after_the_close(stretch):
+def test_nobody_is_there_only_before_the_opening_or_after_the_close():
     meeting = sitting(members=1, present=0)
     meeting.starts_at, meeting.ends_at = time(10), time(12)
     meeting.save_as(SYSTEM, action="edit_meeting")
-    with pytest.raises(OutsideMeeting, match="会議の時間外です"):
-        record_presence(meeting.attendances.get(), came=True, stretches=[stretch], actor=SYSTEM)
+    for stretch in [(time(12), None), (None, time(10)), (time(9), time(9, 30))]:
+        with rolled_back(stretch), pytest.raises(OutsideMeeting, match="会議の時間外です"):
+            record_presence(meeting.attendances.get(), came=True, stretches=[stretch], actor=SYSTEM)
 
 
 def edit(meeting, **values):
@@ -149,7 +154,7 @@ def test_an_open_meeting_or_one_with_people_in_it_is_not_moved_to_a_day_to_come(
     meeting = meeting_of(term)
     (row,) = call_members(meeting, actor=SYSTEM)
     record_presence(row, came=True, actor=SYSTEM)
-    for held in (meeting, sitting(present=0)):
+    for held in (meeting, sitting(members=1, present=0)):
         with pytest.raises(services.HasBegun, match="将来の日"):
             edit(held, held_on=tomorrow)
 
@@ -191,13 +196,14 @@ def test_a_meeting_lies_within_the_days_of_its_term_and_the_term_around_its_meet
         term.full_clean()
 
 
-@pytest.mark.parametrize("name", ["view_meeting", "meeting_attendance", "run_meeting", "view_agenda"])
-def test_a_meeting_whose_rule_was_ended_before_it_is_still_read(secretary, name):
-    meeting = sitting()
+def test_a_meeting_whose_rule_was_ended_before_it_is_still_read(secretary):
+    meeting = sitting(members=2)
     rule = BodyRule.objects.get()
     rule.valid_to = meeting.held_on
     rule.save_as(SYSTEM, action="edit_reference", reason="誤り")
-    shown = secretary.get(page(name, meeting))
-    assert shown.status_code == 200
-    if name != "view_agenda":
-        assert "開催日に審議体の定めがありません" in shown.content.decode()
+    for name in ["view_meeting", "meeting_attendance", "run_meeting", "view_agenda"]:
+        with rolled_back(name):
+            shown = secretary.get(page(name, meeting))
+            assert shown.status_code == 200
+            if name != "view_agenda":
+                assert "開催日に審議体の定めがありません" in shown.content.decode()

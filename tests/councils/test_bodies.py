@@ -7,13 +7,14 @@ import pytest
 from django.urls import reverse
 
 from councils.lawful import ground_of
-from councils.models import Appointment, Body, Meeting
+from councils.models import Appointment, Body, BodyRule, Meeting, Quorum, Restart
 from councils.roster import AmbiguousTermError, roster_of
 from councils.services.members import appoint
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory
 from tests.organization.factories import person
+from tests.wards import copy_ward
 
 pytestmark = pytest.mark.django_db
 BODY = {
@@ -75,3 +76,10 @@ def test_categories_are_added_renamed_and_retired(client, post):
     assert [row.get_category_display() for row in Appointment.objects.all()] == ["議員", "臨時委員"]
     assert "臨時委員" in client.get(reverse("member_list")).text
     assert post("edit_appointment", seat.pk, category="assembly", lock=0, member_lock=0).status_code == 303
+
+
+def test_shinjuku_has_an_internal_meeting_counted_by_the_fiscal_year():
+    copy_ward("shinjuku")
+    rule = BodyRule.objects.select_related("body").get()
+    assert rule.body.name == "個人情報保護管理運営会議"
+    assert (rule.session_restart, rule.quorum, rule.report_word) == (Restart.FISCAL_YEAR, Quorum.NONE, "了承")

@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Minutes
+from councils.models import FollowUp, FollowUpKind, FollowUpStatus
 from councils.services.follow_ups import (
     DueBeforeMeeting,
     PassageNotSaid,
@@ -25,14 +25,16 @@ from tests.councils.factories import meeting_of
 from tests.councils.sittings import sitting
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import submitted
-from tests.wards import copy_ward
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
+_rows, meeting = shared(lambda: sitting(members=1))
 
-def promised(meeting=None, **values):
+
+def promised(meeting, **values):
     given = {"kind": FollowUpKind.PROMISE, "task": "守秘義務の担保", "token": uuid.uuid4(), "actor": SYSTEM}
-    return create_followup(meeting or sitting(), **given | values)
+    return create_followup(meeting, **given | values)
 
 
 def signed_in(role, department=None):
@@ -41,21 +43,8 @@ def signed_in(role, department=None):
     return client
 
 
-def test_the_five_promises_and_the_open_question_of_2013_stand_in_the_demo_ward():
-    copy_ward("nerima")
-    rows = FollowUp.objects.select_related("utterance", "item")
-    assert [row.kind for row in rows] == [FollowUpKind.PROMISE] * 5 + [FollowUpKind.QUESTION]
-    assert all(row.passage in row.utterance.text for row in rows)
-    text = "".join(one.text for one in Minutes.objects.get().utterances.all())
-    assert text.count("まいりたいと思います") == 5
-    question = rows.get(kind=FollowUpKind.QUESTION)
-    assert question.utterance.speaker == "委員"
-    assert "正社員でという縛り" in question.passage
-    assert question.item.consultation.number == 9
-
-
-def test_a_follow_up_is_taken_from_what_was_said_on_the_page():
-    client, meeting = signed_in(Role.SECRETARIAT), sitting()
+def test_a_follow_up_is_taken_from_what_was_said_on_the_page(meeting):
+    client = signed_in(Role.SECRETARIAT)
     minutes = begin_minutes(meeting, actor=SYSTEM)
     said = add_utterance(minutes, speaker="税務課長", text="検討してまいりたいと思います。", actor=SYSTEM)
     address = f"{reverse('create_followup', args=[meeting.pk])}?utterance={said.pk}"
@@ -70,9 +59,9 @@ def test_a_follow_up_is_taken_from_what_was_said_on_the_page():
     assert row.task in client.get(reverse("view_meeting", args=[meeting.pk])).content.decode()
 
 
-def test_the_owing_department_answers_and_another_does_not():
+def test_the_owing_department_answers_and_another_does_not(meeting):
     department = DepartmentFactory()
-    row = promised(department=department)
+    row = promised(meeting, department=department)
     address = reverse("answer_followup", args=[row.pk])
     assert signed_in(Role.CLERK).get(address).status_code in (403, 404)
     own = signed_in(Role.CLERK, department)
@@ -82,8 +71,8 @@ def test_the_owing_department_answers_and_another_does_not():
     assert FollowUp.objects.get().status == "answered"
 
 
-def test_two_answers_at_once_do_not_lose_one():
-    row = promised()
+def test_two_answers_at_once_do_not_lose_one(meeting):
+    row = promised(meeting)
     answer_followup(row, answer="はじめの回答", lock=0, actor=SYSTEM)
     client = signed_in(Role.SECRETARIAT)
     answer = client.post(reverse("answer_followup", args=[row.pk]), {"answer": "あとの回答", "lock": 0})
@@ -94,8 +83,7 @@ def test_two_answers_at_once_do_not_lose_one():
 
 
 @pytest.mark.both_engines
-def test_it_is_told_at_a_later_meeting_only_and_after_its_answer():
-    meeting = sitting()
+def test_it_is_told_at_a_later_meeting_only_and_after_its_answer(meeting):
     row = promised(meeting)
     with pytest.raises(rules.NotPermitted):
         report_followup(row, meeting=meeting, actor=SYSTEM)
@@ -106,8 +94,7 @@ def test_it_is_told_at_a_later_meeting_only_and_after_its_answer():
     assert report_followup(row, meeting=later, actor=SYSTEM).reported_at == later
 
 
-def test_a_due_day_before_the_meeting_and_a_passage_that_was_not_said_are_refused():
-    meeting = sitting()
+def test_a_due_day_before_the_meeting_and_a_passage_that_was_not_said_are_refused(meeting):
     with pytest.raises(DueBeforeMeeting):
         promised(meeting, due_on=meeting.held_on)
     minutes = begin_minutes(meeting, actor=SYSTEM)
@@ -116,23 +103,23 @@ def test_a_due_day_before_the_meeting_and_a_passage_that_was_not_said_are_refuse
         promised(meeting, utterance=said, passage="約束します。")
 
 
-def test_dropping_needs_its_reason():
-    row, client = promised(), signed_in(Role.SECRETARIAT)
+def test_dropping_needs_its_reason(meeting):
+    row, client = promised(meeting), signed_in(Role.SECRETARIAT)
     address = reverse("drop_followup", args=[row.pk])
     assert client.post(address, {"reason": ""}).status_code == 422
     assert client.post(address, {"reason": "制度がなくなったため"}).status_code == 303
     assert FollowUp.objects.get().status == "dropped"
 
 
-def test_the_next_file_of_the_department_shows_what_is_still_owed():
+def test_the_next_file_of_the_department_shows_what_is_still_owed(meeting):
     proposal = submitted()
-    promised(department=proposal.department, task="守秘義務の担保の方法")
+    promised(meeting, department=proposal.department, task="守秘義務の担保の方法")
     client = signed_in(Role.OFFICE)
     assert "守秘義務の担保の方法" in client.get(reverse("view_proposal", args=[proposal.pk])).content.decode()
 
 
-def test_the_list_shows_late_ones_and_asks_the_same_however_long_it_is(django_assert_num_queries):
-    meeting, client = sitting(), signed_in(Role.SECRETARIAT)
+def test_the_list_shows_late_ones_and_asks_the_same_however_long_it_is(django_assert_num_queries, meeting):
+    client = signed_in(Role.SECRETARIAT)
     promised(meeting, task="遅れた宿題", due_on=meeting.held_on + timedelta(days=1))
     promised(meeting, task="期限のない宿題")
     words = client.get(f"{reverse('followup_list')}?status=late").content.decode()
@@ -146,8 +133,7 @@ def test_the_list_shows_late_ones_and_asks_the_same_however_long_it_is(django_as
         client.get(reverse("followup_list"))
 
 
-def test_an_utterance_of_several_paragraphs_is_quoted_as_a_browser_sends_it():
-    meeting = sitting()
+def test_an_utterance_of_several_paragraphs_is_quoted_as_a_browser_sends_it(meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
     said = add_utterance(minutes, speaker="委員", text="一つめ。\r\n二つめ。", actor=SYSTEM)
     assert said.text == "一つめ。\n二つめ。"

@@ -16,22 +16,27 @@ from tests.councils.factories import TermFactory, internal_meeting, meeting_of
 from tests.councils.sittings import sitting
 from tests.organization.factories import person
 from tests.records.factories import accepted, the_record
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
+
+_term, term = shared(TermFactory)
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+_file, proposal = shared(accepted)
+
 
 LAST, FIRST = date(2023, 3, 31), date(2023, 4, 1)
 
 
-def test_a_file_is_a_consultation_until_the_last_day_of_the_ordinance_and_not_after():
-    term = TermFactory()
-    put_on_agenda(meeting_of(term, held_on=LAST), accepted(), kind=BlockKind.CONSULTATION, actor=SYSTEM)
+def test_a_file_is_a_consultation_until_the_last_day_of_the_ordinance_and_not_after(term, proposal):
+    put_on_agenda(meeting_of(term, held_on=LAST), proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     with pytest.raises(OnlyReported, match="個人情報の保護に関する法律第129条"):
         put_on_agenda(meeting_of(term, held_on=FIRST), accepted(), kind=BlockKind.CONSULTATION, actor=SYSTEM)
 
 
 @pytest.mark.parametrize("subject", [Subject.AMENDMENT, Subject.ASSESSMENT, Subject.FREE])
-def test_systems_ordinances_and_assessments_are_still_asked_about(subject):
-    meeting = meeting_of(TermFactory(), held_on=FIRST)
+def test_systems_ordinances_and_assessments_are_still_asked_about(subject, term):
+    meeting = meeting_of(term, held_on=FIRST)
     block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     item = add_item(block, title="安全管理の考え方について", subject=subject, actor=SYSTEM)
     assert give_number(item, actor=SYSTEM).number == 1
@@ -42,27 +47,26 @@ def test_an_internal_meeting_goes_on_as_its_ward_has_it():
     put_on_agenda(meeting, accepted(), kind=BlockKind.CONSULTATION, actor=SYSTEM)
 
 
-def test_a_meeting_with_consultations_on_files_does_not_move_over_the_day():
-    meeting = meeting_of(TermFactory(), held_on=LAST)
-    put_on_agenda(meeting, accepted(), kind=BlockKind.CONSULTATION, actor=SYSTEM)
+def test_a_meeting_with_consultations_on_files_does_not_move_over_the_day(term, proposal):
+    meeting = meeting_of(term, held_on=LAST)
+    put_on_agenda(meeting, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     meeting.refresh_from_db()
     values = {name: getattr(meeting, name) for name in EDITABLE}
     with pytest.raises(OnlyReported):
         edit_meeting(meeting, values=values | {"held_on": FIRST}, lock=meeting.lock, actor=SYSTEM)
 
 
-def test_the_page_says_why_none_of_the_files_can_be_asked_about(client):
-    client.force_login(person(Role.SECRETARIAT))
-    meeting = meeting_of(TermFactory(), held_on=FIRST)
-    accepted()
+def test_the_page_says_why_none_of_the_files_can_be_asked_about(client, term, staff):
+    client.force_login(staff)
+    meeting = meeting_of(term, held_on=FIRST)
     page = reverse("put_on_agenda", args=[meeting.pk])
     assert "報告として次第に追加してください" in client.get(f"{page}?kind=consultation").content.decode()
     assert "報告として次第に追加してください" not in client.get(page).content.decode()
 
 
-def test_a_file_that_can_no_longer_be_asked_about_is_reported_and_takes_effect(client):
-    client.force_login(person(Role.SECRETARIAT))
-    meeting, proposal = sitting(held_on=FIRST), accepted()
+def test_a_file_that_can_no_longer_be_asked_about_is_reported_and_takes_effect(client, staff, term, proposal):
+    client.force_login(staff)
+    meeting = sitting(members=1, held_on=FIRST, term=term)
     board = client.get(reverse("view_agenda", args=[meeting.pk])).text
     page = reverse("put_on_agenda", args=[meeting.pk])
     assert page in board
@@ -74,15 +78,15 @@ def test_a_file_that_can_no_longer_be_asked_about_is_reported_and_takes_effect(c
     assert (the_record(proposal).status, the_record(proposal).reported_on) == ("reported", FIRST)
 
 
-def test_a_file_that_an_internal_meeting_will_be_asked_about_is_not_reported_to_the_council():
+def test_a_file_that_an_internal_meeting_will_be_asked_about_is_not_reported_to_the_council(term):
     internal_meeting()
     with pytest.raises(NothingToBring):
-        put_on_agenda(meeting_of(TermFactory(), held_on=FIRST), accepted(), kind=BlockKind.REPORT, actor=SYSTEM)
+        put_on_agenda(meeting_of(term, held_on=FIRST), accepted(), kind=BlockKind.REPORT, actor=SYSTEM)
 
 
-def test_what_may_still_be_asked_carries_its_article(client):
-    client.force_login(person(Role.SECRETARIAT))
-    meeting = meeting_of(TermFactory(), held_on=FIRST)
+def test_what_may_still_be_asked_carries_its_article(client, term, staff):
+    client.force_login(staff)
+    meeting = meeting_of(term, held_on=FIRST)
     block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     item = add_item(block, title="安全管理の考え方について", subject=Subject.FREE, actor=SYSTEM)
     page = reverse("number_consultation", args=[item.pk])
@@ -96,18 +100,18 @@ def test_what_may_still_be_asked_carries_its_article(client):
     assert "類型による諮問に該当する可能性があります" not in board
 
 
-def test_an_item_that_reads_as_a_case_of_a_kind_is_remarked_on(client):
-    client.force_login(person(Role.SECRETARIAT))
-    meeting = meeting_of(TermFactory(), held_on=FIRST)
+def test_an_item_that_reads_as_a_case_of_a_kind_is_remarked_on(client, term, staff):
+    client.force_login(staff)
+    meeting = meeting_of(term, held_on=FIRST)
     block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     add_item(block, title="税の業務に係る電子計算組織の結合について", subject=Subject.FREE, actor=SYSTEM)
     board = client.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
     assert "類型による諮問に該当する可能性があります" in board
 
 
-def test_under_the_ordinance_no_ground_is_asked(client):
-    client.force_login(person(Role.SECRETARIAT))
-    meeting = meeting_of(TermFactory(), held_on=LAST)
-    item = put_on_agenda(meeting, accepted(), kind=BlockKind.CONSULTATION, actor=SYSTEM)
+def test_under_the_ordinance_no_ground_is_asked(client, term, staff, proposal):
+    client.force_login(staff)
+    meeting = meeting_of(term, held_on=LAST)
+    item = put_on_agenda(meeting, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     assert "ground" not in client.get(reverse("number_consultation", args=[item.pk])).context["form"].fields
     assert give_number(item, actor=SYSTEM).ground == ""

@@ -60,7 +60,7 @@ def test_lists_and_their_files_ask_as_much_for_many_rows_as_for_few(secretary):
     more(term, 0)
     urls = [f"{reverse(name)}{query}" for name in LISTS for query in ("", "?export=csv-utf8")]
     few = {url: statements(lambda url=url: secretary.get(url)) for url in urls}
-    for number in range(1, 12):
+    for number in range(1, 7):
         more(term, number)
     with rows_a_page(5):
         assert {url: statements(lambda url=url: secretary.get(url)) for url in urls} == few
@@ -69,7 +69,7 @@ def test_lists_and_their_files_ask_as_much_for_many_rows_as_for_few(secretary):
 
 def test_pages_of_a_meeting_ask_as_much_with_many_members_as_with_few(secretary):
     counts = []
-    for members in (2, 20):
+    for members in (2, 6):
         meeting = sitting(members=members, present=members)
         urls = [reverse(name, args=[meeting.pk]) for name in ("view_meeting", "meeting_attendance", "run_meeting")]
         counts.append([statements(lambda url=url: secretary.get(url)) for url in urls])

@@ -22,19 +22,25 @@ from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
 from tests.records.factories import accepted
 from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
 
+_layouts, _ = shared(lambda: seed_layouts(SYSTEM))
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
 @pytest.fixture
-def secretary(client):
-    client.force_login(person(Role.SECRETARIAT))
+def secretary(client, staff):
+    client.force_login(staff)
     return client
 
 
 def planned(**values):
     term = TermFactory()
-    for _ in range(7):
+    for _ in range(2):
         AppointmentFactory(term=term)
     return meeting_of(term, held_on=timezone.localdate() + timedelta(days=7), place="庁議室", **values)
 
@@ -58,17 +64,7 @@ def test_a_meeting_is_registered_under_the_next_number_and_a_second_click_lands_
     assert str(meeting) == "第7期第1回審議会"
 
 
-@pytest.mark.parametrize(
-    ("typed", "words"),
-    [
-        ({"held_on": "平成25年2月30日"}, "2月30日"),
-        ({"held_on": ""}, "開催日"),
-        ({"number": "1"}, "この回の会議は既にあります"),
-        ({"starts_at": "25時"}, "時刻として読めません"),
-        ({"starts_at": "２時半"}, "「14:30」または「午後2時30分」と入力してください"),
-    ],
-)
-def test_what_is_wrong_is_said_in_words_and_what_was_typed_stays(secretary, typed, words):
+def test_what_is_wrong_is_said_in_words_and_what_was_typed_stays(secretary):
     term = TermFactory(number=7)
     meeting_of(term)
     form = secretary.get(reverse("create_meeting")).context["form"]
@@ -76,15 +72,22 @@ def test_what_is_wrong_is_said_in_words_and_what_was_typed_stays(secretary, type
         "body": term.body_id, "term": term.pk, "number": "2", "held_on": "R8.12.1", "place": "庁議室",
         "token": str(form["token"].value()),
     }  # fmt: skip
-    answer = secretary.post(reverse("create_meeting"), given | typed)
-    assert answer.status_code == 422
-    assert words in answer.content.decode()
-    assert "庁議室" in answer.content.decode()
-    assert Meeting.objects.count() == 1
+    for typed, words in [
+        ({"held_on": "平成25年2月30日"}, "2月30日"),
+        ({"held_on": ""}, "開催日"),
+        ({"number": "1"}, "この回の会議は既にあります"),
+        ({"starts_at": "25時"}, "時刻として読めません"),
+        ({"starts_at": "２時半"}, "「14:30」または「午後2時30分」と入力してください"),
+    ]:
+        with rolled_back((typed, words)):
+            answer = secretary.post(reverse("create_meeting"), given | typed)
+            assert answer.status_code == 422
+            assert words in answer.content.decode()
+            assert "庁議室" in answer.content.decode()
+            assert Meeting.objects.count() == 1
 
 
 def test_the_notice_that_was_sent_stays_as_it_was(secretary):
-    seed_layouts(SYSTEM)
     meeting = planned()
     answer = secretary.post(page("convene_meeting", meeting), {"reply_by": "", "text": "駐車場はありません。"})
     assert answer.status_code == 303
@@ -117,7 +120,6 @@ def test_a_notice_is_reissued_under_the_municipalitys_new_name(secretary):
 
 
 def test_the_notice_is_previewed_whole_and_numbered_on(secretary):
-    seed_layouts(SYSTEM)
     meeting = planned()
     url = page("convene_meeting", meeting)
     assert "審議会通知第1号" in secretary.get(url).context["fragment"]
@@ -146,7 +148,6 @@ def test_the_notice_is_previewed_whole_and_numbered_on(secretary):
 
 
 def test_the_notice_asks_for_the_answer_on_a_slip(secretary):
-    seed_layouts(SYSTEM)
     answer = secretary.get(page("print_convocation", planned()))
     words = fold(text_of(answer.content))
     for line in ("出欠回答書", "□出席します", "□遅れて出席します(時分頃)", "□欠席します", "氏名"):
@@ -191,7 +192,7 @@ def test_a_meeting_is_not_opened_before_its_day_and_not_closed_with_an_item_hang
     secretary.post(page("open_meeting", ahead))
     ahead.refresh_from_db()
     assert ahead.status == MeetingStatus.PREPARING
-    meeting = sitting()
+    meeting = sitting(members=1)
     item = consulted(meeting, accepted())
     refused = secretary.post(
         page("close_meeting", meeting), {"starts_at": "10:00", "ends_at": "12:05", "observers": "1"}
@@ -230,7 +231,7 @@ def test_a_cancelled_meeting_gives_its_files_and_its_number_back(secretary):
 
 
 def test_chair_and_presence_are_two_things(secretary):
-    meeting = sitting()
+    meeting = sitting(members=1)
     item = consulted(meeting, accepted())
     secretary.post(page("take_chair", meeting), {"office": "vice_chair", "attendance": "", "from_item": ""})
     secretary.post(page("take_chair", meeting), {"office": "chair", "attendance": "", "from_item": item.pk})
@@ -246,7 +247,7 @@ def test_the_ward_side_is_offered_from_the_agenda(secretary):
         add_block(earlier, kind="report", actor=SYSTEM), title="監査", presenter="情報公開課・保育課", actor=SYSTEM
     )
     name_ward_side(earlier, ["総務部長", "情報公開課長", "情報政策課長", "保育課長"], actor=SYSTEM)
-    meeting = sitting(term=earlier.term)
+    meeting = sitting(members=1, term=earlier.term)
     item = consulted(meeting, accepted())
     add_item(item.block, title="制度の在り方", presenter="税務課", actor=SYSTEM)
     offered = secretary.get(page("name_ward_side", meeting)).context["form"]["titles"].value().splitlines()

@@ -14,13 +14,17 @@ from organization.models import Role
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory
 from tests.councils.sittings import sitting
 from tests.organization.factories import person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
 @pytest.fixture
-def secretary(client):
-    client.force_login(person(Role.SECRETARIAT))
+def secretary(client, staff):
+    client.force_login(staff)
     return client
 
 

@@ -12,14 +12,13 @@ from organization.models import Role
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
 from tests.councils.sittings import sitting, told
 from tests.organization.factories import person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def minutes(client):
+def drafted():
     """Drafted: the explanation and the result of a 諮問, and the explanation of a report."""
-    client.force_login(person(Role.SECRETARIAT))
     term = TermFactory()
     AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname="山田"))
     meeting = sitting(members=0, term=term)
@@ -28,6 +27,17 @@ def minutes(client):
     settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
     told(meeting, "監査について")
     return begin_minutes(meeting, actor=SYSTEM)
+
+
+_rows, minutes = shared(drafted)
+
+
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
+@pytest.fixture(autouse=True)
+def _signed_in(client, staff):
+    client.force_login(staff)
 
 
 def sent_back(answer):

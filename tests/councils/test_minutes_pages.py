@@ -4,7 +4,6 @@ import uuid
 from datetime import time
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from councils.models import Minutes, MinutesStatus, Utterance
@@ -18,17 +17,20 @@ from organization import rules
 from organization.models import Role
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
 from tests.councils.sittings import consulted, sitting, told
-from tests.councils.test_import_minutes import SOURCE, seventh_term
 from tests.organization.factories import person
 from tests.records.factories import accepted
 from tests.seeds import seed_layouts
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
 @pytest.fixture
-def secretary(client):
-    client.force_login(person(Role.SECRETARIAT))
+def secretary(client, staff):
+    client.force_login(staff)
     return client
 
 
@@ -38,6 +40,7 @@ def page(name, row):
 
 def held():
     """A meeting with a 諮問 approved and a report heard."""
+    seed_layouts(SYSTEM)
     meeting = sitting()
     meeting.starts_at, meeting.ends_at, meeting.observers = time(10), time(12, 5), 1
     meeting.save_as(SYSTEM, action="edit_meeting")
@@ -49,8 +52,10 @@ def held():
     return meeting
 
 
-def test_minutes_begin_with_what_the_meeting_knows(secretary):
-    meeting = held()
+_rows, meeting = shared(held)
+
+
+def test_minutes_begin_with_what_the_meeting_knows(secretary, meeting):
     assert "未作成です" in secretary.get(page("meeting_minutes", meeting)).content.decode()
     first = secretary.post(page("begin_minutes", meeting))
     assert secretary.post(page("begin_minutes", meeting)).headers["Location"] == first.headers["Location"]
@@ -64,8 +69,8 @@ def test_minutes_begin_with_what_the_meeting_knows(secretary):
     assert texts[2][1].startswith("――― （１）監査について")
 
 
-def test_an_utterance_is_added_between_others_moved_on_edited_and_removed(secretary):
-    minutes = begin_minutes(held(), actor=SYSTEM)
+def test_an_utterance_is_added_between_others_moved_on_edited_and_removed(secretary, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
     first = minutes.utterances.first()
     given = {
         "speaker": "委員", "text": "質問です。\n二つあります。", "item": first.item_id, "remark": "",
@@ -90,8 +95,7 @@ def test_an_utterance_is_added_between_others_moved_on_edited_and_removed(secret
     assert "質問です。" not in secretary.get(page("view_minutes", minutes)).content.decode()
 
 
-def test_a_member_is_never_named_as_speaker(secretary):
-    meeting = held()
+def test_a_member_is_never_named_as_speaker(secretary, meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
     surname = meeting.attendances.first().appointment.member.surname
     for speaker in (
@@ -109,8 +113,8 @@ def test_a_member_is_never_named_as_speaker(secretary):
     assert not Utterance.objects.filter(text="意見です。").exists()
 
 
-def test_the_page_of_an_utterance_brought_back_keeps_the_next_one_and_adds_it_at_the_second_press(secretary):
-    minutes = begin_minutes(held(), actor=SYSTEM)
+def test_the_page_of_an_utterance_brought_back_keeps_the_next_one_and_adds_it_at_the_second_press(secretary, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
     given = {"speaker": "委員", "text": "一つめの意見です。\r\n続きです。", "token": str(uuid.uuid4())}
     address = page("add_utterance", minutes)
     assert [secretary.post(address, given).status_code for _click in range(2)] == [303, 303]
@@ -122,9 +126,8 @@ def test_the_page_of_an_utterance_brought_back_keeps_the_next_one_and_adds_it_at
     assert Utterance.objects.filter(text__contains="つめの意見です。").count() == 2
 
 
-def test_open_marks_warn_before_it_is_settled_and_stay_with_a_reason(secretary):
-    seed_layouts(SYSTEM)
-    minutes = begin_minutes(held(), actor=SYSTEM)
+def test_open_marks_warn_before_it_is_settled_and_stay_with_a_reason(secretary, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
     given = {"speaker": "委員", "text": "世帯主の名前と（場所名？）が", "token": str(uuid.uuid4())}
     secretary.post(page("add_utterance", minutes), given)
     assert secretary.post(page("send_minutes", minutes)).status_code == 303
@@ -141,17 +144,16 @@ def test_open_marks_warn_before_it_is_settled_and_stay_with_a_reason(secretary):
     assert minutes.status == MinutesStatus.PUBLISHED
 
 
-def test_what_is_still_written_is_the_secretariats_alone(secretary, client):
-    minutes = begin_minutes(held(), actor=SYSTEM)
+def test_what_is_still_written_is_the_secretariats_alone(secretary, client, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
     secretary.logout()
     client.force_login(person(Role.CLERK))
     assert client.get(page("view_minutes", minutes)).status_code in (403, 404)
     assert "作成中です" in client.get(page("meeting_minutes", minutes.meeting)).content.decode()
 
 
-def test_settled_minutes_are_not_written_in_until_they_are_sent_back_with_a_reason(secretary):
-    seed_layouts(SYSTEM)
-    minutes = begin_minutes(held(), actor=SYSTEM)
+def test_settled_minutes_are_not_written_in_until_they_are_sent_back_with_a_reason(secretary, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
     secretary.post(page("send_minutes", minutes))
     secretary.post(page("settle_minutes", minutes), {"reason": ""})
     said = minutes.utterances.first()
@@ -164,14 +166,14 @@ def test_settled_minutes_are_not_written_in_until_they_are_sent_back_with_a_reas
     assert (minutes.status, minutes.settled_on) == (MinutesStatus.DRAFT, None)
 
 
-def test_nobody_settles_what_was_not_checked():
-    minutes = begin_minutes(held(), actor=SYSTEM)
+def test_nobody_settles_what_was_not_checked(meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
     with pytest.raises(rules.NotPermitted):
         settle_minutes(minutes, actor=SYSTEM)
 
 
-def test_two_people_at_the_headings_see_both_versions(secretary):
-    minutes = begin_minutes(held(), actor=SYSTEM)
+def test_two_people_at_the_headings_see_both_versions(secretary, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
     form = secretary.get(page("edit_minutes", minutes)).context["form"]
     given = {name: form[name].value() for name in form.fields}
     secretary.post(page("edit_minutes", minutes), given | {"place": "第一委員会室"})
@@ -182,24 +184,8 @@ def test_two_people_at_the_headings_see_both_versions(secretary):
     assert "第二委員会室" in words
 
 
-def test_a_file_goes_in_through_the_page_after_its_preview(secretary):
-    seventh_term()
-    bad = secretary.post(reverse("import_minutes"), {"file": SimpleUploadedFile("メモ.txt", "あれこれ".encode())})
-    assert (bad.status_code, "会議要録として読めません" in bad.content.decode()) == (422, True)
-    answer = secretary.post(reverse("import_minutes"), {"file": SimpleUploadedFile("要録.txt", SOURCE.encode())})
-    preview = secretary.get(answer.headers["Location"])
-    words = preview.content.decode()
-    assert "資料6では平成24年12月27日です。" in words
-    assert "（場所名？）" in words
-    assert not Minutes.objects.exists()
-    refused = secretary.post(answer.headers["Location"], {})
-    assert (refused.status_code, "名簿にない委員がいます" in refused.content.decode()) == (422, True)
-    assert secretary.post(answer.headers["Location"], {"add_members": "on"}).status_code == 303
-    assert Minutes.objects.get().utterances.count() == 126
-
-
-def test_the_page_of_long_minutes_asks_no_more_than_that_of_short_ones(secretary, django_assert_num_queries):
-    minutes = begin_minutes(held(), actor=SYSTEM)
+def test_the_page_of_long_minutes_asks_no_more_than_that_of_short_ones(secretary, django_assert_num_queries, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
     secretary.get(page("view_minutes", minutes))
     with django_assert_num_queries(11):
         secretary.get(page("view_minutes", minutes))
@@ -220,7 +206,7 @@ def closed_and_open(meeting):
 
 
 def test_a_further_utterance_is_offered_the_item_of_the_one_before(secretary):
-    meeting = sitting()
+    meeting = sitting(members=1)
     closed, _ = closed_and_open(meeting)
     minutes = begin_minutes(meeting, actor=SYSTEM)
     add_utterance(minutes, speaker="委員", text="住所の話です。", item=closed, actor=SYSTEM)
@@ -229,7 +215,7 @@ def test_a_further_utterance_is_offered_the_item_of_the_one_before(secretary):
 
 
 def test_what_stands_behind_a_closed_item_without_one_of_its_own_is_not_settled_unseen(secretary):
-    meeting = sitting()
+    meeting = sitting(members=1)
     closed, opened = closed_and_open(meeting)
     minutes = begin_minutes(meeting, actor=SYSTEM)
     for row in minutes.utterances.all():
@@ -245,11 +231,11 @@ def test_what_stands_behind_a_closed_item_without_one_of_its_own_is_not_settled_
     assert secretary.post(page, {"reason": "議題の外の発言のため"}).status_code == 303
 
 
-@pytest.mark.parametrize("speaker", ["柴崎委員", "（柴﨑委員）"])
-def test_a_member_is_not_named_in_any_spelling_and_brackets_are_not_doubled(speaker):
+def test_a_member_is_not_named_in_any_spelling_and_brackets_are_not_doubled():
     term = TermFactory()
     AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname="柴﨑"))
-    minutes = begin_minutes(sitting(term=term), actor=SYSTEM)
-    with pytest.raises(MemberNamed):
-        add_utterance(minutes, speaker=speaker, text="伺います。", actor=SYSTEM)
+    minutes = begin_minutes(sitting(members=0, term=term), actor=SYSTEM)
+    for speaker in ["柴崎委員", "（柴﨑委員）"]:
+        with pytest.raises(MemberNamed):
+            add_utterance(minutes, speaker=speaker, text="伺います。", actor=SYSTEM)
     assert add_utterance(minutes, speaker="（委員）", text="伺います。", actor=SYSTEM).speaker == "委員"

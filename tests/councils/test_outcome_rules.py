@@ -25,14 +25,15 @@ from organization.models import Role
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 HANDS = {"method": "hands", "actor": SYSTEM}
 
 
-@pytest.fixture
-def meeting():
-    return sitting()
+_meeting, meeting = shared(sitting)
+_file, proposal = shared(accepted)
 
 
 def timed(meeting, **times):
@@ -46,9 +47,9 @@ def left(meeting, count, at):
         record_presence(row, came=True, stretches=[(None, at)], actor=SYSTEM)
 
 
-def test_without_a_typed_time_the_vote_counts_who_was_there_when_the_item_was_begun(meeting):
+def test_without_a_typed_time_the_vote_counts_who_was_there_when_the_item_was_begun(meeting, proposal):
     timed(meeting, starts_at=time(10))
-    item = consulted(meeting, accepted())
+    item = consulted(meeting, proposal)
     left(meeting, 4, time(10, 40))
     outcomes.begin_items(meeting, [item], at=time(11), actor=SYSTEM)
     item.refresh_from_db()
@@ -70,9 +71,9 @@ def test_a_report_is_heard_once_enough_members_are_there(meeting):
     assert Outcome.objects.get().item == item
 
 
-def test_nobody_votes_after_the_close(meeting):
+def test_nobody_votes_after_the_close(meeting, proposal):
     timed(meeting, starts_at=time(10), ends_at=time(12))
-    item = consulted(meeting, accepted())
+    item = consulted(meeting, proposal)
     with pytest.raises(OutsideMeeting):
         settle_items(meeting, [item], result=Result.APPROVED, taken_at=time(23, 59), **HANDS)
 
@@ -86,9 +87,9 @@ def test_a_meeting_is_not_closed_before_what_was_dealt_with(meeting):
         meeting_services.close_meeting(meeting, starts_at=time(10), ends_at=time(10, 50), actor=SYSTEM)
 
 
-@pytest.mark.parametrize(
-    ("vote", "result"),
-    [
+def test_a_vote_and_its_result_say_the_same(meeting, proposal):
+    item = consulted(meeting, proposal)
+    for vote, result in [
         ({"in_favour": 1, "against": 6, "extent": "majority"}, Result.BY_MAJORITY),
         ({"in_favour": 2, "extent": "unanimous"}, Result.APPROVED),
         ({"extent": "minority"}, Result.APPROVED),
@@ -96,19 +97,16 @@ def test_a_meeting_is_not_closed_before_what_was_dealt_with(meeting):
         ({"extent": "unanimous"}, Result.REJECTED),
         ({"method": "none", "in_favour": 6, "against": 1}, Result.APPROVED),
         ({"extent": "majority", "conditions": "委託先を確認事項"}, Result.APPROVED),
-    ],
-)
-def test_a_vote_and_its_result_say_the_same(meeting, vote, result):
-    proposal = accepted()
+    ]:
+        with rolled_back((vote, result)):
+            with pytest.raises(VoteDoesNotFit):
+                settle_items(meeting, [item], result=result, **HANDS | vote)
+            proposal.refresh_from_db()
+            assert proposal.status == "scheduled"
+
+
+def test_all_but_the_chair_are_all(meeting, proposal):
     item = consulted(meeting, proposal)
-    with pytest.raises(VoteDoesNotFit):
-        settle_items(meeting, [item], result=result, **HANDS | vote)
-    proposal.refresh_from_db()
-    assert proposal.status == "scheduled"
-
-
-def test_all_but_the_chair_are_all(meeting):
-    item = consulted(meeting, accepted())
     settle_items(meeting, [item], result=Result.APPROVED, in_favour=6, against=0, extent="unanimous", **HANDS)
     assert Outcome.objects.get().vote.in_favour == 6
 
@@ -119,8 +117,7 @@ def test_counts_typed_for_a_report_are_refused_and_not_dropped(meeting):
         settle_items(meeting, [item], result=Result.REPORTED, in_favour=3, against=4, **HANDS)
 
 
-def test_an_outcome_does_not_contradict_its_file(meeting):
-    proposal = accepted()
+def test_an_outcome_does_not_contradict_its_file(meeting, proposal):
     first = consulted(meeting, proposal)
     settle_items(meeting, [first], result=Result.CONTINUED, method="none", actor=SYSTEM)
     later = sitting(held_on=meeting.held_on + timedelta(days=1), term=meeting.term, members=1, present=8)
@@ -131,19 +128,18 @@ def test_an_outcome_does_not_contradict_its_file(meeting):
         settle_items(later, [second], result=Result.APPROVED, method="none", actor=SYSTEM)
 
 
-def test_a_file_that_goes_on_keeps_its_number_and_another_one_is_refused(meeting):
-    proposal = accepted()
+def test_a_file_that_goes_on_keeps_its_number_and_another_one_is_refused(meeting, proposal):
     settle_items(meeting, [consulted(meeting, proposal, number=2)], result="continued", method="none", actor=SYSTEM)
-    later = sitting(held_on=meeting.held_on + timedelta(days=1), term=meeting.term)
+    later = sitting(held_on=meeting.held_on + timedelta(days=1), term=meeting.term, members=0)
     item = put_on_agenda(later, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     with pytest.raises(HasItsNumber, match="既に諮問第2号"):
         give_number(item, number=5, actor=SYSTEM)
     assert give_number(item, actor=SYSTEM).number == 2
 
 
-def test_a_meeting_with_numbers_does_not_move_into_another_year():
-    meeting = sitting(held_on=date(2022, 3, 24), present=0)
-    consulted(meeting, accepted(), number=7)
+def test_a_meeting_with_numbers_does_not_move_into_another_year(proposal):
+    meeting = sitting(held_on=date(2022, 3, 24), members=1, present=0)
+    consulted(meeting, proposal, number=7)
     values = {name: getattr(meeting, name) for name in meeting_services.EDITABLE} | {"held_on": date(2022, 4, 10)}
     with pytest.raises(meeting_services.NumbersOfAnotherYear):
         meeting_services.edit_meeting(meeting, values=values, lock=meeting.lock, actor=SYSTEM)

@@ -18,14 +18,17 @@ from tests.printing.papers import pages_of
 from tests.records.factories import accepted, add_sheet, carry_on, token
 from tests.records.paper_factories import layout, paper_draft
 from tests.seeds import seed_layouts
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def meeting():
+def open_meeting():
     seed_layouts(SYSTEM)
     return sitting(members=0)
+
+
+_rows, meeting = shared(open_meeting)
 
 
 def test_records_follow_the_paper_of_their_item_or_stand_alone(meeting):

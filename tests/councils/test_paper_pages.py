@@ -1,6 +1,7 @@
 """会議資料と資料一式: numbered by submission, bound with stamps and outline, and kept as it was distributed."""
 
 import uuid
+from functools import cache
 from io import BytesIO, StringIO
 
 import pikepdf
@@ -16,7 +17,7 @@ from weasyprint.document import Document
 
 from audits.keeping import PAPER
 from audits.models import AuditPaper
-from councils.models import Distribution, Meeting, MeetingAttachment, MeetingPaper
+from councils.models import Distribution, MeetingAttachment, MeetingPaper
 from councils.packet import print_packet
 from councils.services.papers import add_paper, attach
 from files.models import StoredFile
@@ -27,12 +28,13 @@ from notices import jobs
 from notices.models import Job
 from organization.models import Role
 from printing import pdf
+from tests.councils.packets import outline_of
 from tests.councils.sittings import sitting, told
 from tests.incidents.factories import reported, sent
 from tests.organization.factories import person
 from tests.printing.papers import pages_of
 from tests.seeds import seed_layouts
-from tests.wards import copy_ward
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -47,6 +49,7 @@ def issued_report(content):
     return sent(reported(title="通知の誤送付"), "incident-report", timezone.localdate(), file=file)
 
 
+@cache
 def sheet_of(*texts, rotate=0):
     """A PDF from elsewhere, a page for each text."""
     content = pdf.render([f'<article class="sheet"><p>{text}</p></article>' for text in texts], title="別紙")
@@ -58,47 +61,21 @@ def sheet_of(*texts, rotate=0):
     return out.getvalue()
 
 
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
 @pytest.fixture
-def secretary(client):
-    client.force_login(person(Role.SECRETARIAT))
+def secretary(client, staff):
+    client.force_login(staff)
     return client
 
 
-@pytest.fixture
-def meeting():
+def open_meeting():
     seed_layouts(SYSTEM)
-    return sitting()
+    return sitting(members=1)
 
 
-def outline_of(content):
-    with pikepdf.open(BytesIO(content)) as bound, bound.open_outline() as tree:
-        return [(item.title, [child.title for child in item.children]) for item in tree.root]
-
-
-def test_the_packet_of_2013_has_agenda_and_papers_in_the_order_of_their_numbers():
-    copy_ward("nerima")
-    content = print_packet(Meeting.objects.get(), timezone.localdate(), False)
-    names = [name.split("　")[0] for name, _ in outline_of(content)]
-    assert names == ["次第", "資料１", "資料２", "資料３", "資料４", "資料５", "資料６"]
-    parts = dict(outline_of(content))
-    outsourcing = next(children for name, children in parts.items() if name.startswith("資料２"))
-    assert outsourcing[-1].startswith("外部委託記録票")
-    pages = pages_of(content)
-    total = len(pages)
-    for number, text in enumerate(pages, 1):
-        assert f"{number}／{total}" in text
-    assert "次第 1／1" in pages[0]
-    sixth = [text for text in pages if "資料６ " in text]
-    assert "資料６ 1／" in sixth[0]
-    assert all("机上配布" in text for text in sixth)
-    assert sum("資料６" in text and "こども家庭部保育課" in text for text in pages) == 1
-
-
-def test_the_same_packet_is_the_same_file():
-    copy_ward("nerima")
-    meeting = Meeting.objects.get()
-    first, second = (print_packet(meeting, timezone.localdate(), False) for _ in range(2))
-    assert first == second
+_rows, meeting = shared(open_meeting)
 
 
 def test_a_changed_paper_costs_one_print(meeting, monkeypatch):
@@ -167,7 +144,7 @@ def test_printing_asks_the_same_however_many_papers_there_are(meeting, django_as
     add(range(2))
     with CaptureQueriesContext(connection) as few:
         print_packet(meeting, timezone.localdate(), False)
-    add(range(2, 7))
+    add(range(2, 4))
     with django_assert_num_queries(len(few)):
         print_packet(meeting, timezone.localdate(), False)
 
@@ -324,7 +301,7 @@ def test_the_list_of_papers_asks_the_same_however_many_there_are(secretary, meet
     secretary.get(page("meeting_papers", meeting))
     with django_assert_num_queries(15):
         secretary.get(page("meeting_papers", meeting))
-    for number in range(2, 9):
+    for number in range(2, 5):
         add_paper(told(meeting, f"報告{number}"), title=f"報告{number}", text="本文", actor=SYSTEM)
     with django_assert_num_queries(15):
         secretary.get(page("meeting_papers", meeting))

@@ -16,18 +16,24 @@ from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
+_meeting, meeting = shared(sitting)
+_file, proposal = shared(accepted)
+
+
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
 
 @pytest.fixture
-def secretary(client):
-    client.force_login(person(Role.SECRETARIAT))
+def secretary(client, staff):
+    client.force_login(staff)
     return client
 
 
-def test_an_outcome_is_recorded_and_taken_back_on_the_pages(secretary):
-    meeting, proposal = sitting(), accepted()
+def test_an_outcome_is_recorded_and_taken_back_on_the_pages(secretary, meeting, proposal):
     item = consulted(meeting, proposal, number=8)
     page = reverse("run_meeting", args=[meeting.pk])
     assert (
@@ -46,9 +52,8 @@ def test_an_outcome_is_recorded_and_taken_back_on_the_pages(secretary):
     assert Proposal.objects.get().status == "scheduled"
 
 
-def test_what_is_refused_is_said_at_its_field_and_what_was_typed_stays(secretary):
-    meeting = sitting(members=7, present=7)
-    item = consulted(meeting, accepted())
+def test_what_is_refused_is_said_at_its_field_and_what_was_typed_stays(secretary, meeting, proposal):
+    item = consulted(meeting, proposal)
     given = {
         "items": [item.pk], "method": "hands", "extent": "unanimous", "against": "1", "result": Result.APPROVED,
         "phrase": "それでは、承認といたします。",
@@ -60,15 +65,13 @@ def test_what_is_refused_is_said_at_its_field_and_what_was_typed_stays(secretary
     assert not Outcome.objects.exists()
 
 
-def test_a_condition_without_its_words_is_said_in_words(secretary):
-    meeting = sitting()
-    given = {"items": [consulted(meeting, accepted()).pk], "method": "none", "result": "conditional"}
+def test_a_condition_without_its_words_is_said_in_words(secretary, meeting, proposal):
+    given = {"items": [consulted(meeting, proposal).pk], "method": "none", "result": "conditional"}
     answer = secretary.post(reverse("run_meeting", args=[meeting.pk]), given)
     assert (answer.status_code, "付された条件が必要です" in answer.content.decode()) == (422, True)
 
 
-def test_a_clerk_does_not_open_the_page(client):
-    meeting = sitting()
+def test_a_clerk_does_not_open_the_page(client, meeting):
     told(meeting)
     client.force_login(person(Role.CLERK))
     assert client.get(reverse("run_meeting", args=[meeting.pk])).status_code == 403
@@ -96,8 +99,7 @@ def test_everybody_is_present_but_those_who_said_otherwise_and_then_the_exceptio
     assert late.presences.get().arrived_at == time(10, 20)
 
 
-def test_closing_leads_to_the_minutes_and_gives_an_earlier_draft_its_end(secretary):
-    meeting = sitting(members=1)
+def test_closing_leads_to_the_minutes_and_gives_an_earlier_draft_its_end(secretary, meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
     given = {"starts_at": "10:00", "ends_at": "11:30", "observers": "2"}
     answer = secretary.post(f"{reverse('close_meeting', args=[meeting.pk])}?then=minutes", given)

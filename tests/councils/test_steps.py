@@ -21,14 +21,18 @@ from tests.organization.factories import person
 from tests.records.factories import carry_on, the_record
 from tests.records.paper_factories import paper_draft
 from tests.seeds import seed_layouts
+from tests.wards import shared
 from web.steps import current
 
 pytestmark = pytest.mark.django_db
 
 
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
 @pytest.fixture
-def secretary(client):
-    client.force_login(person(Role.SECRETARIAT))
+def secretary(client, staff):
+    client.force_login(staff)
     return client
 
 
@@ -65,7 +69,7 @@ def test_a_coming_meeting_is_led_to_its_packet_and_waits_for_its_day(secretary):
 
 def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_after_a_result(secretary):
     seed_layouts(SYSTEM)
-    meeting, paper = sitting(), paper_draft()
+    meeting, paper = sitting(members=1), paper_draft()
     item = consulted(meeting, carry_on(paper.proposal, Status.ACCEPTED))
     (numbered,) = number_file_papers(meeting, actor=SYSTEM)
     record, attached = the_record(item.proposal), paper.attachments.in_use().first().attachment

@@ -26,7 +26,6 @@ from history.casekeys import CaseKeyErased
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from printing.layouts import seed_layouts
 from records.models import Attachment
 from records.services.copying import copy_proposal
 from records.services.documents import add_retention, number_proposal
@@ -40,8 +39,10 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, text_of
 from tests.records.factories import carry_on, change_of, draft, section, the_record, token
 from tests.records.paper_factories import TEXTS, paper_draft
+from tests.seeds import seed_layouts
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 
 CONTENTS = [pdf(), pdf(lambda made: made.add_blank_page()), pdf(lambda made: made.pages.extend([made.pages[0]] * 2))]
 ON = date(2031, 5, 1)  # what ended in 令和7年度 and is kept for five years ran out on April 1
@@ -88,20 +89,125 @@ def states(disposal):
     return dict(disposal.items.values_list("document", "status"))
 
 
-def test_the_list_names_what_ran_out_and_what_nobody_filled_in(clerk, five):
-    due, unfilled = filed(five), filed(None)
-    filed(five, until="令和8年4月1日")  # a year later
-    filed(five, until="")  # in force
-    filed(add_retention(name="永年", years=None, actor=SYSTEM))
-    changed = filed(five)
-    carry_on(
-        change_of(the_record(changed), changed_on="令和5年4月", linked_until=""), Status.DECIDED
-    )  # goes on from the first decision
-    disposal = draw_up_disposal(on=ON, actor=clerk)
-    assert states(disposal) == {due.pk: ItemStatus.DUE, unfilled.pk: ItemStatus.UNFILLED}
-    assert draw_up_disposal(on=ON, actor=clerk) == disposal
-    number_proposal(unfilled, document_number="", retention=five, lock=unfilled.lock, actor=SYSTEM)
-    assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == dict.fromkeys([due.pk, unfilled.pk], "due")
+def one_ran_out():
+    """The office's clerk and head, the 保存年限 of five years, and a 案件 with a file whose five years are over."""
+    seed_layouts(SYSTEM)
+    office, five = DepartmentFactory(name="情報公開課"), add_retention(name="5年", years=5, actor=SYSTEM)
+    return person(Role.OFFICE, office), person(Role.HEAD, office), five, filed(five, CONTENTS[0])
+
+
+class TestWithAFileThatRanOut:
+    _rows, ward = shared(one_ran_out, scope="class")
+
+    def test_the_list_names_what_ran_out_and_what_nobody_filled_in(self, ward):
+        clerk, _, five, due = ward
+        unfilled = filed(None)
+        filed(five, until="令和8年4月1日")  # a year later
+        filed(five, until="")  # in force
+        filed(add_retention(name="永年", years=None, actor=SYSTEM))
+        changed = filed(five)
+        carry_on(
+            change_of(the_record(changed), changed_on="令和5年4月", linked_until=""), Status.DECIDED
+        )  # goes on from the first decision
+        disposal = draw_up_disposal(on=ON, actor=clerk)
+        assert states(disposal) == {due.pk: ItemStatus.DUE, unfilled.pk: ItemStatus.UNFILLED}
+        assert draw_up_disposal(on=ON, actor=clerk) == disposal
+        number_proposal(unfilled, document_number="", retention=five, lock=unfilled.lock, actor=SYSTEM)
+        assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == dict.fromkeys([due.pk, unfilled.pk], "due")
+
+    def test_nothing_is_destroyed_while_one_document_is_in_use_again(self, ward):
+        clerk, head, _, _ = ward
+        case = closed(years=5)
+        disposal = draw_up_disposal(on=ON, actor=clerk)
+        row_of(case, Appeal, outcome=case.outcomes.get(), filed_on=ON)
+        with pytest.raises(InUseAgain, match=f"1件.*「{case.number}.*何も廃棄していません"):
+            decide(disposal, head)
+        assert set(states(disposal).values()) == {ItemStatus.DUE}
+        assert StoredFile.objects.get().discarded_at is None
+        decide(refresh_disposal(disposal, on=ON, actor=clerk), head)
+        assert dict(disposal.items.values_list("kind", "status")) == {"proposal": "disposed", "request": "out"}
+
+    def test_what_a_department_keeps_longer_comes_back_when_that_is_over(self, ward):
+        clerk, head, five, needed = ward
+        other = filed(five, name="収納課")
+        disposal = draw_up_disposal(on=ON, actor=clerk)
+        seen = seal_of(disposal.items.due())
+        item, user = disposal.items.get(document=needed.pk), person(Role.CLERK, needed.department)
+        extend_retention(item, years=2, reason="訴訟で使っている", actor=user)
+        with pytest.raises(ListChanged):
+            decide_disposal(disposal, seen=seen, on=ON, actor=head)
+        decide(disposal, head)
+        with pytest.raises(AlreadyDecided):
+            extend_retention(item, years=3, reason="まだ使う", actor=user)
+        later = [draw_up_disposal(on=ON.replace(year=year), actor=clerk) for year in (2032, 2033)]
+        assert [states(one) for one in later] == [{}, {needed.pk: ItemStatus.DUE}]
+        assert states(disposal) == {needed.pk: ItemStatus.EXTENDED, other.pk: ItemStatus.DISPOSED}
+
+    def test_the_record_lists_each_document_on_the_page_and_on_paper(self, client, ward):
+        clerk, head, five, _ = ward
+        filed(five)  # nothing of it to destroy
+        disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
+        client.force_login(clerk)
+        page = client.get(reverse("disposal_record", args=[disposal.pk])).text
+        paper = fold(text_of(client.get(reverse("print_disposal", args=[disposal.pk])).content))
+        for words in (
+            "収納課の案件",
+            "税務課",
+            "令和8年3月31日",
+            "5年",
+            "ファイル1件（資料の添付1件）",
+            "1件の文書について",
+            "資料の本文",
+            "なし（記録は残る）",
+            head.name,
+            "令和13年5月1日",
+        ):
+            assert words in page
+            assert fold(words) in paper
+        assert "1件（ほかに保存終了のみ1件）" in client.get(reverse("disposal_list")).text
+        rows = client.get(disposal.get_absolute_url()).context["rows"]
+        assert [row.shown_words for row in rows] == ["廃棄済", "保存終了（廃棄なし）"]
+        assert "令和13年5月1日（添付ファイル1件を廃棄）" in client.get(rows[0].document_url).text
+
+    def test_the_record_claims_no_destruction_of_a_file_that_another_document_still_uses(self, client, ward):
+        clerk, head, _, _ = ward
+        filed(None, CONTENTS[0])
+        disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
+        client.force_login(clerk)
+        sheet = client.get(reverse("disposal_record", args=[disposal.pk])).context["fragment"]
+        assert ("廃棄したものはありません" in sheet, "ファイル1件は残る" in sheet, "廃棄しました" in sheet) == (
+            True,
+            True,
+            False,
+        )
+        for url in (reverse("disposal_list"), disposal.get_absolute_url()):
+            page = client.get(url).text.replace("廃棄済・保存終了", "")  # the filter's choice
+            assert ("保存終了（廃棄なし）" in page, "廃棄済" in page, "廃棄しました" in page) == (True, False, False)
+            assert "廃棄ずみ" in client.get(url, {"export": "csv-utf8"}).getvalue().decode("utf-8-sig")
+
+    def test_the_lists_take_the_same_statements_for_any_number_of_rows(self, client, ward):
+        clerk, *_ = ward
+        client.force_login(clerk)
+        disposal = draw_up_disposal(on=ON, actor=clerk)
+
+        def statements():
+            found = []
+            for address in (reverse("disposal_list"), disposal.get_absolute_url()):
+                with CaptureQueriesContext(connection) as asked:
+                    client.get(address)
+                found.append(len(asked))
+            return found
+
+        few = statements()
+        draw_up_disposal(on=ON.replace(year=2032), actor=clerk)
+        more = {
+            "disposal": disposal,
+            "kind": "audit",
+            "department": disposal.department,
+            "finished_on": date(2020, 4, 1),
+        }
+        create_all_as([DisposalItem(document=pk, **more) for pk in range(40)], SYSTEM, action="draw_up_disposal")
+        assert statements() == few
 
 
 def test_kinds_without_years_of_their_own_follow_the_wards_rule(clerk, five, head):
@@ -113,6 +219,7 @@ def test_kinds_without_years_of_their_own_follow_the_wards_rule(clerk, five, hea
     assert disposal.items.get().department == disposal.department
 
 
+@pytest.mark.both_engines
 @pytest.mark.django_db(transaction=True)
 def test_what_is_decided_is_gone_for_good_and_the_trail_is_whole(clerk, head, five):
     proposal, case, running = filed(five, *CONTENTS), closed(years=5), filed(five, until="", name="収納課")
@@ -156,6 +263,7 @@ def test_what_a_copied_file_still_attaches_outlasts_the_first_one(clerk, head, f
     assert StoredFile.objects.get().discarded_at is not None
 
 
+@pytest.mark.both_engines
 def test_an_extension_outlasts_a_complaint_and_binds_the_page_of_the_request(clerk, head):
     case = closed(years=5)
     disposal = draw_up_disposal(on=ON, actor=clerk)
@@ -168,35 +276,6 @@ def test_an_extension_outlasts_a_complaint_and_binds_the_page_of_the_request(cle
     complaint.is_removed = True
     complaint.save_as(SYSTEM, action="remove_appeal", reason="取り下げられた")
     assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == {case.pk: ItemStatus.EXTENDED}
-
-
-def test_nothing_is_destroyed_while_one_document_is_in_use_again(clerk, head, five):
-    filed(five, CONTENTS[0])
-    case = closed(years=5)
-    disposal = draw_up_disposal(on=ON, actor=clerk)
-    row_of(case, Appeal, outcome=case.outcomes.get(), filed_on=ON)
-    with pytest.raises(InUseAgain, match=f"1件.*「{case.number}.*何も廃棄していません"):
-        decide(disposal, head)
-    assert set(states(disposal).values()) == {ItemStatus.DUE}
-    assert StoredFile.objects.get().discarded_at is None
-    decide(refresh_disposal(disposal, on=ON, actor=clerk), head)
-    assert dict(disposal.items.values_list("kind", "status")) == {"proposal": "disposed", "request": "out"}
-
-
-def test_what_a_department_keeps_longer_comes_back_when_that_is_over(clerk, head, five):
-    needed, other = filed(five), filed(five, name="収納課")
-    disposal = draw_up_disposal(on=ON, actor=clerk)
-    seen = seal_of(disposal.items.due())
-    item, user = disposal.items.get(document=needed.pk), person(Role.CLERK, needed.department)
-    extend_retention(item, years=2, reason="訴訟で使っている", actor=user)
-    with pytest.raises(ListChanged):
-        decide_disposal(disposal, seen=seen, on=ON, actor=head)
-    decide(disposal, head)
-    with pytest.raises(AlreadyDecided):
-        extend_retention(item, years=3, reason="まだ使う", actor=user)
-    later = [draw_up_disposal(on=ON.replace(year=year), actor=clerk) for year in (2032, 2033)]
-    assert [states(one) for one in later] == [{}, {needed.pk: ItemStatus.DUE}]
-    assert states(disposal) == {needed.pk: ItemStatus.EXTENDED, other.pk: ItemStatus.DISPOSED}
 
 
 def test_a_department_extends_on_the_page_and_only_the_offices_head_decides(client, clerk, head):
@@ -226,69 +305,3 @@ def test_a_department_extends_on_the_page_and_only_the_offices_head_decides(clie
     assert (changed.status_code, "一覧が更新されました" in changed.text) == (422, True)
     assert client.post(decision, {"seen": changed.context["seen"], "is_understood": "on"}).status_code == 303
     assert "1件の保存を終了しました。廃棄したものはありません。" in client.get(page).text
-
-
-def test_the_record_lists_each_document_on_the_page_and_on_paper(client, clerk, head, five):
-    seed_layouts(SYSTEM)
-    filed(five, CONTENTS[0])
-    filed(five)  # nothing of it to destroy
-    disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
-    client.force_login(clerk)
-    page = client.get(reverse("disposal_record", args=[disposal.pk])).text
-    paper = fold(text_of(client.get(reverse("print_disposal", args=[disposal.pk])).content))
-    for words in (
-        "収納課の案件",
-        "税務課",
-        "令和8年3月31日",
-        "5年",
-        "ファイル1件（資料の添付1件）",
-        "1件の文書について",
-        "資料の本文",
-        "なし（記録は残る）",
-        head.name,
-        "令和13年5月1日",
-    ):
-        assert words in page
-        assert fold(words) in paper
-    assert "1件（ほかに保存終了のみ1件）" in client.get(reverse("disposal_list")).text
-    rows = client.get(disposal.get_absolute_url()).context["rows"]
-    assert [row.shown_words for row in rows] == ["廃棄済", "保存終了（廃棄なし）"]
-    assert "令和13年5月1日（添付ファイル1件を廃棄）" in client.get(rows[0].document_url).text
-
-
-def test_the_record_claims_no_destruction_of_a_file_that_another_document_still_uses(client, clerk, head, five):
-    seed_layouts(SYSTEM)
-    filed(five, CONTENTS[0])
-    filed(None, CONTENTS[0])
-    disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
-    client.force_login(clerk)
-    sheet = client.get(reverse("disposal_record", args=[disposal.pk])).context["fragment"]
-    assert ("廃棄したものはありません" in sheet, "ファイル1件は残る" in sheet, "廃棄しました" in sheet) == (
-        True,
-        True,
-        False,
-    )
-    for url in (reverse("disposal_list"), disposal.get_absolute_url()):
-        page = client.get(url).text.replace("廃棄済・保存終了", "")  # the filter's choice
-        assert ("保存終了（廃棄なし）" in page, "廃棄済" in page, "廃棄しました" in page) == (True, False, False)
-        assert "廃棄ずみ" in client.get(url, {"export": "csv-utf8"}).getvalue().decode("utf-8-sig")
-
-
-def test_the_lists_take_the_same_statements_for_any_number_of_rows(client, clerk, five):
-    client.force_login(clerk)
-    filed(five)
-    disposal = draw_up_disposal(on=ON, actor=clerk)
-
-    def statements():
-        found = []
-        for address in (reverse("disposal_list"), disposal.get_absolute_url()):
-            with CaptureQueriesContext(connection) as asked:
-                client.get(address)
-            found.append(len(asked))
-        return found
-
-    few = statements()
-    draw_up_disposal(on=ON.replace(year=2032), actor=clerk)
-    more = {"disposal": disposal, "kind": "audit", "department": disposal.department, "finished_on": date(2020, 4, 1)}
-    create_all_as([DisposalItem(document=pk, **more) for pk in range(40)], SYSTEM, action="draw_up_disposal")
-    assert statements() == few

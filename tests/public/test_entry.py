@@ -15,10 +15,13 @@ from public.searching import find
 from public.setting import read
 from registry.services import abolish_activity, register_activity
 from registry.sheets import CODE
+from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, entry_of_old, policy, published, registered_file
+from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import text_of
 from tests.public.factories import public_policy
 from tests.registry.factories import registered_activity, submitted_change_of
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 LATER, LAST = date(2024, 4, 1), date(2025, 4, 1)
@@ -34,13 +37,17 @@ def events(shown):
     return [(event.day, event.what, event.items) for event in shown.events]
 
 
-@pytest.fixture
-def entry(department):
+def corrected_entry():
     """A published file whose entry was corrected."""
-    version = registered_file(department, name="相談ファイル", scope="児童")
+    version = registered_file(DepartmentFactory(), name="相談ファイル", scope="児童")
     published(version)
     changed_file(version, LATER, scope="児童と教職員", name="新しい相談ファイル")
-    return correct_file_entry(version.file, on=LATER, actor=SYSTEM)
+    entry = correct_file_entry(version.file, on=LATER, actor=SYSTEM)
+    end_transaction()
+    return entry
+
+
+_rows, entry = shared(corrected_entry)
 
 
 def test_says_what_was_published_and_when_what_changed(client, entry):

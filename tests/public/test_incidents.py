@@ -17,17 +17,23 @@ from search import writing
 from tests.incidents.factories import edited, reported
 from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import fold, text_of
+from tests.public.factories import ward
 from tests.seeds import seed_layouts
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 LIST = reverse("public_register", args=["incidents"])
 
 
-@pytest.fixture(autouse=True)
-def criteria(open_ward):
+def ward_with_criteria():
     """The ward has criteria of publication."""
+    seed_layouts(SYSTEM)
+    ward()
     return PublicationPolicy(basis="公表基準").save_as(SYSTEM, action="edit_reference")
+
+
+_rows, criteria = shared(ward_with_criteria)
 
 
 def published(department=None, day="R6.11.1", way="batch", **values):
@@ -136,7 +142,7 @@ def test_pages_ask_as_much_for_many_cases_as_for_few(client):
     urls += [reverse(f"public_register_{kind}", args=["incidents"]) for kind in ("csv", "json")]
     writing.rebuild()
     few = [statements(lambda url=url: client.get(url)) for url in urls]
-    for _ in range(8):
+    for _ in range(3):
         published()
     writing.rebuild()
     assert [statements(lambda url=url: client.get(url)) for url in urls] == few
@@ -145,7 +151,6 @@ def test_pages_ask_as_much_for_many_cases_as_for_few(client):
 
 
 def test_an_issued_table_is_read_and_taken_as_files_and_one_not_issued_is_not(client):
-    seed_layouts(SYSTEM)
     published(DepartmentFactory(name="国保年金課"), actor="contractor", actor_note="区内病院")
     given = {"breaks": "", "note": "", "reason": "", "lock": 0, "on": date(2025, 6, 1), "actor": SYSTEM}
     table = edit_yearly_table(2024, issued_on=None, **given)

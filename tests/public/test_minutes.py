@@ -21,9 +21,17 @@ from tests.councils.sittings import adjourned, sitting, told
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.seeds import seed_layouts
-from tests.wards import copy_ward
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
+
+
+def open_meeting():
+    seed_layouts(SYSTEM)
+    return sitting(members=1)
+
+
+_rows, meeting = shared(open_meeting)
 
 
 def settled(meeting, item=None):
@@ -36,50 +44,38 @@ def address(minutes, name="public_minutes"):
     return reverse(name, args=[minutes.meeting.token])
 
 
-def test_everybody_reads_the_full_text_of_2013(client):
-    copy_ward("nerima")
-    minutes = Minutes.objects.get()
-    assert minutes.title in client.get(reverse("public_minutes_list")).content.decode()
-    words = client.get(address(minutes)).content.decode()
-    assert "会長は所用のため少し遅れます。" in words
-    assert "（委員）" in words
-    assert "【諮問第８号】" in words
-    assert "本日の審議会はこれで終了いたします。" in text_of(client.get(address(minutes, "public_minutes_pdf")).content)
-
-
-def test_nothing_is_read_before_it_is_published(client):
-    seed_layouts(SYSTEM)
-    minutes = settled(sitting())
+def test_nothing_is_read_before_it_is_published(client, meeting):
+    minutes = settled(meeting)
     assert client.get(address(minutes)).status_code == 404
     assert minutes.title not in client.get(reverse("public_minutes_list")).content.decode()
     publish_minutes(minutes, actor=SYSTEM)
     assert "住所の話です。" in client.get(address(minutes)).content.decode()
 
 
-def test_what_was_said_behind_closed_doors_is_not_published(client):
-    seed_layouts(SYSTEM)
-    meeting = sitting()
-    item = told(meeting, "事故について")
+def test_what_was_said_behind_closed_doors_is_not_published(client, meeting):
+    item, opened = told(meeting, "事故について"), told(meeting)
     closed = {"is_public": False, "closed_ground": "個人が分かるため"}
     edit_agenda_item(item, title=item.title, presenter="税務課", **closed, lock=item.lock, actor=SYSTEM)
-    minutes = publish_minutes(settled(meeting, item), actor=SYSTEM)
+    minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
+    add_utterance(minutes, speaker="委員", text="住所の話です。", item=item, actor=SYSTEM)
+    add_utterance(minutes, speaker="会長", text="これで終了いたします。", item=opened, actor=SYSTEM)
+    publish_minutes(settle_minutes(send_minutes(minutes, actor=SYSTEM), actor=SYSTEM), actor=SYSTEM)
     words = client.get(address(minutes)).content.decode()
     assert "住所の話です。" not in words
     assert "「事故について」は、非公開で審議しました。" in words
-    assert "住所の話です。" not in text_of(client.get(address(minutes, "public_minutes_pdf")).content)
+    printed = text_of(client.get(address(minutes, "public_minutes_pdf")).content)
+    assert ("住所の話です。" in printed, "これで終了いたします。" in printed) == (False, True)
 
 
-def test_minutes_vanish_when_their_meeting_is_closed_to_the_public(client):
-    seed_layouts(SYSTEM)
-    minutes = publish_minutes(settled(sitting()), actor=SYSTEM)
+def test_minutes_vanish_when_their_meeting_is_closed_to_the_public(client, meeting):
+    minutes = publish_minutes(settled(meeting), actor=SYSTEM)
     meeting = minutes.meeting
     meeting.is_public, meeting.closed_ground = False, "個人が分かるため"
     meeting.save_as(SYSTEM, action="edit_meeting")
     assert client.get(address(minutes)).status_code == 404
 
 
-def test_the_minutes_of_a_closed_meeting_are_not_published():
-    meeting = sitting()
+def test_the_minutes_of_a_closed_meeting_are_not_published(meeting):
     meeting.is_public, meeting.closed_ground = False, "個人が分かるため"
     meeting.save_as(SYSTEM, action="edit_meeting")
     minutes = settled(meeting)
@@ -92,9 +88,8 @@ def found(client, text):
     return [(hit.name, [passage.text for passage in hit.passages]) for hit in page.rows]
 
 
-def test_everybody_finds_what_was_said_once_it_is_published_and_not_after_it_was_taken_back(client):
-    seed_layouts(SYSTEM)
-    minutes = settled(sitting())
+def test_everybody_finds_what_was_said_once_it_is_published_and_not_after_it_was_taken_back(client, meeting):
+    minutes = settled(meeting)
     writing.rebuild()
     assert found(client, "住所の話") == []
     publish_minutes(minutes, actor=SYSTEM)
@@ -104,9 +99,7 @@ def test_everybody_finds_what_was_said_once_it_is_published_and_not_after_it_was
     assert found(client, "住所の話") == []
 
 
-def test_nobody_finds_what_was_said_behind_closed_doors(client):
-    seed_layouts(SYSTEM)
-    meeting = sitting()
+def test_nobody_finds_what_was_said_behind_closed_doors(client, meeting):
     item = told(meeting, "事故について")
     minutes = publish_minutes(settled(meeting, item), actor=SYSTEM)
     writing.rebuild()
@@ -122,8 +115,8 @@ def test_nobody_finds_what_was_said_behind_closed_doors(client):
     assert [name for name, _ in found(client, "非公開で審議")] == [minutes.title]
 
 
-def test_the_staff_finds_what_was_said_between_the_items(client):
-    minutes = settled(sitting())
+def test_the_staff_finds_what_was_said_between_the_items(client, meeting):
+    minutes = settled(meeting)
     writing.rebuild()
     client.force_login(person(Role.CLERK))
     results = client.get(reverse("search"), {"q": "住所の話", "kind": "minutes"}).context["results"]

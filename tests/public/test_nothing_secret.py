@@ -21,12 +21,14 @@ from history.writing import SYSTEM
 from incidents.models import Incident, IncidentDepartment, IncidentKind, PublicationPolicy, Quantity, YearlyTable
 from organization.models import Department, Role
 from organization.permissions import PUBLISHED
+from public import searching, setting
 from public.fields import ACTIVITY_FIELDS, FILE_FIELDS
 from public.models import PublicPolicy
 from registry.models import ActivityStatus, ActivityVersion, CollectingForm
 from reports import sheets
 from reports.models import AnnualReport
 from tests.councils.factories import TermFactory, meeting_of
+from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.public.factories import (
     STARTS,
@@ -38,8 +40,10 @@ from tests.public.factories import (
     file_version,
     personal_file,
     stood,
+    ward,
 )
 from tests.seeds import seed_layouts
+from tests.wards import shared
 
 ADDRESS = re.compile(r'href="([^"#]+)"|"url": "([^"]+)"|<link href="([^"]+)"')
 PERSONS = 987654
@@ -187,7 +191,6 @@ class Scene:
         issued.save_as(self.actor, action="load_demo")
 
     def _minutes(self, term, *shown, status):
-        seed_layouts(SYSTEM)
         meeting = meeting_of(term, source_note=self.marks.hidden())
         days = {"settled_on": self.today, "published_on": self.today}
         fill = self.marks.fill(Minutes, *shown) | {"status": status, **days}
@@ -254,15 +257,21 @@ def walk(client, scene):
     return read
 
 
-@pytest.fixture
-def scene(open_ward):
-    """Written anew for each test, so that no mark is left over."""
-    return Scene()
+def marked_ward():
+    seed_layouts(SYSTEM)
+    ward()
+    scene = Scene()
+    end_transaction()
+    return scene
+
+
+_rows, scene = shared(marked_ward)
 
 
 def seen(marks, read):
     """The marks that somebody can read, each with one address."""
-    return {mark: address for address, text in read.items() for mark in marks if mark in text}
+    any_mark = re.compile("|".join(map(re.escape, marks)))
+    return {mark: address for address, text in read.items() for mark in any_mark.findall(text)}
 
 
 @pytest.mark.parametrize("signed_in", [False, True])
@@ -289,13 +298,12 @@ def test_the_walk_sees_what_a_policy_opens(scene):
 
 
 @pytest.mark.sweep
-def test_no_secret_is_found_by_the_search(scene):
-    for mark in scene.marks.secret:
-        answer = Client().get(reverse("public_search"), {"q": mark})
-        assert answer.context["page"].total == 0, mark
+def test_no_secret_is_found_by_the_search(scene, client):
+    known = setting.read(scene.today)
+    assert [mark for mark in scene.marks.secret if searching.find(mark, known).hits] == []
     for entry in PersonalFileVersion.objects.filter(published_states__since=STARTS, public_entries__removed_on=None):
         if entry.public_entries.get().register == PublicRegister.ACT:
-            assert Client().get(reverse("public_search"), {"q": entry.scope}).context["page"].total == 1
+            assert client.get(reverse("public_search"), {"q": entry.scope}).context["page"].total == 1
 
 
 def test_without_a_policy_nothing_of_the_businesses_is_read(scene):

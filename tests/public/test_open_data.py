@@ -10,8 +10,10 @@ from django.urls import reverse
 
 from public.fields import ACTIVITY_FIELDS, FILE_FIELDS
 from tests.file_register.factories import published, registered_file
-from tests.public.factories import public_policy
+from tests.organization.factories import DepartmentFactory
+from tests.public.factories import public_policy, ward
 from tests.registry.factories import registered_activity
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 CLEVER = {"name": "=cmd|'/c calc'!A1", "purpose": '改行\nと「引用符"」、カンマ,', "remarks": "𠮷田㈱"}
@@ -46,14 +48,18 @@ def wrong_with(value, schema, where="$"):
     return found
 
 
-@pytest.fixture
-def filled(department, open_ward):
+def fill():
     """Two files and two businesses, one with texts that break careless writers."""
+    ward()
+    department = DepartmentFactory()
     public_policy(activity_fields=[field.key for field in ACTIVITY_FIELDS], licence="CC BY 4.0")
     for values in (CLEVER, {"name": "相談ファイル"} | LEFT_OUT):
         published(registered_file(department, **values))
     registered_activity(department, name="相談の業務", number_as_printed="1309-14")
     registered_activity(department, name="支援の業務")
+
+
+_rows, _ = shared(fill)
 
 
 def cell_of(entry, key):
@@ -70,7 +76,7 @@ def json_of(client, register):
 
 
 @pytest.mark.parametrize("register", ["files", "activities"])
-def test_the_json_is_as_its_schema_says(register, client, filled):
+def test_the_json_is_as_its_schema_says(register, client):
     content = json_of(client, register)
     schema = client.get(content["$schema"].removeprefix("http://testserver")).json()
     assert wrong_with(content, schema) == []
@@ -78,13 +84,13 @@ def test_the_json_is_as_its_schema_says(register, client, filled):
     assert content["licence"] == {"name": "CC BY 4.0", "url": ""}
 
 
-def test_what_is_left_out_is_null_and_listed_and_never_an_empty_text(client, filled):
+def test_what_is_left_out_is_null_and_listed_and_never_an_empty_text(client):
     (entry,) = [entry for entry in json_of(client, "files")["entries"] if entry["name"] == "相談ファイル"]
     assert (entry["withheld"], entry["recipients"], entry["items"]) == (["items", "recipients"], None, "1氏名")
     assert entry["special_procedure"] == ""
 
 
-def test_the_schema_refuses_what_is_not_public(client, filled):
+def test_the_schema_refuses_what_is_not_public(client):
     content = json_of(client, "files")
     schema = client.get(reverse("public_schema", args=["files"])).json()
     content["entries"][0]["withholding_reason"] = "秘密"
@@ -94,7 +100,7 @@ def test_the_schema_refuses_what_is_not_public(client, filled):
 
 
 @pytest.mark.parametrize("register", ["files", "activities"])
-def test_the_csv_has_a_bom_japanese_headings_and_the_values_of_the_json(register, client, filled):
+def test_the_csv_has_a_bom_japanese_headings_and_the_values_of_the_json(register, client):
     answer = client.get(reverse("public_register_csv", args=[register]))
     assert answer.content.startswith(b"\xef\xbb\xbf")
     heading, *rows = csv.reader(io.StringIO(answer.content.decode("utf-8-sig"), newline=""))
@@ -108,7 +114,7 @@ def test_the_csv_has_a_bom_japanese_headings_and_the_values_of_the_json(register
 
 
 @pytest.mark.parametrize("register", ["files", "activities"])
-def test_the_twin_of_a_page_says_what_the_page_shows(register, client, filled):
+def test_the_twin_of_a_page_says_what_the_page_shows(register, client):
     for entry in json_of(client, register)["entries"]:
         address = entry["url"].removeprefix("http://testserver")
         page = client.get(address)

@@ -12,6 +12,7 @@ from tests.organization.factories import person
 from tests.public.factories import public_policy
 from tests.registry.factories import registered_activity
 from tests.wards import copy_ward
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 SENT = {
@@ -38,11 +39,12 @@ def test_the_office_decides_in_the_admin_and_the_trail_says_so_in_words(client):
     assert "選択していない項目は、公表ページ、オープンデータおよび検索結果に表示されません。" in page
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD, Role.AUDITOR, Role.IT])
-def test_nobody_else_decides(role, client):
-    client.force_login(person(role))
-    assert client.post(reverse("admin:public_publicpolicy_add"), SENT).status_code in (302, 403)
-    assert not PublicPolicy.objects.exists()
+def test_nobody_else_decides(client):
+    for role in [Role.CLERK, Role.HEAD, Role.AUDITOR, Role.IT]:
+        with rolled_back(role):
+            client.force_login(person(role))
+            assert client.post(reverse("admin:public_publicpolicy_add"), SENT).status_code in (302, 403)
+            assert not PublicPolicy.objects.exists()
 
 
 @pytest.mark.parametrize("fields", [["purpose"], ["name", "abolition_reason"], ["name", "source_note"]])

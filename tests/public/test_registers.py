@@ -103,15 +103,15 @@ def test_offers_no_department_where_departments_are_not_public(client, departmen
     assert department.name not in answer.content.decode()
 
 
-@pytest.mark.parametrize("day", ["きのう", "令和3年2月30日", "R99.1.1", "x" * 5000, "9999-12-31"])
-def test_a_day_that_is_none_or_is_still_to_come_shows_today_and_says_why(day, client, department):
+def test_a_day_that_is_none_or_is_still_to_come_shows_today_and_says_why(client, department):
     published(registered_file(department, name="相談ファイル"))
-    answer = client.get(reverse("public_register", args=["files"]), {"as_of": day})
-    assert (answer.status_code, answer.context["asked"].day) == (200, timezone.localdate())
-    assert answer.context["asked"].error != ""
+    for day in ["きのう", "令和3年2月30日", "R99.1.1", "x" * 5000, "9999-12-31"]:
+        answer = client.get(reverse("public_register", args=["files"]), {"as_of": day})
+        assert (answer.status_code, answer.context["asked"].day) == (200, timezone.localdate())
+        assert answer.context["asked"].error != "", day
 
 
-@pytest.mark.parametrize("page", ["0", "-1", "99999999999999999999", "9" * 5000, "two", ""])
-def test_a_page_that_there_is_not_shows_one_that_there_is(page, client, department):
+def test_a_page_that_there_is_not_shows_one_that_there_is(client, department):
     published(registered_file(department, name="相談ファイル"))
-    assert names(client, "files", page=page) == ["相談ファイル"]
+    for page in ["0", "-1", "99999999999999999999", "9" * 5000, "two", ""]:
+        assert names(client, "files", page=page) == ["相談ファイル"], page

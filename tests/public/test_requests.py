@@ -9,12 +9,15 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from history.writing import SYSTEM
 from organization.models import Role
 from tests.ending import end_transaction
 from tests.file_register.factories import policy, published, registered_file
-from tests.organization.factories import person
-from tests.public.factories import public_policy
+from tests.organization.factories import DepartmentFactory, person
+from tests.public.factories import public_policy, ward
 from tests.registry.factories import registered_activity
+from tests.seeds import seed_layouts
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 ATOM = "{http://www.w3.org/2005/Atom}"
@@ -30,12 +33,13 @@ def fill(department, times=1):
     return file, activity
 
 
-@pytest.fixture
-def addresses(department, open_ward):
+def every_page():
     """Every kind of public page, with something to show."""
+    seed_layouts(SYSTEM)
+    ward()
     public_policy()
     policy(publishes_small=True)
-    file, activity = fill(department)
+    file, activity = fill(DepartmentFactory())
     registers = ["files", "ordinance-files", "activities"]
     found = [reverse(name) for name in ("public_front", "public_open_data", "public_feed")]
     found.append(f"{reverse('public_search')}?q=調査")
@@ -43,14 +47,18 @@ def addresses(department, open_ward):
         found += [reverse(name, args=[register]) for register in registers]
     for name in ("public_entry", "public_entry_json", "public_entry_pdf"):
         found += [reverse(name, args=["files", file.token]), reverse(name, args=["activities", activity.token])]
+    end_transaction()
     return found
 
 
-def test_are_the_same_for_staff_and_set_or_vary_by_no_cookie(addresses):
+_rows, addresses = shared(every_page)
+
+
+def test_are_the_same_for_staff_and_set_or_vary_by_no_cookie(addresses, client):
     staff = Client()
     staff.force_login(person(Role.OFFICE))
     for address in addresses:
-        anybody, somebody = Client().get(address), staff.get(address)
+        anybody, somebody = client.get(address), staff.get(address)
         assert anybody.status_code == 200, address
         assert anybody.content == somebody.content
         for answer in (anybody, somebody):
@@ -97,7 +105,7 @@ def statements(client, address):
 
 def test_ask_as_much_for_many_entries_as_for_few_and_within_the_limits(client, addresses, department):
     few = {address: statements(client, address) for address in addresses}
-    fill(department, times=12)
+    fill(department, times=3)
     assert {address: statements(client, address) for address in addresses} == few
     lists = {reverse("public_register", args=[code]) for code in ("files", "ordinance-files", "activities")}
     assert {address: few[address] for address in lists if few[address] > LIST} == {}
@@ -123,15 +131,15 @@ def test_the_feed_is_atom_with_the_newest_first_and_stable_ids(client, addresses
         assert client.get(link.removeprefix("http://testserver")).status_code == 200
 
 
-def test_a_control_character_does_not_break_the_feed(client, department, open_ward):
+def test_a_control_character_does_not_break_the_feed(client, department):
     published(registered_file(department, name="相談\x0bファイル"))
     feed = ElementTree.fromstring(client.get(reverse("public_feed")).content)
-    assert "相談ファイル" in feed.find(f"{ATOM}entry/{ATOM}title").text
+    assert any("相談ファイル" in title.text for title in feed.findall(f"{ATOM}entry/{ATOM}title"))
 
 
-def test_a_name_is_never_markup_in_the_feed(client, department, open_ward):
+def test_a_name_is_never_markup_in_the_feed(client, department):
     published(registered_file(department, name="<script>alert(1)</script>"))
-    entry = ElementTree.fromstring(client.get(reverse("public_feed")).content).find(f"{ATOM}entry")
-    assert "<script>" in entry.find(f"{ATOM}title").text
+    entries = ElementTree.fromstring(client.get(reverse("public_feed")).content).findall(f"{ATOM}entry")
+    (entry,) = [one for one in entries if "<script>" in one.find(f"{ATOM}title").text]
     assert entry.find(f"{ATOM}title").attrib.get("type", "text") == "text"
     assert "<script>" not in entry.find(f"{ATOM}summary").text

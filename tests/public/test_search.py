@@ -26,17 +26,17 @@ def found(client, text):
     return [hit.name for hit in answer.context["page"].rows]
 
 
-@pytest.mark.parametrize("text", ["柴崎", "柴﨑", "ほけん", "ﾎｹﾝ", "保健", "保健　記録", "１歳半"])
-def test_variants_kana_and_widths_are_the_same_word(text, client, department):
+def test_variants_kana_and_widths_are_the_same_word(client, department):
     published(registered_file(department, name="柴﨑保健ホケンファイル", purpose="1歳半健診の記録"))
     published(registered_file(department, name="税ファイル"))
-    assert found(client, text) == ["柴﨑保健ホケンファイル"]
+    for text in ["柴崎", "柴﨑", "ほけん", "ﾎｹﾝ", "保健", "保健　記録", "１歳半"]:
+        assert found(client, text) == ["柴﨑保健ホケンファイル"], text
 
 
-@pytest.mark.parametrize("text", ["", " ", "％", "%", "_", "'", "\\", "*", "無い言葉", "x" * 5000])
-def test_nothing_and_signs_find_nothing(text, client, department):
+def test_nothing_and_signs_find_nothing(client, department):
     published(registered_file(department, name="相談ファイル"))
-    assert found(client, text) == []
+    for text in ["", " ", "％", "%", "_", "'", "\\", "*", "無い言葉", "x" * 5000]:
+        assert found(client, text) == [], text
 
 
 def test_a_number_is_found_in_any_spelling_where_numbers_are_public(client, department):

@@ -1,12 +1,12 @@
 """運用状況の発行: when it may go out, and that it stays as it went out whatever the registers say later."""
 
+from copy import deepcopy
 from datetime import date, timedelta
 from io import StringIO
 
 import pytest
 from django.core.exceptions import ValidationError
 from django.core.management import call_command
-from django.db import transaction
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -33,15 +33,14 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
 from tests.registry.factories import registered_activity
 from tests.reports.factories import TODAY, issued, layouts, table_issued
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 URL = f"/reports/{2024}/issue/"
 
 
-@pytest.fixture
-def wording():
-    """The layouts of the sheets."""
-    layouts()
+_layouts, _ = shared(layouts)
 
 
 def closed_without_outcome():
@@ -51,7 +50,7 @@ def closed_without_outcome():
     return case.save_as(SYSTEM, action="edit_reference", reason="試験のため")
 
 
-def test_is_frozen_with_its_figures_its_words_and_the_wording_of_the_day(wording):
+def test_is_frozen_with_its_figures_its_words_and_the_wording_of_the_day():
     registered_activity(on=date(2024, 5, 1))
     table_issued()
     report = issued()
@@ -62,7 +61,7 @@ def test_is_frozen_with_its_figures_its_words_and_the_wording_of_the_day(wording
         report.save_as(SYSTEM, action="edit_annual_report")
 
 
-def test_report_and_table_are_kept_as_the_very_pdf_that_page_and_command_give(wording, tmp_path):
+def test_report_and_table_are_kept_as_the_very_pdf_that_page_and_command_give(tmp_path):
     table_issued()
     issued()
     office, out = signed_in(Role.OFFICE), tmp_path / "report.pdf"
@@ -72,13 +71,13 @@ def test_report_and_table_are_kept_as_the_very_pdf_that_page_and_command_give(wo
     assert out.read_bytes() == report
 
 
-def test_is_marked_as_a_draft_until_it_is_issued(wording):
+def test_is_marked_as_a_draft_until_it_is_issued():
     table_issued()
     assert "下書き" in text_of(sheets.printed(AnnualReport.objects.of_year(2024), TODAY, False))
     assert "下書き" not in sheets.unpaged(issued(), TODAY)
 
 
-def test_waits_for_the_end_of_the_year_and_for_the_table_of_incidents(wording):
+def test_waits_for_the_end_of_the_year_and_for_the_table_of_incidents():
     with pytest.raises(TableNotIssued):
         issued()
     table_issued()
@@ -89,7 +88,7 @@ def test_waits_for_the_end_of_the_year_and_for_the_table_of_incidents(wording):
     assert not AnnualReport.objects.exists()
 
 
-def test_with_a_table_that_does_not_add_up_it_needs_a_reason_that_is_printed(wording):
+def test_with_a_table_that_does_not_add_up_it_needs_a_reason_that_is_printed():
     closed_without_outcome()
     table_issued()
     with pytest.raises(DoesNotAddUp):
@@ -98,7 +97,7 @@ def test_with_a_table_that_does_not_add_up_it_needs_a_reason_that_is_printed(wor
     assert "結果の記入もれがあり、調べている。" in sheets.fragment(report, sheets.values(report))
 
 
-def test_goes_out_once_and_its_words_are_edited_no_more(wording):
+def test_goes_out_once_and_its_words_are_edited_no_more():
     table_issued()
     issued()
     with pytest.raises(AlreadyIssued):
@@ -107,7 +106,7 @@ def test_goes_out_once_and_its_words_are_edited_no_more(wording):
         edit_annual_report(2024, texts={}, lock=1, actor=SYSTEM)
 
 
-def test_is_the_offices_alone_and_saved_from_the_page_that_is_up_to_date(wording):
+def test_is_the_offices_alone_and_saved_from_the_page_that_is_up_to_date():
     table_issued()
     for role in set(Role) - {Role.OFFICE, Role.SYSTEM}:
         with pytest.raises(NotPermitted):
@@ -116,7 +115,7 @@ def test_is_the_offices_alone_and_saved_from_the_page_that_is_up_to_date(wording
         issued(lock=7)
 
 
-def test_what_has_changed_since_is_listed_on_the_page(wording):
+def test_what_has_changed_since_is_listed_on_the_page():
     incident = reported(title="誤送付", occurred_on="R6.5.1", cause="確認が不十分であったため")
     incident = accept_incident(incident, actor=SYSTEM)
     table_issued()
@@ -141,45 +140,54 @@ CHANGES = st.dictionaries(
 )
 
 
-@settings(max_examples=12, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-@given(days=CHANGES)
-def test_an_issued_report_stays_and_the_year_counted_later_differs_only_where_a_correction_says_so(wording, days):
-    with transaction.atomic():
-        activity = registered_activity(on=date(2023, 4, 1))
-        case = accept_incident(reported(occurred_on="R6.5.1", summary="名簿を紛失", cause="確認不足"), actor=SYSTEM)
-        received(date(2024, 6, 3))
-        table_issued()
-        report = issued(remark="処理中の請求がある。")
-        frozen, shown = report.printed, sheets.fragment(report, sheets.values(report))
-        change = {
-            "registered": lambda day: registered_activity(on=day),
-            "abolished": lambda day: abolish_activity(activity, on=day, reason="事業の終了のため", actor=SYSTEM),
-            "reported": lambda day: reported(occurred_on=f"{day:%Y/%m/%d}"),
-            "corrected": lambda day: edited(case, "2名分", occurred_on=typed_date(f"{day:%Y/%m/%d}")),
-            "received": received,
-        }
-        for what, day in days.items():
-            change[what](day)
-        now = AnnualReport.objects.get()
-        assert (now.printed, sheets.fragment(now, sheets.values(now))) == (frozen, shown)
-        first, last = fiscal_year.first_day(2024), fiscal_year.last_day(2024)
-        by_the_end = {what for what, day in days.items() if day <= last}
-        in_the_year = {what for what, day in days.items() if first <= day <= last}
-        counts = {
-            "業務の登録数": 1 + ("registered" in by_the_end) - ("abolished" in by_the_end),
-            "請求件数": 1 + ("received" in in_the_year),
-        }
-        found = corrections(now)
-        told = {one.label: one.after for one in found if one.label in counts}
-        assert told == {name: f"{number}件" for name, number in counts.items() if number != 1}
-        has_new_day = f"{days.get('corrected', date(2024, 5, 1)):%Y-%m}" != "2024-05"
-        is_table_6_changed = has_new_day or "reported" in in_the_year
-        assert bool(found) == (is_table_6_changed or bool(told))
-        assert annual_report(2024)["checks"][-1]["holds"] == (not found)
-        transaction.set_rollback(True)
+def issued_year():
+    """A business, a case and a request; the report that counts them, as it is kept and as it is shown."""
+    activity = registered_activity(on=date(2023, 4, 1))
+    case = accept_incident(reported(occurred_on="R6.5.1", summary="名簿を紛失", cause="確認不足"), actor=SYSTEM)
+    received(date(2024, 6, 3))
+    table_issued()
+    report = issued(remark="処理中の請求がある。")
+    return activity, case, report.printed, sheets.fragment(report, sheets.values(report))
 
 
-def test_the_page_issues_it_and_keeps_what_was_typed_when_it_is_refused(wording):
+class TestAfterTheIssue:
+    _rows, year = shared(issued_year, scope="class")
+
+    @settings(max_examples=12, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+    @given(days=CHANGES)
+    def test_an_issued_report_stays_and_the_year_counted_later_differs_only_where_a_correction_says_so(
+        self, year, days
+    ):
+        activity, case, frozen, shown = deepcopy(year)
+        with rolled_back(days):
+            change = {
+                "registered": lambda day: registered_activity(on=day),
+                "abolished": lambda day: abolish_activity(activity, on=day, reason="事業の終了のため", actor=SYSTEM),
+                "reported": lambda day: reported(occurred_on=f"{day:%Y/%m/%d}"),
+                "corrected": lambda day: edited(case, "2名分", occurred_on=typed_date(f"{day:%Y/%m/%d}")),
+                "received": received,
+            }
+            for what, day in days.items():
+                change[what](day)
+            now = AnnualReport.objects.get()
+            assert (now.printed, sheets.fragment(now, sheets.values(now))) == (frozen, shown)
+            first, last = fiscal_year.first_day(2024), fiscal_year.last_day(2024)
+            by_the_end = {what for what, day in days.items() if day <= last}
+            in_the_year = {what for what, day in days.items() if first <= day <= last}
+            counts = {
+                "業務の登録数": 1 + ("registered" in by_the_end) - ("abolished" in by_the_end),
+                "請求件数": 1 + ("received" in in_the_year),
+            }
+            found = corrections(now)
+            told = {one.label: one.after for one in found if one.label in counts}
+            assert told == {name: f"{number}件" for name, number in counts.items() if number != 1}
+            has_new_day = f"{days.get('corrected', date(2024, 5, 1)):%Y-%m}" != "2024-05"
+            is_table_6_changed = has_new_day or "reported" in in_the_year
+            assert bool(found) == (is_table_6_changed or bool(told))
+            assert annual_report(2024)["checks"][-1]["holds"] == (not found)
+
+
+def test_the_page_issues_it_and_keeps_what_was_typed_when_it_is_refused():
     office = signed_in(Role.OFFICE)
     closed_without_outcome()
     typed = boxes(office, URL) | {"issued_on": "R7.3.31", "remark": "調べている。"}

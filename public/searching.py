@@ -83,6 +83,8 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
 
 
 def _entries(register: Register, wanted: list[int], readings: list[Reading], setting: Setting) -> Iterator[Hit]:
+    if not wanted:
+        return
     rows = list(register.rows(setting, setting.today).filter(**{f"{register.identity}__in": wanted}))
     for row, entry in zip(rows, register.entries(rows, setting), strict=True):
         if reading := _reading_in(entry.values.values(), readings):
@@ -106,6 +108,8 @@ def _of_entry(register: Register, entry: Entry, identity: int, query: Query, off
 
 
 def _minutes(wanted: list[int], readings: list[Reading]) -> Iterator[Hit]:
+    if not wanted:
+        return
     said = list(published_minutes().filter(pk__in=wanted))
     texts = public_texts(said) if said else {}
     for minutes in said:

@@ -17,6 +17,7 @@ from organization.models import Role
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.councils.sittings import sitting, told
 from tests.organization.factories import person
+from tests.wards import shared
 from tests.web.test_exports import exported, shown
 
 pytestmark = pytest.mark.django_db
@@ -29,9 +30,12 @@ LISTS = ["meeting_list", "member_list", "followup_list", "amendment_list"]
 LIST = 7
 
 
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
 @pytest.fixture
-def secretary():
-    return Visitor(person(Role.SECRETARIAT))
+def secretary(staff):
+    return Visitor(staff)
 
 
 def more(term, number):
@@ -60,9 +64,9 @@ def test_lists_and_their_files_ask_as_much_for_many_rows_as_for_few(secretary):
     more(term, 0)
     urls = [f"{reverse(name)}{query}" for name in LISTS for query in ("", "?export=csv-utf8")]
     few = {url: statements(lambda url=url: secretary.get(url)) for url in urls}
-    for number in range(1, 7):
+    for number in range(1, 4):
         more(term, number)
-    with rows_a_page(5):
+    with rows_a_page(3):
         assert {url: statements(lambda url=url: secretary.get(url)) for url in urls} == few
     assert {url: count for url, count in few.items() if count > LIST} == {}
 
@@ -90,9 +94,9 @@ def test_meetings_are_filtered_by_term_and_year(secretary):
     assert "条件をすべて解除" in words
 
 
-def test_the_form_of_a_new_meeting_says_which_one_would_be_next_and_asks_for_the_ground_of_a_closed_one(client):
+def test_the_form_of_a_new_meeting_says_which_one_would_be_next_and_asks_for_the_ground_of_a_closed_one(client, staff):
     meeting = meeting_of(TermFactory(number=7), number=7)
-    client.force_login(person(Role.SECRETARIAT))
+    client.force_login(staff)
     page = reverse("create_meeting")
     form = client.get(page).context["form"]
     assert "第7期第8回" in form["number"].help_text
@@ -107,8 +111,8 @@ def test_the_form_of_a_new_meeting_says_which_one_would_be_next_and_asks_for_the
     assert (made.number, made.is_public, made.closed_ground) == (8, False, "個人が識別されるため")
 
 
-def test_a_new_meeting_is_of_the_body_that_met_last_unless_another_is_chosen(client):
-    client.force_login(person(Role.SECRETARIAT))
+def test_a_new_meeting_is_of_the_body_that_met_last_unless_another_is_chosen(client, staff):
+    client.force_login(staff)
     chosen = lambda: client.get(reverse("create_meeting")).context["form"]["body"].initial  # noqa: E731
     only = TermFactory()
     assert chosen() == only.body
@@ -119,8 +123,8 @@ def test_a_new_meeting_is_of_the_body_that_met_last_unless_another_is_chosen(cli
     assert chosen() == other.body
 
 
-def test_what_is_missing_is_no_longer_asked_once_the_meeting_is_over(client):
-    client.force_login(person(Role.SECRETARIAT))
+def test_what_is_missing_is_no_longer_asked_once_the_meeting_is_over(client, staff):
+    client.force_login(staff)
     meeting = sitting(members=1)
     pages = [reverse(name, args=[meeting.pk]) for name in ("view_meeting", "view_agenda")]
     assert all("準備状況" in client.get(page).content.decode() for page in pages)

@@ -23,6 +23,7 @@ from tests.wards import shared
 pytestmark = pytest.mark.django_db
 
 _rows, meeting = shared(lambda: sitting(members=1))
+_file, outsourcing = shared(lambda: accepted(OUTSOURCING))
 
 
 def signed_in(role=Role.CLERK):
@@ -39,8 +40,8 @@ def titles(answer):
     return [item.title for item in answer.context["rows"]]
 
 
-def test_what_is_still_being_written_is_not_found(meeting):
-    item = consulted(meeting, accepted())
+def test_what_is_still_being_written_is_not_found(meeting, outsourcing):
+    item = consulted(meeting, outsourcing)
     settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
     minutes = begin_minutes(meeting, actor=SYSTEM)
     add_utterance(minutes, speaker="委員", text="ユニコーンについて伺います。", item=item, actor=SYSTEM)
@@ -52,8 +53,8 @@ def test_what_is_still_being_written_is_not_found(meeting):
     assert titles(found(client, "?q=ユニコーン")) == [item.title]
 
 
-def test_one_partner_counts_more_than_one_kind(meeting):
-    like, other = accepted(OUTSOURCING), accepted(OUTSOURCING)
+def test_one_partner_counts_more_than_one_kind(meeting, outsourcing):
+    like, other = outsourcing, accepted(OUTSOURCING)
     (record,) = other.records()
     record.partner_name = "ほかの事業者"
     record.save_as(SYSTEM, action="edit_record")
@@ -73,17 +74,17 @@ def statements(client):
     return len(asked)
 
 
-def test_the_list_asks_the_same_however_much_is_found(meeting):
+def test_the_list_asks_the_same_however_much_is_found(meeting, outsourcing):
     client = signed_in()
-    consulted(meeting, accepted())
+    consulted(meeting, outsourcing)
     few = max(statements(client) for _ in range(2))
     for _ in range(2):
         consulted(meeting, accepted())
     assert statements(client) <= few <= 7
 
 
-def test_the_ground_and_the_partner_of_the_records_narrow_the_list(meeting):
-    asked, told = accepted(OUTSOURCING), accepted(OUT_OF_PURPOSE)
+def test_the_ground_and_the_partner_of_the_records_narrow_the_list(meeting, outsourcing):
+    asked, told = outsourcing, accepted(OUT_OF_PURPOSE)
     for proposal in (asked, told):
         consulted(meeting, proposal)
     client = signed_in()

@@ -90,6 +90,8 @@ def may_in_state(user: User, action: str, state: str) -> bool:
 
 def may_on(actor: Actor, action: str, row: Model) -> bool:
     """Whether `actor` may do `action` on `row` in its present state."""
+    if not may(actor, action):
+        return False
     if isinstance(actor, User) and not row._state.adding and may_on_all(actor, action):
         return True
     return permitted(type(row)._default_manager.filter(pk=row.pk), actor, action).exists()

@@ -197,15 +197,16 @@ def same_partner(record: RecordVersion) -> Q | None:
     name, business = record.partner_name.strip(), record.activity_name.strip()
     if not name or record.partner_is_open or (record.activity_id is None and not business):
         return None
-    model = type(record)
+    rows = type(record).objects.order_by()
     if record.activity_id is not None:
         same_business = Q(activity=record.activity_id)
+        spelt = set(rows.filter(same_business).values_list("partner_name", flat=True))
     else:
-        unnumbered = model.objects.filter(activity=None, proposal__department=record.proposal.department_id)
-        names = set(unnumbered.values_list("activity_name", flat=True))
-        alike = [one for one in names if name_key(one) == name_key(business)]
-        same_business = Q(activity=None, activity_name__in=alike, proposal__department=record.proposal.department_id)
-    spelt = set(model.objects.filter(same_business).values_list("partner_name", flat=True))
+        unnumbered = Q(activity=None, proposal__department=record.proposal.department_id)
+        names = set(rows.filter(unnumbered).values_list("activity_name", "partner_name"))
+        alike = {one for one, _ in names if name_key(one) == name_key(business)}
+        same_business = unnumbered & Q(activity_name__in=sorted(alike))
+        spelt = {partner for one, partner in names if one in alike}
     partner = Q(partner_name__in=[one for one in spelt if partner_key(one) == partner_key(name)])
     if record.partner_id is not None:
         partner |= Q(partner=record.partner_id)

@@ -14,7 +14,7 @@ from records.kinds.base import OTHERS
 from records.models import CriterionScope, Ground, OutOfPurposeUseVersion, RecordVersion
 from records.models.grounds import CURRENT_GROUNDS
 from records.services.errors import ChangeTooEarly, SamePairInForce
-from records.services.validity import end_problems, require_later, require_only_one, starts_on
+from records.services.validity import end_problems, require_later, require_none_of, starts_on
 from records.states import UNDECIDED
 from registry.models import ActivityVersion
 
@@ -36,21 +36,21 @@ def _of_the_period(record: RecordVersion) -> Iterator[str]:
         if not getattr(record, "applied_on", None):  # a 適用日 outside the period is named by itself
             yield "期間の末日が、初日より前になっています。"
         return
+    pair = kind_of(record).same_pair(record)
     try:
         if record.replaces is not None:
             require_later(first, record.replaces)
-        require_only_one(record, first, end)
+        if pair is not None:
+            require_none_of(pair, record, first, end)
     except (ChangeTooEarly, SamePairInForce) as refusal:
         yield str(refusal)
-    yield from _twice_in_the_file(record, first, end)
+    if pair is not None:
+        yield from _twice_in_the_file(pair, record, first, end)
 
 
-def _twice_in_the_file(record: RecordVersion, first: date, end: date | None) -> Iterator[str]:
+def _twice_in_the_file(pair: Q, record: RecordVersion, first: date, end: date | None) -> Iterator[str]:
     """The same pair twice in one file: only one of the two could take effect, and the file could not be decided."""
     kind = kind_of(record)
-    pair = kind.same_pair(record)
-    if pair is None:
-        return
     rows = kind.model.objects.filter(pair, proposal=record.proposal_id, status__in=UNDECIDED, ends_on=None)
     same_record = {kind.identity: getattr(record, f"{kind.identity}_id")}
     for other in rows.exclude(**same_record).order_by("pk"):
@@ -66,10 +66,12 @@ def _of_the_business(record: RecordVersion) -> Iterator[str]:
         concerned.append((record.providing_activity_id, record.providing_activity_name))
     still = Q(valid_to__isnull=True) | Q(valid_to__gt=starts_on(record))
     for activity, name in concerned:
+        if activity is None:
+            continue
         versions = ActivityVersion.objects.filter(activity=activity, valid_from__isnull=False)
-        if activity is not None and versions.exists() and not versions.filter(still).exists():
+        if versions.exists() and not versions.filter(still).exists():
             yield f"業務「{name}」は、この記録の開始日より前に廃止されています。"
-        elif activity is not None and (over := _abolished_on(versions)) is not None:
+        elif (over := _abolished_on(versions)) is not None:
             _, end = kind_of(record).period(record)
             if over <= timezone.localdate() and (end is None or end > over):
                 day = format_date(over - timedelta(days=1))

@@ -40,5 +40,5 @@ def lock_proposal(proposal: Proposal) -> Proposal:
 
 def lock_record(record: Version) -> Version:
     """The record version as it stands now, its proposal locked with it."""
-    lock_proposal(record.proposal)
+    Proposal.objects.select_for_update().values_list("pk").get(pk=record.proposal_id)
     return type(record).objects.select_for_update(of=("self",)).select_related("proposal").get(pk=record.pk)

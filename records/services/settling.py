@@ -61,7 +61,7 @@ def accept_proposal(
             record.status, notified = Status.NOTIFIED, True
         if record.route != Route.CONSULTATION:
             put_into_force(record, actor=actor, action="accept_proposal")
-    return _settle(proposal, actor, "accept_proposal") if notified else proposal
+    return _settle(proposal, records, actor, "accept_proposal") if notified else proposal
 
 
 @transaction.atomic
@@ -72,7 +72,7 @@ def report_instead(proposal: Proposal, *, actor: Actor) -> Proposal:
     """
     proposal = lock_proposal(proposal)
     rules.require(actor, "report_instead", proposal)
-    for record in _open_records(proposal, Route.CONSULTATION):
+    for record in _open_records(proposal.records(), Route.CONSULTATION):
         record.route = Route.REPORT
         put_into_force(record, actor=actor, action="report_instead")
     tell_department(proposal, "は、諮問ではなく、審議会に報告することになりました。", actor=actor)
@@ -92,14 +92,14 @@ def decide_proposal(
     rules.require(actor, "decide_proposal", proposal)
     number = plain_number(consultation_number)
     _require_plausible(council_date, proposal, actor)
-    decided = _open_records(proposal, Route.CONSULTATION)
-    for record in decided:
+    records = proposal.records()
+    for record in _open_records(records, Route.CONSULTATION):
         _fill_bracket(record, PartialDate.of(council_date), number)
         record.status = Status.DECIDED
         put_into_force(record, actor=actor, action="decide_proposal")
     proposal.conditions = conditions
     tell_department(proposal, "が決定しました。", actor=actor)
-    return _settle(proposal, actor, "decide_proposal")
+    return _settle(proposal, records, actor, "decide_proposal")
 
 
 @transaction.atomic
@@ -114,14 +114,15 @@ def reject_proposal(
     rules.require(actor, "reject_proposal", proposal)
     number = plain_number(consultation_number)
     _require_plausible(council_date, proposal, actor)
-    for record in _open_records(proposal, Route.CONSULTATION):
+    records = proposal.records()
+    for record in _open_records(records, Route.CONSULTATION):
         _fill_bracket(record, PartialDate.of(council_date), number)
         record.status = Status.REJECTED
         record.full_clean()
         record.save_as(actor, action="reject_proposal", reason=reason)
     proposal.rejection_reason = reason
     tell_department(proposal, "は不承認となりました。", actor=actor)
-    return _settle(proposal, actor, "reject_proposal", reason)
+    return _settle(proposal, records, actor, "reject_proposal", reason)
 
 
 @transaction.atomic
@@ -133,14 +134,15 @@ def report_proposal(proposal: Proposal, *, on: date, actor: Actor) -> Proposal:
     proposal = lock_proposal(proposal)
     rules.require(actor, "report_proposal", proposal)
     _require_plausible(on, proposal, actor)
-    reported = _open_records(proposal, Route.REPORT)
+    records = proposal.records()
+    reported = _open_records(records, Route.REPORT)
     for record in reported:
         record.status, record.reported_on = Status.REPORTED, on
         record.full_clean()
         record.save_as(actor, action="report_proposal")
     add_precedents(reported, on=on, actor=actor, action="report_proposal")
     tell_department(proposal, "を審議会に報告しました。", actor=actor)
-    return _settle(proposal, actor, "report_proposal")
+    return _settle(proposal, records, actor, "report_proposal")
 
 
 def plain_number(text: str) -> str:
@@ -176,16 +178,16 @@ def open_records(records: Iterable[RecordVersion], route: Route) -> list[RecordV
     return [record for record in records if record.status in WAITING and record.route == route]
 
 
-def _open_records(proposal: Proposal, route: Route) -> list[RecordVersion]:
-    records = open_records(proposal.records(), route)
-    if not records:
+def _open_records(records: list[RecordVersion], route: Route) -> list[RecordVersion]:
+    waiting = open_records(records, route)
+    if not waiting:
         raise NothingToDecide(Route(route).label)
-    return records
+    return waiting
 
 
-def _settle(proposal: Proposal, actor: Actor, action: str, reason: str = "") -> Proposal:
+def _settle(proposal: Proposal, records: list[RecordVersion], actor: Actor, action: str, reason: str = "") -> Proposal:
     """The file is settled with its last record: 決定 when there is a decision in it, else 報告済, 届出済, 不承認."""
-    states = {record.status for record in proposal.records()}
+    states = {record.status for record in records}
     if not states & {*WAITING}:
         proposal.status = next(status for status in [*SETTLED, Status.REJECTED] if status in states)
     proposal.full_clean()

@@ -38,7 +38,8 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
         return
     start, own_end = period_on_paper(record)
     # Two files about one business may be decided at the same moment: the second waits, and sees the first.
-    Activity.objects.select_for_update().filter(pk=record.activity_id).first()
+    if record.activity_id is not None:
+        Activity.objects.select_for_update().filter(pk=record.activity_id).first()
     require_only_one(record, start, own_end)
     following = record.replaced_by.filter(valid_from__isnull=False).first()
     if following is not None and following.valid_from <= start:
@@ -138,21 +139,25 @@ def starts_on(record: RecordVersion) -> date:
 
 def require_only_one(record: RecordVersion, start: date, end: date | None) -> None:
     """Raise SamePairInForce when another record of the same business and the same other side is in force meanwhile."""
+    if (pair := kind_of(record).same_pair(record)) is not None:
+        require_none_of(pair, record, start, end)
+
+
+def require_none_of(pair: Q, record: RecordVersion, start: date, end: date | None) -> None:
+    """`require_only_one` for a caller who has the record's `same_pair` already."""
     kind = kind_of(record)
-    pair = kind.same_pair(record)
-    if pair is None:
-        return
     same_record = {kind.identity: getattr(record, f"{kind.identity}_id")}
     meanwhile = Q(valid_from__isnull=False) & (Q(valid_to__isnull=True) | Q(valid_to__gt=start))
     if end is not None:
         meanwhile &= Q(valid_from__lt=end)
     others = kind.model.objects.filter(pair, meanwhile).exclude(**same_record).order_by("valid_from")
-    other = others.first()
+    if not others.exists():
+        return
     migrated = kind.model.objects.filter(status=Status.MIGRATED)
-    if other is not None and migrated.filter(**same_record).exists():
+    if migrated.filter(**same_record).exists():
         # Records that stood side by side in the former register may go on doing so.
-        other = others.exclude(**{f"{kind.identity}__in": migrated.values(kind.identity)}).first()
-    if other is not None:
+        others = others.exclude(**{f"{kind.identity}__in": migrated.values(kind.identity)})
+    if (other := others.first()) is not None:
         raise SamePairInForce(other, other.valid_from)
 
 

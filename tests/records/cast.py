@@ -1,12 +1,9 @@
-"""Who may try an action, and proof that a refused or broken one wrote nothing."""
-
-from typing import Any
+"""Who may try an action."""
 
 from organization.models import Department, Role, User
-from records.kinds import KINDS
-from records.models import Partner, Precedent, Proposal
 from records.states import Status
-from tests.organization.factories import DepartmentFactory, UserFactory, person
+from tests.organization.factories import UserFactory, person
+from tests.records.factories import section
 
 REASON = "記入もれのため"
 OWN = {"担当": Role.CLERK, "課長": Role.HEAD}
@@ -20,16 +17,10 @@ OTHERS = {
     "管理者": Role.ADMIN,
 }
 NOBODY = "役割のない人"
-TABLES = [
-    Proposal,
-    Partner,
-    Precedent,
-    *(table for kind in KINDS.values() for table in (kind.identity_model, kind.model)),
-]
 
 
 def all_but(*allowed: str) -> list[str]:
-    """Everybody of the ward except `allowed`, for a parametrised test."""
+    """Everybody of the ward except `allowed`."""
     return [who for who in (*OWN, *OTHERS, NOBODY) if who not in allowed]
 
 
@@ -44,10 +35,11 @@ def somebody(who: str, department: Department) -> User:
         return UserFactory()
     if who in OWN:
         return person(OWN[who], department)
-    return person(OTHERS[who], DepartmentFactory(name="別の課"))
+    return person(OTHERS[who], section("別の課"))
 
 
-def everything() -> dict[str, list[Any]]:
-    """All rows of the application's tables and of their histories."""
-    found = {model.__name__: list(model.objects.order_by("pk").values()) for model in TABLES}
-    return found | {f"{model.__name__} history": list(model.history.order_by("pk").values()) for model in TABLES}
+def everybody(department: Department) -> dict[str, User]:
+    """All of them by their names; who is not of `department` is of one and the same other."""
+    other = section("別の課")
+    people = {who: person(role, department) for who, role in OWN.items()}
+    return people | {who: person(role, other) for who, role in OTHERS.items()} | {NOBODY: UserFactory()}

@@ -2,6 +2,7 @@
 
 import itertools
 import uuid
+from collections.abc import Callable, Collection
 from datetime import date
 from typing import Any
 
@@ -9,11 +10,12 @@ from common.fields import typed_date
 from history.writing import SYSTEM
 from organization.models import Department, Role
 from records.businesses import Business
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
 from records.models import Criterion, CriterionScope, Proposal, RecordVersion
 from records.services import amending, criteria, drafting, migrating, scheduling, settling, steps
 from records.states import Route, Status
 from tests.organization.factories import DepartmentFactory, person
+from tests.writes import rolled_back
 
 SUBMITTED_ON = date(2022, 1, 24)
 COUNCIL_DATE = date(2022, 2, 1)
@@ -104,7 +106,10 @@ def token() -> uuid.UUID:
 
 def section(name: str) -> Department:
     """A 課 beside all others: every one stands in a 部 of its own."""
-    return DepartmentFactory(name=name)
+    department = DepartmentFactory.build(name=name)
+    for unit in reversed(department.lineage):  # a new tree has no namesakes to be looked for
+        unit.save_as(SYSTEM, action="edit_organization", reason="試験のため")
+    return department
 
 
 def provider_of(proposal: Proposal) -> Department:
@@ -128,14 +133,25 @@ def add_sheet(proposal: Proposal, kind: RecordKind, **values: Any) -> RecordVers
     filled = VALUES[kind.code] | values
     if kind is OUT_OF_PURPOSE and "providing_department" not in filled:
         filled["providing_department"] = section("区立中学校")
-    return drafting.edit_record(record, values=filled, lock=record.lock, actor=SYSTEM)
+    return edited(record, **filled)
+
+
+def edited(record: RecordVersion, **values: Any) -> Any:
+    """The sheet of a draft, saved with `values`; `record` itself stays as it is."""
+    return drafting.edit_record(record, values=values, lock=record.lock, actor=SYSTEM)
+
+
+def drafts_of_each_kind() -> dict[str, Any]:
+    """By the code of its kind, the complete sheet of a draft of its own."""
+    return {code: the_record(draft(kind)) for code, kind in KINDS.items()}
 
 
 def ensure_criteria() -> list[Criterion]:
     """類型1 and 2 of both scopes, once."""
+    known = set(Criterion.objects.filter(article=4).values_list("scope", "number"))
     for scope in CriterionScope:
         for number in (1, 2):
-            if not Criterion.objects.of(scope, 4, number).exists():
+            if (scope.value, number) not in known:
                 wording = f"{scope.label}の類型{number}にあたる場合"
                 values = {"scope": scope, "article": 4, "number": number, "wording": wording}
                 criteria.add_criterion(values=values, actor=SYSTEM)
@@ -192,7 +208,7 @@ def carry_on(proposal: Proposal, status: Status) -> Proposal:
     if proposal.status == Status.AWAITING_HEAD:
         proposal = steps.approve_proposal(proposal, actor=SYSTEM, on=SUBMITTED_ON)
     if proposal.status == Status.SUBMITTED:
-        for use in proposal.outofpurposeuseversions.filter(status=Status.SUBMITTED):
+        for use in proposal.outofpurposeuseversions.filter(status=Status.SUBMITTED).only("proposal"):
             steps.confirm_provision(use, actor=SYSTEM)
         proposal = settling.accept_proposal(proposal, actor=SYSTEM)
     if status == Status.SCHEDULED:
@@ -247,13 +263,60 @@ def _under_the_act(kind: RecordKind, status: Status, **values: Any) -> Proposal:
 
 def accepted_under_the_act(proposal: Proposal, route: Route = Route.REPORT) -> Proposal:
     """A draft filed on 2023-04-03 and accepted by `route`."""
-    proposal = steps.request_approval(proposal, actor=SYSTEM)
+    return _approved_under_the_act(steps.request_approval(proposal, actor=SYSTEM), route)
+
+
+def _approved_under_the_act(proposal: Proposal, route: Route) -> Proposal:
     proposal = steps.approve_proposal(proposal, actor=SYSTEM, on=date(2023, 4, 3))
-    for use in proposal.outofpurposeuseversions.all():
+    for use in proposal.outofpurposeuseversions.only("proposal"):
         steps.confirm_provision(use, actor=SYSTEM)
     return settling.accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), route))
 
 
+def files_in(*states: str) -> dict[str, Proposal]:
+    """By its state, a file in each of `states`, each of a department of its own."""
+    return {status: proposal_in(status) for status in states}
+
+
+def in_each_state(proposal: Proposal, check: Callable[[Proposal], object], *, but: Collection[str] = ()) -> None:
+    """Carry a draft that goes by 諮問 through every state and call `check` with it in each, except those of `but`.
+
+    What `check` writes is undone. 移行 is another file of the same kind and department.
+    """
+    seen = set()
+
+    def visit(file: Proposal) -> None:
+        seen.add(file.status)
+        if file.status not in but:
+            with rolled_back(file.status):
+                check(Proposal.objects.get(pk=file.pk))
+        for step in _ONWARD.get(file.status, ()):
+            with rolled_back(f"after {file.status}"):
+                visit(step(file))
+
+    visit(proposal)
+    if Status.MIGRATED not in but:
+        visit(migrated(kind_of(proposal.records()[0]), department=proposal.department))
+    assert {*seen, *but} == set(Status)
+
+
+_ONWARD: dict[str, list[Callable[[Proposal], Proposal]]] = {
+    Status.DRAFT: [lambda file: steps.request_approval(file, actor=SYSTEM)],
+    Status.AWAITING_HEAD: [
+        lambda file: steps.approve_proposal(file, actor=SYSTEM, on=SUBMITTED_ON),
+        lambda file: _approved_under_the_act(file, Route.NOTIFICATION),
+        lambda file: carry_on(_approved_under_the_act(file, Route.REPORT), Status.REPORTED),
+    ],
+    Status.SUBMITTED: [
+        lambda file: carry_on(file, Status.ACCEPTED),
+        lambda file: steps.withdraw_proposal(file, reason="中止のため", actor=person(Role.OFFICE, file.department)),
+    ],
+    Status.ACCEPTED: [
+        lambda file: carry_on(file, Status.SCHEDULED),
+        lambda file: carry_on(file, Status.DECIDED),
+        lambda file: carry_on(file, Status.REJECTED),
+    ],
+}
 _MAKERS = {
     Status.DRAFT: draft,
     Status.AWAITING_HEAD: awaiting_head,

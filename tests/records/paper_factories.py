@@ -7,6 +7,7 @@ from printing.models import SheetLayout
 from records.services import papers
 from records.services.papers import PaperEntry
 from tests.records.factories import draft, token
+from tests.seeds import seed_layouts
 
 TEXTS = {
     "outline": "預金照会を電子ファイルの送受信により行う。",
@@ -32,6 +33,12 @@ def paper_draft(proposal=None, *, code="paper-linkage", texts=TEXTS, **entry):
     paper = papers.create_paper(proposal, layout=layout(code), token=token(), actor=SYSTEM)
     given = PaperEntry(title="預金照会に係る\n電子計算組織の結合について", texts=texts, **entry)
     return papers.edit_paper(paper, layout=layout(code), entry=given, lock=paper.lock, actor=SYSTEM)
+
+
+def paper_with_layouts():
+    """`paper_draft` for the rows of a module, which are built before any other fixture."""
+    seed_layouts(SYSTEM)
+    return paper_draft()
 
 
 def texts_of(paper):

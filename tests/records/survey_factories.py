@@ -73,6 +73,12 @@ def two_kinds(department: Department | None = None, mark: str = "") -> Departmen
     return department
 
 
+def sheet_of_two_kinds() -> SurveySheet:
+    """The sheet of a survey that asks about `two_kinds`."""
+    two_kinds()
+    return opened().sheets.get()
+
+
 def answer(row: SurveyRow, **given: Any) -> Answer:
     """What stands in the row, but for `given`."""
     values = {name: getattr(row, name) for name in answering.ANSWERED} | {"lock": row.lock}

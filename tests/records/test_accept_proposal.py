@@ -15,6 +15,8 @@ from records.states import Route
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import FOR_COUNCIL, awaiting_head, provider_of, submitted, the_record
+from tests.wards import shared
+from tests.writes import refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -30,11 +32,24 @@ def confirmed(**values):
     return proposal
 
 
-def test_a_linkage_waits_for_the_council_and_is_not_in_force():
-    proposal = call(submitted(), person(Role.OFFICE))
-    record = the_record(proposal)
-    assert (proposal.status, record.status, record.route) == ("accepted", "accepted", "consultation")
-    assert record.valid_from is None
+class TestASubmittedLinkage:
+    _rows, proposal = shared(submitted, scope="class")
+
+    def test_a_linkage_waits_for_the_council_and_is_not_in_force(self, proposal):
+        proposal = call(proposal, person(Role.OFFICE))
+        record = the_record(proposal)
+        assert (proposal.status, record.status, record.route) == ("accepted", "accepted", "consultation")
+        assert record.valid_from is None
+
+    def test_under_the_ordinance_a_linkage_cannot_do_without_the_council(self, proposal):
+        office = person(Role.OFFICE)
+        with refused(RouteDoesNotFit):
+            call(proposal, office, routes={the_record(proposal): Route.REPORT})
+
+    def test_changes_nothing_when_the_history_cannot_be_written(self, proposal):
+        actor = person(Role.OFFICE)
+        with trail_breaks(after=2):
+            call(proposal, actor)
 
 
 def test_a_use_under_the_criteria_is_in_force_from_its_day_to_the_end_of_its_period():
@@ -60,35 +75,24 @@ def test_under_the_act_the_office_may_send_a_linkage_by_the_route_of_the_report(
     assert (record.route, record.valid_from) == ("report", date(2022, 6, 1))
 
 
-def test_under_the_ordinance_a_linkage_cannot_do_without_the_council(nothing_is_written):
-    proposal, office = submitted(), person(Role.OFFICE)
-    with nothing_is_written(RouteDoesNotFit):
-        call(proposal, office, routes={the_record(proposal): Route.REPORT})
-
-
 @pytest.mark.parametrize(("values", "route"), [({}, Route.CONSULTATION), (FOR_COUNCIL, Route.REPORT)])
-def test_a_route_that_contradicts_the_grounds_is_refused(values, route, nothing_is_written):
+def test_a_route_that_contradicts_the_grounds_is_refused(values, route):
     proposal, office = confirmed(**values), person(Role.OFFICE)
-    with nothing_is_written(RouteDoesNotFit):
+    with refused(RouteDoesNotFit):
         call(proposal, office, routes={the_record(proposal): route})
 
 
-def test_waits_for_the_providing_department(nothing_is_written):
-    proposal, office = submitted(OUT_OF_PURPOSE), person(Role.OFFICE)
-    with nothing_is_written(ProviderNotAsked) as refusal:
-        call(proposal, office)
-    assert "教育振興部　区立中学校" in str(refusal.value)
+class TestAUseThatItsProviderHasNotConfirmed:
+    _rows, proposal = shared(lambda: submitted(OUT_OF_PURPOSE), scope="class")
 
+    def test_waits_for_the_providing_department(self, proposal):
+        office = person(Role.OFFICE)
+        with refused(ProviderNotAsked) as refusal:
+            call(proposal, office)
+        assert "教育振興部　区立中学校" in str(refusal.value)
 
-def test_an_objection_is_no_confirmation(nothing_is_written):
-    proposal, office = submitted(OUT_OF_PURPOSE), person(Role.OFFICE)
-    object_to_provision(the_record(proposal), reason=REASON, actor=person(Role.HEAD, provider_of(proposal)))
-    with nothing_is_written(ProviderNotAsked):
-        call(proposal, office)
-
-
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
-    proposal = submitted()
-    actor = person(Role.OFFICE)
-    with history_breaks(after=2):
-        call(proposal, actor)
+    def test_an_objection_is_no_confirmation(self, proposal):
+        office = person(Role.OFFICE)
+        object_to_provision(the_record(proposal), reason=REASON, actor=person(Role.HEAD, provider_of(proposal)))
+        with refused(ProviderNotAsked):
+            call(proposal, office)

@@ -9,6 +9,7 @@ from records.services.steps import approve_proposal, confirm_provision, request_
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import SUBMITTED_ON, awaiting_head, provider_of, submitted, the_record
+from tests.writes import trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -34,8 +35,8 @@ def test_asks_the_provider_again_when_the_file_was_returned():
     assert (use.confirmation, use.confirmation_note) == (Confirmation.PENDING, "")
 
 
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
+def test_changes_nothing_when_the_history_cannot_be_written():
     proposal = awaiting_head()
     actor = person(Role.HEAD, proposal.department)
-    with history_breaks(after=2):
+    with trail_breaks(after=2):
         call(proposal, actor)

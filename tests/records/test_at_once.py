@@ -99,8 +99,8 @@ def test_of_sixteen_edits_of_one_sheet_one_is_saved_and_the_others_see_both_vers
 
 
 def test_a_file_is_accepted_once_however_many_officers_press_at_once():
-    proposal = submitted()
-    officers = [person(Role.OFFICE).pk for _ in range(WRITERS)]
+    proposal, office = submitted(), section("情報公開課")
+    officers = [person(Role.OFFICE, office).pk for _ in range(WRITERS)]
     results = all_at_once(lambda number: accept_proposal(proposal, actor=User.objects.get(pk=officers[number])))
     assert [type(result) for result in results].count(Proposal) == 1
     assert [type(result) for result in results].count(NotPermitted) == WRITERS - 1

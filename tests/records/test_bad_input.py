@@ -29,16 +29,20 @@ from tests.records.factories import (
     VALUES,
     accepted,
     awaiting_head,
+    carry_on,
     decided,
     draft,
-    proposal_in,
+    drafts_of_each_kind,
+    edited,
     section,
     the_record,
 )
-from tests.records.paper_factories import TEXTS, paper_draft, texts_of
+from tests.records.paper_factories import TEXTS, paper_with_layouts, texts_of
 from tests.registry.factories import registered_activity
+from tests.wards import shared
+from tests.writes import rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = pytest.mark.django_db
 ALL = list(KINDS.values())
 WITH_GROUNDS = [OUT_OF_PURPOSE, PROVISION]
 PAGE_SOURCE = "<p>目的は</p><script src=//example.com/x.js></script>"
@@ -68,9 +72,13 @@ REVERSED = {
 }
 
 
+_rows, drafts = shared(drafts_of_each_kind)
+_paper_rows, paper = shared(paper_with_layouts)
+
+
 @pytest.mark.parametrize("kind", ALL, ids=lambda kind: kind.code)
-def test_a_period_that_runs_backwards_is_named_and_stays_in_its_boxes(kind, client):
-    record = the_record(draft(kind))
+def test_a_period_that_runs_backwards_is_named_and_stays_in_its_boxes(kind, client, drafts):
+    record = drafts[kind.code]
     answer = post(client, record, **REVERSED[kind])
     assert answer.status_code == 422
     assert "期間の末日は、初日より前にはできません。" in answer.text
@@ -81,9 +89,9 @@ def test_a_period_that_runs_backwards_is_named_and_stays_in_its_boxes(kind, clie
 
 
 @pytest.mark.parametrize("kind", [OUT_OF_PURPOSE, OUTSOURCING, PROVISION], ids=lambda kind: kind.code)
-def test_both_lines_of_the_period_are_named_and_stay(kind, client):
+def test_both_lines_of_the_period_are_named_and_stay(kind, client, drafts):
     answer = post(
-        client, the_record(draft(kind)),
+        client, drafts[kind.code],
         period_from="令和4年4月1日", period_to="令和5年3月31日", continues_from="令和4年4月2日",
     )  # fmt: skip
     assert answer.status_code == 422
@@ -101,43 +109,38 @@ def test_both_lines_of_the_period_are_named_and_stay(kind, client):
         ({"use_forms": ["other"]}, ["use_forms_other"]),
     ],
 )
-def test_a_law_without_its_name_and_an_other_without_words_keep_the_file_back(kind, values, missing):
-    record = the_record(draft(kind, **FOR_COUNCIL | values))
+def test_a_law_without_its_name_and_an_other_without_words_keep_the_file_back(kind, values, missing, drafts):
+    record = edited(drafts[kind.code], **FOR_COUNCIL | values)
     assert missing_fields(record) == missing
     with pytest.raises(RecordIncomplete, match=str(record._meta.get_field(missing[0]).verbose_name)):
         steps.request_approval(record.proposal, actor=SYSTEM)
 
 
 @pytest.mark.parametrize("kind", ALL, ids=lambda kind: kind.code)
-@pytest.mark.parametrize(
-    ("day", "number", "words"),
-    [
+def test_a_decision_without_its_day_or_number_is_refused_with_what_was_typed_and_by_the_table(kind, client):
+    proposal = accepted(kind, **(FOR_COUNCIL if kind.has_grounds else {}))
+    client.force_login(person(Role.OFFICE))
+    for day, number, words in [
         ("", "26", "審議会の日付を入力してください"),
         ("令和4年2月1日", " ", "諮問番号を入力してください"),
         ("令和4年2月30日", "26", "令和4年2月30日"),
         ("令和4年2月1日", "二十六", "諮問番号は数字のみ入力してください"),
-    ],
-)
-def test_a_decision_without_its_day_or_number_is_refused_with_what_was_typed(kind, day, number, words, client):
-    proposal = accepted(kind, **(FOR_COUNCIL if kind.has_grounds else {}))
-    client.force_login(person(Role.OFFICE))
-    typed = {"version": file_version(proposal), "council_date": day, "consultation_number": number}
-    answer = client.post(reverse("decide_proposal", args=[proposal.pk]), typed)
-    assert (answer.status_code, answer.context["form"].is_valid()) == (422, False)
-    assert words in str(answer.context["form"].errors)
-    for value in filter(str.strip, (day, number)):
-        assert f'value="{value}"' in answer.text
-    proposal.refresh_from_db()
-    assert proposal.status == "accepted"
-
-
-@pytest.mark.parametrize("kind", ALL, ids=lambda kind: kind.code)
-@pytest.mark.parametrize(("emptied", "words"), [("council_date", "審議会の日付"), ("consultation_number", "諮問番号")])
-def test_the_table_holds_no_decided_record_without_them_either(kind, emptied, words):
-    record = the_record(proposal_in("decided", kind))
-    setattr(record, emptied, BLANK if emptied == "council_date" else "")
-    with pytest.raises(ValidationError, match=words):
-        record.full_clean()
+    ]:
+        with rolled_back(words):
+            typed = {"version": file_version(proposal), "council_date": day, "consultation_number": number}
+            answer = client.post(reverse("decide_proposal", args=[proposal.pk]), typed)
+            assert (answer.status_code, answer.context["form"].is_valid()) == (422, False)
+            assert words in str(answer.context["form"].errors)
+            for value in filter(str.strip, (day, number)):
+                assert f'value="{value}"' in answer.text
+            proposal.refresh_from_db()
+            assert proposal.status == "accepted"
+    carry_on(proposal, "decided")
+    for emptied, words in (("council_date", "審議会の日付"), ("consultation_number", "諮問番号")):
+        record = the_record(proposal)
+        setattr(record, emptied, BLANK if emptied == "council_date" else "")
+        with pytest.raises(ValidationError, match=words):
+            record.full_clean()
 
 
 def test_a_use_by_the_business_that_provides_is_refused_by_number_and_by_name():
@@ -176,8 +179,8 @@ def test_two_records_for_the_same_pair_are_refused_with_the_one_that_is_in_force
 
 
 @pytest.mark.parametrize("kind", ALL, ids=lambda kind: kind.code)
-def test_the_source_of_a_page_is_named_in_a_record_and_stays_to_be_mended(kind, client):
-    record = the_record(draft(kind))
+def test_the_source_of_a_page_is_named_in_a_record_and_stays_to_be_mended(kind, client, drafts):
+    record = drafts[kind.code]
     answer = post(client, record, purpose=PAGE_SOURCE)
     assert answer.status_code == 422
     assert "HTMLのタグ（&lt;p&gt;）が入っています。文字だけを貼り付けてください。" in answer.text
@@ -185,14 +188,13 @@ def test_the_source_of_a_page_is_named_in_a_record_and_stays_to_be_mended(kind, 
     assert "<script src=//example.com" not in answer.text
 
 
-def test_and_in_the_cells_of_its_rows(client):
-    answer = post(client, the_record(draft(OUTSOURCING)), **{"flow_steps.step": ["<img src=x onerror=alert(1)>"]})
+def test_and_in_the_cells_of_its_rows(client, drafts):
+    answer = post(client, drafts[OUTSOURCING.code], **{"flow_steps.step": ["<img src=x onerror=alert(1)>"]})
     assert answer.status_code == 422
     assert "HTMLのタグ（&lt;img src=x onerror=alert(1)&gt;）" in answer.text
 
 
-def test_and_in_a_paper_an_attachment_and_a_title(client):
-    paper = paper_draft()
+def test_and_in_a_paper_an_attachment_and_a_title(client, paper):
     client.force_login(person(Role.CLERK, paper.proposal.department))
     attachment = paper.attachments.in_use().first().attachment
     typed = {f"text_{key}": text for key, text in TEXTS.items()}
@@ -210,16 +212,15 @@ def test_and_in_a_paper_an_attachment_and_a_title(client):
 @pytest.mark.parametrize(
     "words", ["a<b かつ c>d", "＜現行の業務＞", "<氏名>、<住所>", "表示は<別紙>のとおり", "<NERIMA-1>"]
 )
-def test_brackets_that_are_no_tags_are_words(words, client):
-    record = the_record(draft(LINKAGE))
+def test_brackets_that_are_no_tags_are_words(words, client, drafts):
+    record = drafts[LINKAGE.code]
     assert post(client, record, purpose=words).status_code == 303
     record.refresh_from_db()
     assert record.purpose == words
 
 
 @pytest.fixture
-def attachment(client):
-    paper = paper_draft()
+def attachment(client, paper):
     client.force_login(person(Role.CLERK, paper.proposal.department))
     return paper.attachments.in_use().first().attachment
 

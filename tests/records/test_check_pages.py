@@ -8,20 +8,19 @@ from history.writing import SYSTEM
 from organization.models import Role
 from records.kinds import LINKAGE, OUTSOURCING
 from records.models import CheckAnswer
-from records.services import drafting, papers
+from records.services import drafting, papers, steps
 from records.services.papers import PaperEntry
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
-from tests.records.factories import add_sheet, awaiting_head, draft, section, submitted, token
-from tests.records.paper_factories import layout, paper_draft
+from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, submitted, token
+from tests.records.paper_factories import layout, paper_draft, paper_with_layouts
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = pytest.mark.django_db
 WHY = "件数は相手方だけが知っているため"
 
 
-@pytest.fixture
-def paper():
-    return paper_draft()
+_rows, paper = shared(paper_with_layouts)
 
 
 @pytest.fixture
@@ -62,8 +61,9 @@ def test_the_links_lead_to_a_field_that_is_there(client, kind, code):
     links = {place.url for card in cards for place in card.places if "#" in place.url}
     assert {url.split("/")[1] for url in links} == {"papers", "records"}
     assert len(links) >= 6
+    pages = {address: client.get(address).text for address in {url.split("#")[0] for url in links}}
     for address, field in (url.split("#") for url in links):
-        assert f'id="{field}"' in client.get(address).text
+        assert f'id="{field}"' in pages[address]
 
 
 def test_an_answer_leads_back_to_its_warning_and_is_shown_with_name_and_day(client, clerk, paper):
@@ -140,25 +140,25 @@ def test_another_department_does_not_see_them(client, paper):
     assert page_of(client, paper.proposal).status_code == 404
 
 
-@pytest.mark.parametrize(
-    ("step", "make", "role"),
-    [
-        ("request_approval", draft, Role.CLERK),
-        ("approve_proposal", awaiting_head, Role.HEAD),
-        ("accept_proposal", submitted, Role.OFFICE),
-        ("return_proposal", submitted, Role.OFFICE),
-    ],
-)
-def test_the_steps_show_them_too(client, step, make, role):
-    proposal = make()
-    client.force_login(person(role, proposal.department))
-    page = client.get(reverse(step, args=[proposal.pk])).text
-    assert "対象となる人数または件数が未記入です。" in page
-    assert reverse("proposal_checks", args=[proposal.pk]) in page
-
-
-def test_a_withdrawal_shows_none(client):
+def test_the_steps_show_them_too(client):
     proposal = draft()
+
+    def shows_them(role, *pages):
+        client.force_login(person(role, proposal.department))
+        for step in pages:
+            page = client.get(reverse(step, args=[proposal.pk])).text
+            assert "対象となる人数または件数が未記入です。" in page, step
+            assert reverse("proposal_checks", args=[proposal.pk]) in page, step
+
+    shows_them(Role.CLERK, "request_approval")
+    steps.request_approval(proposal, actor=SYSTEM)
+    shows_them(Role.HEAD, "approve_proposal")
+    steps.approve_proposal(proposal, actor=SYSTEM, on=SUBMITTED_ON)
+    shows_them(Role.OFFICE, "accept_proposal", "return_proposal")
+
+
+def test_a_withdrawal_shows_none(client, paper):
+    proposal = paper.proposal
     client.force_login(person(Role.CLERK, proposal.department))
     assert "人数または件数" not in client.get(reverse("withdraw_proposal", args=[proposal.pk])).text
 

@@ -15,21 +15,22 @@ from records.services import comments, drafting, record_ends, settling, steps
 from records.services.locks import file_version
 from records.states import Status
 from tests.organization.factories import person
-from tests.records.cast import NOBODY, OTHERS, OWN, REASON, somebody
+from tests.records.cast import REASON, everybody
 from tests.records.factories import (
     add_sheet,
     change_of,
     decided,
     draft,
-    proposal_in,
+    in_each_state,
     provider_of,
     submitted,
     the_record,
     token,
 )
 from tests.records.paper_factories import paper_draft
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
 WORDS = "何の調査かを書いてください。"
 
@@ -53,62 +54,114 @@ def typed_of(form):
     return {name: "" if value is None else value for name, value in values.items() if value is not False}
 
 
-def test_a_comment_goes_from_the_reviewer_over_the_reason_and_the_editor_into_the_next_review():
-    file = submitted()
-    office, clerk = signed_in(person(Role.OFFICE)), signed_in(person(Role.CLERK, file.department))
-    address = reverse("comment_on_proposal", args=[file.pk])
-    assert address in office.get(reverse("view_proposal", args=[file.pk])).text
-    sent = office.post(address, typed_of(office.get(address).context["form"]) | {"purpose": WORDS, "then": "return"})
-    assert sent.headers["Location"] == reverse("return_proposal", args=[file.pk])
-    for page in ("view_proposal", "proposal_history"):
-        assert WORDS not in clerk.get(reverse(page, args=[file.pk])).text
+class TestOnASubmittedFile:
+    _rows, file = shared(submitted, scope="class")
 
-    form = office.get(sent.headers["Location"]).context["form"]
-    sheet = "電算結合記録票「特別区民税・都民税に関する業務」"
-    assert form["reason"].value() == f"{sheet}\n・電算結合の目的：{WORDS}"
-    office.post(sent.headers["Location"], typed_of(form) | {"reason": f"{form['reason'].value()}\n急ぎます。"})
+    def test_a_comment_goes_from_the_reviewer_over_the_reason_and_the_editor_into_the_next_review(self, file):
+        office, clerk = signed_in(person(Role.OFFICE)), signed_in(person(Role.CLERK, file.department))
+        address = reverse("comment_on_proposal", args=[file.pk])
+        assert address in office.get(reverse("view_proposal", args=[file.pk])).text
+        sent = office.post(
+            address, typed_of(office.get(address).context["form"]) | {"purpose": WORDS, "then": "return"}
+        )
+        assert sent.headers["Location"] == reverse("return_proposal", args=[file.pk])
+        for page in ("view_proposal", "proposal_history"):
+            assert WORDS not in clerk.get(reverse(page, args=[file.pk])).text
 
-    editor = reverse("edit_record", args=[LINKAGE, the_record(file).pk])
-    form = clerk.get(editor).context["form"]
-    names = list(form.fields)
-    answer = names[names.index("purpose") + 1]
-    assert form.fields[answer].comment.text == WORDS
-    new = {"purpose": "滞納者の預金調査をオンラインで照会する。", answer: "on"}
-    autosave = reverse("autosave_record", args=[LINKAGE, the_record(file).pk])
-    assert clerk.post(autosave, typed_of(form) | new).status_code == 200
-    form = clerk.get(editor).context["form"]
-    assert form[answer].value()
-    assert clerk.post(editor, typed_of(form)).status_code == 303
+        form = office.get(sent.headers["Location"]).context["form"]
+        sheet = "電算結合記録票「特別区民税・都民税に関する業務」"
+        assert form["reason"].value() == f"{sheet}\n・電算結合の目的：{WORDS}"
+        office.post(sent.headers["Location"], typed_of(form) | {"reason": f"{form['reason'].value()}\n急ぎます。"})
 
-    steps.request_approval(file, actor=SYSTEM)
-    steps.approve_proposal(file, actor=SYSTEM)
-    assert "対応済" in office.get(reverse("accept_proposal", args=[file.pk])).text
-    shown = office.get(address).text
-    assert "対応済" in shown
-    assert '<b class="chg">滞納者</b>' in shown or '<b class="chg">滞納者の' in shown
+        editor = reverse("edit_record", args=[LINKAGE, the_record(file).pk])
+        form = clerk.get(editor).context["form"]
+        names = list(form.fields)
+        answer = names[names.index("purpose") + 1]
+        assert form.fields[answer].comment.text == WORDS
+        new = {"purpose": "滞納者の預金調査をオンラインで照会する。", answer: "on"}
+        autosave = reverse("autosave_record", args=[LINKAGE, the_record(file).pk])
+        assert clerk.post(autosave, typed_of(form) | new).status_code == 200
+        form = clerk.get(editor).context["form"]
+        assert form[answer].value()
+        assert clerk.post(editor, typed_of(form)).status_code == 303
 
+        steps.request_approval(file, actor=SYSTEM)
+        steps.approve_proposal(file, actor=SYSTEM)
+        assert "対応済" in office.get(reverse("accept_proposal", args=[file.pk])).text
+        shown = office.get(address).text
+        assert "対応済" in shown
+        assert '<b class="chg">滞納者</b>' in shown or '<b class="chg">滞納者の' in shown
 
-def test_a_comment_whose_field_was_mended_says_so_though_the_department_has_not_ticked_it():
-    file, office = submitted(), person(Role.OFFICE)
-    for field in ("purpose", "responsible"):
-        comment(file, office, field=field)
-    steps.return_proposal(file, reason=REASON, actor=office)
-    record = the_record(file)
-    drafting.edit_record(record, values={"purpose": "滞納者の預金調査"}, lock=record.lock, actor=SYSTEM)
-    steps.request_approval(file, actor=SYSTEM)
-    steps.approve_proposal(file, actor=SYSTEM)
-    page = signed_in(office).get(reverse("accept_proposal", args=[file.pk]))
-    assert [one.field for one in page.context["heeded"]] == ["purpose"]
-    assert (page.text.count("未対応"), page.text.count("修正あり")) == (2, 1)
+    def test_a_comment_whose_field_was_mended_says_so_though_the_department_has_not_ticked_it(self, file):
+        office = person(Role.OFFICE)
+        for field in ("purpose", "responsible"):
+            comment(file, office, field=field)
+        steps.return_proposal(file, reason=REASON, actor=office)
+        record = the_record(file)
+        drafting.edit_record(record, values={"purpose": "滞納者の預金調査"}, lock=record.lock, actor=SYSTEM)
+        steps.request_approval(file, actor=SYSTEM)
+        steps.approve_proposal(file, actor=SYSTEM)
+        page = signed_in(office).get(reverse("accept_proposal", args=[file.pk]))
+        assert [one.field for one in page.context["heeded"]] == ["purpose"]
+        assert (page.text.count("未対応"), page.text.count("修正あり")) == (2, 1)
+
+    def test_comments_on_an_accepted_file_are_kept_for_whoever_sees_its_history_and_ask_for_nothing(self, file):
+        office = person(Role.OFFICE)
+        comment(file, office)
+        settling.accept_proposal(file, actor=office)
+        assert ReviewComment.objects.get().state == "kept"
+        for user in (person(Role.CLERK, file.department), person(Role.AUDITOR), person(Role.SECRETARIAT)):
+            assert WORDS in signed_in(user).get(reverse("proposal_history", args=[file.pk])).text
+
+    def test_a_reviewer_has_one_comment_a_field_mends_it_and_takes_it_back_without_touching_a_colleagues(self, file):
+        one, other = person(Role.OFFICE), person(Role.OFFICE)
+        for text in (WORDS, WORDS, "短く書いてください。"):
+            comment(file, one, text)
+        comment(file, other, "このままで結構です。")
+        assert [row.text for row in ReviewComment.objects.all()] == ["短く書いてください。", "このままで結構です。"]
+        comment(file, one, "")
+        steps.return_proposal(file, reason=REASON, actor=one)
+        assert [(row.text, row.state) for row in ReviewComment.objects.all()] == [
+            ("", "review"),
+            ("このままで結構です。", "open"),
+        ]
+
+    def test_the_history_tells_a_comment_in_its_last_words_alone(self, file):
+        office = person(Role.OFFICE)
+        for text in ("この目的はおかしい。", WORDS):
+            comment(file, office, text)
+        steps.return_proposal(file, reason=REASON, actor=office)
+        told = signed_in(person(Role.CLERK, file.department)).get(reverse("proposal_history", args=[file.pk])).text
+        assert WORDS in told
+        assert "この目的はおかしい。" not in told
+
+    def test_a_comment_makes_the_page_of_a_step_stale(self, file):
+        version = file_version(file)
+        comment(file, person(Role.OFFICE))
+        assert file_version(file) != version
+
+    def test_a_tick_waits_for_the_record_to_be_saved(self, file):
+        office = person(Role.OFFICE)
+        comment(file, office)
+        steps.return_proposal(file, reason=REASON, actor=office)
+        client, record = signed_in(person(Role.CLERK, file.department)), the_record(file)
+        address = reverse("edit_record", args=[LINKAGE, record.pk])
+        form = client.get(address).context["form"]
+        drafting.edit_record(record, values={"purpose": "ほかの人の目的"}, lock=record.lock, actor=SYSTEM)
+        answer = f"answer_{ReviewComment.objects.get().pk}"
+        assert client.post(address, typed_of(form) | {answer: "on"}).status_code == 422
+        assert ReviewComment.objects.get().state == "open"
 
 
 def test_only_those_who_review_the_file_comment_on_it():
-    for status in Status:
-        file = proposal_in(status)
-        may = {"課長": Status.AWAITING_HEAD, "情報公開課": Status.SUBMITTED}
-        for who in [*OWN, *OTHERS, NOBODY]:
-            allowed = rules.may_on(somebody(who, file.department), "comment_on_proposal", file)
-            assert allowed == (may.get(who) == status), (who, status)
+    proposal = draft()
+    people, may = everybody(proposal.department), {"課長": Status.AWAITING_HEAD, "情報公開課": Status.SUBMITTED}
+
+    def check(file):
+        for who, user in people.items():
+            assert rules.may_on(user, "comment_on_proposal", file) == (may.get(who) == file.status), who
+
+    in_each_state(proposal, check)
 
 
 def test_while_a_file_is_looked_through_colleagues_read_the_comments_and_the_department_does_not():
@@ -127,46 +180,6 @@ def test_while_a_file_is_looked_through_colleagues_read_the_comments_and_the_dep
     # Who typed while the file was handed on gets the words back, and nobody else's.
     late = signed_in(others[1]).post(address, {"purpose": "遅れたコメント"})
     assert (late.status_code, "遅れたコメント" in late.text, WORDS in late.text) == (409, True, False)
-
-
-def test_comments_on_an_accepted_file_are_kept_for_whoever_sees_its_history_and_ask_for_nothing():
-    file, office = submitted(), person(Role.OFFICE)
-    comment(file, office)
-    settling.accept_proposal(file, actor=office)
-    assert ReviewComment.objects.get().state == "kept"
-    for user in (person(Role.CLERK, file.department), person(Role.AUDITOR), person(Role.SECRETARIAT)):
-        assert WORDS in signed_in(user).get(reverse("proposal_history", args=[file.pk])).text
-
-
-def test_a_reviewer_has_one_comment_a_field_mends_it_and_takes_it_back_without_touching_a_colleagues():
-    file, one, other = submitted(), person(Role.OFFICE), person(Role.OFFICE)
-    for text in (WORDS, WORDS, "短く書いてください。"):
-        comment(file, one, text)
-    comment(file, other, "このままで結構です。")
-    assert [row.text for row in ReviewComment.objects.all()] == ["短く書いてください。", "このままで結構です。"]
-    comment(file, one, "")
-    steps.return_proposal(file, reason=REASON, actor=one)
-    assert [(row.text, row.state) for row in ReviewComment.objects.all()] == [
-        ("", "review"),
-        ("このままで結構です。", "open"),
-    ]
-
-
-def test_the_history_tells_a_comment_in_its_last_words_alone():
-    file, office = submitted(), person(Role.OFFICE)
-    for text in ("この目的はおかしい。", WORDS):
-        comment(file, office, text)
-    steps.return_proposal(file, reason=REASON, actor=office)
-    told = signed_in(person(Role.CLERK, file.department)).get(reverse("proposal_history", args=[file.pk])).text
-    assert WORDS in told
-    assert "この目的はおかしい。" not in told
-
-
-def test_a_comment_makes_the_page_of_a_step_stale():
-    file = submitted()
-    version = file_version(file)
-    comment(file, person(Role.OFFICE))
-    assert file_version(file) != version
 
 
 def test_papers_and_the_files_own_fields_are_commented_on_and_answered_where_they_are_written():
@@ -191,35 +204,46 @@ def test_papers_and_the_files_own_fields_are_commented_on_and_answered_where_the
     assert set(ReviewComment.objects.values_list("state", flat=True)) == {"done"}
 
 
-def test_the_end_of_a_record_is_commented_on_by_its_day_and_its_reason():
-    record = the_record(decided())
-    clerk, head = person(Role.CLERK, record.proposal.department), person(Role.HEAD, record.proposal.department)
-    file = record_ends.end_record(
-        record, title="終了", ends_on=record.valid_from, reason="事業の終了", token=token(), actor=clerk
+class TestOnWhatFollowsADecision:
+    _rows, record = shared(lambda: the_record(decided()), scope="class")
+
+    def test_the_end_of_a_record_is_commented_on_by_its_day_and_its_reason(self, record):
+        clerk, head = person(Role.CLERK, record.proposal.department), person(Role.HEAD, record.proposal.department)
+        file = record_ends.end_record(
+            record, title="終了", ends_on=record.valid_from, reason="事業の終了", token=token(), actor=clerk
+        )
+        steps.request_approval(file, actor=clerk)
+        comment(file, head, "最後に使う日です。", "ends_on")
+        steps.send_back_proposal(file, reason=REASON, actor=head)
+        address = reverse("edit_end", args=[LINKAGE, the_record(file).pk])
+        client = signed_in(clerk)
+        form = client.get(address).context["form"]
+        answer = next(name for name in form.fields if name.startswith("answer_"))
+        assert list(form.fields).index(answer) == list(form.fields).index("ends_on") + 1
+        assert client.post(address, typed_of(form) | {answer: "on"}).status_code == 303
+        assert ReviewComment.objects.get().state == "done"
+
+    @pytest.mark.parametrize(
+        ("role", "review", "back"),
+        [(Role.HEAD, "approve_proposal", "send_back_proposal"), (Role.OFFICE, "accept_proposal", "return_proposal")],
     )
-    steps.request_approval(file, actor=clerk)
-    comment(file, head, "最後に使う日です。", "ends_on")
-    steps.send_back_proposal(file, reason=REASON, actor=head)
-    address = reverse("edit_end", args=[LINKAGE, the_record(file).pk])
-    client = signed_in(clerk)
-    form = client.get(address).context["form"]
-    answer = next(name for name in form.fields if name.startswith("answer_"))
-    assert list(form.fields).index(answer) == list(form.fields).index("ends_on") + 1
-    assert client.post(address, typed_of(form) | {answer: "on"}).status_code == 303
-    assert ReviewComment.objects.get().state == "done"
-
-
-def test_a_tick_waits_for_the_record_to_be_saved():
-    file, office = submitted(), person(Role.OFFICE)
-    comment(file, office)
-    steps.return_proposal(file, reason=REASON, actor=office)
-    client, record = signed_in(person(Role.CLERK, file.department)), the_record(file)
-    address = reverse("edit_record", args=[LINKAGE, record.pk])
-    form = client.get(address).context["form"]
-    drafting.edit_record(record, values={"purpose": "ほかの人の目的"}, lock=record.lock, actor=SYSTEM)
-    answer = f"answer_{ReviewComment.objects.get().pk}"
-    assert client.post(address, typed_of(form) | {answer: "on"}).status_code == 422
-    assert ReviewComment.objects.get().state == "open"
+    def test_one_button_of_the_first_page_opens_comparison_comments_checks_and_both_ways_on(
+        self, role, review, back, record
+    ):
+        change = change_of(record, changed_on="R9.4.1", purpose="給与も照会する。")
+        steps.request_approval(change, actor=SYSTEM)
+        if role == Role.OFFICE:
+            steps.approve_proposal(change, actor=SYSTEM)
+        reviewer = signed_in(person(role, change.department))
+        page, boxes = reverse(review, args=[change.pk]), reverse("comment_on_proposal", args=[change.pk])
+        assert f'href="{page}"' in reviewer.get(reverse("home")).text
+        assert f'href="{boxes}?part=1#id_purpose"' in reviewer.get(page).text
+        assert 'id="id_purpose"' in reviewer.get(boxes).text
+        assert reviewer.post(boxes, {"purpose": WORDS, "then": "review"}).headers["Location"] == page
+        shown = reviewer.get(page).text
+        assert WORDS in shown[shown.index("前回承認との比較") : shown.index("</table>")]
+        assert "問題のなかった点検" in shown
+        assert f'href="{reverse(back, args=[change.pk])}"' in shown
 
 
 def test_the_pages_ask_as_much_for_many_comments_as_for_one():
@@ -240,24 +264,3 @@ def test_the_pages_ask_as_much_for_many_comments_as_for_one():
         return [*found, statements(lambda: writer.get(editor))]
 
     assert asked(fields=1) == asked(fields=6)
-
-
-@pytest.mark.parametrize(
-    ("role", "review", "back"),
-    [(Role.HEAD, "approve_proposal", "send_back_proposal"), (Role.OFFICE, "accept_proposal", "return_proposal")],
-)
-def test_one_button_of_the_first_page_opens_comparison_comments_checks_and_both_ways_on(role, review, back):
-    change = change_of(the_record(decided()), changed_on="R9.4.1", purpose="給与も照会する。")
-    steps.request_approval(change, actor=SYSTEM)
-    if role == Role.OFFICE:
-        steps.approve_proposal(change, actor=SYSTEM)
-    reviewer = signed_in(person(role, change.department))
-    page, boxes = reverse(review, args=[change.pk]), reverse("comment_on_proposal", args=[change.pk])
-    assert f'href="{page}"' in reviewer.get(reverse("home")).text
-    assert f'href="{boxes}?part=1#id_purpose"' in reviewer.get(page).text
-    assert 'id="id_purpose"' in reviewer.get(boxes).text
-    assert reviewer.post(boxes, {"purpose": WORDS, "then": "review"}).headers["Location"] == page
-    shown = reviewer.get(page).text
-    assert WORDS in shown[shown.index("前回承認との比較") : shown.index("</table>")]
-    assert "問題のなかった点検" in shown
-    assert f'href="{reverse(back, args=[change.pk])}"' in shown

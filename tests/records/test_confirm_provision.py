@@ -7,6 +7,7 @@ from records.kinds import OUT_OF_PURPOSE
 from records.services.steps import confirm_provision
 from tests.organization.factories import person
 from tests.records.factories import proposal_in, provider_of, submitted, the_record
+from tests.writes import trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -33,8 +34,8 @@ def test_keeps_the_answer_of_the_providing_department(role):
     assert use.history.latest().action == "confirm_provision"
 
 
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
+def test_changes_nothing_when_the_history_cannot_be_written():
     proposal = submitted_use()
     actor = person(Role.HEAD, provider_of(proposal))
-    with history_breaks(after=1):
+    with trail_breaks(after=1):
         call(proposal, actor)

@@ -11,6 +11,7 @@ from records.services.steps import request_approval
 from tests.organization.factories import DepartmentFactory
 from tests.records.factories import SYSTEM, add_sheet, change_of, decided, draft, section, the_record
 from tests.registry.factories import abolished_activity, registered_activity
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -20,12 +21,14 @@ def test_a_complete_sheet_has_none():
     assert contradictions(the_record(draft(OUT_OF_PURPOSE))) == []
 
 
-@pytest.mark.parametrize("day", ["令和4年6月1日", "令和3年4月1日"])
-def test_a_change_starts_after_what_it_replaces(day, nothing_is_written):
-    proposal = change_of(the_record(decided()), changed_on=day)
-    with nothing_is_written(RecordContradictory) as refusal:
-        request_approval(proposal, actor=SYSTEM)
-    assert "令和4年6月1日）より後の日" in str(refusal.value)
+def test_a_change_starts_after_what_it_replaces():
+    record = the_record(decided())
+    for day in ["令和4年6月1日", "令和3年4月1日"]:
+        with rolled_back(day):
+            proposal = change_of(record, changed_on=day)
+            with refused(RecordContradictory) as refusal:
+                request_approval(proposal, actor=SYSTEM)
+            assert "令和4年6月1日）より後の日" in str(refusal.value)
 
 
 @pytest.mark.parametrize("day", ["令和3年11月29日", "令和4年4月1日"])
@@ -62,11 +65,12 @@ def test_one_pair_twice_in_a_file_is_told_before_the_meeting_and_not_at_the_deci
     assert contradictions(second) == []
 
 
-@pytest.mark.parametrize("spelling", ["㈱あいう", "株式会社　あいう", "(株)あいう"])
-def test_another_spelling_is_the_same_partner(spelling):
+def test_another_spelling_is_the_same_partner():
     proposal = draft(OUTSOURCING, partner_name="株式会社あいう")
-    second = add_sheet(proposal, OUTSOURCING, partner_name=spelling)
-    assert any("他にもあり" in words for words in contradictions(second))
+    for spelling in ["㈱あいう", "株式会社　あいう", "(株)あいう"]:
+        with rolled_back(spelling):
+            second = add_sheet(proposal, OUTSOURCING, partner_name=spelling)
+            assert any("他にもあり" in words for words in contradictions(second))
 
 
 def test_words_behind_an_empty_box_are_told():

@@ -24,6 +24,7 @@ from tests.records.factories import (
     add_sheet,
     carry_on,
     draft,
+    in_each_state,
     proposal_in,
     section,
     token,
@@ -31,6 +32,7 @@ from tests.records.factories import (
 from tests.records.paper_factories import paper_draft, texts_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 OPEN_END = {"period_from": "", "period_to": "", "continues_from": "令和4年4月1日"}
@@ -117,16 +119,16 @@ def test_as_a_change_an_ended_record_becomes_a_new_one():
     assert (use.is_change, provision.is_change) == (True, False)
 
 
-def test_as_a_change_without_anything_in_force_is_refused(nothing_is_written):
+def test_as_a_change_without_anything_in_force_is_refused():
     proposal = proposal_in(Status.DECIDED, PROVISION)
     clerk = person(Role.CLERK, proposal.department)
-    with nothing_is_written(NothingToChange):
+    with refused(NothingToChange):
         call(proposal, clerk, as_change=True, reason=REASON)
 
 
-def test_a_change_needs_a_reason(earlier, nothing_is_written):
+def test_a_change_needs_a_reason(earlier):
     clerk = person(Role.CLERK, earlier.department)
-    with nothing_is_written(ReasonRequired):
+    with refused(ReasonRequired):
         call(earlier, clerk, as_change=True)
 
 
@@ -143,28 +145,33 @@ def test_the_same_token_gives_the_first_copy_back(earlier):
     assert (Proposal.objects.count(), Paper.objects.count()) == (2, 2)
 
 
-@pytest.mark.parametrize("status", list(Status))
-def test_works_from_every_state(status):
-    proposal = proposal_in(status)
-    assert call(proposal).status == "draft"
+def test_works_from_every_state():
+    proposal = draft()
+    clerk = person(Role.CLERK, proposal.department)
+
+    def check(file):
+        assert call(file, clerk).status == "draft"
+
+    in_each_state(proposal, check)
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長"))
-def test_is_denied_to_everybody_else(who, earlier, nothing_is_written):
-    actor = somebody(who, earlier.department)
-    with nothing_is_written(NotPermitted):
-        call(earlier, actor)
+def test_is_denied_to_everybody_else(earlier):
+    for who in all_but("担当", "課長"):
+        with rolled_back(who):
+            actor = somebody(who, earlier.department)
+            with refused(NotPermitted):
+                call(earlier, actor)
 
 
-def test_a_clerk_copies_into_no_department_but_their_own(earlier, nothing_is_written):
+def test_a_clerk_copies_into_no_department_but_their_own(earlier):
     clerk, other = person(Role.CLERK, earlier.department), section("別の課")
-    with nothing_is_written(NotPermitted):
+    with refused(NotPermitted):
         call(earlier, clerk, department=other)
 
 
-def test_copies_all_or_nothing(earlier, history_breaks):
+def test_copies_all_or_nothing(earlier):
     clerk = person(Role.CLERK, earlier.department)
-    with history_breaks(after=8):
+    with trail_breaks(after=8):
         call(earlier, clerk)
 
 
@@ -178,10 +185,10 @@ def test_the_page_says_what_is_copied_and_keeps_what_was_typed(earlier):
     for words in ("記録票 4枚の内容", "添付資料（ファイルは複写せず", "審議会の日付、諮問番号、決定、報告"):
         assert words in page
     data = {"title": "残る件名", "department": earlier.department.pk, "as_change": "change", "token": token()}
-    refused = client.post(url, data)
-    assert refused.status_code == 422
-    assert "変更の理由を入力してください" in refused.content.decode()
-    assert "残る件名" in refused.content.decode()
+    answer = client.post(url, data)
+    assert answer.status_code == 422
+    assert "変更の理由を入力してください" in answer.content.decode()
+    assert "残る件名" in answer.content.decode()
     done = client.post(url, data | {"reason": REASON})
     assert done.status_code == 303
     assert "下書きを作成しました" in client.get(done.headers["Location"]).content.decode()

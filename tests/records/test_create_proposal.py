@@ -10,6 +10,7 @@ from records.services.drafting import create_proposal, edit_proposal
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import section, token
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -40,16 +41,17 @@ def test_the_same_token_again_gives_the_first_one_back():
     assert Proposal.objects.count() == 1
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
+def test_is_denied_to_everybody_else():
     department = section("収納課")
-    actor = somebody(who, department)
-    with nothing_is_written(NotPermitted):
-        call(department, actor)
+    for who in all_but("担当", "課長"):
+        with rolled_back(who):
+            actor = somebody(who, department)
+            with refused(NotPermitted):
+                call(department, actor)
 
 
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
+def test_changes_nothing_when_the_history_cannot_be_written():
     department = section("収納課")
     clerk = person(Role.CLERK, department)
-    with history_breaks():
+    with trail_breaks():
         call(department, clerk)

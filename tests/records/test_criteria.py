@@ -27,6 +27,8 @@ from tests.records.factories import (
     reported,
     the_record,
 )
+from tests.wards import shared
+from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 LAST_DAY, FIRST_DAY = "令和5年3月31日", "令和5年4月1日"
@@ -82,9 +84,23 @@ def test_a_provision_under_the_criteria_adds_its_recipient():
     assert (precedent.criterion.scope, precedent.using_name) == ("provision", "見守り協議会")
 
 
-def test_a_change_of_a_case_is_no_second_one():
-    record = the_record(reported())
-    assert Precedent.objects.filter(use=record.use).count() == 1
+class TestAReportedCase:
+    _rows, proposal = shared(reported, scope="class")
+
+    def test_a_change_of_a_case_is_no_second_one(self, proposal):
+        record = the_record(proposal)
+        assert Precedent.objects.filter(use=record.use).count() == 1
+
+    def test_the_page_shows_them_on_any_day_and_says_that_they_are_closed(self, client, proposal):
+        use = the_record(proposal)
+        client.force_login(person(Role.AUDITOR))
+        page = client.get(reverse("criterion_list"), {"as_of": "R4.2.1"})
+        assert "令和5年4月1日から、新しい事例は追加されません" in page.text
+        assert f"<u>{use.activity_name}</u>" in page.text
+        assert "新しい事例" in page.text
+        assert (
+            "この日までの事例は、登録されていません" in client.get(reverse("criterion_list"), {"as_of": "H20.4.1"}).text
+        )
 
 
 def test_a_file_that_waits_for_the_council_waits_for_no_report():
@@ -94,11 +110,11 @@ def test_a_file_that_waits_for_the_council_waits_for_no_report():
 
 
 @pytest.mark.parametrize(("day", "closed"), [(LAST_DAY, False), (FIRST_DAY, True)])
-def test_under_the_act_no_new_case_is_taken(day, closed, nothing_is_written):
+def test_under_the_act_no_new_case_is_taken(day, closed):
     ensure_criteria()
     proposal = draft(OUT_OF_PURPOSE, **LATER, applied_on=day)
     if closed:
-        with nothing_is_written(CriteriaClosed):
+        with refused(CriteriaClosed):
             request_approval(proposal, actor=SYSTEM)
     else:
         assert request_approval(proposal, actor=SYSTEM).status == "awaiting_head"
@@ -127,16 +143,6 @@ def test_only_the_office_and_the_administrator_write_criteria():
     assert add_criterion(values=values, actor=person(Role.OFFICE)).pk
     with pytest.raises(ValidationError, match="適用開始日のない文言が既にあります"):
         add_criterion(values=values, actor=person(Role.OFFICE))
-
-
-def test_the_page_shows_them_on_any_day_and_says_that_they_are_closed(client):
-    use = the_record(reported())
-    client.force_login(person(Role.AUDITOR))
-    page = client.get(reverse("criterion_list"), {"as_of": "R4.2.1"})
-    assert "令和5年4月1日から、新しい事例は追加されません" in page.text
-    assert f"<u>{use.activity_name}</u>" in page.text
-    assert "新しい事例" in page.text
-    assert "この日までの事例は、登録されていません" in client.get(reverse("criterion_list"), {"as_of": "H20.4.1"}).text
 
 
 def test_the_form_offers_the_rows_and_takes_no_other(client, layouts):

@@ -21,6 +21,8 @@ from tests.records.factories import (
     the_record,
     token,
 )
+from tests.wards import shared
+from tests.writes import refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -29,13 +31,27 @@ def call(proposal, actor, number="5"):
     return decide_proposal(proposal, council_date=COUNCIL_DATE, consultation_number=number, actor=actor)
 
 
-def test_fills_the_first_bracket_and_puts_the_linkage_into_force():
-    proposal = call(accepted(), person(Role.OFFICE))
-    record = the_record(proposal)
-    assert (proposal.status, record.status) == ("decided", "decided")
-    assert (record.council_date.start, record.council_date.text) == (COUNCIL_DATE, "令和4年2月1日")
-    assert (record.consultation_number, record.change_consultation_number) == ("5", "")
-    assert (record.valid_from, record.valid_to) == (date(2022, 6, 1), None)
+class TestAnAcceptedLinkage:
+    _rows, proposal = shared(accepted, scope="class")
+
+    def test_fills_the_first_bracket_and_puts_the_linkage_into_force(self, proposal):
+        proposal = call(proposal, person(Role.OFFICE))
+        record = the_record(proposal)
+        assert (proposal.status, record.status) == ("decided", "decided")
+        assert (record.council_date.start, record.council_date.text) == (COUNCIL_DATE, "令和4年2月1日")
+        assert (record.consultation_number, record.change_consultation_number) == ("5", "")
+        assert (record.valid_from, record.valid_to) == (date(2022, 6, 1), None)
+
+    @pytest.mark.parametrize("number", ["", "　"])
+    def test_a_decision_needs_its_number(self, number, proposal):
+        office = person(Role.OFFICE)
+        with refused(ConsultationNumberMissing):
+            call(proposal, office, number=number)
+
+    def test_changes_nothing_when_the_history_cannot_be_written(self, proposal):
+        actor = person(Role.OFFICE)
+        with trail_breaks(after=2):
+            call(proposal, actor)
 
 
 def test_one_consultation_decides_every_sheet_of_the_file():
@@ -66,21 +82,7 @@ def test_leaves_records_of_the_other_route_to_the_report():
     assert report_proposal(proposal, on=COUNCIL_DATE, actor=office).status == "decided"
 
 
-def test_a_file_without_a_consultation_cannot_be_decided(nothing_is_written):
+def test_a_file_without_a_consultation_cannot_be_decided():
     proposal, office = accepted(OUT_OF_PURPOSE), person(Role.OFFICE)
-    with nothing_is_written(NothingToDecide):
+    with refused(NothingToDecide):
         call(proposal, office)
-
-
-@pytest.mark.parametrize("number", ["", "　"])
-def test_a_decision_needs_its_number(number, nothing_is_written):
-    proposal, office = accepted(), person(Role.OFFICE)
-    with nothing_is_written(ConsultationNumberMissing):
-        call(proposal, office, number=number)
-
-
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
-    proposal = accepted()
-    actor = person(Role.OFFICE)
-    with history_breaks(after=2):
-        call(proposal, actor)

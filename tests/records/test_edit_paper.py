@@ -8,16 +8,18 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
 from records.models import MeasureKind, Paper, PaperAttachment, PaperSection
-from records.services import drafting, paper_parts, papers, steps
+from records.services import drafting, paper_parts, papers
 from records.services.authorship import others_wrote
 from records.services.locks import StaleStep, file_version, require_version
 from records.services.paper_parts import Answer
 from records.services.papers import PaperEntry
 from tests.organization.factories import person
-from tests.records.factories import carry_on, draft, section, token
+from tests.records.factories import draft, in_each_state, section, token
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
+from tests.wards import shared
+from tests.writes import refused, trail_breaks
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
 
 def clerk_of(paper):
@@ -49,40 +51,90 @@ def test_a_double_click_creates_one_paper():
     assert Paper.objects.count() == 1
 
 
-def test_what_is_pasted_is_kept_as_it_prints():
-    paper = edited(paper_draft(), texts={"outline": "　・\t一\r\n•\t二 \n<script>alert(1)</script>"})
-    assert texts_of(paper)["outline"] == "・ 一\n・二\n<script>alert(1)</script>"
+class TestAWrittenPaper:
+    _rows, paper = shared(paper_draft, scope="class")
 
+    def test_what_is_pasted_is_kept_as_it_prints(self, paper):
+        paper = edited(paper, texts={"outline": "　・\t一\r\n•\t二 \n<script>alert(1)</script>"})
+        assert texts_of(paper)["outline"] == "・ 一\n・二\n<script>alert(1)</script>"
 
-def test_saving_writes_only_what_changed():
-    paper = paper_draft()
-    before = PaperSection.history.count(), Paper.history.count()
-    edited(paper, texts=TEXTS)
-    assert (PaperSection.history.count(), Paper.history.count()) == before
-    edited(paper, texts=TEXTS | {"start": "令和4年7月"})
-    assert (PaperSection.history.count(), Paper.history.count()) == (before[0] + 1, before[1] + 1)
+    def test_saving_writes_only_what_changed(self, paper):
+        before = PaperSection.history.count(), Paper.history.count()
+        edited(paper, texts=TEXTS)
+        assert (PaperSection.history.count(), Paper.history.count()) == before
+        edited(paper, texts=TEXTS | {"start": "令和4年7月"})
+        assert (PaperSection.history.count(), Paper.history.count()) == (before[0] + 1, before[1] + 1)
 
+    def test_measures_are_read_from_the_text_with_side_number_and_kind(self, paper):
+        assert measures_of(paper) == [
+            ("ward", "(1)", "専用回線で接続する。"),
+            ("partner", "(1)", "操作ログを取得する。"),
+        ]
+        assert [row.category for row in paper.measures.in_use()] == [MeasureKind.ROUTE, MeasureKind.LOG]
 
-def test_measures_are_read_from_the_text_with_side_number_and_kind():
-    paper = paper_draft()
-    assert measures_of(paper) == [("ward", "(1)", "専用回線で接続する。"), ("partner", "(1)", "操作ログを取得する。")]
-    assert [row.category for row in paper.measures.in_use()] == [MeasureKind.ROUTE, MeasureKind.LOG]
+    def test_a_measure_keeps_the_kind_that_a_person_gave_it_when_it_moves(self, paper):
+        first = paper.measures.in_use().first()
+        paper = edited(paper, texts=TEXTS, categories={first.pk: MeasureKind.CONTRACT})
+        text = TEXTS["protection"].replace("(1) 専用回線", "(1) 鍵を掛ける。\n(2) 専用回線", 1)
+        edited(paper, texts={"protection": text})
+        kept = paper.measures.in_use().get(wording="専用回線で接続する。")
+        assert (kept.pk, kept.number, kept.category) == (first.pk, "(2)", MeasureKind.CONTRACT)
 
+    def test_a_measure_taken_out_of_the_text_stays_in_the_trail(self, paper):
+        paper = edited(paper, texts={"protection": "【区が講じる保護措置】"})
+        assert measures_of(paper) == []
+        assert paper.measures.count() == 2
 
-def test_a_measure_keeps_the_kind_that_a_person_gave_it_when_it_moves():
-    paper = paper_draft()
-    first = paper.measures.in_use().first()
-    paper = edited(paper, texts=TEXTS, categories={first.pk: MeasureKind.CONTRACT})
-    text = TEXTS["protection"].replace("(1) 専用回線", "(1) 鍵を掛ける。\n(2) 専用回線", 1)
-    edited(paper, texts={"protection": text})
-    kept = paper.measures.in_use().get(wording="専用回線で接続する。")
-    assert (kept.pk, kept.number, kept.category) == (first.pk, "(2)", MeasureKind.CONTRACT)
+    def test_a_copy_shows_what_differs_from_the_paper_it_began_with(self, paper):
+        old = paper
+        copy = papers.create_paper(draft(), layout=layout(), copy_of=old, token=token(), actor=SYSTEM)
+        assert (copy.marks_changes, copy.title) == (True, old.title)
+        assert texts_of(copy) == texts_of(old)
+        assert dict(copy.sections.values_list("key", "baseline_text")) == texts_of(old)
 
+    def test_a_stale_edit_is_refused(self, paper):
+        edited(paper, texts={"start": "令和4年7月"})
+        with pytest.raises(StaleEdit):
+            edited(paper, texts={"start": "令和4年8月"}, lock=paper.lock)
 
-def test_a_measure_taken_out_of_the_text_stays_in_the_trail():
-    paper = edited(paper_draft(), texts={"protection": "【区が講じる保護措置】"})
-    assert measures_of(paper) == []
-    assert paper.measures.count() == 2
+    def test_a_paper_that_has_left_the_department_is_not_written(self, paper):
+        clerk = clerk_of(paper)
+
+        def check(proposal):
+            with refused(NotPermitted):
+                edited(proposal.papers.get(), actor=clerk, texts={"start": "令和5年"})
+
+        in_each_state(paper.proposal, check, but=["draft", "migrated"])
+
+    @pytest.mark.parametrize(
+        "write",
+        [
+            lambda paper, actor: papers.create_paper(paper.proposal, layout=layout(), token=token(), actor=actor),
+            lambda paper, actor: edited(paper, actor=actor),
+            lambda paper, actor: papers.remove_paper(paper, actor=actor),
+        ],
+    )
+    def test_other_departments_write_nothing(self, write, paper):
+        with pytest.raises(NotPermitted):
+            write(paper, person(Role.CLERK))
+
+    def test_nothing_remains_of_an_edit_whose_trail_cannot_be_written(self, paper):
+        with trail_breaks(after=2):
+            edited(paper, texts={"start": "令和5年", "partner": "別の会社"})
+        assert texts_of(paper)["start"] == TEXTS["start"]
+
+    def test_a_step_is_refused_when_a_paper_changed_meanwhile(self, paper):
+        version = file_version(paper.proposal)
+        edited(paper, texts={"start": "令和5年"})
+        with pytest.raises(StaleStep):
+            require_version(paper.proposal, version)
+
+    def test_an_attachment_too_long_or_saved_meanwhile_is_refused(self, paper):
+        attachment = paper.attachments.first().attachment
+        kept = paper_parts.edit_attachment(attachment, text="図", is_third_party=True, lock=0, actor=SYSTEM)
+        assert (kept.text, kept.is_third_party, kept.lock) == ("図", True, 1)
+        with pytest.raises(StaleEdit):
+            paper_parts.edit_attachment(attachment, text="別", is_third_party=True, lock=0, actor=SYSTEM)
 
 
 def test_an_attachment_of_another_paper_is_named_and_not_kept_twice():
@@ -102,69 +154,6 @@ def test_a_file_of_another_department_lends_no_attachment():
     paper_draft(texts={"attachments": "・特記事項"})
     other = paper_draft(draft(department=section("税務課")), texts={"attachments": "※同一のため省略する。\n・特記事項"})
     assert other.attachments.in_use().get().attachment.proposal == other.proposal
-
-
-def test_a_copy_shows_what_differs_from_the_paper_it_began_with():
-    old = paper_draft()
-    copy = papers.create_paper(draft(), layout=layout(), copy_of=old, token=token(), actor=SYSTEM)
-    assert (copy.marks_changes, copy.title) == (True, old.title)
-    assert texts_of(copy) == texts_of(old)
-    assert dict(copy.sections.values_list("key", "baseline_text")) == texts_of(old)
-
-
-def test_a_stale_edit_is_refused():
-    paper = paper_draft()
-    edited(paper, texts={"start": "令和4年7月"})
-    with pytest.raises(StaleEdit):
-        edited(paper, texts={"start": "令和4年8月"}, lock=paper.lock)
-
-
-@pytest.mark.parametrize("status", ["awaiting_head", "submitted", "accepted", "decided", "withdrawn"])
-def test_a_paper_that_has_left_the_department_is_not_written(status):
-    paper = paper_draft()
-    steps_to(paper, status)
-    with pytest.raises(NotPermitted):
-        edited(paper, actor=clerk_of(paper), texts={"start": "令和5年"})
-
-
-def steps_to(paper, status):
-    if status == "withdrawn":
-        steps.withdraw_proposal(paper.proposal, reason="中止", actor=clerk_of(paper))
-    elif status in ("accepted", "decided"):
-        carry_on(paper.proposal, status)
-    else:
-        proposal = steps.request_approval(paper.proposal, actor=SYSTEM)
-        if status == "submitted":
-            steps.approve_proposal(proposal, actor=SYSTEM)
-
-
-@pytest.mark.parametrize(
-    "write",
-    [
-        lambda paper, actor: papers.create_paper(paper.proposal, layout=layout(), token=token(), actor=actor),
-        lambda paper, actor: edited(paper, actor=actor),
-        lambda paper, actor: papers.remove_paper(paper, actor=actor),
-    ],
-)
-def test_other_departments_write_nothing(write):
-    paper = paper_draft()
-    with pytest.raises(NotPermitted):
-        write(paper, person(Role.CLERK))
-
-
-def test_nothing_remains_of_an_edit_whose_trail_cannot_be_written(history_breaks):
-    paper = paper_draft()
-    with history_breaks(after=2):
-        edited(paper, texts={"start": "令和5年", "partner": "別の会社"})
-    assert texts_of(paper)["start"] == TEXTS["start"]
-
-
-def test_a_step_is_refused_when_a_paper_changed_meanwhile():
-    paper = paper_draft()
-    version = file_version(paper.proposal)
-    edited(paper, texts={"start": "令和5年"})
-    with pytest.raises(StaleStep):
-        require_version(paper.proposal, version)
 
 
 def test_a_head_submits_directly_only_what_nobody_else_wrote_a_paper_into():
@@ -187,14 +176,6 @@ def test_checklist_answers_are_kept_and_unknown_items_refused():
         paper_parts.edit_checklist(checklist, layout=listed, answers={"x": Answer("yes")}, lock=1, actor=SYSTEM)
     with pytest.raises(StaleEdit):
         paper_parts.edit_checklist(checklist, layout=listed, answers={}, lock=0, actor=SYSTEM)
-
-
-def test_an_attachment_too_long_or_saved_meanwhile_is_refused():
-    attachment = paper_draft().attachments.first().attachment
-    kept = paper_parts.edit_attachment(attachment, text="図", is_third_party=True, lock=0, actor=SYSTEM)
-    assert (kept.text, kept.is_third_party, kept.lock) == ("図", True, 1)
-    with pytest.raises(StaleEdit):
-        paper_parts.edit_attachment(attachment, text="別", is_third_party=True, lock=0, actor=SYSTEM)
 
 
 def with_content(paper, name, text="図の説明"):

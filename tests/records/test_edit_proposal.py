@@ -8,6 +8,7 @@ from records.services.drafting import edit_proposal
 from tests.organization.factories import person
 from tests.records.cast import somebody
 from tests.records.factories import draft
+from tests.writes import refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -23,17 +24,17 @@ def test_changes_the_title_and_counts_the_save(who):
     assert (edited.title, edited.lock) == ("新しい件名", proposal.lock + 1)
 
 
-def test_a_stale_edit_is_refused_and_shows_what_stands(nothing_is_written):
+def test_a_stale_edit_is_refused_and_shows_what_stands():
     proposal = draft()
     clerk = person(Role.CLERK, proposal.department)
     call(proposal, clerk, title="先の人の件名")
-    with nothing_is_written(StaleEdit) as refusal:
+    with refused(StaleEdit) as refusal:
         call(proposal, clerk, title="後の人の件名")
     assert refusal.value.current.title == "先の人の件名"
 
 
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
+def test_changes_nothing_when_the_history_cannot_be_written():
     proposal = draft()
     clerk = person(Role.CLERK, proposal.department)
-    with history_breaks():
+    with trail_breaks():
         call(proposal, clerk)

@@ -10,9 +10,10 @@ from organization.rules import NotPermitted
 from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.services.drafting import add_records, edit_record
 from tests.organization.factories import person
-from tests.records.cast import everything
 from tests.records.factories import add_sheet, draft, section, the_record, token
 from tests.registry.factories import registered_activity
+from tests.wards import shared
+from tests.writes import nothing_written, refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -22,8 +23,10 @@ def call(proposal, actor, record=None, **values):
     return edit_record(record, values=values or {"purpose": "新しい目的"}, lock=record.lock, actor=actor)
 
 
-def test_saves_the_texts_as_typed_and_counts_the_save():
-    proposal = draft()
+_rows, proposal = shared(draft)
+
+
+def test_saves_the_texts_as_typed_and_counts_the_save(proposal):
     before = the_record(proposal)
     rows = before.history.count()
     record = call(proposal, person(Role.CLERK, proposal.department), linked_on="令和４年６月　１日", purpose=" 目的 ")
@@ -32,8 +35,7 @@ def test_saves_the_texts_as_typed_and_counts_the_save():
     assert record.history.count() == rows + 1
 
 
-def test_writes_what_the_sheets_share_into_the_others_and_leaves_each_its_own_business():
-    proposal = draft()
+def test_writes_what_the_sheets_share_into_the_others_and_leaves_each_its_own_business(proposal):
     clerk = person(Role.CLERK, proposal.department)
     for _ in range(2):
         add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=clerk)
@@ -48,46 +50,40 @@ def test_writes_what_the_sheets_share_into_the_others_and_leaves_each_its_own_bu
     assert records[3].purpose == use.purpose
 
 
-def test_a_save_without_a_change_leaves_no_trail_on_any_sheet():
-    proposal = draft()
+def test_a_save_without_a_change_leaves_no_trail_on_any_sheet(proposal):
     clerk = person(Role.CLERK, proposal.department)
     add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=clerk)
     first = proposal.records()[0]
-    before = everything()
     values = {name: getattr(first, name) for name in LINKAGE.editable}
-    edit_record(first, values=values, lock=first.lock, actor=clerk, same_for_all=True)
-    assert everything() == before
+    with nothing_written():
+        edit_record(first, values=values, lock=first.lock, actor=clerk, same_for_all=True)
 
 
-def test_a_date_respelt_is_a_change():
-    proposal = draft()
+def test_a_date_respelt_is_a_change(proposal):
     record = call(proposal, person(Role.CLERK, proposal.department), linked_on="R4.6")
     assert (record.linked_on.text, record.lock) == ("R4.6", 2)
 
 
-def test_a_sheet_beside_that_somebody_saved_since_is_not_overwritten(nothing_is_written):
-    proposal = draft()
+def test_a_sheet_beside_that_somebody_saved_since_is_not_overwritten(proposal):
     clerk, beside = person(Role.CLERK, proposal.department), add_sheet(proposal, LINKAGE)
     first, seen = proposal.records()[0], {beside.pk: beside.lock}
     call(proposal, clerk, beside, purpose="隣の人の目的")
-    with nothing_is_written(StaleEdit) as refusal:
+    with refused(StaleEdit) as refusal:
         edit_record(
             first, values={"purpose": "自分の目的"}, lock=first.lock, actor=clerk, same_for_all=True, sibling_locks=seen
         )
     assert refusal.value.current.purpose == "隣の人の目的"
 
 
-def test_a_text_longer_than_any_sheet_is_refused(nothing_is_written):
-    proposal = draft()
+def test_a_text_longer_than_any_sheet_is_refused(proposal):
     actor = person(Role.CLERK, proposal.department)
     call(proposal, actor, purpose="あ" * 10_000)
-    with nothing_is_written(ValidationError) as refusal:
+    with refused(ValidationError) as refusal:
         call(proposal, actor, provided_items="あ" * 10_001)
     assert "10000文字以内" in "".join(refusal.value.messages)
 
 
-def test_finds_the_business_by_the_number_typed_in_any_spelling():
-    proposal = draft()
+def test_finds_the_business_by_the_number_typed_in_any_spelling(proposal):
     activity = registered_activity(proposal.department, number_as_printed="1309-14").activity
     record = call(proposal, person(Role.CLERK, proposal.department), activity_number="（１３０９－１４）")
     assert (record.activity, record.activity_number) == (activity, "（１３０９－１４）")
@@ -101,11 +97,10 @@ def test_the_ground_chooses_the_route_of_a_use():
     assert call(proposal, clerk, grounds=["law"]).route == "report"
 
 
-def test_a_stale_edit_is_refused_and_shows_what_stands(nothing_is_written):
-    proposal = draft()
+def test_a_stale_edit_is_refused_and_shows_what_stands(proposal):
     clerk, stale = person(Role.CLERK, proposal.department), the_record(proposal)
     call(proposal, clerk, purpose="先の人の目的")
-    with nothing_is_written(StaleEdit) as refusal:
+    with refused(StaleEdit) as refusal:
         call(proposal, clerk, stale, purpose="後の人の目的")
     assert refusal.value.current.purpose == "先の人の目的"
 
@@ -118,10 +113,10 @@ def test_a_stale_edit_is_refused_and_shows_what_stands(nothing_is_written):
         (OUT_OF_PURPOSE, {"purpose": "目的", "department_name": "あ" * 201}, "200"),
     ],
 )
-def test_what_no_sheet_can_hold_is_refused_by_name(kind, values, message, nothing_is_written):
+def test_what_no_sheet_can_hold_is_refused_by_name(kind, values, message):
     proposal = draft(kind)
     clerk = person(Role.CLERK, proposal.department)
-    with nothing_is_written(ValidationError) as refusal:
+    with refused(ValidationError) as refusal:
         call(proposal, clerk, **values)
     assert message in "".join(refusal.value.messages)
 
@@ -132,17 +127,16 @@ def test_a_draft_may_hold_both_period_lines_while_it_is_written():
     assert (bool(record.period_from), bool(record.continues_from)) == (True, True)
 
 
-def test_saves_all_sheets_or_none(history_breaks):
-    proposal = draft()
+def test_saves_all_sheets_or_none(proposal):
     add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=SYSTEM)
     first = proposal.records()[0]
-    with history_breaks(after=2):
+    with trail_breaks(after=2):
         edit_record(first, values={"purpose": "同じ"}, lock=first.lock, actor=SYSTEM, same_for_all=True)
 
 
-def test_a_clerk_of_another_department_cannot_save_into_a_draft_that_names_theirs(nothing_is_written):
+def test_a_clerk_of_another_department_cannot_save_into_a_draft_that_names_theirs():
     provider = section("区立中学校")
     proposal = draft(OUT_OF_PURPOSE, providing_department=provider)
     stranger = person(Role.CLERK, provider)
-    with nothing_is_written(NotPermitted):
+    with refused(NotPermitted):
         call(proposal, stranger)

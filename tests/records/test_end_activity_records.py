@@ -29,6 +29,7 @@ from tests.records.factories import (
 from tests.registry.factories import registered_activity
 from tests.seeds import seed_layouts
 from tests.wards import shared
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 LAST_DAY = date(2099, 3, 31)
@@ -91,23 +92,23 @@ def test_the_office_prepares_the_file_for_the_department_which_is_told_and_carri
 
 
 @pytest.mark.both_engines
-def test_a_record_with_a_change_under_way_keeps_all_of_them_out(business, nothing_is_written):
+def test_a_record_with_a_change_under_way_keeps_all_of_them_out(business):
     clerk = person(Role.CLERK, business.department)
     (linkage, *_) = record_ends.records_of_activity(business, timezone.localdate(), actor=SYSTEM)
     record_ends.end_record(linkage, title="先の終了", ends_on=LAST_DAY, reason=REASON, token=token(), actor=clerk)
-    with nothing_is_written(ChangeUnderWay):
+    with refused(ChangeUnderWay):
         call(business, clerk)
 
 
-def test_records_of_another_business_and_none_at_all_are_refused(business, nothing_is_written):
+def test_records_of_another_business_and_none_at_all_are_refused(business):
     clerk = person(Role.CLERK, business.department)
     others = OUT_OF_PURPOSE.model.objects.exclude(activity=business.activity).get()
     for records in ([others], []):
-        with nothing_is_written(NotInForce):
+        with refused(NotInForce):
             call(business, clerk, records=records)
 
 
-def test_a_clerk_ends_no_record_that_another_department_filed_for_the_business(business, nothing_is_written):
+def test_a_clerk_ends_no_record_that_another_department_filed_for_the_business(business):
     open_end = {"period_from": "", "period_to": "", "continues_from": "令和4年4月1日"}
     of_it = {"activity_number": NUMBER, "partner_name": "別の協議会"}
     foreign = carry_on(
@@ -116,7 +117,7 @@ def test_a_clerk_ends_no_record_that_another_department_filed_for_the_business(b
     clerk, today = person(Role.CLERK, business.department), timezone.localdate()
     assert len(record_ends.records_of_activity(business, today, actor=clerk)) == 4
     assert len(record_ends.records_of_activity(business, today, actor=person(Role.OFFICE))) == 5
-    with nothing_is_written(NotPermitted):
+    with refused(NotPermitted):
         call(business, clerk, records=foreign.records())
 
 
@@ -125,16 +126,17 @@ def test_the_same_token_gives_the_first_file_back(business):
     assert call(business, clerk, token=key) == call(business, clerk, token=key)
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長", "情報公開課"))
-def test_is_denied_to_everybody_else(who, business, nothing_is_written):
-    actor = somebody(who, business.department)
-    with nothing_is_written(NotPermitted):
-        call(business, actor)
+def test_is_denied_to_everybody_else(business):
+    for who in all_but("担当", "課長", "情報公開課"):
+        with rolled_back(who):
+            actor = somebody(who, business.department)
+            with refused(NotPermitted):
+                call(business, actor)
 
 
-def test_adds_all_or_none(business, history_breaks):
+def test_adds_all_or_none(business):
     clerk = person(Role.CLERK, business.department)
-    with history_breaks(after=4):
+    with trail_breaks(after=4):
         call(business, clerk)
 
 

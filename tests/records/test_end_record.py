@@ -25,9 +25,11 @@ from records.services.errors import (
 from records.states import Route, Status
 from tests.organization.factories import person
 from tests.records.cast import REASON
-from tests.records.factories import COUNCIL_DATE, NUMBER, change_of, decided, draft, proposal_in, the_record, token
+from tests.records.factories import COUNCIL_DATE, NUMBER, change_of, draft, proposal_in, the_record, token
+from tests.wards import shared
+from tests.writes import refused, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 LAST_DAY = date(2022, 9, 30)
 AFTER = date(2022, 10, 1)
 IN_FORCE = {
@@ -39,7 +41,7 @@ IN_FORCE = {
 EVERY_KIND = pytest.mark.parametrize("kind", list(KINDS.values()), ids=list(KINDS))
 
 
-def in_force(kind=LINKAGE):
+def in_force(kind):
     """A decided record that runs from 2022-04-01."""
     return the_record(proposal_in(Status.DECIDED, kind, **IN_FORCE[kind.code]))
 
@@ -65,9 +67,12 @@ def accepted_end(record, route=Route.REPORT):
     return settling.accept_proposal(proposal, actor=SYSTEM, routes={the_record(proposal): route})
 
 
+_rows, running = shared(lambda: {code: in_force(kind) for code, kind in KINDS.items()})
+
+
 @EVERY_KIND
-def test_is_a_draft_that_changes_nothing_yet_and_keeps_the_sheet_as_it_is(kind, layouts):
-    record = in_force(kind)
+def test_is_a_draft_that_changes_nothing_yet_and_keeps_the_sheet_as_it_is(kind, running):
+    record = running[kind.code]
     proposal = end(record)
     draft = the_record(proposal)
     assert (proposal.status, draft.replaces, draft.ends_on, draft.end_reason) == ("draft", record, LAST_DAY, REASON)
@@ -83,8 +88,8 @@ def test_is_a_draft_that_changes_nothing_yet_and_keeps_the_sheet_as_it_is(kind, 
 
 @EVERY_KIND
 @pytest.mark.parametrize(("route", "status"), [(Route.REPORT, "accepted"), (Route.NOTIFICATION, "notified")])
-def test_a_reported_or_notified_end_takes_the_record_out_of_force_after_its_day(kind, route, status):
-    record = in_force(kind)
+def test_a_reported_or_notified_end_takes_the_record_out_of_force_after_its_day(kind, route, status, running):
+    record = running[kind.code]
     proposal = accepted_end(record, route)
     record.refresh_from_db()
     assert (proposal.status, record.valid_to) == (status, AFTER)
@@ -99,8 +104,8 @@ def test_a_reported_or_notified_end_takes_the_record_out_of_force_after_its_day(
 
 @pytest.mark.usefixtures("internal_meeting")
 @EVERY_KIND
-def test_an_end_put_to_the_council_waits_for_its_decision(kind):
-    record = in_force(kind)
+def test_an_end_put_to_the_council_waits_for_its_decision(kind, running):
+    record = running[kind.code]
     proposal = accepted_end(record, Route.CONSULTATION)
     record.refresh_from_db()
     assert record.valid_to != AFTER
@@ -112,8 +117,8 @@ def test_an_end_put_to_the_council_waits_for_its_decision(kind):
     assert (number, record.consultation_number) == ("7", NUMBER)
 
 
-def test_the_office_decides_the_route_since_no_source_says_how_an_end_is_dealt_with():
-    record = in_force()
+def test_the_office_decides_the_route_since_no_source_says_how_an_end_is_dealt_with(running):
+    record = running[LINKAGE.code]
     proposal = steps.request_approval(end(record), actor=SYSTEM)
     proposal = steps.approve_proposal(proposal, actor=SYSTEM, on=date(2022, 8, 1))
     assert the_record(proposal).route == Route.REPORT
@@ -151,60 +156,60 @@ def test_a_case_under_the_criteria_may_still_end_under_the_act():
         (date(2023, 3, 31), "令和5年3月31日に期間が満了します"),
     ],
 )
-def test_a_day_on_which_the_record_is_not_in_force_or_ends_by_itself_is_refused(ends_on, words, nothing_is_written):
-    record = in_force(OUT_OF_PURPOSE)
+def test_a_day_on_which_the_record_is_not_in_force_or_ends_by_itself_is_refused(ends_on, words, running):
+    record = running[OUT_OF_PURPOSE.code]
     clerk = person(Role.CLERK, record.proposal.department)
-    with nothing_is_written(RecordContradictory) as refusal:
+    with refused(RecordContradictory) as refusal:
         end(record, clerk, ends_on=ends_on)
     assert words in str(refusal.value)
 
 
-def test_only_what_is_in_force_ends_and_only_once(nothing_is_written):
-    record = in_force()
+def test_only_what_is_in_force_ends_and_only_once(running):
+    record = running[LINKAGE.code]
     clerk = person(Role.CLERK, record.proposal.department)
     first = end(record, clerk)
-    with nothing_is_written(ChangeUnderWay):
+    with refused(ChangeUnderWay):
         end(record, clerk)
     remove_record(the_record(first), actor=clerk)
     accepted_end(record)
     record.refresh_from_db()
-    with nothing_is_written(Ended):
+    with refused(Ended):
         end(record, clerk)
-    with nothing_is_written(Ended):
+    with refused(Ended):
         amending.revise_record(record, title="変更", reason=REASON, token=token(), actor=clerk)
 
 
-def test_what_is_not_yet_in_force_cannot_end(nothing_is_written):
+def test_what_is_not_yet_in_force_cannot_end():
     record = the_record(proposal_in(Status.ACCEPTED, LINKAGE))
     clerk = person(Role.CLERK, record.proposal.department)
-    with nothing_is_written(NotInForce):
+    with refused(NotInForce):
         end(record, clerk)
 
 
-def test_a_change_under_way_keeps_the_end_out(nothing_is_written):
-    record = in_force()
+def test_a_change_under_way_keeps_the_end_out(running):
+    record = running[LINKAGE.code]
     clerk = person(Role.CLERK, record.proposal.department)
     change_of(record, changed_on="令和4年8月1日")
-    with nothing_is_written(ChangeUnderWay):
+    with refused(ChangeUnderWay):
         end(record, clerk)
 
 
-def test_the_same_token_gives_the_first_file_back():
-    record = in_force()
+def test_the_same_token_gives_the_first_file_back(running):
+    record = running[LINKAGE.code]
     clerk, key = person(Role.CLERK, record.proposal.department), token()
     assert end(record, clerk, token=key) == end(record, clerk, token=key)
-    assert Proposal.objects.count() == 2
+    assert Proposal.objects.filter(department=record.proposal.department).count() == 2
 
 
-def test_needs_a_reason(nothing_is_written):
-    record = in_force()
+def test_needs_a_reason(running):
+    record = running[LINKAGE.code]
     clerk = person(Role.CLERK, record.proposal.department)
-    with nothing_is_written(ReasonRequired):
+    with refused(ReasonRequired):
         end(record, clerk, reason="")
 
 
-def test_a_correction_of_the_record_keeps_its_end():
-    record = in_force()
+def test_a_correction_of_the_record_keeps_its_end(running):
+    record = running[LINKAGE.code]
     accepted_end(record)
     record.refresh_from_db()
     correct(record, purpose="正しい目的")
@@ -212,8 +217,8 @@ def test_a_correction_of_the_record_keeps_its_end():
     assert (record.purpose, record.valid_to) == ("正しい目的", AFTER)
 
 
-def test_an_end_that_is_withdrawn_before_its_day_lets_the_record_go_on():
-    record = in_force()
+def test_an_end_that_is_withdrawn_before_its_day_lets_the_record_go_on(running):
+    record = running[LINKAGE.code]
     proposal = steps.request_approval(end(record, ends_on=date(2099, 3, 31)), actor=SYSTEM)
     proposal = steps.approve_proposal(proposal, actor=SYSTEM, on=date(2023, 4, 3))
     proposal = settling.accept_proposal(proposal, actor=SYSTEM, routes={the_record(proposal): Route.REPORT})
@@ -224,15 +229,15 @@ def test_an_end_that_is_withdrawn_before_its_day_lets_the_record_go_on():
     assert record.valid_to is None
 
 
-def test_an_end_that_has_come_is_not_taken_back(nothing_is_written):
-    proposal = accepted_end(in_force())
+def test_an_end_that_has_come_is_not_taken_back(running):
+    proposal = accepted_end(running[LINKAGE.code])
     office = person(Role.OFFICE)
-    with nothing_is_written(Ended):
+    with refused(Ended):
         steps.withdraw_proposal(proposal, reason=REASON, actor=office)
 
 
-def test_its_day_and_reason_are_mended_and_its_sheet_is_not():
-    record = in_force()
+def test_its_day_and_reason_are_mended_and_its_sheet_is_not(running):
+    record = running[LINKAGE.code]
     clerk = person(Role.CLERK, record.proposal.department)
     draft = the_record(end(record, clerk))
     record_ends.edit_end(draft, ends_on=date(2022, 8, 31), reason="委託の終了", lock=0, actor=clerk)
@@ -246,8 +251,8 @@ def test_its_day_and_reason_are_mended_and_its_sheet_is_not():
 
 @pytest.mark.both_engines
 @EVERY_KIND
-def test_the_database_refuses_an_end_of_nothing_and_an_end_with_a_validity_of_its_own(kind):
-    record = in_force(kind)
+def test_the_database_refuses_an_end_of_nothing_and_an_end_with_a_validity_of_its_own(kind, running):
+    record = running[kind.code]
     for changed in ({"ends_on": LAST_DAY}, {"valid_from": None, "valid_to": None, "replaces": None, "status": "draft"}):
         for name, value in changed.items():
             setattr(record, name, value)
@@ -255,10 +260,10 @@ def test_the_database_refuses_an_end_of_nothing_and_an_end_with_a_validity_of_it
             record.save_as(SYSTEM, action="edit_record")
 
 
-def test_changes_nothing_when_the_trail_cannot_be_written(history_breaks):
-    record = in_force()
+def test_changes_nothing_when_the_trail_cannot_be_written(running):
+    record = running[LINKAGE.code]
     clerk = person(Role.CLERK, record.proposal.department)
-    with history_breaks(after=2):
+    with trail_breaks(after=2):
         end(record, clerk)
 
 
@@ -272,8 +277,8 @@ def signed_in(user):
 
 
 @EVERY_KIND
-def test_a_clerk_files_the_end_from_the_records_page_and_mends_its_day(kind, layouts):
-    record = the_record(decided(LINKAGE)) if kind is LINKAGE else in_force(kind)
+def test_a_clerk_files_the_end_from_the_records_page_and_mends_its_day(kind, running):
+    record = running[kind.code]
     if kind is not LINKAGE:
         later = {"period_to": "令和80年3月31日"} if not record.continues_from else {}
         for name, value in later.items():
@@ -281,10 +286,10 @@ def test_a_clerk_files_the_end_from_the_records_page_and_mends_its_day(kind, lay
     client = signed_in(person(Role.CLERK, record.proposal.department))
     url = reverse("end_record", args=[kind, record.pk])
     assert url in client.get(record.get_absolute_url()).content.decode()
-    refused = client.post(url, {"title": "終了", "ends_on": "令和3年1月1日", "reason": "残る理由", "token": token()})
-    assert refused.status_code == 422
-    assert "以後の日にしてください" in refused.content.decode()
-    assert "残る理由" in refused.content.decode()
+    answer = client.post(url, {"title": "終了", "ends_on": "令和3年1月1日", "reason": "残る理由", "token": token()})
+    assert answer.status_code == 422
+    assert "以後の日にしてください" in answer.content.decode()
+    assert "残る理由" in answer.content.decode()
     done = client.post(url, {"title": "終了", "ends_on": "令和70年1月1日", "reason": REASON, "token": token()})
     shown = client.get(done.headers["Location"]).content.decode()
     assert "終了する日" in shown
@@ -303,7 +308,7 @@ def test_a_clerk_files_the_end_from_the_records_page_and_mends_its_day(kind, lay
     assert "2088-02-01" in stale.content.decode() or "令和70年2月1日" in stale.content.decode()
 
 
-def test_a_sheet_that_is_no_end_has_no_page_for_its_end(layouts):
+def test_a_sheet_that_is_no_end_has_no_page_for_its_end():
     proposal = draft()
     client = signed_in(person(Role.CLERK, proposal.department))
     assert client.get(reverse("edit_end", args=[LINKAGE, the_record(proposal).pk])).status_code == 404

@@ -2,17 +2,17 @@
 
 import uuid
 from datetime import date
+from functools import partial
 from typing import Any, NamedTuple
 
 import pytest
 from django.db import transaction
 
 from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
+from organization.models import Department, Role
 from organization.permissions import RECORDS, Scope
 from organization.rules import NotPermitted
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
+from records.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
 from records.models import Checklist, Proposal
 from records.services import (
     amending,
@@ -40,24 +40,25 @@ from records.services.errors import (
 from records.services.papers import PaperEntry
 from records.states import Route, Status
 from tests.organization.factories import person
-from tests.records.cast import NOBODY, OTHERS, OWN, REASON, somebody, states_but
+from tests.records.cast import REASON, everybody
 from tests.records.factories import (
     FOR_COUNCIL,
     NUMBER,
     SUBMITTED_ON,
     UNDER_THE_ACT,
     accepted_under_the_act,
-    carry_on,
     draft,
+    in_each_state,
     proposal_in,
+    section,
     the_record,
 )
 from tests.records.paper_factories import layout, paper_draft
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 COUNCIL_DATE = date(2023, 5, 1)  # after every submission of these tests
-PEOPLE = [*OWN, *OTHERS, NOBODY]
 WRITERS = {"担当", "課長"}
 WAITING = {"accepted", "scheduled"}
 OPEN = {"draft", "awaiting_head", "submitted", *WAITING}
@@ -120,13 +121,12 @@ class Case(NamedTuple):
     route: Route | None = None
     under_act: bool = False
 
-    def proposal(self) -> Proposal:
+    def proposal(self, department: Department) -> Proposal:
         if self.under_act:
-            return accepted_under_the_act(draft(self.kind, **UNDER_THE_ACT.get(self.kind.code, {})), self.route)
-        if self.route is not None:
-            by_council = self.kind.has_grounds and self.route == Route.CONSULTATION
-            return proposal_in(self.status, self.kind, **(FOR_COUNCIL if by_council else {}))
-        return proposal_in(self.status, self.kind)
+            values = UNDER_THE_ACT.get(self.kind.code, {})
+            return accepted_under_the_act(draft(self.kind, department=department, **values), self.route)
+        by_council = self.kind.has_grounds and self.route == Route.CONSULTATION
+        return proposal_in(self.status, self.kind, department=department, **(FOR_COUNCIL if by_council else {}))
 
     def __str__(self) -> str:
         return "-".join([self.kind.code, self.status, self.route or "", "act" * self.under_act]).strip("-")
@@ -147,6 +147,15 @@ CASES = [
         for route in (Route.CONSULTATION, Route.REPORT)
     ),
 ]
+
+
+def build_cast():
+    """The department that files, and everybody of the ward."""
+    department = section("収納課")
+    return department, everybody(department)
+
+
+_rows, cast = shared(build_cast)
 
 
 def in_its_run(case):
@@ -230,8 +239,7 @@ def outcome(step):
     refusal = None
     with transaction.atomic():
         try:
-            with transaction.atomic():
-                step()
+            step()
         except DomainError as error:
             refusal = type(error)
         transaction.set_rollback(True)
@@ -240,68 +248,55 @@ def outcome(step):
 
 @pytest.mark.usefixtures("internal_meeting")
 @pytest.mark.parametrize("case", [in_its_run(case) for case in CASES], ids=str)
-def test_each_verb_is_done_for_those_whom_the_list_names_or_refused_by_name(case):
-    proposal = case.proposal()
+def test_each_verb_is_done_for_those_whom_the_list_names_or_refused_by_name(case, cast):
+    department, people = cast
+    proposal = case.proposal(department)
     record = the_record(proposal)
-    for who in PEOPLE:
-        actor = somebody(who, proposal.department)
+    for who, actor in people.items():
         for verb, step in attempts(proposal, record, actor).items():
             permitted = case.status in ALLOWED[verb].get(who, ())
             expected = refusal_of_the_permitted(case, verb) if permitted else NotPermitted
             assert outcome(step) is expected, (str(case), verb, who)
 
 
-def attempts_on_papers(paper, actor):
-    """Each verb on a paper, an attachment and a checklist as a call."""
-    attachment = paper.attachments.get().attachment
+def attempts_on_papers(paper):
+    """Each verb on a paper, an attachment and a checklist as a call that takes the actor."""
+    line = paper.attachments.get()
+    attachment = line.attachment
     checklist = Checklist.objects.get(paper__proposal=paper.proposal)
     kind, asked = layout(paper.layout_code), layout(checklist.layout_code)
     return {
-        "create_paper": lambda: papers.create_paper(paper.proposal, layout=kind, token=uuid.uuid4(), actor=actor),
-        "edit_paper": lambda: papers.edit_paper(
+        "create_paper": lambda actor: papers.create_paper(paper.proposal, layout=kind, token=uuid.uuid4(), actor=actor),
+        "edit_paper": lambda actor: papers.edit_paper(
             paper, layout=kind, entry=PaperEntry(title="別の標題"), lock=paper.lock, actor=actor
         ),
-        "remove_paper": lambda: papers.remove_paper(paper, actor=actor),
-        "attach_policies": lambda: policies.attach_policies(paper, layout=kind, names=[], lock=paper.lock, actor=actor),
-        "edit_attachment": lambda: paper_parts.edit_attachment(
+        "remove_paper": lambda actor: papers.remove_paper(paper, actor=actor),
+        "attach_policies": lambda actor: policies.attach_policies(
+            paper, layout=kind, names=[], lock=paper.lock, actor=actor
+        ),
+        "edit_attachment": lambda actor: paper_parts.edit_attachment(
             attachment, text="別の文", is_third_party=False, lock=attachment.lock, actor=actor
         ),
-        "own_attachment": lambda: paper_parts.own_attachment(paper.attachments.get(), actor=actor),
-        "edit_checklist": lambda: paper_parts.edit_checklist(
+        "own_attachment": lambda actor: paper_parts.own_attachment(line, actor=actor),
+        "edit_checklist": lambda actor: paper_parts.edit_checklist(
             checklist, layout=asked, answers={}, lock=checklist.lock, actor=actor
         ),
     }
 
 
-def paper_in(status):
-    """A paper with an attachment, whose file was brought to `status`; 報告済 is a 目的外利用 under the criteria."""
-    texts = {"attachments": "・システム構成図"}
-    paper = paper_draft(draft(OUT_OF_PURPOSE if status == Status.REPORTED else LINKAGE), texts=texts)
-    proposal = paper.proposal
-    paper_draft(proposal, code="paper-linkage-sheet", texts={"protection": "別紙チェックリストのとおり"})
-    if status == Status.NOTIFIED:
-        accepted_under_the_act(proposal, Route.NOTIFICATION)
-    elif status != Status.DRAFT:
-        proposal = steps.request_approval(proposal, actor=SYSTEM)
-        if status == Status.WITHDRAWN:
-            steps.withdraw_proposal(proposal, reason=REASON, actor=person(Role.HEAD, proposal.department))
-        elif status != Status.AWAITING_HEAD:
-            proposal = steps.approve_proposal(proposal, actor=SYSTEM, on=SUBMITTED_ON)
-            if status != Status.SUBMITTED:
-                carry_on(proposal, status)
-    return paper
-
-
 @pytest.mark.usefixtures("layouts")
-@pytest.mark.parametrize("status", states_but("migrated"))  # which has no papers
-def test_papers_attachments_and_checklists_are_written_with_the_draft_of_their_department_alone(status):
-    paper = paper_in(status)
-    assert Proposal.objects.get().status == status
-    for who in PEOPLE:
-        actor = somebody(who, paper.proposal.department)
-        for verb, step in attempts_on_papers(paper, actor).items():
-            expected = None if who in WRITERS and status == Status.DRAFT else NotPermitted
-            assert outcome(step) is expected, (status, verb, who)
+def test_papers_attachments_and_checklists_are_written_with_the_draft_of_their_department_alone(cast):
+    department, people = cast
+    paper = paper_draft(draft(department=department), texts={"attachments": "・システム構成図"})
+    paper_draft(paper.proposal, code="paper-linkage-sheet", texts={"protection": "別紙チェックリストのとおり"})
+
+    def check(proposal):
+        for verb, step in attempts_on_papers(proposal.papers.get(pk=paper.pk)).items():
+            for who, actor in people.items():
+                expected = None if who in WRITERS and proposal.status == Status.DRAFT else NotPermitted
+                assert outcome(partial(step, actor)) is expected, (verb, who)
+
+    in_each_state(paper.proposal, check, but=["migrated"])  # which has no papers
 
 
 def test_no_verb_of_the_table_is_left_untried():
@@ -322,16 +317,14 @@ def test_every_way_through_ends_settled_and_in_force(kind):
         assert (record.status, record.valid_from is not None) == (status, True)
 
 
-@pytest.mark.parametrize("status", list(Status))
-def test_only_the_providing_department_answers_and_only_while_the_file_is_submitted(status):
-    proposal = proposal_in(status, OUT_OF_PURPOSE)
-    use = the_record(proposal) if status != Status.WITHDRAWN else proposal.outofpurposeuseversions.get()
-    provider = person(Role.CLERK, use.providing_department)
-    people = {who: somebody(who, proposal.department) for who in PEOPLE} | {"提供課": provider}
-    for who, actor in people.items():
-        for step in (
-            lambda actor=actor: steps.confirm_provision(use, actor=actor),
-            lambda actor=actor: steps.object_to_provision(use, reason=REASON, actor=actor),
-        ):
-            expected = None if who == "提供課" and status == Status.SUBMITTED else NotPermitted
-            assert outcome(step) is expected, (status, who)
+def test_only_the_providing_department_answers_and_only_while_the_file_is_submitted(cast):
+    department, people = cast
+
+    def check(proposal):
+        use = proposal.outofpurposeuseversions.get()
+        for who, actor in (people | {"提供課": person(Role.CLERK, use.providing_department)}).items():
+            expected = None if who == "提供課" and proposal.status == Status.SUBMITTED else NotPermitted
+            for step in (steps.confirm_provision, partial(steps.object_to_provision, reason=REASON)):
+                assert outcome(partial(step, use, actor=actor)) is expected, who
+
+    in_each_state(draft(OUT_OF_PURPOSE, department=department, **FOR_COUNCIL), check)

@@ -17,11 +17,19 @@ from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import Proposal, RetentionPeriod
 from records.services.documents import add_retention, number_proposal
 from records.services.drafting import edit_proposal
-from records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
-from tests.records.factories import FOR_COUNCIL, add_sheet, decided, draft, proposal_in, submitted
+from tests.records.factories import (
+    FOR_COUNCIL,
+    add_sheet,
+    decided,
+    draft,
+    files_in,
+    in_each_state,
+)
 from tests.records.paper_factories import paper_draft
+from tests.wards import shared
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 DAY = date(2022, 1, 12)
@@ -34,47 +42,57 @@ def call(proposal, actor, number="3練総情第123号", retention=None):
     )  # fmt: skip
 
 
-@pytest.mark.parametrize("status", list(Status))
-def test_the_number_comes_in_every_state_and_moves_nothing(status):
-    proposal = proposal_in(status)
-    five = add_retention(name="5年", years=5, actor=SYSTEM)
-    numbered = call(proposal, person(Role.CLERK, proposal.department), retention=five)
-    assert (numbered.document_number, numbered.retention, numbered.status) == ("3練総情第123号", five, status)
-    assert numbered.history.latest().action == "number_proposal"
+_rows, files = shared(lambda: files_in("draft", "submitted"))
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長", "情報公開課"))
-def test_is_denied_to_everybody_else(who, nothing_is_written):
-    proposal = submitted()
-    actor = somebody(who, proposal.department)
-    with nothing_is_written(NotPermitted):
-        call(proposal, actor)
+def test_the_number_comes_in_every_state_and_moves_nothing(files):
+    proposal, five = files["draft"], add_retention(name="5年", years=5, actor=SYSTEM)
+    clerk = person(Role.CLERK, proposal.department)
+
+    def check(file):
+        status, numbered = file.status, call(file, clerk, retention=five)
+        assert (numbered.document_number, numbered.retention, numbered.status) == ("3練総情第123号", five, status)
+        assert numbered.history.latest().action == "number_proposal"
+
+    in_each_state(proposal, check)
 
 
-@pytest.mark.parametrize("status", list(Status))
-def test_the_office_numbers_what_has_left_the_department(status):
-    proposal, office = proposal_in(status), person(Role.OFFICE)
-    if status in LEFT:
-        assert call(proposal, office).document_number
-    else:
-        with pytest.raises(NotPermitted):
-            call(proposal, office)
+def test_is_denied_to_everybody_else(files):
+    proposal = files["submitted"]
+    for who in all_but("担当", "課長", "情報公開課"):
+        with rolled_back(who):
+            actor = somebody(who, proposal.department)
+            with refused(NotPermitted):
+                call(proposal, actor)
 
 
-def test_a_stale_number_is_refused(nothing_is_written):
-    proposal = draft()
+def test_the_office_numbers_what_has_left_the_department(files):
+    office = person(Role.OFFICE)
+
+    def check(file):
+        if file.status in LEFT:
+            assert call(file, office).document_number
+        else:
+            with refused(NotPermitted):
+                call(file, office)
+
+    in_each_state(files["draft"], check)
+
+
+def test_a_stale_number_is_refused(files):
+    proposal = files["draft"]
     clerk = person(Role.CLERK, proposal.department)
     call(proposal, clerk)
-    with nothing_is_written(StaleEdit):
+    with refused(StaleEdit):
         call(proposal, clerk, number="別の番号")
 
 
-def test_a_class_is_chosen_while_it_is_in_use_and_stays_where_it_was_given(client):
+def test_a_class_is_chosen_while_it_is_in_use_and_stays_where_it_was_given(client, files):
     add_retention(name="5年", years=5, actor=SYSTEM)
     old = RetentionPeriod(name="旧10年", years=10, valid_to=date(2000, 4, 1)).save_as(SYSTEM, action="edit_reference")
     with pytest.raises(ValidationError):
         add_retention(name="5年", years=5, actor=SYSTEM)
-    given, fresh = draft(), draft()
+    given, fresh = files["draft"], draft()
     clerk = person(Role.CLERK, given.department)
     call(given, clerk, retention=old)
     client.force_login(clerk)
@@ -113,8 +131,8 @@ def test_of_a_decided_file_the_text_has_the_route_it_took():
     assert "(1) 諮問　旧条例第17条により" in filing(proposal, proposal.records(), day=DAY).text
 
 
-def test_page_text_file_and_word_say_the_same_to_whoever_sees_the_file(client):
-    proposal = submitted()
+def test_page_text_file_and_word_say_the_same_to_whoever_sees_the_file(client, files):
+    proposal = files["submitted"]
     lines = [line.strip() for line in filing(proposal, proposal.records(), day=DAY).text.splitlines() if line.strip()]
     client.force_login(person(Role.AUDITOR))
     page = client.get(reverse("filing_text", args=[proposal.pk]))
@@ -130,8 +148,8 @@ def test_page_text_file_and_word_say_the_same_to_whoever_sees_the_file(client):
         assert client.get(reverse(name, args=[proposal.pk])).status_code == 404
 
 
-def test_the_pages_write_reason_number_and_class_and_keep_what_was_typed(client):
-    proposal, five = draft(), add_retention(name="5年", years=5, actor=SYSTEM)
+def test_the_pages_write_reason_number_and_class_and_keep_what_was_typed(client, files):
+    proposal, five = files["draft"], add_retention(name="5年", years=5, actor=SYSTEM)
     client.force_login(person(Role.CLERK, proposal.department))
     edit, number = (reverse(name, args=[proposal.pk]) for name in ("edit_proposal", "number_proposal"))
     typed = {"title": "件名", "filing_reason": "早めるため。", "lock": 0}

@@ -29,6 +29,8 @@ from tests.records.factories import (
     change_of,
     decided,
     draft,
+    drafts_of_each_kind,
+    edited,
     reported,
     section,
     submitted,
@@ -36,14 +38,15 @@ from tests.records.factories import (
     token,
 )
 from tests.registry.factories import registered_activity
+from tests.wards import shared
+from tests.writes import refused
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 NEW = [OUTSOURCING, PROVISION]
 OPEN_PARTNER = "未定(プライバシーマーク取得事業者を公募型プロポーザルにより決定する。)"
 
 
-def save(record, **values):
-    return drafting.edit_record(record, values=values, lock=record.lock, actor=SYSTEM)
+_rows, drafts = shared(drafts_of_each_kind)
 
 
 @pytest.mark.parametrize("kind", NEW, ids=lambda kind: kind.code)
@@ -55,7 +58,7 @@ def test_an_empty_sheet_names_all_that_is_needed(kind):
 
 
 @pytest.mark.parametrize("kind", list(KINDS.values()), ids=list(KINDS))
-def test_a_complete_sheet_prints_everything_that_was_typed(kind, layouts):
+def test_a_complete_sheet_prints_everything_that_was_typed(kind):
     record = the_record(submitted(kind))
     text = sheet_fragment(record)
     for name, value in VALUES[kind.code].items():
@@ -107,15 +110,15 @@ REVERSED = {
 
 
 @pytest.mark.parametrize("kind", list(REVERSED), ids=lambda kind: kind.code)
-def test_a_period_that_runs_backwards_is_refused_on_a_draft_too(kind):
-    record = the_record(draft(kind))
+def test_a_period_that_runs_backwards_is_refused_on_a_draft_too(kind, drafts):
+    record = drafts[kind.code]
     with pytest.raises(ValidationError, match="初日より前"):
-        save(record, **REVERSED[kind])
+        edited(record, **REVERSED[kind])
 
 
 @pytest.mark.parametrize("kind", NEW, ids=lambda kind: kind.code)
-def test_both_period_lines_are_refused_in_the_form(kind, client, layouts):
-    record = the_record(draft(kind))
+def test_both_period_lines_are_refused_in_the_form(kind, client, drafts):
+    record = drafts[kind.code]
     client.force_login(person(Role.CLERK, record.proposal.department))
     typed = VALUES[kind.code] | {
         "lock": record.lock, "period_from": "令和4年4月1日", "period_to": "令和5年3月31日", "continues_from": "R4.4.1",
@@ -140,44 +143,44 @@ def test_both_period_lines_are_refused_in_the_form(kind, client, layouts):
         ({}, []),
     ],
 )
-def test_a_ticked_box_asks_for_its_words(values, missing):
-    assert missing_fields(the_record(draft(PROVISION, **values))) == missing
+def test_a_ticked_box_asks_for_its_words(values, missing, drafts):
+    assert missing_fields(edited(drafts[PROVISION.code], **values)) == missing
 
 
-def test_a_business_does_not_use_its_own_information_for_another_purpose():
+def test_a_business_does_not_use_its_own_information_for_another_purpose(drafts):
     own = registered_activity(number_as_printed="1309-14")
     values = {"activity_number": "1309-14", "providing_number": "1309-14"}
     record = the_record(draft(OUT_OF_PURPOSE, **values, providing_department=own.department))
     assert any("同じ業務の中での利用" in words for words in contradictions(record))
-    other = the_record(draft(OUT_OF_PURPOSE))
+    other = drafts[OUT_OF_PURPOSE.code]
     assert contradictions(other) == []
 
 
 @pytest.mark.parametrize("kind", list(KINDS.values()), ids=list(KINDS))
-def test_an_abolished_business_carries_no_new_record(kind):
+def test_an_abolished_business_carries_no_new_record(kind, drafts):
     version = registered_activity(number_as_printed="1309-14", on=date(2010, 4, 1))
     registry.abolish_activity(version, on=date(2020, 4, 1), reason="終了", actor=SYSTEM)
-    record = the_record(draft(kind, activity_number="1309-14"))
+    record = edited(drafts[kind.code], activity_number="1309-14")
     assert any("廃止されています" in words for words in contradictions(record))
 
 
 @pytest.mark.parametrize("kind", [LINKAGE, OUTSOURCING, PROVISION], ids=lambda kind: kind.code)
-def test_a_second_record_in_force_for_the_same_business_and_partner_is_refused(kind):
+def test_a_second_record_in_force_for_the_same_business_and_partner_is_refused(kind, drafts):
     registered_activity(number_as_printed="1309-14")
     values = {"activity_number": "1309-14", **(FOR_COUNCIL if kind is PROVISION else {})}
-    first, second = decided(kind, **values), None
+    first = decided(kind, **values)
     with pytest.raises(RecordContradictory, match="業務と相手方が同じ記録票"):
         awaiting_head(kind, **values)
-    second = the_record(draft(kind, **values | {"partner_name": "ほかの会社"}))
+    second = edited(drafts[kind.code], **values | {"partner_name": "ほかの会社"})
     assert contradictions(second) == []
     assert the_record(first).valid_from is not None
 
 
-def test_of_two_files_on_the_way_the_second_is_refused_at_its_decision(nothing_is_written):
+def test_of_two_files_on_the_way_the_second_is_refused_at_its_decision():
     registered_activity(number_as_printed="1309-14")
     first, second = (submitted(OUTSOURCING, activity_number="1309-14") for _ in range(2))
     carry_on(first, "decided")
-    with nothing_is_written(RecordContradictory):
+    with refused(RecordContradictory):
         settling.accept_proposal(second, actor=SYSTEM)
 
 
@@ -222,7 +225,7 @@ def test_a_ground_dated_after_the_day_of_application_is_flagged_and_keeps_nothin
 
 
 @pytest.mark.parametrize("kind", NEW, ids=lambda kind: kind.code)
-def test_list_page_pdf_and_links_show_it_on_its_days(kind, client, layouts):
+def test_list_page_pdf_and_links_show_it_on_its_days(kind, client):
     activity = registered_activity(number_as_printed="1309-14").activity
     values = {"activity_number": "1309-14", **(FOR_COUNCIL if kind is PROVISION else {})}
     record = the_record(decided(kind, **values))
@@ -235,8 +238,8 @@ def test_list_page_pdf_and_links_show_it_on_its_days(kind, client, layouts):
     assert answer["content-type"] == "application/pdf"
 
 
-def test_rows_are_typed_saved_shown_and_taken_out_again(client, layouts):
-    record = the_record(draft(OUTSOURCING))
+def test_rows_are_typed_saved_shown_and_taken_out_again(client, drafts):
+    record = drafts[OUTSOURCING.code]
     client.force_login(person(Role.CLERK, record.proposal.department))
     address = reverse("edit_record", args=[OUTSOURCING, record.pk])
     typed = VALUES["outsourcing"] | {
@@ -260,18 +263,18 @@ def test_rows_are_typed_saved_shown_and_taken_out_again(client, layouts):
     assert record.subcontracts == []
 
 
-def test_an_autosave_keeps_the_rows_too(client, layouts):
-    record = the_record(draft(OUTSOURCING))
+def test_an_autosave_keeps_the_rows_too(client, drafts):
+    record = drafts[OUTSOURCING.code]
     client.force_login(person(Role.CLERK, record.proposal.department))
     typed = VALUES["outsourcing"] | {"lock": record.lock, "flow_steps.step": ["区が渡す。", "業者が入力する。"]}
     assert client.post(reverse("autosave_record", args=[OUTSOURCING, record.pk]), typed).status_code == 200
     assert "業者が入力する。" in client.get(reverse("edit_record", args=[OUTSOURCING, record.pk])).text
 
 
-def test_the_history_tells_rows_in_words(client, layouts):
-    record = the_record(draft(OUTSOURCING))
+def test_the_history_tells_rows_in_words(client, drafts):
+    record = drafts[OUTSOURCING.code]
     row = {"name": "見本データ株式会社", "work": "入力", "permitted_on": ""}
-    save(record, subcontracts=[row])
+    edited(record, subcontracts=[row])
     client.force_login(person(Role.OFFICE))
     assert "1 見本データ株式会社　入力" in client.get(reverse("proposal_history", args=[record.proposal_id])).text
 
@@ -279,9 +282,9 @@ def test_the_history_tells_rows_in_words(client, layouts):
 @pytest.mark.parametrize(
     "rows", ["text", [["a"]], [{"name": "x"}], [{"name": "", "work": "", "permitted_on": ""}], [{"other": "x"}]]
 )
-def test_rows_of_another_shape_are_refused(rows):
+def test_rows_of_another_shape_are_refused(rows, drafts):
     with pytest.raises(ValidationError):
-        save(the_record(draft(OUTSOURCING)), subcontracts=rows)
+        edited(drafts[OUTSOURCING.code], subcontracts=rows)
 
 
 def test_both_kinds_stand_in_one_file_with_others():

@@ -25,6 +25,7 @@ from records.services import amending, completing
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import carry_on, change_of, proposal_in
 from tests.registry.factories import registered_activity
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 6, 1)
@@ -35,12 +36,14 @@ CODES = {"linkage": "linkages", "out-of-purpose": "out_of_purpose_uses", "outsou
 CODES["provision"] = "provisions"
 
 
-@pytest.fixture(autouse=True)
-def section():
+def build_section():
     department = DepartmentFactory(name="収納課")
     registered_activity(department, name=TAX, number_as_printed="0701-02")
     registered_activity(department, name=INSURANCE, number_as_printed="0701-03")
     return department
+
+
+_rows, section = shared(build_section)
 
 
 def bring(code, header, *rows, **options):

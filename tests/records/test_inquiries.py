@@ -16,14 +16,14 @@ from records.services.inquiries import InquiryClosed, NotAParty, NotOfThisFile, 
 from records.services.locks import file_version
 from records.states import Status
 from tests.organization.factories import person
-from tests.records.cast import NOBODY, OTHERS, OWN, REASON, somebody, states_but
-from tests.records.factories import draft, proposal_in, provider_of, submitted, the_record, token
+from tests.records.cast import REASON, everybody
+from tests.records.factories import draft, in_each_state, provider_of, submitted, the_record, token
 from tests.records.paper_factories import paper_draft
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 DEPARTMENT, OFFICE, IT = (Participant(party) for party in (Party.DEPARTMENT, Party.OFFICE, Party.IT))
-PEOPLE = [*OWN, *OTHERS, NOBODY]
 
 
 def ask(proposal, actor, asked=DEPARTMENT, text="口座の有無は、どの範囲ですか。", **values):
@@ -45,106 +45,159 @@ def outcome(call):
 
 
 @pytest.fixture
-def file():
-    return submitted(OUT_OF_PURPOSE)
-
-
-@pytest.fixture
 def office():
     return person(Role.OFFICE)
 
 
-def test_a_question_and_its_answer_leave_the_file_as_it_is_and_reach_the_people_asked(file, office):
-    clerk, head = person(Role.CLERK, file.department), person(Role.HEAD, file.department)
-    stranger = person(Role.CLERK)
-    before = Proposal.objects.filter(pk=file.pk).values().get()
-    inquiry = ask(file, office, record=the_record(file), place="目的")
-    assert (inquiry.state, inquiry.waits_for, inquiry.asked_words) == ("open", "department", file.department.full_name)
-    (line,) = told(clerk)
-    assert line == told(head)[0]
-    assert line[0].startswith("照会があります：案件「収納課の案件」")
-    assert line[1] == inquiry.get_absolute_url()
-    assert told(stranger) == told(office) == []
-    inquiry = inquiries.answer_inquiry(inquiry, text="課税年度の分です。", token=token(), actor=clerk)
-    assert (inquiry.state, inquiry.waits_for) == ("answered", "")
-    assert told(office)[0][0].startswith("照会に回答がありました")
-    assert [(entry.kind, entry.text) for entry in inquiry.entries.all()] == [
-        ("question", "口座の有無は、どの範囲ですか。"),
-        ("answer", "課税年度の分です。"),
-    ]
-    assert Proposal.objects.filter(pk=file.pk).values().get() == before
+class TestOnASubmittedUse:
+    _rows, file = shared(lambda: submitted(OUT_OF_PURPOSE), scope="class")
 
+    def test_a_question_and_its_answer_leave_the_file_as_it_is_and_reach_the_people_asked(self, file, office):
+        clerk, head = person(Role.CLERK, file.department), person(Role.HEAD, file.department)
+        stranger = person(Role.CLERK)
+        before = Proposal.objects.filter(pk=file.pk).values().get()
+        inquiry = ask(file, office, record=the_record(file), place="目的")
+        assert (inquiry.state, inquiry.waits_for, inquiry.asked_words) == (
+            "open",
+            "department",
+            file.department.full_name,
+        )
+        (line,) = told(clerk)
+        assert line == told(head)[0]
+        assert line[0].startswith("照会があります：案件「収納課の案件」")
+        assert line[1] == inquiry.get_absolute_url()
+        assert told(stranger) == told(office) == []
+        inquiry = inquiries.answer_inquiry(inquiry, text="課税年度の分です。", token=token(), actor=clerk)
+        assert (inquiry.state, inquiry.waits_for) == ("answered", "")
+        assert told(office)[0][0].startswith("照会に回答がありました")
+        assert [(entry.kind, entry.text) for entry in inquiry.entries.all()] == [
+            ("question", "口座の有無は、どの範囲ですか。"),
+            ("answer", "課税年度の分です。"),
+        ]
+        assert Proposal.objects.filter(pk=file.pk).values().get() == before
 
-def test_who_wrote_stands_as_it_read_then_and_in_the_trail(file, office):
-    inquiry = ask(file, office)
-    entry = InquiryEntry.objects.get(inquiry=inquiry)
-    assert entry.writer.endswith(office.name)
-    assert (inquiry.history.get().action, inquiry.history.get().actor_name) == ("ask_inquiry", office.name)
+    def test_who_wrote_stands_as_it_read_then_and_in_the_trail(self, file, office):
+        inquiry = ask(file, office)
+        entry = InquiryEntry.objects.get(inquiry=inquiry)
+        assert entry.writer.endswith(office.name)
+        assert (inquiry.history.get().action, inquiry.history.get().actor_name) == ("ask_inquiry", office.name)
 
+    def test_the_asker_asks_again_and_ends_it_and_then_a_new_question_is_needed(self, file, office):
+        clerk = person(Role.CLERK, file.department)
+        inquiry = inquiries.answer_inquiry(ask(file, office), text="はい", token=token(), actor=clerk)
+        inquiry = inquiries.ask_again(inquiry, text="何年分ですか。", token=token(), actor=person(Role.OFFICE))
+        assert inquiry.waits_for == "department"
+        for step in (
+            lambda: inquiries.close_inquiry(inquiry, actor=clerk),
+            lambda: inquiries.ask_again(inquiry, text="なぜ", token=token(), actor=clerk),
+        ):
+            assert outcome(step) is NotTheAsker
+        assert inquiries.close_inquiry(inquiry, actor=person(Role.OFFICE)).state == "closed"
+        assert (
+            outcome(lambda: inquiries.answer_inquiry(inquiry, text="遅れて", token=token(), actor=clerk))
+            is NotPermitted
+        )
+        assert outcome(lambda: inquiries.ask_again(inquiry, text="また", token=token(), actor=office)) is InquiryClosed
 
-def test_the_asker_asks_again_and_ends_it_and_then_a_new_question_is_needed(file, office):
-    clerk = person(Role.CLERK, file.department)
-    inquiry = inquiries.answer_inquiry(ask(file, office), text="はい", token=token(), actor=clerk)
-    inquiry = inquiries.ask_again(inquiry, text="何年分ですか。", token=token(), actor=person(Role.OFFICE))
-    assert inquiry.waits_for == "department"
-    for step in (
-        lambda: inquiries.close_inquiry(inquiry, actor=clerk),
-        lambda: inquiries.ask_again(inquiry, text="なぜ", token=token(), actor=clerk),
+    @pytest.mark.both_engines
+    def test_a_second_click_writes_nothing_more(self, file, office):
+        first, second = token(), token()
+        inquiry = ask(file, office, token=first)
+        assert ask(file, office, token=first) == inquiry
+        clerk = person(Role.CLERK, file.department)
+        for _ in range(2):
+            inquiries.answer_inquiry(inquiry, text="はい", token=second, actor=clerk)
+        assert (Inquiry.objects.count(), InquiryEntry.objects.count()) == (1, 2)
+        assert len(told(office)) == 1
+
+    def test_each_role_asks_exactly_whom_it_may(self, file):
+        provider = Participant(Party.PROVIDER, provider_of(file))
+        asked_by = {
+            "担当": {OFFICE, provider, IT}, "課長": {OFFICE, provider, IT},
+            "情報公開課": {DEPARTMENT, provider, IT}, "情報政策課": {DEPARTMENT, OFFICE, provider},
+        }  # fmt: skip
+        for who, actor in everybody(file.department).items():
+            for asked in (DEPARTMENT, OFFICE, IT, provider):
+                call = outcome(lambda actor=actor, asked=asked: ask(file, actor, asked))
+                expected = None if asked in asked_by.get(who, ()) else NotAParty if who in asked_by else NotPermitted
+                assert call is expected, (who, asked.party)
+        own = person(Role.CLERK, provider.provider)
+        assert outcome(lambda: ask(file, own, DEPARTMENT)) is None
+        assert outcome(lambda: ask(file, own, provider)) is NotAParty
+
+    def test_each_role_sees_and_answers_exactly_what_concerns_it(self, file, office):
+        provider = Participant(Party.PROVIDER, provider_of(file))
+        threads = {party: ask(file, office, party) for party in (DEPARTMENT, provider, IT)}
+        to_office = ask(file, person(Role.CLERK, file.department), OFFICE)
+        everything = {*threads.values(), to_office}
+        sees = {
+            "担当": everything, "課長": everything, "情報公開課": everything, "監査": everything,
+            "情報政策課": {threads[IT]}, "提供課": everything,
+        }  # fmt: skip
+        answers = {
+            "担当": {threads[DEPARTMENT]}, "課長": {threads[DEPARTMENT]}, "情報公開課": {to_office},
+            "情報政策課": {threads[IT]}, "提供課": {threads[provider]},
+        }  # fmt: skip
+        people = everybody(file.department)
+        people["提供課"] = person(Role.HEAD, provider.provider)
+        for who, actor in people.items():
+            seen = rules.permitted(Inquiry.objects.all(), actor, "view_inquiry")
+            assert set(seen) == sees.get(who, set()), who
+            assert set(rules.permitted(Inquiry.objects.all(), actor, "answer_inquiry")) == answers.get(who, set()), who
+
+    def test_of_a_file_that_came_back_the_providing_department_and_it_see_nothing_until_it_is_sent_again(
+        self, file, office
     ):
-        assert outcome(step) is NotTheAsker
-    assert inquiries.close_inquiry(inquiry, actor=person(Role.OFFICE)).state == "closed"
-    assert outcome(lambda: inquiries.answer_inquiry(inquiry, text="遅れて", token=token(), actor=clerk)) is NotPermitted
-    assert outcome(lambda: inquiries.ask_again(inquiry, text="また", token=token(), actor=office)) is InquiryClosed
+        asked = [ask(file, office, IT), ask(file, office, Participant(Party.PROVIDER, provider_of(file)))]
+        steps.return_proposal(file, reason=REASON, actor=office)
+        for actor in (person(Role.IT), person(Role.CLERK, provider_of(file))):
+            for action in ("view_inquiry", "answer_inquiry"):
+                assert not rules.permitted(
+                    Inquiry.objects.filter(pk__in=[one.pk for one in asked]), actor, action
+                ).exists()
 
+    def test_a_withdrawn_file_is_not_asked_about_and_waits_for_nobody(self, client, file, office):
+        ask(file, office)
+        clerk = person(Role.CLERK, file.department)
+        steps.withdraw_proposal(file, reason=REASON, actor=clerk)
+        assert outcome(lambda: ask(file, clerk, OFFICE)) is NotPermitted
+        client.force_login(clerk)
+        assert [group.code for group in client.get(reverse("home")).context["groups"]] == []
 
-@pytest.mark.both_engines
-def test_a_second_click_writes_nothing_more(file, office):
-    first, second = token(), token()
-    inquiry = ask(file, office, token=first)
-    assert ask(file, office, token=first) == inquiry
-    clerk = person(Role.CLERK, file.department)
-    for _ in range(2):
-        inquiries.answer_inquiry(inquiry, text="はい", token=second, actor=clerk)
-    assert (Inquiry.objects.count(), InquiryEntry.objects.count()) == (1, 2)
-    assert len(told(office)) == 1
+    def test_a_question_speaks_of_what_is_in_its_own_file(self, file, office):
+        other = the_record(submitted(LINKAGE))
+        assert outcome(lambda: ask(file, office, record=other)) is NotOfThisFile
+        assert not Inquiry.objects.exists()
 
+    def test_a_question_makes_a_page_of_a_step_stale_and_keeps_nothing_back(self, file, office):
+        version = file_version(file)
+        ask(file, office)
+        assert file_version(file) != version
+        steps.confirm_provision(file.outofpurposeuseversions.get(), actor=person(Role.CLERK, provider_of(file)))
+        assert settling.accept_proposal(file, actor=office).status == Status.ACCEPTED
+        assert inquiries.open_inquiries(file) == 1
 
-def test_each_role_asks_exactly_whom_it_may(file):
-    provider = Participant(Party.PROVIDER, provider_of(file))
-    asked_by = {
-        "担当": {OFFICE, provider, IT}, "課長": {OFFICE, provider, IT},
-        "情報公開課": {DEPARTMENT, provider, IT}, "情報政策課": {DEPARTMENT, OFFICE, provider},
-    }  # fmt: skip
-    for who in PEOPLE:
-        actor = somebody(who, file.department)
-        for asked in (DEPARTMENT, OFFICE, IT, provider):
-            call = outcome(lambda actor=actor, asked=asked: ask(file, actor, asked))
-            expected = None if asked in asked_by.get(who, ()) else NotAParty if who in asked_by else NotPermitted
-            assert call is expected, (who, asked.party)
-    own = person(Role.CLERK, provider.provider)
-    assert outcome(lambda: ask(file, own, DEPARTMENT)) is None
-    assert outcome(lambda: ask(file, own, provider)) is NotAParty
+    def test_what_was_typed_stays_when_the_file_came_back_meanwhile(self, signed_in, file, office):
+        client, address = signed_in(office), reverse("ask_inquiry", args=[file.pk])
+        typed = {"asked": "department", "about": "", "text": "範囲は。", "token": token()}
+        steps.return_proposal(file, reason=REASON, actor=office)
+        answer = client.post(address, typed)
+        assert (answer.status_code, "範囲は。" in answer.text, "「照会」はできません" in answer.text) == (
+            422,
+            True,
+            True,
+        )
+        assert client.get(address).status_code == 403
+        assert signed_in(person(Role.AUDITOR)).post(address, typed).status_code == 403
 
-
-def test_each_role_sees_and_answers_exactly_what_concerns_it(file, office):
-    provider = Participant(Party.PROVIDER, provider_of(file))
-    threads = {party: ask(file, office, party) for party in (DEPARTMENT, provider, IT)}
-    to_office = ask(file, person(Role.CLERK, file.department), OFFICE)
-    everything = {*threads.values(), to_office}
-    sees = {
-        "担当": everything, "課長": everything, "情報公開課": everything, "監査": everything,
-        "情報政策課": {threads[IT]}, "提供課": everything,
-    }  # fmt: skip
-    answers = {
-        "担当": {threads[DEPARTMENT]}, "課長": {threads[DEPARTMENT]}, "情報公開課": {to_office},
-        "情報政策課": {threads[IT]}, "提供課": {threads[provider]},
-    }  # fmt: skip
-    people = {who: somebody(who, file.department) for who in PEOPLE}
-    people["提供課"] = person(Role.HEAD, provider.provider)
-    for who, actor in people.items():
-        seen = rules.permitted(Inquiry.objects.all(), actor, "view_inquiry")
-        assert set(seen) == sees.get(who, set()), who
-        assert set(rules.permitted(Inquiry.objects.all(), actor, "answer_inquiry")) == answers.get(who, set()), who
+    def test_it_finds_what_it_is_asked_on_its_first_page_and_nothing_else_of_the_thread_is_anybodys(
+        self, signed_in, file, office
+    ):
+        inquiry = ask(file, office, IT, text="暗号の方式は足りていますか。")
+        page = signed_in(person(Role.IT)).get(reverse("home"))
+        assert [(group.code, group.total) for group in page.context["groups"]] == [("inquiries", 1)]
+        for role in (Role.SECRETARIAT, Role.ADMIN, Role.CLERK):
+            assert signed_in(person(role)).get(inquiry.get_absolute_url()).status_code in {403, 404}
 
 
 def test_a_draft_is_asked_about_within_its_department_and_the_office_alone():
@@ -157,42 +210,10 @@ def test_a_draft_is_asked_about_within_its_department_and_the_office_alone():
         assert outcome(lambda actor=actor: ask(proposal, actor, DEPARTMENT)) is NotPermitted
 
 
-def test_of_a_file_that_came_back_the_providing_department_and_it_see_nothing_until_it_is_sent_again(file, office):
-    asked = [ask(file, office, IT), ask(file, office, Participant(Party.PROVIDER, provider_of(file)))]
-    steps.return_proposal(file, reason=REASON, actor=office)
-    for actor in (person(Role.IT), person(Role.CLERK, provider_of(file))):
-        for action in ("view_inquiry", "answer_inquiry"):
-            assert not rules.permitted(Inquiry.objects.filter(pk__in=[one.pk for one in asked]), actor, action).exists()
-
-
-@pytest.mark.parametrize("status", states_but("withdrawn"))
-def test_the_department_asks_in_every_state_but_of_a_withdrawn_file(status):
-    proposal = proposal_in(status)
-    assert outcome(lambda: ask(proposal, person(Role.CLERK, proposal.department), OFFICE)) is None
-
-
-def test_a_withdrawn_file_is_not_asked_about_and_waits_for_nobody(client, file, office):
-    ask(file, office)
-    clerk = person(Role.CLERK, file.department)
-    steps.withdraw_proposal(file, reason=REASON, actor=clerk)
-    assert outcome(lambda: ask(file, clerk, OFFICE)) is NotPermitted
-    client.force_login(clerk)
-    assert [group.code for group in client.get(reverse("home")).context["groups"]] == []
-
-
-def test_a_question_speaks_of_what_is_in_its_own_file(file, office):
-    other = the_record(submitted(LINKAGE))
-    assert outcome(lambda: ask(file, office, record=other)) is NotOfThisFile
-    assert not Inquiry.objects.exists()
-
-
-def test_a_question_makes_a_page_of_a_step_stale_and_keeps_nothing_back(file, office):
-    version = file_version(file)
-    ask(file, office)
-    assert file_version(file) != version
-    steps.confirm_provision(file.outofpurposeuseversions.get(), actor=person(Role.CLERK, provider_of(file)))
-    assert settling.accept_proposal(file, actor=office).status == Status.ACCEPTED
-    assert inquiries.open_inquiries(file) == 1
+def test_the_department_asks_in_every_state_but_of_a_withdrawn_file():
+    proposal = draft()
+    clerk = person(Role.CLERK, proposal.department)
+    in_each_state(proposal, lambda file: ask(file, clerk, OFFICE), but=["withdrawn"])
 
 
 @pytest.fixture
@@ -243,23 +264,3 @@ def test_the_pages_lead_from_the_question_to_its_end(signed_in, layouts):
     assert office.post(reverse("close_inquiry", args=[inquiry.pk])).status_code == 303
     inquiry.refresh_from_db()
     assert (inquiry.state, inquiry.entries.count()) == ("closed", 3)
-
-
-def test_what_was_typed_stays_when_the_file_came_back_meanwhile(signed_in, file, office):
-    client, address = signed_in(office), reverse("ask_inquiry", args=[file.pk])
-    typed = {"asked": "department", "about": "", "text": "範囲は。", "token": token()}
-    steps.return_proposal(file, reason=REASON, actor=office)
-    answer = client.post(address, typed)
-    assert (answer.status_code, "範囲は。" in answer.text, "「照会」はできません" in answer.text) == (422, True, True)
-    assert client.get(address).status_code == 403
-    assert signed_in(person(Role.AUDITOR)).post(address, typed).status_code == 403
-
-
-def test_it_finds_what_it_is_asked_on_its_first_page_and_nothing_else_of_the_thread_is_anybodys(
-    signed_in, file, office
-):
-    inquiry = ask(file, office, IT, text="暗号の方式は足りていますか。")
-    page = signed_in(person(Role.IT)).get(reverse("home"))
-    assert [(group.code, group.total) for group in page.context["groups"]] == [("inquiries", 1)]
-    for role in (Role.SECRETARIAT, Role.ADMIN, Role.CLERK):
-        assert signed_in(person(role)).get(inquiry.get_absolute_url()).status_code in {403, 404}

@@ -18,6 +18,7 @@ from records.models import OutsourcingVersion
 from records.services.supervision import add_supervision
 from tests.organization.factories import person
 from tests.records.factories import carry_on, change_of, decided, migrated, the_record, token
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 ALL = OutsourcingVersion.objects.all()
@@ -32,17 +33,39 @@ def visit(record, on, kind="inspection"):
     add_supervision(record, values=values, token=token(), actor=SYSTEM)
 
 
-@pytest.mark.both_engines
-def test_it_is_due_a_year_after_the_start_and_then_after_the_last_visit_whatever_changes():
-    record = the_record(decided(OUTSOURCING))
-    visit(record, date(2024, 1, 10), kind="review")
-    assert (due(date(2023, 3, 31)), due()) == ([], [date(2023, 4, 1)])
-    visit(record, date(2024, 2, 29))
-    assert due() == [date(2025, 2, 28)]
-    assert [len(overdue_inspections(ALL, day)) for day in (date(2025, 2, 28), date(2025, 3, 1))] == [0, 1]
-    carry_on(change_of(record, continues_from="令和4年10月"), "decided")
-    visit(record, date(2025, 6, 10))
-    assert due() == [date(2026, 6, 10)]
+class TestADecidedOutsourcing:
+    _rows, record = shared(lambda: the_record(decided(OUTSOURCING)), scope="class")
+
+    @pytest.mark.both_engines
+    def test_it_is_due_a_year_after_the_start_and_then_after_the_last_visit_whatever_changes(self, record):
+        visit(record, date(2024, 1, 10), kind="review")
+        assert (due(date(2023, 3, 31)), due()) == ([], [date(2023, 4, 1)])
+        visit(record, date(2024, 2, 29))
+        assert due() == [date(2025, 2, 28)]
+        assert [len(overdue_inspections(ALL, day)) for day in (date(2025, 2, 28), date(2025, 3, 1))] == [0, 1]
+        carry_on(change_of(record, continues_from="令和4年10月"), "decided")
+        visit(record, date(2025, 6, 10))
+        assert due() == [date(2026, 6, 10)]
+
+    def test_an_overdue_one_is_shown_to_its_department_and_the_office_in_constant_queries(self, client, record):
+        urls = [reverse(name) for name in ("home", "due_calendar", "inspection_list")]
+
+        def pages():
+            with CaptureQueriesContext(connection) as queries:
+                return [record.subject in client.get(url).text for url in urls], len(queries)
+
+        client.force_login(person(Role.CLERK))
+        assert pages()[0] == [False, False, False]
+        client.force_login(person(Role.CLERK, record.proposal.department))
+        assert pages()[0] == [True, True, True]
+        client.force_login(person(Role.OFFICE))
+        shown = pages()
+        assert shown[0] == [True, True, True]
+        decided(OUTSOURCING)
+        assert pages() == shown
+        for one in ALL.all():
+            visit(one, timezone.localdate())
+        assert pages()[0] == [False, False, True]
 
 
 def test_a_contract_of_one_fiscal_year_is_inspected_while_it_runs():
@@ -60,25 +83,3 @@ def test_a_migrated_record_counts_from_its_imported_visit_else_from_the_move():
     assert due()[0] == date(2025, 9, 2)
     with pytest.raises(ValidationError, match="本日より後"):
         migrated(OUTSOURCING, last_inspected_on=today + timedelta(days=1))
-
-
-def test_an_overdue_one_is_shown_to_its_department_and_the_office_in_constant_queries(client):
-    record = the_record(decided(OUTSOURCING))
-    urls = [reverse(name) for name in ("home", "due_calendar", "inspection_list")]
-
-    def pages():
-        with CaptureQueriesContext(connection) as queries:
-            return [record.subject in client.get(url).text for url in urls], len(queries)
-
-    client.force_login(person(Role.CLERK))
-    assert pages()[0] == [False, False, False]
-    client.force_login(person(Role.CLERK, record.proposal.department))
-    assert pages()[0] == [True, True, True]
-    client.force_login(person(Role.OFFICE))
-    shown = pages()
-    assert shown[0] == [True, True, True]
-    decided(OUTSOURCING)
-    assert pages() == shown
-    for one in ALL.all():
-        visit(one, timezone.localdate())
-    assert pages()[0] == [False, False, True]

@@ -12,6 +12,7 @@ from django.test.utils import CaptureQueriesContext
 from records.models import LinkageVersion
 from records.states import Status
 from tests.records.factories import decided, draft, the_record
+from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 DAY = date(2022, 4, 1)
@@ -26,10 +27,7 @@ CHANGES: list[dict[str, Any]] = [
 ]
 
 
-@pytest.fixture
-def row(layouts) -> LinkageVersion:
-    """In force since a day."""
-    return the_record(decided())
+_rows, row = shared(lambda: the_record(decided()))
 
 
 def django_finds(row) -> set[str]:
@@ -68,7 +66,7 @@ def test_another_row_that_stands_in_the_way_is_found_and_the_row_itself_is_not(r
     assert refused(second) == django_finds(second) != set()
 
 
-def test_a_row_that_keeps_them_asks_once_for_itself_and_once_for_each_rule_about_others(layouts):
+def test_a_row_that_keeps_them_asks_once_for_itself_and_once_for_each_rule_about_others():
     sheet = the_record(draft())
     with CaptureQueriesContext(connection) as asked:
         sheet.validate_constraints()

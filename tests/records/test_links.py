@@ -12,13 +12,14 @@ from registry.models import Activity
 from tests.organization.factories import person
 from tests.records.factories import decided, reported, section
 from tests.registry.factories import registered_activity
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 IN_FORCE, AFTER = date(2022, 3, 31), date(2022, 4, 1)
 
 
-@pytest.fixture
-def businesses() -> tuple[Activity, Activity]:
+def build_businesses() -> tuple[Activity, Activity]:
     """The using and the providing business of a reported use; the first is also linked by computer since 2022-06."""
     schools = section("区立中学校")
     using = registered_activity(number_as_printed="1309-14").activity
@@ -27,6 +28,9 @@ def businesses() -> tuple[Activity, Activity]:
     decided(LINKAGE, activity_number="1309-14")
     reported()
     return using, providing
+
+
+_rows, businesses = shared(build_businesses)
 
 
 def figures(activity: Activity, day: date) -> dict[str, int]:
@@ -54,11 +58,12 @@ def test_the_figure_opens_the_list_with_just_these_and_the_filter_can_be_taken_o
     assert len(client.get(reverse("out_of_purpose_list") + chip["url"]).context["rows"]) == 2
 
 
-@pytest.mark.parametrize("number", ["x", "999999", "-1", "9" * 30])
-def test_a_list_leaves_out_what_is_no_business(number, businesses, client):
+def test_a_list_leaves_out_what_is_no_business(businesses, client):
     client.force_login(person(Role.CLERK))
-    answer = client.get(reverse("linkage_list"), {"activity": number, "as_of": "R4.6.30"})
-    assert len(answer.context["rows"]) == 1
+    for number in ["x", "999999", "-1", "9" * 30]:
+        with rolled_back(number):
+            answer = client.get(reverse("linkage_list"), {"activity": number, "as_of": "R4.6.30"})
+            assert len(answer.context["rows"]) == 1
 
 
 @pytest.mark.parametrize("page", ["linkage_list", "activity_list", "annual_report", "incident_year", "training_list"])

@@ -13,9 +13,10 @@ from file_register.models import PersonalFileVersion
 from history.models import TrackedWrites
 from history.writing import SYSTEM
 from organization import demo
-from organization.models import Department, Role, User
+from organization.models import Department, Role, User, Ward
+from records import surveys
 from records.kinds import KINDS, LINKAGE, OUTSOURCING
-from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal
+from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal, Survey, SurveyRow
 from records.services.remarks import remarks
 from records.services.settling import decide_proposal
 from records.sheets.values import linkage_values, out_of_purpose_values
@@ -66,6 +67,10 @@ def records_of_the_papers():
         "out-of-purpose-school": uses["児童生徒指導上の課題対応に関する業務"],
         "out-of-purpose-maternal-health": uses["母子保健に関する業務"],
     }
+
+
+def test_the_ward_has_its_name_and_no_address_that_the_sources_do_not_give(ward):
+    assert (Ward.objects.get().name, Ward.objects.get().address) == ("練馬区", "")
 
 
 def test_holds_six_records_in_four_files_all_accepted_and_one_decided_sample(ward):
@@ -270,3 +275,32 @@ def test_a_second_loading_is_refused_and_if_empty_does_nothing(ward):
         call_command("load_demo")
     call_command("load_demo", if_empty=True)
     assert {model: model.history.count() for model in before} == before
+
+
+# --- 見本の状況調査: the totals of 令和3年度 are the source's, the split is marked
+
+
+def test_the_totals_of_the_demo_year_are_those_of_the_yearly_report(ward):
+    found = surveys.totals(2021)
+    assert (found.out_of_purpose, found.provision) == (1_710_634, 398_074)
+    assert (found.is_complete, found.is_closed) == (True, True)
+
+
+def test_what_rests_on_consent_stays_unknown_since_no_source_says_whether_the_totals_hold_it(ward):
+    found = surveys.totals(2021)
+    assert (found.out_of_purpose_by_consent, found.provision_by_consent) == (None, None)
+    assert SurveyRow.objects.filter(by_consent=True).exists()
+
+
+def test_the_split_into_rows_says_that_it_is_sample_data(ward):
+    answered = SurveyRow.objects.filter(persons__isnull=False)
+    assert {row.note for row in answered} == {"見本：内訳は資料にない"}
+    assert "見本データ：行ごとの内訳" in Survey.objects.get().source_note
+    made = answered.exclude(activity_name__in=["母子保健に関する業務", "児童生徒指導上の課題対応に関する業務"])
+    assert made.count() == answered.count() - 2
+    assert all(row.activity_name.startswith("見本：") for row in made)
+
+
+def test_a_year_without_a_survey_has_no_totals_rather_than_zeros(ward):
+    found = surveys.totals(2020)
+    assert (found.out_of_purpose, found.provision, found.sheets, found.is_complete) == (None, None, 0, False)

@@ -6,7 +6,6 @@ from django.core.management import CommandError, call_command
 
 from organization import demo
 from organization.models import Department, User, Ward
-from records.demo import load_ward
 from records.models import Proposal
 from records.services.completeness import missing_fields
 from records.states import Status
@@ -24,16 +23,16 @@ def test_a_filled_database_is_refused_and_stays_as_it_is(capsys):
 
 
 def test_if_empty_loads_into_an_empty_database():
-    call_command("load_demo", if_empty=True, papers_only=True)
-    assert (Ward.objects.get().name, Ward.objects.get().address) == ("練馬区", "")
+    call_command("load_demo", ward="shinjuku", if_empty=True, papers_only=True)
+    assert Ward.objects.get().name == "新宿区"
 
 
-def test_a_loading_that_fails_leaves_nothing(monkeypatch):
+def test_a_loading_that_fails_leaves_nothing_and_the_ward_is_nerima_unless_another_is_named(monkeypatch):
     data = demo.read_ward("nerima")
-    data["proposals"][-1]["values"]["continues_from"] = "令和4年2月30日"
-    monkeypatch.setattr("records.demo.read_ward", lambda name: data)
+    data["proposals"][1]["values"]["linked_on"] = "令和4年2月30日"
+    monkeypatch.setattr("records.demo.read_ward", {"nerima": data}.__getitem__)
     with pytest.raises(ValidationError, match="令和4年2月30日という日はありません"):
-        load_ward("nerima")
+        call_command("load_demo", papers_only=True)
     assert not Ward.objects.exists()
     assert not User.objects.exists()
 

@@ -1,14 +1,17 @@
-"""見本の区の資料: the papers of the sources through the services, as rows and as prints."""
+"""見本の区の資料: the papers of the sources through the services, as rows and as prints; where each row is from."""
 
 import pytest
 from django.core.management import call_command
 
 from organization import demo
-from records.models import Attachment, Checklist, Paper, ProtectiveMeasure
+from organization.models import Department
+from records.models import Attachment, Checklist, Criterion, Paper, Partner, Proposal, ProtectiveMeasure
+from registry.models import ActivityVersion
 from tests.printing.papers import fold, text_of
 from tests.records.papers import NERIMA, SHINJUKU
+from tests.records.test_demo_sources import objects_of
 from tests.records.test_source_papers import expected
-from tests.wards import copy_ward
+from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
 WARDS = {"nerima": NERIMA, "shinjuku": SHINJUKU}
@@ -18,9 +21,14 @@ def title_of(item):
     return "\n".join(item["title"])
 
 
-@pytest.mark.parametrize("ward", demo.WARDS)
+@pytest.fixture(scope="module", params=demo.WARDS)
+def ward(request, django_db_setup, django_db_blocker):
+    """The name of each demo ward in turn, while it stands."""
+    with standing_ward(request.param, django_db_blocker):
+        yield request.param
+
+
 def test_every_paper_prints_through_the_command_what_its_source_says(ward, tmp_path):
-    copy_ward(ward)
     papers = list(Paper.objects.order_by("pk"))
     keys = {(item["layout"], title_of(item)): key for key, item in WARDS[ward].items()}
     assert len(papers) == len(keys)
@@ -54,3 +62,31 @@ def the_checklists_are_marked_as_samples(tmp_path):
     out = tmp_path / "checklist.pdf"
     call_command("print_sheet", "checklist", str(Checklist.objects.first().pk), out=out)
     assert "見本データ" in fold(text_of(out.read_bytes()))
+
+
+def table_of(item):
+    """Which table an object of the data becomes a row of."""
+    for key, table in {
+        "title": "proposal",
+        "wording": "criterion",
+        "department": "activity",
+        "kind": "department",
+    }.items():
+        if key in item:
+            return table
+    return "partner"
+
+
+def test_the_stored_rows_carry_the_mark_and_the_source(ward):
+    data, items = objects_of(ward)
+    rows = {
+        **{("department", row.name): row for row in Department.objects.all()},
+        **{("activity", row.name): row for row in ActivityVersion.objects.all()},
+        **{("proposal", row.title): row for row in Proposal.objects.all()},
+        **{("partner", row.name): row for row in Partner.objects.all()},
+        **{("criterion", row.wording): row for row in Criterion.objects.all()},
+    }
+    for item in items:
+        note = rows[table_of(item), item.get("title") or item.get("wording") or item["name"]].source_note
+        assert f"出典：{data['sources'][item['source']]}" in note
+        assert (demo.SAMPLE in note) == bool(item["sample"])

@@ -27,8 +27,9 @@ from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of, text_of
 from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, token
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 FIGURE = {**TEXTS, "outline": "つぎの図のとおり。\n［図：システム構成図］\n以上"}
 
 
@@ -111,10 +112,11 @@ def test_what_an_earlier_paper_of_the_file_has_is_named_and_left_out():
     second = paper_draft(proposal, texts=texts)
     fill(first, "情報セキュリティ方針", a_pdf("方針の頁"))
     assert "方針の頁" in text_of(printed(first))
-    words = fold(text_of(printed(second)))
+    content = printed(second)
+    words = fold(text_of(content))
     assert fold("方針の頁") not in words
     assert fold(f"※以下資料は、「{first}」の資料と同一のため省略する。・情報セキュリティ方針・システム構成図") in words
-    assert "同一のため省略" in outline(printed(second))
+    assert "同一のため省略" in outline(content)
 
 
 def test_each_paper_takes_the_records_of_its_kind_and_of_two_papers_those_that_it_names():
@@ -126,8 +128,9 @@ def test_each_paper_takes_the_records_of_its_kind_and_of_two_papers_those_that_i
     assert len(outline(printed(alone))) == 3
     other = paper_draft(proposal, texts={**TEXTS, "outline": "国民健康保険料に関する業務で行う。", "attachments": ""})
     assert outline(printed(alone))[1:] == ["電算結合記録票　軽自動車税に関する業務"]
-    assert outline(printed(other))[1:] == ["電算結合記録票　国民健康保険料に関する業務"]
-    assert labels(printed(other))[-1] == "記録票-1"
+    content = printed(other)
+    assert outline(content)[1:] == ["電算結合記録票　国民健康保険料に関する業務"]
+    assert labels(content)[-1] == "記録票-1"
 
 
 def test_the_page_prints_the_whole_and_asks_the_table(client):
@@ -149,44 +152,49 @@ def test_nothing_to_join_is_a_fault():
     assert join([Part("一", a_pdf("頁"))], title="資料").startswith(b"%PDF-")
 
 
-def test_a_picture_stands_in_the_text_on_screen_in_the_preview_on_paper_and_in_word(client):
-    paper = paper_draft(texts=FIGURE)
-    line = paper.attachments.in_use().get(in_text=True)
-    assert line.attachment.name == "システム構成図"
-    clerk = person(Role.CLERK, paper.proposal.department)
-    client.force_login(clerk)
-    before = client.get(reverse("view_paper", args=[paper.pk])).text
-    assert '<p class="no-figure">［図：システム構成図］</p>' in before
-    fill(paper, "システム構成図", a_picture(), filename="図.png")
-    stored = StoredFile.objects.get()
-    address = reverse("download_file", args=[stored.pk])
-    for name in ("view_paper", "edit_paper"):
-        page = client.get(reverse(name, args=[paper.pk])).text
-        assert f'<img src="{address}" alt="図：システム構成図">' in page
-    typed = {f"text_{key}": text for key, text in FIGURE.items()}
-    sent = client.post(reverse("autosave_paper", args=[paper.pk]), {**typed, "title": "標題", "lock": paper.lock})
-    assert address in sent.text
-    content = client.get(reverse("print_paper", args=[paper.pk])).content
-    with pikepdf.open(BytesIO(content)) as made:
-        images = [image for page in made.pages for image in page.get_images().values()]
-    assert [(int(image.Width), int(image.Height)) for image in images] == [(2000, 667)]
-    assert "［図：" not in text_of(content)
-    document = Document(BytesIO(client.get(reverse("export_paper", args=[paper.pk])).content))
-    (shape,) = document.element.body.iter(
-        "{http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing}inline"
-    )
-    assert shape.docPr.get("descr") == "図：システム構成図"
+class TestAPaperWithAFigure:
+    _rows, paper = shared(lambda: paper_draft(texts=FIGURE), scope="class")
 
+    def test_a_picture_stands_in_the_text_on_screen_in_the_preview_on_paper_and_in_word(self, client, paper):
+        line = paper.attachments.in_use().get(in_text=True)
+        assert line.attachment.name == "システム構成図"
+        clerk = person(Role.CLERK, paper.proposal.department)
+        client.force_login(clerk)
+        before = client.get(reverse("view_paper", args=[paper.pk])).text
+        assert '<p class="no-figure">［図：システム構成図］</p>' in before
+        fill(paper, "システム構成図", a_picture(), filename="図.png")
+        stored = StoredFile.objects.get()
+        address = reverse("download_file", args=[stored.pk])
+        for name in ("view_paper", "edit_paper"):
+            page = client.get(reverse(name, args=[paper.pk])).text
+            assert f'<img src="{address}" alt="図：システム構成図">' in page
+        typed = {f"text_{key}": text for key, text in FIGURE.items()}
+        sent = client.post(reverse("autosave_paper", args=[paper.pk]), {**typed, "title": "標題", "lock": paper.lock})
+        assert address in sent.text
+        content = client.get(reverse("print_paper", args=[paper.pk])).content
+        with pikepdf.open(BytesIO(content)) as made:
+            images = [image for page in made.pages for image in page.get_images().values()]
+        assert [(int(image.Width), int(image.Height)) for image in images] == [(2000, 667)]
+        assert "［図：" not in text_of(content)
+        document = Document(BytesIO(client.get(reverse("export_paper", args=[paper.pk])).content))
+        (shape,) = document.element.body.iter(
+            "{http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing}inline"
+        )
+        assert shape.docPr.get("descr") == "図：システム構成図"
 
-def test_a_photograph_loses_the_place_where_it_was_taken_and_stands_upright():
-    exif = Image.Exif()
-    exif[0x0112] = 6  # turned by a quarter
-    exif[0x010F] = "カメラの製造者".encode()
-    paper = paper_draft(texts=FIGURE)
-    fill(paper, "システム構成図", a_picture("JPEG", (300, 100), exif=exif), filename="図.jpg")
-    (content,) = output.pictures_of(sheets.get(PAPER), paper).values()
-    with Image.open(BytesIO(content)) as picture:
-        assert (picture.size, dict(picture.getexif())) == ((100, 300), {})
+    def test_a_photograph_loses_the_place_where_it_was_taken_and_stands_upright(self, paper):
+        exif = Image.Exif()
+        exif[0x0112] = 6  # turned by a quarter
+        exif[0x010F] = "カメラの製造者".encode()
+        fill(paper, "システム構成図", a_picture("JPEG", (300, 100), exif=exif), filename="図.jpg")
+        (content,) = output.pictures_of(sheets.get(PAPER), paper).values()
+        with Image.open(BytesIO(content)) as picture:
+            assert (picture.size, dict(picture.getexif())) == ((100, 300), {})
+
+    def test_a_figure_taken_out_of_the_text_is_taken_out_of_the_list(self, paper):
+        paper = papers.edit_paper(paper, layout=layout(), entry=PaperEntry(texts=TEXTS), lock=paper.lock, actor=SYSTEM)
+        assert not paper.attachments.in_use().filter(in_text=True).exists()
+        assert PaperAttachment.objects.filter(in_text=True, is_removed=True).count() == 1
 
 
 @pytest.mark.parametrize("address", ["/etc/passwd", "attachment:0000", "https://www.example.com/x.png"])
@@ -196,13 +204,6 @@ def test_a_name_in_the_text_is_no_address(address):
     fragment = sheets.render_fragment(sheet, sheet.values(paper), layout())
     assert "<img" not in fragment
     assert pdf.render_checked([fragment], title="x").refused == []
-
-
-def test_a_figure_taken_out_of_the_text_is_taken_out_of_the_list():
-    paper = paper_draft(texts=FIGURE)
-    paper = papers.edit_paper(paper, layout=layout(), entry=PaperEntry(texts=TEXTS), lock=paper.lock, actor=SYSTEM)
-    assert not paper.attachments.in_use().filter(in_text=True).exists()
-    assert PaperAttachment.objects.filter(in_text=True, is_removed=True).count() == 1
 
 
 NTT = "株式会社NTTデータ"

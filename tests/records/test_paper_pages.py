@@ -17,9 +17,11 @@ from records.services.papers import PaperEntry
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.factories import draft, submitted
-from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
+from tests.records.paper_factories import TEXTS, layout, paper_draft, paper_with_layouts, texts_of
+from tests.wards import shared
+from tests.writes import rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = pytest.mark.django_db
 TYPED = {
     "title": "結合について",
     "choice_items": "0",
@@ -29,9 +31,7 @@ TYPED = {
 STATEMENTS = 10
 
 
-@pytest.fixture
-def paper():
-    return paper_draft()
+_rows, paper = shared(paper_with_layouts)
 
 
 @pytest.fixture
@@ -153,17 +153,15 @@ def test_what_was_typed_is_given_back_when_a_colleague_has_handed_the_file_in(cl
     assert client.get(address("view_paper", paper)).status_code == 200
 
 
-@pytest.mark.parametrize(
-    "name", ["view_paper", "edit_paper", "print_paper", "export_paper", "autosave_paper", "remove_paper"]
-)
-def test_a_paper_of_another_departments_draft_does_not_exist(client, paper, name):
+def test_a_paper_of_another_departments_draft_does_not_exist(client, paper):
     client.force_login(person(Role.CLERK))
-    call = client.post if name in ("autosave_paper", "remove_paper") else client.get
-    assert call(address(name, paper)).status_code == 404
+    for name in ["view_paper", "edit_paper", "print_paper", "export_paper", "autosave_paper", "remove_paper"]:
+        with rolled_back(name):
+            call = client.post if name in ("autosave_paper", "remove_paper") else client.get
+            assert call(address(name, paper)).status_code == 404
 
 
-def test_the_office_reads_a_submitted_paper_and_does_not_write_it(client):
-    paper = paper_draft(draft())
+def test_the_office_reads_a_submitted_paper_and_does_not_write_it(client, paper):
     steps.approve_proposal(
         steps.request_approval(paper.proposal, actor=person(Role.CLERK, paper.proposal.department)),
         actor=person(Role.HEAD, paper.proposal.department),

@@ -14,14 +14,14 @@ from records.states import Status
 from tests.files.conftest import SAMPLES, pdf
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
-from tests.records.paper_factories import paper_draft
+from tests.records.paper_factories import paper_draft, paper_with_layouts
+from tests.wards import shared
+from tests.writes import rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def paper():
-    return paper_draft()
+_rows, paper = shared(paper_with_layouts)
 
 
 @pytest.fixture
@@ -48,23 +48,21 @@ def test_an_attachment_is_written_and_read(client, clerk, paper):
     assert (stale.status_code, "別</textarea>" in stale.text) == (422, True)
 
 
-@pytest.mark.parametrize(
-    ("content", "words"),
-    [
+def test_a_file_that_cannot_be_kept_is_refused_and_the_text_stays(client, clerk, paper):
+    attachment = paper.attachments.in_use().first().attachment
+    for content, words in [
         (SAMPLES[FileType.XLSX], "受け付けられる種類のファイルではありません"),
         (b"", "空"),
         (SAMPLES[FileType.PDF][:200], "壊れている"),
         (pdf(encryption=pikepdf.Encryption(owner="x", user="y")), "パスワード"),
-    ],
-)
-def test_a_file_that_cannot_be_kept_is_refused_and_the_text_stays(client, clerk, paper, content, words):
-    attachment = paper.attachments.in_use().first().attachment
-    sent = {"text": "打った文", "lock": 0, "upload": SimpleUploadedFile("構成図.pdf", content)}
-    answer = client.post(address("edit_attachment", attachment), sent)
-    assert answer.status_code == 422
-    assert words in " ".join(answer.context["form"].errors["upload"])
-    assert "打った文" in answer.text
-    assert not StoredFile.objects.exists()
+    ]:
+        with rolled_back(words):
+            sent = {"text": "打った文", "lock": 0, "upload": SimpleUploadedFile("構成図.pdf", content)}
+            answer = client.post(address("edit_attachment", attachment), sent)
+            assert answer.status_code == 422
+            assert words in " ".join(answer.context["form"].errors["upload"])
+            assert "打った文" in answer.text
+            assert not StoredFile.objects.exists()
 
 
 def test_a_file_is_attached_once_and_read_by_whoever_sees_the_paper(client, clerk, paper):
@@ -90,8 +88,7 @@ def test_a_checklist_is_filled_in_and_printed(client):
     assert "情報保護対策" in client.get(address("view_paper", paper)).text
 
 
-def test_the_history_of_the_file_tells_what_was_attached_and_answered(client):
-    paper = paper_draft()
+def test_the_history_of_the_file_tells_what_was_attached_and_answered(client, paper):
     listed = paper_draft(paper.proposal, code="paper-linkage-sheet", texts={"protection": "別紙チェックリストのとおり"})
     client.force_login(person(Role.CLERK, paper.proposal.department))
     attachment = paper.attachments.in_use().first().attachment

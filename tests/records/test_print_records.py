@@ -10,7 +10,7 @@ from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
 from tests.records.factories import carry_on, decided, draft, submitted, the_record
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
 
 @pytest.fixture

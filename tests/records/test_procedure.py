@@ -3,7 +3,7 @@
 from datetime import date
 
 import pytest
-from django.db import transaction
+from django.db import connection, transaction
 from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule, run_state_machine_as_test
@@ -82,9 +82,16 @@ class Procedure(RuleBasedStateMachine):
     def __init__(self):
         super().__init__()
         self.before = transaction.savepoint()
+        self.has_written = False
+        connection.execute_wrappers.append(self.note_writes)
+
+    def note_writes(self, execute, sql, *rest):
+        self.has_written |= not sql.startswith(("SELECT", "SAVEPOINT", "RELEASE", "ROLLBACK"))
+        return execute(sql, *rest)
 
     def teardown(self):
         """Each example starts from an empty database."""
+        connection.execute_wrappers.remove(self.note_writes)
         transaction.savepoint_rollback(self.before)
 
     @initialize(kinds=st.lists(st.sampled_from(sorted(KINDS)), min_size=1, max_size=2), by_council=st.booleans())
@@ -101,13 +108,13 @@ class Procedure(RuleBasedStateMachine):
         for code in more:
             add_sheet(self.proposal, KINDS[code], **extra(code))
         self.said = {paper_draft(self.proposal).pk: None}
-        department = self.proposal.department
+        department, other = self.proposal.department, section("別の課")
         people = {
             "clerk": person(Role.CLERK, department),
             "head": person(Role.HEAD, department),
             "provider": person(Role.CLERK, self.provider),
-            "office": person(Role.OFFICE),
-            "stranger": person(Role.CLERK),
+            "office": person(Role.OFFICE, other),
+            "stranger": person(Role.CLERK, other),
         }
         self.people = {name: user.pk for name, user in people.items()}
         self.files = [self.proposal.pk]
@@ -221,15 +228,26 @@ class Procedure(RuleBasedStateMachine):
             )
 
     @invariant()
+    def everything_is_in_step(self):
+        """Most tries are refused before they write, and rows that nothing has touched are as they were."""
+        if self.has_written:
+            self.every_state_follows_from_the_last()
+            self.the_sheets_are_where_their_file_is()
+            self.only_what_was_decided_or_accepted_by_report_is_in_force()
+            self.a_record_has_one_undecided_version_and_one_in_force_on_any_day()
+            self.every_row_is_one_that_the_tables_allow_and_says_how_it_was_settled()
+            self.what_a_paper_said_when_it_left_its_department_it_says_until_it_comes_back()
+            self.every_write_is_in_the_trail()
+            self.has_written = False
+
     def every_state_follows_from_the_last(self):
-        for pk, before in getattr(self, "known", {}).items():
+        for pk, before in self.known.items():
             now = Proposal.objects.get(pk=pk).status
             assert now in FOLLOWS[before]
             self.known[pk] = now
 
-    @invariant()
     def the_sheets_are_where_their_file_is(self):
-        for pk in getattr(self, "files", []):
+        for pk in self.files:
             proposal = Proposal.objects.get(pk=pk)
             states = {record.status for record in proposal.records()}
             if proposal.status in WAITING:
@@ -241,16 +259,12 @@ class Procedure(RuleBasedStateMachine):
             else:
                 assert states <= {proposal.status}
 
-    @invariant()
     def only_what_was_decided_or_accepted_by_report_is_in_force(self):
         for kind in KINDS.values():
-            for record in kind.model.objects.filter(valid_from__isnull=False):
-                by_report = record.status in WAITING and record.route == Route.REPORT
-                assert record.status in SETTLED or by_report
-            for record in kind.model.objects.filter(status__in=SETTLED):
-                assert record.valid_from is not None
+            for status, route, valid_from in kind.model.objects.values_list("status", "route", "valid_from"):
+                by_report = status in WAITING and route == Route.REPORT
+                assert by_report or (valid_from is not None) == (status in SETTLED)
 
-    @invariant()
     def a_record_has_one_undecided_version_and_one_in_force_on_any_day(self):
         for kind in KINDS.values():
             for identity in kind.identity_model.objects.all():
@@ -259,9 +273,8 @@ class Procedure(RuleBasedStateMachine):
                 for day in (date(2022, 1, 1), date(2022, 3, 1), date(2022, 7, 1), date(2023, 4, 1)):
                     assert versions.as_of(day).count() <= 1
 
-    @invariant()
     def every_row_is_one_that_the_tables_allow_and_says_how_it_was_settled(self):
-        for pk in getattr(self, "files", []):
+        for pk in self.files:
             proposal = Proposal.objects.get(pk=pk)
             proposal.full_clean()
             for record in proposal.records():
@@ -276,9 +289,8 @@ class Procedure(RuleBasedStateMachine):
                     assert (number != "") == (record.status == Status.REJECTED)
                     assert record.reported_on is None
 
-    @invariant()
     def what_a_paper_said_when_it_left_its_department_it_says_until_it_comes_back(self):
-        for paper in Paper.objects.filter(proposal__in=getattr(self, "files", [])):
+        for paper in Paper.objects.filter(proposal__in=self.files):
             now = (paper.title, paper.is_removed, paper.lock, texts_of(paper))
             before = self.said.get(paper.pk)
             if paper.proposal.status != Status.DRAFT:
@@ -287,9 +299,8 @@ class Procedure(RuleBasedStateMachine):
             else:
                 self.said[paper.pk] = None
 
-    @invariant()
     def every_write_is_in_the_trail(self):
-        for pk in getattr(self, "files", []):
+        for pk in self.files:
             proposal = Proposal.objects.get(pk=pk)
             latest = proposal.history.latest("history_id")
             assert (latest.status, latest.form_date) == (proposal.status, proposal.form_date)

@@ -17,7 +17,7 @@ from tests.records.test_comments import signed_in, typed_of
 from tests.registry.factories import registered_activity
 from web.steps import current
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
 
 def own(role, proposal):

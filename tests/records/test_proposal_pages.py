@@ -15,6 +15,7 @@ from tests.markup import unindented
 from tests.organization.factories import person
 from tests.records.factories import accepted, add_sheet, decided, draft, provider_of, section, submitted
 from tests.registry.factories import registered_activity
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
@@ -44,11 +45,60 @@ def test_the_list_can_be_narrowed_to_a_state(client):
     assert reverse("view_proposal", args=[early.pk]) not in answer.text
 
 
-def test_a_draft_of_another_department_does_not_exist_for_a_clerk(client):
-    proposal = draft()
-    assert page(client, person(Role.CLERK), "view_proposal", proposal.pk).status_code == 404
-    assert page(client, person(Role.CLERK), "edit_proposal", proposal.pk).status_code == 404
-    assert page(client, person(Role.CLERK), "proposal_history", proposal.pk).status_code == 404
+class TestADraft:
+    _rows, proposal = shared(draft, scope="class")
+
+    def test_a_draft_of_another_department_does_not_exist_for_a_clerk(self, client, proposal):
+        assert page(client, person(Role.CLERK), "view_proposal", proposal.pk).status_code == 404
+        assert page(client, person(Role.CLERK), "edit_proposal", proposal.pk).status_code == 404
+        assert page(client, person(Role.CLERK), "proposal_history", proposal.pk).status_code == 404
+
+    def test_the_title_is_changed_and_a_stale_title_is_not_lost(self, client, proposal):
+        clerk = person(Role.CLERK, proposal.department)
+        assert send(client, clerk, "edit_proposal", proposal.pk, title="直した件名", lock=0).status_code == 303
+        answer = send(client, clerk, "edit_proposal", proposal.pk, title="別の件名", lock=0)
+        assert answer.status_code == 422
+        assert "別の件名" in answer.text
+        assert "直した件名" in answer.text
+        assert send(client, clerk, "edit_proposal", proposal.pk, title="別の件名", lock=1).status_code == 303
+
+    def test_the_history_tells_the_sheets_of_one_request_in_one_line_and_those_taken_out(self, client, proposal):
+        second = add_sheet(proposal, LINKAGE, activity_name="軽自動車税に関する業務")
+        third = add_sheet(proposal, LINKAGE, activity_name="やめた業務")
+        clerk = person(Role.CLERK, proposal.department)
+        send(client, clerk, "remove_record", LINKAGE, third.pk)
+        send(client, clerk, "request_approval", proposal.pk, version=file_version(proposal))
+        approval, removal, *_ = page(client, clerk, "proposal_history", proposal.pk).context["entries"]
+        first = proposal.records()[0]
+        assert approval.subject == f"案件、1「{first}」、2「{second}」"
+        assert [(change.label, change.after) for change in approval.changes] == [("状態", "課長承認待ち")]
+        assert (removal.action_label, removal.subject) == ("記録票の削除", "削除した記録票「やめた業務」")
+
+    def test_a_sheet_taken_out_does_not_come_back_when_the_file_is_withdrawn(self, proposal):
+        kept = proposal.records()
+        drafting.remove_record(add_sheet(proposal, LINKAGE), actor=person(Role.CLERK, proposal.department))
+        proposal = steps.withdraw_proposal(proposal, reason="中止", actor=person(Role.CLERK, proposal.department))
+        assert proposal.records() == kept
+
+    def test_a_form_sent_again_after_its_sheet_was_taken_out_says_so_and_can_be_sent_anew(self, client, proposal):
+        clerk = person(Role.CLERK, proposal.department)
+        form = {"kind": LINKAGE.code, "token": uuid.UUID(int=1)}
+        send(client, clerk, "add_record", proposal.pk, **form)
+        drafting.remove_record(proposal.records()[-1], actor=clerk)
+        answer = send(client, clerk, "add_record", proposal.pk, **form)
+        assert answer.status_code == 422
+        assert "削除されています" in answer.text
+        form["token"] = answer.context["form"]["token"].value()
+        assert send(client, clerk, "add_record", proposal.pk, **form).status_code == 303
+        assert len(proposal.records()) == 2
+
+    def test_a_file_of_many_sheets_has_a_line_for_each(self, client, proposal):
+        for _ in range(10):
+            add_sheet(proposal, LINKAGE)
+        answer = page(client, person(Role.CLERK, proposal.department), "view_proposal", proposal.pk)
+        for record in proposal.records():
+            assert reverse("edit_record", args=[LINKAGE, record.pk]) in answer.text
+        assert "記録票、案件内の順序" in answer.text
 
 
 def test_the_providing_department_sees_the_file_from_its_submission_on(client):
@@ -134,58 +184,11 @@ def test_each_chosen_business_gets_a_sheet_in_one_step(client):
     }
 
 
-def test_the_title_is_changed_and_a_stale_title_is_not_lost(client):
-    proposal = draft()
-    clerk = person(Role.CLERK, proposal.department)
-    assert send(client, clerk, "edit_proposal", proposal.pk, title="直した件名", lock=0).status_code == 303
-    answer = send(client, clerk, "edit_proposal", proposal.pk, title="別の件名", lock=0)
-    assert answer.status_code == 422
-    assert "別の件名" in answer.text
-    assert "直した件名" in answer.text
-    assert send(client, clerk, "edit_proposal", proposal.pk, title="別の件名", lock=1).status_code == 303
-
-
 def test_the_history_names_who_did_what_in_japanese(client):
     proposal = submitted()
     text = page(client, person(Role.OFFICE), "proposal_history", proposal.pk).text
     assert "課長承認" in text
     assert "<del>課長承認待ち</del>" in text
-
-
-def test_the_history_tells_the_sheets_of_one_request_in_one_line_and_those_taken_out(client):
-    proposal = draft()
-    second = add_sheet(proposal, LINKAGE, activity_name="軽自動車税に関する業務")
-    third = add_sheet(proposal, LINKAGE, activity_name="やめた業務")
-    clerk = person(Role.CLERK, proposal.department)
-    send(client, clerk, "remove_record", LINKAGE, third.pk)
-    send(client, clerk, "request_approval", proposal.pk, version=file_version(proposal))
-    approval, removal, *_ = page(client, clerk, "proposal_history", proposal.pk).context["entries"]
-    first = proposal.records()[0]
-    assert approval.subject == f"案件、1「{first}」、2「{second}」"
-    assert [(change.label, change.after) for change in approval.changes] == [("状態", "課長承認待ち")]
-    assert (removal.action_label, removal.subject) == ("記録票の削除", "削除した記録票「やめた業務」")
-
-
-def test_a_sheet_taken_out_does_not_come_back_when_the_file_is_withdrawn():
-    proposal = draft()
-    kept = proposal.records()
-    drafting.remove_record(add_sheet(proposal, LINKAGE), actor=person(Role.CLERK, proposal.department))
-    proposal = steps.withdraw_proposal(proposal, reason="中止", actor=person(Role.CLERK, proposal.department))
-    assert proposal.records() == kept
-
-
-def test_a_form_sent_again_after_its_sheet_was_taken_out_says_so_and_can_be_sent_anew(client):
-    proposal = draft()
-    clerk = person(Role.CLERK, proposal.department)
-    form = {"kind": LINKAGE.code, "token": uuid.UUID(int=1)}
-    send(client, clerk, "add_record", proposal.pk, **form)
-    drafting.remove_record(proposal.records()[-1], actor=clerk)
-    answer = send(client, clerk, "add_record", proposal.pk, **form)
-    assert answer.status_code == 422
-    assert "削除されています" in answer.text
-    form["token"] = answer.context["form"]["token"].value()
-    assert send(client, clerk, "add_record", proposal.pk, **form).status_code == 303
-    assert len(proposal.records()) == 2
 
 
 def test_files_and_records_are_found_by_words_within_their_lists(client):
@@ -198,16 +201,6 @@ def test_files_and_records_are_found_by_words_within_their_lists(client):
     assert files.context["list"]["keep"] == [("status", "decided")]
     assert reverse("view_proposal", args=[found.pk]) in files.text
     assert "条件に該当するデータはありません" in page(client, office, "proposal_list", q="どこにもない").text
-
-
-def test_a_file_of_many_sheets_has_a_line_for_each(client):
-    proposal = draft()
-    for _ in range(10):
-        add_sheet(proposal, LINKAGE)
-    answer = page(client, person(Role.CLERK, proposal.department), "view_proposal", proposal.pk)
-    for record in proposal.records():
-        assert reverse("edit_record", args=[LINKAGE, record.pk]) in answer.text
-    assert "記録票、案件内の順序" in answer.text
 
 
 def test_a_file_of_many_sheets_tells_of_each_what_its_card_would(client):

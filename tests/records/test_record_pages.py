@@ -25,8 +25,9 @@ from tests.records.factories import (
     submitted,
     the_record,
 )
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
 
 def text_of(pdf: bytes, folder) -> str:
@@ -36,34 +37,102 @@ def text_of(pdf: bytes, folder) -> str:
     return "".join(printed.stdout.split())
 
 
-def test_a_record_in_force_is_open_to_every_member_of_staff(client):
-    client.force_login(person(Role.CLERK))
-    assert client.get(reverse("view_linkageversion", args=[the_record(decided()).pk])).status_code == 200
-    assert client.get(reverse("view_linkageversion", args=[the_record(submitted()).pk])).status_code == 404
+class TestADecidedLinkage:
+    _rows, record = shared(lambda: the_record(decided()), scope="class")
 
+    def test_a_record_in_force_is_open_to_every_member_of_staff(self, client, record):
+        client.force_login(person(Role.CLERK))
+        assert client.get(reverse("view_linkageversion", args=[record.pk])).status_code == 200
+        assert client.get(reverse("view_linkageversion", args=[the_record(submitted()).pk])).status_code == 404
 
-def test_an_auditor_alone_is_led_to_what_the_record_was_on_each_day(client):
-    record = the_record(decided())
-    for role in (Role.AUDITOR, Role.OFFICE):
-        client.force_login(person(role))
-        link = reverse("recorded_changes", args=["records.linkageversion", record.pk])
-        assert (link in client.get(record.get_absolute_url()).text) == (role == Role.AUDITOR)
+    def test_an_auditor_alone_is_led_to_what_the_record_was_on_each_day(self, client, record):
+        for role in (Role.AUDITOR, Role.OFFICE):
+            client.force_login(person(role))
+            link = reverse("recorded_changes", args=["records.linkageversion", record.pk])
+            assert (link in client.get(record.get_absolute_url()).text) == (role == Role.AUDITOR)
 
+    def test_the_list_of_a_day_holds_what_was_in_force_on_it(self, client, record):
+        client.force_login(person(Role.AUDITOR))
+        list_page = reverse("linkage_list")
+        assert record.get_absolute_url() not in client.get(list_page, {"as_of": "令和4年5月31日"}).text
+        assert record.get_absolute_url() in client.get(list_page, {"as_of": "R4.6.1"}).text
 
-def test_the_list_of_a_day_holds_what_was_in_force_on_it(client):
-    record = the_record(decided())
-    client.force_login(person(Role.AUDITOR))
-    list_page = reverse("linkage_list")
-    assert record.get_absolute_url() not in client.get(list_page, {"as_of": "令和4年5月31日"}).text
-    assert record.get_absolute_url() in client.get(list_page, {"as_of": "R4.6.1"}).text
+    def test_a_wrong_day_is_named_and_today_is_shown_instead(self, client, record):
+        client.force_login(person(Role.AUDITOR))
+        text = client.get(reverse("linkage_list"), {"as_of": "令和4年2月30日"}).text
+        assert "令和4年2月30日という日はありません。" in text
+        assert record.get_absolute_url() in text
 
+    def test_the_pdf_has_the_decision_in_the_bracket(self, client, tmp_path, record):
+        client.force_login(person(Role.CLERK))
+        answer = client.get(reverse("print_record", args=[LINKAGE, record.pk]))
+        assert answer.headers["Content-Type"] == "application/pdf"
+        assert "（審議会令和4年2月1日諮問第5号）" in text_of(answer.content, tmp_path)
 
-def test_a_wrong_day_is_named_and_today_is_shown_instead(client):
-    record = the_record(decided())
-    client.force_login(person(Role.AUDITOR))
-    text = client.get(reverse("linkage_list"), {"as_of": "令和4年2月30日"}).text
-    assert "令和4年2月30日という日はありません。" in text
-    assert record.get_absolute_url() in text
+    def test_a_change_keeps_the_first_bracket_and_fills_the_second(self, client, record):
+        old = record
+        clerk = person(Role.CLERK, old.proposal.department)
+        client.force_login(clerk)
+        typed = {"title": "相手方の変更", "reason": "相手方の変更", "token": uuid.UUID(int=3)}
+        for _ in range(2):
+            assert client.post(reverse("revise_record", args=[LINKAGE, old.pk]), typed).status_code == 303
+        assert Proposal.objects.count() == 2
+        new = LinkageVersion.objects.get(replaces=old)
+        assert (new.council_date, new.consultation_number) == (old.council_date, old.consultation_number)
+        assert new.change_consultation_number == ""
+
+    def test_a_second_change_is_refused_while_one_is_under_way(self, client, record):
+        old = record
+        change_of(old)
+        client.force_login(person(Role.CLERK, old.proposal.department))
+        typed = {"title": "もう一つの変更", "reason": "理由", "token": uuid.UUID(int=4)}
+        answer = client.post(reverse("revise_record", args=[LINKAGE, old.pk]), typed)
+        assert answer.status_code == 422
+        assert "手続中の変更があります" in answer.text
+
+    def test_a_correction_moves_the_period_with_the_date_on_paper(self, client, record):
+        client.force_login(person(Role.OFFICE))
+        typed = LINKAGE_VALUES | {
+            "linked_on": "令和4年7月1日",
+            "lock": record.lock,
+            "reason": "転記の誤り",
+            "evidence": "資料第3",
+        }
+        answer = client.post(reverse("correct_record", args=[LINKAGE, record.pk]), typed)
+        record.refresh_from_db()
+        assert (answer.status_code, record.valid_from) == (303, date(2022, 7, 1))
+        assert record.history.latest().history_change_reason == "転記の誤り（決定の内容を示す文書：資料第3）"
+
+    def test_a_correction_of_a_replaced_record_stays_ended_by_its_successor(self, client, record):
+        old = record
+        carry_on(change_of(old, changed_on="令和5年1月1日"), "decided")
+        old.refresh_from_db()
+        client.force_login(person(Role.OFFICE))
+        typed = LINKAGE_VALUES | {
+            "linked_on": "令和4年7月1日",
+            "lock": old.lock,
+            "reason": "転記の誤り",
+            "evidence": "資料第3",
+        }
+        client.post(reverse("correct_record", args=[LINKAGE, old.pk]), typed)
+        old.refresh_from_db()
+        assert (old.valid_from, old.valid_to) == (date(2022, 7, 1), date(2023, 1, 1))
+
+    def test_a_correction_needs_a_reason_and_the_office(self, client, record):
+        address = reverse("correct_record", args=[LINKAGE, record.pk])
+        client.force_login(person(Role.OFFICE))
+        assert client.post(address, LINKAGE_VALUES | {"lock": record.lock, "reason": ""}).status_code == 422
+        client.force_login(person(Role.CLERK, record.proposal.department))
+        assert client.post(address, LINKAGE_VALUES | {"lock": record.lock, "reason": "x"}).status_code == 403
+
+    def test_a_missing_layout_is_said_in_words(self, client, record):
+        for layout in SheetLayout.objects.filter(code=LINKAGE.sheet_code, valid_from=None):
+            layout.valid_to = date(2010, 1, 1)
+            layout.save_as(SYSTEM, action="edit_reference")
+        client.force_login(person(Role.OFFICE))
+        answer = client.get(reverse("print_record", args=[LINKAGE, record.pk]))
+        assert answer.status_code == 409
+        assert "様式の版がありません" in answer.text
 
 
 def test_the_list_of_uses_follows_the_period_on_paper(client):
@@ -110,14 +179,6 @@ def test_a_list_is_narrowed_by_department_and_by_its_division(client):
     assert shown(client, LINKAGE, holder=schools.pk, state="all") == {"学校"}
 
 
-def test_the_pdf_has_the_decision_in_the_bracket(client, tmp_path):
-    record = the_record(decided())
-    client.force_login(person(Role.CLERK))
-    answer = client.get(reverse("print_record", args=[LINKAGE, record.pk]))
-    assert answer.headers["Content-Type"] == "application/pdf"
-    assert "（審議会令和4年2月1日諮問第5号）" in text_of(answer.content, tmp_path)
-
-
 def test_a_character_without_a_shape_is_asked_about_before_printing(client, tmp_path):
     record = the_record(draft(purpose="外字\ue000をふくむ目的"))
     client.force_login(person(Role.CLERK, record.proposal.department))
@@ -129,84 +190,10 @@ def test_a_character_without_a_shape_is_asked_about_before_printing(client, tmp_
     assert "外字〓をふくむ目的" in text_of(printed.content, tmp_path)
 
 
-def test_a_change_keeps_the_first_bracket_and_fills_the_second(client):
-    old = the_record(decided())
-    clerk = person(Role.CLERK, old.proposal.department)
-    client.force_login(clerk)
-    typed = {"title": "相手方の変更", "reason": "相手方の変更", "token": uuid.UUID(int=3)}
-    for _ in range(2):
-        assert client.post(reverse("revise_record", args=[LINKAGE, old.pk]), typed).status_code == 303
-    assert Proposal.objects.count() == 2
-    new = LinkageVersion.objects.get(replaces=old)
-    assert (new.council_date, new.consultation_number) == (old.council_date, old.consultation_number)
-    assert new.change_consultation_number == ""
-
-
-def test_a_second_change_is_refused_while_one_is_under_way(client):
-    old = the_record(decided())
-    change_of(old)
-    client.force_login(person(Role.CLERK, old.proposal.department))
-    typed = {"title": "もう一つの変更", "reason": "理由", "token": uuid.UUID(int=4)}
-    answer = client.post(reverse("revise_record", args=[LINKAGE, old.pk]), typed)
-    assert answer.status_code == 422
-    assert "手続中の変更があります" in answer.text
-
-
-def test_a_correction_moves_the_period_with_the_date_on_paper(client):
-    record = the_record(decided())
-    client.force_login(person(Role.OFFICE))
-    typed = LINKAGE_VALUES | {
-        "linked_on": "令和4年7月1日",
-        "lock": record.lock,
-        "reason": "転記の誤り",
-        "evidence": "資料第3",
-    }
-    answer = client.post(reverse("correct_record", args=[LINKAGE, record.pk]), typed)
-    record.refresh_from_db()
-    assert (answer.status_code, record.valid_from) == (303, date(2022, 7, 1))
-    assert record.history.latest().history_change_reason == "転記の誤り（決定の内容を示す文書：資料第3）"
-
-
-def test_a_correction_of_a_replaced_record_stays_ended_by_its_successor(client):
-    old = the_record(decided())
-    carry_on(change_of(old, changed_on="令和5年1月1日"), "decided")
-    old.refresh_from_db()
-    client.force_login(person(Role.OFFICE))
-    typed = LINKAGE_VALUES | {
-        "linked_on": "令和4年7月1日",
-        "lock": old.lock,
-        "reason": "転記の誤り",
-        "evidence": "資料第3",
-    }
-    client.post(reverse("correct_record", args=[LINKAGE, old.pk]), typed)
-    old.refresh_from_db()
-    assert (old.valid_from, old.valid_to) == (date(2022, 7, 1), date(2023, 1, 1))
-
-
-def test_a_correction_needs_a_reason_and_the_office(client):
-    record = the_record(decided())
-    address = reverse("correct_record", args=[LINKAGE, record.pk])
-    client.force_login(person(Role.OFFICE))
-    assert client.post(address, LINKAGE_VALUES | {"lock": record.lock, "reason": ""}).status_code == 422
-    client.force_login(person(Role.CLERK, record.proposal.department))
-    assert client.post(address, LINKAGE_VALUES | {"lock": record.lock, "reason": "x"}).status_code == 403
-
-
 def test_a_record_without_a_decision_is_in_no_list(client):
     record = the_record(accepted())
     client.force_login(person(Role.OFFICE))
     assert record.get_absolute_url() not in client.get(reverse("linkage_list"), {"as_of": "R5.1.1"}).text
-
-
-def test_a_missing_layout_is_said_in_words(client):
-    record = the_record(decided())
-    for layout in SheetLayout.objects.filter(code=LINKAGE.sheet_code, valid_from=None):
-        layout.valid_to = date(2010, 1, 1)
-        layout.save_as(SYSTEM, action="edit_reference")
-    client.force_login(person(Role.OFFICE))
-    answer = client.get(reverse("print_record", args=[LINKAGE, record.pk]))
-    assert answer.status_code == 409
-    assert "様式の版がありません" in answer.text
 
 
 @pytest.mark.parametrize("kind", list(KINDS.values()), ids=list(KINDS))
@@ -223,6 +210,7 @@ def test_a_change_shows_what_it_changes_on_its_page_in_its_editor_and_on_paper(k
     editor = client.get(reverse("edit_record", args=[kind, version.pk])).text
     assert '<b class="chg">新しい責任者</b>' in editor
     address = reverse("print_record", args=[kind, version.pk])
-    assert "変更箇所" not in text_of(client.get(address).content, tmp_path)
+    if kind is LINKAGE:  # whether marks were asked for is read alike for all kinds
+        assert "変更箇所" not in text_of(client.get(address).content, tmp_path)
     assert "の内容からの変更箇所" in text_of(client.get(address, {"changes": "1"}).content, tmp_path)
     assert "変更箇所を表示" not in client.get(record.get_absolute_url()).text

@@ -31,12 +31,15 @@ from tests.records.factories import (
     carry_on,
     change_of,
     draft,
+    edited,
     proposal_in,
     reported,
     the_record,
 )
+from tests.wards import shared
+from tests.writes import refused
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 ORDINANCE, ACT = date(2023, 3, 31), date(2023, 4, 1)
 BY_ACT = UNDER_THE_ACT["out-of-purpose"]
 
@@ -69,33 +72,34 @@ def test_inside_the_ward_and_outside_it_the_successor_is_another_paragraph():
     assert successors([Ground.PUBLIC], OUT_OF_PURPOSE.act_grounds)[0].new == ""
 
 
-@pytest.mark.parametrize(("values", "fits"), [({}, True), ({"grounds": ["act_law"], "ground_law": "法"}, False)])
-def test_a_use_of_2021_takes_the_grounds_of_the_ordinance_alone(values, fits):
-    found = [words for words in contradictions(the_record(draft(OUT_OF_PURPOSE, **values))) if "根拠" in words]
-    assert (found == []) == fits
+class TestTheBoxesOfAUse:
+    _rows, use = shared(lambda: the_record(draft(OUT_OF_PURPOSE)), scope="class")
+
+    @pytest.mark.parametrize(("values", "fits"), [({}, True), ({"grounds": ["act_law"], "ground_law": "法"}, False)])
+    def test_a_use_of_2021_takes_the_grounds_of_the_ordinance_alone(self, values, fits, use):
+        found = [words for words in contradictions(edited(use, **values)) if "根拠" in words]
+        assert (found == []) == fits
+
+    @pytest.mark.parametrize(("values", "fits"), [({}, True), ({"grounds": ["consent"]}, False)])
+    def test_a_use_of_2023_takes_those_of_the_act_alone(self, values, fits, use):
+        found = [words for words in contradictions(edited(use, **BY_ACT | values)) if "根拠" in words]
+        assert (found == []) == fits
+
+    def test_a_sheet_of_the_act_prints_its_boxes_and_one_of_the_ordinance_does_not(self, use):
+        old = use
+        new = edited(old, **BY_ACT)
+        assert "法第69条第1項" in sheet_fragment(new)
+        assert "審議会事前一括承認基準" not in sheet_fragment(new)
+        assert "法第69条" not in sheet_fragment(old)
+        assert "審議会事前一括承認基準" in sheet_fragment(old)
+
+    def test_what_is_ticked_of_the_other_regime_stays_on_the_paper(self, use):
+        carried = edited(use, **BY_ACT | {"grounds": ["consent"]})
+        boxes = sheet_fragment(carried).split("目的外利用の形態")[0]
+        assert boxes.count("本人の同意") == 2  # that of the Act, and behind it the one that is ticked
 
 
-@pytest.mark.parametrize(("values", "fits"), [({}, True), ({"grounds": ["consent"]}, False)])
-def test_a_use_of_2023_takes_those_of_the_act_alone(values, fits):
-    found = [words for words in contradictions(the_record(draft(OUT_OF_PURPOSE, **BY_ACT | values))) if "根拠" in words]
-    assert (found == []) == fits
-
-
-def test_a_sheet_of_the_act_prints_its_boxes_and_one_of_the_ordinance_does_not(layouts):
-    new, old = (the_record(draft(OUT_OF_PURPOSE, **values)) for values in (BY_ACT, {}))
-    assert "法第69条第1項" in sheet_fragment(new)
-    assert "審議会事前一括承認基準" not in sheet_fragment(new)
-    assert "法第69条" not in sheet_fragment(old)
-    assert "審議会事前一括承認基準" in sheet_fragment(old)
-
-
-def test_what_is_ticked_of_the_other_regime_stays_on_the_paper(layouts):
-    carried = the_record(draft(OUT_OF_PURPOSE, **BY_ACT | {"grounds": ["consent"]}))
-    boxes = sheet_fragment(carried).split("目的外利用の形態")[0]
-    assert boxes.count("本人の同意") == 2  # that of the Act, and behind it the one that is ticked
-
-
-def test_an_old_use_carried_over_keeps_its_boxes_and_is_offered_their_successors(client, layouts):
+def test_an_old_use_carried_over_keeps_its_boxes_and_is_offered_their_successors(client):
     old = the_record(reported(grounds=["consent"], criterion_type=None, criterion_article=None, applied_on=""))
     change = the_record(change_of(old, period_from="令和6年4月1日", period_to="令和7年3月31日"))
     assert change.grounds == ["consent"]
@@ -127,24 +131,22 @@ ROUTES = [
 
 @pytest.mark.usefixtures("internal_meeting")
 @pytest.mark.parametrize(("kind", "values", "day", "routes"), ROUTES)
-def test_the_rules_offer_routes_with_reasons_the_suggested_one_first(kind, values, day, routes):
-    record = the_record(draft(kind, **values))
+def test_the_rules_offer_routes_with_reasons_the_suggested_one_first_and_the_office_takes_any_of_them_and_no_other(
+    kind, values, day, routes
+):
+    proposal = draft(kind, **values)
+    record = the_record(proposal)
     offered = offered_routes(record, day)
     assert list(offered) == routes
     assert all(offered.values())
     assert suggested_route(record, day) == routes[0]
-
-
-@pytest.mark.usefixtures("internal_meeting")
-@pytest.mark.parametrize(("kind", "values", "day", "routes"), ROUTES)
-def test_the_office_takes_any_of_them_and_no_other(kind, values, day, routes, nothing_is_written):
-    proposal = approve_proposal(awaiting_head(kind, **values), actor=SYSTEM, on=day)
+    proposal = approve_proposal(request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=day)
     for use in proposal.outofpurposeuseversions.all():
         confirm_provision(use, actor=SYSTEM)
     for route in set(Route) - set(routes):
-        with nothing_is_written(RouteDoesNotFit):
-            accept_proposal(proposal, actor=SYSTEM, routes={the_record(proposal): route})
-    accept_proposal(proposal, actor=SYSTEM, routes={the_record(proposal): routes[-1]})
+        with refused(RouteDoesNotFit):
+            accept_proposal(proposal, actor=SYSTEM, routes={record: route})
+    accept_proposal(proposal, actor=SYSTEM, routes={record: routes[-1]})
     assert the_record(proposal).route == routes[-1]
 
 
@@ -185,7 +187,7 @@ def test_in_a_mixed_file_the_notified_sheet_is_done_and_the_other_waits():
 
 
 @pytest.mark.usefixtures("internal_meeting")
-def test_the_page_of_acceptance_offers_the_routes_with_their_reasons(client, layouts):
+def test_the_page_of_acceptance_offers_the_routes_with_their_reasons(client):
     proposal = approve_proposal(awaiting_head(LINKAGE), actor=SYSTEM, on=date(2023, 4, 3))
     record = the_record(proposal)
     client.force_login(person(Role.OFFICE))

@@ -11,6 +11,8 @@ from records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import somebody
 from tests.records.factories import add_sheet, carry_on, draft
+from tests.wards import shared
+from tests.writes import trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -19,9 +21,11 @@ def call(proposal, actor):
     return remove_record(proposal.records()[0], actor=actor)
 
 
+_rows, proposal = shared(draft)
+
+
 @pytest.mark.parametrize("who", ["担当", "課長"])
-def test_leaves_the_file_without_being_deleted(who):
-    proposal = draft()
+def test_leaves_the_file_without_being_deleted(who, proposal):
     kept = add_sheet(proposal, LINKAGE)
     removed = call(proposal, somebody(who, proposal.department))
     assert proposal.records() == [kept]
@@ -31,8 +35,7 @@ def test_leaves_the_file_without_being_deleted(who):
     assert (removed.status, removed.valid_from) == ("withdrawn", None)
 
 
-def test_a_department_named_on_a_removed_sheet_never_sees_it_nor_the_file():
-    proposal = draft()
+def test_a_department_named_on_a_removed_sheet_never_sees_it_nor_the_file(proposal):
     use = add_sheet(proposal, OUT_OF_PURPOSE)
     clerk = person(Role.CLERK, proposal.department)
     named = person(Role.CLERK, use.providing_department)
@@ -43,8 +46,7 @@ def test_a_department_named_on_a_removed_sheet_never_sees_it_nor_the_file():
     assert not rules.permitted(Proposal.objects.all(), named, "view_proposal").exists()
 
 
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
-    proposal = draft()
+def test_changes_nothing_when_the_history_cannot_be_written(proposal):
     actor = person(Role.CLERK, proposal.department)
-    with history_breaks():
+    with trail_breaks():
         call(proposal, actor)

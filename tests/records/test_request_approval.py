@@ -8,7 +8,9 @@ from records.services.drafting import remove_record
 from records.services.errors import NothingToSubmit, RecordIncomplete
 from records.services.steps import request_approval
 from tests.organization.factories import person
-from tests.records.factories import draft, the_record
+from tests.records.factories import draft, edited, the_record
+from tests.wards import shared
+from tests.writes import refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -17,8 +19,11 @@ def call(proposal, actor):
     return request_approval(proposal, actor=actor)
 
 
-def test_waits_for_the_head_with_every_sheet_of_the_file():
-    proposal = draft()
+_rows, drafts = shared(lambda: {kind.code: the_record(draft(kind)) for kind in (LINKAGE, OUT_OF_PURPOSE)})
+
+
+def test_waits_for_the_head_with_every_sheet_of_the_file(drafts):
+    proposal = drafts[LINKAGE.code].proposal
     proposal = call(proposal, person(Role.CLERK, proposal.department))
     assert (proposal.status, the_record(proposal).status) == ("awaiting_head", "awaiting_head")
     assert proposal.form_date is None
@@ -36,24 +41,24 @@ def test_waits_for_the_head_with_every_sheet_of_the_file():
         (OUT_OF_PURPOSE, {"grounds": ["law"]}, "根拠法令等"),
     ],
 )
-def test_names_what_is_not_filled_in(kind, emptied, label, nothing_is_written):
-    proposal = draft(kind, **emptied)
+def test_names_what_is_not_filled_in(kind, emptied, label, drafts):
+    proposal = edited(drafts[kind.code], **emptied).proposal
     clerk = person(Role.CLERK, proposal.department)
-    with nothing_is_written(RecordIncomplete) as refusal:
+    with refused(RecordIncomplete) as refusal:
         call(proposal, clerk)
     assert f"「{label}」" in str(refusal.value)
 
 
-def test_a_file_whose_only_sheet_was_taken_out_cannot_go(nothing_is_written):
-    proposal = draft()
+def test_a_file_whose_only_sheet_was_taken_out_cannot_go(drafts):
+    proposal = drafts[LINKAGE.code].proposal
     clerk = person(Role.CLERK, proposal.department)
     remove_record(the_record(proposal), actor=clerk)
-    with nothing_is_written(NothingToSubmit):
+    with refused(NothingToSubmit):
         call(proposal, clerk)
 
 
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
-    proposal = draft()
+def test_changes_nothing_when_the_history_cannot_be_written(drafts):
+    proposal = drafts[LINKAGE.code].proposal
     actor = person(Role.CLERK, proposal.department)
-    with history_breaks(after=2):
+    with trail_breaks(after=2):
         call(proposal, actor)

@@ -20,21 +20,25 @@ from search.models import SearchDocument
 from tests.ending import written_documents
 from tests.file_register.factories import registered_file
 from tests.organization.factories import DepartmentFactory, UserFactory, person
-from tests.records.cast import NOBODY, OTHERS, OWN, REASON, somebody
+from tests.records.cast import OWN, REASON, everybody
 from tests.records.factories import (
     FOR_COUNCIL,
+    SUBMITTED_ON,
     carry_on,
     change_of,
     decided,
     draft,
     proposal_in,
+    section,
     submitted,
     the_record,
 )
 from tests.records.paper_factories import TEXTS, layout, paper_draft
 from tests.registry.factories import registered_activity
+from tests.wards import shared
+from tests.writes import rolled_back
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 SECRET = "秘密語句"
 ALL = list(KINDS.values())
 SEE = {
@@ -71,14 +75,24 @@ def test_a_record_in_force_is_found_by_its_number_its_other_side_and_its_words(k
         assert found(text) == [(kind.code, key)], text
 
 
-def test_a_record_is_found_by_its_council_as_its_page_prints_it():
-    record = in_force(LINKAGE)
-    change = the_record(carry_on(change_of(record, changed_on="令和5年4月1日"), "decided"))
-    page = "".join(text for _, text in facts(change))
-    printed = re.findall("審議会　(.+?)　(諮問第.+?号)", page)
-    assert len(printed) == 2
-    for day, number in printed:
-        assert found(f"{day} {number}") == [("linkage", record.linkage_id)]
+class TestALinkageInForce:
+    _rows, record = shared(lambda: in_force(LINKAGE), scope="class")
+
+    def test_a_record_is_found_by_its_council_as_its_page_prints_it(self, record):
+        change = the_record(carry_on(change_of(record, changed_on="令和5年4月1日"), "decided"))
+        page = "".join(text for _, text in facts(change))
+        printed = re.findall("審議会　(.+?)　(諮問第.+?号)", page)
+        assert len(printed) == 2
+        for day, number in printed:
+            assert found(f"{day} {number}") == [("linkage", record.linkage_id)]
+
+    def test_what_is_decided_all_staff_find_and_a_change_under_way_only_its_own(self, record):
+        change = change_of(record, changed_on="令和5年4月1日", purpose=SECRET)
+        stranger, clerk = person(Role.CLERK), person(Role.CLERK, record.proposal.department)
+        assert found("預金調査", stranger) == [("linkage", record.linkage_id)]
+        assert found(SECRET, stranger) == []
+        assert found(SECRET, clerk) == [("linkage", the_record(change).pk)]
+        assert found("預金調査", UserFactory()) == []
 
 
 def test_rows_are_words_too():
@@ -103,33 +117,30 @@ def test_an_old_version_is_found_and_what_holds_is_shown(client):
     assert (result.passages[0].is_former, result.kind) == (True, "電算結合")
 
 
-@pytest.mark.parametrize("kind", ALL, ids=lambda kind: kind.code)
-@pytest.mark.parametrize("status", ["draft", "awaiting_head", "submitted"])
-def test_what_is_under_way_is_found_by_those_who_see_the_file(kind, status):
-    proposal = proposal_in(status, kind, purpose=SECRET)
-    record = the_record(proposal)
-    for who in (*OWN, *OTHERS, NOBODY):
-        user = somebody(who, proposal.department)
-        sees = who in SEE[status]
-        assert rules.permitted(Proposal.objects.filter(pk=proposal.pk), user, "view_proposal").exists() == sees, who
-        assert found(SECRET, user) == ([(kind.code, record.pk)] if sees else []), who
-    assert found(SECRET, None) == []
+def test_what_is_under_way_is_found_by_those_who_see_the_file():
+    department = section("収納課")
+    people = everybody(department)
+
+    def check(kind, proposal):
+        record = the_record(proposal)
+        for who, user in people.items():
+            sees, file = who in SEE[proposal.status], Proposal.objects.filter(pk=proposal.pk)
+            assert rules.permitted(file, user, "view_proposal").exists() == sees, (proposal.status, who)
+            assert found(SECRET, user) == ([(kind.code, record.pk)] if sees else []), (proposal.status, who)
+        assert found(SECRET, None) == []
+
+    for kind in ALL:
+        with rolled_back(kind.code):
+            proposal = draft(kind, department=department, purpose=SECRET)
+            check(kind, proposal)
+            check(kind, steps.request_approval(proposal, actor=SYSTEM))
+            check(kind, steps.approve_proposal(proposal, actor=SYSTEM, on=SUBMITTED_ON))
 
 
 def test_the_providing_department_finds_it_from_the_submission_on():
     early, late = (proposal_in(status, OUT_OF_PURPOSE, purpose=SECRET) for status in ("draft", "submitted"))
     providers = [person(Role.CLERK, the_record(one).providing_department) for one in (early, late)]
     assert [len(found(SECRET, user)) for user in providers] == [0, 1]
-
-
-def test_what_is_decided_all_staff_find_and_a_change_under_way_only_its_own():
-    record = in_force(LINKAGE)
-    change = change_of(record, changed_on="令和5年4月1日", purpose=SECRET)
-    stranger, clerk = person(Role.CLERK), person(Role.CLERK, record.proposal.department)
-    assert found("預金調査", stranger) == [("linkage", record.linkage_id)]
-    assert found(SECRET, stranger) == []
-    assert found(SECRET, clerk) == [("linkage", the_record(change).pk)]
-    assert found("預金調査", UserFactory()) == []
 
 
 def test_a_sheet_taken_out_or_withdrawn_is_no_longer_found_and_its_file_is():
@@ -161,7 +172,6 @@ def test_renaming_a_department_is_followed():
     assert found("改名後の課", kinds=["proposal"]) == [("proposal", record.proposal_id)]
 
 
-@pytest.mark.usefixtures("layouts")
 def test_a_file_is_found_by_its_title_its_department_and_the_words_of_its_papers():
     paper = paper_draft(texts={**TEXTS, "outline": f"{SECRET}を送る。"})
     proposal = paper.proposal
@@ -176,13 +186,13 @@ def test_a_file_is_found_by_its_title_its_department_and_the_words_of_its_papers
     assert found("別の文", kinds=["proposal"]) == []
 
 
-def test_the_first_words_of_a_paper_are_found_before_anybody_saves_it(layouts):
+def test_the_first_words_of_a_paper_are_found_before_anybody_saves_it():
     proposal = draft()
     papers.create_paper(proposal, layout=layout(), token=proposal.token, actor=SYSTEM)
     assert found("電算結合記録票（案）", kinds=["proposal"]) == [("proposal", proposal.pk)]
 
 
-def test_one_page_shows_hits_of_all_kinds_within_eight_statements(client, layouts):
+def test_one_page_shows_hits_of_all_kinds_within_eight_statements(client):
     department = DepartmentFactory(name="収納課")
     registered_activity(department, name="税の共通語")
     registered_file(department, name="税の共通語ファイル")
@@ -206,7 +216,7 @@ def test_one_page_shows_hits_of_all_kinds_within_eight_statements(client, layout
 
 
 @pytest.mark.both_engines
-def test_rebuilding_writes_the_same(layouts):
+def test_rebuilding_writes_the_same():
     for kind in ALL:
         in_force(kind)
         draft(kind)

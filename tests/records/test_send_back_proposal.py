@@ -8,6 +8,7 @@ from records.services.steps import send_back_proposal
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import awaiting_head, the_record
+from tests.writes import refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -24,15 +25,15 @@ def test_makes_it_a_draft_again_and_keeps_the_reason():
     assert proposal.history.latest().history_change_reason == REASON
 
 
-def test_needs_a_reason(nothing_is_written):
+def test_needs_a_reason():
     proposal = awaiting_head()
     head = person(Role.HEAD, proposal.department)
-    with nothing_is_written(ReasonRequired):
+    with refused(ReasonRequired):
         call(proposal, head, reason=" ")
 
 
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
+def test_changes_nothing_when_the_history_cannot_be_written():
     proposal = awaiting_head()
     actor = person(Role.HEAD, proposal.department)
-    with history_breaks(after=2):
+    with trail_breaks(after=2):
         call(proposal, actor)

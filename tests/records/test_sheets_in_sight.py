@@ -6,6 +6,7 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from records.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.services import steps
 from records.states import Status
 from tests.organization.factories import person
 from tests.records import factories as files
@@ -14,22 +15,23 @@ from tests.seeds import seed_layouts
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.parametrize(
-    ("role", "status", "answer"),
-    [
-        (Role.IT, Status.SUBMITTED, 200),
-        (Role.SECRETARIAT, Status.ACCEPTED, 200),
-        (Role.IT, Status.DRAFT, 404),
-        (Role.IT, Status.AWAITING_HEAD, 404),
-        (Role.SECRETARIAT, Status.SUBMITTED, 404),
-    ],
-)
-def test_a_sheet_is_seen_as_its_file_is(client, role, status, answer):
+def test_a_sheet_is_seen_as_its_file_is(client):
     seed_layouts(SYSTEM)
-    proposal = files.proposal_in(status)
-    client.force_login(person(role))
-    for url in (reverse("view_proposal", args=[proposal.pk]), files.the_record(proposal).get_absolute_url()):
-        assert client.get(url).status_code == answer
+    people = {role: person(role) for role in (Role.IT, Role.SECRETARIAT)}
+    proposal = files.draft()
+    urls = [reverse("view_proposal", args=[proposal.pk]), files.the_record(proposal).get_absolute_url()]
+
+    def answers(role):
+        client.force_login(people[role])
+        return {client.get(url).status_code for url in urls}
+
+    assert answers(Role.IT) == {404}
+    steps.request_approval(proposal, actor=SYSTEM)
+    assert answers(Role.IT) == {404}
+    steps.approve_proposal(proposal, actor=SYSTEM, on=files.SUBMITTED_ON)
+    assert (answers(Role.IT), answers(Role.SECRETARIAT)) == ({200}, {404})
+    files.carry_on(proposal, Status.ACCEPTED)
+    assert answers(Role.SECRETARIAT) == {200}
 
 
 def test_a_sheet_taken_out_of_the_draft_never_left_its_department(client):

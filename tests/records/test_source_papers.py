@@ -1,11 +1,14 @@
-"""The papers of the sources, printed from their texts, say what the wards' papers say; and marks come from the diff."""
+"""The papers of the sources, drawn from their texts: marks come from the diff.
+
+That each prints what the ward's paper says (`expected`) is shown in test_load_demo_papers.py.
+"""
 
 import re
 
 import pytest
 
 from printing import pdf
-from tests.printing.papers import fold, pages_of, source, text_of
+from tests.printing.papers import fold, pages_of, source
 from tests.records.papers import NERIMA, PAPERS, SHINJUKU, fragment, values_of
 
 # Where our paper differs on purpose from the sources' text:
@@ -46,12 +49,6 @@ def expected(key):
         assert old in text
         text = text.replace(old, new)
     return text
-
-
-@pytest.mark.parametrize("key", PAPERS)
-def test_prints_the_words_of_the_source_in_their_order(key):
-    printed = text_of(pdf.render([fragment(PAPERS[key])], title=key))
-    assert fold(printed) == expected(key)
 
 
 @pytest.mark.parametrize("key", PAPERS)

@@ -15,19 +15,20 @@ from records.services.locks import file_version
 from records.states import Status
 from tests.organization.factories import person
 from tests.records.factories import (
-    accepted,
-    awaiting_head,
     change_of,
     decided,
     draft,
+    files_in,
     proposal_in,
     provider_of,
     submitted,
     the_record,
     token,
 )
+from tests.wards import shared
+from tests.writes import rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
 
 def take(client, step, pk, **typed):
@@ -47,22 +48,30 @@ def send(client, name, row, typed=None):
     return client.post(reverse(name, args=[row.pk]), typed)
 
 
+DECISION = {"council_date": "R4.2.1", "consultation_number": "5"}
 STEPS = [
-    ("request_approval", draft, Role.CLERK, {}, Status.AWAITING_HEAD),
-    ("approve_proposal", awaiting_head, Role.HEAD, {}, Status.SUBMITTED),
-    ("send_back_proposal", awaiting_head, Role.HEAD, REASON, Status.DRAFT),
-    ("return_proposal", submitted, Role.OFFICE, REASON, Status.DRAFT),
-    ("withdraw_proposal", submitted, Role.CLERK, REASON, Status.WITHDRAWN),
-    ("decide_proposal", accepted, Role.OFFICE, {"council_date": "R4.2.1", "consultation_number": "5"}, Status.DECIDED),
+    ("request_approval", "draft", Role.CLERK, {}, Status.AWAITING_HEAD),
+    ("approve_proposal", "awaiting_head", Role.HEAD, {}, Status.SUBMITTED),
+    ("send_back_proposal", "awaiting_head", Role.HEAD, REASON, Status.DRAFT),
+    ("return_proposal", "submitted", Role.OFFICE, REASON, Status.DRAFT),
+    ("withdraw_proposal", "submitted", Role.CLERK, REASON, Status.WITHDRAWN),
+    ("decide_proposal", "accepted", Role.OFFICE, DECISION, Status.DECIDED),
 ]
 
 
-@pytest.mark.parametrize(("step", "make", "role", "typed", "state"), STEPS)
-def test_the_step_is_taken_and_leads_back_to_the_file(client, step, make, role, typed, state):
-    proposal = make()
+_rows, files = shared(lambda: files_in("draft", "awaiting_head", "submitted", "accepted"))
+
+
+@pytest.mark.parametrize(("step", "before", "role", "typed", "state"), STEPS)
+def test_a_step_shows_the_sheets_that_it_is_about_is_taken_and_leads_back_to_the_file(
+    client, step, before, role, typed, state, files
+):
+    proposal = files[before]
     client.force_login(person(role, proposal.department))
     address = reverse(step, args=[proposal.pk])
-    assert client.get(address).status_code == 200
+    page = client.get(address)
+    assert (page.status_code, page.text.count('class="sheet"')) == (200, 1)
+    assert the_record(proposal).purpose in page.text
     answer = send(client, step, proposal, typed)
     proposal.refresh_from_db()
     assert (answer.status_code, answer.headers["Location"]) == (303, reverse("view_proposal", args=[proposal.pk]))
@@ -70,30 +79,28 @@ def test_the_step_is_taken_and_leads_back_to_the_file(client, step, make, role, 
 
 
 @pytest.mark.parametrize("step", ["send_back_proposal", "return_proposal", "withdraw_proposal"])
-def test_a_reason_of_blanks_is_refused_beside_the_field(client, step):
-    make, role = {name: (make, role) for name, make, role, *_ in STEPS}[step]
-    proposal = make()
+def test_a_reason_of_blanks_is_refused_beside_the_field(client, step, files):
+    before, role = {name: (before, role) for name, before, role, *_ in STEPS}[step]
+    proposal = files[before]
     client.force_login(person(role, proposal.department))
     answer = send(client, step, proposal, {"reason": "　 "})
     assert answer.status_code == 422
     assert "理由を入力してください。" in answer.text
 
 
-@pytest.mark.parametrize(
-    ("typed", "message"),
-    [
+def test_a_decision_needs_a_whole_date_and_a_number(client, files):
+    proposal = files["accepted"]
+    client.force_login(person(Role.OFFICE))
+    for typed, message in [
         ({"council_date": "令和4年2月30日", "consultation_number": "5"}, "令和4年2月30日という日はありません。"),
         ({"council_date": "令和4年2月", "consultation_number": "5"}, "年月日まで入力してください"),
         ({"council_date": "R4.2.1", "consultation_number": ""}, "諮問番号を入力してください。"),
-    ],
-)
-def test_a_decision_needs_a_whole_date_and_a_number(client, typed, message):
-    proposal = accepted()
-    client.force_login(person(Role.OFFICE))
-    answer = send(client, "decide_proposal", proposal, typed)
-    assert answer.status_code == 422
-    assert message in answer.text
-    assert typed["council_date"] in answer.text
+    ]:
+        with rolled_back(typed):
+            answer = send(client, "decide_proposal", proposal, typed)
+            assert answer.status_code == 422
+            assert message in answer.text
+            assert typed["council_date"] in answer.text
 
 
 def test_an_unfinished_sheet_keeps_the_file_in_the_department_and_is_named(client):
@@ -106,16 +113,16 @@ def test_an_unfinished_sheet_keeps_the_file_in_the_department_and_is_named(clien
     assert proposal.status == Status.DRAFT
 
 
-def test_the_reason_of_a_return_is_shown_to_the_clerk(client):
-    proposal = submitted()
+def test_the_reason_of_a_return_is_shown_to_the_clerk(client, files):
+    proposal = files["submitted"]
     client.force_login(person(Role.OFFICE))
     send(client, "return_proposal", proposal, REASON)
     client.force_login(person(Role.CLERK, proposal.department))
     assert REASON["reason"] in client.get(reverse("view_proposal", args=[proposal.pk])).text
 
 
-def test_under_the_act_the_office_chooses_the_route_of_each_sheet(client):
-    proposal = steps.approve_proposal(awaiting_head(), actor=SYSTEM, on=date(2023, 4, 3))
+def test_under_the_act_the_office_chooses_the_route_of_each_sheet(client, files):
+    proposal = steps.approve_proposal(files["awaiting_head"], actor=SYSTEM, on=date(2023, 4, 3))
     record = the_record(proposal)
     client.force_login(person(Role.OFFICE))
     take(client, "accept_proposal", proposal.pk, **{f"route_linkageversion_{record.pk}": "report"})
@@ -123,56 +130,61 @@ def test_under_the_act_the_office_chooses_the_route_of_each_sheet(client):
     assert (record.status, record.route, record.valid_from) == ("accepted", "report", date(2022, 6, 1))
 
 
-@pytest.mark.parametrize(("typed", "kept"), [("26", "26"), ("第２６号", "26"), (" 諮問第5号 ", "5")])
-def test_a_number_is_taken_in_any_spelling_and_kept_as_figures(client, typed, kept):
-    proposal = accepted()
+def test_a_number_is_taken_in_any_spelling_and_kept_as_figures(client, files):
+    proposal = files["accepted"]
     client.force_login(person(Role.OFFICE))
-    take(client, "decide_proposal", proposal.pk, council_date="R4.2.1", consultation_number=typed)
-    assert the_record(proposal).consultation_number == kept
+    for typed, kept in [("26", "26"), ("第２６号", "26"), (" 諮問第5号 ", "5")]:
+        with rolled_back(typed):
+            take(client, "decide_proposal", proposal.pk, council_date="R4.2.1", consultation_number=typed)
+            assert the_record(proposal).consultation_number == kept
 
 
-@pytest.mark.parametrize(
-    ("day", "message"), [("R99.2.1", "本日より後の日"), ("平成12年4月1日", "提出日（令和4年1月24日）より前")]
-)
-def test_a_day_on_which_the_council_cannot_have_met_is_refused(client, day, message):
-    proposal = accepted()
+def test_a_day_on_which_the_council_cannot_have_met_is_refused(client, files):
+    proposal = files["accepted"]
     client.force_login(person(Role.OFFICE))
-    answer = take(client, "decide_proposal", proposal.pk, council_date=day, consultation_number="5")
-    assert answer.status_code == 422
-    assert message in answer.text
-    assert day in answer.text
+    for day, message in [("R99.2.1", "本日より後の日"), ("平成12年4月1日", "提出日（令和4年1月24日）より前")]:
+        with rolled_back(day):
+            answer = take(client, "decide_proposal", proposal.pk, council_date=day, consultation_number="5")
+            assert answer.status_code == 422
+            assert message in answer.text
+            assert day in answer.text
 
 
-def test_what_is_no_number_is_refused(client):
-    proposal = accepted()
+def test_what_is_no_number_is_refused(client, files):
+    proposal = files["accepted"]
     client.force_login(person(Role.OFFICE))
     answer = take(client, "decide_proposal", proposal.pk, council_date="R4.2.1", consultation_number="abc")
     assert answer.status_code == 422
     assert "諮問番号は数字のみ入力してください" in answer.text
 
 
-def test_a_use_waits_for_its_provider_and_says_so(client):
-    proposal = submitted(OUT_OF_PURPOSE)
-    use = the_record(proposal)
-    client.force_login(person(Role.OFFICE))
-    routes = {f"route_outofpurposeuseversion_{use.pk}": "report"}
-    answer = send(client, "accept_proposal", proposal, routes)
-    assert answer.status_code == 422
-    assert "提供する課の確認が済んでいません" in answer.text
-    client.force_login(person(Role.HEAD, provider_of(proposal)))
-    send(client, "confirm_provision", use, {"note": ""})
-    client.force_login(person(Role.OFFICE))
-    assert send(client, "accept_proposal", proposal, routes).status_code == 303
+class TestASubmittedUse:
+    _rows, proposal = shared(lambda: submitted(OUT_OF_PURPOSE), scope="class")
 
+    def test_a_use_waits_for_its_provider_and_says_so(self, client, proposal):
+        use = the_record(proposal)
+        client.force_login(person(Role.OFFICE))
+        routes = {f"route_outofpurposeuseversion_{use.pk}": "report"}
+        answer = send(client, "accept_proposal", proposal, routes)
+        assert answer.status_code == 422
+        assert "提供する課の確認が済んでいません" in answer.text
+        client.force_login(person(Role.HEAD, provider_of(proposal)))
+        send(client, "confirm_provision", use, {"note": ""})
+        client.force_login(person(Role.OFFICE))
+        assert send(client, "accept_proposal", proposal, routes).status_code == 303
 
-def test_an_objection_needs_its_reason_and_reaches_the_office(client):
-    proposal = submitted(OUT_OF_PURPOSE)
-    use = the_record(proposal)
-    client.force_login(person(Role.CLERK, provider_of(proposal)))
-    assert send(client, "object_to_provision", use, {"reason": ""}).status_code == 422
-    send(client, "object_to_provision", use, {"reason": "対象者が広すぎます。"})
-    client.force_login(person(Role.OFFICE))
-    assert "対象者が広すぎます。" in client.get(reverse("view_proposal", args=[proposal.pk])).text
+    def test_an_objection_needs_its_reason_and_reaches_the_office(self, client, proposal):
+        use = the_record(proposal)
+        client.force_login(person(Role.CLERK, provider_of(proposal)))
+        assert send(client, "object_to_provision", use, {"reason": ""}).status_code == 422
+        send(client, "object_to_provision", use, {"reason": "対象者が広すぎます。"})
+        client.force_login(person(Role.OFFICE))
+        assert "対象者が広すぎます。" in client.get(reverse("view_proposal", args=[proposal.pk])).text
+
+    def test_an_answer_of_the_provider_raises_the_version_of_the_file(self, proposal):
+        before = file_version(proposal)
+        steps.confirm_provision(the_record(proposal), actor=person(Role.HEAD, provider_of(proposal)))
+        assert file_version(proposal) != before
 
 
 def test_a_report_leaves_the_line_of_the_council_empty(client):
@@ -184,46 +196,46 @@ def test_a_report_leaves_the_line_of_the_council_empty(client):
     assert (use.council_date.is_blank, use.consultation_number) == (True, "")
 
 
-@pytest.mark.parametrize(("step", "make", "role", "typed", "state"), STEPS)
-def test_the_second_click_is_refused_because_the_state_has_moved(client, step, make, role, typed, state):
-    proposal = make()
+@pytest.mark.parametrize(("step", "before", "role", "typed", "state"), STEPS)
+def test_the_second_click_is_refused_because_the_state_has_moved(client, step, before, role, typed, state, files):
+    proposal = files[before]
     client.force_login(person(role, proposal.department))
     send(client, step, proposal, typed)
-    before = proposal.history.count()
+    lines = proposal.history.count()
     proposal.refresh_from_db()
     for answer in (send(client, step, proposal, typed), client.get(reverse(step, args=[proposal.pk]))):
         assert answer.status_code == 409
         assert f"この案件は、現在「{proposal.shown_state.label}」です。" in answer.text
         assert f'href="{reverse("view_proposal", args=[proposal.pk])}">案件に戻る' in answer.text
     assert typed.get("reason", "") in send(client, step, proposal, typed).text
-    assert proposal.history.count() == before
+    assert proposal.history.count() == lines
 
 
-def test_who_has_no_part_in_a_step_is_refused_for_the_role_whatever_the_state(client):
-    proposal = draft()
+def test_who_has_no_part_in_a_step_is_refused_for_the_role_whatever_the_state(client, files):
+    proposal = files["draft"]
     for role, step in ((Role.CLERK, "accept_proposal"), (Role.OFFICE, "approve_proposal")):
         client.force_login(person(role, proposal.department))
         assert client.get(reverse(step, args=[proposal.pk])).status_code == 403
 
 
-def test_who_does_not_see_a_file_yet_hears_nothing_of_it(client):
-    proposal = draft()
+def test_who_does_not_see_a_file_yet_hears_nothing_of_it(client, files):
+    proposal = files["draft"]
     client.force_login(person(Role.SECRETARIAT))
     answer = client.get(reverse("decide_proposal", args=[proposal.pk]))
     assert (answer.status_code, proposal.title in answer.text) == (404, False)
 
 
-@pytest.mark.parametrize(("step", "make", "role", "typed", "state"), STEPS)
-def test_a_stranger_finds_no_such_file(client, step, make, role, typed, state):
-    proposal = make()
+@pytest.mark.parametrize(("step", "before", "role", "typed", "state"), STEPS)
+def test_a_stranger_finds_no_such_file(client, step, before, role, typed, state, files):
+    proposal = files[before]
     client.force_login(person(Role.CLERK if role == Role.OFFICE else role))
     assert send(client, step, proposal, typed).status_code in {403, 404}
     proposal.refresh_from_db()
-    assert proposal.status == make().status
+    assert proposal.status == before
 
 
-def test_a_head_does_not_approve_what_was_changed_after_the_page_was_opened(client):
-    proposal = awaiting_head()
+def test_a_head_does_not_approve_what_was_changed_after_the_page_was_opened(client, files):
+    proposal = files["awaiting_head"]
     head, clerk = person(Role.HEAD, proposal.department), person(Role.CLERK, proposal.department)
     client.force_login(head)
     seen = {"version": file_version(proposal)}
@@ -242,8 +254,8 @@ def test_a_head_does_not_approve_what_was_changed_after_the_page_was_opened(clie
     assert send(client, "approve_proposal", proposal).status_code == 303
 
 
-def test_every_write_to_a_file_or_its_sheets_raises_its_version():
-    proposal = draft()
+def test_every_write_to_a_file_or_its_sheets_raises_its_version(files):
+    proposal = files["draft"]
     clerk = person(Role.CLERK, proposal.department)
     seen = [file_version(proposal)]
     (added,) = drafting.add_records(proposal, kind=OUT_OF_PURPOSE, activities=[], token=token(), actor=clerk)
@@ -258,24 +270,8 @@ def test_every_write_to_a_file_or_its_sheets_raises_its_version():
     assert len({*seen, file_version(proposal)}) == 6
 
 
-def test_an_answer_of_the_provider_raises_the_version_of_the_file():
-    proposal = submitted(OUT_OF_PURPOSE)
-    before = file_version(proposal)
-    steps.confirm_provision(the_record(proposal), actor=person(Role.HEAD, provider_of(proposal)))
-    assert file_version(proposal) != before
-
-
-@pytest.mark.parametrize(("step", "make", "role"), [(step, make, role) for step, make, role, *_ in STEPS])
-def test_a_step_shows_the_sheets_that_it_is_about(client, step, make, role):
-    proposal = make()
-    client.force_login(person(role, proposal.department))
-    answer = client.get(reverse(step, args=[proposal.pk]))
-    assert answer.text.count('class="sheet"') == 1
-    assert the_record(proposal).purpose in answer.text
-
-
-def test_a_reason_ends_at_two_thousand_characters(client):
-    proposal = submitted()
+def test_a_reason_ends_at_two_thousand_characters(client, files):
+    proposal = files["submitted"]
     client.force_login(person(Role.OFFICE))
     answer = send(client, "return_proposal", proposal, {"reason": "長" * 2_001})
     assert answer.status_code == 422
@@ -301,8 +297,8 @@ def test_what_a_change_changes_is_worded_without_asking_the_database(django_asse
     assert set(found) == {"契約の更新", "委託内容"}
 
 
-def test_a_reviewer_sees_what_was_mended_since_the_own_return_of_a_new_sheet(client):
-    proposal = submitted()
+def test_a_reviewer_sees_what_was_mended_since_the_own_return_of_a_new_sheet(client, files):
+    proposal = files["submitted"]
     head, office = person(Role.HEAD, proposal.department), person(Role.OFFICE)
     steps.return_proposal(proposal, reason="目的を直してください", actor=office)
     _write_and_hand_on(proposal, purpose="はじめに直した目的")
@@ -325,8 +321,8 @@ def _write_and_hand_on(proposal, **values):
     steps.request_approval(proposal, actor=SYSTEM)
 
 
-def test_what_the_checks_found_can_be_the_reason_of_a_return(client):
-    proposal = submitted()
+def test_what_the_checks_found_can_be_the_reason_of_a_return(client, files):
+    proposal = files["submitted"]
     client.force_login(person(Role.OFFICE))
     address = reverse("return_proposal", args=[proposal.pk])
     checks = client.get(address).context["checks"]

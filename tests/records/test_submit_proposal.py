@@ -9,6 +9,7 @@ from records.services.errors import RecordIncomplete, WrittenByAnother
 from records.services.steps import submit_proposal
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, SUBMITTED_ON, section, the_record, token
+from tests.writes import refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -36,36 +37,36 @@ def test_submits_without_a_separate_approval_and_says_so_in_the_trail():
     assert latest.actor_role == "所管課 課長"
 
 
-def test_what_the_clerk_wrote_must_be_approved_not_submitted(nothing_is_written):
+def test_what_the_clerk_wrote_must_be_approved_not_submitted():
     department = section("収納課")
     proposal = written_by(person(Role.CLERK, department), department)
     head = person(Role.HEAD, department)
-    with nothing_is_written(WrittenByAnother):
+    with refused(WrittenByAnother):
         call(proposal, head)
 
 
-def test_what_a_clerk_wrote_into_the_heads_file_needs_an_approval(nothing_is_written):
+def test_what_a_clerk_wrote_into_the_heads_file_needs_an_approval():
     department = section("収納課")
     head = person(Role.HEAD, department)
     proposal = written_by(head, department)
     record = the_record(proposal)
     clerk = person(Role.CLERK, department)
     edit_record(record, values={"purpose": "担当が書いた目的"}, lock=record.lock, actor=clerk)
-    with nothing_is_written(WrittenByAnother):
+    with refused(WrittenByAnother):
         call(proposal, head)
 
 
-def test_names_what_is_not_filled_in(nothing_is_written):
+def test_names_what_is_not_filled_in():
     department = section("収納課")
     head = person(Role.HEAD, department)
     proposal = written_by(head, department, purpose="")
-    with nothing_is_written(RecordIncomplete):
+    with refused(RecordIncomplete):
         call(proposal, head)
 
 
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
+def test_changes_nothing_when_the_history_cannot_be_written():
     department = section("収納課")
     head = person(Role.HEAD, department)
     proposal = written_by(head, department)
-    with history_breaks(after=2):
+    with trail_breaks(after=2):
         call(proposal, head)

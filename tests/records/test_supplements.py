@@ -18,7 +18,7 @@ from tests.records.factories import accepted, carry_on, token
 from tests.records.paper_factories import TEXTS, layout, paper_draft
 from web.sheets import sheet_html
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
 
 def write(paper, actor, **texts):

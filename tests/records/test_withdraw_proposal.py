@@ -24,11 +24,13 @@ from tests.records.factories import (
     add_sheet,
     carry_on,
     draft,
-    proposal_in,
+    files_in,
     provider_of,
     submitted,
     the_record,
 )
+from tests.wards import shared
+from tests.writes import refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
@@ -41,23 +43,43 @@ BEFORE_THE_DECISION = ["draft", "awaiting_head", "submitted", "accepted"]
 FROM_SUBMISSION_ON = ["submitted", "accepted"]
 
 
-@pytest.mark.parametrize(
-    ("who", "status"),
-    [
-        *itertools.product(["担当", "課長"], BEFORE_THE_DECISION),
-        *itertools.product(["情報公開課"], FROM_SUBMISSION_ON),
-    ],
-)
-def test_ends_the_file_and_its_sheets_before_the_decision(status, who):
-    proposal = proposal_in(status)
-    proposal = call(proposal, somebody(who, proposal.department))
-    assert (proposal.status, the_record(proposal).status) == ("withdrawn", "withdrawn")
-    assert proposal.history.latest().history_change_reason == REASON
+class TestBeforeTheDecision:
+    _rows, files = shared(lambda: files_in(*BEFORE_THE_DECISION), scope="class")
+
+    @pytest.mark.parametrize(
+        ("who", "status"),
+        [
+            *itertools.product(["担当", "課長"], BEFORE_THE_DECISION),
+            *itertools.product(["情報公開課"], FROM_SUBMISSION_ON),
+        ],
+    )
+    def test_ends_the_file_and_its_sheets_before_the_decision(self, status, who, files):
+        proposal = files[status]
+        proposal = call(proposal, somebody(who, proposal.department))
+        assert (proposal.status, the_record(proposal).status) == ("withdrawn", "withdrawn")
+        assert proposal.history.latest().history_change_reason == REASON
+
+    @pytest.mark.parametrize("status", ["draft", "awaiting_head"])
+    def test_of_what_was_not_submitted_yet_is_no_business_of_the_office(self, status, files):
+        proposal, office = files[status], person(Role.OFFICE)
+        with refused(NotPermitted):
+            call(proposal, office)
+
+    def test_needs_a_reason(self, files):
+        proposal, office = files["submitted"], person(Role.OFFICE)
+        with refused(ReasonRequired):
+            call(proposal, office, reason=" ")
+
+    def test_changes_nothing_when_the_history_cannot_be_written(self, files):
+        proposal = files["submitted"]
+        actor = person(Role.OFFICE)
+        with trail_breaks(after=2):
+            call(proposal, actor)
 
 
-def test_a_use_in_force_cannot_be_undone(nothing_is_written):
+def test_a_use_in_force_cannot_be_undone():
     proposal, office = accepted(OUT_OF_PURPOSE), person(Role.OFFICE)
-    with nothing_is_written(InForce):
+    with refused(InForce):
         call(proposal, office)
 
 
@@ -87,30 +109,10 @@ def test_the_it_department_goes_on_to_see_only_what_was_once_submitted(made, see
         assert rules.permitted(Proposal.objects.all(), reader, action).exists() == seen
 
 
-@pytest.mark.parametrize("status", ["draft", "awaiting_head"])
-def test_of_what_was_not_submitted_yet_is_no_business_of_the_office(status, nothing_is_written):
-    proposal, office = proposal_in(status), person(Role.OFFICE)
-    with nothing_is_written(NotPermitted):
-        call(proposal, office)
-
-
-def test_what_the_council_has_decided_cannot_be_taken_back_with_the_rest_of_the_file(nothing_is_written):
+def test_what_the_council_has_decided_cannot_be_taken_back_with_the_rest_of_the_file():
     proposal, office = draft(), person(Role.OFFICE)
     add_sheet(proposal, OUT_OF_PURPOSE)
     proposal = carry_on(proposal, "accepted")
     decide_proposal(proposal, council_date=COUNCIL_DATE, consultation_number="5", actor=office)
-    with nothing_is_written(AlreadySettled):
+    with refused(AlreadySettled):
         call(proposal, office)
-
-
-def test_needs_a_reason(nothing_is_written):
-    proposal, office = submitted(), person(Role.OFFICE)
-    with nothing_is_written(ReasonRequired):
-        call(proposal, office, reason=" ")
-
-
-def test_changes_nothing_when_the_history_cannot_be_written(history_breaks):
-    proposal = submitted()
-    actor = person(Role.OFFICE)
-    with history_breaks(after=2):
-        call(proposal, actor)

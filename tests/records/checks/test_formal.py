@@ -13,11 +13,12 @@ from records.services.steps import request_approval
 from tests.organization.factories import person
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
-from tests.records.factories import UNDER_THE_ACT, draft, section, the_record, token
+from tests.records.factories import UNDER_THE_ACT, draft, edited, section, the_record, token
 from tests.records.paper_factories import TEXTS, paper_draft
 from tests.registry.factories import registered_activity
+from tests.writes import refused, rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 STOPS = {"F1", "F2", "F3", "F4"}
 
 
@@ -37,10 +38,10 @@ def test_a_complete_file_is_kept_back_by_nothing_and_goes_on():
     request_approval(proposal, actor=SYSTEM)
 
 
-def test_a_box_left_empty_is_named_as_the_step_names_it(nothing_is_written):
+def test_a_box_left_empty_is_named_as_the_step_names_it():
     proposal = draft(purpose="")
     assert lines(proposal, "F1") == ["電算結合記録票「特別区民税・都民税に関する業務」：電算結合の目的"]
-    with nothing_is_written(RecordIncomplete):
+    with refused(RecordIncomplete):
         request_approval(proposal, actor=SYSTEM)
 
 
@@ -74,9 +75,10 @@ def test_remarks_on_a_sheet_stand_among_the_checks():
     assert "相手方が未定です。" in line
 
 
-@pytest.mark.parametrize(
-    ("values", "words"),
-    [
+def test_the_business_is_registered_and_in_force_on_the_first_day():
+    version = registered_activity(number_as_printed="0545-01")
+    record = the_record(draft(department=version.department))
+    for values, words in [
         ({}, "業務登録が選択されていません。"),
         ({"activity_number": "0545-09"}, "業務登録に、番号「0545-09」に該当する業務がありません。"),
         (
@@ -84,12 +86,10 @@ def test_remarks_on_a_sheet_stand_among_the_checks():
             "業務登録は、効力発生日（令和2年4月1日）に",
         ),
         ({"activity_number": "0545-01", "activity_name": "別の業務"}, "業務の名称が、業務登録の"),
-    ],
-)
-def test_the_business_is_registered_and_in_force_on_the_first_day(values, words):
-    version = registered_activity(number_as_printed="0545-01")
-    (line,) = lines(draft(department=version.department, **values), "F6")
-    assert words in line
+    ]:
+        with rolled_back(values):
+            (line,) = lines(edited(record, **values).proposal, "F6")
+            assert words in line
 
 
 def test_the_business_that_provides_is_registered_too():
@@ -106,13 +106,12 @@ def test_a_business_in_force_under_its_name_is_fine():
     assert f"業務登録は、{version.department.name}の所管です" in line
 
 
-@pytest.mark.parametrize(
-    ("partner", "found"), [("見守り協議会", 1), ("東京都", 0), ("練馬警察署", 0), ("株式会社練馬区", 1)]
-)
-def test_the_ground_for_other_authorities_needs_one(partner, found):
+def test_the_ground_for_other_authorities_needs_one():
     grounds = {"grounds": ["act_public_body"], "ground_reason": "見守りのため", "ground_law": ""}
-    proposal = draft(PROVISION, **UNDER_THE_ACT["provision"] | grounds | {"partner_name": partner})
-    assert len(lines(proposal, "F7")) == found
+    record = the_record(draft(PROVISION, **UNDER_THE_ACT["provision"] | grounds))
+    for partner, found in {"見守り協議会": 1, "東京都": 0, "練馬警察署": 0, "株式会社練馬区": 1}.items():
+        record = edited(record, partner_name=partner)
+        assert len(lines(record.proposal, "F7")) == found, partner
 
 
 def test_a_paper_cites_the_criterion_of_the_sheet_in_its_words():

@@ -12,10 +12,11 @@ from records.services import papers
 from records.services.papers import PaperEntry
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
-from tests.records.factories import OUTSOURCING_VALUES, change_of, decided, draft
-from tests.records.paper_factories import TEXTS, layout, paper_draft
+from tests.records.factories import OUTSOURCING_VALUES, change_of, decided, draft, edited, the_record
+from tests.records.paper_factories import layout, paper_draft, paper_with_layouts
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+pytestmark = pytest.mark.django_db
 OUTSOURCED = {
     "name": "窓口業務の委託",
     "content": "(1)申告書の処理",
@@ -56,19 +57,32 @@ ASKED_BY = {
 }
 
 
-def of_kind(kind, **texts):
-    if kind is OUTSOURCING:
-        return paper_draft(draft(OUTSOURCING), code="paper-outsourcing", texts=OUTSOURCED | texts)
-    return paper_draft(draft(kind, partner_name=partner_of(texts)), texts=TEXTS | texts)
+def build_papers():
+    """By the code of its kind, the paper of a draft with the base texts."""
+    linkage = paper_with_layouts()
+    outsourcing = paper_draft(draft(OUTSOURCING), code="paper-outsourcing", texts=OUTSOURCED)
+    return {LINKAGE.code: linkage, OUTSOURCING.code: outsourcing}
 
 
-def partner_of(texts):
-    return texts.get("partner", "株式会社NTTデータ")
+_rows, written = shared(build_papers)
+
+
+@pytest.fixture
+def of_kind(written):
+    """The paper of a kind with other texts; its sheet names the partner that it names."""
+
+    def rewritten(kind, **texts):
+        paper = written[kind.code]
+        if "partner" in texts:
+            edited(the_record(paper.proposal), partner_name=texts["partner"])
+        return write(paper, **texts) if texts else paper
+
+    return rewritten
 
 
 def write(paper, **texts):
     given = PaperEntry(title=paper.title, texts=texts)
-    papers.edit_paper(paper, layout=layout(paper.layout_code), entry=given, lock=paper.lock, actor=SYSTEM)
+    return papers.edit_paper(paper, layout=layout(paper.layout_code), entry=given, lock=paper.lock, actor=SYSTEM)
 
 
 def found(proposal):
@@ -80,7 +94,7 @@ def test_every_question_of_the_council_is_tested_here():
 
 
 @pytest.mark.parametrize("code", TELLING)
-def test_a_question_is_asked_until_the_paper_tells_of_it(code):
+def test_a_question_is_asked_until_the_paper_tells_of_it(code, of_kind):
     kind, section, told = TELLING[code]
     paper = of_kind(kind, **ASKED_BY.get(code, {}))
     assert code in found(paper.proposal)
@@ -130,7 +144,7 @@ MESSAGES = {
 }
 
 
-def test_receiving_is_missed_only_where_something_is_received_and_no_way_told():
+def test_receiving_is_missed_only_where_something_is_received_and_no_way_told(of_kind):
     paper = of_kind(LINKAGE, outline="専用回線で毎日データを送信する。回線の終端装置を責任分界点とする。")
     words = found(paper.proposal)["K4"].words
     assert words.endswith("受信項目があるのに受信方法がありません。")
@@ -146,31 +160,31 @@ def test_receiving_is_missed_only_where_something_is_received_and_no_way_told():
         ({"ground_documents": [{"subject": "通知", "force": "discretion"}]}, "K11"),
     ],
 )
-def test_a_field_of_the_sheet_tells_as_well_as_the_paper(fields, code):
-    without = paper_draft(draft(OUTSOURCING), code="paper-outsourcing", texts=OUTSOURCED)
+def test_a_field_of_the_sheet_tells_as_well_as_the_paper(fields, code, of_kind):
+    proposal = of_kind(OUTSOURCING).proposal
     full = {"issued_by": "", "number": "", "dated": "", "subject": "", "article": "", "force": ""}
     fields = {n: [full | row for row in v] if isinstance(v, list) else v for n, v in fields.items()}
-    with_it = paper_draft(draft(OUTSOURCING, **fields), code="paper-outsourcing", texts=OUTSOURCED)
-    assert code in found(without.proposal)
-    assert code not in found(with_it.proposal)
+    assert code in found(proposal)
+    edited(the_record(proposal), **fields)
+    assert code not in found(proposal)
 
 
 @pytest.mark.parametrize("words", ["ログインの認証を行う。", "プログラムを更新する。", "予防接種履歴を送る。"])
-def test_a_login_a_program_and_a_history_of_the_person_are_no_log(words):
+def test_a_login_a_program_and_a_history_of_the_person_are_no_log(words, of_kind):
     paper = of_kind(LINKAGE, protection=words)
     assert "操作の記録" in found(paper.proposal)["K2"].finding.parts
 
 
-def test_todays_way_of_working_tells_nothing_of_the_new_one():
+def test_todays_way_of_working_tells_nothing_of_the_new_one(of_kind):
     paper = of_kind(LINKAGE, current="月に約300件を送付し、ログを保存して突合している。")
     assert {"K2", "K5"} <= set(found(paper.proposal))
 
 
-def test_the_figure_of_the_staff_is_not_that_of_the_persons():
+def test_the_figure_of_the_staff_is_not_that_of_the_persons(of_kind):
     assert "K5" in found(of_kind(LINKAGE, outline="従事者5名が行う。").proposal)
 
 
-def test_what_the_ward_erases_says_nothing_of_what_stays_with_the_partner():
+def test_what_the_ward_erases_says_nothing_of_what_stays_with_the_partner(of_kind):
     both = "【区が講じる保護措置】\n(1) USBメモリは使用後に削除する。\n【結合先が講じる保護措置】\n(1) {}。"
     paper = of_kind(LINKAGE, protection=both.format("暗号化する"))
     assert "K3" in found(paper.proposal)
@@ -178,7 +192,7 @@ def test_what_the_ward_erases_says_nothing_of_what_stays_with_the_partner():
     assert "K3" not in found(paper.proposal)
 
 
-def test_an_outsourcing_at_the_counter_leaves_nothing_at_the_partner():
+def test_an_outsourcing_at_the_counter_leaves_nothing_at_the_partner(of_kind):
     """K3 and K6 ask an outsourcing only where it hands out data or has a system of the partner's."""
     paper = of_kind(OUTSOURCING)
     assert not {"K3", "K4", "K6"} & set(found(paper.proposal))
@@ -186,7 +200,7 @@ def test_an_outsourcing_at_the_counter_leaves_nothing_at_the_partner():
     assert {"K3", "K6"} <= set(found(paper.proposal))
 
 
-def test_a_partner_that_is_an_authority_is_not_chosen():
+def test_a_partner_that_is_an_authority_is_not_chosen(of_kind):
     assert "K10" in found(of_kind(LINKAGE).proposal)
     assert "K10" not in found(of_kind(LINKAGE, partner="法務省").proposal)
 
@@ -205,7 +219,7 @@ def test_a_use_within_the_ward_is_asked_for_persons_alone():
 
 
 @pytest.mark.parametrize("text", ["1" * 10_000, "第1回" * 3_000, "(" * 5_000 + ")" * 5_000, "アクセス通じて" * 1_400])
-def test_the_longest_text_is_read_in_a_moment(text):
+def test_the_longest_text_is_read_in_a_moment(text, of_kind):
     """A careless pattern takes 18 seconds for ten thousand figures."""
     paper = of_kind(LINKAGE, protection=text, items=text)
     started = time.perf_counter()

@@ -197,9 +197,9 @@ class TestAPaperWithAFigure:
         assert PaperAttachment.objects.filter(in_text=True, is_removed=True).count() == 1
 
 
-@pytest.mark.parametrize("address", ["/etc/passwd", "attachment:0000", "https://www.example.com/x.png"])
-def test_a_name_in_the_text_is_no_address(address):
-    paper = paper_draft(texts={**TEXTS, "outline": f"［図：{address}］"})
+def test_a_name_in_the_text_is_no_address():
+    addresses = ["/etc/passwd", "attachment:0000", "https://www.example.com/x.png"]
+    paper = paper_draft(texts={**TEXTS, "outline": "\n".join(f"［図：{address}］" for address in addresses)})
     sheet = sheets.get(PAPER)
     fragment = sheets.render_fragment(sheet, sheet.values(paper), layout())
     assert "<img" not in fragment

@@ -3,12 +3,23 @@
 import pytest
 
 from organization.models import Role, User
+from records.kinds import OUT_OF_PURPOSE
 from records.models import Proposal, Survey, SurveyRow, SurveySheet
 from records.services import answering, copying, surveying
 from records.services.answering import StaleAnswers
 from tests.organization.factories import person
-from tests.records.factories import draft, section, token
-from tests.records.survey_factories import DUE_ON, OPENED_ON, YEAR, answer, opened, record_in_force, survey_of_one
+from tests.records.factories import add_sheet, carry_on, draft, section, token
+from tests.records.survey_factories import (
+    DUE_ON,
+    IN_THE_YEAR,
+    LAW,
+    OPENED_ON,
+    YEAR,
+    answer,
+    opened,
+    record_in_force,
+    survey_of_one,
+)
 from tests.records.test_at_once import WRITERS, all_at_once
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
@@ -43,9 +54,11 @@ def test_sixteen_clicks_with_one_token_make_one_copy():
 
 @pytest.mark.sweep
 def test_sixteen_clerks_on_a_row_each_all_keep_what_they_wrote():
-    department = section("収納課")
-    for number in range(WRITERS):
-        record_in_force(department=department, activity_name=f"第{number}の業務")
+    values = LAW | IN_THE_YEAR | {"providing_department": section("区立中学校")}
+    proposal = draft(OUT_OF_PURPOSE, activity_name="第0の業務", **values)
+    for number in range(1, WRITERS):
+        add_sheet(proposal, OUT_OF_PURPOSE, activity_name=f"第{number}の業務", **values)
+    department = carry_on(proposal, "reported").department
     sheet = opened().sheets.get()
     rows = list(sheet.rows.all())
     clerk = person(Role.CLERK, department).pk

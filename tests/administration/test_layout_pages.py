@@ -21,16 +21,24 @@ from tests.disclosures.factories import received
 from tests.organization.factories import person
 from tests.records.factories import accepted_under_the_act, draft, the_record
 from tests.seeds import seed_layouts
+from tests.wards import shared
 from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
 DEFAULT = "初期値のままで"
 
 
-@pytest.fixture
-def office(client):
+def build_office():
     seed_layouts(SYSTEM)
-    client.force_login(person(Role.OFFICE))
+    return person(Role.OFFICE)
+
+
+_rows, officer = shared(build_office)
+
+
+@pytest.fixture
+def office(client, officer):
+    client.force_login(officer)
     return client
 
 
@@ -59,7 +67,7 @@ def fields(client, url):
         ("press-release", ("title",)),
     ],
 )
-def test_a_wrong_placeholder_is_named_with_the_way_out(office, code, path):
+def test_a_wrong_placeholder_is_named_with_the_way_out(code, path):
     layout = current(code).as_mapping()
     wrong = [
         "{phone}",
@@ -80,7 +88,7 @@ def test_a_wrong_placeholder_is_named_with_the_way_out(office, code, path):
         assert found[path].endswith("ください。")
 
 
-def test_a_placeholder_of_another_part_is_taken_only_where_it_is_filled_in(office):
+def test_a_placeholder_of_another_part_is_taken_only_where_it_is_filled_in():
     layout = current("incident-table").as_mapping()
     assert "この欄では使えません" in str(
         faults.faults_of(parts.with_texts(layout, {("wording", "phrases", "month"): "{year}"}))
@@ -259,7 +267,7 @@ def test_the_office_adds_a_letter_which_a_request_offers_until_its_use_ends(offi
     assert current("letter-own-1").valid_to == today + timedelta(days=1)
 
 
-def test_every_default_prints_and_its_parts_have_japanese_labels_and_come_back_unchanged(office):
+def test_every_default_prints_and_its_parts_have_japanese_labels_and_come_back_unchanged():
     for seed in read_seeds():
         layout = SheetLayout(**seed)
         form = LayoutForm(layout=layout, today=timezone.localdate())
@@ -267,4 +275,5 @@ def test_every_default_prints_and_its_parts_have_japanese_labels_and_come_back_u
         names = [*(field.label for field in form.visible_fields()), *(meaning for _, meaning in form.places())]
         assert [name for name in names if re.search("[a-z]{3}", name)] == [], seed["code"]
         shown = seed | ({"title": ""} if seed["code"] == OWN_LETTER else {})
-        assert [form.typed()[name] for name in parts.PRINTED] == [shown[name] for name in parts.PRINTED]
+        typed = form.typed()
+        assert [typed[name] for name in parts.PRINTED] == [shown[name] for name in parts.PRINTED]

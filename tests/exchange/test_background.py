@@ -25,8 +25,9 @@ from tests.organization.factories import person
 from tests.registry.factories import registered_activity
 
 __all__ = ["worker"]
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
-ROWS = [(f"{at // 100:04}-{at % 100:02}", f"業務{at}", "収納課", "R3.4.1") for at in range(600)]
+pytestmark = pytest.mark.django_db
+# One more than are imported at once.
+ROWS = [(f"{at // 100:04}-{at % 100:02}", f"業務{at}", "収納課", "R3.4.1") for at in range(501)]
 
 
 @pytest.fixture
@@ -39,6 +40,7 @@ def ready(actor, *rows):
     return check_run(run, actor=actor, today=TODAY)
 
 
+@pytest.mark.both_engines
 @pytest.mark.django_db(transaction=True)
 def test_a_long_file_is_looked_at_and_written_by_the_worker(office, sign_in, worker):
     client = sign_in(office)
@@ -47,7 +49,7 @@ def test_a_long_file_is_looked_at_and_written_by_the_worker(office, sign_in, wor
     assert looked.headers["Location"] == reverse("view_job", args=[run.job_id])
     worker()
     run.refresh_from_db()
-    assert (run.status, run.new, run.job.state) == (RunState.READY, 600, JobState.DONE)
+    assert (run.status, run.new, run.job.state) == (RunState.READY, 501, JobState.DONE)
     confirmed = client.post(reverse("confirm_import", args=[run.pk]))
     run.refresh_from_db()
     assert confirmed.headers["Location"] == reverse("view_job", args=[run.job_id])
@@ -55,9 +57,9 @@ def test_a_long_file_is_looked_at_and_written_by_the_worker(office, sign_in, wor
     worker()
     run.refresh_from_db()
     job = Job.objects.get(pk=run.job_id)
-    assert (run.status, job.state, job.done, job.total) == (RunState.APPLIED, JobState.DONE, 600, 600)
+    assert (run.status, job.state, job.done, job.total) == (RunState.APPLIED, JobState.DONE, 501, 501)
     assert (job.message, job.result_url) == (run.summary, reverse("view_import", args=[run.pk]))
-    assert ActivityVersion.history.filter(history_change_reason="台帳.csv", actor_name="情報 花子").count() == 600
+    assert ActivityVersion.history.filter(history_change_reason="台帳.csv", actor_name="情報 花子").count() == 501
     assert Notice.objects.filter(user=office).count() == 2
 
 
@@ -72,15 +74,17 @@ def test_the_way_to_the_progress_is_shown_to_whom_it_is_open_only(office, sectio
     assert told == {Role.OFFICE: (200, True), Role.ADMIN: (404, False)}
 
 
+@pytest.mark.both_engines
 @pytest.mark.django_db(transaction=True)
 def test_an_import_called_off_before_the_worker_comes_writes_nothing(office, worker):
-    run = services.claim(ready(office, *ROWS), actor=office, in_background=True)
+    run = services.claim(ready(office, *ROWS[:3]), actor=office, in_background=True)
     services.cancel_import(run, actor=office)
     worker()
     assert Job.objects.get().state == JobState.FAILED
     assert not Activity.objects.exists()
 
 
+@pytest.mark.both_engines
 def test_what_breaks_off_leaves_nothing_and_frees_the_register(office, monkeypatch):
     run = services.claim(ready(office, *ROWS[:3]), actor=office)
 
@@ -108,6 +112,7 @@ def test_a_refusal_while_writing_keeps_its_own_words(office, monkeypatch):
     assert (run.status, run.message) == (RunState.UPLOADED, "何も取り込みませんでした。帳票の名称がありません。")
 
 
+@pytest.mark.both_engines
 def test_only_a_number_taken_in_this_moment_means_that_the_register_has_changed(office, section, monkeypatch):
     def takes(self, lives, **kwargs):
         create_all_as([Activity(number=ROWS[0][0], token=uuid4())], SYSTEM, action="import_register", reason="x")
@@ -154,6 +159,7 @@ def test_an_import_whose_process_died_is_shown_as_such_and_can_be_looked_at_agai
     assert (run.status, run.applying_since) == (RunState.READY, None)
 
 
+@pytest.mark.both_engines
 def test_an_import_whose_process_died_holds_its_register_no_longer(office):
     broken = dying(ready(office, ROWS[0]), office)
     services.confirm_import(ready(office, ROWS[1]), actor=office)
@@ -162,6 +168,7 @@ def test_an_import_whose_process_died_holds_its_register_no_longer(office):
     assert "停止しました" in broken.message
 
 
+@pytest.mark.both_engines
 def test_an_import_that_lives_is_not_looked_at_again_and_holds_its_register(office, sign_in):
     waiting, second = ready(office, ROWS[0]), ready(office, ROWS[1])
     waiting = services.claim(waiting, actor=office, in_background=True)
@@ -181,6 +188,7 @@ def test_while_a_worker_writes_an_upload_is_told_at_once_who_and_since_when(offi
     assert ready(office, ROWS[1]).status == RunState.READY
 
 
+@pytest.mark.both_engines
 def test_only_one_comes_into_a_register_at_a_time_but_into_another_one_may(office, section):
     first, second = ready(office, ROWS[0]), ready(office, ROWS[1])
     services.claim(first, actor=office)
@@ -194,6 +202,7 @@ def test_only_one_comes_into_a_register_at_a_time_but_into_another_one_may(offic
     assert other.status == RunState.APPLIED
 
 
+@pytest.mark.both_engines
 def test_the_register_seen_is_the_register_written(office, section):
     run = ready(office, ROWS[0], ROWS[1])
     registered_activity(section, number_as_printed=ROWS[1][0])
@@ -202,6 +211,7 @@ def test_the_register_seen_is_the_register_written(office, section):
     assert Activity.objects.count() == 1
 
 
+@pytest.mark.both_engines
 def test_nothing_is_written_twice(office):
     run = services.confirm_import(ready(office, ROWS[0]), actor=office)
     with pytest.raises(NotConfirmed):

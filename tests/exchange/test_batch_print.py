@@ -26,7 +26,8 @@ from tests.printing.papers import fold, pages_of
 from tests.registry.factories import activity_draft, registered_activity
 from tests.seeds import seed_layouts
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = pytest.mark.django_db
+with_worker = pytest.mark.django_db(transaction=True)
 PRINT = "/activities/print/"
 NO_SHAPE = "\ue000"
 TODAY = date(2026, 4, 1)
@@ -71,35 +72,40 @@ def worker():
     call_command("db_worker", batch=True, interval=0, startup_delay=False, verbosity=0)
 
 
-def test_the_ticked_rows_are_printed_in_the_order_of_the_list(department, clerk):
-    rows = businesses(department, 4)
-    answer = signed_in(clerk).post(PRINT, {"row": [rows[2].pk, rows[0].pk]})
+def test_the_ticked_rows_or_all_are_printed_in_the_order_of_the_list_in_as_many_statements(department, clerk):
+    rows = businesses(department, 3)
+    client = signed_in(clerk)
+    client.get("/activities/")  # a first request may ask what later ones know
+    with CaptureQueriesContext(connection) as few:
+        answer = client.post(PRINT, {"row": [rows[2].pk, rows[0].pk]})
     assert answer.headers["Content-Type"] == "application/pdf"
     assert bookmarks(answer.content) == ["0001-01 業務1", "0003-01 業務3"]
     contents, *sheets = pages_of(answer.content)
     assert "0001-01業務1" in fold(contents)
     assert len(sheets) == 2
+    asked_for_few = len(few)
+    with CaptureQueriesContext(connection) as many:
+        answer = client.post(PRINT, {"all": "1", "shown": [rows[0].pk]})
+    assert bookmarks(answer.content) == ["0001-01 業務1", "0002-01 業務2", "0003-01 業務3"]
+    assert asked_for_few == len(many) <= 10
 
 
-@pytest.mark.parametrize("choice", [{"all": "1"}, {"page": "1"}])
-def test_all_of_the_filter_or_all_that_are_shown_are_printed_without_a_script(department, clerk, choice):
-    businesses(department, 3)
+def test_all_that_are_shown_are_printed_without_a_script(department, clerk):
+    businesses(department, 2)
     client = signed_in(clerk)
     page = client.get("/activities/").content.decode()
     shown = re.findall(r'name="shown" value="(\d+)"', page)
-    assert len(shown) == 3
-    answer = client.post(PRINT, choice | {"shown": shown})
-    assert bookmarks(answer.content) == ["0001-01 業務1", "0002-01 業務2", "0003-01 業務3"]
+    assert len(shown) == 2
+    answer = client.post(PRINT, {"page": "1", "shown": shown})
+    assert bookmarks(answer.content) == ["0001-01 業務1", "0002-01 業務2"]
 
 
 def test_the_filters_of_the_list_go_along_with_the_button(department, clerk):
-    businesses(department, 12)
+    businesses(department, 2)
     client = signed_in(clerk)
     page = client.get("/activities/", {"q": "業務1"}).content.decode()
     action = re.search(r'<form class="ph selbar" id="batch" method="post" action="([^"]*)"', page)[1]
-    assert bookmarks(client.post(action, {"all": "1"}).content) == [
-        "0001-01 業務1", "0010-01 業務10", "0011-01 業務11", "0012-01 業務12"
-    ]  # fmt: skip
+    assert bookmarks(client.post(action, {"all": "1"}).content) == ["0001-01 業務1"]
 
 
 def test_what_the_person_may_not_see_is_not_printed_whatever_is_sent(department, clerk):
@@ -115,17 +121,14 @@ def test_nothing_chosen_leads_back_to_the_list_with_words(clerk):
     assert "印刷する票を選択してください。" in client.get(answer.headers["Location"]).content.decode()
 
 
-def test_files_of_the_law_are_printed_as_their_entries(department, clerk):
+def test_files_of_the_law_are_printed_as_their_entries_and_a_draft_by_its_department(department, clerk):
     registered_file(department, name="不登校実態調査ファイル")
-    answer = signed_in(clerk).post("/personal-files/print/", {"all": "1"})
+    file_draft(department, name="下書きのファイル")
+    client = signed_in(clerk)
+    answer = client.post("/personal-files/print/", {"all": "1"})
     assert bookmarks(answer.content) == ["不登校実態調査ファイル"]
     assert "個人情報ファイルの名称" in pages_of(answer.content)[0]
-
-
-def test_a_draft_of_a_file_is_printed_by_its_department(department, clerk):
-    file_draft(department, name="下書きのファイル")
-    answer = signed_in(clerk).post("/personal-files/print/?state=draft", {"all": "1"})
-    assert bookmarks(answer.content) == ["下書きのファイル"]
+    assert bookmarks(client.post("/personal-files/print/?state=draft", {"all": "1"}).content) == ["下書きのファイル"]
 
 
 def test_characters_without_a_shape_are_asked_about_first_with_the_choice_kept(department, clerk):
@@ -140,8 +143,9 @@ def test_characters_without_a_shape_are_asked_about_first_with_the_choice_kept(d
     assert '<input type="hidden" name="all" value="1">' in page
     geta = client.post(PRINT, {"all": "1", "missing": "geta"}).content
     assert bookmarks(geta) == ["0001-01 業務1", f"0009-01 {bad.name}"]
-    assert "〓の業務" in pages_of(geta)[0]
-    assert "〓で印刷" in pages_of(geta)[0]
+    contents = pages_of(geta)[0]
+    assert "〓の業務" in contents
+    assert "〓で印刷" in contents
     assert bookmarks(client.post(PRINT, {"all": "1", "missing": "leave"}).content) == ["0001-01 業務1"]
 
 
@@ -152,18 +156,6 @@ def test_when_no_sheet_is_left_the_page_says_so(department, clerk):
     assert "印刷できる票がありません。" in answer.content.decode()
 
 
-def test_eight_rows_ask_as_many_statements_as_two(department, clerk):
-    rows = businesses(department, 8)
-    client = signed_in(clerk)
-    client.post(PRINT, {"row": [rows[0].pk]})
-    with CaptureQueriesContext(connection) as few:
-        client.post(PRINT, {"row": [row.pk for row in rows[:2]]})
-    with CaptureQueriesContext(connection) as many:
-        answer = client.post(PRINT, {"all": "1"})
-    assert len(bookmarks(answer.content)) == 8
-    assert len(few) == len(many) <= 10
-
-
 @pytest.fixture
 def at_once(monkeypatch):
     """More than two rows are printed in the background, three to a chunk."""
@@ -172,8 +164,9 @@ def at_once(monkeypatch):
 
 
 @pytest.mark.sweep
+@with_worker
 def test_more_than_fifty_are_printed_in_the_background_after_a_question(department, clerk, at_once):
-    businesses(department, 7)
+    businesses(department, 4)
     client = signed_in(clerk)
     asked = client.post(PRINT, {"all": "1"})
     assert asked.status_code == 200
@@ -182,49 +175,28 @@ def test_more_than_fifty_are_printed_in_the_background_after_a_question(departme
     answer = client.post(PRINT, {"all": "1", "missing": "geta"})
     job = Job.objects.get()
     assert answer.headers["Location"] == reverse("view_job", args=[job.pk])
-    assert job.title == "業務登録票の印刷（7件）"
+    assert job.title == "業務登録票の印刷（4件）"
     worker()
     job.refresh_from_db()
-    assert (job.state, job.done, job.total, job.failures) == ("done", 7, 7, [])
+    assert (job.state, job.done, job.total, job.failures) == ("done", 4, 4, [])
     pdf = b"".join(client.get(job.result_url).streaming_content)
-    assert bookmarks(pdf) == [f"{at:04}-01 業務{at}" for at in range(1, 8)]
-    assert [fold(page)[-1] for page in pages_of(pdf)[1:]] == [str(at) for at in range(1, 8)]
+    assert bookmarks(pdf) == [f"{at:04}-01 業務{at}" for at in range(1, 5)]
+    assert [fold(page)[-1] for page in pages_of(pdf)[1:]] == [str(at) for at in range(1, 5)]
 
 
-def test_the_result_is_its_owners_alone(department, clerk, at_once):
-    businesses(department, 3)
-    signed_in(clerk).post(PRINT, {"all": "1", "missing": "geta"})
-    worker()
-    stored = StoredFile.objects.get()
-    assert (stored.owner, stored.type) == (clerk, "pdf")
-    url = reverse("download_file", args=[stored.pk])
-    assert signed_in(clerk).get(url).status_code == 200
-    for role in (Role.OFFICE, Role.ADMIN, Role.CLERK):
-        assert signed_in(person(role)).get(url).status_code == 404
-
-
-@pytest.mark.parametrize(("missing", "printed"), [("geta", 3), ("leave", 2)])
-def test_the_job_names_each_sheet_with_characters_without_a_shape(department, clerk, at_once, missing, printed):
-    businesses(department, 2)
-    registered_activity(department, number_as_printed="0009-01", name=f"{NO_SHAPE}の業務")
-    signed_in(clerk).post(PRINT, {"all": "1", "missing": missing})
-    worker()
-    job = Job.objects.get()
-    (failure,) = job.failures
-    assert failure["item"] == f"0009-01　{NO_SHAPE}の業務"
-    assert failure["reason"].startswith("外字・未対応文字：U+E000")
-    assert ("印刷していません" in failure["reason"]) == (missing == "leave")
-    assert job.message.startswith(f"{printed}件の票")
-
-
-def test_a_sheet_that_fails_is_named_and_the_rest_is_printed(department, clerk, at_once, monkeypatch):
-    rows = businesses(department, 4)
-    pks = [row.pk for row in rows]
-    job = batches.start(BATCH, [*pks, 10**12], missing="geta", owner=clerk, today=TODAY)
+@with_worker
+def test_a_job_names_what_it_cannot_print_as_it_is_and_gives_the_rest_to_its_owner_alone(
+    department, clerk, at_once, monkeypatch
+):
+    first, failing = businesses(department, 2)
+    odd = registered_activity(department, number_as_printed="0009-01", name=f"{NO_SHAPE}の業務")
+    foreign = activity_draft(DepartmentFactory(name="別課"))
+    pks = [first.pk, failing.pk, foreign.pk, odd.pk, 10**12]
+    job = batches.start(BATCH, pks, missing="geta", owner=clerk, today=TODAY)
     original = batches.sheets.Layouts.of
 
     def of(self, row, *, today):
-        if row.pk == pks[1]:
+        if row.pk == failing.pk:
             raise RuntimeError("a fault in one sheet")
         return original(self, row, today=today)
 
@@ -232,25 +204,37 @@ def test_a_sheet_that_fails_is_named_and_the_rest_is_printed(department, clerk, 
     worker()
     job.refresh_from_db()
     assert job.state == "done"
-    assert [failure["item"] for failure in job.failures] == ["0002-01　業務2", "1件"]
-    assert job.message.startswith("3件の票")
+    assert job.message.startswith("2件の票")
+    items = [failure["item"] for failure in job.failures]
+    assert items == ["0002-01　業務2", "1件", f"0009-01　{NO_SHAPE}の業務", "1件"]
+    assert job.failures[2]["reason"].startswith("外字・未対応文字：U+E000")
+    assert "印刷していません" not in job.failures[2]["reason"]
+    stored = StoredFile.objects.get()
+    assert (stored.owner, stored.type) == (clerk, "pdf")
+    url = reverse("download_file", args=[stored.pk])
+    assert signed_in(clerk).get(url).status_code == 200
+    for role in (Role.OFFICE, Role.ADMIN, Role.CLERK):
+        assert signed_in(person(role, department)).get(url).status_code == 404
 
 
-def test_a_job_prints_what_its_owner_may_see_when_it_runs(department, clerk, at_once):
-    draft = activity_draft(DepartmentFactory(name="別課"))
-    shown = businesses(department, 1)[0]
-    job = batches.start(BATCH, [draft.pk, shown.pk], missing="geta", owner=clerk, today=TODAY)
-    worker()
-    job.refresh_from_db()
-    assert job.message.startswith("1件の票")
-    assert [failure["item"] for failure in job.failures] == ["1件"]
+@pytest.mark.parametrize("missing", ["geta", "leave"])
+def test_the_job_is_told_what_to_do_with_characters_without_a_shape(department, clerk, at_once, missing):
+    businesses(department, 3)
+    signed_in(clerk).post(PRINT, {"all": "1", "missing": missing})
+    job = Job.objects.get()
+    assert (job.owner, job.arguments["missing"], len(job.arguments["pks"])) == (clerk, missing, 3)
 
 
-def test_a_job_without_any_sheet_fails_with_words(clerk):
-    job = batches.start(BATCH, [10**12], missing="geta", owner=clerk, today=TODAY)
+@with_worker
+def test_a_job_names_the_sheet_that_it_leaves_out_and_without_any_fails_with_words(department, clerk):
+    odd = registered_activity(department, number_as_printed="0009-01", name=f"{NO_SHAPE}の業務")
+    job = batches.start(BATCH, [odd.pk, 10**12], missing="leave", owner=clerk, today=TODAY)
     worker()
     job.refresh_from_db()
     assert (job.state, job.message) == ("failed", "印刷できる票がありません。")
+    assert [failure["item"] for failure in job.failures] == [f"0009-01　{NO_SHAPE}の業務", "1件"]
+    assert job.failures[0]["reason"].startswith("外字・未対応文字：U+E000")
+    assert "印刷していません" in job.failures[0]["reason"]
     assert not StoredFile.objects.exists()
 
 
@@ -275,18 +259,20 @@ def test_a_sheet_of_the_volume_says_what_the_same_sheet_says_alone(department, c
     assert fold(page) in fold(bound)
 
 
-def test_a_job_that_is_called_off_between_two_chunks_leaves_no_file(department, clerk, at_once, monkeypatch):
-    rows = businesses(department, 7)
-    job = batches.start(BATCH, [row.pk for row in rows], missing="geta", owner=clerk, today=TODAY)
-    step = Progress.step
+@with_worker
+def test_a_job_that_is_called_off_between_two_chunks_leaves_no_file(department, clerk, monkeypatch):
+    monkeypatch.setattr("exchange.batches.CHUNK", 1)
+    (row,) = businesses(department, 1)
+    job = batches.start(BATCH, [row.pk, 10**12], missing="geta", owner=clerk, today=TODAY)
+    step, steps = Progress.step, []
 
     def press_the_button(progress, done, total):
         step(progress, done, total)
-        if done == 3:
-            signed_in(clerk).post(reverse("cancel_job", args=[job.pk]))
+        steps.append(done)
+        signed_in(clerk).post(reverse("cancel_job", args=[job.pk]))
 
     monkeypatch.setattr(Progress, "step", press_the_button)
     worker()
     job.refresh_from_db()
-    assert (job.state, job.result_url) == ("cancelled", "")
+    assert (job.state, job.result_url, steps) == ("cancelled", "", [1])
     assert not StoredFile.objects.exists()

@@ -11,9 +11,12 @@ from common.tables.reading import read_table
 from exchange import registers
 from exchange.drafts import Outcome
 from organization.models import Role
+from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, counted, registered_file
 from tests.organization.factories import person
 from tests.registry.factories import abolished_activity, activity_draft, registered_activity
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
@@ -21,8 +24,7 @@ CODES = ["departments", "files", "registry", "users"]
 ODD = "=1+1 〜−‖ 𠮷田・辻󠄀\r\n'=引用"
 
 
-@pytest.fixture
-def ward():
+def build_ward():
     """Entries whose texts no file likes."""
     first = registered_activity(number_as_printed="１３０９－１４", name=f"一齐送信{ODD[:5]}", purpose=ODD)
     registered_activity(first.department, name="ほかの業務", number_as_printed="0102-01")
@@ -32,12 +34,16 @@ def ward():
     counted(file, "約1,200人")
     changed_file(file, date(2024, 1, 1), remarks=ODD)
     person(Role.ADMIN, first.department)
-    return first
+    end_transaction()  # else the first test that searches writes the documents, and takes them back
+    return person(Role.OFFICE, first.department)
+
+
+_rows, officer = shared(build_ward)
 
 
 @pytest.fixture
-def client(ward, sign_in):
-    return sign_in(person(Role.OFFICE, ward.department))
+def client(officer, sign_in):
+    return sign_in(officer)
 
 
 def taken(client, code, kind, **query):
@@ -45,18 +51,19 @@ def taken(client, code, kind, **query):
     return client.get(url, {"as_of": "R6.4.1", "export": kind, "items": "all", **query})
 
 
-@pytest.mark.parametrize("kind", ["csv-cp932-replaced", "csv-utf8", "xlsx"])
 @pytest.mark.parametrize("code", CODES)
-def test_a_file_of_all_items_comes_in_again_as_the_same(code, kind, client):
-    answer = taken(client, code, kind)
-    table = read_table("a.xlsx" if kind == "xlsx" else "a.csv", answer.content)
-    resource = registers.get(code).resource()
-    assert table.columns == [column.label for column in resource.columns if column.exported]
-    data = Dataset(*[row.cells for row in table.rows], headers=table.columns)
-    found = resource.check(data, [row.number for row in table.rows], today=TODAY, encoding=table.encoding)
-    others = [draft for draft in found.drafts if draft.outcome != Outcome.SAME]
-    assert [(draft.title, draft.faults, draft.changes) for draft in others] == []
-    assert len(table.rows) > 0
+def test_a_file_of_all_items_comes_in_again_as_the_same(code, client):
+    for kind in ["csv-cp932-replaced", "csv-utf8", "xlsx"]:
+        with rolled_back(kind):
+            answer = taken(client, code, kind)
+            table = read_table("a.xlsx" if kind == "xlsx" else "a.csv", answer.content)
+            resource = registers.get(code).resource()
+            assert table.columns == [column.label for column in resource.columns if column.exported]
+            data = Dataset(*[row.cells for row in table.rows], headers=table.columns)
+            found = resource.check(data, [row.number for row in table.rows], today=TODAY, encoding=table.encoding)
+            others = [draft for draft in found.drafts if draft.outcome != Outcome.SAME]
+            assert [(draft.title, draft.faults, draft.changes) for draft in others] == []
+            assert len(table.rows) > 0
 
 
 def test_the_rows_are_those_of_the_filtered_list(client):
@@ -87,11 +94,12 @@ def test_the_report_tells_what_stands_in_another_form_too(client):
     assert {("𠮷", "U+20BB7", "〓"), ("〜", "U+301C", "～"), ("−", "U+2212", "－"), ("‖", "U+2016", "∥")} <= told
 
 
-@pytest.mark.parametrize("code", CODES)
-def test_the_list_of_a_register_offers_all_its_items(code, client):
-    page = client.get(reverse(registers.get(code).list_url), {"as_of": "R6.4.1"}).content.decode()
-    assert "すべての項目（取込み用の形式）" in page
-    assert 'href="?as_of=R6.4.1&amp;export=xlsx&amp;items=all"' in page
+def test_the_list_of_a_register_offers_all_its_items(client):
+    for code in CODES:
+        with rolled_back(code):
+            page = client.get(reverse(registers.get(code).list_url), {"as_of": "R6.4.1"}).content.decode()
+            assert "すべての項目（取込み用の形式）" in page
+            assert 'href="?as_of=R6.4.1&amp;export=xlsx&amp;items=all"' in page
 
 
 def test_a_list_without_a_register_offers_its_own_columns_only(client):

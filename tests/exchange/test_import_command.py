@@ -12,11 +12,14 @@ from exchange.models import ImportRun, RunState
 from organization.models import Role
 from registry.models import Activity, ActivityVersion
 from tests.exchange.conftest import HEADER, table
-from tests.organization.factories import person
+from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 RIGHT = ("1309-14", "児童生徒指導に関する業務", "収納課", "平成12年4月1日")
 WRONG = ("1309-15", "指導に関する業務", "収能課", "令和3年2月30日")
+_rows, section = shared(lambda: DepartmentFactory(name="収納課"))
 
 
 @pytest.fixture
@@ -124,22 +127,20 @@ def test_a_wrong_call_is_told_from_a_wrong_file(file, tmp_path):
         assert refusal.value.returncode == 2
 
 
-@pytest.mark.parametrize("character", ["\x0b", "\x07", "\x1f", "\x1a", "\x7f", "\x85"])
 @pytest.mark.parametrize("suffix", ["csv", "xlsx"])
 @pytest.mark.parametrize("options", [(), ("--dry-run",)])
-def test_a_control_character_is_told_at_its_cell_whatever_the_file(section, file, character, suffix, options):
-    rows = [RIGHT, ("1309-15", f"指導に{character}関する業務", "収納課", "平成12年4月1日")]
-    content = xlsx_bytes(HEADER, rows) if suffix == "xlsx" else table(*rows)
-    answer, code = run("registry", file(content, f"台帳.{suffix}"), *options)
-    assert (code, answer["new"], answer["wrong"]) == (1, 1, 1)
-    assert [(error["row"], error["column"], error["message"]) for error in answer["errors"]] == [
-        (
-            3,
-            "業務の名称",
-            f"使えない文字（制御文字 U+{ord(character):04X}）がふくまれています（「指導に■関する業務」の■のところ）。",
-        )
-    ]
-    assert not Activity.objects.exists()
+def test_a_control_character_is_told_at_its_cell_whatever_the_file(section, file, suffix, options):
+    for character in ["\x0b", "\x07", "\x1f", "\x1a", "\x7f", "\x85"]:
+        with rolled_back(character):
+            rows = [RIGHT, ("1309-15", f"指導に{character}関する業務", "収納課", "平成12年4月1日")]
+            content = xlsx_bytes(HEADER, rows) if suffix == "xlsx" else table(*rows)
+            answer, code = run("registry", file(content, f"台帳.{suffix}"), *options)
+            assert (code, answer["new"], answer["wrong"]) == (1, 1, 1)
+            (error,) = answer["errors"]
+            assert (error["row"], error["column"]) == (3, "業務の名称")
+            words = f"使えない文字（制御文字 U+{ord(character):04X}）がふくまれています"
+            assert error["message"] == f"{words}（「指導に■関する業務」の■のところ）。"
+            assert not Activity.objects.exists()
 
 
 def test_a_rehearsal_refuses_a_file_that_could_not_be_kept(section, file):

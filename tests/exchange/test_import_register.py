@@ -16,8 +16,9 @@ from history.writing import SYSTEM
 from organization.models import Role
 from registry.models import Activity, ActivityVersion
 from tests.exchange.conftest import HEADER, table
-from tests.organization.factories import person
+from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import registered_activity
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
@@ -25,10 +26,23 @@ RIGHT = ("1309-14", "児童生徒指導に関する業務", "収納課", "平成
 WRONG = ("1309-15", "指導に関する業務", "収能課", "令和3年2月30日")
 
 
+def build_office():
+    section = DepartmentFactory(name="収納課")
+    return section, person(Role.OFFICE, section, name="情報 花子")
+
+
+_rows, ward = shared(build_office)
+
+
 @pytest.fixture
-def office(section, sign_in):
+def section(ward):
+    return ward[0]
+
+
+@pytest.fixture
+def office(ward, sign_in):
     """The office's browser."""
-    return sign_in(person(Role.OFFICE, section, name="情報 花子"))
+    return sign_in(ward[1])
 
 
 def upload(client, content, name="台帳.csv", code="registry"):
@@ -196,13 +210,13 @@ def test_a_formula_stays_a_text(office):
     assert ActivityVersion.objects.get().name == "=cmd|' /C calc'!A0"
 
 
-@pytest.mark.parametrize("code", ["registry", "files", "departments", "users"])
-def test_only_office_and_administrator_may_import(section, sign_in, code):
-    wanted = {Role.CLERK: 403, Role.HEAD: 403, Role.AUDITOR: 403, Role.ADMIN: 200}
-    wanted[Role.OFFICE] = 200 if code in ("registry", "files") else 403
-    address = reverse("import_register", args=[code])
-    found = {role: sign_in(person(role, section)).get(address).status_code for role in wanted}
-    assert found == wanted
+def test_only_office_and_administrator_may_import(section, sign_in):
+    others = {Role.CLERK: 403, Role.HEAD: 403, Role.AUDITOR: 403, Role.ADMIN: 200}
+    clients = {role: sign_in(person(role, section)) for role in (*others, Role.OFFICE)}
+    for code, for_office in {"registry": 200, "files": 200, "departments": 403, "users": 403}.items():
+        address = reverse("import_register", args=[code])
+        found = {role: client.get(address).status_code for role, client in clients.items()}
+        assert found == others | {Role.OFFICE: for_office}, code
 
 
 def test_an_import_into_a_register_of_others_is_out_of_sight(office, section, sign_in):

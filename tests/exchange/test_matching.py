@@ -12,11 +12,13 @@ from exchange.models import ImportRun, RunState
 from organization.models import Department, Role
 from registry.models import ActivityVersion
 from tests.exchange.conftest import table
-from tests.organization.factories import person
+from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 HEAD = ["業務の名称", "所管課", "登録年月日"]
 ROW = ["見本ファイルの管理", "収納課", "H28.4.1"]
+_rows, section = shared(lambda: DepartmentFactory(name="収納課"))
 
 
 @pytest.fixture

@@ -20,6 +20,7 @@ from tests.registry.factories import (
     written_activity,
 )
 from tests.reports.factories import carried
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
@@ -28,8 +29,7 @@ CODES = ["departments", "files", "incidents", "members", "registry", "users", "y
 OF_RECORDS = ["linkages", "out_of_purpose_uses", "outsourcings", "partners", "provisions"]
 
 
-@pytest.fixture
-def ward():
+def build_ward():
     """A few entries of every register."""
     first = registered_activity(number_as_printed="１３０９－１４", items="氏名\r\n住所", persons="")
     submitted_change_of(registered_activity(first.department, number_as_printed="1309-15"))
@@ -54,6 +54,9 @@ def ward():
     AppointmentFactory(category="expert")
 
 
+_rows, _ward = shared(build_ward)
+
+
 def exported(code):
     return registers.get(code).resource().export()
 
@@ -67,7 +70,7 @@ def test_the_registers_are_known_by_their_codes():
 
 
 @pytest.mark.parametrize("code", CODES)
-def test_an_export_comes_in_again_as_the_same(code, ward):
+def test_an_export_comes_in_again_as_the_same(code):
     table = exported(code)
     found = checked(code, table)
     assert len(table) > 0
@@ -88,6 +91,6 @@ def test_passwords_neither_go_out_nor_come_in():
 
 
 @pytest.mark.parametrize("code", ["registry", "files"])
-def test_only_what_is_registered_goes_out(code, ward):
+def test_only_what_is_registered_goes_out(code):
     names = [row["管理番号"] for row in exported(code).dict]
     assert len(names) == {"registry": 4, "files": 1}[code]

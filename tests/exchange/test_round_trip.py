@@ -1,6 +1,7 @@
 """往復: what goes out in any encoding comes in as the same, whatever the register holds."""
 
 from datetime import date
+from itertools import product
 
 import pytest
 from django.db import transaction
@@ -18,8 +19,9 @@ from organization.models import Department, Role
 from registry.kinds import ItemKind
 from registry.migrating import migrate_activities
 from tests.organization.factories import DepartmentFactory, UserFactory, person
+from tests.writes import rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 TODAY = date(2030, 4, 1)
 ENCODINGS = ["cp932", "utf-8", "utf-8-sig", "xlsx"]
 
@@ -107,9 +109,21 @@ def test_a_file_comes_in_as_it_went_out(section, values, starts, abolished, note
         transaction.set_rollback(True)
 
 
-@pytest.mark.parametrize("encoding", ENCODINGS)
-@pytest.mark.parametrize("code", ["departments", "users"])
-def test_departments_and_users_come_in_as_they_went_out(section, code, encoding):
+@pytest.mark.both_engines
+def test_departments_and_users_come_in_as_they_went_out(section):
     person(Role.ADMIN, section, name="𠮷田 〜")
     UserFactory(name="髙﨑")
-    assert_comes_in_as_the_same(code, encoding)
+    for encoding, code in product(ENCODINGS, ["departments", "users"]):
+        with rolled_back(encoding):
+            assert_comes_in_as_the_same(code, encoding)
+
+
+@pytest.mark.both_engines
+def test_the_engine_gives_odd_texts_lists_and_days_back_as_they_were(section):
+    starts, odd = [date(1990, 1, 1), date(2020, 1, 1)], {"name": f"名{_ODD}称", "purpose": _ODD, "has_sensitive": None}
+    business = life(odd | {"item_kinds": ItemKind.values}, starts, True, forms=(("帳票", _ODD, ""),), number="1309-14")
+    migrate_activities([business], actor=SYSTEM, reason="移行")
+    file = life(odd | {"exclusions": list(EXCLUSIONS)}, starts, False, counts=(("2019-04-01", "約1,200人", _ODD),))
+    migrate_files([file], actor=SYSTEM, reason="移行")
+    for code, encoding in product(("registry", "files"), ENCODINGS):
+        assert_comes_in_as_the_same(code, encoding)

@@ -17,63 +17,66 @@ from file_register.services import (
 )
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
-from organization.models import Role
-from tests.file_register.factories import STARTS, change_of, changed_file, registered_file, token
-from tests.organization.factories import person
+from tests.file_register.factories import STARTS, change_of, changed_file, file_in, token
+from tests.registry.small_ward import SmallWard
+from tests.wards import shared
+from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 ON = date(2026, 4, 1)
+_rows, ward = shared(lambda: SmallWard(file_in, "registered"))
 
 
-def call(version, actor=None, on=ON, reason="事業の終了"):
-    return abolish_personal_file(version, on=on, reason=reason, actor=actor or person(Role.OFFICE))
+def call(version, actor, on=ON, reason="事業の終了"):
+    return abolish_personal_file(version, on=on, reason=reason, actor=actor)
 
 
-def test_ends_the_file_and_its_version_on_that_day_with_actor_and_reason(department):
-    office = person(Role.OFFICE)
-    version = call(registered_file(department), office)
+def test_ends_the_file_and_its_version_on_that_day_with_actor_and_reason(ward):
+    office = ward.people["情報公開課"]
+    version = call(ward.versions["registered"], office)
     assert (version.file.abolished_on, version.file.abolition_reason, version.valid_to) == (ON, "事業の終了", ON)
     assert version in PersonalFileVersion.objects.as_of(date(2026, 3, 31))
     assert not PersonalFileVersion.objects.as_of(ON).exists()
     assert version.file.history.latest().actor_name == office.name
 
 
-def test_happens_once(department, nothing_is_written):
-    version, office = registered_file(department), person(Role.OFFICE)
-    call(version)
-    with nothing_is_written(Abolished):
+def test_happens_once(ward):
+    version, office = ward.versions["registered"], ward.people["情報公開課"]
+    call(version, office)
+    with refused(Abolished):
         call(version, office)
 
 
-def test_leaves_nothing_to_be_changed(department, nothing_is_written):
-    version, office = call(registered_file(department)), person(Role.OFFICE)
-    with nothing_is_written(Abolished):
+def test_leaves_nothing_to_be_changed(ward):
+    office = ward.people["情報公開課"]
+    version = call(ward.versions["registered"], office)
+    with refused(Abolished):
         revise_personal_file(version, reason="変更", actor=office)
 
 
-def test_is_refused_while_a_change_is_under_way(department, nothing_is_written):
-    version, office = registered_file(department), person(Role.OFFICE)
+def test_is_refused_while_a_change_is_under_way(ward):
+    version, office = ward.versions["registered"], ward.people["情報公開課"]
     change_of(version)
-    with nothing_is_written(ChangeUnderWay):
+    with refused(ChangeUnderWay):
         call(version, office)
 
 
-def test_is_refused_for_a_version_that_another_has_replaced(department, nothing_is_written):
-    version, office = registered_file(department), person(Role.OFFICE)
+def test_is_refused_for_a_version_that_another_has_replaced(ward):
+    version, office = ward.versions["registered"], ward.people["情報公開課"]
     changed_file(version, date(2025, 4, 1))
-    with nothing_is_written(AlreadyChanged):
+    with refused(AlreadyChanged):
         call(version, office)
 
 
-def test_needs_a_reason(department, nothing_is_written):
-    version, office = registered_file(department), person(Role.OFFICE)
-    with nothing_is_written(ReasonRequired):
+def test_needs_a_reason(ward):
+    version, office = ward.versions["registered"], ward.people["情報公開課"]
+    with refused(ReasonRequired):
         call(version, office, reason="")
 
 
-def test_before_the_file_began_is_refused_and_said_beside_the_day(department, nothing_is_written, sign_in):
-    version, office = registered_file(department), person(Role.OFFICE)
-    with nothing_is_written(ValidationError):
+def test_before_the_file_began_is_refused_and_said_beside_the_day(sign_in, ward):
+    version, office = ward.versions["registered"], ward.people["情報公開課"]
+    with refused(ValidationError):
         call(version, office, on=STARTS)
     url = reverse("abolish_personal_file", args=[version.pk])
     answer = sign_in(office).post(url, {"on": "R5.4.1", "reason": "終了"})

@@ -10,12 +10,16 @@ from organization.models import Role, Ward
 from organization.rules import NotPermitted
 from tests.file_register.factories import VALUES, policy, token
 from tests.organization.factories import DepartmentFactory, person
-from tests.records.cast import all_but, somebody
+from tests.records.cast import all_but
 from tests.registry.factories import registered_activity
+from tests.registry.small_ward import SmallWard
+from tests.wards import shared
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 URL = "/personal-files/new/"
 SHORT = {name: VALUES[name] for name in ("name", "purpose", "items", "scope")}
+_rows, ward = shared(lambda: SmallWard(with_layouts=True))
 
 
 def call(department, actor, its_token=None, **more):
@@ -26,16 +30,16 @@ def sent(department, **changed):
     return SHORT | {"department": department.pk, "token": token(), "activities": ""} | changed
 
 
-def test_makes_a_draft_with_its_businesses_and_one_history_row_each(department):
-    business = registered_activity(department).activity
-    version = call(department, person(Role.CLERK, department), activities=[business])
-    assert (version.status, version.department, version.activities) == ("draft", department, [business])
+def test_makes_a_draft_with_its_businesses_and_one_history_row_each(ward):
+    business = registered_activity(ward.department).activity
+    version = call(ward.department, ward.people["担当"], activities=[business])
+    assert (version.status, version.department, version.activities) == ("draft", ward.department, [business])
     assert [row.action for row in version.history.all()] == ["create_personal_file"]
 
 
-def test_of_the_same_token_gives_the_first_one_back(department):
-    clerk, its_token = person(Role.CLERK, department), token()
-    assert call(department, clerk, its_token) == call(department, clerk, its_token)
+def test_of_the_same_token_gives_the_first_one_back(ward):
+    clerk, its_token = ward.people["担当"], token()
+    assert call(ward.department, clerk, its_token) == call(ward.department, clerk, its_token)
     assert PersonalFile.objects.count() == 1
 
 
@@ -49,53 +53,51 @@ def test_starts_with_what_the_organisation_and_the_wards_policy_say(organ, expec
     assert (version.request_office, version.proposal_office) == ("総務部情報公開課", "なし")
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長", "情報公開課"))
-def test_is_denied_to_everybody_else(who, department, nothing_is_written):
-    actor = somebody(who, department)
-    with nothing_is_written(NotPermitted):
-        call(department, actor)
+def test_is_denied_to_everybody_else(ward):
+    for who in all_but("担当", "課長", "情報公開課"):
+        with rolled_back(who), refused(NotPermitted):
+            call(ward.department, ward.people[who])
 
 
-@pytest.mark.parametrize("after", [1, 2, 3])
-def test_changes_nothing_when_the_history_cannot_be_written(after, department, history_breaks):
-    clerk, business = person(Role.CLERK, department), registered_activity(department).activity
-    with history_breaks(after=after):
-        call(department, clerk, activities=[business])
+def test_changes_nothing_when_the_history_cannot_be_written(ward):
+    clerk, business = ward.people["担当"], registered_activity(ward.department).activity
+    for after in [1, 2, 3]:
+        with rolled_back(after), trail_breaks(after=after):
+            call(ward.department, clerk, activities=[business])
 
 
-def test_page_leads_to_the_draft_where_the_rest_is_filled_in(department, sign_in, layouts):
-    registered_activity(department, number_as_printed="1309-14")
-    client = sign_in(person(Role.CLERK, department))
-    answer = client.post(URL, sent(department, activities="１３０９－１４"))
+def test_page_leads_to_the_draft_where_the_rest_is_filled_in(ward):
+    registered_activity(ward.department, number_as_printed="1309-14")
+    client = ward.client("担当")
+    answer = client.post(URL, sent(ward.department, activities="１３０９－１４"))
     version = PersonalFile.objects.get().versions.get()
     assert answer["Location"] == reverse("edit_personal_file", args=[version.pk])
     assert [row.number for row in version.activities] == ["1309-14"]
     assert client.get(answer["Location"]).status_code == 200
 
 
-def test_page_sent_twice_makes_one_file(department, sign_in):
-    client, data = sign_in(person(Role.CLERK, department)), sent(department)
+def test_page_sent_twice_makes_one_file(ward):
+    client, data = ward.client("担当"), sent(ward.department)
     assert client.post(URL, data)["Location"] == client.post(URL, data)["Location"]
     assert PersonalFile.objects.count() == 1
 
 
-@pytest.mark.parametrize(
-    ("field", "typed", "message"),
-    [
+def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(ward):
+    client = ward.client("担当")
+    for field, typed, message in [
         ("name", "", "個人情報ファイルの名称を入力してください。"),
         ("activities", "9999-99\nない業務", "「9999-99」という業務は登録されていません。"),
         ("name", "業" * 201, "200文字以内で入力してください（現在201文字です）。"),
-    ],
-)
-def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(field, typed, message, department, sign_in):
-    answer = sign_in(person(Role.CLERK, department)).post(URL, sent(department, **{field: typed}))
-    assert answer.status_code == 422
-    assert message in " ".join(answer.context["form"].errors[field])
-    assert VALUES["scope"] in answer.content.decode()
-    assert not PersonalFile.objects.exists()
+    ]:
+        with rolled_back((field, typed)):
+            answer = client.post(URL, sent(ward.department, **{field: typed}))
+            assert answer.status_code == 422
+            assert message in " ".join(answer.context["form"].errors[field])
+            assert VALUES["scope"] in answer.content.decode()
+            assert not PersonalFile.objects.exists()
 
 
-def test_page_refuses_the_department_of_others(department, sign_in):
+def test_page_refuses_the_department_of_others(ward):
     other = DepartmentFactory(name="収納課")
-    answer = sign_in(person(Role.CLERK, department)).post(URL, sent(other))
+    answer = ward.client("担当").post(URL, sent(other))
     assert answer.context["form"].errors["department"] == ["所管課は、選択肢の中から選択してください。"]

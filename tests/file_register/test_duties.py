@@ -13,9 +13,12 @@ from file_register.services import abolish_personal_file, correct_file_entry, re
 from history.writing import SYSTEM
 from tests.file_register.factories import changed_file, counted, entry_of_old, policy, published, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 DAY = date(2026, 11, 1)
+_rows, department = shared(lambda: DepartmentFactory(name="学校教育支援センター"))
 
 
 def judged(version, day=DAY):
@@ -91,10 +94,7 @@ def test_an_undecided_file_and_the_time_before_the_law_ask_for_nothing(departmen
     assert kind_of(version, date(2023, 4, 1)) == DutyKind.PUBLISH
 
 
-@pytest.mark.parametrize("small", [True, False, None])
-def test_the_lists_filter_finds_exactly_the_files_that_have_a_duty(small, department):
-    if small is not None:
-        policy(publishes_small=small)
+def test_the_lists_filter_finds_exactly_the_files_that_have_a_duty(department):
     facts = itertools.product(
         [None, "999人", "1,000人", "900〜1,100人", "500人以上"], [[], ["mailing"]], [None, "act", "ordinance"]
     )
@@ -107,10 +107,14 @@ def test_the_lists_filter_finds_exactly_the_files_that_have_a_duty(small, depart
         if persons == "1,000人":
             changed_file(version, date(2026, 4, 1), scope="教職員")
     rows = PersonalFileVersion.objects.as_of(DAY).filter(status=FileStatus.REGISTERED)
-    rows = duties.with_facts(rows, DAY)
-    expected = {row.pk for row in rows if duties.judged(row, day=DAY)[1]}
-    assert {row.pk for row in rows.filter(duties.open_duty(DAY))} == expected
-    assert 0 < len(expected) < 30
+    for small in [True, False, None]:
+        with rolled_back(small):
+            if small is not None:
+                policy(publishes_small=small)
+            judged_rows = duties.with_facts(rows, DAY)
+            expected = {row.pk for row in judged_rows if duties.judged(row, day=DAY)[1]}
+            assert {row.pk for row in judged_rows.filter(duties.open_duty(DAY))} == expected
+            assert 0 < len(expected) < 30
 
 
 def test_the_filter_finds_nothing_before_the_law(department):

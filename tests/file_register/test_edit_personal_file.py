@@ -7,14 +7,16 @@ from file_register.services import edit_personal_file
 from file_register.services.drafting import EDITABLE
 from history.errors import StaleEdit
 from history.writing import SYSTEM
-from organization.models import Role
 from organization.rules import NotPermitted
 from tests.file_register.factories import file_draft, file_in, form_data
-from tests.organization.factories import person
-from tests.records.cast import all_but, somebody
+from tests.records.cast import all_but
 from tests.registry.factories import registered_activity
+from tests.registry.small_ward import SmallWard
+from tests.wards import shared
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
+_rows, ward = shared(lambda: SmallWard(file_in, "draft", "submitted", "registered", with_layouts=True))
 
 
 def call(version, actor, **values):
@@ -26,20 +28,20 @@ def url(version):
 
 
 @pytest.fixture
-def opened(department, sign_in, layouts):
+def opened(ward):
     """A draft and the browser of its clerk."""
-    return file_draft(department), sign_in(person(Role.CLERK, department))
+    return ward.versions["draft"], ward.client("担当")
 
 
-def test_saves_what_was_typed_and_counts_the_save(department):
-    draft = file_draft(department)
-    version = call(draft, person(Role.CLERK, department), remarks="備考のらん")
+def test_saves_what_was_typed_and_counts_the_save(ward):
+    draft = ward.versions["draft"]
+    version = call(draft, ward.people["担当"], remarks="備考のらん")
     assert (version.remarks, version.lock) == ("備考のらん", draft.lock + 1)
 
 
-def test_switches_a_business_off_and_on_again_without_losing_its_trail(department):
-    one, two = (registered_activity(department, name=name).activity for name in ("甲の業務", "乙の業務"))
-    version = file_draft(department, activities=[one])
+def test_switches_a_business_off_and_on_again_without_losing_its_trail(ward):
+    one, two = (registered_activity(ward.department, name=name).activity for name in ("甲の業務", "乙の業務"))
+    version = file_draft(ward.department, activities=[one])
     for wanted in ([two], [one], [one, two]):
         version = edit_personal_file(version, values={}, activities=wanted, lock=version.lock, actor=SYSTEM)
         assert set(version.activities) == set(wanted)
@@ -49,31 +51,29 @@ def test_switches_a_business_off_and_on_again_without_losing_its_trail(departmen
     ]  # fmt: skip
 
 
-@pytest.mark.parametrize("status", ["submitted", "registered"])
-def test_is_refused_from_every_other_state(status, department, nothing_is_written):
-    version, clerk = file_in(status, department), person(Role.CLERK, department)
-    with nothing_is_written(NotPermitted):
-        call(version, clerk)
+def test_is_refused_from_every_other_state(ward):
+    for status in ["submitted", "registered"]:
+        with rolled_back(status), refused(NotPermitted):
+            call(ward.versions[status], ward.people["担当"])
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長", "情報公開課"))
-def test_is_denied_to_everybody_else(who, department, nothing_is_written):
-    version, actor = file_draft(department), somebody(who, department)
-    with nothing_is_written(NotPermitted):
-        call(version, actor)
+def test_is_denied_to_everybody_else(ward):
+    for who in all_but("担当", "課長", "情報公開課"):
+        with rolled_back(who), refused(NotPermitted):
+            call(ward.versions["draft"], ward.people[who])
 
 
-@pytest.mark.parametrize("after", [1, 2])
-def test_changes_nothing_when_the_history_cannot_be_written(after, department, history_breaks):
-    version, business = file_draft(department), registered_activity(department).activity
-    with history_breaks(after=after):
-        edit_personal_file(version, values={}, activities=[business], lock=version.lock, actor=SYSTEM)
+def test_changes_nothing_when_the_history_cannot_be_written(ward):
+    version, business = ward.versions["draft"], registered_activity(ward.department).activity
+    for after in [1, 2]:
+        with rolled_back(after), trail_breaks(after=after):
+            edit_personal_file(version, values={}, activities=[business], lock=version.lock, actor=SYSTEM)
 
 
-def test_of_an_old_copy_is_refused(department, nothing_is_written):
-    old, clerk = file_draft(department), person(Role.CLERK, department)
+def test_of_an_old_copy_is_refused(ward):
+    old, clerk = ward.versions["draft"], ward.people["担当"]
     call(old, clerk)
-    with nothing_is_written(StaleEdit):
+    with refused(StaleEdit):
         call(old, clerk)
 
 
@@ -94,9 +94,9 @@ def test_page_saves_every_item(opened):
     assert (version.has_sensitive, version.kind, version.invites_proposals) == (True, "manual", True)
 
 
-@pytest.mark.parametrize(
-    ("typed", "field", "message"),
-    [
+def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(opened):
+    version, client = opened
+    for typed, field, message in [
         ({"is_withheld": "on"}, "withholding_reason", "その理由を入力してください。"),
         ({"withheld_parts": ["recipients"]}, "withholding_reason", "その理由を入力してください。"),
         (
@@ -107,20 +107,18 @@ def test_page_saves_every_item(opened):
         ({"held_from": "令和4年2月30日"}, "held_from", "令和4年2月30日という日はありません。"),
         ({"exclusions": ["secret"]}, "exclusions", "選択肢の中から選択してください。"),
         ({"kind": "film"}, "kind", "選択肢の中から選択してください。"),
-    ],
-)
-def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(typed, field, message, opened):
-    version, client = opened
-    answer = client.post(url(version), form_data(lock=version.lock, **typed))
-    assert answer.status_code == 422
-    assert message in " ".join(answer.context["form"].errors[field])
+    ]:
+        with rolled_back((typed, field)):
+            answer = client.post(url(version), form_data(lock=version.lock, **typed))
+            assert answer.status_code == 422
+            assert message in " ".join(answer.context["form"].errors[field])
 
 
-def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(opened, department):
+def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(opened, ward):
     version, client = opened
-    business = registered_activity(department, number_as_printed="1309-14")
+    business = registered_activity(ward.department, number_as_printed="1309-14")
     mine = form_data(purpose="わたしの目的", has_sensitive="True", activities="1309-14", lock=version.lock)
-    call(version, person(Role.HEAD, department), purpose="課長の目的")
+    call(version, ward.people["課長"], purpose="課長の目的")
     answer = client.post(url(version), mine)
     assert answer.status_code == 422
     assert [(line.label, line.before, line.after) for line in answer.context["differences"]] == [
@@ -133,11 +131,14 @@ def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(opened, depa
     assert (version.purpose, version.activities) == ("わたしの目的", [business.activity])
 
 
-@pytest.mark.parametrize(
-    ("who", "status", "code"),
-    [("担当", "draft", 200), ("情報公開課", "draft", 200), ("担当", "registered", 403), ("他課の担当", "draft", 404),
-     ("他課の担当", "registered", 403), ("監査", "draft", 403)],
-)  # fmt: skip
-def test_page_is_missing_for_who_may_not_see_it(who, status, code, department, sign_in, layouts):
-    version = file_in(status, department)
-    assert sign_in(somebody(who, department)).get(url(version)).status_code == code
+def test_page_is_missing_for_who_may_not_see_it(ward):
+    for who, status, code in [
+        ("担当", "draft", 200),
+        ("情報公開課", "draft", 200),
+        ("担当", "registered", 403),
+        ("他課の担当", "draft", 404),
+        ("他課の担当", "registered", 403),
+        ("監査", "draft", 403),
+    ]:
+        version = ward.versions[status]
+        assert ward.client(who).get(url(version)).status_code == code, (who, status)

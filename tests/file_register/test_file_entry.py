@@ -15,12 +15,13 @@ from file_register import sheets as file_entry
 from file_register.models import PersonalFileVersion
 from file_register.services import abolish_personal_file
 from history.writing import SYSTEM
-from organization.models import Role
-from printing import output, sheets
+from printing import sheets
 from tests.file_register.factories import VALUES, file_draft, registered_file
-from tests.organization.factories import person
 from tests.printing.forms import LAYOUTS, fragment
 from tests.printing.papers import text_of
+from tests.registry.small_ward import SmallWard
+from tests.wards import shared
+from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
 # domain §3.2: the standard form's items 1–12 with 8', then 13–18.
@@ -45,15 +46,11 @@ HEADINGS = [
     "作成された行政機関等匿名加工情報に関する提案をすることができる期間",
     "備考",
 ]
+_rows, ward = shared(lambda: SmallWard(with_layouts=True))
 
 
 def folded(text):
     return "".join(text.split())
-
-
-def printed(version):
-    sheet = sheets.get(file_entry.CODE)
-    return folded(text_of(output.print_rows(sheet, [version], today=date(2026, 4, 1))))
 
 
 def values_of(**changed):
@@ -64,10 +61,19 @@ def file_entry_version(**changed):
     return PersonalFileVersion(**VALUES | changed)
 
 
-def test_the_headings_stand_in_the_order_of_the_standard_form_on_screen_and_paper(layouts, department):
+def test_the_headings_stand_in_the_order_of_the_standard_form_on_screen_and_on_the_one_page_of_the_command(
+    tmp_path, ward
+):
     html = fragment(file_entry.CODE, values_of())
     assert [folded(re.sub("<[^>]+>", "", cell)) for cell in re.findall(r"<th[^>]*>(.*?)</th>", html, re.S)] == HEADINGS
-    paper = printed(registered_file(department))
+    version, listed, out = registered_file(ward.department), io.StringIO(), tmp_path / "entry.pdf"
+    call_command("print_sheet", "--list", file_entry.CODE, stdout=listed)
+    name = f"{VALUES['section_name']} {VALUES['name']}"
+    assert json.loads(listed.getvalue()) == [{"code": file_entry.CODE, "id": version.pk, "title": name}]
+    call_command("print_sheet", file_entry.CODE, str(version.pk), "--out", str(out), stdout=listed)
+    text = text_of(out.read_bytes())
+    assert text.count("\f") == 1
+    paper = folded(text)
     places = [paper.index(heading) for heading in HEADINGS[:1]]
     for heading in HEADINGS[1:]:
         places.append(paper.index(heading, places[-1] + 1))
@@ -105,38 +111,27 @@ def test_what_paragraph_three_keeps_out_is_nowhere_on_the_published_sheet():
     assert "1氏名" in html
 
 
-def test_fits_on_one_page_and_is_listed_and_written_by_the_command(layouts, department, tmp_path):
-    version = registered_file(department)
-    listed = io.StringIO()
-    call_command("print_sheet", "--list", file_entry.CODE, stdout=listed)
-    name = f"{VALUES['section_name']} {VALUES['name']}"
-    assert json.loads(listed.getvalue()) == [{"code": file_entry.CODE, "id": version.pk, "title": name}]
-    out = tmp_path / "entry.pdf"
-    call_command("print_sheet", file_entry.CODE, str(version.pk), "--out", str(out), stdout=listed)
-    assert text_of(out.read_bytes()).count("\f") == 1
-
-
-def test_a_version_from_before_the_law_prints_in_the_first_layout_if_it_lasted(layouts, department):
-    lasting = registered_file(department, on=date(2020, 4, 1))
-    assert "単票" in printed(lasting)
-    ended = registered_file(department, on=date(2020, 4, 1))
+def test_a_version_from_before_the_law_prints_in_the_first_layout_if_it_lasted(ward):
+    lasting = registered_file(ward.department, on=date(2020, 4, 1))
+    assert "単票" in sheet_html(file_entry.CODE, lasting)
+    ended = registered_file(ward.department, on=date(2020, 4, 1))
     abolish_personal_file(ended, on=date(2023, 4, 1), reason="事業の終了", actor=SYSTEM)
     assert list(sheets.get(file_entry.CODE).queryset()) == [lasting]
 
 
-def test_page_prints_it_for_all_staff_but_a_draft_for_its_department(layouts, department, sign_in):
-    version, draft = registered_file(department), file_draft(department)
-    stranger = sign_in(person(Role.CLERK))
+def test_page_prints_it_for_all_staff_but_a_draft_for_its_department(ward):
+    version, draft = registered_file(ward.department), file_draft(ward.department)
+    stranger = ward.client("他課の担当")
     answer = stranger.get(reverse("print_file_entry", args=[version.pk]))
     assert (answer["Content-Type"], answer.content[:4]) == ("application/pdf", b"%PDF")
     assert stranger.get(reverse("print_file_entry", args=[draft.pk])).status_code == 404
-    assert sign_in(person(Role.CLERK, department)).get(reverse("print_file_entry", args=[draft.pk])).status_code == 200
+    assert ward.client("担当").get(reverse("print_file_entry", args=[draft.pk])).status_code == 200
 
 
-def test_the_word_file_is_imported_as_the_same_entry(layouts, department, sign_in):
+def test_the_word_file_is_imported_as_the_same_entry(ward):
     items = "\n".join(f"{number}項目" for number in range(1, 41))
-    version = registered_file(department, items=items, has_sensitive=True, has_manual_twin=True)
-    stranger = sign_in(person(Role.CLERK))
+    version = registered_file(ward.department, items=items, has_sensitive=True, has_manual_twin=True)
+    stranger = ward.client("他課の担当")
     answer = stranger.get(reverse("export_file_entry", args=[version.pk]))
     register = registers.get("files")
     found = importing.interpret(register, importing.read_all([("単票.docx", answer.content)]), Options())
@@ -144,21 +139,21 @@ def test_the_word_file_is_imported_as_the_same_entry(layouts, department, sign_i
     (record,) = found.records
     assert (found.left_aside, len(record.cells)) == ([], len(HEADINGS) + 1)
     assert record.cells == {heading: exported[heading] for heading in record.cells}
-    assert stranger.get(reverse("export_file_entry", args=[file_draft(department).pk])).status_code == 404
+    assert stranger.get(reverse("export_file_entry", args=[file_draft(ward.department).pk])).status_code == 404
 
 
-def test_page_asks_first_when_a_character_has_no_shape(layouts, department, sign_in):
-    version = registered_file(department, remarks="\U0001f600")
+def test_page_asks_first_when_a_character_has_no_shape(ward):
+    version = registered_file(ward.department, remarks="\U0001f600")
     url = reverse("print_file_entry", args=[version.pk])
-    client = sign_in(person(Role.CLERK, department))
+    client = ward.client("担当")
     assert client.get(url).status_code == 422
     assert client.get(url, {"allow_missing": "1"}).content[:4] == b"%PDF"
 
 
-def test_page_of_a_registration_that_ended_before_the_law_says_that_there_is_none(layouts, department, sign_in):
-    version = registered_file(department, on=date(2020, 4, 1))
+def test_page_of_a_registration_that_ended_before_the_law_says_that_there_is_none(ward):
+    version = registered_file(ward.department, on=date(2020, 4, 1))
     version = abolish_personal_file(version, on=date(2023, 4, 1), reason="事業の終了", actor=SYSTEM)
-    answer = sign_in(person(Role.CLERK, department)).get(reverse("print_file_entry", args=[version.pk]))
+    answer = ward.client("担当").get(reverse("print_file_entry", args=[version.pk]))
     assert "単票はありません" in answer.content.decode()
 
 

@@ -15,6 +15,7 @@ from organization.services import name_ward
 from tests.file_register.factories import counted, published, registered_file
 from tests.organization.factories import DepartmentFactory, OrganFactory
 from tests.registry.factories import registered_activity
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
@@ -96,9 +97,8 @@ def test_a_file_is_ended_by_its_row(department):
     assert (version.valid_to, version.file.abolished_on) == (date(2024, 4, 1), date(2024, 4, 1))
 
 
-@pytest.mark.parametrize(
-    ("column", "value", "words"),
-    [
+def test_a_wrong_cell_is_told(department):
+    for column, value, words in [
         ("ファイルを利用する業務", "1309-14、9999-99", "登録されていない業務です：1309-14、9999-99"),
         ("本人の数", "R5.4.1｜たくさん", "人数として読めません"),
         ("本人の数", "｜1,200人", "調査日を記入してください"),
@@ -107,11 +107,10 @@ def test_a_file_is_ended_by_its_row(department):
         ("個人情報ファイルの種別", "紙", "電算処理ファイル"),
         ("ファイルを掲載しない（法第75条第3項）", "掲載しない", "その理由を入力してください"),
         ("記載しない事項（法第75条第3項）", "写真", "「写真」はありません"),
-    ],
-)
-def test_a_wrong_cell_is_told(department, column, value, words):
-    found = messages(NAMED | {column: value})
-    assert words in " ".join(found.values())
+    ]:
+        with rolled_back((column, value)):
+            found = messages(NAMED | {column: value})
+            assert words in " ".join(found.values())
 
 
 def test_the_service_brings_files_in_at_their_old_dates(department):

@@ -10,6 +10,7 @@ from file_register.models import FilePolicy
 from organization.models import Role
 from tests.file_register.factories import policy
 from tests.organization.factories import person
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -25,11 +26,11 @@ def test_without_one_the_wards_choice_is_unknown():
     assert not FilePolicy.objects.as_of(date(2026, 4, 1)).exists()
 
 
-@pytest.mark.parametrize("period", [{}, {"valid_from": date(2026, 4, 1)}, {"valid_to": date(2026, 4, 1)}])
-def test_periods_that_overlap_are_refused_with_a_message(period):
+def test_periods_that_overlap_are_refused_with_a_message():
     policy(publishes_small=False)
-    with pytest.raises(ValidationError, match="適用期間が重複しています"):
-        policy(publishes_small=True, **period)
+    for period in [{}, {"valid_from": date(2026, 4, 1)}, {"valid_to": date(2026, 4, 1)}]:
+        with rolled_back(period), pytest.raises(ValidationError, match="適用期間が重複しています"):
+            policy(publishes_small=True, **period)
 
 
 def test_an_empty_period_is_refused():
@@ -45,8 +46,9 @@ def test_is_edited_in_the_admin_by_the_office_and_leaves_history(sign_in):
     assert FilePolicy.objects.get().history.get().actor_name == office.name
 
 
-@pytest.mark.parametrize("table", ["personalfileversion", "filecount", "publicentry"])
-def test_the_register_itself_is_shown_there_and_never_changed(table, sign_in):
+def test_the_register_itself_is_shown_there_and_never_changed(sign_in):
     client = sign_in(person(Role.ADMIN))
-    assert client.get(reverse(f"admin:file_register_{table}_changelist")).status_code == 200
-    assert client.get(reverse(f"admin:file_register_{table}_add")).status_code == 403
+    for table in ["personalfileversion", "filecount", "publicentry"]:
+        with rolled_back(table):
+            assert client.get(reverse(f"admin:file_register_{table}_changelist")).status_code == 200
+            assert client.get(reverse(f"admin:file_register_{table}_add")).status_code == 403

@@ -8,6 +8,7 @@ from file_register.models import PublishedState
 from file_register.services import CorrectedLater, correct_file_entry, remove_file_entry
 from history.writing import SYSTEM
 from tests.file_register.factories import STARTS, changed_file, published, registered_file
+from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 LATER, LAST = date(2024, 4, 1), date(2025, 4, 1)
@@ -46,7 +47,7 @@ def test_each_state_is_in_the_trail_under_the_step_that_wrote_it(department):
     assert actions == ["publish_file_entry", "correct_file_entry"]
 
 
-def test_a_correction_before_the_last_one_is_refused(department, nothing_is_written):
+def test_a_correction_before_the_last_one_is_refused(department):
     entry = corrected(department)
-    with nothing_is_written(CorrectedLater):
+    with refused(CorrectedLater):
         correct_file_entry(entry.file, on=date(2024, 3, 31), actor=SYSTEM)

@@ -12,6 +12,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from tests.file_register.factories import STARTS, change_of, registered_file, submitted_file
 from tests.organization.factories import person
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 ON = date(2026, 4, 1)
@@ -37,17 +38,17 @@ def test_ends_the_version_that_a_change_replaces_on_the_day_before(department):
     assert list(PersonalFileVersion.objects.as_of(ON)) == [change]
 
 
-def test_of_a_change_before_the_start_of_what_it_replaces_is_refused(department, nothing_is_written):
+def test_of_a_change_before_the_start_of_what_it_replaces_is_refused(department):
     change, office = submitted_change(department), person(Role.OFFICE)
-    with nothing_is_written(ValidationError):
+    with refused(ValidationError):
         register_personal_file(change, on=STARTS, actor=office)
 
 
-@pytest.mark.parametrize("after", [1, 2])
-def test_of_a_change_writes_both_versions_or_none(after, department, history_breaks):
+def test_of_a_change_writes_both_versions_or_none(department):
     change, office = submitted_change(department), person(Role.OFFICE)
-    with history_breaks(after=after):
-        register_personal_file(change, on=ON, actor=office)
+    for after in [1, 2]:
+        with rolled_back(after), trail_breaks(after=after):
+            register_personal_file(change, on=ON, actor=office)
 
 
 def test_page_says_so_when_what_would_be_replaced_has_not_started_yet(department, sign_in):
@@ -58,14 +59,13 @@ def test_page_says_so_when_what_would_be_replaced_has_not_started_yet(department
     assert (answer.status_code, answer.context["form"].errors["on"]) == (422, [message])
 
 
-@pytest.mark.parametrize(
-    ("typed", "message"),
-    [
+def test_page_says_what_is_wrong_with_the_day_beside_it(department, sign_in):
+    change = submitted_change(department)
+    client = sign_in(person(Role.OFFICE))
+    for typed, message in [
         ("令和8年4月", "年月日まで入力してください（例：令和4年1月24日）。"),
         ("R5.4.1", "現在の内容の効力は令和5年4月1日に始まりました。それより後の日にしてください。"),
-    ],
-)
-def test_page_says_what_is_wrong_with_the_day_beside_it(typed, message, department, sign_in):
-    change = submitted_change(department)
-    answer = sign_in(person(Role.OFFICE)).post(reverse("register_personal_file", args=[change.pk]), {"on": typed})
-    assert (answer.status_code, answer.context["form"].errors["on"]) == (422, [message])
+    ]:
+        with rolled_back(typed):
+            answer = client.post(reverse("register_personal_file", args=[change.pk]), {"on": typed})
+            assert (answer.status_code, answer.context["form"].errors["on"]) == (422, [message])

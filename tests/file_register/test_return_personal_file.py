@@ -8,6 +8,7 @@ from history.errors import ReasonRequired
 from organization.models import Role
 from tests.file_register.factories import submitted_file
 from tests.organization.factories import person
+from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 
@@ -18,9 +19,9 @@ def test_makes_it_a_draft_again_and_keeps_the_reason_on_it_and_in_the_trail(depa
     assert version.history.latest().history_change_reason == "記録範囲が不明"
 
 
-def test_without_a_reason_is_refused(department, nothing_is_written):
+def test_without_a_reason_is_refused(department):
     version, office = submitted_file(department), person(Role.OFFICE)
-    with nothing_is_written(ReasonRequired):
+    with refused(ReasonRequired):
         return_personal_file(version, reason=" ", actor=office)
 
 

@@ -10,6 +10,7 @@ from organization.models import Role
 from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity
+from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 
@@ -34,15 +35,15 @@ def test_clicked_twice_gives_the_first_draft_back(department):
     assert call(version, office) == call(version, office)
 
 
-def test_is_refused_while_another_change_is_under_way(department, nothing_is_written):
+def test_is_refused_while_another_change_is_under_way(department):
     version, office = registered_file(department), person(Role.OFFICE)
     call(version, person(Role.CLERK, department))
-    with nothing_is_written(ChangeUnderWay):
+    with refused(ChangeUnderWay):
         call(version, office)
 
 
-def test_starts_from_the_newest_version_only(department, nothing_is_written):
+def test_starts_from_the_newest_version_only(department):
     version, office = registered_file(department), person(Role.OFFICE)
     changed_file(version, date(2026, 4, 1), scope="教職員")
-    with nothing_is_written(AlreadyChanged):
+    with refused(AlreadyChanged):
         call(version, office)

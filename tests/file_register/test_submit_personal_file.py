@@ -9,10 +9,13 @@ from file_register.services import FileIncomplete, return_personal_file, submit_
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.file_register.factories import file_draft, submitted_file
-from tests.organization.factories import person
+from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 ACT, ORDINANCE = date(2023, 4, 1), date(2023, 3, 31)
+_rows, department = shared(DepartmentFactory)
 
 
 def test_hands_the_draft_to_the_office_and_clears_the_reason_of_an_earlier_return(department):
@@ -22,12 +25,13 @@ def test_hands_the_draft_to_the_office_and_clears_the_reason_of_an_earlier_retur
 
 
 @pytest.mark.parametrize("name", ["purpose", "items", "scope"])
-@pytest.mark.parametrize("day", [ACT, ORDINANCE])
-def test_needs_the_four_items_of_the_ordinance_on_every_day(name, day, department, nothing_is_written):
+def test_needs_the_four_items_of_the_ordinance_on_every_day(name, department):
     version = file_draft(department, **{name: " "})
-    with nothing_is_written(FileIncomplete) as caught:
-        submit_personal_file(version, actor=SYSTEM, on=day)
-    assert str(version._meta.get_field(name).verbose_name) in str(caught.value)
+    for day in [ACT, ORDINANCE]:
+        with rolled_back(day):
+            with refused(FileIncomplete) as caught:
+                submit_personal_file(version, actor=SYSTEM, on=day)
+            assert str(version._meta.get_field(name).verbose_name) in str(caught.value)
 
 
 @pytest.mark.parametrize(
@@ -35,9 +39,9 @@ def test_needs_the_four_items_of_the_ordinance_on_every_day(name, day, departmen
     [("organ_name", ""), ("section_name", ""), ("collection_method", ""), ("has_sensitive", None), ("kind", ""),
      ("request_office", "")],
 )  # fmt: skip
-def test_needs_the_items_of_the_law_since_the_law_only(name, empty, department, nothing_is_written):
+def test_needs_the_items_of_the_law_since_the_law_only(name, empty, department):
     version = file_draft(department, **{name: empty})
-    with nothing_is_written(FileIncomplete):
+    with refused(FileIncomplete):
         submit_personal_file(version, actor=SYSTEM, on=ACT)
     assert submit_personal_file(version, actor=SYSTEM, on=ORDINANCE).status == "submitted"
 

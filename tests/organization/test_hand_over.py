@@ -14,6 +14,7 @@ from organization.rules import NotPermitted
 from organization.staffing import hand_over, stand_in
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 from tests.records.cast import all_but, somebody
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 ON = date(2022, 4, 1)
@@ -86,39 +87,41 @@ def test_open_work_is_the_successors_from_the_day_on(department):
     assert User.objects.get(pk=third.pk).writer_ids_today == {third.pk, leaving.pk}
 
 
-def test_the_last_administrator_does_not_leave_without_a_successor(department, nothing_is_written):
+def test_the_last_administrator_does_not_leave_without_a_successor(department):
     admin = person(Role.ADMIN, department)
-    with nothing_is_written(LastAdministrator):
+    with refused(LastAdministrator):
         call(admin)
     call(admin, successor=UserFactory())
 
 
-def test_is_refused_when_nothing_ends(department, nothing_is_written):
+def test_is_refused_when_nothing_ends(department):
     nobody, gone = UserFactory(), UserFactory()
     AssignmentFactory(user=gone, department=department, valid_to=date(2022, 3, 1))
     for user in (nobody, gone):
-        with nothing_is_written(NothingToHandOver):
+        with refused(NothingToHandOver):
             call(user)
 
 
-def test_needs_a_reason(department, nothing_is_written):
+def test_needs_a_reason(department):
     leaving, coming = person(Role.CLERK, department), UserFactory()
-    with nothing_is_written(ReasonRequired):
+    with refused(ReasonRequired):
         call(leaving, successor=coming, reason="")
 
 
-@pytest.mark.parametrize("who", all_but("管理者"))
-def test_is_denied_to_everybody_else(who, department, nothing_is_written):
-    leaving, coming, actor = person(Role.CLERK, department), UserFactory(), somebody(who, department)
-    with nothing_is_written(NotPermitted):
-        call(leaving, actor, successor=coming)
-
-
-@pytest.mark.parametrize("after", [1, 2, 3])
-def test_changes_nothing_when_the_history_cannot_be_written(after, department, history_breaks):
+def test_is_denied_to_everybody_else(department):
     leaving, coming = person(Role.CLERK, department), UserFactory()
-    with history_breaks(after):
-        call(leaving, successor=coming)
+    for who in all_but("管理者"):
+        with rolled_back(who):
+            actor = somebody(who, department)
+            with refused(NotPermitted):
+                call(leaving, actor, successor=coming)
+
+
+def test_changes_nothing_when_the_history_cannot_be_written(department):
+    leaving, coming = person(Role.CLERK, department), UserFactory()
+    for after in [1, 2, 3]:
+        with rolled_back(after), trail_breaks(after):
+            call(leaving, successor=coming)
 
 
 def form_data(user, **changed):

@@ -20,6 +20,7 @@ from organization.permissions import (
 )
 from organization.permissions.councils import COUNCILS
 from tests.organization.factories import DepartmentFactory, UserFactory, person
+from tests.web.menus import assert_menu_leads_to_every_list
 
 pytestmark = pytest.mark.django_db
 
@@ -80,21 +81,26 @@ def test_the_walk_finds_the_pages_of_every_application():
     assert {"home", "date_echo", "create_activity", "proposal_list", "admin:index"} <= set(pages_without_object())
 
 
-def statuses(user):
-    """{page: status} of every page without a row, as `user` opens it."""
+def answers_to(user):
+    """{page: answer} of every page without a row, as `user` opens it."""
     client = Client()
     client.force_login(user)
-    return {page: client.get(reverse(page)).status_code for page in pages_without_object()}
+    return {page: client.get(reverse(page)) for page in pages_without_object()}
+
+
+def statuses(answers):
+    return {page: answer.status_code for page, answer in answers.items()}
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_each_role_opens_what_the_table_says(role):
-    found = statuses(person(role, DepartmentFactory()))
-    assert found == {page: 200 if role in RULES[page.split(":")[0]].grants else 403 for page in found}
+def test_each_role_opens_what_the_table_says_and_its_menu_leads_there(role):
+    answers = answers_to(person(role, DepartmentFactory()))
+    assert statuses(answers) == {page: 200 if role in RULES[page.split(":")[0]].grants else 403 for page in answers}
+    assert_menu_leads_to_every_list(role, {reverse(page): answer for page, answer in answers.items()})
 
 
 def test_somebody_without_a_role_opens_nothing():
-    found = statuses(UserFactory())
+    found = statuses(answers_to(UserFactory()))
     assert found == dict.fromkeys(found, 403)
 
 

@@ -30,6 +30,7 @@ from tests.file_register.factories import changed_file, file_draft, registered_f
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, DivisionFactory, person
 from tests.records.cast import all_but, somebody
 from tests.registry.factories import activity_draft, registered_activity, submitted_change_of
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 ON = date(2022, 4, 1)
@@ -114,8 +115,8 @@ def test_a_split_asks_once_for_a_business_and_takes_its_later_version_along(tax,
     data = form_data(tax, name_2="納税課")
     (touched,) = client.post(reverse("reorganize"), data).context["preview"].touched
     assert (touched.total, len(touched.choices)) == (1, 1)
-    refused = client.post(reverse("reorganize"), data | {"step": "carry_out"})
-    assert "承継先が未選択の記録が1件あります。" in refused.content.decode()
+    answer = client.post(reverse("reorganize"), data | {"step": "carry_out"})
+    assert "承継先が未選択の記録が1件あります。" in answer.content.decode()
     chosen = {"step": "carry_out", f"to:{touched.choices[0].key}": "1"}
     assert client.post(reverse("reorganize"), data | chosen).status_code == 303
     for day in (ON, date(2023, 4, 1)):
@@ -139,13 +140,14 @@ def test_page_of_a_department_promises_no_day_to_what_is_there(tax, sign_in):
     assert "改正の日に承継先" not in page
 
 
-@pytest.mark.parametrize("chosen", [{}, {"index": -1}, {"index": 2}])
-def test_a_split_waits_until_everything_has_its_successor(tax, chosen, nothing_is_written):
+def test_a_split_waits_until_everything_has_its_successor(tax):
     version = registered_activity(tax)
     key = f"{reassignment.key_of(ActivityVersion, 'department')}:{version.activity_id}"
-    choices = {key: chosen["index"]} if chosen else {}
-    with nothing_is_written(SuccessorNotChosen, match="1件"):
-        call([tax], [new("第一課", tax), new("第二課", tax)], choices=choices)
+    for chosen in [{}, {"index": -1}, {"index": 2}]:
+        with rolled_back(chosen):
+            choices = {key: chosen["index"]} if chosen else {}
+            with refused(SuccessorNotChosen, match="1件"):
+                call([tax], [new("第一課", tax), new("第二課", tax)], choices=choices)
 
 
 def test_a_renamed_division_takes_its_sections_with_it():
@@ -166,13 +168,13 @@ def test_a_department_without_work_is_abolished_and_its_charges_end(tax):
 
 
 @pytest.mark.parametrize("make", [registered_activity, activity_draft])
-def test_nothing_is_abolished_whose_work_nobody_takes_over(tax, make, nothing_is_written):
+def test_nothing_is_abolished_whose_work_nobody_takes_over(tax, make):
     make(tax)
-    with nothing_is_written(WorkWithoutKeeper, match="業務.* 1件"):
+    with refused(WorkWithoutKeeper, match="業務.* 1件"):
         call([tax], [])
 
 
-def test_is_refused_for_what_cannot_be(tax, nothing_is_written):
+def test_is_refused_for_what_cannot_be(tax):
     below, future = DivisionFactory(name="福祉部"), DepartmentFactory(name="新課", valid_from=date(2022, 5, 1))
     DepartmentFactory(name="福祉課", parent=below)
     for refusal, before, after in [
@@ -183,44 +185,45 @@ def test_is_refused_for_what_cannot_be(tax, nothing_is_written):
         (HasSections, [below], []),
         (HasSections, [below], [NewDepartment("一部", below.parent), NewDepartment("二部", below.parent)]),
     ]:
-        with nothing_is_written(refusal):
+        with refused(refusal):
             call(before, after)
 
 
-def test_is_refused_a_second_time(tax, nothing_is_written):
+def test_is_refused_a_second_time(tax):
     after = new(old=tax)
     call([tax], [after])
-    with nothing_is_written(NotThere, match="税務課"):
+    with refused(NotThere, match="税務課"):
         call([tax], [after])
 
 
-def test_needs_a_reason(tax, nothing_is_written):
+def test_needs_a_reason(tax):
     after = new(old=tax)
-    with nothing_is_written(ReasonRequired):
+    with refused(ReasonRequired):
         call([tax], [after], reason=" ")
 
 
-def test_leaves_the_ward_an_administrator(nothing_is_written):
+def test_leaves_the_ward_an_administrator():
     office = DepartmentFactory(name="情報公開課")
     person(Role.ADMIN, office)
-    with nothing_is_written(LastAdministrator):
+    with refused(LastAdministrator):
         call([office], [])
 
 
-@pytest.mark.parametrize("who", all_but("管理者"))
-def test_is_denied_to_everybody_else(who, tax, nothing_is_written):
-    actor, after = somebody(who, tax), new(old=tax)
-    with nothing_is_written(NotPermitted):
-        call([tax], [after], actor)
+def test_is_denied_to_everybody_else(tax):
+    for who in all_but("管理者"):
+        with rolled_back(who):
+            actor, after = somebody(who, tax), new(old=tax)
+            with refused(NotPermitted):
+                call([tax], [after], actor)
 
 
-@pytest.mark.parametrize("after", range(1, 8))
-def test_changes_nothing_when_the_history_cannot_be_written(after, tax, history_breaks):
+def test_changes_nothing_when_the_history_cannot_be_written(tax):
     registered_activity(tax)
     person(Role.CLERK, tax)
     following = new(old=tax)
-    with history_breaks(after):
-        call([tax], [following])
+    for after in range(1, 8):
+        with rolled_back(after), trail_breaks(after):
+            call([tax], [following])
 
 
 def form_data(tax, **changed):
@@ -267,21 +270,20 @@ def test_page_leads_back_to_what_was_typed(tax, sign_in):
     assert 'value="収納課"' in answer.content.decode()
 
 
-@pytest.mark.parametrize(
-    ("changed", "message"),
-    [
+def test_page_says_what_is_wrong(tax, sign_in):
+    client = sign_in(person(Role.ADMIN))
+    for changed, message in [
         ({"name_1": ""}, "改正後の組織の名称を入力するか"),
         ({"abolished": "on"}, "廃止のチェックを外してください"),
         ({"on": "令和4年2月30日"}, "令和4年2月30日という日はありません"),
         ({"on": "R4.4"}, "年月日まで入力してください"),
         ({"before": []}, "改正前の組織を選択してください"),
         ({"reason": ""}, "理由を入力してください"),
-    ],
-)
-def test_page_says_what_is_wrong(tax, sign_in, changed, message):
-    answer = sign_in(person(Role.ADMIN)).post(reverse("reorganize"), form_data(tax, **changed))
-    assert answer.status_code == 422
-    assert message in answer.content.decode()
+    ]:
+        with rolled_back(changed):
+            answer = client.post(reverse("reorganize"), form_data(tax, **changed))
+            assert answer.status_code == 422
+            assert message in answer.content.decode()
 
 
 def test_page_marks_the_department_that_it_was_opened_for(tax, sign_in):
@@ -331,9 +333,9 @@ def test_two_units_of_one_name_do_not_come_together_under_a_merged_division():
 
 def test_a_new_unit_is_told_from_those_under_the_same_one_by_its_name(tax):
     values = {"kind": tax.kind, "parent": tax.parent, "actor": SYSTEM}
-    with pytest.raises(ValidationError) as refused:
+    with pytest.raises(ValidationError) as refusal:
         add_department(name="税務　課", **values)
-    assert refused.value.message_dict["name"] == [
+    assert refusal.value.message_dict["name"] == [
         "「区民部」には、同じ期間に「税務課」があります。別の名称にしてください。"
     ]
     tax.valid_to = ON

@@ -14,6 +14,7 @@ from organization.rules import NotPermitted
 from organization.staffing import stand_in
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 from tests.records.cast import all_but, somebody
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 FIRST, LAST = date(2022, 8, 1), date(2022, 8, 12)
@@ -50,46 +51,48 @@ def test_the_trail_says_for_whom(charge):
     assert User.objects.get(pk=deputy.pk).acting_as().role == "所管課 課長（収納課長の代理）"
 
 
-def test_only_for_a_head_and_only_while_they_are_the_head(department, charge, nothing_is_written):
+def test_only_for_a_head_and_only_while_they_are_the_head(department, charge):
     deputy, clerk = UserFactory(), person(Role.CLERK, department).assignments.get()
     charge.valid_to = date(2022, 8, 10)
     charge.save_as(SYSTEM, action="edit_organization")
     coming = AssignmentFactory(department=department, role=Role.HEAD, valid_from=date(2022, 8, 10))
     for of in (clerk, charge, coming):
-        with nothing_is_written(NotTheHead):
+        with refused(NotTheHead):
             call(of, deputy)
 
 
-def test_nobody_stands_in_for_who_stands_in(charge, nothing_is_written):
+def test_nobody_stands_in_for_who_stands_in(charge):
     standing, other = call(charge, UserFactory()), UserFactory()
-    with nothing_is_written(NotTheHead):
+    with refused(NotTheHead):
         call(standing, other)
 
 
-def test_is_refused_twice_for_the_same_days_but_not_for_later_ones(charge, nothing_is_written):
+def test_is_refused_twice_for_the_same_days_but_not_for_later_ones(charge):
     deputy = UserFactory()
     call(charge, deputy)
-    with nothing_is_written(AlreadyStandsIn):
+    with refused(AlreadyStandsIn):
         call(charge, deputy, valid_from=LAST, last_day=LAST)
     assert call(charge, deputy, valid_from=date(2022, 8, 13), last_day=date(2022, 8, 14)).pk
 
 
-def test_needs_a_reason(charge, nothing_is_written):
+def test_needs_a_reason(charge):
     deputy = UserFactory()
-    with nothing_is_written(ReasonRequired):
+    with refused(ReasonRequired):
         call(charge, deputy, reason="")
 
 
-@pytest.mark.parametrize("who", all_but("管理者"))
-def test_is_denied_to_everybody_else(who, charge, nothing_is_written):
-    deputy, actor = UserFactory(), somebody(who, charge.department)
-    with nothing_is_written(NotPermitted):
-        call(charge, deputy, actor)
-
-
-def test_changes_nothing_when_the_history_cannot_be_written(charge, history_breaks):
+def test_is_denied_to_everybody_else(charge):
     deputy = UserFactory()
-    with history_breaks():
+    for who in all_but("管理者"):
+        with rolled_back(who):
+            actor = somebody(who, charge.department)
+            with refused(NotPermitted):
+                call(charge, deputy, actor)
+
+
+def test_changes_nothing_when_the_history_cannot_be_written(charge):
+    deputy = UserFactory()
+    with trail_breaks():
         call(charge, deputy)
 
 

@@ -76,8 +76,9 @@ def token() -> uuid.UUID:
 
 def change_of(version: ActivityVersion, **values: Any) -> ActivityVersion:
     """手続中の変更: a draft that follows `version`, with other `values`."""
-    draft = services.revise_activity(version, reason="内容の変更", actor=person(Role.OFFICE))
-    return services.edit_activity(draft, values=values, lock=draft.lock, actor=person(Role.OFFICE))
+    officer = person(Role.OFFICE)
+    draft = services.revise_activity(version, reason="内容の変更", actor=officer)
+    return services.edit_activity(draft, values=values, lock=draft.lock, actor=officer)
 
 
 def submitted_change_of(version: ActivityVersion, **values: Any) -> ActivityVersion:

@@ -6,22 +6,24 @@ from django.urls import reverse
 from organization.models import Role
 from tests.organization.factories import person
 from tests.registry.factories import activity_draft, registered_activity
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.mark.parametrize("role", [Role.ADMIN, Role.OFFICE])
-@pytest.mark.parametrize("table", ["activity", "activityversion"])
-def test_lists_and_shows_the_register_without_any_way_to_write(role, table, department, sign_in):
+def test_lists_and_shows_the_register_without_any_way_to_write(role, department, sign_in):
     version, client = registered_activity(department), sign_in(person(role))
-    pk = version.pk if table == "activityversion" else version.activity_id
-    listing = client.get(reverse(f"admin:registry_{table}_changelist"), {"q": "指導"})
-    assert listing.status_code == 200
-    assert "追加" not in listing.content.decode()
-    detail = client.get(reverse(f"admin:registry_{table}_change", args=[pk]))
-    assert 'name="_save"' not in detail.content.decode()
-    for page, arguments in (("add", []), ("delete", [pk])):
-        assert client.post(reverse(f"admin:registry_{table}_{page}", args=arguments)).status_code == 403
+    for table in ["activity", "activityversion"]:
+        with rolled_back(table):
+            pk = version.pk if table == "activityversion" else version.activity_id
+            listing = client.get(reverse(f"admin:registry_{table}_changelist"), {"q": "指導"})
+            assert listing.status_code == 200
+            assert "追加" not in listing.content.decode()
+            detail = client.get(reverse(f"admin:registry_{table}_change", args=[pk]))
+            assert 'name="_save"' not in detail.content.decode()
+            for page, arguments in (("add", []), ("delete", [pk])):
+                assert client.post(reverse(f"admin:registry_{table}_{page}", args=arguments)).status_code == 403
 
 
 def test_is_closed_to_a_department(department, sign_in):

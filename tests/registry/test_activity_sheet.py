@@ -1,11 +1,11 @@
 """業務登録票: the official sheet, its text, its page, and who may print it."""
 
-import subprocess
 from datetime import date
 
 import pytest
 from django.core.management import call_command
 from django.urls import reverse
+from lxml import html
 
 from history.writing import SYSTEM
 from printing import output, sheets
@@ -14,15 +14,14 @@ from records.kinds import LINKAGE
 from registry.collecting import FormEntry, edit_collecting_forms
 from registry.kinds import ItemKind
 from registry.links import BOXES
-from registry.models import ActivityStatus, ActivityVersion
+from registry.models import ActivityStatus
 from registry.services import abolish_activity, register_activity, submit_activity
 from tests.file_register.factories import registered_file
 from tests.printing.papers import fold, pages_of, text_of
-from tests.records.cast import somebody
 from tests.records.factories import decided, reported
 from tests.registry.factories import activity_draft, change_of, registered_activity, submitted_change_of
-from tests.seeds import seed_layouts
-from tests.wards import copy_ward
+from tests.registry.small_ward import SmallWard
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
@@ -34,12 +33,7 @@ FULL = {
     "has_sensitive": True,
     "has_deceased": False,
 }
-
-
-@pytest.fixture(autouse=True)
-def layouts():
-    """The wording of the sheet."""
-    seed_layouts(SYSTEM)
+_rows, ward = shared(lambda: SmallWard(with_layouts=True))
 
 
 def printed(version):
@@ -48,13 +42,18 @@ def printed(version):
 
 
 def text(version):
-    return fold(text_of(printed(version)))
+    """What the sheet says, read from its HTML."""
+    sheet = sheets.get("activity")
+    row = sheet.queryset().get(pk=version.pk)
+    sheet.complete([row], TODAY)
+    fragment = sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=TODAY))
+    return fold(html.fromstring(fragment).text_content())
 
 
 @pytest.fixture
-def full(department):
+def full(ward):
     """A business with everything filled in, changed once and abolished."""
-    draft = activity_draft(department, **FULL)
+    draft = activity_draft(ward.department, **FULL)
     forms = [FormEntry("教育相談申込書", "令和4年4月版", "氏名、住所")]
     draft = edit_collecting_forms(draft, entries=forms, lock=draft.lock, actor=SYSTEM)
     first = register_activity(submit_activity(draft, actor=SYSTEM), on=date(2021, 4, 1), actor=SYSTEM)
@@ -62,7 +61,7 @@ def full(department):
     return abolish_activity(changed, on=date(2023, 4, 1), reason="事業の終了のため", actor=SYSTEM)
 
 
-def test_prints_every_box_in_the_order_of_the_form(full):
+def test_prints_every_box_in_the_order_of_the_form_on_one_page(full):
     kinds = "".join(f"☑{kind.label}" for kind in ItemKind)
     expected = (
         "業務登録票"
@@ -75,26 +74,24 @@ def test_prints_every_box_in_the_order_of_the_form(full):
         "業務の開始年月日平成12年4月1日登録年月日令和3年4月1日変更年月日令和4年4月1日廃止年月日令和5年4月1日"
         "外部委託□有☑無目的外利用□有☑無外部提供□有☑無電算結合□有☑無個人情報ファイル□有☑無"
     )
-    assert text(full) == fold(expected)
+    pdf = printed(full)
+    assert fold(text_of(pdf)) == fold(expected)
+    assert len(pages_of(pdf)) == 1
 
 
-def test_fits_on_one_page(full):
-    assert len(pages_of(printed(full))) == 1
-
-
-def test_of_a_draft_prints_blank_dates_and_empty_boxes(department):
-    draft = activity_draft(department, item_kinds=[], collected_from=[], has_sensitive=None, started_on="")
+def test_of_a_draft_prints_blank_dates_and_empty_boxes(ward):
+    draft = activity_draft(ward.department, item_kinds=[], collected_from=[], has_sensitive=None, started_on="")
     content = text(draft)
     assert "☑" not in content
     assert "業務の開始年月日年月日登録年月日年月日変更年月日年月日廃止年月日年月日外部委託" in content
     assert content.endswith("電算結合□有□無個人情報ファイル□有□無")
 
 
-def test_says_which_links_the_business_has_on_its_day(department):
-    version = registered_activity(department, number_as_printed="1309-14")
+def test_says_which_links_the_business_has_on_its_day(ward):
+    version = registered_activity(ward.department, number_as_printed="1309-14")
     reported(activity_number="1309-14")  # until 2022-03-31
     decided(LINKAGE, activity_number="1309-14")
-    registered_file(department, activities=[version.activity])
+    registered_file(ward.department, activities=[version.activity])
     expected = "外部委託□有☑無目的外利用□有☑無外部提供□有☑無電算結合☑有□無個人情報ファイル☑有□無"
     assert text(version).endswith(expected)
     abolish_activity(version, on=date(2022, 4, 1), reason="事業の終了のため", actor=SYSTEM)
@@ -102,18 +99,18 @@ def test_says_which_links_the_business_has_on_its_day(department):
     assert text(version).endswith("外部委託□有☑無目的外利用☑有□無外部提供□有☑無電算結合□有☑無個人情報ファイル□有☑無")
 
 
-def test_prints_without_the_links_where_the_layout_has_no_rows_for_them(department):
+def test_prints_without_the_links_where_the_layout_has_no_rows_for_them(ward):
     (layout,) = SheetLayout.objects.filter(code="activity", valid_from=None)
     for box in BOXES:
         del layout.wording["labels"][box]
     layout.save_as(SYSTEM, action="edit_reference")
-    assert text(registered_activity(department)).endswith("廃止年月日年月日")
+    assert text(registered_activity(ward.department)).endswith("廃止年月日年月日")
 
 
-def test_many_completed_sheets_take_one_statement(department, django_assert_num_queries):
+def test_many_completed_sheets_take_one_statement(django_assert_num_queries, ward):
     sheet = sheets.get("activity")
     for _ in range(3):
-        registered_activity(department)
+        registered_activity(ward.department)
     rows = list(sheet.queryset())
     with django_assert_num_queries(1):
         sheet.complete(rows, TODAY)
@@ -130,26 +127,26 @@ def test_many_completed_sheets_take_one_statement(department, django_assert_num_
         ("平成12年4月1日（土）頃", "平成12年4月1日頃"),
     ],
 )
-def test_prints_the_start_as_far_as_it_is_known(typed, paper, department):
-    assert f"業務の開始年月日{paper}登録年月日" in text(activity_draft(department, started_on=typed))
+def test_prints_the_start_as_far_as_it_is_known(typed, paper, ward):
+    assert f"業務の開始年月日{paper}登録年月日" in text(activity_draft(ward.department, started_on=typed))
 
 
-def test_the_first_version_keeps_its_own_dates(department):
-    first = registered_activity(department)
+def test_the_first_version_keeps_its_own_dates(ward):
+    first = registered_activity(ward.department)
     change_of(first)
     assert "登録年月日令和3年4月1日変更年月日年月日" in text(first)
 
 
-def test_many_sheets_ask_no_more_statements_than_one(department, django_assert_num_queries):
+def test_many_sheets_ask_no_more_statements_than_one(django_assert_num_queries, ward):
     sheet = sheets.get("activity")
     for _ in range(3):
-        registered_activity(department)
+        registered_activity(ward.department)
     with django_assert_num_queries(2):
         assert len([sheet.values(row) for row in sheet.queryset()]) == 3
 
 
-def test_an_old_registration_that_is_abolished_under_the_act_prints_in_the_layout_of_that_day(department):
-    version = registered_activity(department)
+def test_an_old_registration_that_is_abolished_under_the_act_prints_in_the_layout_of_that_day(ward):
+    version = registered_activity(ward.department)
     assert "仮" in text(version)
     abolish_activity(version, on=date(2024, 4, 1), reason="事業の終了のため", actor=SYSTEM)
     assert "仮" not in text(version)
@@ -163,26 +160,26 @@ def test_an_old_registration_that_is_abolished_under_the_act_prints_in_the_layou
         ("他課の担当", "registered", 200),
     ],
 )
-def test_page_prints_for_who_may_see_the_version(who, status, code, department, sign_in):
-    version = registered_activity(department) if status == ActivityStatus.REGISTERED else activity_draft(department)
-    answer = sign_in(somebody(who, department)).get(reverse("print_activity", args=[version.pk]))
+def test_page_prints_for_who_may_see_the_version(who, status, code, ward):
+    version = (
+        registered_activity(ward.department) if status == ActivityStatus.REGISTERED else activity_draft(ward.department)
+    )
+    answer = ward.client(who).get(reverse("print_activity", args=[version.pk]))
     assert answer.status_code == code
     if code == 200:
         assert (answer["Content-Type"], answer.content[:5]) == ("application/pdf", b"%PDF-")
 
 
-def test_page_asks_first_when_a_character_has_no_shape(department, sign_in):
-    version = registered_activity(department, name="業務\U0001f600")
-    client, url = sign_in(somebody("担当", department)), reverse("print_activity", args=[version.pk])
+def test_page_asks_first_when_a_character_has_no_shape(ward):
+    version = registered_activity(ward.department, name="業務\U0001f600")
+    client, url = ward.client("担当"), reverse("print_activity", args=[version.pk])
     assert client.get(url).status_code == 422
     assert "業務〓" in fold(text_of(client.get(url, {"allow_missing": "1"}).content))
 
 
-def test_command_prints_the_businesses_of_the_demo_ward(tmp_path, capsys):
-    copy_ward("nerima")
-    number = ActivityVersion.objects.earliest("pk").pk
+def test_command_lists_and_prints_a_business(tmp_path, capsys, ward):
+    number = registered_activity(ward.department).pk
     call_command("print_sheet", "--list", "activity")
     assert f'"id": {number}' in capsys.readouterr().out
     call_command("print_sheet", "activity", str(number), out=tmp_path / "sheet.pdf")
-    page = subprocess.run(["pdftotext", "-raw", tmp_path / "sheet.pdf", "-"], capture_output=True, check=True)
-    assert "業務登録票" in fold(page.stdout.decode())
+    assert "業務登録票" in fold(text_of((tmp_path / "sheet.pdf").read_bytes()))

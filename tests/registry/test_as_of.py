@@ -12,6 +12,7 @@ from registry.services import abolish_activity
 from tests.file_register.factories import counted, registered_file
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 BEFORE, AFTER = "R6.3.31", "R6.4.1"
@@ -35,16 +36,7 @@ def reorganised(department, office):
     reorganize([department], after, on=ON, actor=SYSTEM, reason="改正")
 
 
-@pytest.mark.parametrize(
-    ("page", "before", "after"),
-    [
-        ("activity_list", "先の業務", "あとの業務"),
-        ("personal_file_list", "条件に該当する個人情報ファイルはありません", "あとのファイル"),
-        ("department_list", "学校教育支援センター</a>", "あとの課</a>"),
-        ("people_list", "学校教育支援センター", "あとの課"),
-    ],
-)
-def test_each_list_shows_the_day_that_is_asked(page, before, after, reorganised, office, sign_in):
+def test_each_list_shows_the_day_that_is_asked(reorganised, office, sign_in):
     client = sign_in(office)
 
     def shown(day):
@@ -52,9 +44,16 @@ def test_each_list_shows_the_day_that_is_asked(page, before, after, reorganised,
         assert answer.context["list"]["as_of"].text == day
         return answer.content.decode().split("<tbody>")[-1]
 
-    assert before in shown(BEFORE)
-    assert after not in shown(BEFORE)
-    assert after in shown(AFTER)
+    for page, before, after in [
+        ("activity_list", "先の業務", "あとの業務"),
+        ("personal_file_list", "条件に該当する個人情報ファイルはありません", "あとのファイル"),
+        ("department_list", "学校教育支援センター</a>", "あとの課</a>"),
+        ("people_list", "学校教育支援センター", "あとの課"),
+    ]:
+        with rolled_back((page, before, after)):
+            assert before in shown(BEFORE)
+            assert after not in shown(BEFORE)
+            assert after in shown(AFTER)
 
 
 def test_the_page_of_a_department_counts_what_is_there_on_the_day(department, office, sign_in):

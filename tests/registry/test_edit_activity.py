@@ -6,14 +6,16 @@ from django.urls import reverse
 
 from history.errors import StaleEdit
 from history.writing import SYSTEM
-from organization.models import Role
 from organization.rules import NotPermitted
 from registry.services import edit_activity, submit_activity
-from tests.organization.factories import person
-from tests.records.cast import all_but, somebody
-from tests.registry.factories import activity_draft, activity_in, change_of, form_data, registered_activity
+from tests.records.cast import all_but
+from tests.registry.factories import activity_in, change_of, form_data, registered_activity
+from tests.registry.small_ward import SmallWard
+from tests.wards import shared
+from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
+_rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "registered"))
 
 
 def call(version, actor, **values):
@@ -24,41 +26,39 @@ def url(version):
     return reverse("edit_activity", args=[version.pk])
 
 
-def test_saves_what_was_typed_and_counts_the_save(department):
-    draft = activity_draft(department)
-    version = call(draft, person(Role.CLERK, department), purpose="別の目的")
+def test_saves_what_was_typed_and_counts_the_save(ward):
+    draft = ward.versions["draft"]
+    version = call(draft, ward.people["担当"], purpose="別の目的")
     assert (version.purpose, version.lock) == ("別の目的", draft.lock + 1)
 
 
-@pytest.mark.parametrize("status", ["submitted", "registered"])
-def test_is_refused_from_every_other_state(status, department, nothing_is_written):
-    version, clerk = activity_in(status, department), person(Role.CLERK, department)
-    with nothing_is_written(NotPermitted):
+def test_is_refused_from_every_other_state(ward):
+    for status in ["submitted", "registered"]:
+        with rolled_back(status), refused(NotPermitted):
+            call(ward.versions[status], ward.people["担当"])
+
+
+def test_is_denied_to_everybody_else(ward):
+    for who in all_but("担当", "課長", "情報公開課"):
+        with rolled_back(who), refused(NotPermitted):
+            call(ward.versions["draft"], ward.people[who])
+
+
+def test_changes_nothing_when_the_history_cannot_be_written(ward):
+    version, clerk = ward.versions["draft"], ward.people["担当"]
+    with trail_breaks():
         call(version, clerk)
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長", "情報公開課"))
-def test_is_denied_to_everybody_else(who, department, nothing_is_written):
-    version, actor = activity_draft(department), somebody(who, department)
-    with nothing_is_written(NotPermitted):
-        call(version, actor)
-
-
-def test_changes_nothing_when_the_history_cannot_be_written(department, history_breaks):
-    version, clerk = activity_draft(department), person(Role.CLERK, department)
-    with history_breaks():
-        call(version, clerk)
-
-
-def test_of_an_old_copy_is_refused(department, nothing_is_written):
-    old, clerk = activity_draft(department), person(Role.CLERK, department)
+def test_of_an_old_copy_is_refused(ward):
+    old, clerk = ward.versions["draft"], ward.people["担当"]
     call(old, clerk)
-    with nothing_is_written(StaleEdit):
+    with refused(StaleEdit):
         call(old, clerk)
 
 
-def test_page_shows_what_is_saved_and_saves_what_is_typed(department, sign_in):
-    version, client = activity_draft(department), sign_in(person(Role.CLERK, department))
+def test_page_shows_what_is_saved_and_saves_what_is_typed(ward):
+    version, client = ward.versions["draft"], ward.client("担当")
     assert client.get(url(version)).context["form"]["purpose"].value() == version.purpose
     answer = client.post(url(version), form_data(purpose="別の目的", has_sensitive="", lock=version.lock))
     version.refresh_from_db()
@@ -66,10 +66,10 @@ def test_page_shows_what_is_saved_and_saves_what_is_typed(department, sign_in):
     assert (version.purpose, version.has_sensitive) == ("別の目的", None)
 
 
-def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(department, sign_in):
-    version, client = activity_draft(department), sign_in(person(Role.CLERK, department))
+def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(ward):
+    version, client = ward.versions["draft"], ward.client("担当")
     mine = form_data(purpose="わたしの目的", item_kinds=["health"], has_sensitive="True", lock=version.lock)
-    call(version, person(Role.HEAD, department), purpose="課長の目的")
+    call(version, ward.people["課長"], purpose="課長の目的")
     answer = client.post(url(version), mine)
     assert answer.status_code == 422
     assert [(line.label, line.before, line.after) for line in answer.context["differences"]] == [
@@ -85,24 +85,23 @@ def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(department, 
     assert version.purpose == "わたしの目的"
 
 
-def test_page_refuses_wrong_input_with_the_saved_name_still_above_it(department, sign_in):
-    version, client = activity_draft(department), sign_in(person(Role.CLERK, department))
+def test_page_refuses_wrong_input_with_the_saved_name_still_above_it(ward):
+    version, client = ward.versions["draft"], ward.client("担当")
     answer = client.post(url(version), form_data(name="", lock=version.lock))
     assert answer.status_code == 422
     assert answer.context["version"].name == version.name
 
 
-def test_page_never_changes_the_number_that_a_business_was_given(department, sign_in):
-    draft = change_of(registered_activity(department, number_as_printed="（1309-14）"))
-    client = sign_in(person(Role.CLERK, department))
+def test_page_never_changes_the_number_that_a_business_was_given(ward):
+    draft = change_of(registered_activity(ward.department, number_as_printed="（1309-14）"))
+    client = ward.client("担当")
     client.post(url(draft), form_data(number_as_printed="9999-99", lock=draft.lock))
     draft.refresh_from_db()
     assert draft.number_as_printed == "（1309-14）"
 
 
-@pytest.mark.parametrize(
-    ("who", "status", "code"),
-    [
+def test_page_is_missing_for_who_may_not_see_it_and_forbidden_for_who_may(ward):
+    for who, status, code in [
         ("担当", "draft", 200),
         ("課長", "draft", 200),
         ("情報公開課", "draft", 200),
@@ -110,11 +109,9 @@ def test_page_never_changes_the_number_that_a_business_was_given(department, sig
         ("他課の担当", "draft", 404),
         ("他課の担当", "registered", 403),
         ("監査", "draft", 403),
-    ],
-)
-def test_page_is_missing_for_who_may_not_see_it_and_forbidden_for_who_may(who, status, code, department, sign_in):
-    version = activity_in(status, department)
-    assert sign_in(somebody(who, department)).get(url(version)).status_code == code
+    ]:
+        version = ward.versions[status]
+        assert ward.client(who).get(url(version)).status_code == code, (who, status)
 
 
 def with_other_number(department):
@@ -124,51 +121,57 @@ def with_other_number(department):
     return change.save_as(SYSTEM, action="edit_activity")
 
 
-def test_refuses_another_number_than_the_one_of_the_business(department, nothing_is_written):
-    change, clerk = change_of(registered_activity(department, number_as_printed="1309-14")), person(Role.OFFICE)
-    with nothing_is_written(ValidationError) as refusal:
+def test_refuses_another_number_than_the_one_of_the_business(ward):
+    change, clerk = (
+        change_of(registered_activity(ward.department, number_as_printed="1309-14")),
+        ward.people["情報公開課"],
+    )
+    with refused(ValidationError) as refusal:
         call(change, clerk, number_as_printed="1309-15")
     message = "この業務の業務登録番号は 1309-14 です。登録した番号は変更できません。"
     assert refusal.value.message_dict == {"number_as_printed": [message]}
 
 
-def test_page_says_at_the_field_that_it_is_not_the_number_of_the_business_and_takes_the_right_one(department, sign_in):
-    change, client = with_other_number(department), sign_in(person(Role.CLERK, department))
+def test_page_says_at_the_field_that_it_is_not_the_number_of_the_business_and_takes_the_right_one(ward):
+    change, client = with_other_number(ward.department), ward.client("担当")
     answer = client.post(url(change), form_data(number_as_printed="1309-15", lock=change.lock))
     assert answer.status_code == 422
     assert "1309-14" in answer.context["form"].errors["number_as_printed"][0]
     assert client.post(url(change), form_data(number_as_printed="（1309-14）", lock=change.lock)).status_code == 303
 
 
-def test_a_change_with_another_number_is_not_submitted(department, sign_in, nothing_is_written):
-    change, clerk = with_other_number(department), person(Role.CLERK, department)
-    with nothing_is_written(ValidationError):
+def test_a_change_with_another_number_is_not_submitted(sign_in, ward):
+    change, clerk = with_other_number(ward.department), ward.people["担当"]
+    with refused(ValidationError):
         submit_activity(change, actor=clerk)
     answer = sign_in(clerk).post(reverse("submit_activity", args=[change.pk]))
     assert answer.status_code == 422
     assert "登録した番号は変更できません。" in answer.content.decode()
 
 
-@pytest.mark.parametrize("lock", ["x", None])
-def test_page_names_the_count_of_saves_in_japanese_when_it_is_missing_or_no_number(lock, department, sign_in):
-    version, client = activity_draft(department), sign_in(person(Role.CLERK, department))
-    (message,) = client.post(url(version), form_data(lock=lock)).context["form"].errors["lock"]
-    assert message.startswith("保存回数")
+def test_page_names_the_count_of_saves_in_japanese_when_it_is_missing_or_no_number(ward):
+    version, client = ward.versions["draft"], ward.client("担当")
+    for lock in ["x", None]:
+        with rolled_back(lock):
+            (message,) = client.post(url(version), form_data(lock=lock)).context["form"].errors["lock"]
+            assert message.startswith("保存回数")
 
 
-@pytest.mark.parametrize("character", ["\x0b", "\x07", "\x1f", "\x85"])
-def test_page_refuses_a_control_character_as_an_import_does(department, sign_in, character):
-    draft = activity_draft(department)
-    sent = form_data(name=f"指導に{character}関する業務", lock=draft.lock)
-    answer = sign_in(person(Role.CLERK, department)).post(reverse("edit_activity", args=[draft.pk]), sent)
-    assert answer.status_code == 422
-    words = f"業務の名称に使えない文字（制御文字 U+{ord(character):04X}）が含まれています"
-    assert answer.context["form"].errors["name"] == [f"{words}（「指導に■関する業務」の■のところ）。"]
+def test_page_refuses_a_control_character_as_an_import_does(ward):
+    draft = ward.versions["draft"]
+    client = ward.client("担当")
+    for character in ["\x0b", "\x07", "\x1f", "\x85"]:
+        with rolled_back(character):
+            sent = form_data(name=f"指導に{character}関する業務", lock=draft.lock)
+            answer = client.post(reverse("edit_activity", args=[draft.pk]), sent)
+            assert answer.status_code == 422
+            words = f"業務の名称に使えない文字（制御文字 U+{ord(character):04X}）が含まれています"
+            assert answer.context["form"].errors["name"] == [f"{words}（「指導に■関する業務」の■のところ）。"]
 
 
-def test_page_takes_out_the_unseen_marks_that_turn_a_text_round(department, sign_in):
-    draft = activity_draft(department)
+def test_page_takes_out_the_unseen_marks_that_turn_a_text_round(ward):
+    draft = ward.versions["draft"]
     sent = form_data(name="\u202d指導に\u200f関する業務\u202c", lock=draft.lock)
-    answer = sign_in(person(Role.CLERK, department)).post(reverse("edit_activity", args=[draft.pk]), sent)
+    answer = ward.client("担当").post(reverse("edit_activity", args=[draft.pk]), sent)
     draft.refresh_from_db()
     assert (answer.status_code, draft.name) == (303, "指導に関する業務")

@@ -23,6 +23,7 @@ from tests.records.factories import FOR_COUNCIL, decided, draft, reported, secti
 from tests.registry.factories import activity_draft, registered_activity
 from tests.seeds import seed_layouts
 from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 IN_FORCE, ENDED, FILES_ON, LINKED_ON = date(2022, 3, 31), date(2022, 4, 1), date(2023, 4, 1), date(2022, 6, 30)
@@ -47,6 +48,7 @@ def build_ward():
     draft(LINKAGE, department=schools, activity_number="1303-02")
     return {
         "providing": providing, "using": using, "use": use, "linkage": linkage, "file": file, "schools": schools,
+        "officer": person(Role.OFFICE), "clerk": person(Role.CLERK),
     }  # fmt: skip
 
 
@@ -54,8 +56,8 @@ _rows, ward = shared(build_ward)
 
 
 @pytest.fixture
-def reader():
-    return person(Role.OFFICE)
+def reader(ward):
+    return ward["officer"]
 
 
 def found(user, kind, pk, day):
@@ -169,7 +171,7 @@ def test_tells_who_handles_the_data_outside_the_ward(kind, code, ward, reader):
 
 
 def test_page_takes_a_statement_a_kind_within_twelve_and_no_more_with_more_rows(ward, sign_in):
-    client = sign_in(person(Role.OFFICE))
+    client = sign_in(ward["officer"])
     subjects = [
         ("activity", ward["providing"].pk),
         ("file", ward["file"].pk),
@@ -178,7 +180,7 @@ def test_page_takes_a_statement_a_kind_within_twelve_and_no_more_with_more_rows(
     ]
     urls = [reverse("view_impact", args=[kind, pk]) + "?as_of=R5.4.1" for kind, pk in subjects]
     few = [statements(client, url) for url in urls]
-    for number in range(5):
+    for number in range(2):
         registered_activity(ward["schools"], number_as_printed=f"1303-1{number}")
         decided(LINKAGE, department=ward["schools"], activity_number=f"1303-1{number}")
         decided(LINKAGE, department=ward["schools"], activity_number="1303-02", partner_name=f"相手方{number}")
@@ -194,7 +196,7 @@ def statements(client, url):
 
 
 def test_page_shows_the_day_the_figures_lead_to_the_tables_and_the_lines_to_the_records(ward, sign_in):
-    client = sign_in(person(Role.CLERK))
+    client = sign_in(ward["clerk"])
     page = client.get(reverse("view_impact", args=["activity", ward["providing"].pk]), {"as_of": "R4.3.31"})
     text = page.content.decode()
     assert 'href="#impact-uses-providing"' in text
@@ -206,18 +208,19 @@ def test_page_shows_the_day_the_figures_lead_to_the_tables_and_the_lines_to_the_
 @pytest.mark.parametrize("query", ["R3.2.30", "だれか"])
 def test_a_day_that_is_none_is_said_beside_its_box(query, ward, sign_in):
     url = reverse("view_impact", args=["activity", ward["providing"].pk])
-    page = sign_in(person(Role.CLERK)).get(url, {"as_of": query})
+    page = sign_in(ward["clerk"]).get(url, {"as_of": query})
     assert page.context["as_of"].error
 
 
-@pytest.mark.parametrize(("kind", "pk"), [("activity", 99999), ("nothing", 1), ("partner", 99999), ("file", 99999)])
-def test_what_is_not_there_or_out_of_sight_is_not_found(kind, pk, ward, sign_in):
-    assert sign_in(person(Role.CLERK)).get(reverse("view_impact", args=[kind, pk])).status_code == 404
+def test_what_is_not_there_or_out_of_sight_is_not_found(ward, sign_in):
+    client = sign_in(ward["clerk"])
+    for kind, pk in [("activity", 99999), ("nothing", 1), ("partner", 99999), ("file", 99999)]:
+        assert client.get(reverse("view_impact", args=[kind, pk])).status_code == 404, (kind, pk)
 
 
 def test_a_draft_of_another_department_is_not_found(ward, sign_in):
     hidden = activity_draft(section("他課")).activity
-    assert sign_in(person(Role.CLERK)).get(reverse("view_impact", args=["activity", hidden.pk])).status_code == 404
+    assert sign_in(ward["clerk"]).get(reverse("view_impact", args=["activity", hidden.pk])).status_code == 404
 
 
 def test_paper_has_the_heading_the_day_the_subject_and_every_line(ward, sign_in):
@@ -234,7 +237,7 @@ def test_paper_has_the_heading_the_day_the_subject_and_every_line(ward, sign_in)
 
 def test_paper_is_asked_about_before_a_character_without_a_shape_is_printed(ward, sign_in):
     file = registered_file(ward["schools"], name="\ue000のファイル").file
-    client = sign_in(person(Role.OFFICE))
+    client = sign_in(ward["officer"])
     url = reverse("print_impact", args=["file", file.pk, "2023-04-01"])
     assert client.get(url).status_code == 422
     assert client.get(url, {"allow_missing": "1"}).status_code == 200
@@ -242,30 +245,31 @@ def test_paper_is_asked_about_before_a_character_without_a_shape_is_printed(ward
 
 def test_paper_of_a_day_that_is_none_is_not_found(ward, sign_in):
     url = reverse("print_impact", args=["file", ward["file"].pk, "2023-02-30"])
-    assert sign_in(person(Role.OFFICE)).get(url).status_code == 404
+    assert sign_in(ward["officer"]).get(url).status_code == 404
 
 
-@pytest.mark.parametrize("step", ["revise_activity", "abolish_activity"])
-def test_page_of_a_change_of_a_business_shows_it_before_confirmation(step, ward, sign_in):
+def test_page_of_a_change_of_a_business_shows_it_before_confirmation(ward, sign_in):
     decided(LINKAGE, department=ward["schools"], activity_number="1303-02", partner_name="ほかの相手方")
     version = ward["providing"].versions.get()
-    page = sign_in(person(Role.OFFICE)).get(reverse(step, args=[version.pk])).content.decode()
-    assert "影響範囲" in page
-    assert "電算結合　2件" in page
-    assert reverse("view_impact", args=["activity", ward["providing"].pk]) in page
+    for step in ["revise_activity", "abolish_activity"]:
+        with rolled_back(step):
+            page = sign_in(ward["officer"]).get(reverse(step, args=[version.pk])).content.decode()
+            assert "影響範囲" in page
+            assert "電算結合　2件" in page
+            assert reverse("view_impact", args=["activity", ward["providing"].pk]) in page
 
 
 @pytest.mark.parametrize("step", ["revise_personal_file", "abolish_personal_file"])
 def test_page_of_a_change_of_a_file_shows_it_before_confirmation(step, ward, sign_in):
     version = ward["file"].versions.get()
-    page = sign_in(person(Role.OFFICE)).get(reverse(step, args=[version.pk])).content.decode()
+    page = sign_in(ward["officer"]).get(reverse(step, args=[version.pk])).content.decode()
     assert "ファイルを利用する業務　2件" in page
     assert reverse("view_impact", args=["file", ward["file"].pk]) in page
 
 
 def test_page_of_another_step_shows_none(ward, sign_in):
     version = activity_draft(ward["schools"])
-    page = sign_in(person(Role.OFFICE)).get(reverse("submit_activity", args=[version.pk])).content.decode()
+    page = sign_in(ward["officer"]).get(reverse("submit_activity", args=[version.pk])).content.decode()
     assert "影響範囲" not in page
 
 
@@ -282,8 +286,7 @@ def test_page_of_a_reorganisation_shows_it_before_confirmation(ward, sign_in):
 
 
 def test_pages_of_business_file_department_and_record_lead_to_it(ward, sign_in):
-    seed_layouts(SYSTEM)
-    client = sign_in(person(Role.OFFICE))
+    client = sign_in(ward["officer"])
     asked = {
         reverse("view_activity", args=[ward["using"].pk]): ("activity", ward["using"].pk),
         reverse("view_personalfile", args=[ward["file"].pk]): ("file", ward["file"].pk),

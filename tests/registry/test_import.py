@@ -19,15 +19,12 @@ from registry.models import Activity, ActivityVersion, CollectingForm
 from registry.statistics import registration_status
 from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import abolished_activity, activity_draft, registered_activity, submitted_change_of
+from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
 NAMED = {"業務登録番号": "1309-14", "業務の名称": "指導に関する業務", "所管課": "収納課", "登録年月日": "R3.4.1"}
-
-
-@pytest.fixture
-def department():
-    return DepartmentFactory(name="収納課")
+_rows, department = shared(lambda: DepartmentFactory(name="収納課"))
 
 
 def check(*rows, encoding=""):

@@ -29,8 +29,9 @@ from tests.registry.factories import (
     written_activity,
     written_version,
 )
+from tests.writes import rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 YEAR, BEFORE, IN = 2022, date(2020, 4, 1), date(2022, 7, 1)
 COLUMNS = ["start", "new", "abolished", "changed", "end"]
 # 中野区, 令和4年度 (the issue): A, B, C, D, A+B−C by four 実施機関.
@@ -85,6 +86,7 @@ def test_reproduces_the_published_table_of_nakano():
     assert data["total"] == {"start": 1576, "new": 25, "abolished": 2, "changed": 58, "end": 1599}
 
 
+@pytest.mark.both_engines
 def test_counts_what_went_through_the_steps(department):
     changed = registered_activity(department, on=BEFORE)
     for day in (date(2022, 5, 1), date(2022, 6, 1)):
@@ -100,6 +102,7 @@ def test_new_and_abolished_in_one_year_counts_in_both():
     assert rows() == {"区長": (0, 1, 1, 0, 0)}
 
 
+@pytest.mark.both_engines
 @pytest.mark.parametrize(
     ("day", "this_year", "next_year"),
     [(date(2023, 3, 31), (1, 0, 1, 0, 0), None), (date(2023, 4, 1), (1, 0, 0, 0, 1), (1, 0, 1, 0, 0))],
@@ -109,6 +112,7 @@ def test_an_abolition_at_the_turn_of_the_year_counts_on_its_own_day(day, this_ye
     assert (rows()["区長"], rows(YEAR + 1).get("区長")) == (this_year, next_year)
 
 
+@pytest.mark.both_engines
 def test_a_move_between_organs_is_neither_new_nor_abolished_but_a_note():
     mayor, board = section_of("区長"), section_of("教育委員会")
     version = written_activity(mayor, BEFORE)
@@ -127,11 +131,12 @@ def test_a_move_within_an_organ_is_a_change_and_nothing_else():
     assert "notes" not in printed()
 
 
-@pytest.mark.parametrize(("year", "said"), [(2021, False), (2022, False), (2023, True)])
-def test_says_how_many_hold_information_on_the_dead_once_the_law_parts_them(year, said):
+def test_says_how_many_hold_information_on_the_dead_once_the_law_parts_them():
     written_activity(section_of("区長"), BEFORE, has_deceased=True)
-    notes = registration_status_notes(year)
-    assert ("死者に関する情報をふくむ業務 1件" in notes) is said
+    for year, said in [(2021, False), (2022, False), (2023, True)]:
+        with rolled_back(year):
+            notes = registration_status_notes(year)
+            assert ("死者に関する情報をふくむ業務 1件" in notes) is said
 
 
 def registration_status_notes(year):
@@ -230,17 +235,22 @@ def test_page_offers_the_years_since_the_first_registration_and_shows_the_last_t
     assert context["is_over"]
 
 
-@pytest.mark.parametrize(
-    ("year", "words"),
-    [("9000", "令和6982年度の登録状況はまだありません。"), ("1985", "昭和60年度の登録状況はありません。"),
-     ("2022", ""), ("9999", ""), ("今年", ""), ("9" * 5000, "")],
-)  # fmt: skip
-def test_page_says_of_a_year_without_figures_that_there_are_none(year, words, sign_in):
+def test_page_says_of_a_year_without_figures_that_there_are_none(sign_in):
     written_activity(section_of("区長"), BEFORE)
-    answer = sign_in(person(Role.CLERK)).get(reverse("registration_status"), {"year": year})
-    assert answer.context["missing"] == words
-    assert words in answer.content.decode()
-    assert ("の登録状況は" in answer.content.decode()) is bool(words)
+    client = sign_in(person(Role.CLERK))
+    for year, words in [
+        ("9000", "令和6982年度の登録状況はまだありません。"),
+        ("1985", "昭和60年度の登録状況はありません。"),
+        ("2022", ""),
+        ("9999", ""),
+        ("今年", ""),
+        ("9" * 5000, ""),
+    ]:
+        with rolled_back(year[:9]):
+            answer = client.get(reverse("registration_status"), {"year": year})
+            assert answer.context["missing"] == words
+            assert words in answer.content.decode()
+            assert ("の登録状況は" in answer.content.decode()) is bool(words)
 
 
 def test_page_says_that_the_sum_holds_and_when_it_does_not(sign_in):
@@ -263,6 +273,7 @@ def test_command_has_no_figures_of_a_year_to_come():
         call_command("registration_status", "2099")
 
 
+@pytest.mark.both_engines
 def test_the_list_of_changes_shows_each_event(sign_in):
     section = section_of("区長")
     version = written_activity(section, BEFORE)

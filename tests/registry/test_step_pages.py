@@ -3,15 +3,18 @@
 import pytest
 from django.urls import reverse
 
-from tests.records.cast import somebody
 from tests.registry.factories import activity_in
+from tests.registry.small_ward import SmallWard
+from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
+_rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "registered"))
 
 
-@pytest.mark.parametrize(
-    ("action", "status", "who", "code"),
-    [
+def test_answers_by_the_permission_table(ward):
+    clients = {who: ward.client(who) for who in ward.people}
+    for action, status, who, code in [
         ("submit_activity", "draft", "担当", 200),
         ("submit_activity", "draft", "課長", 200),
         ("submit_activity", "draft", "他課の担当", 404),
@@ -27,18 +30,15 @@ pytestmark = pytest.mark.django_db
         ("revise_activity", "registered", "他課の課長", 403),
         ("revise_activity", "registered", "管理者", 403),
         ("revise_activity", "submitted", "他課の課長", 404),
-    ],
-)
-@pytest.mark.parametrize("method", ["get", "post"])
-def test_answers_by_the_permission_table(method, action, status, who, code, department, sign_in):
-    url = reverse(action, args=[activity_in(status, department).pk])
-    answer = getattr(sign_in(somebody(who, department)), method)(url)
-    expected = {200} if method == "get" else {303, 422}
-    assert answer.status_code in (expected if code == 200 else {code})
+    ]:
+        with rolled_back((action, status, who)):
+            url = reverse(action, args=[ward.versions[status].pk])
+            assert clients[who].get(url).status_code == code
+            assert clients[who].post(url).status_code in ({303, 422} if code == 200 else {code})
 
 
-@pytest.mark.parametrize("action", ["edit_activity", "submit_activity", "register_activity", "revise_activity"])
-def test_is_missing_when_there_is_no_such_version(action, sign_in, department):
+def test_is_missing_when_there_is_no_such_version(ward):
     roles = {"register_activity": "情報公開課"}
-    client = sign_in(somebody(roles.get(action, "担当"), department))
-    assert client.get(reverse(action, args=[999])).status_code == 404
+    for action in ["edit_activity", "submit_activity", "register_activity", "revise_activity"]:
+        client = ward.client(roles.get(action, "担当"))
+        assert client.get(reverse(action, args=[10**9])).status_code == 404, action

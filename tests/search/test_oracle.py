@@ -17,6 +17,8 @@ pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 # Few characters, so that words meet: kanji with variants, both kana, widths, the prolonged sound, signs, SQL's own.
 JAPANESE = "保健福祉課学級高髙柴崎﨑あアｱいイーﾞ゛-－・、 　1１9aＡ_%'\"\\(*:&|々〇𠮷"
 TEXTS = st.text(alphabet=JAPANESE, max_size=12)
+# All that UTF-8 can hold. Asked by that name, hypothesis first tries to encode every character.
+ANY = st.characters(exclude_categories=["Cs"])
 QUERIES = [
     "保", "保健", "健福", "保健福祉課", "健保", "学級 保健", "髙", "高", "柴﨑", "ア", "あ", "アイ", "いー", "-", "ー",
     "1", "1309", "1309-14", "１３０９－１４", "a", "Ａ", "_", "%", "'", '"', "\\", "(", "*", "保*", "保' OR '1",
@@ -24,12 +26,17 @@ QUERIES = [
 ]  # fmt: skip
 
 
-def oracle(text):
-    """[(rank, id)] by looking through every key with Python's `in`, as LIKE would."""
-    query = understand(text)
+def written():
+    """The keys of the made-up register, as they stand in the table."""
     rows = written_documents().filter(audience=Audience.STAFF, kind="sample").order_by("id")
+    return list(rows.only("id", "number", "name_key", "purpose_key", "all_key"))
+
+
+def oracle(text, rows):
+    """[(rank, id)] by looking through every key of `rows` with Python's `in`, as LIKE would."""
+    query = understand(text)
     found = []
-    for row in rows.only("id", "number", "name_key", "purpose_key", "all_key"):
+    for row in rows:
         keys = [row.name_key, row.purpose_key, row.all_key]
         ranks = [rank for rank, each in enumerate(keys, 1) if all(phrase in each for phrase in query.phrases)]
         if query.number and row.number == query.number:
@@ -54,42 +61,44 @@ def test_finds_what_a_scan_finds_in_the_same_order(samples, rows, typed):
     samples.put(
         *(document(pk, title, purpose, number, rest) for pk, (title, purpose, rest, number) in enumerate(rows, 1))
     )
+    keys = written()
     for text in [*QUERIES, typed]:
-        assert answer(text) == oracle(text), text
+        assert answer(text) == oracle(text, keys), text
 
 
 @settings(max_examples=25, suppress_health_check=[HealthCheck.function_scoped_fixture])
-@given(st.lists(st.text(max_size=20), min_size=1, max_size=5), st.text(max_size=5))
+@given(st.lists(st.text(ANY, max_size=20), min_size=1, max_size=5), st.text(ANY, max_size=5))
 def test_any_text_at_all_can_be_written_and_looked_for(samples, texts, typed):
     SearchDocument.objects.all().delete()
     texts = [text.replace("\0", "") for text in texts]
     samples.put(*(document(pk, text, "", "", text[::-1]) for pk, text in enumerate(texts, 1)))
+    keys = written()
     for text in [*texts, *texts[0], typed.replace("\0", "")]:
-        assert answer(text) == oracle(text)
+        assert answer(text) == oracle(text, keys)
 
 
 def test_a_word_that_stands_hundreds_of_times_and_far_behind_is_found(samples):
     samples.put(document(1, "長い本文", "", "", "保健" * 400, "埋葬に関する記録" * 3000, "行旅死亡人"))
     for text in ("行旅死亡人", "記録埋葬", "健保健保健", "保健 行旅 埋葬に関する"):
-        assert answer(text) == oracle(text) != []
+        assert answer(text) == oracle(text, written()) != []
 
 
 def test_a_text_too_long_for_a_key_is_found_by_its_beginning(samples):
     samples.put(document(1, "とても長い本文", "", "", "".join(chr(0x4E00 + at % 20_000) for at in range(150_000))))
-    assert answer("一丁丂") == oracle("一丁丂") != []
+    assert answer("一丁丂") == oracle("一丁丂", written()) != []
 
 
-@pytest.mark.parametrize("text", ["保", "保健", "保健課"])
-def test_of_more_than_a_thousand_the_first_come_in_order_and_the_count_is_capped(samples, text):
+def test_of_more_than_a_thousand_the_first_come_in_order_and_the_count_is_capped(samples):
     rows = [document(pk, "名称", "", f"{9999 - pk:04d}-01", "保健課の事務") for pk in range(1, 1010)]
     rows += [document(2000, "保健課の業務", "", "9999-99"), document(2001, "別の業務", "保健課として", "9999-98")]
     samples.put(*rows)
-    found = queries.find(text, actor=SYSTEM, size=5)
-    assert [hit.identity for hit in found.hits] == [2000, 2001, 1009, 1008, 1007]
-    assert (found.total, found.is_capped, found.count_words) == (1000, True, "1,000件以上")
-    later = queries.find(text, actor=SYSTEM, start=5, size=5)
-    assert [hit.identity for hit in later.hits] == [1006, 1005, 1004, 1003, 1002]
-    assert queries.find(text, actor=SYSTEM, start=1000, size=5).hits == []
+    for text in ["保", "保健", "保健課"]:
+        found = queries.find(text, actor=SYSTEM, size=5)
+        assert [hit.identity for hit in found.hits] == [2000, 2001, 1009, 1008, 1007], text
+        assert (found.total, found.is_capped, found.count_words) == (1000, True, "1,000件以上"), text
+        later = queries.find(text, actor=SYSTEM, start=5, size=5)
+        assert [hit.identity for hit in later.hits] == [1006, 1005, 1004, 1003, 1002], text
+        assert queries.find(text, actor=SYSTEM, start=1000, size=5).hits == [], text
 
 
 def test_exactly_a_thousand_are_counted(samples):

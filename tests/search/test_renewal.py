@@ -27,38 +27,22 @@ def found(text, **wanted):
     return {(hit.kind, hit.identity) for hit in queries.find(text, actor=SYSTEM, **wanted).hits}
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        "母子健康",
-        "母子 手帳",
-        "目的文",
-        "0701-01",
-        "（０７０１－０１）",
-        "健康推進課",
-        "健康部",
-        "推進課長",
-        "妊婦",
-        "戸籍等",
-        "氏名",
-        "受付票",
-        "磁気",
-    ],
-)
-def test_a_business_is_found_by_each_of_its_texts(text):
+def test_a_business_is_found_by_each_of_its_texts():
     department = DepartmentFactory(name="健康推進課", parent=DivisionFactory(name="健康部"))
     version = registered_activity(
         department, name="母子健康手帳の業務", purpose="目的文", number_as_printed="０７０１－０１", subjects="妊婦",
         responsible="健康推進課長", item_kinds=["family_register"], items="氏名", media="磁気テープ",
     )  # fmt: skip
     CollectingForm(version=version, name="受付票").save_as(SYSTEM, action="load_demo")
-    assert found(text) == {("activity", version.activity_id)}
+    texts = [
+        "母子健康", "母子 手帳", "目的文", "0701-01", "（０７０１－０１）", "健康推進課", "健康部",
+        "推進課長", "妊婦", "戸籍等", "氏名", "受付票", "磁気",
+    ]  # fmt: skip
+    for text in texts:
+        assert found(text) == {("activity", version.activity_id)}, text
 
 
-@pytest.mark.parametrize(
-    "text", ["滞納", "利用目的文", "1309-14", "収納課", "口座番号", "納税義務者", "申告書", "都税事務所"]
-)
-def test_a_file_is_found_by_each_of_its_texts_and_by_the_number_of_its_business(text):
+def test_a_file_is_found_by_each_of_its_texts_and_by_the_number_of_its_business():
     others = DepartmentFactory(name="別の課")
     business = registered_activity(others, number_as_printed="1309-14", responsible="長").activity
     version = registered_file(
@@ -66,7 +50,8 @@ def test_a_file_is_found_by_each_of_its_texts_and_by_the_number_of_its_business(
         items="口座番号", scope="納税義務者", collection_method="申告書による", recipients="都税事務所",
         section_name="組織",
     )  # fmt: skip
-    assert ("file", version.file_id) in found(text)
+    for text in ("滞納", "利用目的文", "1309-14", "収納課", "口座番号", "納税義務者", "申告書", "都税事務所"):
+        assert ("file", version.file_id) in found(text), text
 
 
 def test_old_names_of_earlier_versions_find_the_entry():

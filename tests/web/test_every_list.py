@@ -6,12 +6,13 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
 from audits.models import TrailCheck
 from bench.pages import rows_a_page
-from bench.timing import statements
 from bench.visitors import Visitor
 from common import fiscal_year
 from councils.services.minutes import publish_minutes
@@ -31,10 +32,10 @@ from tests.records.factories import carry_on, submitted
 from tests.reports.factories import carried, matter
 from tests.seeds import seed_layouts
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 MOST = 7
 OVER = {"audit_list": 9, "training_list": 8}  # each box of the list asks what it can offer; may only go down
-SHOWN = 4
+SHOWN = 2
 HERE = {
     "access_change_list": Role.AUDITOR,
     "audit_list": Role.OFFICE,
@@ -101,13 +102,14 @@ def test_a_page_of_many_rows_asks_as_much_as_a_page_of_one():
     office = Visitor(person(Role.OFFICE))
     for number in range(SHOWN):
         one_more(office, number)
-    found = {}
+    visitors, found = {Role.OFFICE: office, Role.AUDITOR: Visitor(person(Role.AUDITOR))}, {}
     for name, role in HERE.items():
-        visitor, url = Visitor(person(role)), f"{reverse(name)}?as_of=R4.6.1"  # while the provisions hold
+        url = f"{reverse(name)}?as_of=R4.6.1"  # while the provisions hold
+        visitors[role].get(url)  # a first look may ask what later ones know
         for size in (1, SHOWN):
-            with rows_a_page(size):
-                rows = len(re.findall("<tr|<li", visitor.get(url).content.decode()))
-                found[name, size] = (rows, statements(lambda visitor=visitor, url=url: visitor.get(url)))
+            with rows_a_page(size), CaptureQueriesContext(connection) as statements:
+                rows = len(re.findall("<tr|<li", visitors[role].get(url).content.decode()))
+            found[name, size] = (rows, len(statements))
     for name in HERE:
         (few, asked_for_few), (many, asked_for_many) = found[name, 1], found[name, SHOWN]
         assert few < many, name

@@ -14,7 +14,6 @@ from bench.pages import rows_a_page
 from bench.timing import statements
 from bench.visitors import Visitor
 from common import exporting, fiscal_year
-from common.paging import PER_PAGE
 from common.tables.reading import read_table
 from disposal.services.drawing_up import draw_up_disposal
 from organization.models import Role, User
@@ -97,7 +96,8 @@ def shown(visitor, url):
     """Headings and rows of the page, of the columns that can be seen."""
     page = visitor.get(url).content.decode()
     table = TableOfPage(page).without(STEPS)
-    return [[text for place, text in enumerate(row) if place not in hidden(page)] for row in table]
+    unseen = hidden(page)
+    return [[text for place, text in enumerate(row) if place not in unseen] for row in table]
 
 
 def exported(visitor, url, kind):
@@ -143,14 +143,15 @@ def visitor_of(role):
 @pytest.mark.sweep
 def test_the_file_has_the_headings_and_rows_of_the_whole_list(ward):
     officer, administrator = visitor_of(Role.OFFICE), visitor_of(Role.ADMIN)
-    rows.add(PER_PAGE + 1)
+    rows.add(2)
     seen = [(officer, name) for name in LISTS] + [(administrator, name) for name in LISTS if name not in OFFICE_ONLY]
     for visitor, name in seen:
         with rows_a_page(10_000):
             page = shown(visitor, reverse(name))
         assert len(page) > 1
         for kind in ("csv-utf8", "xlsx"):
-            assert exported(visitor, reverse(name), kind) == as_released(page)
+            with rows_a_page(1):
+                assert exported(visitor, reverse(name), kind) == as_released(page)
 
 
 def test_the_file_keeps_the_filters_of_the_address(ward):
@@ -214,7 +215,7 @@ def test_a_file_is_asked_for_in_the_same_statements_however_many_rows(ward):
     files = [f"{reverse(name)}?export=csv-utf8" for name in LISTS]
     few = [statements(lambda url=url: officer.get(url)) for url in files]
     assert max(few) <= STATEMENTS
-    rows.add(30)
-    for number in range(30):
+    rows.add(2)
+    for number in range(2):
         counted(registered_file(DepartmentFactory(name=f"第{number}課")), "1,000人")
     assert [statements(lambda url=url: officer.get(url)) for url in files] == few

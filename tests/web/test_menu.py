@@ -1,38 +1,12 @@
-"""The menu: how long it is, that it leads to every list, what it marks, and each list's button for a new row."""
+"""The menu: how long it is, that it has every list, and what it marks. Its pages: tests/web/menus.py."""
 
 from itertools import combinations
 
-import pytest
-from django.urls import reverse
-from lxml import html
-
 from organization.models import Role
 from organization.permissions import RULES
-from tests.organization.factories import person
-from tests.records.factories import section
 from web.menu import PAGES, current_page, entries_of, menu_of
 
 ROLES = [role for role in Role if role != Role.SYSTEM]
-# The button that adds a row, by list.
-NEW = {
-    "proposal_list": "create_proposal",
-    "request_list": "receive_request",
-    "incident_list": "report_incident",
-    "meeting_list": "create_meeting",
-    "amendment_list": "create_amendment",
-    "activity_list": "create_activity",
-    "personal_file_list": "create_personal_file",
-    "partner_list": "create_partner",
-    "assessed_work_list": "register_assessed_work",
-    "audit_list": "plan_audit",
-    "training_list": "record_training",
-    "survey_list": "open_survey",
-    "matter_list": "record_matter",
-    "layout_list": "create_own_letter",
-    "member_list": "appoint_member",
-    "carried_over_list": "record_carried_over",
-    **dict.fromkeys(("outsourcing_list", "linkage_list", "out_of_purpose_list", "provision_list"), "find_procedures"),
-}
 
 
 def entries(*roles):
@@ -57,30 +31,3 @@ def test_a_page_marks_the_list_that_it_belongs_to():
         "",
     ]
     assert {name for page in RULES for name in entries_of(page) - {page}} <= set(PAGES)
-
-
-def opened(client, url):
-    response = client.get(url, follow=True)
-    assert response.status_code == 200, url
-    return html.fromstring(response.text)
-
-
-@pytest.mark.django_db
-@pytest.mark.parametrize("role", [Role.CLERK, Role.OFFICE, Role.AUDITOR, Role.ADMIN])
-def test_entries_and_tabs_lead_to_every_list_which_is_marked_and_has_its_new_button(client, role):
-    client.force_login(person(role, section("収納課")))
-    pages = {}
-    for entry in opened(client, "/").xpath("//nav[@id='menu']//a/@href"):
-        first = opened(client, entry)
-        tabs = first.xpath("//nav[@aria-label='関連する一覧']/a/@href")
-        for url in tabs or [entry]:
-            page = pages[url] = first if url == entry else opened(client, url)
-            if url != reverse("admin:index"):
-                assert page.xpath("//nav[@id='menu']//a[@aria-current]/@href") == [entry]
-                assert page.xpath("//nav[@aria-label='関連する一覧']/a[@aria-current]/@href") == ([url] if tabs else [])
-    assert set(pages) == {reverse(page.route or name) for name, page in PAGES.items() if role in RULES[name].grants}
-    for name, action in NEW.items():
-        if role in RULES[name].grants:
-            page = pages[reverse(name)] if name in PAGES else opened(client, reverse(name))
-            found = page.xpath("//main//a[starts-with(@href, $url)]", url=reverse(action))
-            assert bool(found) == (role in RULES[action].grants), name

@@ -1,0 +1,50 @@
+"""The menu as the pages show it; for the pages that tests/organization/test_permission_walk.py opens."""
+
+from django.urls import reverse
+from lxml import html
+
+from organization.permissions import RULES
+from web.menu import PAGES
+
+# The button that adds a row, by list.
+NEW = {
+    "proposal_list": "create_proposal",
+    "request_list": "receive_request",
+    "incident_list": "report_incident",
+    "meeting_list": "create_meeting",
+    "amendment_list": "create_amendment",
+    "activity_list": "create_activity",
+    "personal_file_list": "create_personal_file",
+    "partner_list": "create_partner",
+    "assessed_work_list": "register_assessed_work",
+    "audit_list": "plan_audit",
+    "training_list": "record_training",
+    "survey_list": "open_survey",
+    "matter_list": "record_matter",
+    "layout_list": "create_own_letter",
+    "member_list": "appoint_member",
+    "carried_over_list": "record_carried_over",
+    **dict.fromkeys(("outsourcing_list", "linkage_list", "out_of_purpose_list", "provision_list"), "find_procedures"),
+}
+
+
+def assert_menu_leads_to_every_list(role, answers):
+    """Entries and tabs lead to each list of `role`, which is marked and has its new button. `answers`: by address."""
+
+    def opened(url):
+        assert answers[url].status_code == 200, url
+        return html.fromstring(answers[url].text)
+
+    pages = {}
+    for entry in opened("/").xpath("//nav[@id='menu']//a/@href"):
+        tabs = opened(entry).xpath("//nav[@aria-label='関連する一覧']/a/@href")
+        for url in tabs or [entry]:
+            page = pages[url] = opened(url)
+            if url != reverse("admin:index"):
+                assert page.xpath("//nav[@id='menu']//a[@aria-current]/@href") == [entry]
+                assert page.xpath("//nav[@aria-label='関連する一覧']/a[@aria-current]/@href") == ([url] if tabs else [])
+    assert set(pages) == {reverse(page.route or name) for name, page in PAGES.items() if role in RULES[name].grants}
+    for name, action in NEW.items():
+        if role in RULES[name].grants:
+            found = opened(reverse(name)).xpath("//main//a[starts-with(@href, $url)]", url=reverse(action))
+            assert bool(found) == (role in RULES[action].grants), name

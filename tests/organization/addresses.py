@@ -108,7 +108,7 @@ def row_of(address):
     return getattr(row, way[0]) if way else row
 
 
-def status_for(user, page, address, row):
+def status_for(user, page, address, row, may_on=rules.may_on):
     """What the table answers `user`: 200, 403 for what is not theirs to do, 404 for a row that they may not know."""
     if page in PUBLIC_PAGES:
         return 200
@@ -119,18 +119,18 @@ def status_for(user, page, address, row):
     if row is None:
         is_of_register = page in {"import_register", "blank_table"}
         return 200 if not is_of_register or _may_import(user, address.strip("/").split("/")[2]) else 403
-    return _status_on(user, page, row)
+    return _status_on(user, page, row, may_on)
 
 
-def _status_on(user, page, row):
+def _status_on(user, page, row, may_on):
     if isinstance(row, StoredFile):
         return 200 if may_read(user, row) else 404
     see = f"view_{row._meta.model_name}"
-    if see in rules.RULES and not rules.may_on(user, see, row):
+    if see in rules.RULES and not may_on(user, see, row):
         return 404
     if isinstance(row, ImportRun) and not _may_import(user, row.register):
         return 404
-    return 200 if rules.may_on(user, page, row) else 403
+    return 200 if may_on(user, page, row) else 403
 
 
 def _may_import(user, code):

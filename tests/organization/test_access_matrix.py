@@ -1,10 +1,13 @@
-"""権限表とページ: every address, asked by everybody of the demo ward in each state in which a browser test opens it.
+"""権限表とページ: every address, asked by each kind of person in each state in which a browser test opens it.
 
 What must come is asked of the table (tests.organization.addresses). That every page is opened in some state or excused
 says tests/e2e/test_every_page.py; what has no page of its own is asked here for the rows of the pages beside it.
 """
 
 import logging
+from collections import defaultdict
+from copy import deepcopy
+from functools import cache
 
 import pytest
 from django.apps import apps
@@ -16,7 +19,8 @@ from django.urls import get_resolver, resolve, reverse
 from history.models import Link
 from notices.auth import NoticeBackend
 from notices.models import Job
-from organization.models import User
+from organization import rules
+from organization.models import Role, User
 from organization.permissions import PUBLIC_PAGES, SIGN_IN
 from records.kinds import KINDS
 from tests.e2e import pages
@@ -44,27 +48,31 @@ ROWS = {
     "remove_paper_attachment": ("councils.MeetingAttachment", "pk"),
     "undo_outcome": ("councils.Outcome", "pk"),
 }
+ROLES = set(Role) - {Role.SYSTEM}
 # Words in addresses that no page beside them has.
 WORDS = {"rule": "K8", "day": "2022-04-01", "kind": "disclosure"}
 
 
 @pytest.fixture(scope="module")
-def _ward(django_db_setup, django_db_blocker):
+def _cookies(django_db_setup, django_db_blocker):
+    """The demo ward, in which everybody is signed in: by key of the person their cookies."""
     with standing_ward("nerima", django_db_blocker):
-        yield
+        browsers = {user: Client() for user in User.objects.filter(is_active=True)}
+        for user, browser in browsers.items():
+            browser.force_login(user)
+        yield {str(user.pk): browser.cookies for user, browser in browsers.items()}
 
 
 @pytest.fixture
-def people(_ward, db, monkeypatch):
+def people(_cookies, db, monkeypatch):
     """{person: their browser}, of everybody.
 
     Charges are read once, pages are not written out and refusals not logged: that would cost more than all the rest.
     """
-    keys = User.objects.filter(is_active=True).values_list("pk", flat=True)
-    everybody = {str(key): NoticeBackend().get_user(key) for key in keys}
+    everybody = {key: NoticeBackend().get_user(key) for key in _cookies}
     browsers = {user: Client(raise_request_exception=False) for user in everybody.values()}
     for user, browser in browsers.items():
-        browser.force_login(user)
+        browser.cookies = deepcopy(_cookies[str(user.pk)])
     monkeypatch.setattr(auth, "get_user", lambda request: everybody[request.session[auth.SESSION_KEY]])
     monkeypatch.setattr(Template, "render", lambda *_: "")
     monkeypatch.setattr(logging.getLogger("django.request"), "disabled", True)
@@ -83,24 +91,26 @@ def beginning(name):
     return form[: max(ends, default=0)]
 
 
+def sent_without_a_row():
+    """{address: name} of what has no page and names no row."""
+    worded = {name for name in SENT - ROWS.keys() if set(form_of(name)[1]) <= WORDS.keys()} - {"print_records"}
+    found = {reverse(name, kwargs={one: WORDS[one] for one in form_of(name)[1]}): name for name in worded}
+    return found | {reverse("print_records", args=[kind]): "print_records" for kind in KINDS.values()}
+
+
 def sent_beside(opened):
-    """{address: name} of what has no page, for the rows that the opened pages show."""
+    """{address: name} of what else has no page, for the rows that the opened pages show."""
     found = {}
     matches = [resolve(address) for address in opened]
-    for name in SENT:
-        parameters = form_of(name)[1]
+    for name in sorted(SENT - set(sent_without_a_row().values())):
         if name in ROWS:
             table, *columns = ROWS[name]
-            known = [reverse(name, args=row) for row in apps.get_model(table).objects.values_list(*columns)]
-        elif name == "print_records":
-            known = [reverse(name, args=[kind]) for kind in KINDS.values()]
-        elif set(parameters) <= WORDS.keys():
-            known = [reverse(name, kwargs={one: WORDS[one] for one in parameters})]
+            known = [reverse(name, args=row) for row in apps.get_model(table).objects.values_list(*columns)[:1]]
         else:
-            beside = [match for match in matches if form_of(match.url_name)[0].startswith(beginning(name))]
-            values = [WORDS | match.kwargs for match in beside]
-            known = [reverse(name, kwargs={one: each[one] for one in parameters}) for each in values]
-        found |= dict.fromkeys(known[:1], name)  # other parts have rows in other states
+            parameters, begins = form_of(name)[1], beginning(name)
+            values = [WORDS | match.kwargs for match in matches if form_of(match.url_name)[0].startswith(begins)]
+            known = [reverse(name, kwargs={one: each[one] for one in parameters}) for each in values[:1]]
+        found |= dict.fromkeys(known, name)  # other parts have rows in other states
     return found
 
 
@@ -109,9 +119,12 @@ def written():
     return Link.objects.count(), Job.objects.count()
 
 
-def one_of_each(expected):
-    """One person for each role and answer."""
-    return {(frozenset(user.roles_today), status): user for user, status in expected.items()}.values()
+def alike(people, told):
+    """`people` in groups: of the same roles, and given the same answer by each of `told`, {person: status}."""
+    groups = defaultdict(list)
+    for user in people:
+        groups[frozenset(user.roles_today), *(statuses[user] for statuses in told)].append(user)
+    return list(groups.values())
 
 
 def test_what_has_no_page_stands_beside_one_that_is_opened():
@@ -125,14 +138,28 @@ class Walk:
 
     def __init__(self, people):
         self._people = people
-        self.wrong, self.count = [], 0
+        self.wrong, self.count, self._turn = [], 0, 0
 
-    def ask(self, address, name):
-        """As everybody where a row decides, else as one person of each role."""
-        row = row_of(address)
-        expected = {user: status_for(user, name, address, row) for user in self._people}
-        if row is None:
-            expected = {user: expected[user] for user in one_of_each(expected)}
+    def ask(self, names):
+        """Each of {address: name} as one of each group of people whom the table tells apart on some page of its row.
+
+        The members of a group take turns.
+        """
+        may_on, by_row = cache(rules.may_on), defaultdict(dict)
+        for address, name in names.items():
+            row = row_of(address)
+            told = {user: status_for(user, name, address, row, may_on) for user in self._people}
+            by_row[row or address][address] = told
+        for told in by_row.values():
+            groups = alike(self._people, told.values())
+            for address, expected in told.items():
+                self._turn += 1
+                self._ask(address, names[address], {user: expected[user] for user in self._one_of_each(groups)})
+
+    def _one_of_each(self, groups):
+        return [group[self._turn % len(group)] for group in groups]
+
+    def _ask(self, address, name, expected):
         if name not in SENT:
             for user, status in expected.items():
                 got = self._people[user].get(address).status_code
@@ -143,7 +170,7 @@ class Walk:
     def _send(self, address, refused):
         """A form from those who may not; nothing may come of it."""
         before = written()
-        for user in one_of_each(refused):
+        for user in self._one_of_each(alike(refused, [refused])):
             status = self._people[user].post(address, {"sent": "1"}).status_code
             if status == 405:  # a download
                 status = self._people[user].get(address).status_code
@@ -162,7 +189,14 @@ class Walk:
 def test_everybody_gets_what_the_table_says(part, people):
     opened = {page.address.partition("?")[0]: page.name for page in part() if page.name not in OWN}
     walk = Walk(people)
-    for address, name in (opened | sent_beside(opened)).items():
-        walk.ask(address, name)
+    walk.ask(opened | sent_beside(opened))
     assert walk.wrong == []
-    assert walk.count > 10 * len(opened)
+    assert walk.count > len(ROLES) * len(opened)
+
+
+@pytest.mark.sweep
+def test_what_has_no_page_and_names_no_row_is_refused_as_the_table_says(people):
+    walk, sent = Walk(people), sent_without_a_row()
+    walk.ask(sent)
+    assert walk.wrong == []
+    assert walk.count > len(sent)

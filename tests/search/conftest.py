@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 import pytest
+from hypothesis import strategies as st
 
 from registry.models import Activity, ActivityVersion
 from search import documents, writing
@@ -10,6 +11,8 @@ from search.documents import Document, DocumentKind, Line
 from search.places import Audience
 
 PLACE = 31
+# All that UTF-8 can hold. Asked by that name, hypothesis first tries to encode every character.
+ANY = st.characters(exclude_categories=["Cs"])
 
 
 class Samples:

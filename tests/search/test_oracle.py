@@ -10,15 +10,13 @@ from search.models import SearchDocument
 from search.places import Audience
 from search.words import understand
 from tests.ending import written_documents
-from tests.search.conftest import document
+from tests.search.conftest import ANY, document
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
 # Few characters, so that words meet: kanji with variants, both kana, widths, the prolonged sound, signs, SQL's own.
 JAPANESE = "保健福祉課学級高髙柴崎﨑あアｱいイーﾞ゛-－・、 　1１9aＡ_%'\"\\(*:&|々〇𠮷"
 TEXTS = st.text(alphabet=JAPANESE, max_size=12)
-# All that UTF-8 can hold. Asked by that name, hypothesis first tries to encode every character.
-ANY = st.characters(exclude_categories=["Cs"])
 QUERIES = [
     "保", "保健", "健福", "保健福祉課", "健保", "学級 保健", "髙", "高", "柴﨑", "ア", "あ", "アイ", "いー", "-", "ー",
     "1", "1309", "1309-14", "１３０９－１４", "a", "Ａ", "_", "%", "'", '"', "\\", "(", "*", "保*", "保' OR '1",

@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 
 from search.marking import marked
 from search.words import LONGEST_QUERY, MOST_PHRASES, key, pairs, tokens, understand
+from tests.search.conftest import ANY
 
 
 @pytest.mark.parametrize(
@@ -26,12 +27,12 @@ def test_a_text_becomes_pairs_and_the_last_character_of_each_run(text, words):
     assert tokens(key(text)) == words
 
 
-@given(st.text(), st.text())
+@given(st.text(ANY), st.text(ANY))
 def test_a_pair_never_spans_two_texts(one, other):
     assert sorted(tokens(key(one, other))) == sorted(tokens(key(one)) + tokens(key(other)))
 
 
-@given(st.text())
+@given(st.text(ANY))
 def test_the_words_of_a_text_hold_no_blank_and_nothing_that_a_query_would_have_to_quote(text):
     assert not set("".join(tokens(key(text)))) & set(" '\"\\()*:|&!^")
 
@@ -86,7 +87,7 @@ def test_very_much_is_cut_and_said_so():
     assert not understand("保健 申請").is_cut
 
 
-@given(st.text(max_size=300))
+@given(st.text(ANY, max_size=300))
 def test_whatever_is_typed_is_understood(text):
     query = understand(text)
     assert len(query.phrases) <= MOST_PHRASES

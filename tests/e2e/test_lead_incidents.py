@@ -50,7 +50,6 @@ def issue(walk, button, number, **texts):
     walk.next("発出")
 
 
-@pytest.mark.sweep
 @pytest.mark.main_flow
 def test_the_office_takes_an_incident_of_150_persons_to_both_reports_and_the_notice(ward):
     walk = Walk(ward.window("kokai-tanto"))

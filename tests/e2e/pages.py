@@ -1,6 +1,7 @@
 """Every page of the application in a state in which somebody can open it.
 
-The names come from the resolver (test_every_page.py compares): a new page is opened here or excused with a reason.
+The names come from the resolver (tests/web/test_demo_ward_pages.py compares): a new page is opened here or excused
+with a reason.
 """
 
 import uuid

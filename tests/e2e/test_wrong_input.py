@@ -76,14 +76,6 @@ def test_a_record_of_no_kind_is_refused(ward):
     expect_refusal(page, "記録票の種類", "記録票の種類を選択してください")
 
 
-def test_an_unfinished_file_does_not_leave_the_department(ward):
-    record = collection_draft([BUSINESS])
-    page = ward.window("shuno-tanto")
-    page.goto(f"/proposals/{record.proposal_id}/request_approval/")
-    expect(page.locator(".note-err")).to_contain_text(f"「{BUSINESS}」の「電算結合の目的」")
-    expect(page.locator("main .btn-p")).to_have_text("記録票を修正")
-
-
 def test_a_return_without_a_reason_is_refused(ward):
     record = collection_draft([BUSINESS], **FILLED)
     send_to_the_office(record)
@@ -132,21 +124,6 @@ def test_a_stale_edit_shows_both_versions_and_loses_neither(ward):
     head.goto(f"/proposals/{record.proposal_id}/history/")
     for text in ("担当の書いた目的", "課長の書いた目的"):
         expect(head.get_by_text(text).first).to_be_visible()
-
-
-def test_another_departments_draft_does_not_exist_for_a_clerk(ward):
-    record = collection_draft([BUSINESS], **FILLED)
-    proposal = f"/proposals/{record.proposal_id}/"
-    sheet = f"/records/linkage/{record.pk}/"
-    addresses = [proposal, f"{proposal}history/", f"{proposal}edit/", f"{proposal}records/new/"]
-    addresses += [f"{sheet}edit/", f"{sheet}sheet.pdf", f"/linkages/{record.pk}/", f"{proposal}request_approval/"]
-    page = ward.window("hoiku-tanto")
-    for address in addresses:
-        assert page.goto(address).status == 404
-        expect(page.get_by_role("heading", level=1)).to_contain_text("見つかりません")
-    page.goto("/proposals/")
-    expect(page.get_by_role("table").get_by_role("link")).not_to_have_count(0)
-    expect(page.get_by_role("link", name=COLLECTION_TITLE)).to_have_count(0)
 
 
 def test_a_file_too_large_is_named_before_it_is_sent_and_what_was_typed_stays(ward, tmp_path):

@@ -1,0 +1,82 @@
+"""Pages of the demo ward whose words and status the test client can show; tests/e2e has those that need a browser."""
+
+import pytest
+from django.test import Client
+from lxml import html
+
+from records.models import Paper
+from tests.e2e import pages
+from tests.e2e.drafts import FILLED, collection_draft, person
+from tests.e2e.filing import COLLECTION_TITLE
+from tests.wards import standing_ward
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("_ward")]
+
+BUSINESS = "軽自動車税に関する業務"
+
+
+@pytest.fixture(scope="module")
+def _ward(django_db_setup, django_db_blocker):
+    with standing_ward("nerima", django_db_blocker):
+        yield
+
+
+def signed_in(username):
+    client = Client()
+    client.force_login(person(username))
+    return client
+
+
+def texts(answer, path):
+    """The words of each element at this XPath."""
+    return [" ".join(part.text_content().split()) for part in html.fromstring(answer.text).xpath(path)]
+
+
+def of_class(name):
+    return f"//main//*[contains(concat(' ', @class, ' '), ' {name} ')]"
+
+
+def test_every_page_of_the_resolver_is_opened_in_the_browser_or_excused_with_a_reason():
+    opened = {page.name for page in pages.everything()}
+    assert opened | pages.EXCUSED.keys() == pages.names_of_the_resolver()
+    assert not opened & pages.EXCUSED.keys()
+
+
+def test_an_unfinished_file_does_not_leave_the_department():
+    record = collection_draft([BUSINESS])
+    answer = signed_in("shuno-tanto").get(f"/proposals/{record.proposal_id}/request_approval/")
+    (refusal,) = texts(answer, of_class("note-err"))
+    assert f"「{BUSINESS}」の「電算結合の目的」" in refusal
+    assert texts(answer, of_class("btn-p")) == ["記録票を修正"]
+
+
+def test_the_step_shows_what_the_checks_found_and_warnings_stop_nobody():
+    clerk, address = signed_in("shuno-tanto"), f"/proposals/{collection_draft(**FILLED).proposal_id}/request_approval/"
+    answer = clerk.get(address)
+    assert any("提出前の点検" in heading for heading in texts(answer, "//h1|//h2|//h3"))
+    (form,) = html.fromstring(answer.text).xpath("//main//form[.//button[contains(., '承認依頼')]]")
+    sent = clerk.post(address, dict(form.form_values()))
+    assert "課長に承認を依頼しました。" in clerk.get(sent["Location"]).text
+
+
+def test_the_office_reads_the_checks_without_a_form():
+    paper = Paper.objects.filter(layout_code="paper-linkage").exclude(proposal__status="draft").first()
+    answer = signed_in("kokai-tanto").get(f"/proposals/{paper.proposal_id}/checks/")
+    assert any("提出前の点検" in heading for heading in texts(answer, "//h1|//h2|//h3"))
+    assert texts(answer, "//textarea") == []
+
+
+def test_another_departments_draft_does_not_exist_for_a_clerk():
+    record = collection_draft([BUSINESS], **FILLED)
+    proposal = f"/proposals/{record.proposal_id}/"
+    sheet = f"/records/linkage/{record.pk}/"
+    addresses = [proposal, f"{proposal}history/", f"{proposal}edit/", f"{proposal}records/new/"]
+    addresses += [f"{sheet}edit/", f"{sheet}sheet.pdf", f"/linkages/{record.pk}/", f"{proposal}request_approval/"]
+    clerk = signed_in("hoiku-tanto")
+    for address in addresses:
+        answer = clerk.get(address)
+        assert answer.status_code == 404, address
+        assert "見つかりません" in texts(answer, "//h1")[0]
+    listed = clerk.get("/proposals/")
+    assert texts(listed, "//table//a") != []
+    assert not [link for link in texts(listed, "//a") if COLLECTION_TITLE in link]

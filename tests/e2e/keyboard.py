@@ -3,11 +3,15 @@
 So a main flow is a test of the keyboard too, and is written once. With `--keyboard` every browser test is.
 """
 
-from playwright.sync_api import Locator, expect
+from contextlib import suppress
+
+from playwright.sync_api import Error, Locator, expect
 
 MOST_STOPS = 400
+MOST_TURNS = 6  # to and fro around what the keys pass by
 # The key that brings the focus nearer to an element; none once it is there. From the top of a page the first stop
 # leads to its text (taken where scripts keep it out of the address); among the buttons of one choice only arrows move.
+# Tab comes once for each stop that surely lies between: the browser draws, and is asked, only after the last.
 NEXT_KEY = """element => {
   const here = document.activeElement;
   if (!element.isConnected) return "replaced";
@@ -15,7 +19,12 @@ NEXT_KEY = """element => {
   if (here.matches(".skip") && element.closest("main") && window.htmx) return "Enter";
   const isBehind = here.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_PRECEDING;
   if (element.type === "radio" && here.name === element.name) return isBehind ? "ArrowUp" : "ArrowDown";
-  return isBehind ? "Shift+Tab" : "Tab";
+  const parts = [...document.querySelectorAll("*")];
+  const [from, to] = [here, element].map(part => parts.indexOf(part)).sort((one, other) => one - other);
+  const isStop = part => part.matches("a[href], button, input:not([type=radio]), select, textarea, summary")
+    && part.tabIndex >= 0 && !part.matches(":disabled") && part.checkVisibility({visibilityProperty: true});
+  const between = here === document.body ? [] : parts.slice(from + 1, to).filter(isStop);
+  return (isBehind ? "Shift+Tab" : "Tab") + "+Tab".repeat(between.length);
 }"""
 IS_UNDER_A_BAR = """element => {
   const {left, width, top, bottom} = element.getBoundingClientRect();
@@ -39,30 +48,37 @@ def arrived(page):
 
 def loaded(page):
     """Wait for the page's scripts. Asked of the page: one that "back" has brought tells of no loading."""
+    with suppress(Error):  # the page is being left
+        if page.evaluate("document.readyState") == "complete":
+            return
     expect(page.locator(":root")).to_have_js_property("ownerDocument.readyState", "complete")
 
 
 def reach(target):
-    """Press keys until `target` has the focus."""
+    """Press keys until `target` has the focus; gives back its element, which answers without being searched for."""
     arrived(target.page)
     target.wait_for()
     loaded(target.page)
     element = target.element_handle()
-    for _stop in range(MOST_STOPS):
+    stops, turns, was_backwards = 0, 0, False
+    while stops < MOST_STOPS and turns < MOST_TURNS:
         key = element.evaluate(NEXT_KEY)
         if key is None:
             assert not element.evaluate(IS_UNDER_A_BAR), f"{target} has the focus where nobody sees it"
-            return
+            return element
         if key == "replaced":
             element = target.element_handle()
         else:
             target.page.keyboard.press(key)
+        stops += key.count("Tab") or 1
+        turns += key.startswith("Shift") != was_backwards
+        was_backwards = key.startswith("Shift")
     raise AssertionError(f"the keyboard does not reach {target}")
 
 
 def click(target):
-    reach(target)
-    target.press("Space" if target.get_attribute("type") in {"checkbox", "radio"} else "Enter")
+    kind = reach(target).get_attribute("type")
+    target.press("Space" if kind in {"checkbox", "radio"} else "Enter")
 
 
 def fill(target, text):
@@ -76,8 +92,7 @@ def fill(target, text):
 
 
 def check(target, checked=True):
-    reach(target)
-    if target.is_checked() != checked:
+    if reach(target).is_checked() != checked:
         target.page.keyboard.press("Space")
     expect(target).to_be_checked(checked=checked)
 
@@ -87,9 +102,9 @@ def uncheck(target):
 
 
 def select_option(target, value=None, *, label=None, index=None):
-    reach(target)
+    box = reach(target)
     wanted = [value if label is None else label, index]
-    away = target.evaluate(OPTIONS_AWAY, wanted)
+    away = box.evaluate(OPTIONS_AWAY, wanted)
     assert away is not None, f"{target} does not offer {wanted}"
     for _option in range(abs(away)):
         target.page.keyboard.press("ArrowDown" if away > 0 else "ArrowUp")

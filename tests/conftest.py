@@ -15,6 +15,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, Playwright, sync_
 
 from common import municipality
 from tests import migrated
+from tests.e2e.profiles import Profiles
 
 hypothesis.settings.register_profile(
     "suite",
@@ -29,13 +30,21 @@ CHROMIUM_ARGUMENTS = [
     "--no-sandbox",  # CI runs as root, which Chromium's sandbox refuses; it opens only our own pages
     "--disable-gpu",
     "--disable-quic",
-    "--js-flags=--max-optimized-bytecode-size=0 --no-maglev",  # no page lives until optimising its scripts has paid
+    # axe lives long enough for the quick optimiser to pay, and makes much garbage.
+    "--js-flags=--no-turbofan --no-flush-bytecode --min-semi-space-size=32 --max-semi-space-size=64",
     "--no-first-run",
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
 ]
+LEAN_SHELL = [
+    "--disable-smooth-scrolling",
+    # RenderDocument builds a frame anew for each page. The others are Playwright's own, whose list this one replaces.
+    "--disable-features=RenderDocument,AvoidUnnecessaryBeforeUnloadCheckSync,AvoidCorsURLLoaderRestartOnRedirect,"
+    "HttpsUpgrades,MediaRouter,NetworkTimeServiceQuerying,OptimizationHints,PaintHolding,ThirdPartyStoragePartitioning",
+]
 VIEWPORT = {"width": 1366, "height": 768}  # the ward's notebooks
+PROFILE = {"locale": "ja-JP", "timezone_id": "Asia/Tokyo", "viewport": VIEWPORT}
 
 
 ASKS_THE_DATABASE = {"db", "transactional_db", "live_server", "_served_ward", "city"}
@@ -185,26 +194,34 @@ def playwright() -> Iterator[Playwright]:
         yield running
 
 
-def chromium(playwright: Playwright, program: str, **options: list[str]) -> Browser:
+def chromium(playwright: Playwright, program: str, *arguments: str, **options: list[str]) -> Browser:
     """`CHROMIUM`, else that `program` of the distribution. A missing one fails the test."""
     path = Path(os.environ.get("CHROMIUM", f"/usr/bin/{program}"))
     if not path.exists():
         pytest.fail(f"{path} がありません。環境変数 CHROMIUM にブラウザーの場所を設定してください。", pytrace=False)
-    return playwright.chromium.launch(executable_path=path, headless=True, args=CHROMIUM_ARGUMENTS, **options)
+    return playwright.chromium.launch(
+        executable_path=path, headless=True, args=[*CHROMIUM_ARGUMENTS, *arguments], **options
+    )
 
 
 @pytest.fixture(scope="session")
 def browser(playwright: Playwright) -> Iterator[Browser]:
     """One for each pytest process; without tabs and toolbars, which cost more to draw than the pages."""
-    running = chromium(playwright, "chromium-headless-shell")
+    running = chromium(playwright, "chromium-headless-shell", *LEAN_SHELL)
     yield running
     running.close()
+
+
+@pytest.fixture(scope="session")
+def profiles(browser: Browser) -> Profiles:
+    """Windows for a site of `tests.e2e.serving`; who borrows one has them taken back."""
+    return Profiles(browser, **PROFILE)
 
 
 @pytest.fixture
 def browser_context(browser: Browser) -> Iterator[BrowserContext]:
     """A fresh profile, in Japanese, on a screen as the ward's notebooks have."""
-    context = browser.new_context(locale="ja-JP", timezone_id="Asia/Tokyo", viewport=VIEWPORT)
+    context = browser.new_context(**PROFILE)
     yield context
     context.close()
 

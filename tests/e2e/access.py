@@ -3,13 +3,11 @@
 import hashlib
 import re
 
-from axe_playwright_python.sync_playwright import Axe
 from django.conf import settings
 from playwright.sync_api import Error
 
 from tests.e2e.keyboard import arrived, loaded
 
-AXE = Axe().axe_script
 RULES = {
     "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
     "resultTypes": ["violations"],
@@ -18,7 +16,8 @@ RULES = {
 # In forced colours axe reads the page's own colours, which nobody sees then (test_other_ways reads the painted ones).
 VIOLATIONS = """async options => {
   const rules = {"color-contrast": {enabled: !matchMedia("(forced-colors: active)").matches}};
-  return (await axe.run({...options, rules})).violations;
+  const {violations} = await opener.runAxe(document.documentElement, {...options, rules});
+  return violations.map(({id, nodes}) => [id, nodes.map(node => node.target)]);
 }"""
 # Amid a flow any link may be scrolled half under a bar, and is not too small for that; tests.e2e.keyboard sees to it
 # that what has the focus comes out.
@@ -42,13 +41,11 @@ def _mark_of(state):
 
 
 def axe_findings(page):
-    """What axe finds on the page, and fields that share a label; one line each."""
-    if not page.evaluate("'axe' in window"):
-        page.evaluate(AXE)
+    """What axe finds on the page, and fields that share a label; one line each. For a window of tests.e2e.profiles."""
     # Only these leave the browser: what has passed is far more, and nobody reads it.
     violations = page.evaluate(VIOLATIONS, RULES)
     _mark_of(page.evaluate(STATE)).touch()
-    found = [f"{item['id']}: {[node['target'] for node in item['nodes']]}" for item in violations]
+    found = [f"{rule}: {targets}" for rule, targets in violations]
     return found + page.evaluate(IDS_USED_TWICE)
 
 

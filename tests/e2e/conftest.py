@@ -2,13 +2,14 @@
 
 import pytest
 from django.conf import settings
+from django.core.management import call_command
 from django.db import connections
 from django.test import Client
+from django_tasks_db.management.commands import db_worker
 from playwright.sync_api import Locator, Page, expect
 
 from organization.models import User
 from tests import migrated
-from tests.conftest import VIEWPORT
 from tests.e2e import access, keyboard, pictures
 from tests.e2e.databases import connected_to, copy_of
 from tests.e2e.serving import served
@@ -39,11 +40,11 @@ def _served_ward(django_db_setup, django_db_blocker, playwright):
 
 
 @pytest.fixture
-def ward(_served_ward, django_db_blocker, browser, request, monkeypatch):
+def ward(_served_ward, django_db_blocker, profiles, request, monkeypatch):
     """The ward as load_demo leaves it, and the people in it."""
     address, application, demo = _served_ward
     with django_db_blocker.unblock(), copy_of(demo) as own, connected_to(own):
-        office = WardOffice(address, browser, application)
+        office = WardOffice(address, profiles, application)
         is_main_flow, option = "main_flow" in request.keywords, request.config.getoption
         if (is_main_flow or option("keyboard")) and not option("pointer"):
             keyboard.take_the_pointer_away(monkeypatch)
@@ -56,32 +57,33 @@ def ward(_served_ward, django_db_blocker, browser, request, monkeypatch):
 class WardOffice:
     """The served ward: windows for its people, and what their browsers complained about."""
 
-    def __init__(self, address, browser, application):
+    def __init__(self, address, profiles, application):
         self.address = address
         self.complaints = []
-        self._browser = browser
+        self._profiles = profiles
         self._application = application
         self._contexts = []
-        self._with_scripts = []  # axe is one
+        self._with_axe = []
 
     def window(self, username="", **options):
-        """An empty page in a fresh profile; with a `username` already signed in. `options` as of a browser context."""
-        profile = {"locale": "ja-JP", "timezone_id": "Asia/Tokyo", "viewport": VIEWPORT} | options
-        context = self._browser.new_context(base_url=self.address, **profile)
+        """An empty page without cookies; with a `username` already signed in. `options` as of `Profiles.window`."""
+        page = self._profiles.window(self.address, **options)
+        context = page.context
         context.set_default_timeout(PATIENCE)
         self._contexts.append(context)
-        if profile.get("java_script_enabled", True):
-            self._with_scripts.append(context)
+        if options.get("java_script_enabled", True) and not options.get("own"):
+            self._with_axe.append(context)
         if username:
             context.add_cookies([{"name": "sessionid", "value": _session_of(username), "url": self.address}])
+        self._listen(page)
         context.on("page", self._listen)
-        return context.new_page()
+        return page
 
     def check_each_state(self, monkeypatch, *, with_tree):
         """Hold each page against tests.e2e.access as it is left: by a link or button, for an address, or for good."""
 
         def check(page):
-            if page.context in self._with_scripts:
+            if page.context in self._with_axe and page.opener():
                 found = access.findings_of_a_new_state(page, with_tree=with_tree)
                 self.complaints += [f"{page.url}: {line}" for line in found]
 
@@ -117,13 +119,22 @@ class WardOffice:
         """Wait until the server has answered everything, so that the database may be asked."""
         self._application.wait_until_idle()
 
+    def work(self):
+        """Do the jobs that wait, without the housekeeping with which a worker starts: it indexes the whole trail."""
+        self.settle()
+        call_command(db_worker.Command(), batch=True, interval=0, startup_delay=False, verbosity=0)
+
     def close(self):
         """Close every window, and let the server finish what they asked."""
-        for context in self._contexts:
-            for page in context.pages:
-                page.close()
-            context.close()
-        self.settle()
+        try:
+            self._profiles.close_windows()
+            self.settle()
+        finally:
+            self._with_axe.clear()
+            for context in self._contexts:
+                context.remove_listener("page", self._listen)
+            self._profiles.take_back(with_cached_pages=self._application.has_let_a_page_be_kept)
+            self._application.leave_the_database()
 
     def _listen(self, page):
         page.on("pageerror", lambda error: self.complaints.append(str(error)))

@@ -3,9 +3,12 @@
 from zipfile import ZipFile
 
 import pytest
+from django.db.models import Max, Min
 from playwright.sync_api import expect
 
-from audits.trail.indexing import complete
+from audits.models import IndexedChange
+from audits.trail.indexing import told
+from history.links import Link
 from records.models import LinkageVersion
 from tests.e2e.drafts import person
 from tests.e2e.filing import field, heading, open_from_the_menu, sign_in, sign_out
@@ -14,12 +17,19 @@ from tests.e2e.test_mutual_audit import plan
 pytestmark = pytest.mark.main_flow
 
 
+def index_a_sample():
+    """The first and the last change of each table, from where the desk goes on; the whole trail takes seconds."""
+    ends = Link.objects.order_by().values("table").annotate(first=Min("sequence"), last=Max("sequence"))
+    sample = Link.objects.filter(sequence__in=[row[end] for row in ends for end in ("first", "last")])
+    IndexedChange.objects.bulk_create(told(list(sample)))
+
+
 def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
+    index_a_sample()
     record = LinkageVersion.objects.filter(valid_from__isnull=False).earliest("pk")
     record.purpose = "あとで直した目的"
     record.save_as(person("kokai-tanto"), action="correct_record", reason="誤記のため")
-    complete()
-    page = ward.window(accept_downloads=True)
+    page = ward.window()
     sign_in(page, "kansa")
     page.get_by_role("main").get_by_role("link", name="変更履歴", exact=True).first.click()
     field(page, "キーワード（対象・変更内容）").fill("直した目的")

@@ -5,20 +5,21 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.conftest import chromium
+from tests.conftest import PROFILE, chromium
 from tests.e2e.filing import field
+from tests.e2e.profiles import Profiles
 
 
 @pytest.fixture
-def browser(playwright):
+def profiles(playwright):
     """With the pages that a browser keeps whole for "back"; Playwright switches them off."""
     running = chromium(playwright, "chromium", ignore_default_args=["--disable-back-forward-cache"])
-    yield running
+    yield Profiles(running, **PROFILE)
     running.close()
 
 
 def test_back_brings_what_was_typed_but_nothing_after_signing_out(ward):
-    page = ward.window("shuno-tanto")
+    page = ward.window("shuno-tanto", own=True)
     page.on("dialog", lambda dialog: dialog.accept())  # leaving what is typed asks first
     page.goto("/proposals/new/")
     field(page, "件名").fill("書きかけの件名")

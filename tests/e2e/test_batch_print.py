@@ -15,7 +15,7 @@ PRINT = "選択した票を印刷"
 
 
 def work(ward):
-    """Does what waits, as the worker beside the server would."""
+    """Does what waits, as the worker beside the server would, with its housekeeping."""
     ward.settle()
     call_command("db_worker", batch=True, interval=0, startup_delay=False, verbosity=0)
 

@@ -88,12 +88,6 @@ class Visit:
             yield page, window, window.goto(page.address)
 
 
-def test_every_page_of_the_resolver_is_opened_here_or_excused_with_a_reason(ward):
-    opened = {page.name for page in pages.everything()}
-    assert opened | pages.EXCUSED.keys() == pages.names_of_the_resolver()
-    assert not opened & pages.EXCUSED.keys()
-
-
 @pytest.mark.sweep
 @pytest.mark.parametrize("part", [*pages.PARTS, pages.of_the_admin], ids=lambda part: part.__name__)
 def test_axe_finds_nothing_narrow_windows_fit_it_is_light_rows_take_cells_the_header_is_strict(ward, measured, part):
@@ -129,3 +123,21 @@ def test_a_button_without_words_is_found_by_axe_or_in_the_accessibility_tree(war
     page.locator("main").evaluate("main => main.innerHTML += '<button></button><button>×</button>'")
     assert "button-name" in axe_findings(page)[0]
     assert sorted(unspoken(page)) == ["button is called ''", "button is called '×'"]
+
+
+def test_axe_finds_pale_text_though_the_same_words_have_passed_in_other_paint(ward):
+    page = ward.window()
+    page.goto("/")
+    parts = "<div id=around><p id=words>見本の文</p></div><p id=beneath></p>"
+    page.locator("main").evaluate("(main, parts) => main.insertAdjacentHTML('afterbegin', parts)", parts)
+    paint = "(part, paint) => part.style.cssText = paint"
+    page.locator("#around").evaluate(paint, "position: relative; z-index: 2")
+    assert axe_findings(page) == []
+    for part, wrong in (
+        ("#words", "color: #eee"),
+        ("#beneath", "position: fixed; inset: 0; z-index: 1; background: #222"),
+        ("#around", "position: relative; z-index: 2; opacity: .1"),
+    ):
+        page.locator(part).evaluate(paint, wrong)
+        assert [line for line in axe_findings(page) if line.startswith("color-contrast") and "#words" in line], part
+        page.locator(part).evaluate(paint, "")

@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 
 from common.tables.reading import read_table
 from organization.models import Department
+from tests.e2e.access import axe_findings
 from tests.registry.factories import registered_activity
-from tests.ui.test_access import findings
 
 
 def choose(page, label):
@@ -28,7 +28,7 @@ def saved(page, click):
 @pytest.fixture
 def officer(ward):
     """A window of 情報公開課."""
-    return ward.window("kokai-tanto", accept_downloads=True)
+    return ward.window("kokai-tanto")
 
 
 def rows_shown(page):
@@ -55,7 +55,7 @@ def test_the_menu_is_used_by_keyboard(officer):
     officer.keyboard.press("Enter")
     expect(officer.get_by_role("link", name="CSV（UTF-8）").first).to_be_visible()
     # The open menu lies over a part of the box beneath it, until Escape or a click takes it away.
-    assert [each for each in findings(officer) if "#list-department" not in each] == []
+    assert [each for each in axe_findings(officer) if "#list-department" not in each] == []
     officer.keyboard.press("Escape")
     expect(officer.get_by_role("link", name="CSV（UTF-8）").first).to_be_hidden()
     expect(summary).to_be_focused()
@@ -89,7 +89,7 @@ def test_what_cp932_cannot_hold_is_shown_before_it_is_lost(officer):
         ["業務の名称", "齐", "U+9F50", "〓"],
         ["業務の名称", "𠮷", "U+20BB7", "〓"],
     ]
-    assert findings(officer) == []
+    assert axe_findings(officer) == []
     _, table = saved(officer, officer.get_by_role("link", name="置き換えてCSV出力（CP932）").click)
     assert [row.cells[1] for row in table.rows][-2:] == ["一〓送信の業務", "〓田様の業務"]
     name, report = saved(officer, officer.get_by_role("link", name="置き換える文字の一覧（CSV）").click)

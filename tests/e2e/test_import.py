@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from django.core.management import call_command
 from playwright.sync_api import expect
 
 from registry.models import ActivityVersion
@@ -56,18 +55,12 @@ def test_a_long_file_is_looked_at_and_written_in_the_background(ward):
     upload(page, table(*rows, header=HEADER))
     expect(page.get_by_role("heading", level=1)).to_have_text(re.compile("業務登録の取込みの確認"))
     expect(page.locator("#job").get_by_text("順番待ち")).to_be_visible()
-    work(ward)
+    ward.work()
     page.get_by_role("link", name="結果を開く").click()
     page.get_by_role("button", name="この内容で取り込む（新規600件、変更0件）").click()
     expect(page.locator("#job").get_by_text("順番待ち")).to_be_visible()
-    work(ward)
+    ward.work()
     expect(page.get_by_role("progressbar", name="進捗")).to_have_attribute("value", "600")
     page.get_by_role("link", name="結果を開く").click()
     expect(page.get_by_text("取込み済")).to_be_visible()
     assert ActivityVersion.objects.filter(name__startswith="試験の業務", is_migrated=True).count() == 600
-
-
-def work(ward):
-    """What bin/serve's worker does beside the server."""
-    ward.settle()
-    call_command("db_worker", batch=True, interval=0, startup_delay=False, verbosity=0)

@@ -1,7 +1,6 @@
 """The secretariat takes a meeting from its registration to the published minutes, by primary buttons alone."""
 
 import pytest
-from django.core.management import call_command
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -47,8 +46,7 @@ def test_from_the_registration_to_the_published_minutes(ward):
     expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(WINDOW)
     walk.next("この内容で発出")
     walk.next("資料一式を作成")
-    ward.settle()
-    call_command("db_worker", batch=True, interval=0, startup_delay=False, verbosity=0)
+    ward.work()
 
     walk.next("全員出席で開会")
     page.get_by_label(f"選択：{WINDOW}").check()

@@ -19,7 +19,7 @@ from tests.e2e.conftest import WardOffice
 from tests.e2e.databases import connected_to, copy_of
 from tests.e2e.filing import downloaded, field, fill, heading
 from tests.e2e.serving import served
-from tests.e2e.test_import import work
+from tests.e2e.test_batch_print import work
 from tests.printing.papers import fold, text_of
 
 pytestmark = pytest.mark.sweep
@@ -45,7 +45,7 @@ class City(WardOffice):
         self.texts = []
 
     def window(self):
-        page = super().window()
+        page = super().window(own=True)
         page.context.expose_function("pageSays", lambda place, text: self.texts.append((place, text)))
         page.context.add_init_script(TELL_THE_TEXT)
         return page
@@ -59,14 +59,14 @@ class City(WardOffice):
 
 
 @pytest.fixture
-def city(django_db_setup, django_db_blocker, browser, monkeypatch):
+def city(django_db_setup, django_db_blocker, profiles, monkeypatch):
     """What the first start and create_admin leave: the layouts and one administrator."""
     monkeypatch.setattr("getpass.getpass", lambda prompt: PASSWORD)
     with django_db_blocker.unblock(), copy_of(migrated.template()) as empty, connected_to(empty):
         call_command("seed_layouts", stdout=StringIO())
         call_command("create_admin", "kanri", "管理者", municipality="札幌市")
         with served() as (address, application):
-            office = City(address, browser, application)
+            office = City(address, profiles, application)
             yield office
             office.close()
     connections.close_all()  # see _served_ward

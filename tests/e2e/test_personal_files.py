@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from file_register.models import PersonalFile, PublicEntry
+from tests.e2e.access import axe_findings
 from tests.e2e.filing import field, heading
-from tests.ui.test_access import findings
 
 pytestmark = pytest.mark.sweep
 
@@ -55,7 +55,7 @@ def draft(clerk):
 
 def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_thousand(ward, clerk, office):
     draft(clerk)
-    assert findings(clerk) == []
+    assert axe_findings(clerk) == []
     step(clerk, "情報公開課へ提出", "提出")
 
     office.goto("/")
@@ -81,7 +81,7 @@ def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_tho
     step(office, "消除を記録", "消除を記録", 消除日="R8.10.5", 理由="1,000人に満たなくなったため")
     expect(office.get_by_role("region", name="公表")).to_contain_text("消除済")
     expect(office.get_by_text("消除が必要です")).to_have_count(0)
-    assert findings(office) == []
+    assert axe_findings(office) == []
     ward.settle()
     entry = PublicEntry.objects.get(file__versions__name=NAME)
     assert (entry.published_on.isoformat(), entry.removed_on.isoformat()) == ("2026-04-02", "2026-10-05")

@@ -7,9 +7,9 @@ import pytest
 from playwright.sync_api import expect
 
 from organization.models import Department
+from tests.e2e.access import axe_findings
 from tests.e2e.filing import field
 from tests.file_register.factories import counted, entry_of_old, registered_file
-from tests.ui.test_access import findings
 
 pytestmark = pytest.mark.sweep
 
@@ -31,7 +31,7 @@ def test_a_small_file_is_published_only_when_somebody_confirms_it(office):
     field(office, "公表日").fill("R8.4.1")
     office.get_by_role("button", name="公表を記録").click()
     expect(office.get_by_role("alert")).to_contain_text("確認欄を選択し、理由を入力してください")
-    assert findings(office) == []
+    assert axe_findings(office) == []
     office.get_by_label(re.compile("掲載の要否と異なることを確認の上、公表した")).check()
     office.get_by_label(re.compile("^掲載の要否と異なる公表の理由")).fill("区の判断により掲載した")
     office.get_by_role("button", name="公表を記録").click()
@@ -44,9 +44,9 @@ def test_a_removal_written_for_a_day_ahead_is_put_right(office):
     public = office.get_by_role("region", name="公表", exact=True)
     expect(public).to_contain_text("公表中")
     expect(public).to_contain_text("将来の日付：要訂正")
-    assert findings(office) == []
+    assert axe_findings(office) == []
     public.get_by_role("link", name="訂正").click()
-    assert findings(office) == []
+    assert axe_findings(office) == []
     field(office, "消除日").fill("R8.4.1")
     office.get_by_label(re.compile("^理由")).fill("日の誤記")
     office.get_by_role("button", name="公表日を訂正").click()
@@ -64,7 +64,7 @@ def test_staff_read_what_everybody_is_told_is_left_out(office):
     entry_of_old(version)
     office.goto(f"/personal-files/{version.file_id}/")
     expect(office.get_by_role("region", name="公表しない事項")).to_contain_text("庁内の提供先")
-    assert findings(office) == []
+    assert axe_findings(office) == []
     office.goto(f"/public/files/{version.file.token}/")
     expect(office.locator('[data-field="recipients"]')).to_have_text("（法第75条第3項の規定により掲載しない）")
     assert "庁内の" not in office.content()

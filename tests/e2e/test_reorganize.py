@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from organization.models import Department
+from tests.e2e.access import axe_findings
 from tests.e2e.filing import field
-from tests.ui.test_access import findings
 
 pytestmark = pytest.mark.sweep
 
@@ -30,7 +30,7 @@ def test_a_department_is_renamed_and_its_clerk_goes_on(ward, admin):
     admin.get_by_role("button", name="確認へ").click()
     expect(admin.get_by_role("heading", name="登録された業務")).to_be_visible()
     expect(admin.get_by_text("9003-01 見本：納付相談の申請受付に関する業務")).to_be_visible()
-    assert findings(admin) == []
+    assert axe_findings(admin) == []
     admin.get_by_role("button", name="この内容で改正").click()
     expect(admin.get_by_role("heading", level=1, name=f"区民部 {NEW}")).to_be_visible()
 
@@ -55,7 +55,7 @@ def test_a_split_is_refused_until_everything_has_its_successor(admin):
     expect(admin.get_by_role("alert")).to_contain_text("承継先が未選択の記録が")
     for choice in admin.get_by_role("combobox").all():
         choice.select_option("区民部 収納第一課")
-    assert findings(admin) == []
+    assert axe_findings(admin) == []
     admin.get_by_role("button", name="この内容で改正").click()
     expect(admin.get_by_text("令和5年4月1日の組織改正を行いました。")).to_be_visible()
 
@@ -67,6 +67,6 @@ def test_somebody_moves_on_april_1(admin):
     field(admin, "理由").fill("人事異動")
     admin.get_by_role("button", name="確認へ").click()
     expect(admin.get_by_role("heading", name="終了する担当")).to_be_visible()
-    assert findings(admin) == []
+    assert axe_findings(admin) == []
     admin.get_by_role("button", name="この内容で引き継ぐ").click()
     expect(admin.get_by_text("異動（令和9年4月1日）を記録しました。")).to_be_visible()

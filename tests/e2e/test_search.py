@@ -12,6 +12,8 @@ from organization.models import Department
 from registry.services import register_activity
 from tests.registry.factories import registered_activity, submitted_change_of
 
+RETRY = 5000  # milliseconds, as in static/js/retry.js
+
 
 @pytest.fixture
 def renamed(ward):
@@ -85,12 +87,14 @@ def test_the_list_of_businesses_says_that_it_was_found_by_an_old_name(ward, rena
 
 def test_results_that_could_not_be_fetched_say_so_and_come_by_themselves(ward, renamed):
     page = ward.window("shuno-tanto")
+    page.clock.install()
     page.goto("/search/?q=収納")
     box = page.get_by_role("main").get_by_role("searchbox")
     page.context.set_offline(True)
     box.fill("柴崎高齢")
     expect(page.get_by_role("alert")).to_contain_text("サーバーに接続できない")
     page.context.set_offline(False)
+    page.clock.fast_forward(RETRY)
     expect(page.get_by_role("region", name="検索の結果")).to_contain_text("健康相談の業務")
     expect(page.get_by_role("alert")).to_have_count(0)
     page.context.clear_cookies()

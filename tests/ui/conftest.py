@@ -1,18 +1,17 @@
 """The shell served for real: its templates, scripts and styles under the site's own CSP header."""
 
-import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from copy import deepcopy
+from functools import partial
 from pathlib import Path
 
 import pytest
 from django.conf import settings
-from django.core.handlers.wsgi import WSGIHandler
-from django.core.servers.basehttp import ThreadedWSGIServer
 from django.test import override_settings
 from playwright.sync_api import Page
 
-from tests.e2e.serving import QuietHandler
+from tests.e2e.profiles import Profiles
+from tests.e2e.serving import served
 from tests.ui import site
 
 # Sign-in and the permission table need a database; the shell's own pages must stand without one.
@@ -43,14 +42,8 @@ def _ui_settings() -> Iterator[None]:
 
 @pytest.fixture(scope="package")
 def _server(_ui_settings: None) -> Iterator[str]:
-    server = ThreadedWSGIServer(("127.0.0.1", 0), QuietHandler)
-    server.set_app(WSGIHandler())
-    thread = threading.Thread(target=server.serve_forever, daemon=True)
-    thread.start()
-    yield f"http://127.0.0.1:{server.server_port}"
-    server.shutdown()
-    server.server_close()
-    thread.join()
+    with served() as (address, _application):
+        yield address
 
 
 @pytest.fixture
@@ -63,6 +56,19 @@ def ui(_server: str) -> str:
 @pytest.fixture
 def ui_templates(_ui_settings: None) -> None:
     """The site's settings without its server, for rendering a template in the test's own thread."""
+
+
+@pytest.fixture
+def window(ui: str, profiles: Profiles) -> Iterator[Callable[..., Page]]:
+    """Opens an empty page; options as of `Profiles.window`."""
+    yield partial(profiles.window, ui)
+    profiles.take_back()
+
+
+@pytest.fixture
+def page(window: Callable[..., Page]) -> Page:
+    """An empty page without cookies."""
+    return window()
 
 
 @pytest.fixture

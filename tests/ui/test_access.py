@@ -3,8 +3,9 @@
 import gzip
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Page
+
+from tests.e2e.access import axe_findings
 
 # No database is asked: one run is enough, on the engine that a quick run takes.
 pytestmark = pytest.mark.only_on("sqlite")
@@ -19,13 +20,6 @@ PAGES = [
     "/reason/",
     *[f"/error/{code}/" for code in ("400", "403", "403_csrf", "404", "500")],
 ]
-RULES = {"runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]}
-
-
-def findings(page: Page) -> list[str]:
-    """What axe finds on the page, one line each."""
-    violations = Axe().run(page, options=RULES).response["violations"]
-    return [f"{item['id']}: {[node['target'] for node in item['nodes']]}" for item in violations]
 
 
 @pytest.mark.parametrize("path", [*PAGES[:4], *(pytest.param(path, marks=pytest.mark.sweep) for path in PAGES[4:])])
@@ -34,35 +28,35 @@ def test_axe_finds_nothing_and_the_security_header_is_kept(ui, watched, path):
     policy = answer.headers["content-security-policy"]
     assert "default-src 'none'" in policy
     assert "unsafe" not in policy
-    assert findings(watched) == []
+    assert axe_findings(watched) == []
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("width", [320, 683])  # 683: the ward's screen at 200 %
 @pytest.mark.parametrize("path", PAGES)
-def test_a_narrow_window_does_not_scroll_sideways(ui, watched, path, width):
-    watched.set_viewport_size({"width": width, "height": 640})
+def test_a_narrow_window_does_not_scroll_sideways(ui, watched, path):
+    watched.set_viewport_size({"width": 320, "height": 640})
     watched.goto(ui + path)
-    assert watched.evaluate("document.documentElement.scrollWidth") <= width
-    assert width > 320 or findings(watched) == []
+    assert watched.evaluate("document.documentElement.scrollWidth") <= 320
+    assert axe_findings(watched) == []
+    watched.set_viewport_size({"width": 683, "height": 640})  # the ward's screen at 200 %
+    assert watched.evaluate("document.documentElement.scrollWidth") <= 683
 
 
-def test_a_narrow_window_begins_with_the_page_and_opens_the_menu_by_its_button(ui, browser: Browser):
-    page = browser.new_page(viewport={"width": 320, "height": 640}, java_script_enabled=False)
+def test_a_narrow_window_begins_with_the_page_and_opens_the_menu_by_its_button(ui, window):
+    page = window(viewport={"width": 320, "height": 640}, java_script_enabled=False)
     page.goto(ui + "/list/")
     menu = page.get_by_role("navigation", name="主なメニュー")
     assert page.get_by_role("heading", level=1).bounding_box()["y"] < 320
     assert not menu.is_visible()
     page.get_by_role("button", name="メニュー").click()
     assert menu.get_by_role("link").last.is_visible()
-    page.close()
 
 
 def test_axe_finds_nothing_after_a_wrong_sign_in(ui, watched):
     watched.goto(ui + "/login/")
     watched.get_by_role("button", name="ログイン").click()
     assert watched.get_by_role("alert").inner_text().startswith("2か所に誤りがあります。")
-    assert findings(watched) == []
+    assert axe_findings(watched) == []
 
 
 def test_the_error_summary_takes_the_focus_and_leads_to_the_field(ui, watched):
@@ -81,24 +75,23 @@ def test_the_first_stop_of_the_keyboard_leads_to_the_text(ui, watched):
     assert watched.evaluate("document.activeElement.closest('main') !== null")
 
 
-@pytest.mark.parametrize("selector", [".btn-p", ".nav a", "#list-search", ".fchip", "form button.bar-btn"])
-def test_what_has_the_focus_shows_it_in_black_and_yellow(ui, watched, selector):
+def test_what_has_the_focus_shows_it_in_black_and_yellow(ui, watched):
     watched.goto(ui + "/list/")
     watched.keyboard.press("Tab")  # the browser shows the ring to those who use the keyboard
-    watched.focus(f"{selector} >> nth=0")
-    style = watched.evaluate(
-        "(({outline, outlineOffset, boxShadow}) => [outline, outlineOffset, boxShadow])"
-        "(getComputedStyle(document.activeElement))"
-    )
-    assert style == ["rgb(0, 0, 0) solid 4px", "2px", "rgb(255, 212, 61) 0px 0px 0px 2px"]
+    for selector in (".btn-p", ".nav a", ".fchip", "form button.bar-btn", "#list-search"):
+        watched.focus(f"{selector} >> nth=0")
+        style = watched.evaluate(
+            "(({outline, outlineOffset, boxShadow}) => [outline, outlineOffset, boxShadow])"
+            "(getComputedStyle(document.activeElement))"
+        )
+        assert style == ["rgb(0, 0, 0) solid 4px", "2px", "rgb(255, 212, 61) 0px 0px 0px 2px"], selector
 
 
-def test_forced_colours_keep_borders_and_the_place_in_the_menu(ui, browser: Browser):
-    page = browser.new_page(forced_colors="active")
+def test_forced_colours_keep_borders_and_the_place_in_the_menu(ui, window):
+    page = window(forced_colors="active")
     page.goto(ui + "/list/")
     outline = page.locator(".nav [aria-current]").evaluate("element => getComputedStyle(element).outlineStyle")
     border = page.locator(".chip").first.evaluate("element => getComputedStyle(element).borderTopStyle")
-    page.close()
     assert (outline, border) == ("solid", "solid")
 
 
@@ -118,24 +111,33 @@ def test_printing_an_editor_prints_its_sheet_alone(ui, watched):
     assert not watched.get_by_role("heading", name="印刷プレビュー").is_visible()
 
 
+@pytest.fixture
+def first_visit(watched: Page) -> Page:
+    """A page that has nothing from earlier visits."""
+    session = watched.context.new_cdp_session(watched)
+    session.send("Network.enable")
+    session.send("Network.setCacheDisabled", {"cacheDisabled": True})
+    return watched
+
+
 @pytest.mark.parametrize("path", ["/", "/list/", "/editor/"])
-def test_a_page_stays_light(ui, watched, path):
+def test_a_page_stays_light(ui, first_visit, path):
     """ux.md §4: at most 60 kB of compressed script and 150 kB for the whole page, compressed as a proxy would."""
     weights: dict[str, int] = {}
 
     def weigh(answer):
         weights[answer.url] = len(gzip.compress(answer.body(), mtime=0))
 
-    watched.on("response", weigh)
-    watched.goto(ui + path, wait_until="networkidle")
+    first_visit.on("response", weigh)
+    first_visit.goto(ui + path, wait_until="networkidle")
     scripts = sum(weight for url, weight in weights.items() if url.endswith(".js"))
     assert 0 < scripts < 60_000
     assert sum(weights.values()) < 150_000
 
 
-def test_nothing_is_fetched_from_elsewhere_or_missing(ui, watched):
+def test_nothing_is_fetched_from_elsewhere_or_missing(ui, first_visit):
     answers = []
-    watched.on("response", lambda answer: answers.append((answer.status, answer.url)))
-    watched.goto(ui + "/editor/", wait_until="networkidle")
+    first_visit.on("response", lambda answer: answers.append((answer.status, answer.url)))
+    first_visit.goto(ui + "/editor/", wait_until="networkidle")
     assert len(answers) > 10
     assert all(status == 200 and url.startswith(ui) for status, url in answers)

@@ -174,19 +174,17 @@ def test_an_emptied_date_empties_its_echo(ui, watched):
     watched.wait_for_function("element => element.textContent === ''", arg=echo.element_handle())
 
 
-@pytest.mark.parametrize("path", ["/", "/list/", "/editor/"])
-def test_a_page_works_without_scripts(ui, browser, path):
-    page = browser.new_page(java_script_enabled=False)
-    page.goto(ui + path)
-    assert page.locator("h1").inner_text() != ""
-    page.close()
+def test_a_page_works_without_scripts(ui, window):
+    page = window(java_script_enabled=False)
+    for path in ("/", "/list/", "/editor/"):
+        page.goto(ui + path)
+        assert page.locator("h1").inner_text() != "", path
 
 
-def test_the_case_can_be_filed_without_scripts(ui, browser):
-    page = browser.new_page(java_script_enabled=False)
+def test_the_case_can_be_filed_without_scripts(ui, window):
+    page = window(java_script_enabled=False)
     page.goto(ui + "/editor/")
     page.get_by_label(PURPOSE).fill("効率化を図る。")
     page.get_by_role("button", name="承認依頼").click()
     page.wait_for_url("**/list/")
-    page.close()
     assert SEEN.sent[0]["r1-purpose"] == "効率化を図る。"

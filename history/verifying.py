@@ -7,6 +7,7 @@ order or cut off at the end (against an anchor), a trigger switched off, a live 
 import json
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from itertools import compress
 from typing import Any
 
 from django.db import connection, models
@@ -62,7 +63,7 @@ def verify(
     with snapshot():
         yield from _triggers()
         yield from _chain(anchor, _anchored(anchor) if go_on else None, tell)
-        for model in tables().values():
+        for model in _in_use(list(tables().values())):
             yield from _unlinked(model)
             yield from _live(model)
 
@@ -158,6 +159,17 @@ def _says_the_same(now: str, then: str) -> bool:
     """Alike in every field that both have: a migration may have added, renamed or dropped some since."""
     new, old = json.loads(now)["values"], json.loads(then)["values"]
     return all(new[name] == value for name, value in old.items() if name in new)
+
+
+def _in_use(histories: list[Any]) -> list[Any]:
+    """Those with a row in the history or in its register: two empty tables agree, and their queries cost to build."""
+
+    def has_rows(model: Any) -> str:
+        return f"EXISTS (SELECT 1 FROM {connection.ops.quote_name(model._meta.db_table)})"  # noqa: S608
+
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT " + ", ".join(f"{has_rows(one)} OR {has_rows(one.instance_type)}" for one in histories))
+        return list(compress(histories, cursor.fetchone()))
 
 
 def _unlinked(model: Any) -> Iterator[Fault]:

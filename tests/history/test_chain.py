@@ -1,6 +1,7 @@
 """履歴の鎖: what somebody with the database alone changes is found and named, each kind of it."""
 
 import json
+import re
 from datetime import date
 from io import StringIO
 from unittest.mock import Mock
@@ -19,9 +20,11 @@ from history.links import Link
 from history.verifying import verify
 from history.writing import SYSTEM
 from organization.models import Department
+from tests.ending import end_transaction
 from tests.organization.factories import DivisionFactory, OrganFactory
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+commits = pytest.mark.django_db(transaction=True)
 LIVE, TRAIL, CHAIN = "organization_department", "organization_historicaldepartment", "history_link"
 
 
@@ -30,24 +33,31 @@ def faults(anchor=None):
 
 
 def tamper(*statements):
-    """Plain SQL by somebody who owns the tables, the triggers put away and back."""
+    """Plain SQL by somebody who owns the tables, the triggers of those that it names put away and back."""
+    named = triggers.standing(connection) & set(re.findall(r"\w+", " ".join(statements)))
     with connection.cursor() as cursor:
-        there = triggers.drop(connection)
+        for table in named:
+            on = f" ON {table}" if connection.vendor == "postgresql" else ""
+            for event in ("update", "delete"):
+                cursor.execute(f"DROP TRIGGER {table}_no_{event}{on}")
         for statement in statements:
             cursor.execute(statement)
-        triggers.install(connection, there)
+    triggers.install(connection, named)
 
 
 @pytest.fixture
 def organs():
     """Three departments, each with one history row."""
-    return [OrganFactory(name=name) for name in ("区長", "教育委員会", "選挙管理委員会")]
+    made = [OrganFactory(name=name) for name in ("区長", "教育委員会", "選挙管理委員会")]
+    end_transaction()
+    return made
 
 
 def last_row():
     return Department.history.order_by("-history_id").first().history_id
 
 
+@commits
 def test_each_write_is_linked_in_its_own_transaction_and_nothing_is_wrong(organs):
     assert Link.objects.count() == 3
     with transaction.atomic():
@@ -57,6 +67,7 @@ def test_each_write_is_linked_in_its_own_transaction_and_nothing_is_wrong(organs
     assert faults() == []
 
 
+@commits
 def test_what_is_taken_back_leaves_no_link(organs):
     with transaction.atomic():
         DivisionFactory(name="残る部", parent=organs[0])
@@ -72,6 +83,7 @@ def _fail_after(step):
     raise ValueError
 
 
+@commits
 def test_a_process_that_is_ended_while_it_links_leaves_nothing_behind(organs, monkeypatch):
     with monkeypatch.context() as interrupted:
         interrupted.setattr(signing, "sign", Mock(side_effect=KeyboardInterrupt))
@@ -80,6 +92,7 @@ def test_a_process_that_is_ended_while_it_links_leaves_nothing_behind(organs, mo
     assert (Department.objects.count(), Link.objects.count(), faults()) == (3, 3, [])
 
 
+@commits
 def test_a_server_that_is_lost_while_it_links_is_told_as_a_lost_server(organs, monkeypatch):
     with monkeypatch.context() as lost:
         lost.setattr(chain, "link", Mock(side_effect=connection.Database.OperationalError("gone")))
@@ -88,6 +101,7 @@ def test_a_server_that_is_lost_while_it_links_is_told_as_a_lost_server(organs, m
     assert Department.objects.count() == 3
 
 
+@commits
 def test_without_a_key_nothing_is_written(organs, settings):
     settings.HISTORY_KEY = ""
     with pytest.raises(DatabaseError, match="保存していません"):
@@ -113,6 +127,7 @@ def test_a_deleted_row_is_named(organs):
     first = Department.history.earliest("history_id")
     organs[0].name = "区長部局"
     organs[0].save_as(SYSTEM, action="edit_organization", reason="名称の変更")
+    end_transaction()
     tamper(f"DELETE FROM {TRAIL} WHERE history_id = {first.history_id}")
     assert faults() == [(TRAIL, first.history_id, verifying.DELETED)]
 
@@ -177,7 +192,6 @@ def test_a_missing_trigger_is_named(organs):
     names = triggers.drop(connection)
     triggers.install(connection, names - {TRAIL})
     assert faults() == [(TRAIL, None, verifying.OPEN)]
-    triggers.install(connection, names)
 
 
 def test_a_register_written_around_the_application_is_named(organs):
@@ -185,6 +199,22 @@ def test_a_register_written_around_the_application_is_named(organs):
         cursor.execute(f"UPDATE {LIVE} SET name = '別の名称' WHERE id = {organs[0].pk}")
         cursor.execute(f"DELETE FROM {LIVE} WHERE id = {organs[1].pk}")
     assert faults() == [(LIVE, organs[0].pk, verifying.DIFFERS), (LIVE, organs[1].pk, verifying.GONE)]
+
+
+def test_a_register_that_was_emptied_is_named(organs):
+    tamper(f"DELETE FROM {LIVE}")
+    assert faults() == [(LIVE, organ.pk, verifying.GONE) for organ in organs]
+
+
+def test_a_register_whose_whole_trail_was_taken_out_is_named(organs):
+    tamper(f"DELETE FROM {TRAIL}", f"DELETE FROM {CHAIN}")
+    assert faults() == [(LIVE, organ.pk, verifying.UNKNOWN) for organ in organs]
+
+
+def test_a_register_that_was_emptied_with_its_history_is_named_by_the_chain(organs):
+    rows = [organ.history.get().history_id for organ in organs]
+    tamper(f"DELETE FROM {TRAIL}", f"DELETE FROM {LIVE}")
+    assert faults() == [(TRAIL, row, verifying.DELETED) for row in rows]
 
 
 def test_a_row_that_somebody_put_into_a_register_is_named(organs):
@@ -196,6 +226,7 @@ def test_a_row_that_somebody_put_into_a_register_is_named(organs):
     assert faults() == [(LIVE, free, verifying.UNKNOWN)]
 
 
+@commits
 def test_earlier_rows_stay_good_under_a_new_key(organs, settings, monkeypatch):
     monkeypatch.setattr(verifying, "_BATCH", 1)  # the signature of each link, not of the last alone
     settings.HISTORY_PUBLIC_KEYS = [signing.public_key()]
@@ -213,6 +244,7 @@ def test_an_anchor_that_was_written_by_hand_is_none(organs):
             Anchor.read(changed)
 
 
+@commits
 def test_the_command_says_what_is_broken_and_ends_with_1(organs, tmp_path):
     path, out = tmp_path / "anchor.txt", StringIO()
     path.write_text(_anchored(), encoding="utf-8")

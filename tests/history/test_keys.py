@@ -12,7 +12,6 @@ from history import casekeys, chain, keys, signing, triggers, verifying
 from history.casekeys import CaseKey
 from history.links import Link
 from organization.models import Department, Role
-from tests import migrated
 from tests.elsewhere import manage
 from tests.organization.factories import OrganFactory, person
 
@@ -124,10 +123,8 @@ def test_links_whose_rows_were_changed_are_not_adopted(stray_key):
 
 
 @pytest.mark.only_on("sqlite")
-def test_without_the_services_variables_a_command_makes_no_key_and_the_server_does_not_start(tmp_path):
-    migrated.begin(tmp_path / "ward.sqlite3")
-    service = {"VAR_DIR": str(tmp_path), "DATABASE_URL": f"sqlite:///{tmp_path}/ward.sqlite3"}
-    assert manage(service, "seed_layouts")[0] == 0
+def test_without_the_services_variables_a_command_makes_no_key_and_the_server_does_not_start(ward, tmp_path):
+    service = {"VAR_DIR": str(tmp_path), "DATABASE_URL": f"sqlite:///{connection.settings_dict['NAME']}"}
     bare = service | {"DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.dev"}
     write = "from organization.services import *; from history.writing import SYSTEM; name_ward('区', actor=SYSTEM)"
     status, _, complaint = manage(bare, "shell", "-c", write)
@@ -135,4 +132,4 @@ def test_without_the_services_variables_a_command_makes_no_key_and_the_server_do
     status, _, complaint = manage(bare, "shell", "-c", "from nerima_privacy.serve import *; prepare()")
     assert (status, "起動できません" in complaint, "HISTORY_KEY" in complaint) == (3, True, True), complaint
     assert not list(tmp_path.glob("*-key"))
-    assert manage(service, "verify_history")[0] == 0
+    assert "履歴1件：異常なし" in output("verify_history")

@@ -2,6 +2,7 @@
 
 import json
 import re
+from functools import cache
 from io import BytesIO, StringIO
 
 import pikepdf
@@ -15,6 +16,7 @@ from weasyprint import HTML
 from files.errors import BrokenFile, LockedFile
 from files.redaction import examine
 from files.redaction.findings import Hidden
+from printing.pdf import fonts
 
 NAME = "見本 太郎"
 BLACK = "position: absolute; left: 20mm; top: 38mm; width: 60mm; height: 12mm; background: #000"
@@ -24,7 +26,7 @@ WORDS = "position: absolute; left: 22mm; top: 40mm; margin: 0; font-size: 14pt"
 def pdf(body, style="", **meta):
     """A sheet made as other programs make one, without what tells of its maker."""
     html = f"<style>@page {{ size: A4; margin: 0 }} {style}</style>{body}"
-    return changed(HTML(string=html).write_pdf(), lambda opened: _cleared(opened))
+    return changed(HTML(string=html).write_pdf(font_config=fonts()), lambda opened: _cleared(opened))
 
 
 def _cleared(opened):
@@ -44,6 +46,7 @@ def kinds(content):
     return [one.kind for one in examine("写し.pdf", content)]
 
 
+@cache  # dozens of tests begin with the same sheet
 def written(text=NAME, more=""):
     return pdf(f'<p style="{WORDS}">{text}</p>{more}')
 

@@ -208,12 +208,12 @@ def _nested(opened):
 
 
 def _swollen(opened):
-    """A page of 200 MB in a file of 200 KB."""
-    opened.pages[0].contents_add(b" q Q" * 50_000_000)
+    """A page of 40 MB in a file of 40 KB."""
+    opened.pages[0].contents_add(b" q Q" * 10_000_000)
 
 
 @pytest.mark.parametrize("hostile", [_nested, _swollen])
 def test_a_file_that_would_never_be_read_to_its_end_is_refused_in_words(hostile, monkeypatch):
-    monkeypatch.setattr("files.redaction.examination._SECONDS", 2)
+    monkeypatch.setattr("files.redaction.examination._SECONDS", 1)
     with pytest.raises(TooIntricate, match="構成が複雑"):
         examine("写し.pdf", changed(written(), hostile))

@@ -1,6 +1,7 @@
 """写し: attached to the versions of both registers by whom the table lets, read by who sees the version."""
 
 from datetime import date
+from types import SimpleNamespace
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -27,8 +28,11 @@ from tests.files.conftest import SAMPLES
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry import factories as activities
 from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
+OTHERS = [Role.IT, Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN]
 
 
 class Register:
@@ -58,15 +62,35 @@ def register(request):
     return request.param
 
 
-@pytest.fixture(autouse=True)
-def layouts():
-    """The page of a file shows its sheet."""
+def build():
+    """The page of a file shows its sheet, so there are layouts too."""
     seed_layouts(SYSTEM)
+    department, other = DepartmentFactory(), DepartmentFactory(name="別の課")
+    return SimpleNamespace(
+        department=department,
+        people={role: person(role, other) for role in (Role.OFFICE, Role.CLERK, Role.HEAD, *OTHERS)},
+        registered={register.name: register.registered(department) for register in (ACTIVITIES, FILES)},
+    )
+
+
+_rows, ward = shared(build)
 
 
 @pytest.fixture
-def department():
-    return DepartmentFactory()
+def version(ward, register):
+    """What is registered there."""
+    return ward.registered[register.name]
+
+
+@pytest.fixture
+def people(ward):
+    """By role; all of another department than that of `version`."""
+    return ward.people
+
+
+@pytest.fixture
+def department(ward):
+    return ward.department
 
 
 def attached(register, version, actor=SYSTEM, **changed):
@@ -80,27 +104,28 @@ def signed_in(user):
     return client
 
 
-def test_the_office_attaches_to_what_is_registered_with_one_history_row_each(register):
-    scan = attached(register, register.registered(), person(Role.OFFICE))
+def test_the_office_attaches_to_what_is_registered_with_one_history_row_each(register, version, people):
+    scan = attached(register, version, people[Role.OFFICE])
     assert (scan.title, scan.file.type, scan.is_removed) == ("平成12年の届出", "pdf", False)
     assert [row.action for row in scan.history.all()] == [f"attach_{register.name}_scan"]
     assert [row.action for row in scan.file.history.all()] == ["store_file"]
 
 
-@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD])
-def test_a_department_attaches_to_its_own_draft_and_to_nothing_else(register, department, role):
-    user = person(role, department)
-    assert attached(register, register.draft(department), user).pk
-    for version in (register.registered(department), register.draft(DepartmentFactory(name="別課"))):
-        with pytest.raises(NotPermitted):
-            attached(register, version, user)
+def test_a_department_attaches_to_its_own_draft_and_to_nothing_else(register, version, department):
+    own, others = register.draft(department), register.draft(DepartmentFactory(name="別課"))
+    for role in (Role.CLERK, Role.HEAD):
+        with rolled_back(role):
+            user = person(role, department)
+            assert attached(register, own, user).pk
+            for closed in (version, others):
+                with refused(NotPermitted):
+                    attached(register, closed, user)
 
 
-@pytest.mark.parametrize("role", [Role.IT, Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN])
-def test_others_attach_nothing(register, role):
-    with pytest.raises(NotPermitted):
-        attached(register, register.registered(), person(role))
-    assert not StoredFile.objects.exists()
+def test_others_attach_nothing(register, version, people):
+    for role in OTHERS:
+        with rolled_back(role), refused(NotPermitted):
+            attached(register, version, people[role])
 
 
 def test_who_may_attach_may_take_off(register):
@@ -109,20 +134,20 @@ def test_who_may_attach_may_take_off(register):
     assert {role: grant for role, grant in attach.items() if role != Role.SYSTEM} == remove
 
 
-def test_a_table_is_no_scan(register):
+def test_a_table_is_no_scan(register, version):
     with pytest.raises(FileRefused, match="PDF、PNG画像、JPEG画像"):
-        attached(register, register.registered(), content=SAMPLES[FileType.CSV])
+        attached(register, version, content=SAMPLES[FileType.CSV])
     assert not register.model.objects.exists()
 
 
-def test_without_a_title_it_is_called_as_its_file(register):
-    assert attached(register, register.registered(), title=" ").title == "票.pdf"
+def test_without_a_title_it_is_called_as_its_file(register, version):
+    assert attached(register, version, title=" ").title == "票.pdf"
 
 
 @pytest.mark.both_engines
-def test_taking_off_needs_a_reason_marks_the_row_and_deletes_nothing(register):
-    office = person(Role.OFFICE)
-    scan = attached(register, register.registered())
+def test_taking_off_needs_a_reason_marks_the_row_and_deletes_nothing(register, version, people):
+    office = people[Role.OFFICE]
+    scan = attached(register, version)
     with pytest.raises(ReasonRequired):
         register.remove(scan, reason=" ", actor=office)
     register.remove(scan, reason="別の業務の票だったため", actor=office)
@@ -132,13 +157,13 @@ def test_taking_off_needs_a_reason_marks_the_row_and_deletes_nothing(register):
     assert StoredFile.objects.filter(pk=scan.file_id).exists()
 
 
-def test_the_history_of_the_entry_tells_what_was_attached_and_taken_off_by_whom_and_why(register):
-    office, version = person(Role.OFFICE, name="情報 花子"), register.registered()
+def test_the_history_of_the_entry_tells_what_was_attached_and_taken_off_by_whom_and_why(register, version, people):
+    office = person(Role.OFFICE, name="情報 花子")
     scan = attached(register, version, office)
     register.remove(scan, reason="別の業務の票だったため", actor=office)
     kept = attached(register, register.registered(), office, title="ほかの票")
     name = {"activity": "activity_history", "file": "personal_file_history"}[register.name]
-    answer = signed_in(person(Role.CLERK)).get(reverse(name, args=[getattr(version, f"{register.name}_id")]))
+    answer = signed_in(people[Role.CLERK]).get(reverse(name, args=[getattr(version, f"{register.name}_id")]))
     told = [entry for entry in answer.context["entries"] if "写し" in entry.subject]
     assert [(entry.subject.endswith("の写し「平成12年の届出」"), entry.actor_name) for entry in told] == [
         (True, "情報 花子"), (True, "情報 花子"),
@@ -148,9 +173,9 @@ def test_the_history_of_the_entry_tells_what_was_attached_and_taken_off_by_whom_
     assert kept.title not in answer.content.decode()
 
 
-def test_who_sees_the_version_reads_the_scan_until_it_is_taken_off(register, department):
-    office, own, other = person(Role.OFFICE), person(Role.CLERK, department), person(Role.CLERK)
-    draft, registered = attached(register, register.draft(department)), attached(register, register.registered())
+def test_who_sees_the_version_reads_the_scan_until_it_is_taken_off(register, department, version, people):
+    office, own, other = people[Role.OFFICE], person(Role.CLERK, department), people[Role.CLERK]
+    draft, registered = attached(register, register.draft(department)), attached(register, version)
     readers = {
         scan: [signed_in(user).get(reverse("download_file", args=[scan.file_id])).status_code
                for user in (office, own, other)]
@@ -161,9 +186,8 @@ def test_who_sees_the_version_reads_the_scan_until_it_is_taken_off(register, dep
     assert signed_in(office).get(reverse("download_file", args=[registered.file_id])).status_code == 404
 
 
-def test_the_page_of_the_entry_lists_it_with_one_statement_for_any_number(register):
-    version = register.registered()
-    client = signed_in(person(Role.OFFICE))
+def test_the_page_of_the_entry_lists_it_with_one_statement_for_any_number(register, version, people):
+    client = signed_in(people[Role.OFFICE])
     attached(register, version, title="はじめの<写し>")
     client.get(register.page_of(version))
     with CaptureQueriesContext(connection) as few:
@@ -177,25 +201,24 @@ def test_the_page_of_the_entry_lists_it_with_one_statement_for_any_number(regist
     assert reverse(f"attach_{register.name}_scan", args=[version.pk]) in page
 
 
-def test_after_a_reorganisation_the_page_still_shows_the_scan_of_the_earlier_version():
+def test_after_a_reorganisation_the_page_still_shows_the_scan_of_the_earlier_version(people):
     version = ACTIVITIES.registered(DepartmentFactory(name="税務課"))
     scan = attached(ACTIVITIES, version)
     move_activity(version, DepartmentFactory(name="収納課"), on=date(2022, 4, 1), actor=SYSTEM, reason="改正")
-    page = signed_in(person(Role.OFFICE)).get(ACTIVITIES.page_of(version)).content.decode()
+    page = signed_in(people[Role.OFFICE]).get(ACTIVITIES.page_of(version)).content.decode()
     assert reverse("download_file", args=[scan.file_id]) in page
     assert "令和3年4月1日からの登録" in page
 
 
-def test_who_may_not_attach_is_offered_nothing(register):
-    version = register.registered()
+def test_who_may_not_attach_is_offered_nothing(register, version, people):
     scan = attached(register, version)
-    page = signed_in(person(Role.AUDITOR)).get(register.page_of(version)).content.decode()
+    page = signed_in(people[Role.AUDITOR]).get(register.page_of(version)).content.decode()
     assert reverse("download_file", args=[scan.file_id]) in page
     assert "/scans/" not in page
 
 
-def test_the_form_attaches_and_leads_back(register):
-    version, client = register.registered(), signed_in(person(Role.OFFICE))
+def test_the_form_attaches_and_leads_back(register, version, people):
+    client = signed_in(people[Role.OFFICE])
     address = reverse(f"attach_{register.name}_scan", args=[version.pk])
     assert 'enctype="multipart/form-data"' in client.get(address).content.decode()
     sent = SimpleUploadedFile("票.png", SAMPLES[FileType.PNG], "image/png")
@@ -204,22 +227,21 @@ def test_the_form_attaches_and_leads_back(register):
     assert register.model.objects.get().title == "届出"
 
 
-@pytest.mark.parametrize(
-    ("content", "words"),
-    [(b"MZ\x00", "受け付けられる種類のファイルではありません"), (b"", "ファイル"), (None, "添付してください")],
-)
-def test_the_form_says_beside_the_field_what_is_wrong_and_keeps_the_title(register, content, words):
-    version, client = register.registered(), signed_in(person(Role.OFFICE))
-    sent = {} if content is None else {"file": SimpleUploadedFile("票.pdf", content)}
-    answer = client.post(reverse(f"attach_{register.name}_scan", args=[version.pk]), sent | {"title": "届出の写し"})
-    assert answer.status_code == 422
-    assert words in answer.content.decode()
-    assert 'value="届出の写し"' in answer.content.decode()
-    assert not register.model.objects.exists()
+def test_the_form_says_beside_the_field_what_is_wrong_and_keeps_the_title(register, version, people):
+    client, address = signed_in(people[Role.OFFICE]), reverse(f"attach_{register.name}_scan", args=[version.pk])
+    wrong = {b"MZ\x00": "受け付けられる種類のファイルではありません", b"": "ファイル", None: "添付してください"}
+    for content, words in wrong.items():
+        with rolled_back(content):
+            sent = {} if content is None else {"file": SimpleUploadedFile("票.pdf", content)}
+            answer = client.post(address, sent | {"title": "届出の写し"})
+            assert answer.status_code == 422
+            assert words in answer.content.decode()
+            assert 'value="届出の写し"' in answer.content.decode()
+            assert not register.model.objects.exists()
 
 
-def test_the_form_takes_off_with_a_reason(register):
-    version, client = register.registered(), signed_in(person(Role.OFFICE))
+def test_the_form_takes_off_with_a_reason(register, version, people):
+    client = signed_in(people[Role.OFFICE])
     scan = attached(register, version)
     address = reverse(f"remove_{register.name}_scan", args=[scan.pk])
     assert client.post(address, {"reason": ""}).status_code == 422
@@ -227,16 +249,16 @@ def test_the_form_takes_off_with_a_reason(register):
     assert client.get(address).status_code == 404  # it is not there any more
 
 
-def test_who_may_not_take_off_is_refused_on_the_page_too(register):
-    scan = attached(register, register.registered())
+def test_who_may_not_take_off_is_refused_on_the_page_too(register, version, people):
+    scan = attached(register, version)
     address = reverse(f"remove_{register.name}_scan", args=[scan.pk])
-    assert signed_in(person(Role.AUDITOR)).post(address, {"reason": "誤り"}).status_code == 403
+    assert signed_in(people[Role.AUDITOR]).post(address, {"reason": "誤り"}).status_code == 403
     scan.refresh_from_db()
     assert not scan.is_removed
 
 
-def test_a_draft_of_another_department_does_not_exist_for_a_clerk(register, department):
+def test_a_draft_of_another_department_does_not_exist_for_a_clerk(register, department, people):
     scan = attached(register, register.draft(department))
-    client = signed_in(person(Role.CLERK))
+    client = signed_in(people[Role.CLERK])
     assert client.get(reverse(f"attach_{register.name}_scan", args=[scan.version_id])).status_code == 404
     assert client.get(reverse(f"remove_{register.name}_scan", args=[scan.pk])).status_code == 404

@@ -46,10 +46,16 @@ ENTRIES = [
     entry("0119-02", "滞納整理に関する業務", pages=3),
     entry("", "無番の業務"),
 ]
+REMARKS = ["3件　令和4年1月12日印刷"]
 
 
-def test_contents_bookmarks_links_and_footers_name_the_page_on_which_each_sheet_begins():
-    pdf = volume(ENTRIES).finish()
+@pytest.fixture(scope="module")
+def pdf():
+    """The volume of these three."""
+    return volume(ENTRIES, remarks=REMARKS).finish()
+
+
+def test_contents_bookmarks_links_and_footers_name_the_page_on_which_each_sheet_begins(pdf):
     contents, *sheets = pages_of(pdf)
     assert "0119-01収納に関する業務区民部収納課1" in fold(contents)
     assert "0119-02滞納整理に関する業務区民部収納課2" in fold(contents)
@@ -113,8 +119,7 @@ def test_a_character_without_a_shape_is_printed_as_geta_in_the_contents_and_stay
     assert outline_of(pdf)[1][0] == "0001-01 \ue000に関する業務"
 
 
-def test_it_is_japanese_has_a_title_and_uses_the_fonts_of_the_forms_alone():
-    pdf = volume(ENTRIES, remarks=["3件　令和4年1月12日印刷"]).finish()
+def test_it_is_japanese_has_a_title_and_uses_the_fonts_of_the_forms_alone(pdf):
     with pikepdf.open(BytesIO(pdf)) as read:
         assert str(read.Root.Lang) == "ja"
         assert str(read.docinfo["/Title"]) == "業務登録票"
@@ -122,8 +127,8 @@ def test_it_is_japanese_has_a_title_and_uses_the_fonts_of_the_forms_alone():
     assert {name.split("-")[0] for name in fonts_of(pdf)} <= {"BIZUDMincho", "BIZ"}
 
 
-def test_equal_sheets_give_equal_bytes():
-    assert volume(ENTRIES).finish() == volume(ENTRIES).finish()
+def test_equal_sheets_give_equal_bytes(pdf):
+    assert volume(ENTRIES, remarks=REMARKS).finish() == pdf
 
 
 def test_many_sheets_share_the_fonts_of_their_chunk():

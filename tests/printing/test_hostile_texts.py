@@ -66,14 +66,12 @@ def markup_of(html):
     return parser.found
 
 
-@pytest.mark.parametrize("payload", PAYLOADS)
-def test_prints_markup_in_a_field_as_text(payload):
-    printed = pdf.render_checked(
-        [fragment("linkage-record", COLLECTION | {"purpose": payload})], title="電算結合記録票"
-    )
+def test_prints_markup_in_a_field_as_text():
+    sheets = [fragment("linkage-record", COLLECTION | {"purpose": payload}) for payload in PAYLOADS]
+    printed = pdf.render_checked(sheets, title="電算結合記録票")
     assert printed.refused == []
-    assert fold(payload) in fold(text_of(printed.pdf))
-    assert len(pages_of(printed.pdf)) == 1
+    for payload, page in zip(PAYLOADS, pages_of(printed.pdf), strict=True):
+        assert fold(payload) in fold(page)
 
 
 @pytest.mark.parametrize(("code", "values"), [("linkage-record", COLLECTION), ("out-of-purpose-record", SCHOOL)])

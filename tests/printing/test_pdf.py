@@ -11,21 +11,20 @@ import pytest
 from django.conf import settings
 
 from printing import pdf
-from tests.printing.forms import COLLECTION, NURSERY, PAPERS, SCHOOL, fragment
+from tests.printing.forms import COLLECTION, NURSERY, SCHOOL, fragment
 from tests.printing.papers import fold, fonts_of, pages_of, poppler
 
-ALLOWED_FONTS = {
-    "BIZ-UDMincho",
-    "Noto-Serif-CJK-JP",
-    "DejaVu-Sans",  # ☑
-    "BIZ-UDGothic-Bold",  # marked changes
-    "Noto-Serif-CJK-JP-Bold",
-    "DejaVu-Sans-Bold",
-}
+TITLE = "電算結合記録票 特別区民税・都民税に関する業務"
 
 
 def two_forms():
     return [fragment("linkage-record", COLLECTION), fragment("out-of-purpose-record", SCHOOL)]
+
+
+@pytest.fixture(scope="module")
+def printed():
+    """The PDF of the two forms."""
+    return pdf.render(two_forms(), title=TITLE)
 
 
 def inflated(content):
@@ -39,66 +38,56 @@ def inflated(content):
     return b"\n".join(parts)
 
 
-def test_starts_each_sheet_on_a_new_page():
-    pages = pages_of(pdf.render(two_forms(), title="記録票"))
+def test_starts_each_sheet_on_a_new_page(printed):
+    pages = pages_of(printed)
     assert len(pages) == 2
     assert "第５号様式" in pages[0]
     assert "第３号様式" in pages[1]
 
 
-def test_is_tagged_and_titled_and_says_that_it_is_japanese():
-    content = pdf.render(two_forms(), title="電算結合記録票 特別区民税・都民税に関する業務")
-    info = poppler(content, "pdfinfo", "-")
+def test_is_tagged_and_titled_and_says_that_it_is_japanese(printed):
+    info = poppler(printed, "pdfinfo", "-")
     assert re.search(r"^Title: +電算結合記録票 特別区民税・都民税に関する業務$", info, re.MULTILINE)
     assert re.search(r"^Tagged: +yes$", info, re.MULTILINE)
     assert re.search(r"^Page size: .*A4", info, re.MULTILINE)
-    opened = inflated(content)
+    opened = inflated(printed)
     assert b"/Lang (ja)" in opened
     assert b"pdfuaid" in opened
 
 
-def test_names_rows_as_headers_and_the_title_as_heading_for_a_screen_reader():
-    structure = poppler(pdf.render(two_forms(), title="記録票"), "pdfinfo", "-struct", "-")
+def test_names_rows_as_headers_and_the_title_as_heading_for_a_screen_reader(printed):
+    structure = poppler(printed, "pdfinfo", "-struct", "-")
     assert structure.count("H1") == 2
     assert structure.count("TH") >= 9 + 12
 
 
-def test_has_one_bookmark_per_sheet_with_the_plain_title(tmp_path):
+def test_has_one_bookmark_per_sheet_with_the_plain_title(printed, tmp_path):
     path = tmp_path / "forms.pdf"
-    path.write_bytes(pdf.render(two_forms(), title="記録票"))
+    path.write_bytes(printed)
     outline = poppler(b"", "pdftohtml", "-xml", "-i", "-stdout", str(path))
     assert re.findall(r'<item page="\d+">([^<]+)</item>', outline) == ["電算結合記録票", "目的外利用記録票"]
 
 
-def test_gives_the_same_bytes_twice():
-    assert pdf.render(two_forms(), title="記録票") == pdf.render(two_forms(), title="記録票")
+def test_gives_the_same_bytes_twice(printed):
+    assert pdf.render(two_forms(), title=TITLE) == printed
 
 
-def test_gives_the_same_bytes_in_another_process():
+def test_gives_the_same_bytes_in_another_process(printed):
     script = (
-        "import django, sys; django.setup();"
-        "from printing import pdf; from tests.printing.test_pdf import two_forms;"
-        "sys.stdout.buffer.write(pdf.render(two_forms(), title='記録票'))"
+        "import django, gc, sys; gc.disable(); django.setup();"
+        "from printing import pdf; from tests.printing.test_pdf import TITLE, two_forms;"
+        "sys.stdout.buffer.write(pdf.render(two_forms(), title=TITLE))"
     )
     other = subprocess.run(
         [sys.executable, "-c", script], cwd=settings.BASE_DIR, capture_output=True, check=True
     ).stdout
-    assert other == pdf.render(two_forms(), title="記録票")
+    assert other == printed
 
 
-def test_gives_the_same_bytes_from_four_threads_at_once():
+def test_gives_the_same_bytes_from_four_threads_at_once(printed):
     with ThreadPoolExecutor(4) as threads:
-        results = set(threads.map(lambda _: pdf.render(two_forms(), title="記録票"), range(8)))
-    assert results == {pdf.render(two_forms(), title="記録票")}
-
-
-@pytest.mark.parametrize("name", PAPERS)
-def test_uses_the_fonts_of_the_form_and_refuses_no_address(name):
-    code, values = PAPERS[name]
-    printed = pdf.render_checked([fragment(code, values)], title=name)
-    assert fonts_of(printed.pdf) <= ALLOWED_FONTS
-    assert "BIZ-UDMincho" in fonts_of(printed.pdf)
-    assert printed.refused == []
+        results = set(threads.map(lambda _: pdf.render(two_forms(), title=TITLE), range(4)))
+    assert results == {printed}
 
 
 def test_shows_rare_characters_in_mincho_and_keeps_them_readable():

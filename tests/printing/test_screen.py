@@ -9,6 +9,7 @@ import pytest
 from csp.utils import build_policy
 
 from printing import pdf
+from tests.conftest import VIEWPORT
 from tests.printing.forms import COLLECTION, NURSERY, PAPERS, fragment
 from tests.printing.papers import fold, pages_of, text_of
 
@@ -40,8 +41,8 @@ class Desk(BaseHTTPRequestHandler):
         """Nothing: the tests look at the page."""
 
 
-@pytest.fixture
-def show(page):
+@pytest.fixture(scope="module")
+def show(browser):
     """Opens a fragment in the browser; `scale` adds the style sheet with which a screen shrinks the paper."""
     documents = {
         "/sheet.css": (pdf.static_root() / "css" / "sheet.css").read_text(),
@@ -50,6 +51,7 @@ def show(page):
     }
     server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Desk, documents))
     threading.Thread(target=server.serve_forever, daemon=True).start()
+    page = browser.new_page(locale="ja-JP", viewport=VIEWPORT)
     page.add_init_script(LISTEN)
 
     def opened(html, *, scale=False):
@@ -62,18 +64,17 @@ def show(page):
         return page
 
     yield opened
+    page.close()
     server.shutdown()
     server.server_close()
 
 
-@pytest.mark.parametrize("name", PAPERS)
-def test_shows_the_words_of_the_paper_without_a_policy_violation(name, show):
-    code, values = PAPERS[name]
-    html = fragment(code, values)
-    page = show(html)
+def test_shows_the_words_of_each_paper_without_a_policy_violation(show):
+    sheets = [fragment(code, values) for code, values in PAPERS.values()]
+    page = show("".join(sheets))
     assert page.evaluate("window.refused") == []
-    on_paper = text_of(pdf.render([html], title=name))
-    assert fold(page.locator(".sheet").inner_text()) == fold(on_paper)
+    on_paper = text_of(pdf.render(sheets, title="記録票")).split("\f")[:-1]
+    assert [*map(fold, page.locator(".sheet").all_inner_texts())] == [*map(fold, on_paper)]
 
 
 def test_a_style_attribute_would_be_refused_by_the_policy(show):
@@ -90,12 +91,9 @@ def test_is_an_a4_sheet_that_the_screen_can_scale(show):
     assert size == pytest.approx(3.704 * 2.5, abs=0.05)
 
 
-@pytest.mark.parametrize(
-    "values", [NURSERY, COLLECTION | {"purpose": "0123456789ABCDEF" * 100, "linked_on": "長い日付" * 400}]
-)
-def test_lets_no_text_run_out_of_its_box(values, show):
-    page = show(fragment("linkage-record", values))
-    assert page.evaluate(OVERFLOW) == 0
+def test_lets_no_text_run_out_of_its_box(show):
+    for values in (NURSERY, COLLECTION | {"purpose": "0123456789ABCDEF" * 100, "linked_on": "長い日付" * 400}):
+        assert show(fragment("linkage-record", values)).evaluate(OVERFLOW) == 0
 
 
 def test_shows_marked_changes_bold_and_underlined(show):

@@ -6,7 +6,7 @@ import pytest
 
 from printing import pdf
 from tests.printing.forms import COLLECTION, MATERNAL_HEALTH, NURSERY, PAPERS, SCHOOL, fragment
-from tests.printing.papers import fold, pages_of, source, text_of
+from tests.printing.papers import fold, fonts_of, pages_of, source, text_of
 
 # Where our paper differs on purpose from the sources' text:
 BOXES = re.compile("[□☑]")  # the tick boxes, lost in the sources, are printed
@@ -15,6 +15,14 @@ SOURCE_CORRECTIONS = {
         ("管理個人情報記録の種類", "管理個人情報の記録の種別"),  # one label on every sheet
         ("平成12年4月日以降継続", "年月日以降継続"),  # a leftover of an older sheet; only one period line may be filled
     ],
+}
+ALLOWED_FONTS = {
+    "BIZ-UDMincho",
+    "Noto-Serif-CJK-JP",
+    "DejaVu-Sans",  # ☑
+    "BIZ-UDGothic-Bold",  # marked changes
+    "Noto-Serif-CJK-JP-Bold",
+    "DejaVu-Sans-Bold",
 }
 
 
@@ -27,16 +35,13 @@ def expected(name):
 
 
 @pytest.mark.parametrize("name", PAPERS)
-def test_prints_the_words_of_the_source_in_their_order(name):
+def test_prints_the_words_of_the_source_in_their_order_on_one_page_in_the_fonts_of_the_form(name):
     code, values = PAPERS[name]
-    printed = text_of(pdf.render([fragment(code, values)], title=name))
-    assert BOXES.sub("", fold(printed)) == expected(name)
-
-
-@pytest.mark.parametrize("name", PAPERS)
-def test_fits_on_one_page(name):
-    code, values = PAPERS[name]
-    assert len(pages_of(pdf.render([fragment(code, values)], title=name))) == 1
+    printed = pdf.render_checked([fragment(code, values)], title=name)
+    (page,) = pages_of(printed.pdf)
+    assert BOXES.sub("", fold(page)) == expected(name)
+    assert {"BIZ-UDMincho"} <= fonts_of(printed.pdf) <= ALLOWED_FONTS
+    assert printed.refused == []
 
 
 def test_fits_on_one_page_with_every_box_of_the_longest_papers_filled():

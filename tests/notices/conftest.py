@@ -6,7 +6,7 @@ from django.test import Client
 
 from notices import jobs
 from organization.models import Role
-from tests.organization.factories import person
+from tests.organization.factories import OrganFactory, person
 
 
 @pytest.fixture
@@ -33,8 +33,8 @@ def worker():
 
 @pytest.fixture
 def clerk():
-    """Somebody with a charge."""
-    return person(Role.CLERK)
+    """Somebody with a charge, in the least of organisations."""
+    return person(Role.CLERK, OrganFactory())
 
 
 @pytest.fixture

@@ -40,6 +40,7 @@ def test_a_worker_and_a_page_that_write_at_once_both_come_to_their_end(kind, cle
     while worker.is_alive() or written < JOBS:
         tell(clerk, f"画面 {written}")
         written += 1
+        worker.join(timeout=0.005)  # SQLite keeps no queue: without a pause the worker waits seconds for its turn
     worker.join(timeout=60)
     assert worker.exitcode == 0
     assert set(Job.objects.values_list("state", flat=True)) == {JobState.DONE}

@@ -11,7 +11,7 @@ from notices.models import Notice
 from organization.models import MailTiming, Role
 from tests.organization.factories import person
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def reader(timing=MailTiming.DAILY, address="shuno@example.jp"):
@@ -52,6 +52,7 @@ def test_what_is_unread_comes_in_one_mail_with_whole_addresses_and_never_again(n
     assert "もう読みました" not in letter.body
 
 
+@pytest.mark.both_engines
 def test_a_night_that_is_killed_in_the_middle_is_made_up_for_without_a_second_mail(night, monkeypatch):
     first, second = reader(address="a@example.jp"), reader(address="b@example.jp")
     for user in (first, second):
@@ -86,6 +87,7 @@ def test_who_has_left_gets_no_mail_and_who_wants_none_neither(night):
     assert (mail.outbox, Notice.objects.count()) == ([], 4)
 
 
+@pytest.mark.django_db
 def test_everybody_chooses_for_themselves(sign_in):
     user = reader(MailTiming.AT_ONCE)
     client, url = sign_in(user), reverse("choose_mail")

@@ -10,7 +10,7 @@ from notices import housekeeping, jobs
 from notices.models import Job, JobState, Notice
 from notices.services import tell
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def days(number):
@@ -30,6 +30,7 @@ def test_the_day_after_everything_is_still_there(job):
     assert (Job.objects.count(), Notice.objects.count(), DBTaskResult.objects.count()) == (1, 1, 1)
 
 
+@pytest.mark.both_engines
 def test_a_job_goes_a_quarter_after_its_end_and_one_that_waits_never(job, kind, clerk):
     waiting = jobs.start(kind(lambda job, progress: None), title="待つ処理", owner=clerk)
     assert job.state == JobState.DONE

@@ -14,7 +14,7 @@ from notices.services import tell
 from organization.models import Role
 from tests.organization.factories import person
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 HTMX = {"HTTP_HX_REQUEST": "true"}
 
 
@@ -51,6 +51,7 @@ def test_while_it_waits_the_page_asks_again_and_has_a_plain_link(job, clerk, sig
 
 
 @pytest.mark.django_db(transaction=True)  # the work reports from a session of its own
+@pytest.mark.both_engines
 def test_while_it_runs_the_bar_and_the_figures_come_from_the_work(job, clerk, sign_in):
     job.state = JobState.RUNNING
     job.save()
@@ -62,6 +63,7 @@ def test_while_it_runs_the_bar_and_the_figures_come_from_the_work(job, clerk, si
 
 
 @pytest.mark.django_db(transaction=True)  # the work reports from a session of its own
+@pytest.mark.both_engines
 def test_the_fragment_says_aloud_only_what_is_new(job, clerk, sign_in):
     client = sign_in(clerk)
     job.state = JobState.RUNNING
@@ -127,6 +129,7 @@ def test_the_list_asks_as_much_for_many_jobs_as_for_one(job, kind, clerk, sign_i
     assert len(few) == len(many) <= 7
 
 
+@pytest.mark.both_engines
 def test_its_owner_calls_off_what_waits_and_others_do_not(kind, clerk, sign_in):
     done = []
     job = jobs.start(kind(lambda job, progress: done.append(job), cancellable=True), title="印刷", owner=clerk)
@@ -143,6 +146,7 @@ def test_its_owner_calls_off_what_waits_and_others_do_not(kind, clerk, sign_in):
     assert client.post(cancel).status_code == 409
 
 
+@pytest.mark.both_engines
 def test_the_administrator_sees_what_waits_or_failed_of_everybody_but_not_its_content(job, kind, clerk, sign_in):
     failed = jobs.start(kind(lambda job, progress: None, name="x"), title="秘密の題", owner=clerk)
     ended(failed, JobState.FAILED, message="秘密の行")

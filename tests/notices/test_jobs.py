@@ -24,7 +24,7 @@ from tests.organization.factories import OrganFactory, person
 from tests.waiting import eventually
 
 # The worker has transactions of its own; so have the tests.
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 class Refused(DomainError):
@@ -44,6 +44,7 @@ def start(kind, clerk, **arguments):
     return jobs.start(kind, title="試しの処理", owner=clerk, arguments=arguments)
 
 
+@pytest.mark.both_engines
 def test_the_worker_does_the_work_and_keeps_how_it_ended(kind, worker, clerk):
     job = start(kind(counted), clerk, items=["一", "悪い", "三"])
     assert (job.state, job.started_at) == (JobState.WAITING, None)
@@ -63,6 +64,7 @@ def test_its_owner_is_told_where_to_look_and_how_much_was_left_out(kind, worker,
     assert notice.url == reverse("view_job", args=[job.pk])
 
 
+@pytest.mark.both_engines
 def test_nothing_waits_when_the_step_that_asked_for_it_is_undone(kind, worker, clerk):
     name = kind(counted)
     with transaction.atomic():
@@ -73,16 +75,19 @@ def test_nothing_waits_when_the_step_that_asked_for_it_is_undone(kind, worker, c
     assert not Notice.objects.exists()
 
 
+@pytest.mark.django_db
 def test_a_kind_that_nobody_registered_is_a_fault_at_once(clerk):
     with pytest.raises(KeyError):
         start("no-such-kind", clerk)
 
 
+@pytest.mark.django_db
 def test_a_title_that_is_too_long_is_refused(kind, clerk):
     with pytest.raises(ValidationError):
         jobs.start(kind(counted), title="長" * 201, owner=clerk)
 
 
+@pytest.mark.both_engines
 def test_a_refusal_ends_the_job_with_its_own_words_and_nothing_half_saved(kind, worker, clerk):
     def work(job, progress):
         progress.step(1, 2)
@@ -113,6 +118,7 @@ def test_a_fault_is_logged_with_its_traceback_and_told_without_it(kind, worker, 
     assert "secret detail" in caplog.text
 
 
+@pytest.mark.both_engines
 def test_the_work_can_be_watched_from_outside_its_transaction(kind, worker, clerk):
     seen = []
 
@@ -180,6 +186,7 @@ def broken_off(kind, clerk):
     return make
 
 
+@pytest.mark.both_engines
 def test_a_job_whose_process_was_killed_shows_at_once_as_broken_off(broken_off):
     job = broken_off()
     assert job.state == JobState.RUNNING
@@ -187,6 +194,7 @@ def test_a_job_whose_process_was_killed_shows_at_once_as_broken_off(broken_off):
     assert (shown.state, shown.done, shown.total) == (JobState.INTERRUPTED, 5, 10)
 
 
+@pytest.mark.both_engines
 def test_the_next_worker_writes_it_down_and_tells_the_owner(broken_off, worker, clerk):
     job = broken_off()
     worker()
@@ -195,6 +203,7 @@ def test_the_next_worker_writes_it_down_and_tells_the_owner(broken_off, worker, 
     assert Notice.objects.get(user=clerk).text == "「試しの処理」が中断しました。"
 
 
+@pytest.mark.both_engines
 def test_a_job_that_runs_is_not_taken_for_broken_off(kind, worker, clerk):
     noted = []
     job = start(kind(lambda job, progress: noted.append(jobs.note_interrupted())), clerk)
@@ -203,6 +212,7 @@ def test_a_job_that_runs_is_not_taken_for_broken_off(kind, worker, clerk):
     assert (noted, job.state) == ([0], JobState.DONE)
 
 
+@pytest.mark.both_engines
 def test_what_may_be_done_twice_is_done_again_from_the_start_by_the_next_worker(broken_off, worker):
     job = broken_off(repeatable=True)
     worker()
@@ -273,6 +283,7 @@ def worker_fault():
     return parts()[2].fault
 
 
+@pytest.mark.both_engines
 def test_a_store_for_files_that_is_away_for_a_moment_delays_the_work(kind, worker, clerk):
     def work(job, progress):
         if job.tries == 1:
@@ -294,6 +305,7 @@ def test_what_may_not_be_done_twice_fails_at_the_first_fault_of_the_disk(kind, w
     assert (job.state, job.tries) == (JobState.FAILED, 1)
 
 
+@pytest.mark.both_engines
 def test_work_that_is_called_off_while_it_runs_keeps_nothing_and_tells_nobody(kind, worker, clerk):
     reached = []
 
@@ -312,6 +324,7 @@ def test_work_that_is_called_off_while_it_runs_keeps_nothing_and_tells_nobody(ki
     assert not Notice.objects.exists()
 
 
+@pytest.mark.both_engines
 def test_what_was_written_stays_when_the_worker_dies_right_after_it(kind, clerk):
     def work(job, progress):
         with jobs.completing(job, progress):

@@ -21,7 +21,8 @@ from organization.models import Role
 from organization.rules import NotPermitted
 from tests.organization.factories import person
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
+commits = pytest.mark.django_db(transaction=True)  # the worker has transactions of its own
 
 
 @pytest.fixture
@@ -32,6 +33,7 @@ def mailed(clerk):
     return clerk.save_as(SYSTEM, action="edit_organization")
 
 
+@pytest.mark.both_engines
 def test_a_notice_waits_for_its_reader_and_is_counted_on_every_page(clerk, sign_in):
     tell(clerk, "案件が差し戻されました。", "/proposals/1/")
     tell(person(Role.CLERK), "ほかの人へ。")
@@ -104,6 +106,7 @@ def test_the_list_shows_the_newest_first_fifty_a_page_and_asks_a_constant_number
     assert "はじめの知らせ" in client.get(reverse("notice_list"), {"page": 2}).content.decode()
 
 
+@commits
 def test_it_goes_out_by_mail_with_the_whole_address(mailed, worker, settings):
     settings.SITE_ADDRESS = "https://privacy.example.jp"
     tell(mailed, "案件が差し戻されました。\n理由をごらんください。", "/proposals/1/")
@@ -115,6 +118,7 @@ def test_it_goes_out_by_mail_with_the_whole_address(mailed, worker, settings):
     assert letter.body.endswith("https://privacy.example.jp/proposals/1/")
 
 
+@commits
 def test_no_mail_goes_to_whom_has_no_address_or_left(clerk, mailed, worker):
     silent = person(Role.CLERK)
     mailed.is_active = False
@@ -125,6 +129,7 @@ def test_no_mail_goes_to_whom_has_no_address_or_left(clerk, mailed, worker):
     assert Notice.objects.count() == 2
 
 
+@commits
 def test_nothing_is_told_of_a_step_that_was_undone(mailed, worker):
     with transaction.atomic():
         tell(mailed, "お知らせ。")
@@ -133,6 +138,8 @@ def test_nothing_is_told_of_a_step_that_was_undone(mailed, worker):
     assert (mail.outbox, Notice.objects.count()) == ([], 0)
 
 
+@commits
+@pytest.mark.both_engines
 def test_a_mail_server_that_is_away_is_logged_the_notice_stays_and_the_mail_follows(mailed, worker, settings, caplog):
     with socket.create_server(("127.0.0.1", 0)) as taken:
         settings.EMAIL_PORT = taken.getsockname()[1]
@@ -149,6 +156,7 @@ def test_a_mail_server_that_is_away_is_logged_the_notice_stays_and_the_mail_foll
     assert [letter.to for letter in mail.outbox] == [["shuno@example.jp"]]
 
 
+@commits
 def test_a_mail_is_sent_once_where_the_database_is_lost_right_after_it(mailed, worker, monkeypatch, caplog):
     def lost():
         if mail.outbox:
@@ -161,6 +169,8 @@ def test_a_mail_is_sent_once_where_the_database_is_lost_right_after_it(mailed, w
     assert DBTaskResult.objects.get().status == "SUCCESSFUL"
 
 
+@commits
+@pytest.mark.both_engines
 def test_a_mail_whose_worker_died_is_sent_by_another_one(mailed, worker):
     tell(mailed, "お知らせ。")
     DBTaskResult.objects.update(status="RUNNING", started_at=timezone.now() - LOST * 2, worker_ids=["dead"])
@@ -168,6 +178,7 @@ def test_a_mail_whose_worker_died_is_sent_by_another_one(mailed, worker):
     assert len(mail.outbox) == 1
 
 
+@commits
 def test_a_letter_is_written_as_a_file_where_there_is_no_mail_server(mailed, worker, settings, tmp_path):
     settings.EMAIL_BACKEND = "django.core.mail.backends.filebased.EmailBackend"
     settings.EMAIL_FILE_PATH = tmp_path

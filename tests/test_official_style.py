@@ -72,7 +72,7 @@ FORMER_NAMES = {
     "選(?!ぶときには、やはり)[んばびぶべ]": "選択する",  # but for a member's words, quoted from the minutes
     "資料からは分かりません": "no remark about sources",
 }
-FAULTS = re.compile("|".join(f"({wrong})" for wrong in [*KANA_FOR_KANJI, *FORMER_NAMES]))
+FAULTS = re.compile("|".join([*KANA_FOR_KANJI, *FORMER_NAMES]))
 # A button is a noun or a short verb.
 BUTTON = re.compile(
     r"""submit_label = "([^"]*)"|"""

@@ -3,6 +3,7 @@
 import ast
 import re
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -35,23 +36,35 @@ QUOTATIONS = {
     "fixtures/layouts/papers.json": "headings and set phrases of the papers of 2013 and of 新宿区, word for word",
     "fixtures/layouts/file-entry.json": "the headings of the national standard form 個人情報ファイル簿（単票）",
 }
+FOREIGN = re.compile("|".join(WARDS_WORDS))
 JAPANESE = re.compile(r"[぀-ヿ㐀-鿿]")
 NOT_SHOWN = re.compile(r"{#.*?#}|{% comment.*?%}.*?{% endcomment %}|<!--.*?-->|<[^>]*?(?=\s)|{%.*?%}", re.S)
+DOCUMENTED = (ast.Module, ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)
 JS_COMMENTS = re.compile(r"/\*.*?\*/|(?<![:'\"])//[^\n]*", re.S)
 
 
-def python_strings(text: str) -> Iterator[tuple[int, str]]:
-    """The Japanese string literals of a program, without docstrings and comments."""
-    tree = ast.parse(text)
-    documented = (ast.Module, ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)
-    docstrings = {
-        id(node.body[0].value)
-        for node in ast.walk(tree)
-        if isinstance(node, documented) and node.body and isinstance(node.body[0], ast.Expr)
-    }
-    for node in ast.walk(tree):
-        if isinstance(node, ast.Constant) and isinstance(node.value, str) and id(node) not in docstrings:
-            yield node.lineno, node.value
+@cache  # several tests read every program
+def python_strings(text: str) -> tuple[tuple[int, str], ...]:
+    """The string literals of a program, without docstrings and comments."""
+    found, nodes = [], [ast.parse(text)]
+    for node in nodes:  # ast.walk takes three times as long
+        if isinstance(node, ast.Constant):
+            if isinstance(node.value, str):
+                found.append((node.lineno, node.value))
+        elif isinstance(node, ast.AST) and not isinstance(node, ast.Name):
+            if isinstance(node, DOCUMENTED) and node.body and is_docstring(node.body[0]):
+                del node.body[0]
+            for part in vars(node).values():
+                if isinstance(part, list):
+                    nodes += part
+                elif isinstance(part, ast.AST):
+                    nodes.append(part)
+    return tuple(found)
+
+
+def is_docstring(first: ast.stmt) -> bool:
+    """Of the first statement of a module, class or function."""
+    return isinstance(first, ast.Expr) and isinstance(first.value, ast.Constant)
 
 
 def template_lines(text: str) -> Iterator[tuple[int, str]]:
@@ -90,7 +103,7 @@ def foreign_words(name: str, text: str) -> list[str]:
     return [
         f"{name}:{number}: {match[0]} → {right}: {shown.strip()[:60]}"
         for number, shown in read(text)
-        if JAPANESE.search(shown)
+        if JAPANESE.search(shown) and FOREIGN.search(shown)
         for wrong, right in WARDS_WORDS.items()
         for match in re.finditer(wrong, shown)
     ]

@@ -37,8 +37,11 @@ TO_LINEAR = 1.25  # a row of the whole file against a row of a tenth of it
 
 
 def import_lines(ward: BenchWard, row_count: int) -> list[Line]:
-    """Time and peak memory of reading, checking and writing with history; everything is rolled back."""
-    count = min(row_count * TIMES, MOST)
+    """Time and peak memory of reading, checking and writing with history; everything is rolled back.
+
+    A single round only shows that all of it runs, and takes a small file.
+    """
+    count = min(row_count * (TIMES if ward.most_rounds > 1 else 1), MOST)
     content = _file(ward, count)
     ours, floor = _rolled_back(lambda: _import(ward, content)), _rolled_back(lambda: _insert(ward, content))
     rounds, target = min(ROUNDS, ward.most_rounds), TO_INSERT[connection.vendor]

@@ -63,9 +63,10 @@ class Line:
 
 
 def timed(name: str, ours: Callable[[], object], floor: Callable[[], object], *, target: float, rounds: int) -> Line:
-    """`ours` against `floor`, after a warm-up."""
-    in_turn(ours, floor, min(WARM_UP, rounds), enough=WARM)
-    gc.collect()
+    """`ours` against `floor`, after a warm-up; a single round only shows that both run, and has none."""
+    if rounds > 1:
+        in_turn(ours, floor, min(WARM_UP, rounds), enough=WARM)
+        gc.collect()
     return line(name, *in_turn(ours, floor, rounds), target=target)
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
+from django.core.management import CommandError, call_command
 from django.db import connection
 
 from tests import migrated
@@ -62,14 +63,13 @@ KEYS = [
 ]  # fmt: skip
 
 
-def _bench(*arguments: str, **environment: str) -> subprocess.CompletedProcess:
+def _bench(*arguments: str) -> subprocess.CompletedProcess:
     """The command in a process of its own: it changes the connection that a test is on."""
     return subprocess.run(
         [sys.executable, "manage.py", "bench", *arguments],
         cwd=settings.BASE_DIR,
         env=os.environ
-        | {"DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.test", "TEST_TEMPLATE": migrated.template()}
-        | environment,
+        | {"DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.test", "TEST_TEMPLATE": migrated.template()},
         capture_output=True,
         text=True,
         timeout=600,
@@ -114,9 +114,10 @@ def _databases_of_benches() -> list:
         return cursor.fetchall()
 
 
-def test_a_wrong_call_is_refused_in_one_line_and_writes_nothing(tmp_path: Path) -> None:
-    run = _bench("--rows", "0", VAR_DIR=str(tmp_path))
-    assert run.returncode == 1
-    assert "--rows" in run.stderr
-    # Django makes the empty folder of a cache of files while it checks the settings.
-    assert [path for path in tmp_path.rglob("*") if path.is_file()] == []
+def test_a_wrong_call_is_refused_in_one_line_and_writes_nothing(settings, tmp_path: Path) -> None:
+    """It is not let at the database, either."""
+    settings.VAR_DIR = tmp_path
+    with pytest.raises(CommandError, match=r"^--rows .*$") as refusal:
+        call_command("bench", "--rows", "0")
+    assert refusal.value.returncode == 1
+    assert list(tmp_path.iterdir()) == []

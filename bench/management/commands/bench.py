@@ -33,12 +33,12 @@ class Command(ProjectCommand):
     @tidy_on_term()
     def handle(self, *args: Any, **options: Any) -> None:
         """Measure, print all lines, and say what is worse than in the last result that was kept."""
-        from bench import run
-
         if options["rows"] < 1 or options["rounds"] < 1:
             raise CommandError("--rows と --rounds は 1 以上で指定してください。")
         if options["save"] and settings.IS_INSTALLED:
             raise CommandError("--save はリポジトリの中でのみ使えます。結果は --format json で出力してください。")
+        from bench import run
+
         rows, rounds = options["rows"], options["rounds"]
         try:
             with throw_away_database(), own_files():

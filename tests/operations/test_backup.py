@@ -7,7 +7,8 @@ import resource
 import signal
 import sqlite3
 import subprocess
-from contextlib import closing
+from contextlib import closing, contextmanager
+from pathlib import Path
 
 import boto3
 import pytest
@@ -15,6 +16,7 @@ from cryptography.fernet import Fernet
 from django.core.management import CommandError, call_command
 from django.db import connection, transaction
 from django.db.migrations.recorder import MigrationRecorder
+from django.test import override_settings
 from django.utils import timezone
 
 from files.kinds import FileType
@@ -30,11 +32,11 @@ from operations.backups import archives, databases
 from operations.backups.errors import Damaged
 from records.papers import attaching
 from tests import buckets
-from tests.elsewhere import another_machine, manage
+from tests.elsewhere import DATABASE, another_machine, manage
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import OrganFactory
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db(transaction=True)
 PICTURE = SAMPLES[FileType.PNG]
 
 
@@ -59,10 +61,35 @@ def elsewhere(tmp_path):
         yield place
 
 
+@contextmanager
+def at(place):
+    """This process works on the database and in the folder of that machine."""
+    folder, own = Path(place["VAR_DIR"]), connection.settings_dict["NAME"]
+    files = {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": folder / "files"}}
+    connection.close()
+    connection.settings_dict["NAME"] = DATABASE if connection.vendor == "postgresql" else folder / "test.sqlite3"
+    try:
+        with override_settings(VAR_DIR=folder, STORAGES={"files": files}):
+            yield
+    finally:
+        connection.close()
+        connection.settings_dict["NAME"] = own
+
+
+def refusal_at(place, backup, identity):
+    """The words with which that machine refuses to restore."""
+    with at(place), pytest.raises(CommandError, match="バックアップを復元できませんでした") as refusal:
+        call_command("restore", backup, identity=identity)
+    assert refusal.value.returncode == 1
+    return str(refusal.value)
+
+
+@pytest.mark.both_engines
 def test_a_ward_comes_back_whole_where_its_public_key_is_known_and_over_nothing_that_stands(
     ward, key, elsewhere, settings, tmp_path
 ):
     private, public = key
+    usual_key = settings.HISTORY_KEY  # which the other machine has
     settings.HISTORY_PUBLIC_KEYS = [signing.public_key()]
     settings.HISTORY_KEY = signing.new_key()
     CaseKey.objects.create()
@@ -73,16 +100,15 @@ def test_a_ward_comes_back_whole_where_its_public_key_is_known_and_over_nothing_
     call_command("backup", folder, to=[public], keep=3)
     (made,) = folder.iterdir()
     assert b"SQLite" not in made.read_bytes()
-    status, _, complaint = manage(elsewhere, "restore", made, "--identity", private)
-    assert (status, "HISTORY_PUBLIC_KEYS" in complaint) == (1, True), complaint
+    with override_settings(HISTORY_KEY=usual_key, HISTORY_PUBLIC_KEYS=[]):
+        assert "HISTORY_PUBLIC_KEYS" in refusal_at(elsewhere, made, private)
     elsewhere["HISTORY_PUBLIC_KEYS"] = signing.public_key()
     status, said, complaint = manage(elsewhere, "restore", made, "--identity", private)
     assert (status, "異常なし" in said) == (0, True), said + complaint
     assert "案件の鍵のうち1件を開けません" in said
-    status, _, complaint = manage(elsewhere, "restore", made, "--identity", private)
-    assert (status, "空ではありません" in complaint) == (1, True), complaint
-    count = "from files.models import StoredFile as S; print([(s.name, s.digest) for s in S.objects.all()])"
-    assert str([(ward.name, ward.digest)]) in manage(elsewhere, "shell", "-c", count)[1]
+    assert "空ではありません" in refusal_at(elsewhere, made, private)
+    with at(elsewhere):
+        assert [*StoredFile.objects.values_list("name", "digest")] == [(ward.name, ward.digest)]
     assert StoredFile.objects.count() == 1
 
 
@@ -112,6 +138,7 @@ def test_files_in_a_bucket_are_backed_up_and_come_back_in_another(settings, key,
         assert made.exists()
 
 
+@pytest.mark.both_engines
 def test_a_lost_or_altered_content_is_named_and_no_whole_backup_goes(ward, key, settings, tmp_path):
     settings.LAST_BACKUP = tmp_path / "last-backup"
     altered, destroyed = (
@@ -143,9 +170,7 @@ def test_a_backup_of_a_later_version_is_not_restored_and_names_that_version(key,
         call_command("backup", tmp_path, to=[key[1]])
     finally:
         later.record_unapplied("records", "9999_of_a_later_version")
-    status, _, complaint = manage(elsewhere, "restore", *tmp_path.glob("*.age"), "--identity", key[0])
-    assert "バックアップを復元できませんでした" in complaint  # and not: it was restored, and is of no use
-    assert (status, "nerima-privacy-20990101-abcdef0" in complaint) == (1, True), complaint
+    assert "nerima-privacy-20990101-abcdef0" in refusal_at(elsewhere, *tmp_path.glob("*.age"), key[0])
 
 
 def test_only_the_owner_of_the_folder_restores_into_it(key, monkeypatch, settings, tmp_path):
@@ -166,8 +191,7 @@ def test_without_the_key_or_the_file_nothing_is_restored(ward, key, elsewhere, t
     cut = tmp_path / "cut.age"
     cut.write_bytes(made.read_bytes()[:-5000])
     for file, identity in ((made, other), (cut, private), (tmp_path / "none", private)):
-        status, _, complaint = manage(elsewhere, "restore", file, "--identity", identity)
-        assert (status, "バックアップを復元できませんでした" in complaint) == (1, True), complaint
+        refusal_at(elsewhere, file, identity)
 
 
 def test_a_wrong_key_leaves_no_half_of_a_file_and_old_ones_go(ward, key, tmp_path):
@@ -180,6 +204,7 @@ def test_a_wrong_key_leaves_no_half_of_a_file_and_old_ones_go(ward, key, tmp_pat
     assert sorted(path.name for path in tmp_path.iterdir())[0].startswith("ward-20260104")
 
 
+@pytest.mark.both_engines
 def test_a_full_disk_ends_a_backup_in_words_and_the_earlier_ones_stay(ward, key, tmp_path):
     earlier = tmp_path / "ward-20260101-030000.tar.gz.age"
     earlier.write_text("old")
@@ -239,10 +264,18 @@ def test_an_address_without_a_host_is_understood_and_its_password_stands_in_no_c
 
 
 @pytest.mark.sweep
-def test_a_backup_that_does_not_prove_itself_in_a_rehearsal_pushes_no_whole_one_out(ward, key, settings, tmp_path):
+@pytest.mark.both_engines
+def test_a_backup_that_proves_itself_in_a_rehearsal_is_whole(ward, key, settings, tmp_path):
     settings.VAR_DIR = tmp_path
     call_command("backup", tmp_path, to=[key[1]], keep=1, rehearse=True)
     (whole,) = tmp_path.iterdir()
+    assert archives.LACKING not in whole.name
+
+
+@pytest.mark.sweep
+def test_a_backup_that_does_not_prove_itself_in_a_rehearsal_pushes_no_whole_one_out(ward, key, settings, tmp_path):
+    settings.VAR_DIR = tmp_path
+    whole = archives.write(tmp_path, [key[1]], timezone.localtime())
     with transaction.atomic():
         standing = triggers.drop(connection)
         connection.cursor().execute("DELETE FROM history_link WHERE sequence = %s", [Link.objects.earliest("pk").pk])

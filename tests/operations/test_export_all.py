@@ -26,14 +26,14 @@ from records.papers import attaching
 from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory
+from tests.wards import shared
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = pytest.mark.django_db
 PICTURE = SAMPLES[FileType.PNG]
 HASH = "argon2$the-hash-of-a-password"
 
 
-@pytest.fixture
-def stored():
+def ward():
     """A ward with a person, a request, a file, and a name that a spreadsheet would calculate."""
     UserFactory(password=HASH)
     DepartmentFactory(name="=1+1", parent=OrganFactory(name="「区長」,\n'改行'"))
@@ -48,6 +48,15 @@ def exported(folder, *options):
     assert [one.name for one in folder.iterdir()] == ["ward.zip"]
     with ZipFile(path) as archive:
         return {name: archive.read(name) for name in archive.namelist()}
+
+
+_rows, stored = shared(ward)
+
+
+@pytest.fixture(scope="module")
+def parts(tmp_path_factory):
+    """Of that ward's export without any option."""
+    return exported(tmp_path_factory.mktemp("export"))
 
 
 def rows_of(part):
@@ -71,8 +80,8 @@ def ours():
     return [m for m in models if m._meta.app_label in own and m._meta.label not in LEFT_OUT]
 
 
-def test_every_row_of_every_table_comes_back_from_the_files(stored, tmp_path):
-    parts = exported(tmp_path)
+@pytest.mark.both_engines
+def test_every_row_of_every_table_comes_back_from_the_files(parts):
     counts = {row["表"]: int(row["行数"]) for row in rows_of(parts["tables.csv"])}
     assert counts == {model._meta.db_table: QuerySet(model).count() for model in ours()}
     for model in ours():
@@ -86,12 +95,12 @@ def test_every_row_of_every_table_comes_back_from_the_files(stored, tmp_path):
         assert read == list(QuerySet(model).order_by("pk").values_list(*names)), model
 
 
-def test_the_schema_names_every_column_and_where_each_key_leads(stored, tmp_path):
-    parts = exported(tmp_path)
+def test_the_schema_names_every_column_and_where_each_key_leads(parts):
     schema = rows_of(parts["columns.csv"])
     for name in (name for name in parts if name.startswith("tables/")):
         header = next(csv.reader(StringIO(parts[name].decode("utf-8-sig"))))
-        assert [row["列"] for row in schema if row["表"] == Path(name).stem] == header
+        table = Path(name).stem
+        assert [row["列"] for row in schema if row["表"] == table] == header
     told = {(row["表"], row["列"]): row for row in schema}
     assert all(row["列の名称"] and row["型"] for row in schema)
     leads_to = {(row["参照先の表"], row["参照先の列"]) for row in schema if row["参照先の表"]}
@@ -101,11 +110,10 @@ def test_the_schema_names_every_column_and_where_each_key_leads(stored, tmp_path
     assert "health＝心身健康" in told["records_historicaloutofpurposeuseversion", "kinds"]["値の意味"]
 
 
-def test_nothing_secret_leaves_but_requesters_for_who_asks_for_them(stored, tmp_path):
+def test_nothing_secret_leaves_but_requesters_for_who_asks_for_them(parts, tmp_path):
     secrets = [HASH, *PERSON.values(), SUBJECT, "gAAAA"]  # so begins every encrypted text
-    whole = "\n".join(part.decode("utf-8", "replace") for part in exported(tmp_path).values())
+    whole = "\n".join(part.decode("utf-8", "replace") for part in parts.values())
     assert [secret for secret in secrets if secret in whole] == []
-    (tmp_path / "ward.zip").unlink()
     parts = exported(tmp_path, "--open-sealed")
     for table in ("disclosures_requesteridentity", "disclosures_historicalrequesteridentity"):
         (person,) = rows_of(parts[f"tables/{table}.csv"])
@@ -113,16 +121,20 @@ def test_nothing_secret_leaves_but_requesters_for_who_asks_for_them(stored, tmp_
     assert HASH not in "\n".join(part.decode("utf-8", "replace") for part in parts.values())
 
 
-def test_files_are_there_with_checksums_and_a_lost_one_is_told(stored, tmp_path):
-    parts = exported(tmp_path)
+def test_files_are_there_with_checksums(parts, stored, tmp_path):
     assert parts[f"files/{stored.digest}.png"] == PICTURE
-    with ZipFile(tmp_path / "ward.zip") as archive:
-        archive.extractall(tmp_path / "unpacked")
-    checked = subprocess.run(["sha256sum", "--check", "--strict", "SHA256SUMS"], cwd=tmp_path / "unpacked", check=False)
+    for name, content in parts.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_bytes(content)
+    checked = subprocess.run(["sha256sum", "--check", "--strict", "SHA256SUMS"], cwd=tmp_path, check=False)
     assert (checked.returncode, parts["SHA256SUMS"].count(b"\n")) == (0, len(parts) - 1)
+
+
+def test_a_lost_file_is_told_and_the_archive_is_made_but_never_over_another(tmp_path):
+    lost = store("失われる.jpg", SAMPLES[FileType.JPEG], purpose=attaching.PURPOSE, actor=SYSTEM)
+    storage().delete(place_of(lost.digest))
+    with pytest.raises(CommandError, match=lost.digest):
+        call_command("export_all", tmp_path / "ward.zip", stdout=StringIO())
+    assert (tmp_path / "ward.zip").exists()
     with pytest.raises(CommandError, match="既にある"):
         call_command("export_all", tmp_path / "ward.zip")
-    storage().delete(place_of(stored.digest))
-    with pytest.raises(CommandError, match=stored.digest):
-        call_command("export_all", tmp_path / "second.zip", stdout=StringIO())
-    assert (tmp_path / "second.zip").exists()

@@ -11,7 +11,9 @@ import psycopg
 import pytest
 from django.conf import settings
 
-from tests.elsewhere import another_machine, manage
+from operations.database_move import MARKER
+from tests import migrated
+from tests.elsewhere import DATABASE, another_machine, manage
 from tests.upgrade.test_upgrade import HERE
 
 pytestmark = pytest.mark.only_on("postgresql")
@@ -35,12 +37,30 @@ def source(target):
     return target | {"DATABASE_URL": ""}
 
 
-def interrupt(source, url):
-    """Kill a move amid its copying."""
-    call = [sys.executable, "manage.py", "move_database", "--to", url]
-    with subprocess.Popen(call, cwd=settings.BASE_DIR, env=os.environ | source, stdout=subprocess.PIPE) as move:
-        next(line for line in move.stdout if b"%" in line)
-        move.send_signal(signal.SIGKILL)
+def moving(source, url):
+    """A move that has begun, with what it starts in a group of their own."""
+    return subprocess.Popen(
+        [sys.executable, "manage.py", "move_database", "--to", url],
+        cwd=settings.BASE_DIR,
+        env=os.environ | source,
+        stdout=subprocess.PIPE,
+        text=True,
+        start_new_session=True,
+    )
+
+
+def is_marked(url):
+    with psycopg.connect(url) as target:
+        return target.execute("SELECT to_regclass(%s)", [MARKER]).fetchone() != (None,)
+
+
+def leave_all_tables(url):
+    """As a move does that is killed amid its copying; copied, since making them takes as long as all the rest."""
+    with psycopg.connect(settings.DATABASE_URL, autocommit=True) as server:
+        server.execute(f"DROP DATABASE {DATABASE} WITH (FORCE)")
+        server.execute(f"CREATE DATABASE {DATABASE} TEMPLATE {migrated.template()}")
+    with psycopg.connect(url) as target:
+        target.execute(f"CREATE TABLE {MARKER} ()")
 
 
 @pytest.mark.sweep
@@ -48,13 +68,20 @@ def test_an_interrupted_move_is_run_again_and_the_ward_goes_on_as_it_was(source,
     url, file = target["DATABASE_URL"], tmp_path / "var/test.sqlite3"
     assert manage(source, "restore", HERE / "b92490c0-sqlite.tar.gz.age", "--identity", HERE / "key.txt")[0] == 0
     before = sha256(file.read_bytes()).digest()
-    interrupt(source, url)
+    with moving(source, url) as move:
+        assert "表を作成しています" in move.stdout.readline()
+        os.killpg(move.pid, signal.SIGKILL)
+    assert is_marked(url)
+    leave_all_tables(url)
     status, _, complaint = manage(target, "shell", "-c", "from nerima_privacy.serve import *; prepare()")
     assert (status, "移行が完了していません" in complaint) == (3, True), complaint
 
-    status, said, complaint = manage(source, "move_database", "--to", url)
+    with moving(source, url) as move:
+        assert any("100%" in line for line in move.stdout)
+        assert is_marked(url)
+        said = move.stdout.read()
 
-    assert (status, "100%" in said, "異常なし" in said) == (0, True, True), said + complaint
+    assert (move.returncode, "異常なし" in said, is_marked(url)) == (0, True, False), said
     assert sha256(file.read_bytes()).digest() == before
     figures = manage(target, "annual_report", 2021, "--format", "json")[1]
     assert json.loads(figures) == json.loads((HERE / "b92490c0-figures.json").read_text())

@@ -53,18 +53,18 @@ def test_hypothesis_runs_are_the_same_every_time():
     assert profile.deadline is None
 
 
+SKIPS = "import pytest\ndef test_skips():\n    pytest.skip('no reason')\n"
+
+
 @pytest.mark.sweep
 def test_a_skipped_test_fails_in_ci(tmp_path):
-    source = "import pytest\ndef test_one():\n    pytest.skip('no reason')\n"
-    assert run_pytest(tmp_path, source, CI="true").returncode == 1
-    assert run_pytest(tmp_path, source, CI="").returncode == 0
+    assert run_pytest(tmp_path, SKIPS, CI="true").returncode == 1
 
 
 @pytest.mark.sweep
-def test_a_missing_browser_fails_instead_of_skipping(tmp_path):
-    source = "def test_one(page):\n    pass\n"
-    done = run_pytest(tmp_path, source, CHROMIUM="/nowhere/chromium", CI="")
-    assert done.returncode == 1
+def test_elsewhere_a_test_may_skip_but_a_missing_browser_fails(tmp_path):
+    done = run_pytest(tmp_path, f"{SKIPS}def test_browses(page):\n    pass\n", CHROMIUM="/nowhere/chromium", CI="")
+    assert (done.returncode, "1 skipped, 1 error" in done.stdout) == (1, True), done.stdout
     assert "/nowhere/chromium がありません" in done.stdout
 
 

@@ -1,10 +1,14 @@
 """What the settings read from the environment."""
 
+import os
+import subprocess
+import sys
+
 import pytest
+from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
 from nerima_privacy.settings import databases, env
-from tests.elsewhere import manage
 
 NAME = "SETTING_UNDER_TEST"
 
@@ -96,5 +100,7 @@ def test_a_sqlite_url_without_a_usable_file_stops_the_start_and_shows_the_form(r
 
 def test_the_settings_take_the_file_of_a_sqlite_url(tmp_path):
     place = {"VAR_DIR": str(tmp_path), "DATABASE_URL": f"sqlite:///{tmp_path}/own.db"}
-    assert manage(place | {"DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.dev"}, "migrate", "sessions")[0] == 0
+    place["DJANGO_SETTINGS_MODULE"] = "nerima_privacy.settings.dev"
+    write = "from django.db import connection; connection.cursor().execute('CREATE TABLE kept (row int)')"
+    subprocess.run([sys.executable, "-c", write], cwd=settings.BASE_DIR, env=os.environ | place, check=True)
     assert [path.name for path in tmp_path.iterdir() if path.suffix in {".db", ".sqlite3"}] == ["own.db"]

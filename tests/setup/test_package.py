@@ -1,11 +1,13 @@
 """The wheel, unpacked as pip does it and used from outside the checkout."""
 
 import os
+import sqlite3
 import subprocess
 import sys
 import tomllib
 import urllib.request
 import zipfile
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -13,6 +15,7 @@ from django.apps import apps
 from django.conf import settings
 from hatchling.builders.wheel import WheelBuilder
 
+from tests import migrated
 from tests.printing.papers import text_of
 from tests.setup.ports import free_port
 
@@ -102,6 +105,9 @@ def test_a_command_before_the_first_start_names_the_data_folder_and_the_way_out(
 @pytest.mark.sweep
 def test_it_serves_and_prints_from_the_users_data_folder(command, site_packages, tmp_path):
     before, port = files(site_packages), free_port()
+    database = tmp_path / ".local/share/nerima-privacy/ward.sqlite3"
+    database.parent.mkdir(parents=True)
+    migrated.begin(database)  # test_serve.py begins without any table
     server = command("serve", PORT=str(port))
     try:
         announcement = next(line for line in server.stdout if "http://" in line)
@@ -113,5 +119,6 @@ def test_it_serves_and_prints_from_the_users_data_folder(command, site_packages,
         result(server)
     assert result(command("manage", "print_sheet", "linkage-record", "1", "--out", "f.pdf"))[0] == 0
     assert "第5号様式" in text_of((tmp_path / "f.pdf").read_bytes()).replace(" ", "").replace("５", "5")
-    assert (tmp_path / ".local/share/nerima-privacy/ward.sqlite3").is_file()
+    with closing(sqlite3.connect(database)) as ward:
+        assert ward.execute("SELECT 1 FROM organization_user").fetchone()
     assert files(site_packages) == before

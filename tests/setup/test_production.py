@@ -122,7 +122,7 @@ def test_each_unsafe_setting_is_refused_by_name(safe, setting, value, named):
 
 @once
 def test_every_command_says_all_that_is_wrong_without_a_traceback():
-    done = run("manage.py", "check", environment=production(DEBUG="true"))
+    done = run("manage.py", "verify_history", environment=production(DEBUG="true"))
     assert done.returncode == 1
     assert done.stderr.count("(nerima_privacy.") == 6
     assert "Traceback" not in done.stderr
@@ -165,8 +165,8 @@ def test_a_server_without_tables_and_collected_files_is_refused_with_the_command
 
 
 @pytest.fixture(scope="module")
-def demo_ward(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
-    """A production environment whose database, beside the one of the tests, holds the demo ward."""
+def collected(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
+    """A production environment whose static files are collected."""
     variables = {
         "SECRET_KEY": SECRET_KEY,
         "CASE_KEYS": CASE_KEYS,
@@ -176,26 +176,31 @@ def demo_ward(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
         "PROXY_SSL_HEADER": "X-Forwarded-Proto",
         "METRICS_HOSTS": "127.0.0.1",
     }
+    environment = production(**variables)
+    done = run("manage.py", "collectstatic", "--noinput", "--verbosity=0", environment=environment)
+    assert done.returncode == 0, done.stderr
+    return environment
+
+
+@pytest.fixture
+def demo_ward(collected: dict[str, str]) -> dict[str, str]:
+    """The same with a database that, beside the one of the tests, holds the demo ward."""
     url = os.environ["DATABASE_URL"]
     name = f"production_{os.environ.get('PYTEST_XDIST_WORKER', 'alone')}"
     with psycopg.connect(url, autocommit=True) as connection:
         connection.execute(f"CREATE DATABASE {name} TEMPLATE {migrated.template()}")
-    variables["DATABASE_URL"] = url.replace("@/ward?", f"@/{name}?")
-    environment = production(**variables)
-    for command in (
-        ["migrate", "--verbosity=0"],
-        ["load_demo", "--papers-only"],
-        ["collectstatic", "--noinput", "--verbosity=0"],
-    ):
-        done = run("manage.py", *command, environment=environment)
-        assert done.returncode == 0, done.stderr
+    environment = collected | {"DATABASE_URL": url.replace("@/ward?", f"@/{name}?")}
+    done = run("manage.py", "load_demo", "--papers-only", environment=environment)
+    assert done.returncode == 0, done.stderr
     return environment
 
 
 CHANGE_PASSWORDS = """
+from django.contrib.auth.hashers import make_password
 from organization.models import User
+password = make_password("another-password-than-the-papers-print")  # slow on purpose: one for all
 for user in User.objects.all():
-    user.set_password("another-password-than-the-papers-print")
+    user.password = password
     user.save(update_fields=["password"])
 """
 
@@ -263,8 +268,8 @@ def test_a_demo_password_stops_the_serving_until_it_is_changed(demo_ward):
 
 @pytest.mark.sweep
 @on_the_wards_engine
-def test_collected_files_carry_names_that_follow_from_their_content_and_lie_there_compressed(demo_ward):
-    static = Path(demo_ward["VAR_DIR"]) / "static"
+def test_collected_files_carry_names_that_follow_from_their_content_and_lie_there_compressed(collected):
+    static = Path(collected["VAR_DIR"]) / "static"
     names = json.loads((static / "staticfiles.json").read_text(encoding="utf-8"))["paths"]
     texts = {name: served for name, served in names.items() if name.endswith((".css", ".js"))}
     assert texts

@@ -5,9 +5,7 @@ import re
 import resource
 import signal
 import socket
-import sqlite3
 import subprocess
-import sys
 import urllib.request
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
@@ -16,10 +14,21 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
+from django.db import connection
+from django.utils import timezone
 
+from exchange.batches import start
+from history.writing import SYSTEM
+from nerima_privacy.settings import key_files
+from notices.models import UNFINISHED, Job, JobState
+from notices.services import tell
 from organization import demo
+from organization.models import User
+from registry.models import ActivityVersion
+from registry.sheets import BATCH
 from tests.setup.ports import free_port
 from tests.waiting import eventually
+from tests.wards import copy_ward
 
 # On PostgreSQL the served ward is tested with the production settings: once is enough here.
 pytestmark = pytest.mark.only_on("sqlite")
@@ -104,79 +113,56 @@ def letters(folder: Path) -> str:
     return "".join(letter.get_payload(decode=True).decode() for letter in mailed)
 
 
-def in_ward(folder: Path, program: str) -> str:
-    """What a program says that uses the served ward's database."""
-    done = subprocess.run(
-        [sys.executable, settings.BASE_DIR / "manage.py", "shell", "-v0", "-c", program],
-        env=environment(folder, 0),
-        capture_output=True,
-        text=True,
-        check=True,
-    )
-    return done.stdout.strip()
+@pytest.fixture(scope="module")
+def used_folder(django_db_setup: None, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The data of a ward whose database and keys are those of the tests."""
+    folder = tmp_path_factory.mktemp("used")
+    (folder / "ward.sqlite3").symlink_to(connection.settings_dict["NAME"])
+    files = key_files.paths(folder)
+    files["SECRET_KEY"].write_text(settings.SECRET_KEY)
+    files["CASE_KEYS"].write_text(settings.CASE_KEYS[0])
+    files["HISTORY_KEY"].write_text(settings.HISTORY_KEY)
+    return folder
 
 
-TELL = """
-from history.writing import SYSTEM
-from notices.services import tell
-from organization.models import User
-user = User.objects.get(username="kokai-tanto")
-user.email = "kokai@example.jp"
-user.save_as(SYSTEM, action="edit_organization")
-tell(user, "{text}")
-"""
-
-
-PRINT_SOME = """
-from django.utils import timezone
-from exchange.batches import start
-from organization.models import User
-from registry.models import ActivityVersion
-from registry.sheets import BATCH
-user = User.objects.get(username="kokai-tanto")
-pks = list(ActivityVersion.objects.values_list("pk", flat=True)[:12])
-print(start(BATCH, pks, missing="geta", owner=user, today=timezone.localdate()).pk)
-"""
-
-
-def state_of_job(folder: Path, job: str) -> str:
-    """What the served ward's database says of a job."""
-    with closing(sqlite3.connect(folder / "ward.sqlite3")) as ward:
-        return ward.execute("SELECT state FROM notices_job WHERE id = ?", [job]).fetchone()[0]
+@pytest.fixture
+def officer(transactional_db: None) -> User:
+    """Of the demo ward's papers, with an address."""
+    copy_ward("nerima")
+    user = User.objects.get(username="kokai-tanto")
+    user.email = "kokai@example.jp"
+    return user.save_as(SYSTEM, action="edit_organization")
 
 
 @pytest.mark.sweep
-def test_the_served_ward_does_a_job_to_its_end_and_is_still_read_when_no_file_can_grow(
-    first_start, folder, monkeypatch
+@pytest.mark.django_db(transaction=True)
+def test_the_served_ward_does_a_job_is_still_read_when_no_file_can_grow_and_ends_with_its_worker(
+    officer, used_folder, monkeypatch
 ):
     monkeypatch.setenv("WORKERS", "1")
-    with served(folder) as (_, address):
+    pks = list(ActivityVersion.objects.values_list("pk", flat=True)[:12])
+    with served(used_folder) as (_, address):
         urllib.request.urlopen(f"{address}public/")  # a process begins to count in a file, which lies in memory
-        job = in_ward(folder, PRINT_SOME)
-        eventually(lambda: state_of_job(folder, job) not in {"waiting", "running"})
-        for process in processes_of(folder):
+        job = start(BATCH, pks, missing="geta", owner=officer, today=timezone.localdate())
+        eventually(lambda: Job.objects.get(pk=job.pk).state not in UNFINISHED)
+        for process in processes_of(used_folder):
             resource.prlimit(process, resource.RLIMIT_FSIZE, (0, 0))
         assert [urllib.request.urlopen(f"{address}public/").status for _ in range(4)] == [200] * 4
-    assert state_of_job(folder, job) == "done"
-    assert [path for path in (folder / "files").rglob("*") if path.is_file()]
+    assert processes_of(used_folder) == []
+    assert Job.objects.get(pk=job.pk).state == JobState.DONE
+    assert [path for path in (used_folder / "files").rglob("*") if path.is_file()]
 
 
 @pytest.mark.sweep
-def test_the_worker_beside_the_server_is_started_again_when_it_dies_and_ends_with_the_server(first_start, folder):
-    with served(folder):
-        in_ward(folder, TELL.format(text="the first letter"))
-        eventually(lambda: "the first letter" in letters(folder))
-        os.kill(worker_of(folder), signal.SIGKILL)
-        in_ward(folder, TELL.format(text="the second letter"))
-        eventually(lambda: "the second letter" in letters(folder))
-    assert processes_of(folder) == []
-
-
-@pytest.mark.sweep
-def test_a_server_that_is_killed_leaves_no_worker_behind(first_start, folder):
-    with served(folder, end=signal.SIGKILL):
-        eventually(lambda: worker_of(folder))
-    eventually(lambda: not processes_of(folder))
+@pytest.mark.django_db(transaction=True)
+def test_the_worker_is_started_again_when_it_dies_and_does_not_outlive_a_server_that_is_killed(officer, used_folder):
+    with served(used_folder, end=signal.SIGKILL):
+        tell(officer, "the first letter")
+        eventually(lambda: "the first letter" in letters(used_folder))
+        os.kill(worker_of(used_folder), signal.SIGKILL)
+        tell(officer, "the second letter")
+        eventually(lambda: "the second letter" in letters(used_folder))
+    eventually(lambda: not processes_of(used_folder))
 
 
 def test_a_port_that_is_taken_is_named(folder):

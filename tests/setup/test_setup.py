@@ -6,6 +6,7 @@ import resource
 import shutil
 import subprocess
 import tempfile
+import venv
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -90,14 +91,9 @@ def test_a_part_that_vanished_from_the_environment_is_noticed(ready):
 
 
 @pytest.mark.sweep
-def test_an_environment_whose_python_is_gone_is_made_anew(ready):
-    (ready / "var/venv/bin/python").unlink()
-    assert run(ready).returncode == 0
-    assert run(ready, "--check").returncode == 0
-
-
-@pytest.mark.sweep
-def test_serving_needs_no_browser_database_server_or_test_tool(project):
+def test_an_environment_whose_python_is_gone_is_made_anew_and_serving_needs_no_browser_server_or_test_tool(project):
+    venv.create(project / "var/venv", symlinks=True)
+    (project / "var/venv/bin/python").unlink()
     packages = project / "bin/system-packages.txt"
     listed = packages.read_text().replace("/usr/lib/postgresql", "/nowhere").replace("/usr/bin/chromium", "/nowhere/x")
     packages.write_text(listed.replace("/usr/bin/systemd", "/nowhere/"))

@@ -64,28 +64,36 @@ def server_pid(cluster: Path) -> int:
     return int((cluster / "data/postmaster.pid").read_text().splitlines()[0])
 
 
-def test_the_command_gets_a_database_that_listens_on_no_network():
-    ask = (
-        "import os, psycopg; c = psycopg.connect(os.environ['DATABASE_URL']);"
-        "print(*c.execute(\"select current_setting('listen_addresses') = '', current_setting('fsync')\").fetchone())"
-    )
-    done = subprocess.run([SCRIPT, sys.executable, "-c", ask], capture_output=True, text=True, check=True)
-    assert done.stdout.split() == ["True", "off"]
+ASK_AND_FAIL = """
+echo $DATABASE_URL
+psql -XAtc "select current_setting('listen_addresses') = '', current_setting('fsync')" $DATABASE_URL
+stat --format=%a ${DATABASE_URL#*host=}
+exit 7
+"""
 
 
-def test_the_commands_exit_status_is_passed_on_and_the_cluster_is_gone():
-    done = subprocess.run(
-        [SCRIPT, "sh", "-c", "echo $DATABASE_URL; exit 7"], capture_output=True, text=True, check=False
-    )
-    cluster = cluster_of(done.stdout)
-    assert done.returncode == 7
-    assert cluster.is_absolute()
-    assert not cluster.exists()
+@pytest.fixture(scope="module")
+def ended():
+    """The exit status of the script with that command, and the lines that it said."""
+    done = subprocess.run([SCRIPT, "sh", "-c", ASK_AND_FAIL], capture_output=True, text=True, check=False)
+    return done.returncode, done.stdout.splitlines()
 
 
-def test_nobody_else_can_enter_the_cluster(running):
-    _, cluster = running
-    assert cluster.stat().st_mode & 0o077 == 0
+def test_the_command_gets_a_database_that_listens_on_no_network(ended):
+    _, (_, answer, _) = ended
+    assert answer == "t|off"
+
+
+def test_the_commands_exit_status_is_passed_on_and_the_cluster_is_gone(ended):
+    status, (url, _, _) = ended
+    assert status == 7
+    assert cluster_of(url).is_absolute()
+    assert not cluster_of(url).exists()
+
+
+def test_nobody_else_can_enter_the_cluster(ended):
+    _, (_, _, mode) = ended
+    assert int(mode, 8) & 0o077 == 0
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGHUP])

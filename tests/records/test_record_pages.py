@@ -36,6 +36,14 @@ def text_of(pdf: bytes, folder) -> str:
     return "".join(printed.stdout.split())
 
 
+def test_a_linkage_s_page_shows_what_its_sheet_has_no_box_for(client):
+    texts = {"linkage_form": "専用線で接続する。", "continuing_clause": "次年度以降も行う。", "volume": "4,321件"}
+    record = the_record(decided(**texts))
+    client.force_login(person(Role.CLERK))
+    about = client.get(record.get_absolute_url()).text.partition('id="about"')[2].partition("</aside>")[0]
+    assert [text for text in texts.values() if text not in about] == []
+
+
 def test_a_record_in_force_is_open_to_every_member_of_staff(client):
     client.force_login(person(Role.CLERK))
     assert client.get(reverse("view_linkageversion", args=[the_record(decided()).pk])).status_code == 200

@@ -16,9 +16,10 @@ from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 
 HERE = Path(__file__).parent
-NEWEST = "b92490c0"
+NEWEST = "1f4fe232"
 PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
-ALWAYS = {PAPERS, f"{NEWEST}-postgresql.tar.gz.age"}
+KEPT_PAPERS = "1f4fe232-papers-sqlite.tar.gz.age"
+ALWAYS = {KEPT_PAPERS, f"{NEWEST}-postgresql.tar.gz.age"}
 RELEASES = [
     pytest.param(
         path, id=path.name, marks=[pytest.mark.only_on(engine), *([] if path.name in ALWAYS else [pytest.mark.sweep])]
@@ -70,17 +71,42 @@ def test_a_ward_of_an_earlier_release_is_brought_up_to_date(release, tmp_path):
         assert json.loads(figures) == json.loads(then.read_text()), complaint
         if release.name == PAPERS:
             check_papers(place, tmp_path / "var" / "test.sqlite3")
+        if release.name == KEPT_PAPERS:
+            check_kept_papers_and_appeal(place)
+
+
+def output_of(module, place):
+    """What a module of this folder prints on the restored ward."""
+    call = [sys.executable, "-m", f"tests.upgrade.{module}"]
+    done = subprocess.run(
+        call, cwd=settings.BASE_DIR, env=os.environ | place, capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stderr
+    return done.stdout
+
+
+def check_kept_papers_and_appeal(place):
+    """Issued PDFs are the same bytes, the papers say what they said, and the open appeal goes on to its 裁決."""
+    now = json.loads(output_of("carrying_on", place))
+    assert now["pdfs"] == json.loads((HERE / "1f4fe232-papers-pdfs.json").read_text())
+    then = json.loads((HERE / "1f4fe232-papers-texts.json").read_text())
+    assert {paper: now["texts"][paper] for paper in then} == then
+    assert "部分開示決定を取り消し、全部を開示するよう求める。（見本）" in now["appeal"]["page"]
+    assert "令和6年度第1号" in now["appeal"]["page"]
+    assert now["appeal"]["statuses"] == [303, 303]
+    assert now["appeal"]["stored"] == {
+        "grounds": "同席した人の氏名は、既に知っている。（見本）",
+        "reported_on": "2024-10-01",
+        "ruled_on": "2024-10-15",
+        "ruling": "rejected",
+        "ruling_reason": "答申のとおり。（見本）",
+    }
 
 
 def check_papers(place, database):
     """The papers say what that release printed, while today's layouts are the new ones but for the office's edit."""
-    call = [sys.executable, "-m", "tests.upgrade.printed"]
-    printed = subprocess.run(
-        call, cwd=settings.BASE_DIR, env=os.environ | place, capture_output=True, text=True, check=False
-    )
-    assert printed.returncode == 0, printed.stderr
     # That release wrote the header of 表6 out for each page; now the pages repeat one.
-    texts = printed.stdout, (HERE / "b92490c0-papers-texts.json").read_text()
+    texts = output_of("printed", place), (HERE / "b92490c0-papers-texts.json").read_text()
     now, then = (json.loads(re.sub("(?<!事務処理ミス)番号種別内容原因所管", "", text)) for text in texts)
     then = {paper: text for paper, text in then.items() if not paper.startswith("request-form")}  # of open requests
     assert {paper: now[paper] for paper in then} == then

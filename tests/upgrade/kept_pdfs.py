@@ -1,0 +1,33 @@
+"""The SHA-256 of every issued paper's PDF, by sheet and row, as JSON: `python -m tests.upgrade.kept_pdfs`."""
+
+import json
+from hashlib import sha256
+
+import django
+
+
+def digests():
+    from django.utils import timezone
+
+    from councils.models import Convocation
+    from files.models import KeptPaper
+    from incidents.models import Statement
+    from incidents.sheets.statements import code_of
+    from printing import output, sheets
+
+    papers = {
+        *KeptPaper.objects.exclude(file=None).values_list("sheet", "row"),
+        *((code_of(statement), statement.pk) for statement in Statement.objects.exclude(file=None)),
+        *(("convocation", notice.meeting_id) for notice in Convocation.objects.exclude(file=None)),
+    }
+    found = {}
+    for code, pk in sorted(papers):
+        sheet = sheets.get(code)
+        pdf = output.print_one(sheet, sheet.queryset().get(pk=pk), timezone.localdate(), allow_missing=False)
+        found[f"{code} {pk}"] = sha256(pdf).hexdigest()
+    return found
+
+
+if __name__ == "__main__":
+    django.setup()
+    print(json.dumps(digests(), indent=1))

@@ -98,19 +98,33 @@ def sent_without_a_row():
     return found | {reverse("print_records", args=[kind]): "print_records" for kind in KINDS.values()}
 
 
+def sent_to_own_rows():
+    """{address: name} of what ROWS names, for every row that is there."""
+    return {
+        reverse(name, args=row): name
+        for name, (table, *columns) in ROWS.items()
+        for row in apps.get_model(table).objects.values_list(*columns)
+    }
+
+
+def first_of_each(names):
+    """Of {address: name} one address for each name: other parts have rows in other states."""
+    first = {}
+    for address, name in names.items():
+        first.setdefault(name, address)
+    return {address: name for name, address in first.items()}
+
+
 def sent_beside(opened):
     """{address: name} of what else has no page, for the rows that the opened pages show."""
     found = {}
     matches = [resolve(address) for address in opened]
-    for name in sorted(SENT - set(sent_without_a_row().values())):
-        if name in ROWS:
-            table, *columns = ROWS[name]
-            known = [reverse(name, args=row) for row in apps.get_model(table).objects.values_list(*columns)[:1]]
-        else:
-            parameters, begins = form_of(name)[1], beginning(name)
-            values = [WORDS | match.kwargs for match in matches if form_of(match.url_name)[0].startswith(begins)]
-            known = [reverse(name, kwargs={one: each[one] for one in parameters}) for each in values[:1]]
-        found |= dict.fromkeys(known, name)  # other parts have rows in other states
+    for name in sorted(SENT - ROWS.keys() - set(sent_without_a_row().values())):
+        parameters, begins = form_of(name)[1], beginning(name)
+        for match in matches:
+            if form_of(match.url_name)[0].startswith(begins):
+                found[reverse(name, kwargs={one: (WORDS | match.kwargs)[one] for one in parameters})] = name
+                break
     return found
 
 
@@ -160,15 +174,22 @@ class Walk:
         return [group[self._turn % len(group)] for group in groups]
 
     def _ask(self, address, name, expected):
+        refused = {user: status for user, status in expected.items() if status != 200}
         if name not in SENT:
             for user, status in expected.items():
                 got = self._people[user].get(address).status_code
                 # What only the present state forbids is refused on a page that says so.
                 self._hold(user, address, status, 403 if got == 409 else got)
-        self._send(address, {user: status for user, status in expected.items() if status != 200})
+            # Each role without the line was just refused, before any view; of them one sends the form too.
+            if lacking := [user for user in refused if not rules.may(user, name)]:
+                sending = self._one_of_each([lacking])
+                refused = {user: status for user, status in refused.items() if user in sending or user not in lacking}
+        self._send(address, refused)
 
     def _send(self, address, refused):
         """A form from those who may not; nothing may come of it."""
+        if not refused:
+            return
         before = written()
         for user in self._one_of_each(alike(refused, [refused])):
             status = self._people[user].post(address, {"sent": "1"}).status_code
@@ -187,16 +208,18 @@ class Walk:
 @pytest.mark.sweep
 @pytest.mark.parametrize("part", pages.PARTS, ids=lambda part: part.__name__)
 def test_everybody_gets_what_the_table_says(part, people):
+    of_the_ward = sent_to_own_rows()
     opened = {page.address.partition("?")[0]: page.name for page in part() if page.name not in OWN}
+    added = {address: name for address, name in sent_to_own_rows().items() if address not in of_the_ward}
     walk = Walk(people)
-    walk.ask(opened | sent_beside(opened))
+    walk.ask(opened | sent_beside(opened) | first_of_each(added))
     assert walk.wrong == []
-    assert walk.count > len(ROLES) * len(opened)
+    assert walk.count >= len(ROLES) * len(opened)
 
 
 @pytest.mark.sweep
-def test_what_has_no_page_and_names_no_row_is_refused_as_the_table_says(people):
-    walk, sent = Walk(people), sent_without_a_row()
+def test_what_has_no_page_in_the_ward_as_it_stands_is_refused_as_the_table_says(people):
+    walk, sent = Walk(people), sent_without_a_row() | first_of_each(sent_to_own_rows())
     walk.ask(sent)
     assert walk.wrong == []
     assert walk.count > len(sent)

@@ -26,6 +26,8 @@ RELEASES = [
     )
     for engine in ("sqlite", "postgresql")
     for path in sorted(HERE.glob(f"*-{engine}.tar.gz.age"))
+    # The ward with papers was restored from this very backup, and is checked for all the same.
+    if not path.with_name(path.name.replace(f"-{engine}", f"-papers-{engine}")).exists()
 ]
 
 

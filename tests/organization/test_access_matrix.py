@@ -1,7 +1,7 @@
 """権限表とページ: every address, asked by each kind of person in each state in which a browser test opens it.
 
 What must come is asked of the table (tests.organization.addresses). That every page is opened in some state or excused
-says tests/e2e/test_every_page.py; what has no page of its own is asked here for the rows of the pages beside it.
+says tests/web/test_demo_ward_pages.py; what has no page of its own is asked here for the rows of the pages beside it.
 """
 
 import logging

@@ -18,7 +18,7 @@ KEPT_SECONDS = 366 * 24 * 60 * 60
 
 
 def note_visit(request: HttpRequest, found: list[Found]) -> dict[str, set[int]]:
-    """By a source's name, the primary keys of what is new. It stays new until the user signs in again.
+    """By a source's name, the primary keys of what is new. It stays new until a visit in another session.
 
     On the very first visit nothing is.
     """

@@ -74,7 +74,10 @@ def under_way(listed: list[Group]) -> Table:
 
 def _pressing(group: Group) -> Group:
     rows = [task for task in group.rows if task.countdown and task.countdown.days <= WEEK]
-    return replace(group, rows=rows, total=len(rows))
+    # Where all that were read press, so may the others: the table then leads to their list.
+    total = group.total if len(rows) == len(group.rows) else len(rows)
+    # They enter the table as days pass, long after they arrived; so none is folded away.
+    return replace(group, rows=rows, total=total, arrived=frozenset(task.url for task in rows))
 
 
 def table(listed: list[Group], *, room: int) -> Table:

@@ -63,6 +63,11 @@ def test_a_case_keeps_its_deadline_and_legal_deadlines_within_a_week_are_tasks()
     assert (days(found.shown), found.total) == ([3, 7], 2)
 
 
+def test_a_legal_deadline_in_its_last_week_is_never_folded_and_more_than_were_read_are_not_lost():
+    found = to_do([group("inspections", range(-9, 0)), group("requests", [7] * 10, 14)])
+    assert (days(found.shown).count(7), [one.code for one in found.cut], found.total) == (10, ["requests"], 23)
+
+
 @pytest.mark.parametrize(
     "declared",
     [

@@ -39,6 +39,7 @@ WRITES_WITHOUT_HISTORY = re.compile(
 )
 # Each file that may write without a history row, and what.
 ALLOWED_WRITES = {
+    "signin/caching.py": {"bulk_create"},  # SharedNote is not tracked; one upsert instead of an UPDATE and an INSERT
     "audits/trail/indexing.py": {"bulk_create"},  # IndexedChange, exempt above
     "exchange/applying.py": {"bulk_create"},  # ImportRow, exempt above
     "history/bulk.py": {"bulk_create"},  # leaves the history rows itself

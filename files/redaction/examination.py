@@ -5,7 +5,6 @@ stand for it (`telling`), what lies around the pages (`parts`) and every other o
 It changes nothing in the file: whoever finds something makes the copy anew.
 """
 
-import os
 import subprocess
 import tempfile
 from collections.abc import Iterator
@@ -18,6 +17,7 @@ import pikepdf
 from django.db import DatabaseError
 from PIL import UnidentifiedImageError
 
+from common import scratch
 from files.errors import BrokenFile, LockedFile, TooIntricate, TooManyPages
 from files.examining import MAX_PAGES
 from files.redaction.accounting import unaccounted
@@ -31,7 +31,6 @@ from files.redaction.translucency import see_through_pages
 from printing import imprint
 
 _SECONDS = 50  # the server takes a request for a dead one soon after
-_IN_MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None  # noqa: S108  no unredacted text on a disk
 _PAGES_A_SECOND = 2  # of a longer file, which only the command reads
 _MOST_PAGES_A_SECOND = 10
 _JOB_FACTOR = 10  # nobody waits for a job, and it gives way to the pages
@@ -59,11 +58,11 @@ def examine(
     BrokenFile, TooManyPages (more than `most_pages`), TooIntricate: what cannot be read to the end is not let out.
     """
     # The folder is made here, so that it goes also when the check is killed.
-    with opened(name, BytesIO(content), most_pages) as pdf, tempfile.TemporaryDirectory(dir=_IN_MEMORY) as folder:
+    with opened(name, BytesIO(content), most_pages) as pdf, scratch.folder() as folder:
         if seconds and len(pdf.pages) > seconds * _MOST_PAGES_A_SECOND:
             raise TooIntricate(name)  # trying would only keep a web process from the pages
         limit = max(_SECONDS, len(pdf.pages) // _PAGES_A_SECOND) * (_JOB_FACTOR if progress else 1)
-        work = partial(findings_in, pdf, content, folder=folder, publisher=_publisher(pdf))
+        work = partial(findings_in, pdf, content, folder=str(folder), publisher=_publisher(pdf))
         try:
             found = apart(work, min(seconds or limit, limit), progress)
         except Ended:

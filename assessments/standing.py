@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import OuterRef, Prefetch, QuerySet, Subquery
+from django.db.models import Exists, OuterRef, Prefetch, QuerySet, Subquery
 
 from assessments.accidents import Accident, accidents_until
 from assessments.models import (
     AssessedWork,
     Assessment,
     AssessmentPolicy,
+    AssessmentSheet,
     AssessmentStatus,
     Counted,
     Occasion,
@@ -38,6 +39,7 @@ class Standing:
     done: list[Assessment]
     points: list[Point]
     accidents: list[Accident]
+    policy: AssessmentPolicy | None = None
 
     @property
     def departments(self) -> str:
@@ -81,20 +83,21 @@ def counted_files(day: date) -> QuerySet[WorkFile]:
     )
 
 
-def standings(works: QuerySet[AssessedWork], day: date, ward: Ward | None = None) -> list[Standing]:
+def standings(works: QuerySet[AssessedWork], day: date) -> list[Standing]:
     """状況 of `works` on `day`, in their order; four statements for all of them, and those of `ward_on`.
 
     One alone where there are none.
     """
     shares = WorkDepartment.objects.standing().select_related("department__parent__parent__parent")
+    sheets = AssessmentSheet.objects.standing().filter(assessment=OuterRef("pk"), level=OuterRef("level"))
     rows = _with_last_counts(works, day).prefetch_related(
         Prefetch("departments", shares, to_attr="shares"),
         Prefetch("files", counted_files(day), to_attr="links"),
-        Prefetch("assessments", Assessment.objects.standing(), to_attr="rounds"),
+        Prefetch("assessments", Assessment.objects.standing().annotate(has_sheet=Exists(sheets)), to_attr="rounds"),
     )
     if not rows:
         return []
-    ward = ward or ward_on(day)
+    ward = ward_on(day)
     return [_standing(work, day, ward) for work in rows]
 
 
@@ -130,7 +133,7 @@ def _standing(work: AssessedWork, day: date, ward: Ward) -> Standing:
     corrections = [one for one in over if one.occasion == Occasion.CORRECTION]
     look = YearlyLook(looked_on=work.looked_on, needs_correction=work.needs_correction) if work.looked_on else None
     facts = Facts(work, threshold, ward.policy, running, done, corrections, look, accidents)
-    return Standing(work, threshold, running, done, points_of(facts, day), recent)
+    return Standing(work, threshold, running, done, points_of(facts, day), recent, ward.policy)
 
 
 def _is_over(assessment: Assessment, day: date) -> bool:

@@ -7,7 +7,7 @@ from datetime import date
 from django.urls import reverse
 
 from assessments import procedure
-from assessments.models import Assessment, AssessmentPolicy, Occasion
+from assessments.models import Assessment, Occasion
 from assessments.points import Point, PointKind
 from assessments.standing import Standing
 from common.municipality import localize
@@ -38,7 +38,6 @@ class Progress:
     """How far a 事務 is today; `may` holds what the user may do with it."""
 
     standing: Standing
-    policy: AssessmentPolicy | None
     may: Collection[str]
     today: date
 
@@ -88,20 +87,21 @@ class Progress:
             row = Assessment(level=level)
         else:
             return []
-        later = [Step(one.label, note=str(one.citation)) for one in procedure.steps_of(row, self.policy)]
+        later = [Step(one.label, note=str(one.citation)) for one in procedure.steps_of(row, self.standing.policy)]
         return [Step(_sheet_title(row), note="評価の開始後に添付できます。"), *later]
 
     def _past(self, row: Assessment) -> Iterator[Step]:
-        for one in procedure.steps_of(row, self.policy):
+        for one in procedure.steps_of(row, self.standing.policy):
             day = getattr(row, one.field)
             yield Step(one.label, done=True, note=format_date(day) if day else "日付の記録なし")
 
     def _running(self, row: Assessment) -> Iterator[Step]:
-        has_sheet, following = procedure.has_sheet(row), procedure.next_step(row, self.policy, self.today)
+        has_sheet = row.has_sheet  # type: ignore[attr-defined]  # annotated by `standings`
+        following = procedure.next_step(row, self.standing.policy, self.today)
         attach = None if has_sheet else self._button("attach_assessment_sheet", "評価書を添付", row.pk)
         yield Step(_sheet_title(row), done=has_sheet, note="委員会に提出する評価書のファイル", button=attach)
         point = next((one for one in self.standing.points if one.kind == PointKind.STEP), None)
-        for one in procedure.steps_of(row, self.policy):
+        for one in procedure.steps_of(row, self.standing.policy):
             step = self._step(row, one, is_next=one == following, has_sheet=has_sheet)
             if point and one == following:
                 limit = f"。公表の期限は{format_date(point.publish_by)}です。" if point.publish_by else ""
@@ -114,7 +114,7 @@ class Progress:
         if (day := getattr(row, one.field)) is not None:
             note = f"{format_date(day)}まで実施中" if is_next else format_date(day)
             return Step(one.label, done=not is_next, note=note, links=self._link(one.action, "編集"))
-        if missing := procedure.missing_before(row, one.field, self.policy, self.today, has_sheet=has_sheet):
+        if missing := procedure.missing_before(row, one.field, self.standing.policy, self.today, has_sheet=has_sheet):
             return Step(one.label, note=f"{one.citation}。先に必要な手順：{'、'.join(missing)}")
         note = str(one.citation) if one.action in self.may else localize("情報公開課が登録します。")
         return Step(one.label, note=note, button=self._button(one.action))

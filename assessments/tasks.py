@@ -7,8 +7,12 @@ from django.urls import reverse_lazy
 
 from assessments.listing import by_urgency
 from assessments.models import AssessedWork
+from assessments.points import PointKind
 from assessments.standing import Standing, standings
+from assessments.steps import Progress
 from organization.models import Role
+from organization.permissions.assessments import ASSESSMENTS
+from web.steps import awaited, current
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
 
 
@@ -37,7 +41,11 @@ class Assessments(TaskSource):
 
     def task(self, row: Standing) -> Task:
         point = row.points[0]
-        detail = "　".join(filter(None, [row.departments, point.words]))
+        steps = Progress(row, {action for action in ASSESSMENTS if self.may([action])}, self.day).steps()
+        step = current(steps) or awaited(steps)
+        # The words of a running round may name a later step.
+        duty = row.running.kind_words if row.running and point.kind == PointKind.STEP else point.words
+        detail = "　".join(filter(None, [row.departments, duty, step and f"つぎの処理：{step.title}"]))
         return self.line(row.work, detail=detail, state=("accepted", str(point.kind.label)), day=point.last)
 
     def dates(self, row: Standing) -> Iterator[Due]:

@@ -13,7 +13,7 @@ from disclosures.steps import steps_of
 from disclosures.terms import STATUTORY_MAXIMUM
 from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
-from web.steps import current
+from web.steps import awaited, current
 from web.tasks import Calendar, Due, Place, Task, TaskSource, register
 
 
@@ -42,7 +42,7 @@ class RequestsToDecide(TaskSource):
             return step.title
         if any(row.answered_on is None for row in related_rows.standing(case, "referrals")):
             return "所管課の回答待ち"
-        return next(step.title for step in steps if step.is_open and not step.optional)
+        return (awaited(steps) or steps[-1]).title
 
     def note(self, items: list[Any]) -> str:
         unconfirmed = any(case.due_on and case.is_statutory_maximum for case in items)

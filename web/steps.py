@@ -59,3 +59,8 @@ class Step:
 def current(steps: Iterable[Step]) -> Step | None:
     """The step whose button is the page's primary one."""
     return next((step for step in steps if step.is_open and step.button and not step.optional), None)
+
+
+def awaited(steps: Iterable[Step]) -> Step | None:
+    """The first that holds the case up, whoever has to take it."""
+    return next((step for step in steps if step.is_open and not step.optional), None)

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_GET
 from assessments.forms.works import EditWorkForm, EndWorkForm, RegisterWorkForm
 from assessments.models import AssessedWork, Assessment
 from assessments.services import works as services
-from assessments.standing import Standing, standings, ward_on
+from assessments.standing import Standing, standings
 from assessments.steps import Progress
 from assessments.thresholds import told
 from assessments.views.base import WorkFormView
@@ -34,11 +34,10 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     """事務: what is due, the しきい値判断 of any day, its assessments and what they rest on."""
     work = rules.find(AssessedWork.objects.standing(), request.user, "view_assessedwork", pk=pk)
     asked, today = as_of(request), timezone.localdate()
-    ward, may = ward_on(asked.day), rules.allowed(request.user, _ACTIONS, work)
+    may = rules.allowed(request.user, _ACTIONS, work)
     rows = AssessedWork.objects.filter(pk=work.pk).select_related("activity")
-    (standing,) = standings(rows, asked.day, ward)
-    ward_now = ward if asked.day == today else ward_on(today)
-    now = standing if asked.day == today else standings(rows, today, ward_now)[0]
+    (standing,) = standings(rows, asked.day)
+    now = standing if asked.day == today else standings(rows, today)[0]
     if now.running or (work.ended_on is not None and work.ended_on <= today):
         may.discard("start_assessment")
     if now.running or now.done:  # it was assessed: it ends, and is not taken back
@@ -50,7 +49,7 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         "may": may,
         "as_of": asked,
         "standing": standing,
-        "steps": Progress(now, ward_now.policy, may, today).steps(),
+        "steps": Progress(now, may, today).steps(),
         "persons": told(standing.threshold.persons),
         "handlers": told(standing.threshold.handlers),
         "bands": [(band.persons, band.level.label, band.grave_level.label) for band in reversed(BANDS)],

@@ -8,6 +8,7 @@ from django.utils import timezone
 from assessments.models import Occasion
 from organization.models import Role
 from tests.assessments.factories import assessed, counted, heard, reviewed, started, with_sheet, work
+from tests.home.dashboards import groups
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory
 from web.steps import current
@@ -16,7 +17,13 @@ pytestmark = pytest.mark.django_db
 
 
 def next_button(client, row):
-    step = current(client.get(row.get_absolute_url()).context["steps"])
+    """The dashboard names the same step."""
+    page = client.get(row.get_absolute_url())
+    step = current(page.context["steps"])
+    if step:
+        (group,) = groups(page.context["user"], only="assessments")
+        (task,) = (task for task in group.rows if task.url == row.get_absolute_url())
+        assert task.detail.endswith(f"つぎの処理：{step.title}")
     return step and step.button
 
 

@@ -65,7 +65,7 @@ class RequestsToErase(TaskSource):
     actions = ("erase_request",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": KEPT_ENOUGH})
     due, day_label, button, assumed_days = "due_on", "期限", "消去", 365
-    ordering, counts_down = ["-fiscal_year", "-serial"], False
+    ordering, counts_down, memo = ["-fiscal_year", "-serial"], False, code
 
     def rows(self) -> QuerySet:
         return DisclosureRequest.objects.kept_long_enough(self.day)

@@ -22,8 +22,8 @@ def note_visit(request: HttpRequest, found: list[Found]) -> dict[str, set[int]]:
 
     On the very first visit nothing is.
     """
-    name, session = f"tasks-seen:{request.user.pk}", row_key(request.session.session_key or "")[:8]
-    tasks = {one.name: sorted([key.pk, key.revision] for key in one.keys) for one in found}
+    name, session = f"seen-tasks:{request.user.pk}", row_key(request.session.session_key or "")[:8]
+    tasks = {one.name: _columns(one.revisions) for one in found}
     last: dict[str, Any] | None = cache.get(name)
     new = {source: _new(keys, source, last, session) for source, keys in tasks.items()} if last else {}
     visit = {"session": session, "tasks": tasks, "new": {source: sorted(pks) for source, pks in new.items() if pks}}
@@ -34,7 +34,14 @@ def note_visit(request: HttpRequest, found: list[Found]) -> dict[str, set[int]]:
     return new
 
 
+def _columns(revisions: dict[int, int]) -> list[list[int]]:
+    """Two flat lists: thousands of pairs would take longer to read than the page to render."""
+    pks = sorted(revisions)
+    return [pks, [revisions[pk] for pk in pks]]
+
+
 def _new(keys: list[list[int]], source: str, last: dict[str, Any], session: str) -> set[int]:
-    seen = dict(last["tasks"].get(source, ()))
-    still_new = set(last["new"].get(source, ())) if last["session"] == session else set()
-    return {pk for pk, revision in keys if seen.get(pk) != revision or pk in still_new}
+    seen = last["tasks"].get(source, [[], []])
+    changed = {*zip(*keys, strict=True)} - {*zip(*seen, strict=True)} if keys != seen else set()
+    still_new = {*last["new"].get(source, ())} if last["session"] == session else set()
+    return {pk for pk, _ in changed} | still_new.intersection(keys[0])

@@ -49,7 +49,7 @@ def groups(found: list[Found], arrivals: Mapping[str, Collection[int]]) -> list[
         new = arrivals.get(one.name, ())
         tasks, note = one.read(also=sorted(new)[-MOST_ARRIVALS:])
         arrived = frozenset(task.url for pk, task in tasks.items() if pk in new)
-        group = Group(one.source, list(tasks.values()), len(one.keys), arrived, note)
+        group = Group(one.source, list(tasks.values()), len(one.revisions), arrived, note)
         by_code[group.code] = _merged(by_code[group.code], group) if group.code in by_code else group
     return list(by_code.values())
 

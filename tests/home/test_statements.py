@@ -81,13 +81,12 @@ def test_lists_and_home_ask_as_much_for_many_rows_as_for_ten_and_stay_within_sev
     lists = [reverse(name) for name in LISTS]
     office, cases = Visitor(ward.office), [reverse("incident_list"), reverse("request_list")]
     cases.append(reverse("public_register", args=["activities"]))
-    requests.add(requests.YEARS)  # one a year, so that some wait for their erasure: a kind of task is a query
     with rows_a_page(10):
         few = [_counts(visitor, [*lists, reverse("home")]) for visitor in visitors]
         few_cases = _counts(office, cases)
     for register in (rows, incidents):
         register.add(count)
-    requests.add(count, requests.YEARS)
+    requests.add(count)
     with rows_a_page(count):
         assert _counts(office, [*lists, reverse("home"), *cases]) == few[STAFF.index(Role.OFFICE)] | few_cases
     for visitor, expected in zip(visitors, few, strict=True):

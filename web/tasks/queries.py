@@ -1,10 +1,11 @@
 """What the sources hold for one user: the keys of all in one query, then the rows that are shown."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, NamedTuple, TypeVar
+from itertools import islice
+from typing import Any, TypeVar
 
 from django.db.models import BigIntegerField, Exists, F, OuterRef, Q, QuerySet, Subquery, Value
 
@@ -17,25 +18,24 @@ from web.tasks.sources import Due, Task, TaskSource
 
 T = TypeVar("T")
 _MEMOS: dict[str, Memo[Any]] = defaultdict(Memo)
+_Key = tuple[int, int, int, int]  # the place of its source, its primary key, that of its case, its revision
 _ZERO = Value(0, BigIntegerField())
-
-
-class Key(NamedTuple):
-    """One task of a source. `revision` is the row's last history row where it can return, else 0."""
-
-    pk: int
-    case: int
-    revision: int = 0
 
 
 @dataclass(frozen=True)
 class Found:
-    """What waits in one source. `items` are those of a computed source, in the order of `keys`."""
+    """What waits in one source. There may be thousands, so a task is no object of its own until it is read.
+
+    revisions  by primary key: the row's last history row where it can return, else 0
+    cases      the primary keys of their cases
+    items      those of a computed source, in their order
+    """
 
     source: TaskSource
     rows: QuerySet
-    keys: list[Key]
-    items: list[Any] | None = None
+    revisions: dict[int, int]
+    cases: Collection[int]
+    items: dict[int, Any] | None = None
 
     @property
     def name(self) -> str:
@@ -44,11 +44,10 @@ class Found:
 
     def read(self, also: Sequence[int] = ()) -> tuple[dict[int, Task], str]:
         """The first tasks and those whose primary key is in `also`, by that key; and the source's note on them."""
-        limit = self.source.limit or len(self.keys)
+        limit = self.source.limit or len(self.revisions)
+        beyond = tuple(also) if len(self.revisions) > limit else ()
         if self.items is not None:
-            places = enumerate(zip(self.keys, self.items, strict=True))
-            return self._lines({key.pk: item for place, (key, item) in places if place < limit or key.pk in also})
-        beyond = tuple(also) if len(self.keys) > limit else ()
+            return self._lines({pk: self.items[pk] for pk in [*islice(self.items, limit), *beyond]})
         return _kept(self.source, beyond, lambda: self._lines({row.pk: row for row in self._first(limit, beyond)}))
 
     def _first(self, limit: int, also: Sequence[int]) -> QuerySet:
@@ -69,23 +68,20 @@ def find(sources: Iterable[TaskSource]) -> list[Found]:
     probed = {source: source.own_rows() for source in probes if keys.pop(source, None)}
     keys |= _fetch({source: own for source, own in probed.items() if not source.is_computed}, {})
     rows |= probed
-    found = (
-        _computed(source, rows[source]) if source.is_computed else Found(source, rows[source], keys.get(source, []))
-        for source in sources
-        if source in rows
-    )
-    return [one for one in found if one.keys]
+    computed = {source: _computed(source, own) for source, own in rows.items() if source.is_computed}
+    found = computed | {source: _stored(source, rows[source], its) for source, its in keys.items()}
+    return [found[source] for source in sources if source in found and found[source].revisions]
 
 
-def _fetch(rows: dict[TaskSource, QuerySet], probes: dict[TaskSource, QuerySet]) -> dict[TaskSource, list[Key]]:
+def _fetch(rows: dict[TaskSource, QuerySet], probes: dict[TaskSource, QuerySet]) -> dict[TaskSource, list[_Key]]:
     """One query: the keys of `rows`, and one meaningless key for each of `probes` that has a row."""
     sources, keys = [*rows, *probes], defaultdict(list)
     parts = [
         _keys(Value(place), source, rows[source]) if source in rows else _any(Value(place), source, probes[source])
         for place, source in enumerate(sources)
     ]
-    for place, pk, case, revision in parts[0].union(*parts[1:], all=True) if parts else ():
-        keys[sources[place]].append(Key(pk, case, revision))
+    for key in parts[0].union(*parts[1:], all=True) if parts else ():
+        keys[sources[key[0]]].append(key)
     return keys
 
 
@@ -101,9 +97,18 @@ def _any(place: Value, source: TaskSource, rows: QuerySet) -> QuerySet:
     return User.objects.filter(Exists(rows), pk=source.user.pk).order_by().values_list(place, _ZERO, _ZERO, _ZERO)
 
 
+def _stored(source: TaskSource, rows: QuerySet, keys: list[_Key]) -> Found:
+    _, pks, cases, revisions = zip(*keys, strict=True)
+    return Found(source, rows, dict(zip(pks, revisions, strict=True)), cases)
+
+
 def _computed(source: TaskSource, rows: QuerySet) -> Found:
-    items = [item for item in _kept(source, "items", lambda: source.read(rows)) if source.is_pressing(item)]
-    return Found(source, rows, [Key(pk, pk) for pk in map(source.key, items)], items)
+    def pressing() -> dict[int, Any]:
+        items = _kept(source, "items", lambda: source.read(rows))  # sources of one memo share them
+        return {source.key(item): item for item in items if source.is_pressing(item)}
+
+    items = _kept(source, source.code, pressing)
+    return Found(source, rows, dict.fromkeys(items, 0), items.keys(), items)
 
 
 def _kept(source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:
@@ -121,13 +126,15 @@ def offered(user: User, day: date) -> list[TaskSource]:
 
 def counts(found: Iterable[Found]) -> dict[str, int]:
     """How many cases wait in each of the menu's lists."""
-    cases = set()
+    cases: dict[tuple[str, Any], set[int]] = defaultdict(set)
     for one in found:
         if page := one.source.counted_in:
             model, field = one.rows.model, one.source.case_field
-            model = model if field == "pk" else model._meta.get_field(field).related_model
-            cases |= {(page, model, key.case) for key in one.keys}
-    return dict(Counter(page for page, _, _ in cases))
+            cases[page, model if field == "pk" else model._meta.get_field(field).related_model].update(one.cases)
+    totals: Counter[str] = Counter()
+    for (page, _), pks in cases.items():
+        totals[page] += len(pks)
+    return dict(totals)
 
 
 def dues(user: User, day: date) -> list[Due]:

@@ -2,10 +2,9 @@
 
 from collections.abc import Callable, Iterable
 from functools import cache
-from itertools import islice
 from typing import NamedTuple, Self
 
-from django.db import connection, models
+from django.db import models
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import JSONObject
 from django.urls import reverse
@@ -35,7 +34,6 @@ def register_kind(code: str, model: type[RecordVersion], related: tuple[str, ...
     """Let proposals carry versions of `model`, loaded with `select_related(*related)`; called in AppConfig.ready."""
     _KINDS[code] = _Kind(model, related)
     _kinds_there.cache_clear()
-    _counting.cache_clear()
 
 
 class ShownState(NamedTuple):
@@ -65,34 +63,6 @@ class ProposalQuerySet(TrackedQuerySet):
 def _kinds_there() -> JSONObject:
     there = {code: kind.model.objects.filter(proposal=OuterRef("pk")) for code, kind in _KINDS.items()}
     return JSONObject(**{code: Exists(rows.order_by()) for code, rows in there.items()})
-
-
-def _joins_needed(proposal: int) -> dict[str, tuple[str, ...]]:
-    """For each kind of which the file has sheets: those of its `related` that one of them points to.
-
-    Most sheets replace none and name no partner of the register, and an empty join costs Django as much as a full one.
-    """
-    with connection.cursor() as cursor:
-        cursor.execute(_counting(), [proposal] * len(_KINDS))
-        counts = iter(cursor.fetchone())
-    needed = {}
-    for code, kind in _KINDS.items():
-        sheets, *pointing = islice(counts, 1 + len(kind.related))
-        if sheets:
-            needed[code] = tuple(path for path, count in zip(kind.related, pointing, strict=True) if count)
-    return needed
-
-
-@cache
-def _counting() -> str:
-    """One row: for each kind the number of a file's sheets, then of those that point to each of its `related`."""
-    parts = []
-    for number, kind in enumerate(_KINDS.values()):
-        columns = {field.name: field.column for field in kind.model._meta.concrete_fields}
-        counts = ", ".join(f'COUNT("{columns[path.partition("__")[0]]}")' for path in ("id", *kind.related))
-        table = kind.model._meta.db_table
-        parts.append(f'(SELECT {counts} FROM "{table}" WHERE "proposal_id" = %s) AS kind{number}')  # noqa: S608
-    return f"SELECT * FROM {', '.join(parts)}"  # noqa: S608 (names of our own tables and columns)
 
 
 class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
@@ -197,13 +167,11 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
         """One statement asks which kinds there are, unless `with_kinds` has, and one each fetches these."""
         kinds = getattr(self, "kinds", None)
         if kinds is None:
-            joins = _joins_needed(self.pk)
-        else:
-            joins = {code: kind.related for code, kind in _KINDS.items() if kinds[code]}
+            kinds = type(self).objects.with_kinds().values_list("kinds", flat=True).get(pk=self.pk)
         found: list[RecordVersion] = []
-        for code, related in joins.items():
-            rows = _KINDS[code].model.objects.filter(proposal=self.pk).order_by()
-            found += narrowed(rows.select_related(*related) if related else rows)
+        for code, kind in _KINDS.items():
+            if kinds[code]:
+                found += narrowed(kind.model.objects.filter(proposal=self.pk).select_related(*kind.related).order_by())
         for record in found:
             record.proposal = self
         return sorted(found, key=lambda record: (record.position, record.pk))

@@ -139,6 +139,7 @@ def test_pages_of_one_thing_ask_as_much_in_a_full_register_as_in_an_empty_one_an
     ]
     readers = [Visitor(_one_of(role, ward)) for role in (Role.HEAD, Role.OFFICE, Role.AUDITOR)]
     asked = [(Visitor(ward.clerk), for_all + for_the_writer), *((reader, for_all) for reader in readers)]
+    _counts(*asked[0])  # a process reads some things only once
     few = [_counts(visitor, urls) for visitor, urls in asked]
     rows.add(20)
     assert [_counts(visitor, urls) for visitor, urls in asked] == few

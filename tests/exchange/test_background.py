@@ -211,6 +211,12 @@ def test_the_register_seen_is_the_register_written(office, section):
     assert Activity.objects.count() == 1
 
 
+def test_a_file_that_would_change_nothing_is_not_confirmed(office):
+    services.confirm_import(ready(office, ROWS[0]), actor=office)
+    with pytest.raises(NotConfirmed):
+        services.confirm_import(ready(office, ROWS[0]), actor=office)
+
+
 @pytest.mark.both_engines
 def test_nothing_is_written_twice(office):
     run = services.confirm_import(ready(office, ROWS[0]), actor=office)

@@ -105,7 +105,9 @@ def register(batch: Batch) -> None:
     """Make a batch known; called while the applications start."""
     _BATCHES[batch.code] = batch
     jobs.register(KIND, work, name="一括印刷", repeatable=True, cancellable=True)
-    purposes.register(Purpose(PURPOSE, "一括印刷", frozenset({FileType.PDF}), LIMIT, _is_owner, KEEP_DAYS))
+    purposes.register(
+        Purpose(PURPOSE, "一括印刷", frozenset({FileType.PDF}), LIMIT, _is_owner, KEEP_DAYS, is_uploaded=False)
+    )
 
 
 def prepare(batch: Batch, rows: Iterable[Any], *, today: date) -> list[Prepared]:

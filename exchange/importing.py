@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from common.tables import limits
+from common.tables.budget import Budget
 from common.tables.reading import read_book
 from common.tables.shapes import TableError
 from common.tables.sheets import Book
@@ -24,12 +25,12 @@ def read(name: str, content: bytes) -> Book:
 
 def read_all(files: Sequence[tuple[str, bytes]]) -> list[Book]:
     """The sheets of each (name, content). Raises Unreadable with the words of common.tables."""
-    books, named = [], ""
+    books, named, budget = [], "", Budget()
     try:
         limits.check_files([len(content) for _, content in files])
         for name, content in files:
             named = f"{name}：" if len(files) > 1 else ""
-            books.append(read_book(name, content))
+            books.append(read_book(name, content, budget))
     except TableError as refusal:
         raise Unreadable(f"{named}{refusal}") from refusal
     return books

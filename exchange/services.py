@@ -8,7 +8,7 @@ from django.db import IntegrityError, transaction
 from django.db.models import Q
 from django.utils import timezone
 
-from common.tables.reading import read_table
+from common.tables.reading import is_short, read_table
 from common.tables.shapes import Table, TableError
 from common.tables.sheets import Book
 from exchange import importing, registers
@@ -32,7 +32,7 @@ CHECK, APPLY = "check_import", "apply_import"
 PURPOSE = "import"  # of the stored file
 # Up to so many rows a person waits for the answer; more go into the background, with a progress bar.
 ROWS_AT_ONCE = 500
-# An Excel book says how many rows it has only when it is read: so long ones go into the background by their size.
+# A larger book goes there unread; a smaller one by what it holds (`common.tables.limits.AT_ONCE`).
 BYTES_AT_ONCE = 100_000
 
 
@@ -154,7 +154,7 @@ def confirm_import(run: ImportRun, *, actor: User) -> ImportRun:
 
     Raises NotPermitted, NotConfirmed, ImportUnderWay, RegisterChanged.
     """
-    run = claim(run, actor=actor, in_background=run.rows > ROWS_AT_ONCE)
+    run = claim(run, actor=actor, in_background=run.rows > ROWS_AT_ONCE or _holds_much(run.files))
     return run if run.job is not None else apply_run(run, actor=actor)
 
 
@@ -196,6 +196,10 @@ def cancel_import(run: ImportRun, *, actor: Actor) -> ImportRun:
 
 def _is_long(files: Sequence[StoredFile]) -> bool:
     if len(files) > 1 or files[0].type != FileType.CSV:
-        return sum(stored.size for stored in files) > BYTES_AT_ONCE
+        return sum(stored.size for stored in files) > BYTES_AT_ONCE or _holds_much(files)
     content = content_of(files[0])
-    return max(content.count(b"\n"), content.count(b"\r")) > ROWS_AT_ONCE
+    return max(content.count(b"\n"), content.count(b"\r")) > ROWS_AT_ONCE or _holds_much(files)
+
+
+def _holds_much(files: Sequence[StoredFile]) -> bool:
+    return not is_short((stored.name, content_of(stored)) for stored in files)

@@ -52,6 +52,17 @@ class BrokenFile(FileRefused):
         )
 
 
+class TooMuchContent(BrokenFile):
+    """中身の大きすぎるファイル: small as it is packed, it would take too much time or memory to open."""
+
+    def __init__(self, name: str) -> None:
+        FileRefused.__init__(
+            self,
+            f"「{name}」は、画素数または内部のデータが多すぎるため受け付けられません。"
+            "解像度を下げるか、ファイルを分割して保存し直してください。",
+        )
+
+
 class LockedFile(FileRefused):
     """暗号化されたPDF・Officeのファイル: it could not be read, printed or joined for as long as it has to be kept."""
 

@@ -3,16 +3,35 @@
 import re
 import warnings
 import zipfile
+import zlib
 from collections.abc import Callable, Collection
+from contextlib import suppress
 from io import BytesIO
+from itertools import islice
 from typing import Any, NamedTuple
 
-from files.errors import BrokenFile, EmptyFile, LockedFile, NamedOtherwise, TooLarge, TooManyPages, WrongType
+from common.tables.archives import ZIP, has_too_many_parts
+from common.tables.budget import Budget, OverBudget
+from files.errors import (
+    BrokenFile,
+    EmptyFile,
+    LockedFile,
+    NamedOtherwise,
+    TooLarge,
+    TooManyPages,
+    TooMuchContent,
+    WrongType,
+)
 from files.kinds import MEDIA_TYPES, SUFFIXES, TABLES, TEXTS, FileType
 from files.purposes import Purpose
 
 MAX_PAGES = 2000
-MAX_PIXELS = 120_000_000  # A3 at 600 dpi has 70 million
+MAX_PIXELS = 80_000_000  # A3 at 600 dpi has 70 million; half as many where a pixel takes twice the memory
+MAX_SCANNED = 2_000_000_000  # pixels times the passes of a progressive JPEG, which has ten or so
+MAX_READS = 500_000  # of a picture: three for each of its chunks or segments
+MAX_VALUES = 1_000_000  # in the objects of a PDF
+_OBJECT_COST = 2  # in values
+MAX_INFLATED = 4 * 1024 * 1024  # bytes of one stream in which a PDF packs its objects or their table
 # Actions of a PDF that do something on their own or reach out of it.
 ACTIONS = frozenset(
     {"/JavaScript", "/Launch", "/SubmitForm", "/ImportData", "/GoToE", "/GoToR", "/Rendition", "/Movie", "/RichMedia"}
@@ -33,6 +52,8 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
         raise EmptyFile(name)
     if len(content) > purpose.limit:
         raise TooLarge(name, len(content), purpose.limit)
+    if content.startswith(ZIP) and has_too_many_parts(content):
+        raise TooMuchContent(name)
     found = detect(content, purpose.types)
     if found is None and _is_locked_office(content):
         raise LockedFile(name)
@@ -40,7 +61,12 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
         raise WrongType(name, purpose.types)
     if _is_belied(name, found):
         raise NamedOtherwise(name, found)
-    return Examined(found, _EXAMINERS[found](name, content))
+    try:
+        if found is FileType.PDF and purpose.is_uploaded:
+            _require_bounded(name, content)
+        return Examined(found, _EXAMINERS[found](name, content))
+    except OverBudget:
+        raise TooMuchContent(name) from None
 
 
 def _is_belied(name: str, found: FileType) -> bool:
@@ -95,12 +121,14 @@ def _is_locked_office(content: bytes) -> bool:
 
 def _is_word(content: bytes) -> bool:
     """A Word document begins as a workbook does; the names of its parts tell them apart."""
+    if not content.startswith(ZIP):
+        return False
     try:
         with zipfile.ZipFile(BytesIO(content)) as parts:
             names = set(parts.namelist())
     except (zipfile.BadZipFile, ValueError):
         return False
-    return content.startswith(b"PK") and "[Content_Types].xml" in names and any(map(_WORD_PART.fullmatch, names))
+    return "[Content_Types].xml" in names and any(map(_WORD_PART.fullmatch, names))
 
 
 def _is_text(content: bytes) -> bool:
@@ -118,6 +146,53 @@ def _is_text(content: bytes) -> bool:
             continue
         return True
     return False
+
+
+def _require_bounded(name: str, content: bytes) -> None:
+    """Raise OverBudget for a PDF whose objects unpack to too much, before they are opened without limits."""
+    import pikepdf
+    from pikepdf import settings
+
+    budget = Budget(nodes=MAX_VALUES)
+    usual = settings.set_qpdf_limits(flate_max_memory=MAX_INFLATED, run_length_max_memory=MAX_INFLATED)
+    try:
+        with pikepdf.open(BytesIO(content), attempt_recovery=False, inherit_page_attributes=False) as pdf:
+            table = pdf.get_xref_table()
+            budget.spend("nodes", len(table) * _OBJECT_COST)
+            for number in table:  # one at a time: `pdf.objects` unpacks them all first
+                _spend_values(pdf.get_object(number), budget)
+            if any("memory limit" in warning for warning in pdf.get_warnings()):
+                raise TooMuchContent(name)
+    except pikepdf.PasswordError:
+        raise LockedFile(name) from None
+    except OverBudget:
+        raise
+    except (pikepdf.PdfError, ValueError, RuntimeError):
+        raise (TooMuchContent if _has_long_object_stream(content) else BrokenFile)(name) from None
+    finally:
+        settings.set_qpdf_limits(**usual)
+
+
+def _has_long_object_stream(content: bytes) -> bool:
+    """For the refusal's words alone: where its limit hides the catalog, qpdf says only that there is none."""
+    for found in islice(re.finditer(rb"/(?:ObjStm|XRef)\b.{0,300}?stream\r?\n", content, re.DOTALL), 50):
+        with suppress(zlib.error):
+            if len(zlib.decompressobj().decompress(memoryview(content)[found.end() :], MAX_INFLATED)) == MAX_INFLATED:
+                return True
+    return False
+
+
+def _spend_values(item: Any, budget: Budget) -> None:
+    import pikepdf
+
+    waiting = [item]
+    while waiting:
+        item = waiting.pop()
+        item = item.stream_dict if isinstance(item, pikepdf.Stream) else item
+        if isinstance(item, pikepdf.Array | pikepdf.Dictionary):
+            budget.spend("nodes", len(item))
+            parts = item if isinstance(item, pikepdf.Array) else (part for _, part in item.items())
+            waiting += [part for part in parts if isinstance(part, pikepdf.Object) and not part.is_indirect]
 
 
 def _examine_pdf(name: str, content: bytes) -> bool:
@@ -161,6 +236,28 @@ def _is_reference(item: Any) -> bool:
     return isinstance(item, pikepdf.Object) and item.is_indirect
 
 
+class _MeteredFile(BytesIO):
+    """Raises OverBudget after MAX_READS."""
+
+    def __init__(self, content: bytes) -> None:
+        super().__init__(content)
+        self._budget = Budget(nodes=MAX_READS)
+
+    def read(self, size: int | None = -1) -> bytes:
+        self._budget.spend("nodes")
+        return super().read(size)
+
+
+def _is_too_costly(picture: Any, content: bytes) -> bool:
+    """Transparency is copied when the picture is scaled; a JPEG of several passes is held whole while it is read."""
+    starts = (b"\xff\xda\x00" + bytes([6 + 2 * colours, colours]) for colours in range(1, 5))
+    passes = [content.count(start) for start in starts] if picture.format != "PNG" else [0]
+    is_held = len(picture.getbands()) > 1 and (passes[0] > 0 or "progressive" in picture.info)
+    pixels = picture.width * picture.height
+    weight = 2 if is_held or picture.mode in ("RGBA", "LA") else 1
+    return pixels * weight > MAX_PIXELS or pixels * sum(passes) > MAX_SCANNED
+
+
 def _examine_picture(name: str, content: bytes) -> bool:
     from PIL import Image, ImageFile, UnidentifiedImageError
 
@@ -169,11 +266,14 @@ def _examine_picture(name: str, content: bytes) -> bool:
     try:
         with warnings.catch_warnings():
             warnings.simplefilter("error", Image.DecompressionBombWarning)
-            with Image.open(BytesIO(content), formats=["PNG", "JPEG"]) as picture:
-                if picture.width * picture.height > MAX_PIXELS:
-                    raise BrokenFile(name)
+            with Image.open(_MeteredFile(content), formats=["PNG", "JPEG"]) as picture:
+                if _is_too_costly(picture, content):
+                    raise TooMuchContent(name)
+                picture.draft(None, (1, 1))  # a JPEG is read to its end all the same
                 picture.load()
-    except (UnidentifiedImageError, OSError, SyntaxError, ValueError, Image.DecompressionBombError, Warning):
+    except (OverBudget, Image.DecompressionBombError, Image.DecompressionBombWarning):
+        raise TooMuchContent(name) from None
+    except (UnidentifiedImageError, OSError, SyntaxError, ValueError, Warning):
         raise BrokenFile(name) from None
     finally:
         ImageFile.LOAD_TRUNCATED_IMAGES = lenient

@@ -22,6 +22,7 @@ class Purpose:
     may_read  whether a person may read a file of this purpose; asked anew with every download
     keep_days after how many days the content is discarded; None: until its document is destroyed (廃棄), if ever
     shown     whether the browser may show a harmless one; else it is only handed over to be kept
+    is_uploaded  False where only the application makes the files: then their content needs no bounds
     """
 
     code: str
@@ -31,6 +32,7 @@ class Purpose:
     may_read: Callable[["User", "StoredFile"], bool]
     keep_days: int | None = None
     shown: bool = True
+    is_uploaded: bool = True
 
 
 _PURPOSES: dict[str, Purpose] = {}

@@ -1,20 +1,30 @@
-"""Excelファイルの検査: what an xlsx unpacks to, looked at before any reader of spreadsheets sees it."""
+"""The XML parts of an .xlsx, .docx or .ods, within a budget. What no reader asks for, as a picture, stays packed."""
 
+import codecs
 import io
+import posixpath
 import re
 import zipfile
 import zlib
+from collections import deque
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from itertools import chain, groupby
+from typing import Any
 
 from common.tables import limits
+from common.tables.budget import TOO_LARGE, Budget, OverBudget
 from common.tables.shapes import TableError
 
 ZIP = b"PK\x03\x04"
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+NO_WORKBOOK = "Excelファイルとして開けません。壊れているか、別の種類のファイルです。"
 _LOCKED = "EncryptedPackage".encode("utf-16-le")
-_BROKEN = "Excelファイルとして開けません。壊れているか、別の種類のファイルです。"
-_TOO_LARGE = "ファイルの中身が大きすぎます。不要なシート、書式および画像を除いて保存し直してください。"
-_FORMULA = re.compile(rb"<f[ >/]")
+_DOCTYPE = b"<!DOCTYPE"
 _CHUNK = 256 * 1024
+_NODE_BYTES = 64  # of text, which take no more memory than a node
+# No entities, and no declared encoding, in which a "<" could pass uncounted.
+_PARSER = {"encoding": "utf-8", "resolve_entities": False, "remove_comments": True, "remove_pis": True}
 
 
 def refuse_locked(content: bytes) -> None:
@@ -23,52 +33,155 @@ def refuse_locked(content: bytes) -> None:
         raise TableError("パスワードで保護されたExcelファイルです。パスワードを外して保存し直してください。")
 
 
-def has_formulas(content: bytes) -> bool:
-    """`check` for an xlsx."""
-    return check(content, "xl/workbook.xml", _BROKEN)
+def has_too_many_parts(content: bytes) -> bool:
+    """Told without opening the archive, which builds an object for each."""
+    return content.count(b"PK\x01\x02") > limits.MAX_ENTRIES
 
 
-def check(content: bytes, part: str, broken: str, *, most: int = limits.MAX_UNPACKED) -> bool:
-    """Unpack everything once, in pieces that are thrown away; whether a sheet of Excel holds formulas.
+class Package:
+    """An open archive. Its methods raise OverBudget, KeyError for a missing part and SyntaxError for bad XML."""
 
-    TableError `broken` for a file without `part`; another where that is longer than `most`, and for a zip bomb.
+    def __init__(self, archive: zipfile.ZipFile, packed: int, budget: Budget, cost: int) -> None:
+        self._archive, self._packed, self._budget, self._cost = archive, packed, budget, cost
+        self._unpacked = 0
+        self.names = archive.namelist()
 
-    First by the sizes that the archive declares, then by those that come out: a reader believes the first.
-    """
+    def tree(self, part: str) -> Any:
+        """The root of a part that is held whole."""
+        from lxml import etree
+
+        pieces = self._counted(part, ())
+        if sum(weight for _, weight in pieces) > limits.MAX_HELD:
+            raise OverBudget(TOO_LARGE)
+        parser = etree.XMLParser(**_PARSER)
+        for piece, _ in pieces:
+            parser.feed(piece)
+        return parser.close()
+
+    def elements(self, part: str, *tags: str, without: Sequence[re.Pattern[bytes]] = ()) -> Iterator[Any]:
+        """The outermost elements of `tags`, each with its ancestors, and good until the next is asked for.
+
+        What matches `without` is dropped before the parser, and costs only its bytes.
+        """
+        from lxml import etree
+
+        pieces, held = self._counted(part, without), 0
+        parser = etree.XMLPullParser(tag=tags, **_PARSER)
+        while pieces:
+            piece, weight = pieces.popleft()
+            held += weight
+            if held > limits.MAX_HELD:
+                raise OverBudget(TOO_LARGE)
+            parser.feed(piece)
+            if not pieces:
+                parser.close()
+            found = list(_outermost(one for _, one in parser.read_events()))
+            self._budget.spend("elements", len(found))
+            yield from found
+            if found:
+                last, held = found[-1], weight
+                found.clear()
+                _drop_through(last)
+
+    def related(self, part: str) -> dict[str, tuple[str, str]]:
+        """{id: (last word of the type, part)} of what `part` refers to; "" is the package itself."""
+        folder, name = posixpath.split(part)
+        relations = posixpath.join(folder, "_rels", f"{name}.rels")
+        return {
+            one.get("Id"): (
+                one.get("Type", "").rpartition("/")[2],
+                posixpath.normpath(posixpath.join(folder, one.get("Target", ""))).lstrip("/"),
+            )
+            for one in (self.elements(relations, "{*}Relationship") if relations in self.names else ())
+        }
+
+    def _counted(self, part: str, without: Sequence[re.Pattern[bytes]]) -> deque[tuple[bytes, int]]:
+        """(piece, its weight in memory). All is spent before any is parsed, so a refusal comes at once."""
+        pieces: deque[tuple[bytes, int]] = deque()
+        tail = b""
+        for piece in self.unpack(part):
+            if _DOCTYPE in tail + piece:
+                raise SyntaxError(part)
+            tail = piece[-len(_DOCTYPE) :]
+            for pattern in without:
+                piece = pattern.sub(b"", piece)
+            nodes = piece.count(b"<") - piece.count(b"</") + piece.count(b"=")
+            self._budget.spend("nodes", nodes * self._cost)
+            pieces.append((piece, nodes + len(piece) // _NODE_BYTES))
+        if not pieces:
+            raise SyntaxError(part)
+        return pieces
+
+    def unpack(self, part: str) -> Iterator[bytes]:
+        """A part in pieces of UTF-8. zipfile gives no more than the archive declares."""
+        entry = self._archive.getinfo(part)
+        if entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
+            raise zipfile.BadZipFile(part)  # the other methods unpack a piece whole, however large it becomes
+        self._budget.spend("unpacked", entry.file_size)
+        self._unpacked += entry.file_size
+        if self._unpacked > max(limits.RATIO_COUNTS_FROM, self._packed * limits.MAX_RATIO):
+            raise TableError(TOO_LARGE)
+        with self._archive.open(entry) as stream:
+            first = stream.read(_CHUNK)
+            pieces = chain([first], iter(lambda: stream.read(_CHUNK), b""))
+            if first.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+                yield from (text.encode() for text in codecs.iterdecode(pieces, "utf-16"))
+            else:
+                yield from pieces
+
+
+def ancestor(element: Any, tag: str) -> Any:
+    """The nearest of that tag, or None."""
+    return next(element.iterancestors(tag), None)
+
+
+def _outermost(elements: Iterable[Any]) -> Iterator[Any]:
+    for (parent, tag), siblings in groupby(elements, lambda one: (one.getparent(), one.tag)):
+        if parent is not None and parent.tag != tag and ancestor(parent, tag) is None:
+            yield from siblings
+
+
+def _drop_through(element: Any) -> None:
+    """Free it and all that has ended before it."""
+    element.clear(keep_tail=True)
+    while (parent := element.getparent()) is not None:
+        del parent[: parent.index(element)]
+        element = parent
+
+
+@contextmanager
+def opened(content: bytes, part: str, broken: str, budget: Budget, *, cost: int = 1) -> Iterator[Package]:
+    """TableError `broken` for a damaged archive, or one without `part`. `cost`: of a node to this reader."""
+    if has_too_many_parts(content):
+        raise TableError(TOO_LARGE)
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
-            entries = archive.infolist()
-            _check_declared(entries, len(content))
             if part not in archive.namelist():
                 raise TableError(broken)
-            if archive.getinfo(part).file_size > most:
-                raise TableError(_TOO_LARGE)
-            return _unpack(archive, entries)
-    except (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, RuntimeError, OSError) as error:
+            yield Package(archive, len(content), budget, cost)
+    except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, OSError) as error:
         raise TableError(broken) from error
 
 
-def _check_declared(entries: list[zipfile.ZipInfo], packed: int) -> None:
-    if len(entries) > limits.MAX_ENTRIES:
-        raise TableError(_TOO_LARGE)
-    unpacked = sum(entry.file_size for entry in entries)
-    is_bomb = unpacked > limits.RATIO_COUNTS_FROM and unpacked > packed * limits.MAX_RATIO
-    if is_bomb or unpacked > limits.MAX_UNPACKED:
-        raise TableError(_TOO_LARGE)
+# Released functions, which the readers no longer need.
 
 
-def _unpack(archive: zipfile.ZipFile, entries: list[zipfile.ZipInfo]) -> bool:
-    """Read each entry to its end (its checksum too); whether a sheet holds formulas."""
-    left = limits.MAX_UNPACKED
-    found = False
-    for entry in entries:
-        is_sheet = entry.filename.startswith("xl/worksheets/")
-        tail = b""
-        with archive.open(entry) as stream:
-            while piece := stream.read(_CHUNK):
-                left -= len(piece)
-                if left < 0:
-                    raise TableError(_TOO_LARGE)
-                found = found or (is_sheet and _FORMULA.search(tail + piece) is not None)
-                tail = piece[-2:]
-    return found
+def check(content: bytes, part: str, broken: str, *, most: int = limits.MAX_UNPACKED) -> bool:
+    """Unpack `part`, of at most `most` bytes, and the sheets of Excel; whether these hold formulas."""
+    with opened(content, part, broken, Budget()) as package:
+        if sum(map(len, package.unpack(part))) > most:
+            raise TableError(TOO_LARGE)
+        sheets = (name for name in package.names if name.startswith("xl/worksheets/"))
+        return any(re.search(rb"<f[ >/]", b"".join(package.unpack(name))) for name in sheets)
+
+
+def has_formulas(content: bytes) -> bool:
+    """`check` for an xlsx."""
+    return check(content, "xl/workbook.xml", NO_WORKBOOK)
+
+
+def refuse_old_and_locked(content: bytes) -> None:
+    """`refuse_locked`, and TableError for an .xls."""
+    refuse_locked(content)
+    if content.startswith(OLE):
+        raise TableError("古いExcelの形式（.xls）です。「Excelブック（.xlsx）」として保存し直してください。")

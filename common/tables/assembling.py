@@ -5,11 +5,24 @@ from collections.abc import Iterable, Iterator
 
 from common.tables import limits
 from common.tables.characters import PRIVATE_USE, code_points
+from common.tables.decoding import LABELS
 from common.tables.shapes import Row, Table, TableError, column_letter
+from common.tables.sheets import Book
 
 Numbered = Iterable[tuple[int, list[str]]]
 # More of them say nothing new to the person who reads.
 _WARNINGS_SHOWN = 50
+
+
+def first_table(book: Book) -> Table:
+    """`assemble` for the first visible sheet."""
+    sheet = next((sheet for sheet in book.sheets if not sheet.is_hidden), None)
+    if sheet is None:
+        raise TableError("Excelファイルに表示されているシートがありません。")
+    first = f"シートは{len(book.sheets)}枚あります。最初のシート「{sheet.name}」だけを読み取りました。"
+    notes = [first, *book.warnings] if len(book.sheets) > 1 else book.warnings
+    rows = ((row.number, row.cells) for row in sheet.rows)
+    return assemble(rows, encoding=book.encoding, label=LABELS[book.encoding], warnings=notes, padded=not book.is_text)
 
 
 def assemble(numbered: Numbered, *, encoding: str, label: str, warnings: list[str], padded: bool) -> Table:

@@ -1,119 +1,172 @@
-"""Reads an .xlsx: every sheet, each cell as the text that a person would type for it."""
+"""Reads an .xlsx: every sheet, each cell as the text that a person would type for it.
 
-import io
+Not with openpyxl's reader, which pads rows and sheets to their last formatted cell and builds every style, name and
+chart first: its work follows what a file claims, and no budget can stop it.
+"""
+
 import re
-import warnings
-import zipfile
 from collections.abc import Iterator
-from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
-from defusedxml import DefusedXmlException
-from openpyxl import load_workbook
-from openpyxl.cell.rich_text import CellRichText, TextBlock
-from openpyxl.utils.datetime import from_excel
-from openpyxl.utils.exceptions import InvalidFileException
+from openpyxl.formula.tokenizer import TokenizerError
+from openpyxl.formula.translate import Translator, TranslatorError
+from openpyxl.utils import column_index_from_string
+from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_ISO8601
 
-from common.tables import archives, excel_layout, limits
+from common.tables import archives, excel_styles, limits
+from common.tables.assembling import first_table
+from common.tables.budget import Budget
+from common.tables.excel_layout import MAIN, MERGE, ROW, WORKBOOK, SheetLayout, Workbook
 from common.tables.guards import unguard
-from common.tables.shapes import TableError
+from common.tables.shapes import Table, TableError
 from common.tables.sheets import NOTHING, Book, SheetBuilder, SheetRow
-from common.tables.values import moment_text, number_text
+from common.tables.values import moment_text
 
-# Excel's last row; a file that names a later one is made to keep a reader busy.
-_LAST_ROW = 1_048_576
-_LAST_COLUMN = 16_384
 _BROKEN = "Excelファイルとして開けません。Excelで開いて保存し直してください。"
-# All that openpyxl says of a book that it cannot make sense of; both its parsers of XML raise a SyntaxError.
+_FORMULAS = "数式のセルがあります。計算された値を、値がないときは式そのものを文字として読み取りました。"
 _UNREADABLE = (
-    zipfile.BadZipFile, InvalidFileException, SyntaxError, DefusedXmlException,
-    ValueError, KeyError, IndexError, TypeError, AttributeError,
+    SyntaxError, ValueError, LookupError, TypeError, AttributeError, OverflowError, TokenizerError, TranslatorError,
 )  # fmt: skip
 # A character that XML cannot hold, as Excel writes it in a text (ECMA-376, ST_Xstring).
 _ESCAPED = re.compile("_x(00(?:0[1-9A-F]|1[0-9A-F]|5F)|FFF[EF])_")
-# Built into Japanese Excel and never written out in the file, so openpyxl takes them for numbers (ECMA-376, 18.8.30).
-_JAPANESE_DATES = frozenset({*range(27, 37), *range(50, 59)})
-_ERA_FORMAT = re.compile("g+e", re.IGNORECASE)
-_LAST_SERIAL = 2_958_465  # 9999-12-31
+_VALUE, _FORMULA, _INLINE, _TEXT, _RUN, _FONT = (f"{MAIN}{tag}" for tag in ("v", "f", "is", "t", "r", "rPr"))
+# Cells and rows that are only formatted, of which a sheet may have millions. Each needs a successor that names its
+# own place: one that does not is counted on from the one before.
+_BLANKS = (
+    re.compile(rb'<c r="[^<>]*+(?:(?<=/)>|></c>)(?=<c r=")'),
+    re.compile(rb'<row r="[^<>]*+(?:(?<=/)>|>(?:<c [^<>]*+(?:(?<=/)>|></c>))?</row>)(?=<row r=")'),
+)
+_FORMULA_COST = 10  # nodes, for each character that is moved to another cell
 
 
-def read(name: str, content: bytes) -> Book:
-    """TableError when it is no .xlsx, or too large."""
-    has_formulas = archives.has_formulas(content)
+class _Rich(NamedTuple):
+    """A text of several runs, and what is left of it in a plain cell and in one that is struck through."""
+
+    text: str
+    left: tuple[str, ...]
+
+
+def read(name: str | bytes = "", content: bytes | None = None, budget: Budget | None = None) -> Book | Table:
+    """The Book of `read(name, content)`; `read(content)`, as released first, gives the first visible sheet's Table.
+
+    TableError when it is no .xlsx, or too large.
+    """
+    if isinstance(name, bytes):
+        return read(content=name, budget=budget)
+    budget = budget or Budget()
     try:
-        with warnings.catch_warnings():
-            # openpyxl warns of what it leaves out (rules of validation, drawings): nothing that a table needs.
-            warnings.simplefilter("ignore", UserWarning)
-            return _read(name, content, has_formulas=has_formulas)
+        with archives.opened(content or b"", WORKBOOK, archives.NO_WORKBOOK, budget) as package:
+            book = _Reader(package, budget).read(name)
     except TableError:
         raise
     except _UNREADABLE as error:
         raise TableError(_BROKEN) from error
+    return book if name else first_table(book)
 
 
-def _read(name: str, content: bytes, *, has_formulas: bool) -> Book:
-    layouts = excel_layout.read(content)
-    book = load_workbook(io.BytesIO(content), read_only=True, data_only=True, rich_text=True)
-    typed = load_workbook(io.BytesIO(content), read_only=True) if has_formulas else None
-    builder = SheetBuilder()
-    for sheet in book.worksheets:
-        layout = layouts[sheet.title]
-        rows = _rows(sheet, layout.hidden_rows)
-        if typed:
-            rows = _with_formulas(rows, _rows(typed[sheet.title], set()))
-        builder.add(sheet.title, rows, layout.merges, hidden=sheet.sheet_state != "visible")
-    formulas = "数式のセルがあります。計算された値を、値がないときは式そのものを文字として読み取りました。"
-    return Book(name, "xlsx", builder.sheets, [formulas] if has_formulas else [])
+class _Reader:
+    def __init__(self, package: archives.Package, budget: Budget) -> None:
+        self.package, self.budget, self.workbook = package, budget, Workbook(package)
+        self.epoch = MAC_EPOCH if self.workbook.counts_from_1904 else WINDOWS_EPOCH
+        self.styles = excel_styles.read(self._elements("styles", *excel_styles.TAGS))
+        self.strings = [self._string(one) for one in self._elements("sharedStrings", f"{MAIN}si")]
+        self.shared: dict[str, tuple[str, str]] = {}  # formulas, each with the cell that spells it out
+        self.has_formulas = False
 
+    def _elements(self, kind: str, *tags: str) -> Iterator[Any]:
+        part = self.workbook.parts.get(kind, f"xl/{kind}.xml")
+        return self.package.elements(part, *tags) if part in self.package.names else iter(())
 
-def _rows(sheet: Any, hidden: set[int]) -> Iterator[SheetRow]:
-    """A size that the sheet declares is not believed."""
-    sheet.reset_dimensions()
-    epoch = sheet.parent.epoch
-    for number, cells in enumerate(sheet.iter_rows(), start=1):
-        if number > _LAST_ROW or len(cells) > _LAST_COLUMN:
+    def read(self, name: str) -> Book:
+        builder = SheetBuilder(self.budget)
+        for sheet in self.workbook.sheets:
+            layout, self.shared = SheetLayout(), {}
+            builder.add(sheet.name, self._rows(sheet.part, layout), layout.merges, hidden=sheet.is_hidden)
+        return Book(name, "xlsx", builder.sheets, [_FORMULAS] if self.has_formulas else [])
+
+    def _rows(self, part: str, layout: SheetLayout) -> Iterator[SheetRow]:
+        last = 0
+        for element in self.package.elements(part, ROW, MERGE, without=_BLANKS):
+            layout.note(element, self.budget)
+            if len(element) and (row := self._row(element, layout)).cells:
+                if not last < row.number <= limits.LAST_ROW:
+                    raise TableError(_BROKEN)
+                last = row.number
+                yield row
+
+    def _row(self, element: Any, layout: SheetLayout) -> SheetRow:
+        cells: list[str] = []
+        unstruck, column = {}, 0
+        if len(element) > limits.LAST_COLUMN:
             raise TableError(_BROKEN)
-        texts = [_text(cell, epoch) for cell in cells]
-        filled = (at for at, text in enumerate(texts[: limits.MAX_COLUMNS]) if text)
-        unstruck = {at: left for at in filled if (left := _unstruck(cells[at])) is not None}
-        yield SheetRow(number, texts, number in hidden, unstruck or NOTHING)
+        for cell in element:
+            place = cell.get("r")
+            column = column_index_from_string(place.rstrip("0123456789")) if place else column + 1
+            if not len(cell):
+                self.budget.spend("cells")
+                continue
+            if column > limits.LAST_COLUMN:
+                raise TableError(_BROKEN)
+            style = self.styles[int(cell.get("s") or 0)]
+            value = self._value(cell, style)
+            text = value if isinstance(value, str) else value.text
+            if text:
+                limits.check_columns(column)
+                cells += [""] * (column - len(cells))
+                cells[column - 1] = text
+                left = (text, "") if isinstance(value, str) else value.left
+                if left[style.is_struck] != text:
+                    unstruck[column - 1] = left[style.is_struck]
+        return SheetRow(layout.last_row, cells, layout.last_row in layout.hidden_rows, unstruck or NOTHING)
 
+    def _value(self, cell: Any, style: excel_styles.Style) -> str | _Rich:
+        """The formula, as a text, where no value was kept with it."""
+        kind, parts = cell.get("t", "n"), {part.tag: part for part in cell}
+        typed = parts[_VALUE].text if _VALUE in parts else None
+        if _FORMULA in parts:
+            is_computed = bool(typed) or _INLINE in parts or (kind == "str" and _VALUE in parts)
+            if formula := self._formula(parts[_FORMULA], cell.get("r"), is_wanted=not is_computed):
+                return formula
+        if _INLINE in parts:
+            return self._string(parts[_INLINE])
+        if not typed:
+            return ""
+        if kind == "s":
+            return self.strings[int(typed)]
+        if kind == "n":
+            return style.shown(typed, self.epoch)
+        if kind == "b":
+            return "TRUE" if int(typed) else "FALSE"
+        return moment_text(from_ISO8601(typed)) if kind == "d" else _unescaped(typed)
 
-def _with_formulas(values: Iterator[SheetRow], typed: Iterator[SheetRow]) -> Iterator[SheetRow]:
-    """The value of each cell; the formula, as a text, where no value was kept with it."""
-    for row, formulas in zip(values, typed, strict=True):
-        row.cells = [cell or formula for cell, formula in zip(row.cells, formulas.cells, strict=True)]
-        yield row
+    def _formula(self, element: Any, place: str, *, is_wanted: bool) -> str:
+        self.has_formulas = True
+        text = f"={element.text or ''}"
+        if element.get("t") == "shared":
+            first, origin = self.shared.setdefault(element.get("si"), (text, place))
+            if is_wanted and origin != place:
+                self.budget.spend("nodes", len(first) * _FORMULA_COST)
+                text = Translator(first, origin).translate_formula(place)
+        return text if is_wanted else ""
 
-
-def _text(cell: Any, epoch: Any) -> str:
-    value = cell.value
-    if value is None:
-        return ""
-    if isinstance(value, str | CellRichText):
-        return _unescaped(str(value))
-    if isinstance(value, bool):
-        return "TRUE" if value else "FALSE"
-    if not isinstance(value, int | float):
-        return moment_text(value)
-    if 0 <= value <= _LAST_SERIAL and _is_japanese_date(cell.style_array.numFmtId, cell.number_format):
-        return moment_text(from_excel(value, epoch))
-    return number_text(value, cell.number_format)
-
-
-@lru_cache(maxsize=64)
-def _is_japanese_date(key: int, number_format: str) -> bool:
-    return key in _JAPANESE_DATES or bool(_ERA_FORMAT.search(re.sub('"[^"]*"|General', "", number_format, flags=re.I)))
+    def _string(self, element: Any) -> str | _Rich:
+        """Without its furigana. A run that has no font of its own has the cell's."""
+        runs: list[tuple[str, bool | None]] = []
+        for part in element:
+            if part.tag == _TEXT:
+                runs.append((part.text or "", None))
+            elif part.tag == _RUN:
+                inner = {one.tag: one for one in part}
+                text = inner[_TEXT].text or "" if _TEXT in inner else ""
+                runs.append((text, excel_styles.is_struck(inner[_FONT]) if _FONT in inner else None))
+        text = _unescaped("".join([run for run, _ in runs]))
+        self.budget.spend("characters", len(text))
+        if not runs or (len(runs) == 1 and runs[0][1] is None):
+            return text
+        kept = ([run for run, own in runs if not (cell if own is None else own)] for cell in (False, True))
+        return _Rich(text, tuple(text if len(left) == len(runs) else _unescaped("".join(left)) for left in kept))
 
 
 def _unescaped(text: str) -> str:
-    return unguard(_ESCAPED.sub(lambda code: chr(int(code[1], 16)), text))
-
-
-def _unstruck(cell: Any) -> str | None:
-    """What is not struck through; None where nothing is. A run without a font of its own has the cell's."""
-    is_struck = bool(cell.font.strike)
-    if not isinstance(cell.value, CellRichText):
-        return "" if is_struck else None
-    kept = [run for run in cell.value if not (run.font.strike if isinstance(run, TextBlock) else is_struck)]
-    return _unescaped("".join(map(str, kept))) if len(kept) < len(cell.value) else None
+    limits.check_text(len(text))
+    return unguard(_ESCAPED.sub(lambda code: chr(int(code[1], 16)), text) if "_x" in text else text)

@@ -1,64 +1,76 @@
-"""Merged ranges and hidden rows of an .xlsx, which openpyxl gives only when it holds every cell in memory."""
+"""The worksheets of an .xlsx, with their merged ranges and hidden rows."""
 
-import io
-import posixpath
-import re
-import zipfile
-from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import IO
+from typing import Any, NamedTuple
 
-from defusedxml.ElementTree import fromstring
 from openpyxl.utils import range_boundaries
 
-from common.tables import limits
+from common.tables import archives, limits
+from common.tables.budget import Budget
 from common.tables.sheets import Merge
 
-_TAG = re.compile(rb"<(?:\w+:)?(row|mergeCell)\s([^>]*)>")
-_ATTRIBUTE = re.compile(rb"""\b(r|hidden|ref)=["']([^"']*)""")
-_CHUNK = 256 * 1024
+WORKBOOK = "xl/workbook.xml"
+MAIN = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"
+ROW, MERGE = f"{MAIN}row", f"{MAIN}mergeCell"
+ON = ("1", "true")
+_ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
+
+
+class Worksheet(NamedTuple):
+    """`part` holds its cells."""
+
+    name: str
+    part: str
+    is_hidden: bool
+
+
+class Workbook:
+    """What xl/workbook.xml says; `parts` are by their type. TableError for too many sheets, before any is read."""
+
+    def __init__(self, package: archives.Package) -> None:
+        related = package.related(WORKBOOK)
+        self.parts = dict(related.values())
+        self.sheets: list[Worksheet] = []
+        self.counts_from_1904 = False
+        for one in package.elements(WORKBOOK, f"{MAIN}workbookPr", f"{MAIN}sheet"):
+            if one.tag == f"{MAIN}workbookPr":
+                self.counts_from_1904 = one.get("date1904") in ON
+                continue
+            kind, part = related[one.get(_ID)]
+            if kind != "chartsheet":
+                self.sheets.append(Worksheet(one.attrib["name"], part, one.get("state", "visible") != "visible"))
+                limits.check_sheets(len(self.sheets))
+        if not self.sheets:
+            raise ValueError(WORKBOOK)
 
 
 @dataclass
 class SheetLayout:
-    """Of one sheet."""
+    """Of one sheet; `last_row` is the number of the row that was noted last."""
 
     merges: list[Merge] = field(default_factory=list)
     hidden_rows: set[int] = field(default_factory=set)
+    last_row: int = 0
+
+    def note(self, element: Any, budget: Budget) -> None:
+        """A ROW or a MERGE, in the order of the file."""
+        if element.tag == ROW:
+            self.last_row = int(float(element.get("r", self.last_row + 1)))
+            if element.get("hidden") in ON:
+                self.hidden_rows.add(self.last_row)
+            return
+        budget.spend("ranges")
+        left, top, right, bottom = range_boundaries(element.attrib["ref"])
+        if left and top and right and bottom:
+            self.merges.append(Merge(top, left - 1, bottom, right - 1))
 
 
 def read(content: bytes) -> dict[str, SheetLayout]:
-    """By the sheet's name. TableError for too many sheets, before any of them is read."""
-    with zipfile.ZipFile(io.BytesIO(content)) as archive:
-        targets = {one.get("Id"): one.get("Target") for one in fromstring(archive.read("xl/_rels/workbook.xml.rels"))}
-        sheets = fromstring(archive.read("xl/workbook.xml")).findall("{*}sheets/{*}sheet")
-        limits.check_sheets(len(sheets))
-        found = {}
-        for sheet in sheets:
-            key = next(value for name, value in sheet.attrib.items() if name.endswith("}id"))
-            with archive.open(posixpath.normpath(posixpath.join("xl", targets[key])).lstrip("/")) as stream:
-                found[sheet.get("name")] = _layout(stream)
-        return found
-
-
-def _layout(stream: IO[bytes]) -> SheetLayout:
-    layout, number = SheetLayout(), 0
-    for tag in _tags(stream):
-        attributes = dict(_ATTRIBUTE.findall(tag[2]))
-        if tag[1] == b"row":
-            number = int(attributes.get(b"r", number + 1))
-            if attributes.get(b"hidden") in (b"1", b"true"):
-                layout.hidden_rows.add(number)
-        elif len(layout.merges) <= limits.MAX_MERGED:
-            left, top, right, bottom = range_boundaries(attributes[b"ref"].decode())
-            if left and top and right and bottom:
-                layout.merges.append(Merge(top, left - 1, bottom, right - 1))
-    return layout
-
-
-def _tags(stream: IO[bytes]) -> Iterator[re.Match[bytes]]:
-    rest = b""
-    while piece := stream.read(_CHUNK):
-        whole, bracket, tail = (rest + piece).rpartition(b">")
-        yield from _TAG.finditer(whole + bracket)
-        rest = tail[-_CHUNK:]
+    """The layouts without the cells, by the sheet's name."""
+    budget, found = Budget(), {}
+    with archives.opened(content, WORKBOOK, archives.NO_WORKBOOK, budget) as package:
+        for sheet in Workbook(package).sheets:
+            layout = found[sheet.name] = SheetLayout()
+            for element in package.elements(sheet.part, ROW, MERGE):
+                layout.note(element, budget)
+    return found

@@ -6,9 +6,10 @@ from collections.abc import Iterator
 from typing import Any
 
 import xlrd
-from xlrd.compdoc import CompDocError
+from xlrd.compdoc import CompDoc, CompDocError
 
-from common.tables import limits
+from common.tables import archives, limits
+from common.tables.budget import Budget, metered
 from common.tables.guards import unguard
 from common.tables.shapes import TableError
 from common.tables.sheets import NOTHING, Book, Merge, SheetBuilder, SheetRow
@@ -26,20 +27,29 @@ _UNREADABLE = (
     LookupError,
     TypeError,
     OverflowError,
+    RecursionError,
+    AttributeError,
 )
+# In nodes: a record, and a row up to the last that is formatted, which xlrd builds with all its blanks.
+_RECORD_COST, _ROW_COST, _BLANKS_A_NODE = 2, 10, 4
+_SHORT_SECTORS = 10_000
 
 
-def read(name: str, content: bytes) -> Book:
+def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
     """TableError when it is no .xls, or too large."""
-    builder = SheetBuilder()
+    builder = SheetBuilder(budget)
+    spend = builder.budget.spend
     try:
         options = {"formatting_info": True, "on_demand": True, "ragged_rows": True, "logfile": io.StringIO()}
-        book = xlrd.open_workbook(file_contents=content, **options)
+        records = metered(_records(content), lambda size: spend("nodes", _RECORD_COST + size // _BLANKS_A_NODE))
+        book = xlrd.open_workbook(file_contents=records, **options)
         limits.check_sheets(book.nsheets)
         for index in range(book.nsheets):
             sheet = book.sheet_by_index(index)
+            spend("nodes", sheet.nrows * _ROW_COST + sum(map(sheet.row_len, range(sheet.nrows))) // _BLANKS_A_NODE)
+            spend("ranges", len(sheet.merged_cells))
             merges = [Merge(top + 1, left, bottom, right - 1) for top, bottom, left, right in sheet.merged_cells]
-            builder.add(sheet.name, _rows(book, sheet), merges, hidden=bool(sheet.visibility))
+            builder.add(sheet.name, _rows(book, sheet, builder.budget), merges, hidden=bool(sheet.visibility))
             book.unload_sheet(index)
     except TableError:
         raise
@@ -48,11 +58,28 @@ def read(name: str, content: bytes) -> Book:
     return Book(name, "xls", builder.sheets)
 
 
-def _rows(book: Any, sheet: Any) -> Iterator[SheetRow]:
+def _records(content: bytes) -> bytes:
+    """The workbook without its container, in whose chain of short sectors xlrd would follow a loop for ever."""
+    if not content.startswith(archives.OLE):
+        return content
+    container, sectors = CompDoc(content, logfile=io.StringIO()), Budget(nodes=_SHORT_SECTORS)
+    container.SSCS = metered(container.SSCS or b"", lambda _: sectors.spend("nodes"))
+    for name in ("Workbook", "Book"):
+        stream, start, length = container.locate_named_stream(name)
+        if length and stream[start : start + len(archives.OLE)] != archives.OLE:
+            return bytes(stream[start : start + length])
+    raise TableError(_BROKEN)
+
+
+def _rows(book: Any, sheet: Any, budget: Budget) -> Iterator[SheetRow]:
     for index in range(sheet.nrows):
-        cells = sheet.row(index)
+        width = len(bytes(sheet.row_types(index)).rstrip(bytes([xlrd.XL_CELL_EMPTY, xlrd.XL_CELL_BLANK])))
+        if not width:
+            continue
+        cells = sheet.row_slice(index, 0, width)
         texts = [_text(book, cell) for cell in cells]
         runs = sheet.rich_text_runlist_map
+        budget.spend("nodes", width + sum(len(runs.get((index, at), ())) for at in range(width) if runs))
         left = {
             at: _unstruck(book, cells[at], text, runs.get((index, at), [])) for at, text in enumerate(texts) if text
         }

@@ -1,15 +1,12 @@
 """Reads an .ods (LibreOffice Calc). The libraries that read it give no merged, hidden or struck-through cells."""
 
-import io
-import zipfile
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import datetime
+from itertools import groupby
 from typing import Any
 
-from defusedxml import DefusedXmlException
-from defusedxml.ElementTree import iterparse
-
 from common.tables import archives, limits
+from common.tables.budget import Budget
 from common.tables.guards import unguard
 from common.tables.shapes import TableError
 from common.tables.sheets import NOTHING, Book, Merge, SheetBuilder, SheetRow
@@ -20,38 +17,46 @@ OFFICE, STYLE, TABLE, TEXT = (
 )
 _BROKEN = "LibreOfficeのファイル（.ods）として開けません。パスワードを外して保存し直してください。"
 _BLANKS = {f"{TEXT}s": " ", f"{TEXT}tab": "\t", f"{TEXT}line-break": "\n"}
+_NODE_COST = 2  # against one of Excel
 
 
-def read(name: str, content: bytes) -> Book:
+def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
     """TableError when it is no .ods, or too large."""
-    archives.check(content, "content.xml", _BROKEN)
+    reader = _Reader(budget or Budget())
     try:
-        with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open("content.xml") as stream:
-            reader = _Reader(iterparse(stream, events=("start", "end")))
-            reader.read()
+        with archives.opened(content, "content.xml", _BROKEN, reader.budget, cost=_NODE_COST) as package:
+            reader.read(package.elements("content.xml", f"{STYLE}style", f"{TABLE}table-row"))
     except TableError:
         raise
-    except (SyntaxError, DefusedXmlException, ValueError, KeyError, RecursionError) as error:
+    except (SyntaxError, ValueError) as error:
         raise TableError(_BROKEN) from error
     return Book(name, "ods", reader.builder.sheets)
+
+
+def _count(element: Any, name: str) -> int:
+    count = int(element.get(f"{TABLE}number-{name}", 1))
+    if count < 1:
+        raise ValueError(name)
+    return count
 
 
 class _Reader:
     """One pass over content.xml, whose styles stand before its tables."""
 
-    def __init__(self, events: Iterator[tuple[str, Any]]) -> None:
-        self.events, self.builder = events, SheetBuilder()
+    def __init__(self, budget: Budget) -> None:
+        self.budget, self.builder = budget, SheetBuilder(budget)
         self.struck: set[str] = set()
         self.hidden: set[str] = set()
 
-    def read(self) -> None:
-        for event, element in self.events:
-            if (event, element.tag) == ("end", f"{STYLE}style"):
-                self._learn(element)
-            elif (event, element.tag) == ("start", f"{TABLE}table"):
+    def read(self, elements: Iterable[Any]) -> None:
+        for table, within in groupby(elements, lambda one: archives.ancestor(one, f"{TABLE}table")):
+            if table is None:
+                for style in within:
+                    self._learn(style)
+            else:
                 merges: list[Merge] = []
-                hidden = element.get(f"{TABLE}style-name") in self.hidden
-                self.builder.add(element.get(f"{TABLE}name", ""), self._rows(merges), merges, hidden=hidden)
+                hidden = table.get(f"{TABLE}style-name") in self.hidden
+                self.builder.add(table.get(f"{TABLE}name", ""), self._rows(within, merges), merges, hidden=hidden)
 
     def _learn(self, style: Any) -> None:
         for properties in style:
@@ -60,34 +65,35 @@ class _Reader:
             if properties.get(f"{TABLE}display") == "false":
                 self.hidden.add(style.get(f"{STYLE}name"))
 
-    def _rows(self, merges: list[Merge]) -> Iterator[SheetRow]:
+    def _rows(self, rows: Iterable[Any], merges: list[Merge]) -> Iterator[SheetRow]:
         number = 1
-        for event, element in self.events:
-            if (event, element.tag) == ("end", f"{TABLE}table"):
-                return
-            if (event, element.tag) != ("end", f"{TABLE}table-row"):
-                continue
-            cells, unstruck = self._cells(element, number, merges)
-            hidden = element.get(f"{TABLE}visibility", "visible") != "visible"
-            times = int(element.get(f"{TABLE}number-rows-repeated", 1))
-            for again in range(times if cells else 0):
-                yield SheetRow(number + again, list(cells), hidden, unstruck or NOTHING)
+        for row in rows:
+            cells, unstruck = self._cells(row, number, merges)
+            times = _count(row, "rows-repeated")
+            if cells:
+                self.budget.spend("repeated", times - 1)
+                hidden = row.get(f"{TABLE}visibility", "visible") != "visible"
+                yield from (SheetRow(number + at, list(cells), hidden, unstruck or NOTHING) for at in range(times))
             number += times
-            element.clear()
+            if number > 2**31:  # LibreOffice's largest sheets have 2**24 rows
+                raise ValueError(number)
 
     def _cells(self, row: Any, number: int, merges: list[Merge]) -> tuple[list[str], dict[int, str]]:
         cells: list[str] = []
         unstruck: dict[int, str] = {}
         at = 0
         for cell in row:
-            times = int(cell.get(f"{TABLE}number-columns-repeated", 1))
-            text, left = self._texts(cell)
+            times = _count(cell, "columns-repeated")
+            text, left = self._texts(cell) if len(cell) or cell.get(f"{OFFICE}date-value") else ("", "")
             if text:
                 limits.check_columns(at + times)
                 cells += [""] * (at - len(cells)) + [text] * times
                 unstruck |= dict.fromkeys(range(at, at + times), left) if left != text else {}
-            down, across = (int(cell.get(f"{TABLE}number-{way}-spanned", 1)) - 1 for way in ("rows", "columns"))
+            else:
+                self.budget.spend("elements")
+            down, across = _count(cell, "rows-spanned") - 1, _count(cell, "columns-spanned") - 1
             if down or across:
+                self.budget.spend("ranges")
                 merges.append(Merge(number, at, number + down, at + across))
             at += times
         return cells, unstruck
@@ -98,15 +104,19 @@ class _Reader:
         if day := cell.get(f"{OFFICE}date-value"):
             text = moment_text(datetime.fromisoformat(day))
             return text, "" if is_struck else text
-        lines = [list(self._runs(paragraph, is_struck)) for paragraph in cell.findall(f"{TEXT}p")]
+        lines = [self._runs(paragraph, is_struck, []) for paragraph in cell if paragraph.tag == f"{TEXT}p"]
+        limits.check_text(sum(len(run) for line in lines for run, _ in line))
         text = "\n".join("".join(run for run, _ in line) for line in lines)
         left = "\n".join("".join(run for run, struck in line if not struck) for line in lines)
         return unguard(text), unguard(left)
 
-    def _runs(self, element: Any, is_struck: bool) -> Iterator[tuple[str, bool]]:
+    def _runs(self, element: Any, is_struck: bool, runs: list[tuple[str, bool]]) -> list[tuple[str, bool]]:
+        """`runs` with those of `element` added."""
+        limits.check_text(len(runs))
         is_struck = is_struck or element.get(f"{TEXT}style-name") in self.struck
-        blanks = min(int(element.get(f"{TEXT}c", 1)), limits.MAX_COLUMNS)
-        yield _BLANKS.get(element.tag, "") * blanks + (element.text or ""), is_struck
+        blanks = _BLANKS.get(element.tag, "") * min(int(element.get(f"{TEXT}c", 1)), limits.MAX_COLUMNS)
+        self.budget.spend("nodes", _NODE_COST + len(blanks))
+        runs.append((blanks + (element.text or ""), is_struck))
         for child in element:
-            yield from self._runs(child, is_struck)
-            yield child.tail or "", is_struck
+            self._runs(child, is_struck, runs).append((child.tail or "", is_struck))
+        return runs

@@ -2,15 +2,16 @@
 
 import csv
 import io
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from importlib import import_module
 from pathlib import PurePath
 
 from django.core.files.uploadedfile import UploadedFile
 
 from common.tables import archives, limits
-from common.tables.assembling import assemble
-from common.tables.decoding import LABELS, decode
+from common.tables.assembling import first_table
+from common.tables.budget import Budget, OverBudget
+from common.tables.decoding import decode
 from common.tables.guards import unguard
 from common.tables.shapes import Table, TableError
 from common.tables.sheets import Book, SheetBuilder, SheetRow
@@ -40,20 +41,25 @@ def read_table(filename: str, content: bytes) -> Table:
 
     TableError, in Japanese, as `read_book`, and for a table whose rows do not fit its header.
     """
-    book = read_book(filename, content)
-    sheet = next((sheet for sheet in book.sheets if not sheet.is_hidden), None)
-    if sheet is None:
-        raise TableError("Excelファイルに表示されているシートがありません。")
-    first = f"シートは{len(book.sheets)}枚あります。最初のシート「{sheet.name}」だけを読み取りました。"
-    notes = [first, *book.warnings] if len(book.sheets) > 1 else book.warnings
-    rows = ((row.number, row.cells) for row in sheet.rows)
-    return assemble(rows, encoding=book.encoding, label=LABELS[book.encoding], warnings=notes, padded=not book.is_text)
+    return first_table(read_book(filename, content))
 
 
-def read_book(filename: str, content: bytes) -> Book:
+def is_short(files: Iterable[tuple[str, bytes]]) -> bool:
+    """Whether these (name, content) hold so little, or are refused so soon, that a person can wait for the result."""
+    budget = Budget(**limits.AT_ONCE)
+    try:
+        for name, content in files:
+            read_book(name, content, budget)
+    except TableError as refusal:
+        return not isinstance(refusal, OverBudget) or refusal.is_final
+    return True
+
+
+def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Book:
     """The sheets of a CSV (UTF-8 or CP932), an .xlsx, .xls or .ods, or the tables of a .docx.
 
     TableError, in Japanese, for everything else and beyond `common.tables.limits`.
+    The files of one upload share a `budget`.
     """
     limits.check_size(len(content))
     suffix = PurePath(filename.strip()).suffix.lower()
@@ -67,11 +73,11 @@ def read_book(filename: str, content: bytes) -> Book:
     if content.startswith(archives.OLE) and suffix != ".xls":
         raise TableError(f"名前は{suffix}ですが、中身は古いExcelの形式（.xls）です。{_SAVE_AS}")
     if suffix in _READERS:
-        book: Book = import_module(f"common.tables.{_READERS[suffix]}").read(filename, content)
+        book: Book = import_module(f"common.tables.{_READERS[suffix]}").read(filename, content, budget)
         return book
     if content.startswith(archives.ZIP):
         raise TableError(f"名前は{suffix}ですが、中身はCSVではありません（Excelまたは圧縮ファイルです）。{_SAVE_AS}")
-    decoded, builder = decode(content), SheetBuilder()
+    decoded, builder = decode(content), SheetBuilder(budget)
     builder.add("", _split(decoded.text, _delimiter(decoded.text)))
     return Book(filename, decoded.encoding, builder.sheets)
 
@@ -85,11 +91,23 @@ def _delimiter(text: str) -> str:
 
 def _split(text: str, delimiter: str) -> Iterator[SheetRow]:
     """The rows under the numbers that a spreadsheet gives them: an empty line counts, a line break in quotes not."""
-    reader = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)
-    number = 0
+    if max(text.count("\n"), text.count("\r")) > limits.LAST_ROW:
+        raise TableError(limits.TOO_MANY_ROWS)
+    number = length = 0
+
+    def lines() -> Iterator[str]:
+        nonlocal length
+        for line in io.StringIO(text, newline=""):
+            length += len(line)
+            if length > limits.MAX_LINE:  # before it becomes millions of cells
+                raise csv.Error("field limit")
+            yield line
+
     try:
-        for number, cells in enumerate(reader, start=1):
-            yield SheetRow(number, [unguard(cell) for cell in cells])
+        for number, cells in enumerate(csv.reader(lines(), delimiter=delimiter, strict=True), start=1):
+            length = 0
+            if any(cells):
+                yield SheetRow(number, [cell and unguard(cell) for cell in cells])
     except csv.Error as error:
         what = "に長すぎる値があります" if "field limit" in str(error) else "の引用符の組が合いません"
         raise TableError(f'{number + 1}行目{what}。引用符（"）の閉じ忘れがないか確認してください。') from error

@@ -3,11 +3,12 @@
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from itertools import islice
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from common.tables import limits
-from common.tables.shapes import TableError
+from common.tables.budget import Budget
 
 NOTHING: Mapping[int, Any] = MappingProxyType({})
 
@@ -87,41 +88,44 @@ class Book:
 class SheetBuilder:
     """Makes the sheets of one file, and refuses the file as soon as it passes a limit."""
 
-    def __init__(self) -> None:
+    def __init__(self, budget: Budget | None = None) -> None:
         self.sheets: list[Sheet] = []
-        self._rows = self._covered = 0
+        self.budget = budget or Budget()
 
     def add(self, name: str, rows: Iterable[SheetRow], merges: Iterable[Merge] = (), *, hidden: bool = False) -> None:
         """`merges` is read after `rows`, so one pass over a file may give both."""
         limits.check_sheets(len(self.sheets) + 1)
         kept = [row for row in rows if self._counts(row)]
         self._cover(kept, merges)
-        self.sheets.append(Sheet(name, kept, hidden))
+        self.sheets.append(Sheet(name[: limits.MAX_NAME], kept, hidden))
 
     def _counts(self, row: SheetRow) -> bool:
         if not any(row.cells):
             return False
-        if len(row.cells) > limits.MAX_COLUMNS:
-            width = max(at for at, cell in enumerate(row.cells) if cell) + 1
-            limits.check_columns(width)
-            del row.cells[limits.MAX_COLUMNS :]
-        self._rows += 1
-        limits.check_rows(self._rows - limits.OTHER_ROWS)
+        if any(islice(row.cells, limits.MAX_COLUMNS, None)):
+            limits.check_columns(max(at for at, cell in enumerate(row.cells) if cell) + 1)
+        del row.cells[limits.MAX_COLUMNS :]
+        lengths = list(map(len, row.cells))
+        limits.check_text(max(lengths))
+        self.budget.spend("rows")
+        self.budget.spend("cells", len(lengths))
+        self.budget.spend("characters", sum(lengths))
         return True
 
     def _cover(self, rows: list[SheetRow], merges: Iterable[Merge]) -> None:
         numbers = [row.number for row in rows]
+        covered: dict[int, dict[int, Covered]] = {}
         for merge in merges:
-            under = rows[bisect_left(numbers, merge.top) : bisect_right(numbers, merge.bottom)]
-            if not under or under[0].number != merge.top:
-                continue
+            first, end = bisect_left(numbers, merge.top), bisect_right(numbers, merge.bottom)
             columns = range(merge.left, min(merge.right + 1, limits.MAX_COLUMNS))
-            self._covered += len(under) * len(columns)
-            if self._covered > limits.MAX_MERGED:
-                raise TableError("結合されたセルが多すぎます。結合を解除するか、ファイルを分けてください。")
-            cell = Covered(merge, under[0].at(merge.left))
-            for row in under:
-                hidden = {at: cell for at in columns if (row.number, at) != (merge.top, merge.left)}
-                row.covered = {**row.covered, **hidden}
-                for at in hidden.keys() & range(len(row.cells)):
+            if first >= end or numbers[first] != merge.top or not columns:
+                continue
+            cell = Covered(merge, rows[first].at(merge.left))
+            self.budget.spend("merged", (end - first) * len(columns))
+            self.budget.spend("characters", (end - first - 1) * len(cell.text))
+            for row in rows[first:end]:
+                hidden = columns[1:] if row.number == merge.top else columns
+                row.covered = own = covered.setdefault(row.number, {})
+                own.update(dict.fromkeys(hidden, cell))
+                for at in range(hidden.start, min(hidden.stop, len(row.cells))):
                     row.cells[at] = ""  # LibreOffice keeps unseen text under a merged range

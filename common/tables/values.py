@@ -5,7 +5,8 @@ from datetime import date, datetime, time
 from decimal import Decimal
 from typing import Any
 
-_ZEROS = re.compile("0+")
+LONGEST_FORMAT = 255  # as Excel has it
+_ZEROS = re.compile(f"0{{1,{LONGEST_FORMAT}}}")
 
 
 def number_text(value: int | float, number_format: str | None = "") -> str:

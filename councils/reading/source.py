@@ -10,6 +10,7 @@ from common.text import without_marks
 from councils.reading.shapes import Doubt, Lines, UnreadableFileError
 
 MOST_LINES = 20_000
+_WITH_BLANKS = 5  # times as many, counting the blank ones
 _SAVE_AGAIN = "Word文書（.docx）またはUTF-8のテキスト（.txt）として保存し直してください。"
 _REFUSED = {
     b"\xd0\xcf\x11\xe0": "古い形式のWord文書（.doc）や一太郎の文書、パスワード付きの文書は読めません。",
@@ -63,6 +64,6 @@ def source_of(texts: list[str], doubts: list[Doubt], encoding: str = "") -> Sour
             doubts.append(Doubt(number, line.strip(), "制御文字を取り除きました。"))
         if line.strip():
             lines.append((number, line.strip()))
-        if len(lines) > MOST_LINES:
+        if len(lines) > MOST_LINES or number > MOST_LINES * _WITH_BLANKS:
             raise UnreadableFileError(f"{MOST_LINES:,}行を超えています。1回の会議ごとにファイルを分けてください。")
     return Source(lines, doubts, encoding)

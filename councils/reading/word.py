@@ -4,28 +4,28 @@ A label's cell and the cell beside it become one line with a tab between them, a
 """
 
 import re
-import zipfile
-import zlib
 from collections.abc import Iterator
-from io import BytesIO
 from typing import Any
 
-from docx import Document
-from docx.opc.exceptions import OpcError
-from docx.oxml import parse_xml
 from docx.oxml.ns import qn
 
+from common.tables import archives
+from common.tables.budget import Budget
+from common.tables.shapes import TableError
+from common.tables.word import W, is_on, properties
 from councils.reading.headings import heading_of
 from councils.reading.shapes import Doubt, UnreadableFileError
 from councils.reading.speakers import is_role
 from councils.reading.word_numbers import ListNumbers
 
-MOST_XML = 30 * 1024 * 1024  # bytes of all parts, unpacked
+MOST_XML = 30 * 1024 * 1024  # bytes of the parts that are read, unpacked
+MOST_NODES, MOST_PARAGRAPHS, MOST_CHARACTERS = 1_000_000, 60_000, 2_000_000
 _LONGEST_LABEL = 30
 _CHARACTERS = {qn("w:tab"): "\t", qn("w:br"): "\n", qn("w:cr"): "\n", qn("w:noBreakHyphen"): "-", qn("w:sym"): "〓"}
 _FALLBACK = "{http://schemas.openxmlformats.org/markup-compatibility/2006}Fallback"  # a second copy, for old readers
 _TEXTS = {qn("w:t"), qn("m:t")}
 _PICTURES = {qn("a:blip"), qn("c:chart"), qn("w:object"), qn("w:altChunk"), "{urn:schemas-microsoft-com:vml}imagedata"}
+_BLOCKS = {qn("w:p"), qn("w:tr"), *_PICTURES}
 _SKIPPED = {_FALLBACK, qn("w:pPr"), qn("w:rPr"), qn("w:moveFrom")}
 _ASIDE = {
     "header": "ヘッダー",
@@ -35,52 +35,65 @@ _ASIDE = {
     "comments": "コメント",
 }
 _BROKEN = "Word文書（.docx）として開けません。Wordで開いて、Word文書（.docx）として保存し直してください。"
+_TOO_LARGE = "Word文書の中身が大きすぎます。1回の会議の本文だけを新しい文書に貼り付けて、保存し直してください。"
 
 
 def read_word(content: bytes) -> tuple[list[str], list[Doubt]]:
     """The lines, and a doubt for each text or picture that is not among them. Raises UnreadableFileError."""
+    budget = Budget(unpacked=MOST_XML, nodes=MOST_NODES, elements=MOST_PARAGRAPHS, characters=MOST_CHARACTERS)
     try:
-        with zipfile.ZipFile(BytesIO(content)) as archive:
-            if sum(part.file_size for part in archive.infolist()) > MOST_XML:
-                raise UnreadableFileError(
-                    "Word文書の中身が大きすぎます（展開して30MBまで）。画像などを除いてください。"
-                )
-            aside = list(_aside(archive))
-            names = archive.namelist()
-            numbering = parse_xml(archive.read("word/numbering.xml")) if "word/numbering.xml" in names else None
-        document = Document(BytesIO(content))
-        reader = _Reader(ListNumbers(numbering, document.styles.element))
-        lines = reader.lines_of(document.element.body)
-    except (zipfile.BadZipFile, zlib.error, OpcError, KeyError, ValueError, SyntaxError, RuntimeError) as error:
+        with archives.opened(content, "_rels/.rels", _BROKEN, budget) as package:
+            main = dict(package.related("").values())["officeDocument"]
+            parts = dict(package.related(main).values())
+            aside = list(_aside(package, budget))
+            numbering, styles = (
+                package.tree(part) if (part := parts.get(kind, f"word/{kind}.xml")) in package.names else None
+                for kind in ("numbering", "styles")
+            )
+            reader = _Reader(ListNumbers(numbering, styles), budget)
+            (body,) = package.tree(main).iterchildren(qn("w:body"))
+            lines = reader.lines_of(body)
+    except TableError as error:
+        raise UnreadableFileError(_BROKEN if str(error) == _BROKEN else _TOO_LARGE) from error
+    except (KeyError, ValueError, TypeError, SyntaxError) as error:
         raise UnreadableFileError(_BROKEN) from error
-    doubts = [Doubt(_line_of(near, lines), words, question) for near, words, question in reader.notes]
-    return lines, [*aside, *doubts]
+    return lines, [*aside, *_placed(reader.notes, lines)]
 
 
-def _aside(archive: zipfile.ZipFile) -> Iterator[Doubt]:
-    for name in archive.namelist():
+def _aside(package: archives.Package, budget: Budget) -> Iterator[Doubt]:
+    for name in package.names:
         if (found := re.fullmatch(r"word/([a-z]+)\d*\.xml", name)) and found[1] in _ASIDE:
-            words = "".join(text.text or "" for text in parse_xml(archive.read(name)).iter(qn("w:t"))).strip()
+            words = "".join(text.text or "" for text in package.tree(name).iter(qn("w:t"))).strip()
+            budget.spend("characters", len(words))
             if re.search(r"[^\d\s\-－―/]", words):  # more than a page number
                 yield Doubt(1, words, f"{_ASIDE[found[1]]}の文字です。取り込みません。")
 
 
-def _line_of(text: str, lines: list[str]) -> int:
-    return next((number for number, line in enumerate(lines, 1) if text and text in line), 1)
+def _placed(notes: list[tuple[str, str, str]], lines: list[str]) -> Iterator[Doubt]:
+    """Each at the first line that holds its text, alone or beside a label; else where the one before is."""
+    first: dict[str, int] = {}
+    for number, line in enumerate(lines, 1):
+        for text in (line, *line.partition("\t")):
+            first.setdefault(text.strip(), number)
+    number = 1
+    for near, words, question in notes:
+        number = first.get(near, number) if near else number
+        yield Doubt(number, words, question)
 
 
 class _Reader:
-    def __init__(self, numbers: ListNumbers) -> None:
-        self.numbers = numbers
+    def __init__(self, numbers: ListNumbers, budget: Budget) -> None:
+        self.numbers, self.budget = numbers, budget
         self.notes: list[tuple[str, str, str]] = []  # a line near it, the words, the question
         self.last = ""
 
     def lines_of(self, parent: Any) -> list[str]:
         lines: list[str] = []
         for child in parent:
-            if child.tag == qn("w:p"):
+            self.budget.spend("elements", child.tag in _BLOCKS)
+            if child.tag == f"{W}p":
                 lines += self._paragraph(child)
-            elif child.tag == qn("w:tr"):
+            elif child.tag == f"{W}tr":
                 lines += self._row([self.lines_of(cell) for cell in _cells(child)])
             elif child.tag in _PICTURES:
                 self.notes.append((self.last, "（埋め込まれた文書）", "取り込みません。"))
@@ -90,30 +103,32 @@ class _Reader:
 
     def _paragraph(self, paragraph: Any) -> list[str]:
         boxes: list[Any] = []
-        omitted: dict[str, str] = {}
+        omitted: dict[str, list[str]] = {}
         text = "".join(self._texts(paragraph, boxes, omitted))
         number = self.numbers.next_of(paragraph)
+        self.budget.spend("characters", len(number) + len(text) + sum(len("".join(one)) for one in omitted.values()))
+        self.budget.spend("elements", (number + text).count("\n"))
         lines = (f"{number} {text}" if number and text.strip() else text or number).split("\n")
         self.last = lines[0].strip() or self.last
-        self.notes += [(self.last, words, question) for question, words in omitted.items()]
+        self.notes += [(self.last, "".join(words), question) for question, words in omitted.items()]
         return lines + [line for box in boxes for line in self.lines_of(box)]
 
-    def _texts(self, parent: Any, boxes: list[Any], omitted: dict[str, str]) -> Iterator[str]:
+    def _texts(self, parent: Any, boxes: list[Any], omitted: dict[str, list[str]]) -> Iterator[str]:
         for child in parent:
             if child.tag in _SKIPPED:
                 continue
             if question := _why_omitted(child):
-                if words := "".join(one.text or "" for one in child.iter(qn("w:t"), qn("w:delText"))):
-                    omitted[question] = omitted.get(question, "") + words
-            elif child.tag == qn("w:txbxContent"):
+                if words := "".join(one.text or "" for one in child.iter(f"{W}t", f"{W}delText")):
+                    omitted.setdefault(question, []).append(words)
+            elif child.tag == f"{W}txbxContent":
                 boxes.append(child)
             elif child.tag in _PICTURES:
-                omitted["画像や図は取り込みません。"] = "（図）"
+                omitted["画像や図は取り込みません。"] = ["（図）"]
             elif child.tag in _TEXTS:
                 yield child.text or ""
             elif child.tag in _CHARACTERS:
                 if child.tag == qn("w:sym"):
-                    omitted["記号用フォントの文字を〓に置き換えました。"] = "〓"
+                    omitted["記号用フォントの文字を〓に置き換えました。"] = ["〓"]
                 yield _CHARACTERS[child.tag]
             else:
                 yield from self._texts(child, boxes, omitted)
@@ -147,18 +162,17 @@ class _Reader:
 def _cells(parent: Any) -> Iterator[Any]:
     """Each cell once, however it is merged; python-docx would repeat its text."""
     for child in parent:
-        yield from [child] if child.tag == qn("w:tc") else _cells(child)
+        yield from [child] if child.tag == f"{W}tc" else _cells(child)
 
 
 def _why_omitted(element: Any) -> str:
     """What the author struck out or hid must not come back in published minutes."""
-    if element.tag == qn("w:del"):
+    if element.tag == f"{W}del":
         return "変更履歴で削除された文字です。取り込みません。"
-    if element.tag == qn("w:rt"):
+    if element.tag == f"{W}rt":
         return "ふりがなは取り込みません。"
-    if element.tag == qn("w:r"):
+    if element.tag == f"{W}r" and (found := properties(element, "rPr")):
         for name, kind in (("vanish", "隠し文字"), ("strike", "取り消し線の文字"), ("dstrike", "取り消し線の文字")):
-            switch = element.find(f"{qn('w:rPr')}/{qn(f'w:{name}')}")
-            if switch is not None and switch.get(qn("w:val")) not in ("0", "false", "off"):
+            if is_on(found, name):
                 return f"{kind}です。取り込みません。"
     return ""

@@ -4,7 +4,7 @@ import difflib
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from functools import lru_cache
+from functools import cache, lru_cache
 
 from common.text import name_key
 from exchange.columns import Column
@@ -59,6 +59,7 @@ class Headings:
         self.columns = {column.label: column for column in columns}
         self.known = {heading_key(word): (one.label, SYNONYM) for one in columns for word in one.also}
         self.known |= {heading_key(label): (label, EXACT) for label in self.columns}
+        self._nearest = cache(self._find_nearest)  # a header may stand again on each printed page
         self.chosen = {name_key(heading): label for heading, label in chosen.items()}
 
     def label_of(self, text: str) -> str:
@@ -104,12 +105,12 @@ class Headings:
             if (
                 source.verdict == ASIDE
                 and not is_scaled(source.heading)
-                and (label := self._nearest(source.heading, free))
+                and (label := self._nearest(source.heading, tuple(free)))
             ):
                 source.suggestion, source.verdict = label, SUGGESTED
                 free.remove(label)
 
-    def _nearest(self, heading: str, free: Sequence[str]) -> str:
+    def _find_nearest(self, heading: str, free: Sequence[str]) -> str:
         keys = {key: label for key, (label, _) in self.known.items() if label in free and label != "管理番号"}
         close = difflib.get_close_matches(heading_key(heading), keys, n=1, cutoff=0.7)
         return keys[close[0]] if close else ""

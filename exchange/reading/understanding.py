@@ -30,6 +30,7 @@ class Understood:
     labels    the register's headings that the files have
     sources   the file's columns by heading, each once; `examples` has some values of each that has any
     sheets    the names of all sheets that hold a table of the register, read or skipped
+    copied    the characters that 同上 and its like have added
     """
 
     encoding: str
@@ -42,6 +43,7 @@ class Understood:
     headers: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     dittos: int = 0
+    copied: int = 0
 
     @property
     def left_aside(self) -> list[str]:
@@ -167,7 +169,10 @@ def _take(block: Block, headings: Headings, found: Understood) -> None:
     found.warnings += odd_characters(names, cells)
     tidier = Tidier(block, headings)
     for record in block.records:
+        before = sum(map(len, record.cells.values()))
         tidier.tidy(record)
+        found.copied += max(0, sum(map(len, record.cells.values())) - before)
+        limits.check_copied(found.copied)
     if {source.heading for source in block.sources} >= _PUBLIC_FRAME:
         found.warnings.append(PUBLIC_COPY)
         for record in block.records:

@@ -42,8 +42,8 @@ def _scaled(digest: str, kind: FileType, content: bytes) -> bytes:
 
     ImageFile.LOAD_TRUNCATED_IMAGES = True  # as WeasyPrint has it: a stored picture prints as far as it goes
     with Image.open(BytesIO(content), formats=["PNG", "JPEG"]) as opened:
+        opened.thumbnail((MOST_POINTS, MOST_POINTS))  # first: turning copies it
         picture = ImageOps.exif_transpose(opened)
-        picture.thumbnail((MOST_POINTS, MOST_POINTS))
         out = BytesIO()
         if kind is FileType.JPEG:
             picture.convert("RGB").save(out, "JPEG", quality=88)

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from exchange import services
 from exchange.applying import apply_run, check_run
-from exchange.errors import ImportUnderWay, NotConfirmed, NotImported, RegisterChanged
+from exchange.errors import ImportUnderWay, NotConfirmed, NotImported, RegisterChanged, Unreadable
 from exchange.models import ImportRun, RunState
 from exchange.registers import get
 from history.bulk import create_all_as
@@ -18,7 +18,8 @@ from notices import progress
 from notices.models import Job, JobState, Notice
 from organization.models import Role
 from registry.models import Activity, ActivityVersion
-from tests.exchange.conftest import table
+from tests.common.tables.books import ods, ods_row
+from tests.exchange.conftest import HEADER, table
 from tests.exchange.test_import_register import TODAY, upload
 from tests.notices.conftest import worker
 from tests.organization.factories import person
@@ -61,6 +62,19 @@ def test_a_long_file_is_looked_at_and_written_by_the_worker(office, sign_in, wor
     assert (job.message, job.result_url) == (run.summary, reverse("view_import", args=[run.pk]))
     assert ActivityVersion.history.filter(history_change_reason="台帳.csv", actor_name="情報 花子").count() == 501
     assert Notice.objects.filter(user=office).count() == 2
+
+
+def test_a_small_file_goes_to_the_worker_by_what_it_holds(office):
+    def looked(times):
+        content = ods(ods_row(*HEADER), ods_row(*ROWS[0], times=times))
+        run = services.begin_import(get("registry"), name="台帳.ods", content=content, actor=office)
+        return services.look(run, actor=office)
+
+    assert looked(2).job is None
+    assert looked(1_000).job is not None
+    with pytest.raises(Unreadable, match="繰り返しが多すぎます"):
+        services.read_files([("台帳.ods", ods(ods_row(*ROWS[0], times=65_535)))])
+    assert looked(65_535).job is None
 
 
 def test_the_way_to_the_progress_is_shown_to_whom_it_is_open_only(office, section, sign_in):

@@ -200,3 +200,12 @@ def test_figures_under_one_heading_are_not_run_together():
 def test_a_heading_gives_its_date_to_a_count_and_keeps_thousands_out():
     found = understood(text([NAME, "本人の数（R5.4.1現在）", "人数（千人）"], ["見本", "1234", "1"]), code="files")
     assert (found.records[0].cells["本人の数"], found.left_aside) == ("1234（R5.4.1現在）", ["人数（千人）"])
+
+
+def test_ditto_marks_stand_for_a_bounded_text(monkeypatch):
+    file = ("a.csv", f"業務の名称,所管課\n{'あ' * 100},収納課\n同上,収納課\n同上,収納課\n".encode())
+    books = importing.read_all([file])
+    assert len(importing.interpret(registers.get("registry"), books, Options()).records) == 3
+    monkeypatch.setattr(limits, "MAX_COPIED", 150)
+    with pytest.raises(Unreadable, match="「同上」などで"):
+        importing.interpret(registers.get("registry"), books, Options())

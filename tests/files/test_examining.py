@@ -1,5 +1,6 @@
 """受け付けの検査: what a file is, by its content and not by its name, and what is refused, each in its own words."""
 
+from dataclasses import replace
 from io import BytesIO
 
 import pikepdf
@@ -16,6 +17,7 @@ from files.errors import (
     NamedOtherwise,
     TooLarge,
     TooManyPages,
+    TooMuchContent,
     WrongType,
 )
 from files.examining import Examined, detect, examine
@@ -136,6 +138,43 @@ def test_a_picture_of_too_many_points_is_refused(purpose, monkeypatch):
     monkeypatch.setattr("files.examining.MAX_PIXELS", 100)
     with pytest.raises(BrokenFile):
         examine("票.png", picture("PNG"), purpose())
+
+
+@pytest.mark.parametrize(
+    ("mode", "options"), [("RGBA", {"format": "PNG"}), ("RGB", {"format": "JPEG", "progressive": True})]
+)
+def test_a_picture_that_takes_twice_the_memory_may_have_half_the_pixels(mode, options, purpose, monkeypatch):
+    monkeypatch.setattr("files.examining.MAX_PIXELS", 300)
+    out = BytesIO()
+    Image.new(mode, (20, 10)).save(out, **options)
+    assert examine("票", picture(options["format"]), purpose())
+    with pytest.raises(TooMuchContent, match="解像度を下げる"):
+        examine("票", out.getvalue(), purpose())
+
+
+@pytest.mark.parametrize(
+    ("limit", "kind"),
+    [
+        ("files.examining.MAX_READS", FileType.PNG),
+        ("files.examining.MAX_SCANNED", FileType.JPEG),
+        ("files.examining.MAX_VALUES", FileType.PDF),
+        ("common.tables.limits.MAX_ENTRIES", FileType.DOCX),
+    ],
+)
+def test_what_a_file_holds_is_counted(limit, kind, purpose, monkeypatch):
+    monkeypatch.setattr(limit, 1)
+    with pytest.raises(TooMuchContent):
+        examine("票", SAMPLES[kind], purpose())
+
+
+def test_a_small_pdf_whose_objects_unpack_to_too_much_is_refused_unless_it_is_our_own(purpose):
+    content = pdf(
+        lambda made: made.Root.__setitem__("/A", made.make_indirect(pikepdf.Array(["a" * 5_000_000]))),
+        object_stream_mode=pikepdf.ObjectStreamMode.generate,
+    )
+    with pytest.raises(TooMuchContent):
+        examine("票.pdf", content, purpose())
+    assert examine("票.pdf", content, replace(purpose(), is_uploaded=False)).type is FileType.PDF
 
 
 def test_an_archive_that_is_no_workbook_is_refused(purpose):

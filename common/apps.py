@@ -9,6 +9,7 @@ class CommonConfig(AppConfig):
     verbose_name = "共通"
 
     def ready(self) -> None:
-        from common import newer
+        from common import database_encoding, newer
 
+        checks.register(database_encoding.check, checks.Tags.database)
         checks.register(newer.check, checks.Tags.database)

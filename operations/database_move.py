@@ -18,7 +18,7 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.utils import ConnectionHandler
 
 from audits.models import IndexedChange
-from common import newer
+from common import database_encoding, newer
 from history import keys
 from history.errors import DomainError
 from history.links import Link
@@ -106,7 +106,9 @@ def _claim(target: BaseDatabaseWrapper) -> None:
     if not _execute(target, "SELECT pg_try_advisory_lock(%s)", _LOCK)[0][0]:
         raise MoveRefused("この移行先への移行が、別に実行されています。その終了を待ってください。")
     if _execute(target, "SHOW server_encoding")[0][0] != "UTF8":
-        raise MoveRefused("移行先の文字コードが UTF8 ではありません。createdb --encoding UTF8 で作成し直してください。")
+        raise MoveRefused(
+            f"移行先の文字コードが UTF8 ではありません。{database_encoding.CREATE} で作成し直してください。"
+        )
     tables = set(target.introspection.table_names(include_views=True))
     if not tables:
         _execute(target, f"CREATE TABLE {MARKER} ()")

@@ -116,10 +116,12 @@ def installation_refusals() -> Iterator[str]:
 
 def _database_refusals() -> list[str]:
     """Tables of a later version, an unfinished move, or keys of another ward."""
-    from common import newer
+    from common import database_encoding, newer
     from history import keys
     from operations import database_move
 
+    if errors := database_encoding.check(["default"]):
+        return [f"{error.msg}{error.hint}" for error in errors]
     if database_move.is_unfinished():
         return [f"データベースの移行が完了していません。移行元で {MANAGE} move_database をもう一度実行してください。"]
     return [f"{error.msg}{error.hint}" for error in newer.check(["default"])] or keys.problems()

@@ -62,6 +62,7 @@ def write(
     `recipients`: public keys of age. `rehearse`: it counts as whole only once it was restored and proved.
     Raises Damaged, ToolFailed, and NotWhole when the file is there and lacks something.
     """
+    databases.require_utf8()
     require_history_key()  # a backup whose anchor another key signed could not be restored
     with _scratch() as scratch:
         for cut_off in folder.glob(f"{PREFIX}*.unfinished"):
@@ -176,6 +177,7 @@ def read(path: Path, identity: Path) -> str:
     `identity`: the file with age's private key. Raises what backups.errors holds, and leaves both empty then.
     """
     _require_owner()
+    databases.require_utf8()
     databases.require_empty()
     if _holds_contents():
         raise NotEmpty("ファイルの保管場所")

@@ -10,8 +10,9 @@ from pathlib import Path
 from django.conf import settings
 from django.db import connection
 
+from common import database_encoding
 from common.system_packages import PROGRAMS, install_hint
-from operations.backups.errors import Damaged, NotEmpty, ToolFailed
+from operations.backups.errors import Damaged, NotEmpty, OtherEncoding, ToolFailed
 
 
 def copy_to(path: Path) -> None:
@@ -21,6 +22,12 @@ def copy_to(path: Path) -> None:
         return
     _copy(sqlite3.connect(f"file:{_file()}?mode=ro", uri=True), sqlite3.connect(path))
     _require_sound(path)
+
+
+def require_utf8() -> None:
+    """Raise OtherEncoding."""
+    for error in database_encoding.check([connection.alias]):
+        raise OtherEncoding(f"{error.msg}{error.hint}")
 
 
 def require_empty() -> None:
@@ -82,4 +89,7 @@ def _run_client(program: str, *arguments: str) -> None:
 
     place = conninfo_to_dict(settings.DATABASE_URL, dbname=connection.settings_dict["NAME"])
     secret = {"PGPASSWORD": str(place.pop("password"))} if "password" in place else {}
-    run([program, "--no-owner", "--no-privileges", f"--dbname={make_conninfo('', **place)}", *arguments], **secret)
+    # Told no port, Debian's wrapper of the program takes that of the machine's only cluster, and its socket.
+    port = str(place.get("port") or os.environ.get("PGPORT") or 5432).split(",")[0] or "5432"
+    call = [program, "--no-owner", "--no-privileges", f"--dbname={make_conninfo('', **place)}", *arguments]
+    run(call, PGPORT=port, **secret)

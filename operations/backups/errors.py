@@ -37,6 +37,10 @@ class OtherEngine(DomainError):
         super().__init__(f"このバックアップは {engine} のものです。同じ種類のデータベースに復元してください。")
 
 
+class OtherEncoding(DomainError):
+    """UTF8 でないデータベース, in the words of `common.database_encoding`."""
+
+
 class Damaged(DomainError):
     """壊れたデータベース: what the engine found first."""
 

@@ -28,6 +28,7 @@ from history import signing, triggers
 from history.casekeys import CaseKey
 from history.links import Link
 from history.writing import SYSTEM
+from nerima_privacy.settings import checks
 from operations.backups import archives, databases
 from operations.backups.errors import Damaged
 from records.papers import attaching
@@ -308,3 +309,32 @@ def test_a_restore_that_ran_out_of_room_can_be_made_again(ward, key, settings, m
             archives.read(made, key[0])
     archives.read(made, key[0])
     assert storage().exists(place_of(ward.digest))
+
+
+@pytest.mark.only_on("postgresql")
+def test_the_port_of_the_machines_only_cluster_is_not_taken_for_that_of_the_database(tmp_path, monkeypatch):
+    version = connection.pg_version // 10_000
+    (tmp_path / f"{version}/main").mkdir(parents=True)
+    (tmp_path / f"{version}/main/postgresql.conf").write_text(f"port = 5433\nunix_socket_directories = '{tmp_path}'\n")
+    monkeypatch.setenv("PG_CLUSTER_CONF_ROOT", str(tmp_path))  # where Debian's pg_dump looks for clusters
+    monkeypatch.delenv("PGHOST", raising=False)
+    databases.copy_to(tmp_path / "copy")
+    assert b"history_casekey" in (tmp_path / "copy").read_bytes()
+
+
+@pytest.mark.only_on("postgresql")
+@pytest.mark.parametrize("encoding", ["SQL_ASCII", "EUC_JP"])
+def test_a_database_that_is_not_utf8_is_refused_in_words(encoding, key, elsewhere, tmp_path, capsys):
+    with connection.cursor() as cursor:
+        cursor.execute(f"DROP DATABASE {DATABASE}")
+        cursor.execute(f"CREATE DATABASE {DATABASE} TEMPLATE template0 LOCALE 'C' ENCODING '{encoding}'")
+    words = f"文字コードが {encoding} です"
+    assert words in refusal_at(elsewhere, tmp_path / "none", key[0])
+    with at(elsewhere):
+        with pytest.raises(CommandError, match=words):
+            call_command("backup", tmp_path, to=[key[1]])
+        with pytest.raises(CommandError, match=words):
+            call_command("migrate", verbosity=0, skip_checks=False)
+        with pytest.raises(SystemExit):
+            checks.refuse_wrong_database()
+    assert words in capsys.readouterr().err

@@ -3,17 +3,17 @@
 import json
 from importlib import import_module
 from pathlib import Path
+from pkgutil import resolve_name
 
 import pytest
 
-from tests.upgrade import interface
+from tests.upgrade import interface, signatures
 from tests.wards import copy_ward
 
-RELEASES = sorted(Path(__file__).parent.glob("*-interface.json"))
 
-
-def released(section):
-    lines = {line for path in RELEASES for line in json.loads(path.read_text())[section]}
+def released(section, kind="interface"):
+    files = Path(__file__).parent.glob(f"*-{kind}.json")
+    lines = {line for path in files for line in json.loads(path.read_text())[section]}
     assert lines
     return lines
 
@@ -41,6 +41,28 @@ def test_every_released_service_can_be_imported_from_where_it_was():
         if not callable(getattr(import_module(module), name, None))
     }
     assert lost == set()
+
+
+def found(name):
+    try:
+        return resolve_name(name)
+    except (ImportError, AttributeError):
+        return None
+
+
+def test_every_dotted_path_of_released_settings_can_be_imported():
+    assert {path for path in released("settings", "signatures") if found(path) is None} == set()
+
+
+def test_every_released_function_takes_the_calls_that_it_took():
+    calls = (line.removesuffix(")").split("(") for line in released("signatures", "signatures"))
+    assert [(name, old) for name, old in calls if not (found(name) and signatures.accepts(found(name), old))] == []
+
+
+@pytest.mark.parametrize("changed", [lambda c, a, b=0: 0, lambda b=0, a=0: 0, lambda c, b=0: 0, lambda a, b: 0])
+def test_a_new_required_moved_or_renamed_parameter_is_noticed(changed):
+    assert signatures.accepts(lambda a, b=0, c=0: 0, "a, b=...")
+    assert not signatures.accepts(changed, "a, b=...")
 
 
 @pytest.mark.django_db

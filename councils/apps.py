@@ -8,6 +8,8 @@ class CouncilsConfig(AppConfig):
     verbose_name = "審議会"
 
     def ready(self) -> None:
+        from django.db.models.signals import post_migrate
+
         from councils import search, search_meetings, search_minutes
         from councils.demo import load_council
         from councils.distributing import register_work
@@ -23,6 +25,7 @@ class CouncilsConfig(AppConfig):
         from councils.sheets.convocation import register_convocation
         from councils.sheets.meeting_paper import register_meeting_paper
         from councils.sheets.minutes import register_minutes
+        from councils.upgrading import after_migrate
         from organization.renaming import ward_renamed
         from records.demo import register_part
         from records.services.routes import register_meetings
@@ -43,4 +46,5 @@ class CouncilsConfig(AppConfig):
         register_meetings(is_asked_under_the_act)
         register_shares()
         register_work()
+        post_migrate.connect(after_migrate, sender=self)
         ward_renamed.connect(follow_renaming)

@@ -4,7 +4,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 
 from councils.models import AgendaItem, BlockKind, MinutesStatus, Outcome, Utterance
-from councils.search import voted_together
+from councils.search import BEFORE_THE_COUNCIL, voted_together
 from records.kinds import kind_of
 from records.models import Proposal
 
@@ -58,7 +58,7 @@ def _reasons(proposal: Proposal) -> dict[int, set[str]]:
         businesses = {record.activity_id for record in mine if record.activity_id}
         partners = {name for record in mine if (name := _partner(record))}
         others = kind.model.objects.filter(proposal__agenda_items__is_removed=False).exclude(proposal=proposal)
-        for other in others.select_related(None).distinct():
+        for other in others.filter(status__in=BEFORE_THE_COUNCIL).select_related(None).distinct():
             found[other.proposal_id].add(SAME_KIND)
             if other.activity_id in businesses:
                 found[other.proposal_id].add(SAME_BUSINESS)

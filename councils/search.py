@@ -8,7 +8,8 @@ from typing import Any
 from councils.models import AgendaItem, Meeting, MeetingPaper, Minutes, MinutesStatus, Outcome, Utterance
 from organization import rules
 from organization.models import User
-from records.models import Paper, PaperSection
+from organization.permissions.states import REJECTED, SETTLED, WAITING
+from records.models import Paper, PaperSection, Proposal
 from search.documents import Document, DocumentKind, Line, Presented, Shown, register
 from search.places import Audience
 
@@ -16,6 +17,9 @@ KIND = "agenda-item"
 _PLACE = 8  # stands in primary keys of documents: never changed, never used twice
 # What is still being written is not found.
 _READ = [MinutesStatus.SETTLED, MinutesStatus.PUBLISHED]
+# In these states a file's papers and records are what the council gets, and so open to all staff. One that is back in
+# its department is being rewritten, whatever agenda it once stood on.
+BEFORE_THE_COUNCIL = [*WAITING, *SETTLED, REJECTED]
 
 
 def register_documents() -> None:
@@ -34,6 +38,7 @@ def register_documents() -> None:
                 Utterance: lambda rows: [row.item_id for row in rows if row.item_id],
                 MeetingPaper: lambda rows: [row.item_id for row in rows],
                 Paper: lambda rows: _of_papers([row.pk for row in rows]),
+                Proposal: _of_proposals,
                 PaperSection: lambda rows: _of_papers([row.paper_id for row in rows]),
                 Minutes: lambda rows: _of_meetings([row.meeting_id for row in rows]),
                 Meeting: lambda rows: _of_meetings([row.pk for row in rows]),
@@ -111,7 +116,11 @@ def _papers(identities: Collection[int]) -> Mapping[int, list[Line]]:
     """By item the papers laid before the meeting: their own text, or that of the file's paper."""
     rows = list(MeetingPaper.objects.filter(item__in=identities, is_removed=False).order_by("number", "branch"))
     sections: dict[int, list[str]] = defaultdict(list)
-    parts = PaperSection.objects.filter(paper__in=[row.paper_id for row in rows if row.paper_id])
+    parts = PaperSection.objects.filter(
+        paper__in=[row.paper_id for row in rows if row.paper_id],
+        paper__is_removed=False,
+        paper__proposal__status__in=BEFORE_THE_COUNCIL,
+    )
     for paper, text in parts.order_by("pk").values_list("paper", "text"):
         sections[paper].append(text)
     found: dict[int, list[Line]] = defaultdict(list)
@@ -123,6 +132,11 @@ def _papers(identities: Collection[int]) -> Mapping[int, list[Line]]:
 
 def _of_papers(papers: Sequence[int]) -> list[int]:
     rows = MeetingPaper.objects.filter(paper__in=papers, is_removed=False)
+    return list(rows.values_list("item", flat=True))
+
+
+def _of_proposals(proposals: Sequence[Proposal]) -> list[int]:
+    rows = MeetingPaper.objects.filter(paper__proposal__in=[row.pk for row in proposals], is_removed=False)
     return list(rows.values_list("item", flat=True))
 
 

@@ -13,7 +13,7 @@ from common import fiscal_year
 from common.paging import ListPage
 from councils.models import AgendaItem, MeetingStatus, Result, Subject
 from councils.precedents import similar_to
-from councils.search import KIND
+from councils.search import BEFORE_THE_COUNCIL, KIND
 from organization import rules
 from records.kinds import KINDS
 from records.models import Ground, Proposal
@@ -42,6 +42,11 @@ def outcome_words(item: AgendaItem) -> str:
 
 def _passages(item: AgendaItem) -> str:
     return "".join(render_to_string("ui/_passage.html", {"passage": passage}) for passage in item.passages)
+
+
+def _open(model: Any) -> Any:
+    """The records that the filters may tell of."""
+    return model.objects.filter(status__in=BEFORE_THE_COUNCIL)
 
 
 class AnyYearFilter(FiscalYearFilter):
@@ -105,7 +110,7 @@ class PrecedentListView(ListView):
 
     def filter_kind(self, rows: Any, code: str) -> Any:
         if code in KINDS:
-            return rows.filter(proposal__in=KINDS[code].model.objects.values("proposal"))
+            return rows.filter(proposal__in=_open(KINDS[code].model).values("proposal"))
         return rows.filter(subject=code)
 
     def filter_ground(self, rows: Any, code: str) -> Any:
@@ -114,7 +119,7 @@ class PrecedentListView(ListView):
         found = Q()
         for kind in KINDS.values():
             if kind.has_grounds:
-                records = kind.model.objects.annotate(told=told).filter(told__contains=f'"{code}"')
+                records = _open(kind.model).annotate(told=told).filter(told__contains=f'"{code}"')
                 found |= Q(proposal__in=records.values("proposal"))
         return rows.filter(found)
 
@@ -122,7 +127,7 @@ class PrecedentListView(ListView):
         """相手方 of the files that came before the council, by name; one statement."""
         brought = AgendaItem.objects.filter(is_removed=False, proposal__isnull=False).values("proposal")
         names = [
-            model.objects.filter(proposal__in=brought).exclude(partner_name="").order_by().values_list("partner_name")
+            _open(model).filter(proposal__in=brought).exclude(partner_name="").order_by().values_list("partner_name")
             for model in _WITH_PARTNER
         ]
         return sorted({(name, name) for (name,) in names[0].union(*names[1:])})
@@ -131,7 +136,7 @@ class PrecedentListView(ListView):
         """Items whose file has a record with the 相手方, by the name as printed."""
         found = Q()
         for model in _WITH_PARTNER:
-            found |= Q(proposal__in=model.objects.filter(partner_name=name).values("proposal"))
+            found |= Q(proposal__in=_open(model).filter(partner_name=name).values("proposal"))
         return rows.filter(found)
 
     def filter_result(self, rows: Any, result: str) -> Any:

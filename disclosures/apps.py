@@ -17,6 +17,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.models import TermPolicy
         from disclosures.search import register_documents
         from disclosures.services.deadlines import recount_all
+        from disclosures.services.names import register_guard
         from disclosures.services.redacting import register_jobs
         from disclosures.services.reminding import remind_request_ends
         from disclosures.shares import register_shares
@@ -32,6 +33,7 @@ class DisclosuresConfig(AppConfig):
         post_migrate.connect(after_migrate, sender=self)
         register_part(load_terms)
         register_part(load_requests)
+        register_guard()
         register_documents()
         register_shares()
         register_erasure()

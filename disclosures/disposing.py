@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import date
 
-from disclosures.models import DisclosureRequest, RequestStatus
+from disclosures.models import DisclosureRequest, Erasure, RequestStatus
 from disclosures.models.requests import DISPOSAL_KIND
 from disclosures.open_points import anything_open
 from disclosures.services import erasing
@@ -23,6 +23,7 @@ def register_requests() -> None:
             finished=_finished,
             has_own_years=True,
             erase=_erase,
+            remains=lambda pk: Erasure.objects.get(case=pk).remains,
             erased_files=lambda pk: issued.files_under(DisclosureRequest.objects.get(pk=pk).key),
         )
     )

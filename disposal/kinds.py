@@ -48,6 +48,7 @@ class Kind:
     holdings       where its documents keep files
     erase          (document, day, actor) → how many encrypted texts became unreadable; None where there are none
     erased_files   (document) → the files that `erase` is going to destroy with them
+    remains        (document) → after `erase`, for the record: what is personal in it and stays in clear; "" for nothing
     """
 
     code: str
@@ -58,6 +59,7 @@ class Kind:
     holdings: tuple[Holding, ...] = ()
     erase: Callable[[int, date, Actor], int] | None = None
     erased_files: Callable[[int], QuerySet[StoredFile]] | None = None
+    remains: Callable[[int], str] | None = None
 
     @property
     def page(self) -> str:

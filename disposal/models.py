@@ -127,6 +127,7 @@ class DisposalItem(DepartmentScoped, TrackedModel):
     # What went and what stayed, by kind: {"添付資料": 2}. Never a file's name, which may be a person's.
     destroyed_files = models.JSONField("廃棄したファイルの内訳", default=dict, blank=True)
     kept_files = models.PositiveIntegerField("他の文書が使用しているため残したファイルの数", default=0)
+    remains = models.TextField("暗号化されずに残る内容", blank=True)
 
     objects = DisposalItemQuerySet.as_manager()
 

@@ -92,6 +92,7 @@ def _row(place: int, item: DisposalItem) -> dict[str, str]:
     kinds = "、".join(f"{label}{count}件" for label, count in sorted(item.destroyed_files.items()))
     files = f"ファイル{item.files}件" + (f"（{kinds}）" if kinds else "") if item.files else ""
     kept = f"。他の文書が使用しているファイル{item.kept_files}件は残る" if item.kept_files else ""
+    kept += f"。{item.remains}" if item.remains else ""
     return {
         "place": str(place),
         "kind": item.kind_label,

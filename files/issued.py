@@ -79,6 +79,20 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
     return paper
 
 
+def keep_sealed(code: str, row: Any, pdf: bytes, *, key: CaseKey, purpose: str, actor: Actor) -> StoredFile | None:
+    """Keep `pdf` under `key`, for a row that names its file (`register_stored`); `str(row)` stands in clear.
+
+    `purpose` says who may download it, and has `unsealed` as its `opens`.
+    """
+    paper = KeptPaper(sheet=code, row=row.pk, title=str(row)[:_TITLE_LENGTH], key=key).save_as(actor, action=ACTION)
+    return _store(paper, pdf, has_substitutes=False, sealed_for=purpose).file
+
+
+def unsealed(stored: StoredFile) -> bytes:
+    """The PDF that `keep_sealed` was given. Raises as `content_of`."""
+    return content_of(KeptPaper.objects.select_related("file", "key").get(file=stored))
+
+
 @contextmanager
 def printed_later() -> Iterator[None]:
     """What is kept inside gets its PDF from `print_owed`, or when it is first requested, not at the commit."""
@@ -98,7 +112,7 @@ def content_of(paper: KeptPaper) -> bytes:
     """The PDF. Raises CaseKeyErased, WardKeyMissing, Discarded, and ContentChanged when it is damaged or gone."""
     if paper.file is None:
         raise ContentChanged(paper.title)
-    content = services.content_of(paper.file)
+    content = services.raw_content(paper.file)
     if paper.key is not None:
         content = sealing.unseal(content, paper.key, paper.title)
     if _digest(content, paper.key) != paper.digest:
@@ -166,12 +180,12 @@ def _print(paper: KeptPaper, row: Any, day: date) -> KeptPaper:
 
 
 @transaction.atomic
-def _store(paper: KeptPaper, pdf: bytes, *, has_substitutes: bool) -> KeptPaper:
+def _store(paper: KeptPaper, pdf: bytes, *, has_substitutes: bool, sealed_for: str = SEALED) -> KeptPaper:
     """Of two processes that printed at once, the first one's is kept."""
     paper = KeptPaper.objects.select_for_update().get(pk=paper.pk)
     if paper.file is not None:
         return paper
-    content, purpose = (sealing.seal(pdf, paper.key), SEALED) if paper.key else (pdf, PLAIN)
+    content, purpose = (sealing.seal(pdf, paper.key), sealed_for) if paper.key else (pdf, PLAIN)
     name = services.plain_name(f"{paper.title.replace('/', '／')}.pdf")
     paper.file = services.put(name, content, kind=FileType.PDF, is_active=False, actor=SYSTEM, purpose=purpose)
     paper.digest, paper.has_substitutes = _digest(pdf, paper.key), has_substitutes

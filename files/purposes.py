@@ -22,6 +22,7 @@ class Purpose:
     may_read  whether a person may read a file of this purpose; asked anew with every download
     keep_days after how many days the content is discarded; None: until its document is destroyed (廃棄), if ever
     shown     whether the browser may show a harmless one; else it is only handed over to be kept
+    opens     gives the content of one that lies encrypted; None: it is handed out as it lies
     """
 
     code: str
@@ -31,6 +32,7 @@ class Purpose:
     may_read: Callable[["User", "StoredFile"], bool]
     keep_days: int | None = None
     shown: bool = True
+    opens: Callable[["StoredFile"], bytes] | None = None
 
 
 _PURPOSES: dict[str, Purpose] = {}
@@ -44,6 +46,11 @@ def register(purpose: Purpose) -> None:
 def get(code: str) -> Purpose:
     """The purpose of this code; KeyError when nobody registered it."""
     return _PURPOSES[code]
+
+
+def opener(code: str) -> Callable[["StoredFile"], bytes] | None:
+    """`opens` of the purpose of this code, if it is registered."""
+    return _PURPOSES[code].opens if code in _PURPOSES else None
 
 
 def passing() -> list[Purpose]:

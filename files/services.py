@@ -66,7 +66,12 @@ def may_read(user: User, stored: StoredFile) -> bool:
 
 
 def content_of(stored: StoredFile) -> bytes:
-    """What was stored. Raises Discarded, and ContentChanged when the store holds something else."""
+    """What was stored, decrypted where its purpose does that. Raises as `raw_content`."""
+    return (purposes.opener(stored.purpose) or raw_content)(stored)
+
+
+def raw_content(stored: StoredFile) -> bytes:
+    """As it lies in the store. Raises Discarded, and ContentChanged when the store holds something else."""
     if stored.discarded_at is not None:
         raise Discarded(stored.name)
     try:

@@ -8,6 +8,8 @@ from django.db import models
 from common.text import control_fault
 from history.casekeys import CaseKey
 
+STAND_IN = "（暗号化した内容）"
+
 
 class SealedField(models.TextField):
     """暗号化した文: the column holds what `CaseKey.encrypt` gave; the trail tells that it changed, never what it says.
@@ -26,7 +28,7 @@ class SealedField(models.TextField):
 
     def in_words(self, value: str) -> str:
         """What a history shows."""
-        return "（暗号化した内容）"
+        return STAND_IN
 
     def check_text(self, text: str) -> None:
         """Raise ValidationError, at this field, for a text that cannot be kept."""

@@ -1,4 +1,4 @@
-"""事故 as documents with a 保存年限: letters and sheets that went out are destroyed, the facts of the case stay."""
+"""事故 as documents with a 保存年限: its 本人への通知 and the files that went out are destroyed, the facts stay."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -8,18 +8,23 @@ from django.utils import timezone
 
 from disposal import kinds
 from disposal.kinds import Finished, Holding
+from incidents import notice_keys
 from incidents.models import Incident, IncidentStatus, Statement, Telling
+from incidents.models.statements import DISPOSAL_KIND
 
 
 def register_incidents() -> None:
     """Called once, while the application starts."""
     kinds.register(
         kinds.Kind(
-            code="incident",
+            code=DISPOSAL_KIND,
             label="事故",
             model=Incident,
             finished=_finished,
             holdings=(Holding(Telling, "letter", "incident"), Holding(Statement, "file", "incident")),
+            erase=notice_keys.erase,
+            erased_files=notice_keys.sealed_files,
+            remains=notice_keys.remains,
         )
     )
 

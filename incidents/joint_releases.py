@@ -6,6 +6,7 @@ from django.db.models import Q, QuerySet
 
 from history.writing import Actor
 from incidents.models import Incident, IncidentStatus, JointIncident, Publication, Statement, StatementStatus
+from incidents.models.statements import StatementQuerySet
 from organization import rules
 
 MOST = 20  # incidents of one release
@@ -24,7 +25,7 @@ def incidents_of(statement: Statement) -> list[Incident]:
     return [statement.incident, *(row.incident for row in statement.joint.select_related("incident"))]
 
 
-def statements_about(incident: Incident) -> QuerySet[Statement]:
+def statements_about(incident: Incident) -> StatementQuerySet:
     """Its own statements, and the releases of other incidents that announce it too."""
     joint = JointIncident.objects.filter(incident=incident).values("statement")
     return Statement.objects.filter(Q(incident=incident) | Q(pk__in=joint))
@@ -39,4 +40,4 @@ def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
 def readable(incident: Incident, actor: Actor) -> QuerySet[Statement]:
     """`statements_about`, but a joint release that has not gone out only for those who see all its incidents."""
     hidden = hidden_from(actor).exclude(statement__status=StatementStatus.ISSUED)
-    return statements_about(incident).exclude(pk__in=hidden.values("statement"))
+    return statements_about(incident).exclude(pk__in=hidden.values("statement")).with_disposal()

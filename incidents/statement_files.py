@@ -2,14 +2,14 @@
 
 from django.db.models import Q
 
-from files import purposes
+from files import issued, purposes
 from files.kinds import MEGABYTE, FileType
 from files.models import StoredFile
 from incidents.models import Incident
 from organization import rules
 from organization.models import User
 
-STATEMENT = "incident-statement"
+STATEMENT, NOTICE = "incident-statement", "incident-notice"
 LIMIT = 20 * MEGABYTE
 
 
@@ -17,6 +17,7 @@ def register_statement_files() -> None:
     """Called once, while the application starts."""
     pdfs = frozenset({FileType.PDF})
     purposes.register(purposes.Purpose(STATEMENT, "事故の書類", pdfs, LIMIT, _may_read))
+    purposes.register(purposes.Purpose(NOTICE, "本人への通知", pdfs, LIMIT, _may_read, opens=issued.unsealed))
 
 
 def _may_read(user: User, stored: StoredFile) -> bool:

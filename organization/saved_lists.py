@@ -1,7 +1,8 @@
 """残した条件: what a list shows of them, and how one is kept."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from urllib.parse import unquote_plus
 
 from django.http import HttpRequest, QueryDict
 
@@ -55,3 +56,9 @@ def save_list(user: User, *, path: str, query: str, name: str) -> SavedList:
         raise TooManySaved
     row, _ = SavedList.objects.update_or_create(user=user, path=path, name=name, defaults={"query": filters_of(query)})
     return row
+
+
+def forget_where(matches: Callable[[str], bool]) -> int:
+    """Delete everybody's lists whose name or filters are such a text; how many they were."""
+    found = [row.pk for row in SavedList.objects.all() if matches(row.name) or matches(unquote_plus(row.query))]
+    return SavedList.objects.filter(pk__in=found).delete()[0]

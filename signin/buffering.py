@@ -5,6 +5,7 @@ The editors of 記録票 and 資料 have buffers of their own, which draw the sh
 """
 
 import re
+from collections.abc import Callable
 from datetime import datetime, timedelta
 from hashlib import sha256
 from urllib.parse import urlsplit
@@ -46,6 +47,12 @@ def find(user: User, address: str, *, now: datetime) -> list[FormBuffer]:
 def forget(user: User, opening: str) -> None:
     """The form was taken, or its text is not wanted."""
     FormBuffer.objects.filter(user=user, opening=opening).delete()
+
+
+def forget_where(matches: Callable[[str], bool]) -> int:
+    """Delete everybody's buffers that hold such a text; how many they were. Raises WardKeyMissing."""
+    found = [row.pk for row in FormBuffer.objects.all() if matches(row.typed)]
+    return FormBuffer.objects.filter(pk__in=found).delete()[0]
 
 
 def rewrap() -> int:

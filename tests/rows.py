@@ -12,7 +12,7 @@ from django.db import connection
 from bench.database import words_indexed_afterwards
 from common.batches import batched
 from files.models import StoredFile
-from files.services import content_of
+from files.services import raw_content
 from files.storage import place_of, store
 from history import triggers
 
@@ -37,7 +37,7 @@ def read() -> Rows:
             columns = [f'"{field.column}"' for field in model._meta.local_concrete_fields]
             if found := copy(model._meta.db_table, columns):
                 tables[model._meta.db_table] = (columns, found)
-    return Rows(tables, _numbers(), {stored.digest: content_of(stored) for stored in StoredFile.objects.all()})
+    return Rows(tables, _numbers(), {stored.digest: raw_content(stored) for stored in StoredFile.objects.all()})
 
 
 def restore(rows: Rows) -> None:

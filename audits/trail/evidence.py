@@ -27,6 +27,7 @@ from history.anchors import Anchor
 from history.chain import tables
 from history.links import Link
 from history.sealed import SealedField
+from history.sealed_rows import SealableRow
 from history.verifying import Fault
 from printing import output, pdf
 
@@ -94,7 +95,7 @@ def printed(evidence: Evidence) -> bytes:
 
 def _chain(links: Iterable[Link], last: Link | None) -> str:
     """A link a line. The last of the chain ties them to the anchor; of what is none of theirs it says nothing."""
-    lines = {link.sequence: _line(link, shown=not holds_sealed(link.table)) for link in links}
+    lines = {link.sequence: _line(link, shown=not is_withheld(link)) for link in links}
     if last is not None:
         lines.setdefault(last.sequence, _line(last, shown=False))
     return "".join(line for _, line in sorted(lines.items()))
@@ -104,6 +105,17 @@ def _line(link: Link, *, shown: bool) -> str:
     names = ("sequence", "previous", "digest", "signature", "key")
     said = {name: getattr(link, name) for name in names} | {"content": link.content if shown else None}
     return json.dumps(said, ensure_ascii=False) + "\n"
+
+
+def is_withheld(link: Link) -> bool:
+    """Whether its content must not leave; of a table in which only some rows are encrypted, that of those rows."""
+    history = _histories().get(link.table)
+    if history is not None and issubclass(history.instance_type, SealableRow):
+        return '"sealed":"' in link.content and '"sealed":""' not in link.content
+    return holds_sealed(link.table)
+
+
+_histories = cache(tables)
 
 
 @cache

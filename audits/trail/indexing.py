@@ -18,6 +18,7 @@ from common.text import search_key
 from history.chain import tables
 from history.changes import Change, between
 from history.links import Link
+from history.sealed_rows import SealableRow
 
 # How many links a page reads before it is shown; some tenths of a second.
 AT_ONCE = 500
@@ -122,7 +123,10 @@ def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Chan
         told_of = compare((before.get(row.earlier), row) for row in rows)
         changes |= {(table, row.pk): one for row, one in zip(rows, told_of, strict=True)}
         for key, record in model._base_manager.in_bulk({row.id for row in rows}).items():
-            subjects[model._meta.label_lower, key] = str(record)[:_LONGEST_SUBJECT]
+            is_sealed = isinstance(record, SealableRow) and record.sealed  # the index would outlast its key
+            subjects[model._meta.label_lower, key] = (record.trail_subject if is_sealed else str(record))[
+                :_LONGEST_SUBJECT
+            ]
     return changes, subjects
 
 

@@ -45,8 +45,14 @@ def _known(person: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     if kana := key_of(person["kana"]):
         yield kana, person["kana"]  # its parts are parts of many words
     for address in (person["address"], person["principal_address"]):
-        if house := _HOUSE.search(key_of(address)):
-            yield house[0], address
+        if house := house_of(address):
+            yield house, address
+
+
+def house_of(address: str) -> str:
+    """The key of the house number with the end of the name of its town; empty for an address without one."""
+    house = _HOUSE.search(key_of(address))
+    return house[0] if house else ""
 
 
 def key_of(text: str) -> str:

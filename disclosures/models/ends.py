@@ -46,6 +46,7 @@ class Erasure(AboutRequest, TrackedModel):
     texts = models.PositiveIntegerField("消去した項目の数")
     # A line for each kind of row, with its count; empty for erasures that were made before it was kept.
     items = models.CharField("消去した内容", max_length=1000, blank=True)
+    remains = models.TextField("暗号化されずに残る内容", blank=True)
     digest = models.CharField("消去した暗号文の照合値（SHA-256）", max_length=64)
 
     class Meta:

@@ -11,7 +11,6 @@ from common.wareki import format_date
 from disclosures.appeal_rules import NOTICES, objectors, owed, parties_of
 from disclosures.models import Appeal, AppealParty, PartyRole, ThirdParty
 from disclosures.services.entries import write
-from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked_row, require_day
 from history.errors import DomainError
 from history.writing import Actor
@@ -95,7 +94,6 @@ def remove_participant(party: AppealParty, *, reason: str, actor: Actor) -> Appe
     appeal.case = party.case
     if party.role != PartyRole.PARTICIPANT or appeal.ruled_on is not None:
         raise NotAParticipant
-    refuse_names(party.case, reason=reason)
     if party.is_requester or party.third_party in objectors(appeal):
         party.role = PartyRole.REQUESTER if party.is_requester else PartyRole.OBJECTOR
         party.joined_on, party.opposes = None, False

@@ -13,7 +13,6 @@ from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outc
 from disclosures.open_points import refusals
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
-from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked
 from disclosures.terms import application_deadline
 from history.errors import DomainError
@@ -97,7 +96,6 @@ def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> Dis
     case = locked(case, actor, "reopen_request")
     if case.erased_on is not None:
         raise AlreadyErased
-    refuse_names(case, reason=reason)
     kinds = set(case.outcomes.standing().values_list("kind", flat=True))
     case.status = RequestStatus.WITHDRAWN if kinds <= {OutcomeKind.WITHDRAWN} else RequestStatus.DECIDED
     case.closed_on = None

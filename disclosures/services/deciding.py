@@ -17,7 +17,6 @@ from disclosures.outcomes import ACCEPTING, REASONED, SHOWING, WITHOUT_DOCUMENTS
 from disclosures.services.deadlines import save_recounted
 from disclosures.services.documents import PARTIAL_NEEDS_PARTS, undecided, withholds
 from disclosures.services.entries import enter, take_back, write
-from disclosures.services.names import refuse_names
 from disclosures.services.people import unproven
 from disclosures.services.referring import spare_departments
 from disclosures.services.rows import locked, locked_row, require_day
@@ -293,7 +292,6 @@ def _check_transfer(case: DisclosureRequest, kind: OutcomeKind, decided_on: date
         raise ValidationError({"transferred_to": "移送先と協議をした日は、移送の場合のみ入力します。"})
     if given.conferred_on is not None and not case.received_on <= given.conferred_on <= decided_on:
         raise ValidationError({"conferred_on": "協議をした日は、請求のあった日から移送を決定した日までの日です。"})
-    refuse_names(case, transferred_to=given.transferred_to)
 
 
 def _concerned(case: DisclosureRequest, scope: Scope) -> list[Document]:

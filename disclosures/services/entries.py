@@ -5,7 +5,6 @@ from typing import Any
 
 from django.db import transaction
 
-from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked_row
 from history.writing import Actor
 
@@ -40,7 +39,6 @@ def enter(row: Any, actor: Actor, action: str, values: Mapping[str, Any], texts:
 
 def take_back(row: Any, actor: Actor, action: str, reason: str) -> Any:
     """取消し of a row that the caller has locked; it stays in the trail. Raises ReasonRequired."""
-    refuse_names(row.case, reason=reason)
     row.is_removed = True
     row.full_clean()
     return row.save_as(actor, action=action, reason=reason)

@@ -1,8 +1,10 @@
 """請求の消去: after its retention period the key is destroyed; numbers, days, outcomes and the trail stay."""
 
+import re
 from collections import Counter
 from collections.abc import Iterator
 from datetime import date
+from functools import partial
 from hashlib import sha256
 
 from django.apps import apps
@@ -14,6 +16,7 @@ from common.wareki import format_date
 from disclosures.models import DisclosureRequest, Erasure
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.open_points import refusals
+from disclosures.services import names
 from disclosures.services.closing import AlreadyErased, NotFinished
 from disclosures.services.rows import locked
 from disposal.models import DisposalItem
@@ -22,6 +25,8 @@ from files.models import KeptPaper
 from history.errors import DomainError
 from history.sealed import SealedField
 from history.writing import Actor
+from organization import saved_lists
+from signin import buffering
 
 SHEET = "erasure"
 
@@ -66,8 +71,14 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
     items = [f"{name}　{count}件" for name, count in Counter(name for name, _ in rows).items()]
     if kept := issued.discard_under(case.key, action=action, actor=actor, at=timezone.now()):
         items.append(f"発出した通知書等のPDF　{len(kept)}件")
+    pattern = names.pattern_of(case)
+    items += _forget_traces(pattern)
     digest = sha256("\n".join(tokens).encode()).hexdigest()
     erasure = Erasure(case=case, texts=len(tokens), items="\n".join(items), digest=digest)
+    if left := names.left_in_clear(case, pattern):
+        erasure.remains = (
+            f"「{'」「'.join(left)}」に入力された氏名等は、暗号化されていないため、データベースと履歴に残る"
+        )
     erasure.full_clean()
     erasure.save_as(actor, action=action)
     case.key.erase(timezone.now())
@@ -77,6 +88,19 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
     case.save_as(actor, action=action)
     _keep_certificate(erasure, actor, is_one_of_many=action != "erase_request")
     return case
+
+
+def _forget_traces(pattern: re.Pattern[str] | None) -> list[str]:
+    """Delete what belongs to no request and names somebody of this one; a line for each kind that there was.
+
+    Refusing such a search when it is saved would tell anybody who has made a request.
+    """
+    is_named = partial(names.names_somebody, pattern)
+    counts = {
+        "保存した条件": saved_lists.forget_where(is_named),
+        "入力画面の一時保存": buffering.forget_where(is_named),
+    }
+    return [f"{name}　{count}件" for name, count in counts.items() if count]
 
 
 def _keep_certificate(erasure: Erasure, actor: Actor, *, is_one_of_many: bool) -> None:
@@ -90,10 +114,10 @@ def _keep_certificate(erasure: Erasure, actor: Actor, *, is_one_of_many: bool) -
 def _sealed(case: DisclosureRequest) -> Iterator[tuple[str, list[str]]]:
     """Every row of the request that has encrypted texts, table by table: what it is called, and these texts."""
     for model in apps.get_models():
-        names = [field.name for field in model._meta.get_fields() if isinstance(field, SealedField)]
-        if not names or not issubclass(model, DisclosureRequest | AboutRequest):
+        columns = [field.name for field in model._meta.get_fields() if isinstance(field, SealedField)]
+        if not columns or not issubclass(model, DisclosureRequest | AboutRequest):
             continue
         about = {"pk": case.pk} if model is DisclosureRequest else {"case": case}
-        for row in model._default_manager.filter(**about).order_by("pk").values_list(*names):
+        for row in model._default_manager.filter(**about).order_by("pk").values_list(*columns):
             if texts := list(filter(None, row)):
                 yield "請求の内容" if model is DisclosureRequest else str(model._meta.verbose_name), texts

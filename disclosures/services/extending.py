@@ -6,7 +6,6 @@ from django.db import transaction
 
 from disclosures.models import DisclosureRequest
 from disclosures.services.deadlines import recount
-from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked, require_day
 from history.errors import DomainError
 from history.writing import Actor
@@ -76,7 +75,6 @@ def take_back_extension(case: DisclosureRequest, *, reason: str, actor: Actor) -
 
 
 def _saved(case: DisclosureRequest, actor: Actor, action: str, reason: str = "") -> DisclosureRequest:
-    refuse_names(case, extension_reason=case.extension_reason, mass_reason=case.mass_reason, reason=reason)
     recount(case)
     case.full_clean()
     return case.save_as(actor, action=action, reason=reason)

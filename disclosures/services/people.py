@@ -11,7 +11,6 @@ from django.utils import timezone
 from common.regime import Regime
 from disclosures import related_rows
 from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
-from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked, require
 from history.errors import DomainError
 from history.writing import Actor
@@ -104,7 +103,6 @@ def _note_look(case: DisclosureRequest, purpose: str, actor: Actor, action: str,
 
 
 def _read(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reason: str = "") -> dict[str, str]:
-    refuse_names(case, **{"reason" if reason else "purpose": purpose})
     _note_look(case, purpose, actor, action, reason)
     identity = RequesterIdentity.objects.get(case=case)
     identity.case = case

@@ -22,6 +22,7 @@ from disclosures.models import (
 )
 from disclosures.outcomes import OUTCOMES
 from disclosures.services.deadlines import policy_of, recount
+from disclosures.services.names import clear_columns, refuse_names
 from disclosures.services.people import NotProven, Proof, unproven, write_person, write_proofs
 from disclosures.services.rows import first_step, locked
 from disclosures.special_rules import EXCHANGE_RECORD_NOTE
@@ -88,6 +89,8 @@ def receive_request(
     if not _numbered(case, actor):
         return DisclosureRequest.objects.get(token=token)
     write_person(case, received.person, actor, "receive_request")
+    # The request was saved before there was a name to look for.
+    refuse_names(case, **{name: getattr(case, name) for name in clear_columns(DisclosureRequest)})
     write_proofs(case, received.proofs, on, actor, "receive_request")
     if case.intake == Intake.COUNTER and (missing := unproven(case)):
         raise NotProven(missing)
@@ -120,11 +123,11 @@ def edit_request(
         case.seal(information=information)
     recount(case)
     case.full_clean()
-    case.save_as(actor, action="edit_request")
-    if person is not None:
+    if person is not None:  # first, so that the request's texts are checked for the new name
         write_person(case, person, actor, "edit_request")
     elif case.requester_kind.is_representative and not case.identity.principal_name:
         raise ValidationError({"requester_kind": "先に「請求者を表示」で本人の氏名を入力してください。"})
+    case.save_as(actor, action="edit_request")
     if proofs is not None:
         write_proofs(case, proofs, on, actor, "edit_request")
     return case

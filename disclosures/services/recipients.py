@@ -9,7 +9,6 @@ from django.db import transaction
 from disclosures.models import DisclosureRequest, RecipientNotice
 from disclosures.recipients import Recipient, corrected_on
 from disclosures.services.entries import enter, write
-from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked, locked_row, require_day
 from history.errors import DomainError
 from history.writing import Actor
@@ -34,7 +33,6 @@ def list_recipients(
         raise NothingCorrected
     if bool(recipients) == bool(none_reason.strip()):
         raise ValidationError("提供先を選択するか、名称を入力してください。理由は、提供先がない場合のみ入力します。")
-    refuse_names(case, none_reason=none_reason)
     if none_reason.strip():
         values = {"name": NOBODY, "needless_reason": none_reason}
         enter(RecipientNotice(case=case), actor, "list_recipients", values, {})
@@ -52,7 +50,6 @@ def tell_recipient(
     row = locked_row(notice, actor, "tell_recipient")
     if notified_on is None and not needless_reason.strip():
         raise ValidationError("通知した日か、通知しない理由を入力してください。")
-    refuse_names(row.case, needless_reason=needless_reason)
     if notified_on is not None:
         require_day(row.case, "通知した日", notified_on, on)
         if notified_on < (corrected_on(row.case) or date.min):

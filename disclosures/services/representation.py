@@ -10,7 +10,6 @@ from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from disclosures.outcomes import SHOWING
 from disclosures.services.deciding import remove_outcome, withdraw_request
 from disclosures.services.entries import write
-from disclosures.services.names import refuse_names
 from disclosures.services.rows import locked, require_day
 from history.errors import DomainError
 from history.writing import Actor
@@ -57,7 +56,6 @@ def revoke_authority_loss(case: DisclosureRequest, *, reason: str, actor: Actor)
     case = locked(case, actor, "revoke_authority_loss")
     if case.authority_lost_on is None:
         raise NoAuthorityToLose("資格喪失の届出は、登録されていません。")
-    refuse_names(case, reason=reason)
     case.authority_lost_on = None
     case.lock += 1
     case.save_as(actor, action="revoke_authority_loss", reason=reason)

@@ -19,6 +19,7 @@ CODE = SHEET
 def values(erasure: Erasure) -> Mapping[str, Any]:
     """number, kind, received, closed, years, erased, by, texts, digest: each as it prints."""
     case, written = erasure.case, erasure.history.earliest()
+    texts = "、".join(erasure.items.splitlines()) or f"{erasure.texts}項目"
     return {
         "number": case.number,
         "kind": case.get_kind_display(),
@@ -27,7 +28,7 @@ def values(erasure: Erasure) -> Mapping[str, Any]:
         "years": f"{case.retention_years}年",
         "erased": format_date(case.erased_on),
         "by": "　".join(filter(None, (written.actor_department, written.actor_name))),
-        "texts": "、".join(erasure.items.splitlines()) or f"{erasure.texts}項目",
+        "texts": "。".join(filter(None, (texts, erasure.remains))),
         "digest": erasure.digest,
         "issuer": signature(None, case.erased_on),
     }

@@ -78,6 +78,7 @@ def decide_disposal(disposal: Disposal, *, seen: str, on: date, actor: Actor) ->
         for stored in kind.erased_files(item.document) if kind.erased_files else ():
             _count_destroyed(item, stored)
         item.texts = kind.erase(item.document, on, actor) if kind.erase else 0
+        item.remains = kind.remains(item.document) if kind.remains else ""
         item.status = ItemStatus.DISPOSED
     _discard_files(items, actor)
     save_all_as(items, actor, action=ACTION)

@@ -11,13 +11,18 @@ from django.urls import reverse
 from common import fiscal_year
 from common.leaks import Law
 from common.validators import long_text, reason_text
+from disposal.models import DisposalItem, ItemStatus
 from files.models import StoredFile
+from history.casekeys import CaseKey
 from history.errors import IssuedIsFrozen
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
+from history.sealed_rows import SealableCharField, SealableRow, SealableTextField
 from incidents.models.incidents import Incident
 from printing.letterhead import SEALS
+
+DISPOSAL_KIND = "incident"  # what a 廃棄予定一覧 calls them
 
 
 class StatementKind(models.TextChoices):
@@ -41,12 +46,22 @@ class StatementStatus(models.TextChoices):
     DROPPED = "dropped", "取りやめ"
 
 
+def disposed_incidents() -> models.QuerySet:
+    """The lines of the 廃棄予定一覧 whose `document`, an incident, was destroyed."""
+    return DisposalItem.objects.filter(kind=DISPOSAL_KIND, status=ItemStatus.DISPOSED).order_by()
+
+
 class StatementQuerySet(TrackedQuerySet):
     """Reads of the sheets of cases."""
 
     def standing(self) -> Self:
         """取りやめていないもの."""
         return self.exclude(status=StatementStatus.DROPPED)
+
+    def with_disposal(self) -> Self:
+        """`is_destroyed`: whether it is a 本人への通知 after the 廃棄 of its incident, encrypted or not."""
+        destroyed = Q(kind=StatementKind.NOTICE, incident__in=disposed_incidents().values("document"))
+        return self.annotate(is_destroyed=models.ExpressionWrapper(destroyed, models.BooleanField()))
 
     def as_of(self, day: date) -> Self:
         """基準日: what had gone out by `day`."""
@@ -59,7 +74,7 @@ class StatementQuerySet(TrackedQuerySet):
         return found.filter(law=law) if law else found
 
 
-class Statement(CountedSaves, FrozenOnceIssued):
+class Statement(CountedSaves, SealableRow, FrozenOnceIssued):
     """事故の書類: drafted from the facts, edited, then issued; what was issued is never changed again."""
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="statements", verbose_name="事故")
@@ -69,10 +84,10 @@ class Statement(CountedSaves, FrozenOnceIssued):
     status = models.CharField("状態", max_length=8, choices=StatementStatus, default=StatementStatus.DRAFT)
     # The day on the paper, which chooses its layout; issued_on is the day on which it really went out.
     paper_day = models.DateField("書類の日付")
-    title = models.CharField("件名", max_length=200)
-    issuer = models.CharField("発出者", max_length=200, blank=True, help_text="連名は「／」で区切ります。")
+    title = SealableCharField("件名", max_length=200)
+    issuer = SealableCharField("発出者", max_length=200, blank=True, help_text="連名は「／」で区切ります。")
     # Of a paper whose layout has a letterhead.
-    number = models.CharField("文書番号", max_length=40, blank=True)
+    number = SealableCharField("文書番号", max_length=40, blank=True)
     seal = models.CharField("公印", max_length=8, choices=SEALS, blank=True)
     receipt_number = models.CharField("受付番号", max_length=40, blank=True, editable=False)
     issued_on = models.DateField("発出日", null=True, blank=True)
@@ -80,7 +95,11 @@ class Statement(CountedSaves, FrozenOnceIssued):
     file = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発出した書類"
     )
-    drop_reason = models.TextField("取りやめた理由", blank=True, validators=[reason_text])
+    drop_reason = SealableTextField("取りやめた理由", blank=True, validators=[reason_text])
+    # Of a 本人への通知 (incidents.notice_keys).
+    key = models.ForeignKey(
+        CaseKey, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="鍵"
+    )
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
@@ -111,11 +130,17 @@ class Statement(CountedSaves, FrozenOnceIssued):
         ]
 
     def __str__(self) -> str:
-        return self.title
+        """The trail's index keeps this in clear."""
+        return self.get_kind_display() if self.key_id else self.title
 
     def get_absolute_url(self) -> str:
         """The statement's own page."""
         return reverse("view_statement", args=[self.incident_id, self.pk])
+
+    @property
+    def sealing_key(self) -> CaseKey | None:
+        """None but of a 本人への通知."""
+        return self.key
 
 
 class JointIncident(TrackedModel):
@@ -149,15 +174,15 @@ class Style(models.TextChoices):
     LIST = "list", "箇条"
 
 
-class StatementSection(TrackedModel):
+class StatementSection(SealableRow):
     """書類の節: its heading and its text; `drafted` is what the facts gave when they were last taken over."""
 
     statement = models.ForeignKey(Statement, models.PROTECT, related_name="sections", verbose_name="書類")
     key = models.CharField("項目", max_length=24)
-    heading = models.CharField("見出し", max_length=120, blank=True)
+    heading = SealableCharField("見出し", max_length=120, blank=True)
     style = models.CharField("形式", max_length=8, choices=Style, default=Style.PROSE)
-    text = models.TextField("本文", blank=True, validators=[long_text])
-    drafted = models.TextField("下書き作成時の本文", blank=True)
+    text = SealableTextField("本文", blank=True, validators=[long_text])
+    drafted = SealableTextField("下書き作成時の本文", blank=True)
     position = models.PositiveSmallIntegerField("順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
@@ -183,6 +208,11 @@ class StatementSection(TrackedModel):
         if (sheets.exclude(file=None) if self._state.adding else sheets).exists():
             raise IssuedIsFrozen(str(self))
         super().save(*args, **kwargs)
+
+    @property
+    def sealing_key(self) -> CaseKey | None:
+        """That of its sheet."""
+        return self.statement.key
 
 
 class YearlyTableQuerySet(TrackedQuerySet):

@@ -10,6 +10,7 @@ from django.db import IntegrityError, transaction
 
 from common import municipality
 from common.wareki import PartialDate, format_date
+from files import issued
 from files import services as files
 from history.errors import DomainError, ReasonRequired
 from history.once import AlreadySent, sent_before
@@ -27,6 +28,7 @@ from incidents.models import (
     StatementSection,
     StatementStatus,
 )
+from incidents.notice_keys import give_key
 from incidents.services.receipts import receipt_number_of
 from incidents.services.statement_checks import (
     FactsChanged,
@@ -49,7 +51,7 @@ from incidents.services.statement_checks import (
 from incidents.services.tellings import edit_tellings
 from incidents.sheets.statements import code_of
 from incidents.statement_facts import facts_of
-from incidents.statement_files import STATEMENT
+from incidents.statement_files import NOTICE, STATEMENT
 from organization import rules
 from organization.municipality import organ_name
 from printing import imprint, output, sheets
@@ -127,6 +129,7 @@ def draft_statement(
         row.receipt_number = receipt_number_of(incident, actor, "draft_statement")
     else:
         row.issuer = _issuer(row, drafting.issuer_of(*facts))
+    give_key(row)
     row.full_clean()
     try:
         with transaction.atomic():
@@ -253,13 +256,17 @@ def issue_statement(
     row.status, row.issued_on = StatementStatus.ISSUED, issued_on
     with imprint.using(author=organ_name(outgoing.sender(row))):
         pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
-    row.file = files.store(f"{row.get_kind_display()}　{row.title}.pdf", pdf, actor=actor, purpose=STATEMENT)
+    if row.key is None:
+        row.file = files.store(f"{row.get_kind_display()}　{row.title}.pdf", pdf, actor=actor, purpose=STATEMENT)
+    else:
+        row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
     row.full_clean()
     if row.kind in LEAK_REPORTS:
         _note_report(row.incident, issued_on, actor)
     if records_telling and row.kind in RECIPIENTS:
         told = RECIPIENTS[row.kind] | {"told_on": PartialDate.of(issued_on), "persons": persons}
-        told |= {"means": means or told["means"], "note": f"{row.get_kind_display()}　{row.number}".strip()}
+        number = "" if row.key else row.number  # the note is in clear
+        told |= {"means": means or told["means"], "note": f"{row.get_kind_display()}　{number}".strip()}
         edit_tellings(row.incident, values=told, on=on, actor=actor)
     return row.save_as(actor, action="issue_statement")
 
@@ -299,4 +306,5 @@ def _locked(statement: Statement, actor: Actor, action: str) -> Statement:
     rules.require(actor, action, row.incident)
     if row.status != StatementStatus.DRAFT:
         raise NoLongerDraft(row)
+    give_key(row)  # a draft of an earlier release is encrypted from now on
     return row

@@ -7,6 +7,7 @@ the layouts; which layout it is follows from the day on the paper. What is typed
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from itertools import takewhile
+from operator import attrgetter
 from typing import Any
 
 from django.db.models import QuerySet
@@ -131,9 +132,9 @@ def _as_sentence(piece: Piece) -> Piece:
 
 
 def rows_of(*kinds: StatementKind) -> QuerySet[Statement]:
-    """The statements of some kinds that were not dropped, with their sections."""
-    rows = Statement.objects.standing().filter(kind__in=kinds)
-    return rows.select_related("incident").prefetch_related("sections").order_by("pk")
+    """The statements of some kinds that were neither dropped nor destroyed, with their sections."""
+    rows = Statement.objects.standing().with_disposal().filter(kind__in=kinds, is_destroyed=False)
+    return rows.select_related("incident", "key").prefetch_related("sections").order_by("pk")
 
 
 def register_statements() -> None:
@@ -155,7 +156,7 @@ def _sheet(code: str, title: str, *kinds: StatementKind) -> Sheet:
         values=values,
         context=context,
         form_date=lambda statement: statement.paper_day,
-        label=str,
+        label=attrgetter("title"),
         part_labels={"law": "根拠となる法令の条項"},
     )
 

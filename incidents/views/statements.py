@@ -7,9 +7,11 @@ from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
+from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
+from history.casekeys import CaseKeyErased
 from incidents import issuing, outgoing
 from incidents.comparing import compare, told_figures
 from incidents.forms.statements import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
@@ -36,13 +38,15 @@ from web.sheets import sheet_html, sheet_pdf
 from web.word import sheet_word
 
 _ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
+_unkept = cache_control(private=True, no_store=True)  # a browser's copy would outlast the 廃棄
 
 
 def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any]:
     """書類: each with its state and what it lacks, and whether the figures stand in all that went out."""
     prefetch_related_objects(rows, "sections")
-    issued = [row for row in rows if row.status == StatementStatus.ISSUED]
-    drafts = {row.pk for row in rows if row.status == StatementStatus.DRAFT}
+    kept = [row for row in rows if not row.is_destroyed]
+    issued = [row for row in kept if row.status == StatementStatus.ISSUED]
+    drafts = {row.pk for row in kept if row.status == StatementStatus.DRAFT}
     return {
         "statements": [(row, _lacking(row) if row.pk in drafts else []) for row in rows],
         "may_compare": len(issued) > 1,
@@ -84,6 +88,7 @@ def _next_page(draft: Statement) -> str:
 
 
 @require_GET
+@_unkept
 def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類: the sheet as it prints, what it lacks, and which sections no longer agree with the facts."""
     statement = _find(request, "view_statement", pk, number)
@@ -107,6 +112,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 
 
 @require_GET
+@_unkept
 def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類の印刷: of an issued one the PDF that went out."""
     statement = _find(request, "print_statement", pk, number)
@@ -116,6 +122,7 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 
 
 @require_GET
+@_unkept
 def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """The paper as a Word file."""
     statement = _find(request, "export_statement", pk, number)
@@ -225,8 +232,8 @@ class DropStatementView(StatementView, ServiceFormView):
 def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
     """書類の比較: two that went out, `?one=` and `?other=`; else the first and the last."""
     incident = find_incident(request, "compare_statements", pk)
-    rows = readable(incident, request.user).filter(status=StatementStatus.ISSUED).prefetch_related("sections")
-    issued = list(rows.order_by("issued_on", "pk"))
+    rows = readable(incident, request.user).filter(status=StatementStatus.ISSUED, is_destroyed=False)
+    issued = list(rows.prefetch_related("sections").order_by("issued_on", "pk"))
     asked = {str(row.pk): row for row in issued}
     one = asked.get(request.GET.get("one", ""), issued[0] if issued else None)
     other = asked.get(request.GET.get("other", ""), issued[-1] if issued else None)
@@ -242,8 +249,10 @@ def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Statement:
     incident = find_incident(request, action, pk)
-    rows = readable(incident, request.user).select_related("file").prefetch_related("sections")
+    rows = readable(incident, request.user).select_related("file", "key").prefetch_related("sections")
     statement = get_object_or_404(rows, pk=number)
+    if statement.is_destroyed:
+        raise CaseKeyErased
     if statement.incident_id == incident.pk:
         statement.incident = incident
     return statement

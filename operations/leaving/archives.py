@@ -23,7 +23,7 @@ from django.db.models import Field, QuerySet
 from django.template.loader import render_to_string
 from django.utils import timezone
 
-from audits.trail.evidence import holds_sealed
+from audits.trail.evidence import is_withheld
 from common.tables.writing import write_csv
 from common.wareki import PartialDate
 from disclosures.views.reading import opened
@@ -96,7 +96,7 @@ def _cell(row: Any, field: Field, *, opens_sealed: bool) -> str:
     value = field.value_from_object(row)
     if isinstance(field, SealedField) and value:
         return opened(getattr(row, "instance", row), field.name, reads=True) if opens_sealed else field.in_words(value)
-    if isinstance(row, Link) and field.name == "content" and not opens_sealed and holds_sealed(row.table):
+    if isinstance(row, Link) and field.name == "content" and not opens_sealed and is_withheld(row):
         return ""  # the encrypted texts stand in it, and would outlive their erasure here
     return _text(value)
 
@@ -121,7 +121,8 @@ def _text(value: Any) -> str:
 def _add_contents(archive: ZipFile) -> list[str]:
     """Each content once; answers the digests of those that the store lacks."""
     missing = []
-    readable = StoredFile.objects.filter(discarded_at=None).exclude(purpose=issued.SEALED)
+    sealed = KeptPaper.objects.exclude(key=None).exclude(file=None).values("file")
+    readable = StoredFile.objects.filter(discarded_at=None).exclude(pk__in=sealed)
     kept = readable.order_by("digest").values_list("digest", "type").distinct()
     for digest, kind in kept.iterator(_BATCH):
         try:
@@ -135,7 +136,7 @@ def _add_contents(archive: ZipFile) -> list[str]:
 def _add_sealed_papers(archive: ZipFile) -> list[str]:
     """Each under the number of its row; answers the digests of the files that are damaged or gone."""
     missing = []
-    papers = KeptPaper.objects.filter(file__purpose=issued.SEALED, file__discarded_at=None, key__erased_at=None)
+    papers = KeptPaper.objects.exclude(key=None).exclude(file=None).filter(file__discarded_at=None, key__erased_at=None)
     for paper in papers.select_related("file", "key").order_by("pk").iterator(_BATCH):
         try:
             archive.writestr(f"papers/{paper.pk}.pdf", issued.content_of(paper), ZIP_STORED)

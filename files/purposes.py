@@ -23,6 +23,7 @@ class Purpose:
     keep_days after how many days the content is discarded; None: until its document is destroyed (廃棄), if ever
     shown     whether the browser may show a harmless one; else it is only handed over to be kept
     is_uploaded  False where only the application makes the files: then their content needs no bounds
+    opens     gives the content of one that lies encrypted; None: it is handed out as it lies
     """
 
     code: str
@@ -33,6 +34,7 @@ class Purpose:
     keep_days: int | None = None
     shown: bool = True
     is_uploaded: bool = True
+    opens: Callable[["StoredFile"], bytes] | None = None
 
 
 _PURPOSES: dict[str, Purpose] = {}
@@ -46,6 +48,11 @@ def register(purpose: Purpose) -> None:
 def get(code: str) -> Purpose:
     """The purpose of this code; KeyError when nobody registered it."""
     return _PURPOSES[code]
+
+
+def opener(code: str) -> Callable[["StoredFile"], bytes] | None:
+    """`opens` of the purpose of this code, if it is registered."""
+    return _PURPOSES[code].opens if code in _PURPOSES else None
 
 
 def passing() -> list[Purpose]:

@@ -3,6 +3,7 @@
 from functools import partial
 from typing import Any
 
+from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -27,8 +28,10 @@ from councils.views.steps import (
     MeetingPartMixin,
     find_meeting,
 )
+from councils.visibility import require_visible
 from organization import rules
 from printing.answering import answer_pdf
+from records.models import Proposal
 from web.editing import ActionView
 from web.refusals import refusals_as_message
 
@@ -129,7 +132,7 @@ def print_meeting_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """会議資料の印刷, with what is attached."""
     paper = _find(request, "print_meeting_paper", pk)
     printed = partial(print_paper, paper, timezone.localdate())
-    return _pdf(request, printed, f"meeting-paper-{pk}", paper, paper.meeting)
+    return _pdf(request, printed, f"meeting-paper-{pk}", paper, paper.meeting, Q(papers=paper.paper_id or 0))
 
 
 @require_GET
@@ -140,7 +143,8 @@ def print_packet(request: HttpRequest, pk: int) -> HttpResponse:
     rows = meeting.attendances.seated().select_related("appointment__member", "meeting")
     member = get_object_or_404(rows, pk=row_number(number)) if number.isdecimal() else None
     printed = partial(bind_packet, meeting, timezone.localdate(), member=member)
-    return _pdf(request, printed, f"packet-{pk}", f"{meeting}の資料一式", meeting)
+    on_agenda = Q(agenda_items__meeting=meeting, agenda_items__is_removed=False)
+    return _pdf(request, printed, f"packet-{pk}", f"{meeting}の資料一式", meeting, on_agenda)
 
 
 class DistributePapersView(MeetingFormView):
@@ -166,9 +170,10 @@ def _is_from_steps(request: HttpRequest) -> bool:
     return request.POST.get("then") == "meeting"
 
 
-def _pdf(request: HttpRequest, printed: Any, name: str, record: Any, meeting: Meeting) -> HttpResponse:
+def _pdf(request: HttpRequest, printed: Any, name: str, record: Any, meeting: Meeting, proposals: Q) -> HttpResponse:
     back = reverse(SECTION, args=[meeting.pk])
     with refusals_as_message(request):
+        require_visible(Proposal.objects.filter(proposals), request.user)
         return answer_pdf(request, printed, name=name, record=record, back=back)
     return go_to(request, back)
 

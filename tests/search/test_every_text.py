@@ -119,3 +119,11 @@ def test_a_paper_leaves_the_agendas_index_with_its_file_and_after_an_upgrade(mon
         assert agenda_hits(client)[1] == 1
     after_migrate("default")
     assert agenda_hits(client)[1] == 0
+
+
+def test_nor_is_a_drafts_paper_printed_through_a_past_agenda(client):
+    laid = MeetingPaper.objects.filter(paper__proposal__status=Status.DRAFT, is_removed=False).first()
+    clerks = User.objects.filter(username__in=["hoiku-tanto", "shuno-tanto"])
+    client.force_login(next(one for one in clerks if not rules.may_on(one, "view_proposal", laid.paper.proposal)))
+    for url in (reverse("print_meeting_paper", args=[laid.pk]), reverse("print_packet", args=[laid.meeting_id])):
+        assert "所管課が修正中の案件" in client.get(url, follow=True).text

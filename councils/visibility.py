@@ -1,0 +1,28 @@
+"""Who may print a meeting's papers, which show each proposal as it stands now."""
+
+from django.db.models import QuerySet
+
+from councils.search import BEFORE_THE_COUNCIL
+from history.errors import DomainError
+from organization import rules
+from organization.models import User
+from records.models import Proposal
+
+
+class BackInDepartment(DomainError):
+    def __init__(self) -> None:
+        super().__init__(
+            "所管課が修正中の案件、または取り下げられた案件を含むため、印刷できません。"
+            "会議で配布した資料は、審議会事務局にお問い合わせください。"
+        )
+
+
+def require_visible(proposals: QuerySet[Proposal], user: User) -> None:
+    """Raise BackInDepartment for a proposal that `user` may not open, and that is no longer before the council.
+
+    Those who distribute the papers have them anyway.
+    """
+    if not rules.may(user, "distribute_papers"):
+        taken_back = proposals.exclude(status__in=BEFORE_THE_COUNCIL)
+        if taken_back.exclude(pk__in=rules.permitted(Proposal.objects.all(), user, "view_proposal")).exists():
+            raise BackInDepartment

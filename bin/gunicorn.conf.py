@@ -26,6 +26,20 @@ if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:  # it stands there already when
     atexit.register(lambda: os.getpid() == server and shutil.rmtree(counts, ignore_errors=True))
 
 
+def post_fork(server: object, worker: Worker) -> None:
+    """Each process has its own temporary folder, since each may be killed by itself."""
+    from common import scratch
+
+    scratch.adopt()
+
+
+def child_exit(server: object, worker: Worker) -> None:
+    """However a process ended, its temporary files go at once."""
+    from common import scratch
+
+    scratch.sweep()
+
+
 def worker_abort(worker: object) -> None:
     """End a page that takes longer than `timeout` here and now.
 

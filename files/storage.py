@@ -4,12 +4,17 @@ Where several hosts serve, files.bucket keeps them instead.
 """
 
 import hashlib
-import os
-import tempfile
+from contextlib import suppress
+from datetime import datetime, timedelta
+from pathlib import Path
 from typing import Any
 
 from django.core.files import File
 from django.core.files.storage import FileSystemStorage, Storage, storages
+
+from common import scratch
+
+_LONGEST_WRITE = timedelta(minutes=10)
 
 
 class DigestStorage(FileSystemStorage):
@@ -20,20 +25,22 @@ class DigestStorage(FileSystemStorage):
         return name
 
     def _save(self, name: str, content: Any) -> str:
-        path = self.path(name)
-        os.makedirs(os.path.dirname(path), mode=0o700, exist_ok=True)
-        descriptor, unfinished = tempfile.mkstemp(dir=os.path.dirname(path))  # readable by this user alone
-        try:
-            with os.fdopen(descriptor, "wb") as file:
-                for chunk in content.chunks():
-                    file.write(chunk)
-                file.flush()
-                os.fsync(file.fileno())
-            os.replace(unfinished, path)
-        except BaseException:
-            os.unlink(unfinished)
-            raise
+        path = Path(self.path(name))
+        path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        with scratch.whole_file(path) as file:
+            for chunk in content.chunks():
+                file.write(chunk)
         return name
+
+
+def sweep_unfinished(now: datetime) -> None:
+    """Remove what a killed process was writing, where it had a name: on some file systems, and in earlier releases."""
+    storage = store()
+    if isinstance(storage, DigestStorage):
+        for path in Path(storage.location).glob(f"??/??/{scratch.UNFINISHED}*"):
+            with suppress(FileNotFoundError):
+                if path.stat().st_mtime < (now - _LONGEST_WRITE).timestamp():
+                    path.unlink()
 
 
 def store() -> Storage:

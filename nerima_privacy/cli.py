@@ -73,6 +73,8 @@ def manage(argv: list[str]) -> None:
     from django.core.exceptions import ImproperlyConfigured
     from django.core.management import execute_from_command_line
 
+    from common import scratch
+
     # With the keys of the ward's server a command must never work as on one's own machine, which makes keys of its own.
     usual = "production" if "HISTORY_KEY" in os.environ else "dev"
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", f"nerima_privacy.settings.{usual}")
@@ -87,6 +89,7 @@ def manage(argv: list[str]) -> None:
 
     from history.keys import WrongKeys
 
+    scratch.adopt()
     try:
         execute_from_command_line(argv)
     except WrongKeys as wrong:

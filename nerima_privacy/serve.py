@@ -16,7 +16,7 @@ from django.core.management import CommandError, call_command
 from django.urls import reverse
 from gunicorn.app.wsgiapp import WSGIApplication
 
-from common import newer
+from common import newer, scratch
 from nerima_privacy import paths
 from nerima_privacy.settings import checks
 from nerima_privacy.worker import WorkerBeside
@@ -97,6 +97,7 @@ def run(*, is_new_ward: bool) -> None:
     # What a start loads stays: looking through it for garbage every 700 objects took a seventh of the time.
     gc.set_threshold(1_000_000)
     checks.set_up()
+    scratch.adopt()
     checks.refuse_unsafe_settings()
     checks.refuse_missing_packages()
     prepare(is_new_ward=is_new_ward)

@@ -13,6 +13,7 @@ from typing import Any
 
 from django.core.management import call_command
 
+from common import scratch
 from nerima_privacy.settings.checks import close_connections
 
 GLANCE = 0.3  # seconds between two looks at the worker and at the server
@@ -62,8 +63,10 @@ def _keep(server: int) -> None:
         while not (ended := os.waitpid(worker, os.WNOHANG))[0]:
             if told or os.getppid() != server:
                 _end(worker)
+                scratch.sweep()
                 return
             time.sleep(GLANCE)
+        scratch.sweep()
         deaths = 1 if time.monotonic() - started > RECOVERED else deaths + 1
         pause = PAUSES[min(deaths, len(PAUSES)) - 1]
         logger.error(DIED, os.waitstatus_to_exitcode(ended[1]), pause)
@@ -77,11 +80,15 @@ def _keep(server: int) -> None:
 def _work() -> None:
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     os.nice(10)  # pages come first, as with deploy/nerima-privacy-worker.service
+    scratch.adopt()
     call_command("db_worker", reload=False)
 
 
 def _end(worker: int) -> None:
-    """Let the worker finish what it is doing, but not for ever; what is cut off shows as 中断."""
+    """Let the worker finish what it is doing, but not for ever; what is cut off shows as 中断.
+
+    A job that can be done again stops by itself before that (notices.shutdown).
+    """
     os.kill(worker, signal.SIGTERM)
     until = time.monotonic() + PATIENCE
     while not os.waitpid(worker, os.WNOHANG)[0]:

@@ -3,8 +3,6 @@
 The PDF, the findings and the copy lie in a private folder; job, notice and mail name neither the file nor its content.
 """
 
-import shutil
-import tempfile
 from dataclasses import asdict, dataclass
 from io import BytesIO
 from pathlib import Path
@@ -13,6 +11,7 @@ from typing import Any
 from django.conf import settings
 from django.urls import reverse
 
+from common import scratch
 from disclosures.copies import note_fit
 from files.errors import TooIntricate
 from files.private import Expired, PrivateFolder
@@ -105,12 +104,11 @@ def _work_flatten(job: Job, progress: Progress, key: str, colour: bool) -> None:
     from files.redaction.flattening import flatten
 
     folder = PrivateFolder.of(job.owner, key)
-    # pdftoppm reads files: they lie in memory where the machine allows it, and only while the job runs.
-    with tempfile.TemporaryDirectory(dir="/dev/shm" if _has_room() else None) as name:  # noqa: S108
-        source, scratch = Path(name) / "source.pdf", Path(name) / "copy"
+    with scratch.folder() as place:  # pdftoppm reads files
+        source, pages = place / "source.pdf", place / "copy"
         source.write_bytes(_required(folder, "original"))
-        scratch.mkdir()
-        copy = flatten(_ANONYMOUS, source, scratch, colour=colour, progress=lambda *at: _step(job, progress, *at))
+        pages.mkdir()
+        copy = flatten(_ANONYMOUS, source, pages, colour=colour, progress=lambda *at: _step(job, progress, *at))
         for number, page in enumerate(copy.pages, 1):
             folder.write(f"page-{number}", _preview(page))
         folder.write("copy", copy.pdf.read_bytes())
@@ -118,10 +116,6 @@ def _work_flatten(job: Job, progress: Progress, key: str, colour: bool) -> None:
     progress.step(len(copy.pages), len(copy.pages))
     job.message = "写しを作成しました。各ページを確認してから、ダウンロードしてください。"
     job.result_url = reverse("view_redaction", args=[key])
-
-
-def _has_room() -> bool:
-    return Path("/dev/shm").is_dir() and shutil.disk_usage("/dev/shm").free > 2**30  # noqa: S108
 
 
 def _step(job: Job, progress: Progress, done: int, total: int) -> None:

@@ -16,7 +16,6 @@ import pwd
 import re
 import shutil
 import tarfile
-import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from datetime import UTC, datetime
@@ -29,6 +28,7 @@ from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
 from common import newer
+from common.scratch import folder as scratch_folder
 from files.models import StoredFile
 from files.storage import holds, place_of, store
 from history.anchors import Anchor, NotAnAnchor
@@ -49,7 +49,6 @@ from operations.backups.rehearsing import Rehearsal
 FORMAT = 1
 PREFIX, SUFFIX = "ward-", ".tar.gz.age"
 LACKING = "-lacking"  # in the name of a backup that is not whole
-_SCRATCH = "backup-in-hand-"
 _PARTS = ("manifest.json", "anchor.txt", "database")
 _STORED = re.compile(r"files/[0-9a-f]{2}/[0-9a-f]{2}/[0-9a-f]{64}")
 
@@ -235,14 +234,11 @@ def _unpack(scratch: Path) -> None:
 
 @contextmanager
 def _scratch() -> Iterator[Path]:
-    """A folder of this user alone, gone in the end; one at a time, so any other was left by one who was killed."""
+    """A folder of this user alone, gone in the end; for one backup or restore at a time."""
     with _opened(Path(settings.VAR_DIR)) as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        for left in Path(settings.VAR_DIR).glob(f"{_SCRATCH}*"):
-            if left.stat().st_uid == os.geteuid():
-                shutil.rmtree(left)
-        with tempfile.TemporaryDirectory(dir=settings.VAR_DIR, prefix=_SCRATCH) as name:
-            yield Path(name)
+        with scratch_folder(is_large=True) as path:
+            yield path
 
 
 def _sync(path: Path) -> None:

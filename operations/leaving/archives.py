@@ -10,7 +10,6 @@ SHA256SUMS       the digest of each of these
 """
 
 import json
-import os
 from collections.abc import Iterator
 from datetime import date, datetime, time
 from hashlib import file_digest
@@ -24,6 +23,7 @@ from django.template.loader import render_to_string
 from django.utils import timezone
 
 from audits.trail.evidence import holds_sealed
+from common import scratch
 from common.tables.writing import write_csv
 from common.wareki import PartialDate
 from disclosures.views.reading import opened
@@ -47,19 +47,13 @@ def write(path: Path, at: datetime, *, opens_sealed: bool) -> list[str]:
     `opens_sealed`: encrypted texts of 開示等請求 stand in it in clear. Answers which stored files are not in it as they
     were stored, by their digests. Raises WardKeyMissing.
     """
-    unfinished = path.with_name(f"{path.name}.unfinished")
-    unfinished.touch(mode=0o600)
-    try:
-        with ZipFile(unfinished, "w", ZIP_DEFLATED) as archive:
-            archive.writestr("はじめに.txt", _introduction(at, opens_sealed=opens_sealed))  # released
-            with snapshot():
-                _add_tables(archive, opens_sealed=opens_sealed)
-                missing = _add_contents(archive) + (_add_sealed_papers(archive) if opens_sealed else [])
-            digests = _digests(archive)
-            archive.writestr("SHA256SUMS", "".join(f"{digest}  {name}\n" for name, digest in digests.items()))
-        os.replace(unfinished, path)
-    finally:
-        unfinished.unlink(missing_ok=True)
+    with scratch.whole_file(path) as file, ZipFile(file, "w", ZIP_DEFLATED) as archive:
+        archive.writestr("はじめに.txt", _introduction(at, opens_sealed=opens_sealed))  # released
+        with snapshot():
+            _add_tables(archive, opens_sealed=opens_sealed)
+            missing = _add_contents(archive) + (_add_sealed_papers(archive) if opens_sealed else [])
+        digests = _digests(archive)
+        archive.writestr("SHA256SUMS", "".join(f"{digest}  {name}\n" for name, digest in digests.items()))
     changed = [Path(name).stem for name, digest in digests.items() if name.startswith("files/") and digest not in name]
     return missing + changed
 

@@ -1,7 +1,6 @@
 """様式を印刷: lists what can be printed and writes official sheets as PDF files."""
 
 import json
-import tempfile
 from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
@@ -9,6 +8,7 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.utils import timezone
 
+from common import scratch
 from common.commands import ProjectCommand
 from history.errors import DomainError
 from printing import checks, output, sheets
@@ -80,10 +80,8 @@ class Command(ProjectCommand):
 def _write(path: Path, content: bytes) -> None:
     """All or nothing: a file that is there stays as it was until the new one is complete."""
     try:
-        with tempfile.TemporaryDirectory(dir=path.parent) as folder:
-            complete = Path(folder) / path.name
-            complete.write_bytes(content)
-            complete.replace(path)
+        with scratch.whole_file(path, 0o666) as file:
+            file.write(content)
     except OSError as error:
         reason = next((words for kind, words in REASONS.items() if isinstance(error, kind)), error.strerror)
         raise CommandError(f"{path} に書き込めません: {reason}", returncode=NOT_WRITTEN) from error

@@ -11,6 +11,8 @@ from django.db import connections
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
+UNFINISHED_MOVE = "unfinished_database_move"  # the table that marks the target of operations.database_move
+
 
 def project_labels() -> set[str]:
     """The labels of the project's own apps."""
@@ -32,6 +34,18 @@ def unknown(applied: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
 def is_migrated() -> bool:
     """Whether the database has every migration of this program."""
     return _on_disk() <= MigrationRecorder(connections["default"]).applied_migrations().keys()
+
+
+def refusals(*, will_migrate: bool = False) -> list[str]:
+    """Why neither pages nor worker may start on these tables: half moved, of a later release, or not migrated."""
+    manage = f"{settings.COMMAND_PREFIX}manage"
+    if UNFINISHED_MOVE in connections["default"].introspection.table_names():
+        return [f"データベースの移行が完了していません。移行元で {manage} move_database をもう一度実行してください。"]
+    if errors := check(["default"]):
+        return [f"{error.msg}{error.hint}" for error in errors]
+    if will_migrate or is_migrated():
+        return []
+    return [f"データベースの表がないか、更新されていません。接続先を確認し、{manage} migrate を実行してください。"]
 
 
 def _on_disk() -> set[tuple[str, str]]:

@@ -19,13 +19,14 @@ from django.db.utils import ConnectionHandler
 
 from audits.models import IndexedChange
 from common import newer
+from common.newer import UNFINISHED_MOVE
 from history import keys
 from history.errors import DomainError
 from history.links import Link
 from history.snapshots import snapshot
 from search.models import SearchDocument
 
-MARKER = "unfinished_database_move"
+MARKER = UNFINISHED_MOVE
 _LOCK = 4_207_135_903  # any number that no other advisory lock of the database has
 _DERIVED = (SearchDocument, IndexedChange)
 _BATCH = 500

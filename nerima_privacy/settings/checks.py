@@ -103,8 +103,9 @@ def installation_refusals() -> Iterator[str]:
     if not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
         yield f"静的ファイルがありません。{MANAGE} collectstatic を実行してください。"
     try:
-        yield from _database_refusals()
-        names = users_with_demo_password()
+        refusals = _database_refusals()
+        yield from refusals
+        names = [] if refusals else users_with_demo_password()
     except DatabaseError as error:
         reason = str(error).strip().splitlines()[0]
         advice = f"接続先を確認し、{MANAGE} migrate を実行してください"
@@ -114,15 +115,12 @@ def installation_refusals() -> Iterator[str]:
         yield f"見本のパスワードの利用者がいます。パスワードを変更するか無効にしてください: {'、'.join(names)}"
 
 
-def _database_refusals() -> list[str]:
-    """Tables of a later version, an unfinished move, or keys of another ward."""
+def _database_refusals(*, will_migrate: bool = False) -> list[str]:
+    """Tables that do not fit the program, or keys of another ward."""
     from common import newer
     from history import keys
-    from operations import database_move
 
-    if database_move.is_unfinished():
-        return [f"データベースの移行が完了していません。移行元で {MANAGE} move_database をもう一度実行してください。"]
-    return [f"{error.msg}{error.hint}" for error in newer.check(["default"])] or keys.problems()
+    return newer.refusals(will_migrate=will_migrate) or keys.problems()
 
 
 @cache  # the server asks before it starts, and again when it loads the application
@@ -146,7 +144,7 @@ def refuse_wrong_database() -> None:
         is_empty = not connection.introspection.table_names()
     except DatabaseError as error:
         _refuse([f"データベースを開けません。接続先と空き容量を確認してください（{str(error).splitlines()[0]}）。"])
-    _refuse(_database_refusals())  # `migrate` finds nothing missing there
+    _refuse(_database_refusals(will_migrate=True))  # `migrate` finds nothing missing there
     if is_empty and is_production() and any(map(Path.exists, (settings.HISTORY_ANCHOR, settings.LAST_BACKUP))):
         _refuse(
             [
@@ -195,14 +193,18 @@ def refuse_missing_packages() -> None:
 
 
 def refuse_unsafe_start() -> None:
-    """起動の検査: the settings, and then what database and files tell; nothing on one's own machine."""
+    """起動の検査: the settings, and then what database and files tell; on one's own machine only the tables."""
+    from common import newer
+
     refuse_unsafe_settings()
     if is_production():
         refusals = list(installation_refusals())
         if not refusals:
             note_keys()
-        close_connections()
-        _refuse(refusals)
+    else:
+        refusals = newer.refusals()
+    close_connections()
+    _refuse(refusals)
 
 
 def _refuse(refusals: list[str]) -> None:

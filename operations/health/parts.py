@@ -9,6 +9,7 @@ from django.db import DatabaseError
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
+from common import newer
 from files.errors import StoreAway
 from files.storage import store
 from notices.life import signs
@@ -41,12 +42,12 @@ def _database_and_worker() -> tuple[str, str]:
         applied = {(app, name): has_worker for app, name, has_worker in rows.values_list("app", "name", "has_worker")}
     except DatabaseError:
         return "応答がありません。データベースのサーバーと DATABASE_URL を確認してください。", ""
-    return (
-        ""
-        if _newest_migrations() <= applied.keys()
-        else f"テーブルが更新されていません。{settings.COMMAND_PREFIX}manage migrate を実行してください。",
-        "" if any(applied.values()) else "停止しています。db_worker のサービスを起動してください。",
-    )
+    worker = "" if any(applied.values()) else "停止しています。db_worker のサービスを起動してください。"
+    if newer.unknown(applied):
+        return "テーブルがプログラムより新しい版です。同じ版のプログラムで、サービスを再起動してください。", worker
+    if not _newest_migrations() <= applied.keys():
+        return f"テーブルが更新されていません。{settings.COMMAND_PREFIX}manage migrate を実行してください。", worker
+    return "", worker
 
 
 @cache

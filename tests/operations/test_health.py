@@ -53,6 +53,12 @@ def test_tables_of_an_earlier_version_are_not_ready(client, worker, state):
     assert "bin/manage migrate" in state()
 
 
+def test_tables_that_were_migrated_under_a_running_server_are_not_ready(client, worker, state):
+    MigrationRecorder(connection).record_applied("records", "9999_of_a_later_version")
+    assert client.get(READY).status_code == 503
+    assert "プログラムより新しい版" in state()
+
+
 def test_a_store_that_takes_no_file_is_not_ready(client, worker, monkeypatch, tmp_path):
     (tmp_path / "file").touch()
     monkeypatch.setattr(store(), "location", tmp_path / "file" / "below")

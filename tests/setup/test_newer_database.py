@@ -1,12 +1,20 @@
 """新しいデータベース: a program never writes into tables of a version it does not know."""
 
+import os
+import sqlite3
+from contextlib import closing
+
 import pytest
 from django.core.management import CommandError, call_command
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
+from common import newer
 from nerima_privacy import serve
 from nerima_privacy.settings import checks
+from tests.setup.ports import free_port
+from tests.setup.test_production import gunicorn, run
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -24,6 +32,40 @@ def test_a_database_of_a_later_version_is_neither_prepared_nor_served(monkeypatc
         serve.prepare()
     assert "9999_of_a_later_version" in capsys.readouterr().err
     assert any("9999_of_a_later_version" in line for line in checks.installation_refusals())
+
+
+@pytest.mark.both_engines
+@pytest.mark.parametrize("is_production", [True, False])
+def test_neither_pages_nor_worker_start_on_tables_that_do_not_fit(is_production, settings, monkeypatch, capsys):
+    settings.REFUSE_UNSAFE_START = is_production
+    monkeypatch.setattr(checks, "refuse_unsafe_settings", lambda: None)  # those of the tests are no ward's
+    monkeypatch.setattr(checks, "close_connections", lambda: None)  # the test's transaction
+    applied = MigrationRecorder(connection)
+    states = {
+        "9999_of_a_later_version": lambda: applied.record_applied("records", "9999_of_a_later_version"),
+        "manage migrate": lambda: applied.record_unapplied("notices", "0004_reworded_labels"),
+        "move_database": lambda: connection.cursor().execute(f"CREATE TABLE {newer.UNFINISHED_MOVE} (id integer)"),
+    }
+    for named, spoil in states.items():
+        with rolled_back():
+            spoil()
+            with pytest.raises(SystemExit, match="3"):
+                checks.refuse_unsafe_start()
+            assert named in capsys.readouterr().err
+            with pytest.raises(CommandError, match=f"起動できません: .*{named}") as refusal:
+                call_command("db_worker", batch=True)
+            assert refusal.value.returncode == 3
+
+
+@pytest.mark.sweep
+@pytest.mark.only_on("sqlite")
+def test_the_commands_of_the_two_units_end_with_one_line(tmp_path):
+    with closing(sqlite3.connect(tmp_path / "test.sqlite3")) as database, database:
+        database.execute("CREATE TABLE django_migrations (id integer, app text, name text, applied datetime)")
+    environment = os.environ | {"VAR_DIR": str(tmp_path), "DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.test"}
+    for call in (gunicorn(free_port()), ["manage.py", "db_worker"]):
+        done = run(*call, environment=environment)
+        assert (done.returncode, done.stderr.count("\n"), "manage migrate" in done.stderr) == (3, 1, True), done.stderr
 
 
 def test_a_migration_that_a_package_has_dropped_is_nothing_to_refuse():

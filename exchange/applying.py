@@ -1,7 +1,7 @@
 """取込みの実行: the look at every row and the writing of all of them, the same at once and in the background."""
 
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -24,6 +24,7 @@ from exchange.versioned import ID
 from files.services import content_of
 from history.errors import DomainError
 from history.writing import Actor
+from notices.life import signs
 from notices.models import Job
 from notices.progress import Progress
 
@@ -71,7 +72,7 @@ def apply_run(run: ImportRun, *, actor: Actor, step: Step = no_step) -> ImportRu
 
     Raises NotConfirmed when the run was called off, RegisterChanged when the register is another by now.
     """
-    with _released_on_failure(run, actor):
+    with nullcontext() if run.job_id else signs().of_import(run.pk), _released_on_failure(run, actor):
         # Before the transaction: on SQLite all others wait.
         table = importing.interpret(registers.get(run.register), _books(run), Options(**run.options))
         with transaction.atomic():

@@ -1,23 +1,37 @@
 """台帳の確保: which import holds a register, and when one whose process died lets go of it."""
 
+from datetime import timedelta
+
 from django.db import connection
+from django.utils import timezone
 
 from exchange.applying import ACTION, locked
 from exchange.errors import ImportUnderWay
 from exchange.models import ImportRun, ImportRunQuerySet, RunState
 from history.writing import Actor
 from notices import jobs
+from notices.life import signs
 from notices.models import JobState
 
-BROKEN_OFF = (
-    "取込みの途中で、一括処理のプログラムが停止しました。何も取り込まれていません。"
-    "再確認するか、取込みを中止してください。"
-)
+BROKEN_OFF = "取込みの途中で、{}が停止しました。何も取り込まれていません。再確認するか、取込みを中止してください。"
+SIGN_FOLLOWS = timedelta(seconds=3)  # `apply_run` gives its sign of life a moment after the claim
 
 
 def is_broken_off(run: ImportRun) -> bool:
-    """中断: whether it stands as being written and its job has ended without a word to it."""
-    return run.status == RunState.APPLYING and run.job is not None and not is_at_work(run)
+    """中断: whether it stands as being written, and its job, request or command has ended without a word to it."""
+    if run.status != RunState.APPLYING:
+        return False
+    if run.job is not None:
+        return not is_at_work(run)
+    lives = signs().import_lives(run.pk)
+    if lives or (lives is None and timezone.now() - (run.applying_since or run.uploaded_at) < SIGN_FOLLOWS):
+        return False
+    return _applying().filter(pk=run.pk).exists()  # it may have ended well since it was read
+
+
+def broken_off_words(run: ImportRun) -> str:
+    """What is said of one that broke off."""
+    return BROKEN_OFF.format("一括処理のプログラム" if run.job_id else "プログラム")
 
 
 def is_at_work(run: ImportRun) -> bool:
@@ -27,7 +41,7 @@ def is_at_work(run: ImportRun) -> bool:
 
 def release(run: ImportRun, *, actor: Actor) -> ImportRun:
     """中断した取込みの解放: `run`, locked, may be looked at again, and its register is free."""
-    run.status, run.applying_since, run.message = RunState.UPLOADED, None, BROKEN_OFF
+    run.status, run.applying_since, run.message = RunState.UPLOADED, None, broken_off_words(run)
     return run.save_as(actor, action=ACTION, reason=run.file_name)
 
 

@@ -11,7 +11,7 @@ from common.tables.writing import csv_bytes
 from exchange import registers, services
 from exchange.applying import report_of
 from exchange.drafts import Outcome
-from exchange.holding import BROKEN_OFF, is_at_work, is_broken_off
+from exchange.holding import broken_off_words, is_at_work, is_broken_off
 from exchange.models import ImportRow, ImportRun, RunState
 from exchange.reading.report import SENSITIVE, omitted_words
 from exchange.registers import Register
@@ -53,7 +53,7 @@ def run_page(request: HttpRequest, run: ImportRun) -> dict[str, Any]:
         "notes": [words for words in run.notes if SENSITIVE not in words],
         "run": run,
         "state": look_of(run),
-        "broken_off": BROKEN_OFF if is_broken_off(run) else "",
+        "broken_off": broken_off_words(run) if is_broken_off(run) else "",
         "encoding": LABELS.get(run.encoding, ""),
         "may": rules.allowed(request.user, ACTIONS, run),
         "can_check": run.can_be_checked or is_broken_off(run),

@@ -13,18 +13,42 @@ from pathlib import Path
 from django.conf import settings
 from django.db.models import BooleanField, Value
 
+from common.descriptors import not_inherited
+
 _WIDTH = 10  # digits of each number; one write of fixed length is never seen half
 
 
 @contextmanager
 def of_job(job_pk: int) -> Iterator[Callable[[int, int], None]]:
     """The job's process lives until the block or the process ends; gives what reports how far it is."""
-    path = _path(job_pk)
+    with _held(_path(job_pk)) as descriptor:
+        yield lambda done, total: _write(descriptor, done, total)
+
+
+@contextmanager
+def of_import(run_pk: int) -> Iterator[None]:
+    """An import that is no job lives until the block or the process ends."""
+    with _held(_path(f"import-{run_pk}")):
+        yield
+
+
+def import_lives(run_pk: int) -> bool | None:
+    """False where its process died; None where there is no sign either way."""
+    try:
+        with _path(f"import-{run_pk}").open() as file:
+            return not _is_free(file.fileno(), fcntl.LOCK_SH)
+    except FileNotFoundError:
+        return None
+
+
+@contextmanager
+def _held(path: Path) -> Iterator[int]:
     path.parent.mkdir(parents=True, exist_ok=True)
     descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o600)
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX)
-        yield lambda done, total: _write(descriptor, done, total)
+        with not_inherited(descriptor):
+            yield descriptor
         path.unlink(missing_ok=True)
     finally:
         os.close(descriptor)
@@ -52,7 +76,7 @@ def forget(job_pk: int) -> None:
 def of_worker() -> Iterator[None]:
     """A worker lives until the block or its process ends; several may be at once."""
     _path("worker").parent.mkdir(parents=True, exist_ok=True)
-    with _path("worker").open("w") as file:
+    with _path("worker").open("w") as file, not_inherited(file.fileno()):
         fcntl.flock(file, fcntl.LOCK_SH)
         yield
 

@@ -4,7 +4,7 @@ The server ends the session with its process, or when its host has been silent f
 """
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from threading import Event, Thread
 from typing import Any
 
@@ -12,10 +12,11 @@ from django.db import connection
 from django.db.models import BooleanField
 from django.db.models.expressions import RawSQL
 
+from common.descriptors import not_inherited
 from notices.models import Job
 
 _TABLE = Job._meta.db_table
-_JOB, _WORKER = 1, 2  # the first number of a lock; the second is the job's, or none
+_JOB, _WORKER, _IMPORT = 1, 2, 3  # the first number of a lock; the second is the job's or the import's, or none
 _SILENCE = "-c tcp_keepalives_idle=15 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3"
 _IS_LOCKED = """EXISTS (
     SELECT 1 FROM pg_locks JOIN pg_database ON pg_database.oid = pg_locks.database
@@ -41,6 +42,22 @@ def read(job_pk: int) -> tuple[int, int, bool]:
     """How far a job is, and whether its process lives."""
     is_alive = RawSQL(_IS_LOCKED.format(f"{_TABLE}.id"), [_JOB], BooleanField())  # noqa: S611 (no text of others)
     return Job.objects.annotate(is_alive=is_alive).values_list("done", "total", "is_alive").get(pk=job_pk)
+
+
+@contextmanager
+def of_import(run_pk: int) -> Iterator[None]:
+    """An import that is no job lives until the block or the process ends."""
+    with ExitStack() as held:
+        with connection.wrap_database_errors:
+            held.enter_context(_session()).execute("SELECT pg_advisory_lock(%s, %s)", [_IMPORT, run_pk])
+        yield
+
+
+def import_lives(run_pk: int) -> bool | None:
+    """None where there is no sign: a session that has ended leaves no trace."""
+    with connection.cursor() as cursor:
+        cursor.execute(f"SELECT {_IS_LOCKED.format('%s')}", [_IMPORT, run_pk])
+        return cursor.fetchone()[0] or None
 
 
 def forget(job_pk: int) -> None:
@@ -83,6 +100,7 @@ def _session() -> Iterator[Any]:
     options = connection.get_connection_params()
     given = f"{options.pop('options', '')} {_SILENCE} -c synchronous_commit=off"
     with connection.Database.connect(**options, options=given, autocommit=True) as session:
-        yield session
+        with not_inherited(session.fileno()):
+            yield session
         with suppress(connection.Database.OperationalError):  # a session that was lost holds nothing
             session.execute("SELECT pg_advisory_unlock_all()")  # now, and not when the server has seen the session end

@@ -1,13 +1,17 @@
 """背景での取込み: a long file is looked at and written by the worker, with progress; by nobody twice."""
 
+import multiprocessing
+import signal
+import time
+from datetime import timedelta
 from uuid import uuid4
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError
+from django.db import IntegrityError, connection
 from django.urls import reverse
 
-from exchange import services
+from exchange import applying, holding, services
 from exchange.applying import apply_run, check_run
 from exchange.errors import ImportUnderWay, NotConfirmed, NotImported, RegisterChanged
 from exchange.models import ImportRun, RunState
@@ -23,6 +27,7 @@ from tests.exchange.test_import_register import TODAY, upload
 from tests.notices.conftest import worker
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity
+from tests.waiting import eventually
 
 __all__ = ["worker"]
 pytestmark = pytest.mark.django_db
@@ -166,6 +171,44 @@ def test_an_import_whose_process_died_holds_its_register_no_longer(office):
     broken.refresh_from_db()
     assert (broken.status, Activity.objects.get().number) == (RunState.UPLOADED, ROWS[1][0])
     assert "停止しました" in broken.message
+
+
+@pytest.mark.both_engines
+@pytest.mark.django_db(transaction=True)
+def test_an_import_that_is_killed_in_its_request_shows_as_broken_off_and_frees_its_register(
+    office, sign_in, monkeypatch
+):
+    run, second, client = ready(office, ROWS[0]), ready(office, ROWS[1]), sign_in(office)
+    forking = multiprocessing.get_context("fork")
+    has_written, write = forking.Event(), applying._write
+
+    def request():
+        applying._write = lambda *arguments: (write(*arguments), has_written.set(), time.sleep(60))
+        client.post(reverse("confirm_import", args=[run.pk]))
+
+    connection.close()
+    process = forking.Process(target=request)
+    process.start()
+    try:
+        assert has_written.wait(30)
+        monkeypatch.setattr(holding, "SIGN_FOLLOWS", timedelta())
+        assert not holding.is_broken_off(ImportRun.objects.get(pk=run.pk, status=RunState.APPLYING))
+    finally:
+        process.kill()
+        process.join()
+    assert process.exitcode == -signal.SIGKILL
+    eventually(lambda: "中断" in client.get(reverse("import_list")).text)
+    assert "何も取り込まれていません。再確認するか" in client.get(reverse("view_import", args=[run.pk])).text
+    services.confirm_import(second, actor=office)
+    run.refresh_from_db()
+    assert (run.status, Activity.objects.get().number) == (RunState.UPLOADED, ROWS[1][0])
+
+
+def test_an_import_that_an_earlier_release_left_behind_frees_its_register(office):
+    run = services.claim(ready(office, ROWS[0]), actor=office)
+    run.applying_since -= timedelta(minutes=1)
+    run.save_as(SYSTEM, action="import_register", reason="台帳.csv")
+    assert services.confirm_import(ready(office, ROWS[1]), actor=office).status == RunState.APPLIED
 
 
 @pytest.mark.both_engines

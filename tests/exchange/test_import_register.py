@@ -13,6 +13,7 @@ from common.tables.limits import MAX_BYTES
 from common.tables.writing import xlsx_bytes
 from exchange.models import ImportRun, RunState
 from history.writing import SYSTEM
+from notices.life import signs
 from organization.models import Role
 from registry.models import Activity, ActivityVersion
 from tests.exchange.conftest import HEADER, table
@@ -120,7 +121,8 @@ def test_two_at_once_the_second_is_told_who_and_since_when(office, section, sign
     second = sign_in(person(Role.ADMIN, section))
     upload(second, table(("1309-15", "別の業務", "収納課", "R3.4.1")), "別.csv")
     run = ImportRun.objects.latest("pk")
-    words = confirm(second, run)
+    with signs().of_import(first.pk):
+        words = confirm(second, run)
     assert "情報 花子さんが" in words
     assert "この台帳に取り込んでいます。" in words
     run.refresh_from_db()

@@ -22,7 +22,7 @@ class AuditsConfig(AppConfig):
         from records.demo import register_part
 
         register_part(load_audits)
-        housekeeping.register(lambda now: complete())
+        housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")
         register_purposes()
         register_documents()
         register_shares()
@@ -30,4 +30,4 @@ class AuditsConfig(AppConfig):
         register_audits()
         post_migrate.connect(after_migrate, sender=self)
         jobs.register(trail_checks.KIND, trail_checks.work, name="履歴の検証", repeatable=True)
-        nightly.register(trail_checks.check_nightly)
+        nightly.register(trail_checks.check_nightly, trail_checks.TITLE)

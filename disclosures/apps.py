@@ -37,6 +37,6 @@ class DisclosuresConfig(AppConfig):
         register_erasure()
         register_jobs()
         register_requests()
-        housekeeping.register(lambda now: remind_request_ends(timezone.localdate(now)))
+        housekeeping.register(lambda now: remind_request_ends(timezone.localdate(now)), "開示等請求の期限の通知")
         register_letters()
         register_request_form()

@@ -23,4 +23,4 @@ class DisposalConfig(AppConfig):
         mentions.register(disposal_of)
         register_shares()
         register_record()
-        nightly.register(purge_erased)
+        nightly.register(purge_erased, "消去した鍵の完全な削除")

@@ -41,6 +41,11 @@ class BucketStorage(S3Storage):
         with _reached():
             return super()._open(name, mode).open()  # fetched here and now, not at the first look into it
 
+    def listdir(self, name: str) -> tuple[list[str], list[str]]:
+        """Its folders and its files."""
+        with _reached():
+            return super().listdir(name)
+
     def delete(self, name: str) -> None:
         """Remove a content; one that is not there does no harm."""
         with _reached():

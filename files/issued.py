@@ -4,7 +4,6 @@
 Should that fail, the first download prints it, or the nightly housekeeping (docs/decisions/0036).
 """
 
-import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -15,7 +14,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import QuerySet
 
-from common import municipality
+from common import failures, municipality
 from files import purposes, sealing, services
 from files.errors import ContentChanged
 from files.kinds import MEGABYTE, FileType
@@ -23,12 +22,9 @@ from files.models import KeptPaper, StoredFile
 from files.storage import digest_of
 from history import actions
 from history.casekeys import CaseKey
-from history.errors import DomainError
 from history.writing import SYSTEM, Actor
 from printing import imprint, output, sheets
 from printing.errors import MissingGlyphs
-
-logger = logging.getLogger(__name__)
 
 ACTION = "keep_paper"
 PLAIN, SEALED = "issued-paper", "issued-paper-sealed"
@@ -117,12 +113,8 @@ def discard_under(key: CaseKey, *, action: str, actor: Actor, at: datetime) -> l
 
 
 def print_owed() -> None:
-    """Print what could not be printed when it was issued; one that still cannot does not hold up the others."""
-    for paper in KeptPaper.objects.filter(file=None, key__erased_at=None).order_by("pk"):
-        try:
-            _print_owed(paper)
-        except (DomainError, OSError):
-            logger.exception("kept paper %s could not be printed", paper.pk)
+    """Print what could not be printed when it was issued; one that still cannot is raised after the others."""
+    failures.each(KeptPaper.objects.filter(file=None, key__erased_at=None).order_by("pk"), _print_owed)
 
 
 def _serve(code: str, numbers_unkept: bool, row: Any, allow_missing: bool) -> bytes | None:

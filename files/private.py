@@ -15,6 +15,7 @@ from django.core.files.base import ContentFile
 from django.utils import timezone
 from django_tasks import task
 
+from common import failures
 from files.storage import store
 from history import casekeys
 from history.errors import DomainError
@@ -92,12 +93,18 @@ class PrivateFolder:
 
 def sweep(now: datetime) -> None:
     """Delete the folders whose time is over, and those that no longer say whose they are."""
-    for name in _list(f"{_ROOT}/")[0]:
+    failures.each(_list(f"{_ROOT}/")[0], lambda name: _delete_if_expired(name, now))
+
+
+def _delete_if_expired(name: str, now: datetime) -> None:
+    try:
         folder, label = PrivateFolder(UUID(name)), None
-        with suppress(casekeys.WardKeyMissing):
-            label = folder.read_json(_LABEL)
-        if label is None or datetime.fromisoformat(label["until"]) <= now:
-            folder.delete()
+    except ValueError:
+        return  # not of our making
+    with suppress(casekeys.WardKeyMissing):
+        label = folder.read_json(_LABEL)
+    if label is None or datetime.fromisoformat(label["until"]) <= now:
+        folder.delete()
 
 
 @task()

@@ -9,6 +9,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from common import failures
 from files import purposes
 from files.errors import ContentChanged, Discarded
 from files.examining import examine
@@ -79,18 +80,23 @@ def content_of(stored: StoredFile) -> bytes:
     return content
 
 
-@transaction.atomic
 def discard_old_files(*, actor: Actor, at: datetime) -> int:
     """期限の過ぎたファイルの廃棄: the contents of passing purposes go, their rows stay; answers how many."""
     rules.require_action(actor, "discard_file")
-    gone = []
+    kept, old = StoredFile.objects.filter(discarded_at=None), []
     for purpose in purposes.passing():
-        kept_since = at - timedelta(days=purpose.keep_days or 0)
-        old = StoredFile.objects.filter(purpose=purpose.code, discarded_at=None, stored_at__lt=kept_since)
-        gone += discard(old, action="discard_file", actor=actor, at=at)
-    # What the store could not remove in the days before: doing it twice does no harm.
-    _remove_later(StoredFile.objects.filter(discarded_at__gte=at - REMOVED_AGAIN))
-    return len(gone)
+        old += kept.filter(purpose=purpose.code, stored_at__lt=at - timedelta(days=purpose.keep_days or 0))
+
+    @transaction.atomic
+    def discard_one(stored: StoredFile) -> int:
+        return len(discard(kept.filter(pk=stored.pk), action="discard_file", actor=actor, at=at))
+
+    try:
+        return sum(failures.each(old, discard_one))
+    finally:
+        # What the store could not remove, now or in the days before: doing it twice does no harm.
+        digests = set(StoredFile.objects.filter(discarded_at__gte=at - REMOVED_AGAIN).values_list("digest", flat=True))
+        transaction.on_commit(lambda: failures.each(digests, _remove_unless_kept))
 
 
 def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor, at: datetime) -> list[StoredFile]:

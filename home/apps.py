@@ -9,7 +9,7 @@ class HomeConfig(AppConfig):
     verbose_name = "ホーム"
 
     def ready(self) -> None:
-        from files import private
+        from files import private, storage
         from files.services import discard_old_files
         from history.signals import rows_written
         from history.writing import SYSTEM
@@ -20,10 +20,11 @@ class HomeConfig(AppConfig):
         from printing import caching
         from signin import services
 
-        housekeeping.register(lambda now: discard_old_files(actor=SYSTEM, at=now))
-        housekeeping.register(private.sweep)
-        housekeeping.register(services.tidy)
-        housekeeping.register(caching.tidy)
+        housekeeping.register(lambda now: discard_old_files(actor=SYSTEM, at=now), "保存期間が経過したファイルの削除")
+        housekeeping.register(private.sweep, "一時ファイルの削除")
+        housekeeping.register(storage.sweep_unfinished, "書込みが中断したファイルの削除")
+        housekeeping.register(services.tidy, "古いログイン情報の削除")
+        housekeeping.register(caching.tidy, "古い印刷データの削除")
         rows_written.connect(follow_ward, sender=Ward)
         # The signal is sent only for applications with models.
         post_migrate.connect(follow_release, sender=apps.get_app_config("printing"))

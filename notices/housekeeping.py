@@ -1,13 +1,13 @@
 """片付け: what the worker writes down and clears away, once a day when it works and each time it starts."""
 
-from collections.abc import Callable
 from datetime import date, datetime, timedelta
 
 from django.core.management import call_command
 from django.db import transaction
 from django.utils import timezone
 
-from notices import queue
+from common import scratch
+from notices import chores, queue
 from notices.models import UNFINISHED, Job, Notice
 
 KEEP_RESULTS = 14  # days: the queue's own rows of what was done, of use only for finding a fault
@@ -17,24 +17,27 @@ KEEP_NOTICES = 365  # days after they were read
 _tidied: set[date] = set()  # by this process
 
 
-_more: list[Callable[[datetime], object]] = []
-
-
-def register(call: Callable[[datetime], object]) -> None:
-    """Have other applications' old things cleared away too; called while the applications start."""
-    _more.append(call)
-
-
-def tidy(now: datetime) -> None:
-    """Look after what broke off; remove old entries of the queue, jobs that ended long ago, notices read long ago."""
-    queue.recover(now)
+def _prune(now: datetime) -> None:
+    """Remove old entries of the queue, jobs that ended long ago, notices read long ago."""
     call_command("prune_db_task_results", min_age_days=KEEP_RESULTS, verbosity=0)
     with transaction.atomic():
         ended = Job.objects.exclude(state__in=UNFINISHED)
         ended.filter(finished_at__lt=now - timedelta(days=KEEP_JOBS)).delete()
         Notice.objects.filter(read_at__lt=now - timedelta(days=KEEP_NOTICES)).delete()
-    for call in _more:
-        call(now)
+
+
+_more = [chores.define(queue.recover, "中断した処理の確認"), chores.define(_prune, "古い処理とお知らせの削除")]
+
+
+def register(call: chores.Work, name: str = "") -> None:
+    """Have other applications' old things cleared away too, as a chore `name`; called while the applications start."""
+    _more.append(chores.define(call, name))
+
+
+def tidy(now: datetime) -> None:
+    """Sweep the temporary folders, which needs no database, and do every chore."""
+    scratch.sweep()
+    chores.run(_more, now)
     _tidied.add(timezone.localdate(now))
 
 

@@ -9,7 +9,7 @@ import errno
 import logging
 import uuid
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
@@ -18,7 +18,7 @@ from django.db import InterfaceError, OperationalError, close_old_connections, t
 from django.urls import reverse
 from django.utils import timezone
 
-from common import municipality
+from common import failures, municipality
 from history.errors import DomainError
 from history.writing import request_id
 from notices.errors import Cancelled, NotCancellable, NotRepeatable
@@ -26,6 +26,7 @@ from notices.life import signs
 from notices.models import Job, JobState
 from notices.progress import Progress, alive, standing
 from notices.services import tell
+from notices.shutdown import Stopped, stoppable
 from notices.tasks import run_job
 from organization import rules
 from organization.models import User
@@ -40,6 +41,7 @@ _PASSING = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EIO, errno.ENOMEM, errno
 
 OTHER = "その他の処理"
 AGAIN = "処理が中断しました。{time}頃に、最初から自動で再実行します。"
+STOPPED = "一括処理のプログラムが停止したため、起動後に最初から自動で再実行します。"
 INTERRUPTED = "処理の途中で、一括処理のプログラムが停止しました。"
 UNEXPECTED = (
     "予期しないエラーが発生したため、処理を中止しました。情報システムの担当に、この処理の番号（{pk}）を伝えてください。"
@@ -166,10 +168,14 @@ def run(job_pk: int) -> None:
         if job is None:
             return
         try:
-            _KINDS[job.kind].work(job, progress, **job.arguments)
+            with stoppable() if _is_repeatable(job) else nullcontext():
+                _KINDS[job.kind].work(job, progress, **job.arguments)
             if job.state == JobState.RUNNING:
                 with completing(job, progress):
                     pass  # whatever it wrote, it wrote in transactions of its own
+        except Stopped:
+            close_old_connections()
+            _postpone(job)
         except DomainError as refusal:
             _fail(job, progress, str(refusal), passing=refusal.is_passing)
         except Exception as fault:
@@ -178,25 +184,27 @@ def run(job_pk: int) -> None:
             _fail(job, progress, UNEXPECTED.format(pk=job.pk), passing=_is_passing(fault))
 
 
-@transaction.atomic
 def note_interrupted() -> int:
     """中断の記録: what runs without a process is tried again, or its owner told; answers how many there were."""
-    found = 0
+    running = Job.objects.filter(state=JobState.RUNNING).order_by("pk").values_list("pk", flat=True)
+    return sum(failures.each(running, _note_interrupted))
+
+
+@transaction.atomic
+def _note_interrupted(job_pk: int) -> bool:
     # One that is locked is just being ended by whoever does it.
-    for job in Job.objects.select_for_update(skip_locked=True).filter(state=JobState.RUNNING).order_by("pk"):
-        now = standing(job.pk)
-        if now.alive:
-            continue
-        signs().forget(job.pk)
-        found += 1
-        if _may_try_again(job):
-            _try_again(job)
-            continue
-        job.state, job.message, job.finished_at = JobState.INTERRUPTED, INTERRUPTED, timezone.now()
-        job.done, job.total = now.done, now.total
-        job.save()
-        _tell_owner(job)
-    return found
+    job = Job.objects.select_for_update(skip_locked=True).filter(pk=job_pk, state=JobState.RUNNING).first()
+    if job is None or (now := standing(job.pk)).alive:
+        return False
+    signs().forget(job.pk)
+    if _may_try_again(job):
+        _try_again(job)
+        return True
+    job.state, job.message, job.finished_at = JobState.INTERRUPTED, INTERRUPTED, timezone.now()
+    job.done, job.total = now.done, now.total
+    job.save()
+    _tell_owner(job)
+    return True
 
 
 def _is_repeatable(job: Job) -> bool:
@@ -219,6 +227,14 @@ def _try_again(job: Job) -> None:
     pause = PAUSES[max(job.tries, 1) - 1]  # 0: it began before tries were counted
     time = timezone.localtime(timezone.now() + pause)
     _wait(job, message=AGAIN.format(time=f"{time:%H:%M}"), pause=pause)
+
+
+@transaction.atomic
+def _postpone(job: Job) -> None:
+    """Leave it to the next worker; a stop is no try that failed."""
+    if _is_held(job):
+        job.tries -= 1
+        _wait(job, message=STOPPED)
 
 
 def _wait(job: Job, *, message: str, pause: timedelta = timedelta()) -> None:

@@ -4,7 +4,6 @@ One entry of its queue waits for the night and puts the next one there before it
 hour, the entry is done as soon as one does.
 """
 
-from collections.abc import Callable
 from datetime import datetime, timedelta
 
 from django.db import transaction
@@ -12,17 +11,18 @@ from django.utils import timezone
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
-from notices import housekeeping, services
+from notices import chores, hourly, housekeeping, services
 from notices.tasks import run_nightly
 
 HOUR = 2  # in the ward's time
 
-_works: list[Callable[[datetime], object]] = []
+_works: list[str] = []
+_DIGESTS = chores.define(lambda now: services.send_digests(), "まとめメールの作成")
 
 
-def register(work: Callable[[datetime], object]) -> None:
-    """Have `work` done each night; called while the applications start."""
-    _works.append(work)
+def register(work: chores.Work, name: str = "") -> None:
+    """Have `work` done each night, as a chore `name`; called while the applications start."""
+    _works.append(chores.define(work, name))
 
 
 @transaction.atomic
@@ -35,11 +35,8 @@ def plan(now: datetime) -> None:
 
 
 def run(now: datetime) -> None:
-    """The work of this night; whatever becomes of it, the next one is planned and the daily mails follow."""
+    """The work of this night, the next one planned first; then the daily mails, and a look at what has failed."""
     plan(now)
-    try:
-        housekeeping.tidy_daily(now)
-        for work in _works:
-            work(now)
-    finally:
-        services.send_digests()
+    housekeeping.tidy(now)
+    chores.run([*_works, _DIGESTS], now)
+    hourly.plan(now)

@@ -1,15 +1,16 @@
 """順番: what becomes of an entry of the queue that failed, or whose worker died with it in hand.
 
-It is tried again, later and later, and in the end stays there as failed, for the administrator to see. What is put into
-the queue must therefore do no harm when it is done twice; a job looks after itself (notices.jobs).
+It is tried again, later and later, and in the end stays there as failed, for the administrator to see; a chore is never
+given up. What is put into the queue must therefore do no harm when it is done twice; a job looks after itself
+(notices.jobs).
 """
 
 import logging
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
-from django.db import Error
-from django.db.models import Count, Min, Q
+from django.db import transaction
+from django.db.models import Case, Count, Max, Min, Q, When
 from django.dispatch import receiver
 from django.utils import timezone
 from django_tasks import TaskResultStatus
@@ -17,21 +18,28 @@ from django_tasks.signals import task_finished
 from django_tasks_db.models import DBTaskResult, get_date_max
 
 from notices import jobs
+from notices.life import signs
 from notices.models import Job, JobState
-from notices.tasks import run_job
+from notices.tasks import run_chore, run_job, run_nightly, send_digest, send_notice, send_text
 
 logger = logging.getLogger(__name__)
 
 # Before each new try. A mail server may be away for a night.
 PAUSES = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 20, 60, 240, 720))
 LOST = timedelta(hours=1)  # no mail and no night's work takes as long
-
+CHORE_PAUSES = PAUSES[:4]  # the last one is repeated
+LATE = timedelta(minutes=30)  # what is due waits no longer for a worker that works
+UNATTENDED = timedelta(minutes=2)  # a worker is started again sooner
+_NOT_DONE = [TaskResultStatus.READY, TaskResultStatus.RUNNING, TaskResultStatus.FAILED]
+_MAILS = [task.module_path for task in (send_notice, send_digest, send_text)]
 
 NAMES = {
     "send_notice": "お知らせのメール",
     "send_digest": "まとめメール",
     "send_text": "その他のメール",
     "run_nightly": "夜間処理",
+    "run_chore": "定期処理の再実行",
+    "delete_expired": "一時ファイルの削除",
 }
 
 
@@ -44,6 +52,14 @@ class Standing(NamedTuple):
     failed: int
 
 
+class Backlog(NamedTuple):
+    """滞留: how many mails have not gone out, which chores fail, and whether work waits without a worker."""
+
+    mails: int
+    chores: list[str]
+    is_unattended: bool
+
+
 class WorkerLost(Exception):
     """The worker died each time that it had this entry in hand."""
 
@@ -52,25 +68,65 @@ class WorkerLost(Exception):
 def look_after(sender: object, task_result: Any, **kwargs: object) -> None:
     """Try again what has just failed, and what a worker that died has left."""
     entry = task_result.db_result
-    if entry.status == TaskResultStatus.FAILED and len(entry.worker_ids) <= len(PAUSES):
-        _put_back(entry, timezone.now() + PAUSES[len(entry.worker_ids) - 1])
+    if entry.status == TaskResultStatus.FAILED:
+        try_later(entry)
     try:
         recover(timezone.now())
-    except Error:  # raised here it would count against the entry, which would be done once more
+    except Exception:  # raised here it would count against the entry, which would be done once more
         logger.exception("the queue could not be looked after; the next entry does it")
 
 
+def try_later(entry: DBTaskResult) -> None:
+    """Put a failed entry back, unless it has had all its tries."""
+    if pause := _pause(entry):
+        _put_back(entry, timezone.now() + pause)
+
+
 def recover(now: datetime) -> None:
-    """Find jobs without a process, and put back what is at work for so long that nobody can be working on it."""
-    jobs.note_interrupted()
+    """Put back what is at work for so long that nobody can be working on it, and find jobs without a process."""
     running = {str(pk) for pk in Job.objects.filter(state=JobState.RUNNING).values_list("pk", flat=True)}
     for entry in DBTaskResult.objects.running().filter(started_at__lt=now - LOST):
-        if _job_of(entry) in running:
-            continue
-        if len(entry.worker_ids) <= len(PAUSES):
-            _put_back(entry, now)
-        else:
+        if _job_of(entry) not in running:
+            with transaction.atomic():
+                entry.set_failed(WorkerLost())
+                if _pause(entry):
+                    _put_back(entry, now)
+    jobs.note_interrupted()
+
+
+@transaction.atomic
+def recover_chores() -> None:
+    """For a worker that is about to start: where no other lives, the chores in hand are known to be lost."""
+    entries = DBTaskResult.objects.running().filter(task_path__in=[run_chore.module_path, run_nightly.module_path])
+    for entry in entries.annotate(has_worker=signs().any_worker()):
+        if not entry.has_worker:
             entry.set_failed(WorkerLost())
+            try_later(entry)
+
+
+def backlog(now: datetime) -> Backlog:
+    """One query, and another where a mail was given up: that counts until a later one has gone out."""
+    failing, waiting = ~Q(exception_class_path=""), Q(status=TaskResultStatus.READY)
+    entries = DBTaskResult.objects.filter(status__in=_NOT_DONE).annotate(
+        due_at=Case(When(run_after=get_date_max(), then="enqueued_at"), default="run_after"),
+        has_worker=signs().any_worker(),
+    )
+    entries = entries.filter(failing | (waiting & Q(due_at__lt=now - UNATTENDED))).defer("traceback")
+    mails, given_up, chores, is_unattended = 0, [], set(), False
+    for entry in entries.order_by():
+        is_mail, has_failed = entry.task_path in _MAILS, bool(entry.exception_class_path)
+        if entry.status == TaskResultStatus.FAILED:
+            given_up += [entry.finished_at] if is_mail else []
+            continue
+        is_unattended |= entry.due_at < now - UNATTENDED and not entry.has_worker
+        if is_mail:
+            mails += has_failed or entry.due_at < now - LATE
+        elif has_failed and (name := _chore_of(entry)):
+            chores.add(name)
+    if given_up:
+        sent = DBTaskResult.objects.successful().filter(task_path__in=_MAILS).aggregate(last=Max("finished_at"))["last"]
+        mails += sum(sent is None or at > sent for at in given_up)
+    return Backlog(mails, sorted(chores), is_unattended)
 
 
 def standing() -> list[Standing]:
@@ -84,6 +140,19 @@ def standing() -> list[Standing]:
     )
     found = {path.rpartition(".")[2]: figures for path, *figures in counted}
     return [Standing(name, *found.get(code, (0, None, 0))) for code, name in NAMES.items()]
+
+
+def _pause(entry: DBTaskResult) -> timedelta | None:
+    tries = max(len(entry.worker_ids), 1)
+    if entry.task_path == run_chore.module_path:
+        return CHORE_PAUSES[min(tries, len(CHORE_PAUSES)) - 1]
+    return PAUSES[tries - 1] if tries <= len(PAUSES) else None
+
+
+def _chore_of(entry: DBTaskResult) -> str:
+    if entry.task_path == run_chore.module_path:
+        return str(entry.args_kwargs["args"][0])
+    return NAMES.get(entry.task_path.rpartition(".")[2], "")
 
 
 def _put_back(entry: DBTaskResult, at: datetime) -> None:

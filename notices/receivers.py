@@ -1,10 +1,10 @@
-"""What the worker does for the tasks `run_job` and `run_nightly`. An exception here fails the task."""
+"""What the worker does for the tasks that send a signal. An exception here fails the task."""
 
 from django.dispatch import receiver
 from django.utils import timezone
 
-from notices import housekeeping, jobs, nightly
-from notices.signals import job_due, night_due
+from notices import chores, hourly, housekeeping, jobs, nightly
+from notices.signals import chore_due, hour_due, job_due, night_due
 
 
 @receiver(job_due)
@@ -18,3 +18,15 @@ def do_job(job_pk: int, **kwargs: object) -> None:
 def do_night(**kwargs: object) -> None:
     """Run the nightly work."""
     nightly.run(timezone.now())
+
+
+@receiver(hour_due)
+def do_hour(**kwargs: object) -> None:
+    """Run the hourly work."""
+    hourly.run(timezone.now())
+
+
+@receiver(chore_due)
+def do_chore(name: str, **kwargs: object) -> None:
+    """Try a chore again."""
+    chores.repeat(name, timezone.now())

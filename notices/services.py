@@ -5,6 +5,7 @@ from datetime import datetime
 
 from django.db import transaction
 
+from common import failures
 from notices.models import Notice
 from notices.tasks import send_digest, send_notice, send_text
 from organization import rules
@@ -65,8 +66,8 @@ def choose_mail(*, actor: User, timing: MailTiming) -> None:
 
 def send_digests() -> None:
     """まとめメール: one to each person with notices that wait for it."""
-    for person in Notice.objects.filter(awaits_digest=True).order_by("user").values_list("user", flat=True).distinct():
-        _send_digest(person)
+    people = Notice.objects.filter(awaits_digest=True).order_by("user").values_list("user", flat=True).distinct()
+    failures.each(people, _send_digest)
 
 
 @transaction.atomic

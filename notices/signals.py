@@ -7,3 +7,5 @@ from django.dispatch import Signal
 
 job_due = Signal()  # job_pk
 night_due = Signal()
+hour_due = Signal()
+chore_due = Signal()  # name

@@ -12,7 +12,7 @@ from django.urls import reverse
 from django_tasks import task
 
 from notices.models import Notice
-from notices.signals import job_due, night_due
+from notices.signals import chore_due, hour_due, job_due, night_due
 from organization.models import User
 
 logger = logging.getLogger(__name__)
@@ -30,6 +30,18 @@ def run_job(job_pk: int) -> None:
 def run_nightly() -> None:
     """毎晩の仕事."""
     night_due.send(sender=None)
+
+
+@task()
+def run_hourly() -> None:
+    """毎時の確認."""
+    hour_due.send(sender=None)
+
+
+@task()
+def run_chore(name: str) -> None:
+    """定期処理の再実行."""
+    chore_due.send(sender=None, name=name)
 
 
 @task()

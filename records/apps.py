@@ -38,6 +38,6 @@ class RecordsConfig(AppConfig):
         register_impact()
         register_documents()
         register_resources()
-        housekeeping.register(lambda now: send_reminders(timezone.localdate(now)))
+        housekeeping.register(lambda now: send_reminders(timezone.localdate(now)), "継続の確認の通知")
         register_offers()
         activity_registered.connect(link_registered)

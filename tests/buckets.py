@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import boto3
 import pytest
-from moto.server import ThreadedMotoServer
+from moto.server import DomainDispatcherApplication, ThreadedMotoServer
 
 from tests.setup.ports import free_port
 
@@ -31,3 +31,17 @@ def served(*names: str) -> Iterator[dict[str, str]]:
             yield environment
         finally:
             server.stop()
+
+
+@contextmanager
+def unavailable() -> Iterator[None]:
+    """Meanwhile the store answers 503 to everything."""
+
+    def refuse(application, environ, start_response):
+        environ["wsgi.input"].read(int(environ.get("CONTENT_LENGTH") or 0))
+        start_response("503 Service Unavailable", [("Content-Length", "0")])
+        return []
+
+    with pytest.MonkeyPatch.context() as patched:
+        patched.setattr(DomainDispatcherApplication, "__call__", refuse)
+        yield

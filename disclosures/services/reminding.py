@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from django.db import transaction
 from django.db.models import Max, Q
 
+from common import failures
 from common.wareki import format_date
 from disclosures.models import DisclosureRequest, EndReminder, EndStep, RequestStatus, TermPolicy
 from disclosures.services.deadlines import deadline_of, policy_of
@@ -25,7 +26,7 @@ def remind_request_ends(day: date, *, actor: Actor = SYSTEM) -> int:
     # The part of a mass of documents has an end of its own, which the column does not hold.
     near = Q(due_on__lte=day + timedelta(days=longest)) | Q(mass_notified_on__isnull=False)
     (rows,) = open_rows("requests", day)
-    return sum(_remind(case, day, actor) for case in rows.filter(near).order_by("due_on", "pk"))
+    return sum(failures.each(rows.filter(near).order_by("due_on", "pk"), lambda case: _remind(case, day, actor)))
 
 
 @transaction.atomic

@@ -196,6 +196,7 @@ HISTORY_PUBLIC_KEYS = env.words("HISTORY_PUBLIC_KEYS")
 # How long the chain of the trail was when it was last found whole (history.anchors).
 HISTORY_ANCHOR = VAR_DIR / "history-anchor.txt"
 LAST_BACKUP = VAR_DIR / "last-backup"  # its time of change says when
+WATCH_OPERATION = True  # an overdue backup and the like are tasks and notices (operations.health.problems)
 # Who may read what the server counts (operations.health.counting): addresses of the machines that watch it.
 METRICS_HOSTS = env.words("METRICS_HOSTS")
 

@@ -14,6 +14,7 @@ PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 # Tests sign in by hundreds a minute and without a request; those of the limits themselves switch them on.
 AXES_ENABLED = False
 REQUESTS_A_MINUTE = {}
+WATCH_OPERATION = False  # no test's ward has a backup; the tests of that warning switch it on
 REQUEST_WORK_SECONDS = 50  # a busy machine must not turn a check into a job
 DATABASES = {
     "default": databases.postgresql(DATABASE_URL, pool=False)

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse
 
+from common import failures
 from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import SYSTEM, Actor
@@ -76,12 +77,12 @@ def send_reminders(day: date, *, actor: Actor = SYSTEM) -> int:
     """
     rules.require_action(actor, "send_reminders")
     times = reminder_days(day)
-    told = 0
+    records = []
     for ends in open_rows("ending", day):
         changing = ends.model.objects.filter(replaces__isnull=False, status__in=UNDECIDED).values("replaces")
         rows = ends.exclude(pk__in=changing).select_related("proposal__department__parent")
-        told += sum(_remind(record, times, day, actor) for record in rows.order_by("valid_to", "pk"))
-    return told
+        records += rows.order_by("valid_to", "pk")
+    return sum(failures.each(records, lambda record: _remind(record, times, day, actor)))
 
 
 @transaction.atomic

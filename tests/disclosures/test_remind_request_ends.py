@@ -3,8 +3,10 @@
 from datetime import date, timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 
 from disclosures.models import RequestStatus
+from disclosures.services import reminding
 from disclosures.services.extending import extend_request, notify_mass
 from disclosures.services.reminding import remind_request_ends
 from history.writing import SYSTEM
@@ -34,6 +36,15 @@ def test_each_end_is_told_once_before_and_once_after_it():
     )  # fmt: skip
     assert "経過しました" in second.text
     assert not [text for text in (*PERSON.values(), SUBJECT) if text in first.text + second.text]
+
+
+def test_a_request_that_cannot_be_told_of_does_not_hold_up_the_others(monkeypatch):
+    (bad, good), words = (received(), received()), reminding._words
+    person(Role.OFFICE)
+    monkeypatch.setattr(reminding, "_words", lambda case, *more: "" if case == bad else words(case, *more))
+    with pytest.raises(ValidationError):
+        told(7)
+    assert (Notice.objects.get().url, bad.reminders.exists()) == (good.get_absolute_url(), False)
 
 
 def test_a_worker_that_slept_over_the_end_tells_only_that_it_is_over():

@@ -4,7 +4,7 @@ from importlib import import_module
 
 from django.utils.module_loading import import_string
 
-TASKS = ["run_job", "run_nightly", "send_digest", "send_notice", "send_text"]
+TASKS = ["run_chore", "run_hourly", "run_job", "run_nightly", "send_digest", "send_notice", "send_text"]
 PATHS = [
     "home.health.log_lines.JsonLine",
     "home.health.middleware.WatchMiddleware",

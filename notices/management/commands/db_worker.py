@@ -3,13 +3,17 @@
 import logging
 from typing import Any
 
+from django.core.management import CommandError
 from django.utils import timezone
 from django_tasks_db.compat import TASKS_LOGGER
 from django_tasks_db.management.commands import db_worker
 
+from common import newer
 from history import keys
-from notices import housekeeping, nightly
+from notices import hourly, housekeeping, nightly, queue
 from notices.life import signs
+
+REFUSED = 3  # the exit status with which the server refuses, too
 
 
 class Command(db_worker.Command):
@@ -26,9 +30,13 @@ class Command(db_worker.Command):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Tidy up, then work until told to stop; who only empties the queue stays for no night."""
+        if refusals := newer.refusals():
+            raise CommandError(f"起動できません: {''.join(refusals)}", returncode=REFUSED)
         keys.require_fitting()
+        queue.recover_chores()
         with signs().of_worker():
             housekeeping.tidy(timezone.now())
             if not options["batch"]:
                 nightly.plan(timezone.now())
+            hourly.plan(timezone.now())
             super().handle(*args, **options)

@@ -33,8 +33,8 @@ def home(request: HttpRequest) -> HttpResponse:
         "clocks": [group for group in groups if group.source.place is Place.CLOCK],
         "watched": [group for group in groups if group.source.place is Place.FOLDED],
         "empty": empty,
-        # Only where nothing waits: a ward that works needs no guide, and no statement for it.
-        "first_steps": 0 if groups else first_steps.left_for(user),
+        # Only where nothing waits but the first backup: a ward that works needs no guide, and no statement for it.
+        "first_steps": 0 if any(group.code != "problems" for group in groups) else first_steps.left_for(user),
         "has_tasks": has_tasks,
         "administration": administration.figures(user, today),
         "newest": [] if has_tasks else newest.records(user, today),

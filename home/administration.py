@@ -9,8 +9,10 @@ from datetime import date
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.http import require_GET
 
+from operations.health import problems
 from operations.health.parts import parts
 from organization import rules
 from organization.models import Assignment, Department, User
@@ -40,8 +42,9 @@ def figures(user: User, today: date) -> list[Figure]:
 
 @require_GET
 def stopped_parts(request: HttpRequest) -> HttpResponse:
-    """止まっているもの: how many parts do not work now, and which."""
+    """止まっているもの: how many parts do not work now or need the operator, and which."""
     faults = [part.name for part in parts() if part.fault]
-    words = "、".join(faults) or "すべて正常です"
-    figure = Figure("停止中の機能", len(faults), "件", words, reverse("system_state"))
+    faults = list(dict.fromkeys([*faults, *(problem.subject for problem in problems.problems(timezone.now()))]))
+    words = "、".join(faults) or (problems.DEMO_IS_CALM if problems.is_demo() else "すべて正常です")
+    figure = Figure("稼働上の問題", len(faults), "件", words, reverse("system_state"))
     return render(request, "home/_figure.html", {"figure": figure})

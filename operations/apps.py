@@ -1,3 +1,5 @@
+from datetime import datetime
+
 from django.apps import AppConfig
 
 
@@ -9,6 +11,13 @@ class OperationsConfig(AppConfig):
 
     def ready(self) -> None:
         from files import issued
-        from notices import housekeeping
+        from notices import hourly, housekeeping
 
-        housekeeping.register(lambda now: issued.print_owed())
+        housekeeping.register(lambda now: issued.print_owed(), "発出した書類の保管")
+        hourly.register(_notify, "稼働状況の通知")
+
+
+def _notify(now: datetime) -> None:
+    from operations.health import notifications  # only the worker needs it, and what it imports
+
+    notifications.notify(now)

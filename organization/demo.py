@@ -3,6 +3,7 @@
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -87,6 +88,18 @@ def _load_accounts(items: Iterable[Mapping[str, str]], departments: Mapping[str,
         user.password = password_hash
         user.save(update_fields=["password"])
         services.assign(user, departments[item["department"]], Role(item["role"]), actor=SYSTEM)
+
+
+def is_loaded() -> bool:
+    """Whether the database holds a demo ward, known by its clerks; one query."""
+    usernames, names = _clerks()
+    return User.objects.filter(username__in=usernames, name__in=names).exists()
+
+
+@cache
+def _clerks() -> tuple[list[str], list[str]]:
+    clerks = [item for ward in WARDS for item in read_ward(ward)["accounts"] if item["role"] == Role.CLERK]
+    return [item["username"] for item in clerks], [item["name"] for item in clerks]
 
 
 def accounts() -> list[Account]:

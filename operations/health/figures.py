@@ -7,7 +7,7 @@ from django.db.models import Count
 
 from audits.models import TrailCheck
 from notices.models import SETTLED, Job, JobState
-from operations.backups import archives
+from operations.health import backups
 
 
 @dataclass(frozen=True)
@@ -20,10 +20,10 @@ class Figures:
 
 
 def read() -> Figures:
-    """Two statements."""
+    """Two statements; three on PostgreSQL."""
     counted = dict(Job.objects.order_by().values_list("state").annotate(Count("pk")))
     return Figures(
         jobs={state: counted.get(state, 0) for state in JobState if state not in SETTLED},
-        backup=archives.last_made(),
+        backup=backups.read().made_at,
         check=TrailCheck.objects.last(),
     )

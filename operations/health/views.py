@@ -6,12 +6,14 @@ from django.conf import settings
 from django.contrib.auth.decorators import login_not_required
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_safe
 from prometheus_client import CONTENT_TYPE_LATEST
 
-from operations.health import counting, figures
+from operations.health import counting, figures, problems
 from operations.health.parts import parts
+from organization import rules
 from signin import visits
 
 logger = logging.getLogger("home.health.views")  # the released name: log collectors filter by it
@@ -49,4 +51,11 @@ def metrics(request: HttpRequest) -> HttpResponse:
 @require_GET
 def system_state(request: HttpRequest) -> HttpResponse:
     """稼働状況: each part in words, and what is worth a look."""
-    return render(request, "operations/system_state.html", {"parts": parts(), "figures": figures.read()})
+    context = {
+        "problems": problems.problems(timezone.now()),
+        "remarks": problems.remarks(),
+        "parts": parts(),
+        "figures": figures.read(),
+        "may_see_queue": rules.may(request.user, "work_queue"),
+    }
+    return render(request, "operations/system_state.html", context)

@@ -12,6 +12,7 @@ from common.commands import ProjectCommand
 from history.errors import DomainError
 from operations.backups import archives
 from operations.backups.errors import NotWhole
+from operations.health import backups
 from operations.stopping import tidy_on_term
 
 
@@ -32,6 +33,11 @@ class Command(ProjectCommand):
         )
         parser.add_argument("--keep", type=int, metavar="N", help="新しい順にN個を残し、その他のバックアップを削除する")
         parser.add_argument("--rehearse", action="store_true", help="一時的な場所に試験的に復元し、履歴を検証する")
+
+    def execute(self, *args: Any, **options: Any) -> Any:
+        """However it ends, the operator hears of it."""
+        with backups.recorded(options["folder"]):
+            return super().execute(*args, **options)
 
     @tidy_on_term()
     def handle(self, *args: Any, folder: Path, to: list[str], keep: int | None, rehearse: bool, **options: Any) -> None:

@@ -1,0 +1,139 @@
+"""稼働上の問題: what the operator has to mend, from the facts of this moment. No other machine is asked."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from pathlib import Path
+
+from django.conf import settings
+from django.db import connection
+from django.db.migrations.recorder import MigrationRecorder
+from django.db.models import Min
+from django.template.defaultfilters import filesizeformat
+from django.utils import timezone
+
+from audits.models import TrailCheck
+from common.municipality import localize
+from common.wareki import format_date
+from notices import queue
+from operations.health import backups
+from organization import demo
+
+OVERDUE = timedelta(hours=26)  # of what is done each night
+CODES = ("backup", "backup-disk", "disk", "verification", "trail", "worker", "mail", "chores")
+DEMO_IS_CALM = "見本の区のため、バックアップと履歴の検証の未実施は警告しません。"
+
+
+@dataclass(frozen=True)
+class Problem:
+    """One of CODES: what it is about, how that stands, the fact as a sentence, and the way out."""
+
+    code: str
+    subject: str
+    state: str
+    fact: str
+    remedy: str
+
+
+def problems(now: datetime) -> list[Problem]:
+    """All that there are; two or three queries, and some more where something is wrong."""
+    if not settings.WATCH_OPERATION:
+        return []
+    made = backups.read()
+    check = TrailCheck.objects.order_by("-pk").values_list("ended_at", "fault_count").first()
+    neglected = [*_overdue_backup(made, now), *_overdue_verification(check and check[0], now)]
+    return [
+        *_failed_backup(made),
+        *([] if neglected and is_demo() else neglected),
+        *_trail(check[1] if check else 0),
+        *_disks(made),
+        *_queue(queue.backlog(now)),
+    ]
+
+
+def is_demo() -> bool:
+    """Whether this is the demo ward on somebody's own machine, which nobody backs up or leaves running at night."""
+    return not getattr(settings, "REFUSE_UNSAFE_START", False) and demo.is_loaded()
+
+
+def remarks() -> list[str]:
+    """What is no problem, but limits what the operator is told."""
+    if is_demo():
+        return [DEMO_IS_CALM]
+    return [] if settings.EMAIL_HOST else ["メールサーバー（EMAIL_HOST）が未設定のため、メールでは通知しません。"]
+
+
+def _failed_backup(made: backups.Backups) -> Iterator[Problem]:
+    if made.failed_at:
+        fact = f"{_moment(made.failed_at)}のバックアップに失敗しました。"
+        remedy = f"バックアップのログで原因を確認し、{settings.COMMAND_PREFIX}backup をもう一度実行してください。"
+        yield Problem("backup", "バックアップ", "失敗", fact, remedy)
+
+
+def _overdue_backup(made: backups.Backups, now: datetime) -> Iterator[Problem]:
+    if made.failed_at or (made.made_at and now - made.made_at <= OVERDUE):
+        return
+    remedy = f"{settings.COMMAND_PREFIX}backup を実行し、毎晩の自動実行（タイマー）を確認してください。"
+    yield Problem("backup", "バックアップ", *_not_since("バックアップ", made.made_at), remedy)
+
+
+def _overdue_verification(ended_at: datetime | None, now: datetime) -> Iterator[Problem]:
+    # A new ward has not had its first night.
+    since = ended_at or MigrationRecorder.Migration.objects.aggregate(first=Min("applied"))["first"] or now
+    if now - since > OVERDUE:
+        remedy = localize(
+            "db_worker のサービスとログを確認してください。情報公開課は「履歴の検証」からも実行できます。"
+        )
+        yield Problem("verification", "履歴の検証", *_not_since("履歴の検証", ended_at), remedy)
+
+
+def _not_since(subject: str, last: datetime | None) -> tuple[str, str]:
+    if last is None:
+        return "未実施", f"{subject}が一度も実施されていません。"
+    return "遅延", f"{subject}が、{_moment(last)}から実施されていません。"
+
+
+def _trail(faults: int) -> Iterator[Problem]:
+    if faults:
+        fact = f"履歴の検証で、異常が{faults:,}件見つかっています。"
+        remedy = localize("情報公開課が「履歴の検証」で内容を確認し、監査の担当に連絡してください。")
+        yield Problem("trail", "履歴の検証", "異常", fact, remedy)
+
+
+def _disks(made: backups.Backups) -> Iterator[Problem]:
+    folders = {Path(settings.VAR_DIR), Path(settings.VAR_DIR) / "files"}
+    if connection.vendor == "sqlite":
+        folders.add(Path(connection.settings_dict["NAME"]).parent)
+    remedy = "不要なファイルを削除するか、ディスクを増設してください。"
+    if scarce := [(free, folder) for folder in folders if (free := backups.scarce_room(folder)) is not None]:
+        free, folder = min(scarce)
+        yield Problem(
+            "disk",
+            "ディスク",
+            "容量不足",
+            f"ディスクの空きが残り{filesizeformat(free)}です。",
+            f"{folder} のディスクで、{remedy}",
+        )
+    if made.is_cramped:
+        fact = "バックアップの保存先の空きが少なくなっています。"
+        yield Problem(
+            "backup-disk", "バックアップの保存先", "容量不足", fact, f"{remedy}次回のバックアップで再確認します。"
+        )
+
+
+def _queue(backlog: queue.Backlog) -> Iterator[Problem]:
+    if backlog.is_unattended:
+        fact = "一括処理のプログラムが停止しています。"
+        yield Problem("worker", "一括処理のプログラム", "停止", fact, "db_worker のサービスを起動してください。")
+    if backlog.mails:
+        remedy = "メールサーバー（EMAIL_HOST）、宛先および db_worker を確認してください。約18時間は自動で再送します。"
+        yield Problem("mail", "メール", "未送信", f"送信できていないメールが{backlog.mails:,}件あります。", remedy)
+    if backlog.chores:
+        fact = f"定期処理に失敗しました（{'、'.join(backlog.chores)}）。"
+        remedy = "ファイルの保管場所の状態と、db_worker のログを確認してください。成功するまで自動で再実行します。"
+        yield Problem("chores", "定期処理", "失敗", fact, remedy)
+
+
+def _moment(at: datetime) -> str:
+    local = timezone.localtime(at)
+    return f"{format_date(local.date())} {local:%H:%M}"

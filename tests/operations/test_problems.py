@@ -1,0 +1,187 @@
+"""稼働上の問題: the administrator and the office have it as a task and are told once; the demo stays calm."""
+
+import os
+import shutil
+import socket
+from datetime import timedelta
+
+import pytest
+from django.core import mail
+from django.core.management import CommandError, call_command
+from django.db.migrations.recorder import MigrationRecorder
+from django.urls import reverse
+from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
+
+from audits.models import TrailCheck
+from history.writing import SYSTEM
+from notices import services
+from notices.life import signs
+from notices.models import Notice
+from operations.backups import archives
+from operations.health import backups, notifications
+from operations.health.problems import problems
+from organization import demo
+from organization.models import MailTiming, Role
+from tests.home.dashboards import groups
+from tests.notices.conftest import worker
+from tests.notices.test_chores import mailed
+from tests.notices.test_jobs import due_now
+from tests.organization.factories import person
+
+__all__ = ["worker"]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+GIGABYTE = 2**30
+
+
+@pytest.fixture(autouse=True)
+def _healthy(db, settings, tmp_path, monkeypatch):
+    """A ward that was set up and backed up just now, on a disk with room."""
+    settings.WATCH_OPERATION, settings.LAST_BACKUP = True, tmp_path / "last-backup"
+    archives.note_made()
+    MigrationRecorder.Migration.objects.update(applied=timezone.now())
+    room(monkeypatch, 100, 50)
+
+
+def room(monkeypatch, total, free):
+    usage = shutil._ntuple_diskusage(total * GIGABYTE, 0, free * GIGABYTE)
+    monkeypatch.setattr(shutil, "disk_usage", lambda path: usage)
+
+
+def found(**later):
+    return {problem.code: problem.state for problem in problems(timezone.now() + timedelta(**later))}
+
+
+def verified(faults=0):
+    now = timezone.now()
+    TrailCheck(begun_at=now, ended_at=now, is_full=True, links=1, fault_count=faults).save_as(
+        SYSTEM, action="check_trail"
+    )
+
+
+def figure(client):
+    with signs().of_worker():
+        return client.get(reverse("stopped_parts")).context["figure"]
+
+
+def test_an_old_backup_or_none_is_a_task_of_administrator_and_office_that_leads_to_the_way_out(client, settings):
+    people = {role: person(role) for role in (Role.CLERK, Role.AUDITOR, Role.OFFICE, Role.ADMIN)}
+    client.force_login(people[Role.ADMIN])
+    assert (groups(people[Role.ADMIN]), figure(client).note) == ([], "すべて正常です")
+    old = (timezone.now() - timedelta(days=40)).timestamp()
+    os.utime(settings.LAST_BACKUP, (old, old))
+    assert (found(), figure(client).number, figure(client).note) == ({"backup": "遅延"}, 1, "バックアップ")
+    settings.LAST_BACKUP.unlink()
+    assert [role for role, user in people.items() if groups(user)] == [Role.OFFICE, Role.ADMIN]
+    for role in (Role.OFFICE, Role.ADMIN):
+        client.force_login(people[role])
+        home = client.get(reverse("home"))
+        ((_, task),) = home.context["to_do"].shown
+        assert (task.title, "bin/backup を実行" in home.text) == ("バックアップが一度も実施されていません", True)
+        assert home.context["first_steps"]  # a new ward is still led through them
+        assert 'id="problem-backup"' in client.get(task.url).text
+        assert client.get(reverse("menu_counts")).json() == {"system_state": 1}
+
+
+def test_a_backup_that_failed_is_a_problem_at_once_and_until_one_is_whole(tmp_path):
+    with pytest.raises(CommandError):
+        call_command("backup", tmp_path / "not-mounted", to=["age1"])
+    assert found() == {"backup": "失敗"}
+    with backups.recorded(tmp_path):
+        archives.note_made()
+    assert found() == {}
+
+
+@pytest.mark.only_on("postgresql")
+def test_a_host_that_makes_no_backups_knows_those_of_the_one_that_does(settings, tmp_path, monkeypatch):
+    with backups.recorded(tmp_path):
+        archives.note_made()
+    settings.LAST_BACKUP = tmp_path / "elsewhere"
+    monkeypatch.setattr(socket, "gethostname", lambda: "another-host")
+    assert (found(), found(hours=27)["backup"]) == ({}, "遅延")
+
+
+def test_the_verification_is_overdue_after_a_night_without_it_and_its_findings_are_a_problem():
+    assert (found(hours=25), found(hours=27)["verification"]) == ({}, "未実施")
+    verified()
+    assert (found(hours=25), found(hours=27)["verification"]) == ({}, "遅延")
+    verified(faults=2)
+    assert found() == {"trail": "異常"}
+
+
+def test_a_disk_is_nearly_full_by_its_share_within_bounds(monkeypatch, tmp_path):
+    for total, free, is_full in ((100, 11, False), (100, 9, True), (4, 0.45, True), (4000, 60, False)):
+        room(monkeypatch, total, free)
+        assert found() == ({"disk": "容量不足"} if is_full else {})
+    room(monkeypatch, 100, 1)
+    with backups.recorded(tmp_path):
+        pass
+    room(monkeypatch, 100, 50)
+    assert found() == {"backup-disk": "容量不足"}
+
+
+def test_mail_that_waits_without_a_worker_is_a_problem_and_one_that_was_given_up_until_another_goes_out():
+    user = mailed(Role.CLERK, MailTiming.AT_ONCE)
+    services.tell(user, "お知らせ。")
+    assert (found(), found(minutes=3)) == ({}, {"worker": "停止"})
+    with signs().of_worker():
+        assert (found(minutes=3), found(minutes=31)) == ({}, {"mail": "未送信"})
+    DBTaskResult.objects.get().set_failed(OSError())
+    assert found() == {"mail": "未送信"}
+    services.tell(user, "お知らせ。")
+    DBTaskResult.objects.ready().get().set_successful(None)
+    assert found() == {}
+
+
+def test_a_problem_is_told_once_again_after_three_days_and_at_once_when_it_returns(monkeypatch):
+    people = [person(role) for role in (Role.ADMIN, Role.OFFICE, Role.CLERK)]
+
+    def told(**later):
+        notifications.notify(timezone.now() + timedelta(**later))
+        return [Notice.objects.filter(user=user, text__startswith="ディスク").count() for user in people]
+
+    room(monkeypatch, 100, 1)
+    assert [told(), told(hours=1), told(days=2), told(days=3)] == [[1, 1, 0]] * 3 + [[2, 2, 0]]
+    room(monkeypatch, 100, 50)
+    assert told(days=3) == [2, 2, 0]
+    room(monkeypatch, 100, 1)
+    assert told(days=3) == [3, 3, 0]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_the_worker_mails_a_problem_and_while_mail_is_down_task_and_notice_still_say_so(worker, settings):
+    administrator = mailed(Role.ADMIN, MailTiming.AT_ONCE)
+    settings.LAST_BACKUP.unlink()
+    worker()
+    worker()
+    (letter,) = mail.outbox
+    assert "バックアップが一度も実施されていません。bin/backup を実行し" in letter.body
+    (watch,) = DBTaskResult.objects.filter(status="READY")
+    assert timedelta(minutes=59) < watch.run_after - timezone.now() < timedelta(hours=1)
+
+    archives.note_made()
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        settings.EMAIL_PORT = taken.getsockname()[1]
+    settings.EMAIL_HOST, settings.EMAIL_BACKEND = "127.0.0.1", "django.core.mail.backends.smtp.EmailBackend"
+    services.tell(administrator, "お知らせ。")
+    worker()
+    worker()
+    assert Notice.objects.filter(text__startswith="送信できていないメール").count() == 1
+    assert [task.title for task in groups(administrator)[0].rows] == ["送信できていないメールが2件あります"]
+    settings.EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
+    due_now()
+    worker()
+    assert groups(administrator) == []
+
+
+def test_the_demo_is_calm_and_says_why_but_not_as_a_wards_server(client, settings, django_assert_max_num_queries):
+    with django_assert_max_num_queries(4):
+        assert found() == {}
+    demo.load_organization(demo.read_ward("nerima"))
+    settings.LAST_BACKUP.unlink()
+    client.force_login(person(Role.ADMIN))
+    assert found(days=40) == {}
+    assert "見本の区のため" in figure(client).note
+    assert "見本の区のため" in client.get(reverse("system_state")).text
+    settings.REFUSE_UNSAFE_START = True
+    assert found(days=40).keys() == {"backup", "verification"}

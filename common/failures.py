@@ -19,7 +19,9 @@ def each(rows: Iterable[Row], work: Callable[[Row], Result]) -> list[Result]:
             results.append(work(row))
             away = 0
         except Exception as fault:
-            logger.exception("%s %s failed", type(row).__name__, getattr(row, "pk", ""))
+            logger.exception(
+                "row %s %s failed", type(row).__name__, row if isinstance(row, int) else getattr(row, "pk", "")
+            )
             first = first or fault
             away = away + 1 if getattr(fault, "is_passing", False) else 0
             if away == _AWAY_IN_A_ROW:

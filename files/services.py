@@ -80,8 +80,11 @@ def content_of(stored: StoredFile) -> bytes:
     return content
 
 
-def discard_old_files(*, actor: Actor, at: datetime) -> int:
-    """期限の過ぎたファイルの廃棄: the contents of passing purposes go, their rows stay; answers how many."""
+def discard_old_files(*, actor: Actor, at: datetime, strict: bool = False) -> int:
+    """期限の過ぎたファイルの廃棄: the contents of passing purposes go, their rows stay; answers how many.
+
+    `strict`: a content that the store does not remove is raised, not only logged.
+    """
     rules.require_action(actor, "discard_file")
     kept, old = StoredFile.objects.filter(discarded_at=None), []
     for purpose in purposes.passing():
@@ -96,7 +99,7 @@ def discard_old_files(*, actor: Actor, at: datetime) -> int:
     finally:
         # What the store could not remove, now or in the days before: doing it twice does no harm.
         digests = set(StoredFile.objects.filter(discarded_at__gte=at - REMOVED_AGAIN).values_list("digest", flat=True))
-        transaction.on_commit(lambda: failures.each(digests, _remove_unless_kept))
+        transaction.on_commit(lambda: failures.each(digests, _remove_unless_kept), robust=not strict)
 
 
 def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor, at: datetime) -> list[StoredFile]:

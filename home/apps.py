@@ -20,7 +20,9 @@ class HomeConfig(AppConfig):
         from printing import caching
         from signin import services
 
-        housekeeping.register(lambda now: discard_old_files(actor=SYSTEM, at=now), "保存期間が経過したファイルの削除")
+        housekeeping.register(
+            lambda now: discard_old_files(actor=SYSTEM, at=now, strict=True), "保存期間が経過したファイルの削除"
+        )
         housekeeping.register(private.sweep, "一時ファイルの削除")
         housekeeping.register(storage.sweep_unfinished, "書込みが中断したファイルの削除")
         housekeeping.register(services.tidy, "古いログイン情報の削除")

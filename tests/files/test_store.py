@@ -92,7 +92,7 @@ def test_what_was_half_written_is_not_there(purpose, monkeypatch):
     def breaks(*arguments):
         raise OSError("the disk is full")
 
-    monkeypatch.setattr("files.storage.os.replace", breaks)
+    monkeypatch.setattr("os.replace", breaks)
     content = pdf(lambda made: [made.add_blank_page() for _ in range(3)])
     with pytest.raises(OSError, match="full"):
         services.store("票.pdf", content, actor=SYSTEM, purpose=purpose().code)
@@ -131,6 +131,8 @@ def test_a_content_that_the_store_could_not_remove_is_removed_the_night_after(pu
     with monkeypatch.context() as away:
         away.setattr(type(services.storage()), "delete", Mock(side_effect=StoreAway))
         services.discard_old_files(actor=SYSTEM, at=timezone.now() + timedelta(days=31))
+        with pytest.raises(StoreAway):  # as the housekeeping calls it, which then tries again soon
+            services.discard_old_files(actor=SYSTEM, at=timezone.now() + timedelta(days=31), strict=True)
     assert lies_at(old).exists()
     services.discard_old_files(actor=SYSTEM, at=timezone.now() + timedelta(days=32))
     assert not lies_at(old).exists()

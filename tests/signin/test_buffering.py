@@ -56,7 +56,7 @@ def test_it_is_closed_to_who_no_longer_has_the_role(client, form):
     assert kept(client) == []
 
 
-@pytest.mark.parametrize("address", ["", "/nowhere/", "//[", "/login/", "/system-state/"])
+@pytest.mark.parametrize("address", ["", "/nowhere/", "//[", "/login/", "/jobs/all/"])
 def test_nothing_is_kept_for_what_is_no_page_of_the_person(client, form, address):
     assert keep(client, address).status_code == 400
 

@@ -55,6 +55,10 @@ def _attempt(name: str, now: datetime) -> None:
         _reconnect()
         entry.set_failed(fault)
         queue.try_later(entry)
+    except (SystemExit, KeyboardInterrupt):  # a stop is no failure
+        _reconnect()
+        queue.put_back(entry, now)
+        raise
     else:
         entry.delete()
 

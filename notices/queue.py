@@ -20,6 +20,7 @@ from django_tasks_db.models import DBTaskResult, get_date_max
 from notices import jobs
 from notices.life import signs
 from notices.models import Job, JobState
+from notices.shutdown import Stopped
 from notices.tasks import run_chore, run_job, run_nightly, send_digest, send_notice, send_text
 
 logger = logging.getLogger(__name__)
@@ -68,7 +69,10 @@ class WorkerLost(Exception):
 def look_after(sender: object, task_result: Any, **kwargs: object) -> None:
     """Try again what has just failed, and what a worker that died has left."""
     entry = task_result.db_result
-    if entry.status == TaskResultStatus.FAILED:
+    if entry.exception_class_path.endswith(f".{Stopped.__name__}"):  # no failure: the next worker does it
+        entry.exception_class_path = ""
+        put_back(entry, timezone.now())
+    elif entry.status == TaskResultStatus.FAILED:
         try_later(entry)
     try:
         recover(timezone.now())
@@ -79,7 +83,7 @@ def look_after(sender: object, task_result: Any, **kwargs: object) -> None:
 def try_later(entry: DBTaskResult) -> None:
     """Put a failed entry back, unless it has had all its tries."""
     if pause := _pause(entry):
-        _put_back(entry, timezone.now() + pause)
+        put_back(entry, timezone.now() + pause)
 
 
 def recover(now: datetime) -> None:
@@ -90,7 +94,7 @@ def recover(now: datetime) -> None:
             with transaction.atomic():
                 entry.set_failed(WorkerLost())
                 if _pause(entry):
-                    _put_back(entry, now)
+                    put_back(entry, now)
     jobs.note_interrupted()
 
 
@@ -155,9 +159,10 @@ def _chore_of(entry: DBTaskResult) -> str:
     return NAMES.get(entry.task_path.rpartition(".")[2], "")
 
 
-def _put_back(entry: DBTaskResult, at: datetime) -> None:
+def put_back(entry: DBTaskResult, at: datetime) -> None:
+    """Have it done again `at` that time."""
     entry.status, entry.run_after, entry.finished_at = TaskResultStatus.READY, at, None
-    entry.save(update_fields=["status", "run_after", "finished_at"])
+    entry.save(update_fields=["status", "run_after", "finished_at", "exception_class_path"])
 
 
 def _job_of(entry: DBTaskResult) -> str:

@@ -4,6 +4,7 @@ from django.dispatch import receiver
 from django.utils import timezone
 
 from notices import chores, hourly, housekeeping, jobs, nightly
+from notices.shutdown import stoppable
 from notices.signals import chore_due, hour_due, job_due, night_due
 
 
@@ -17,7 +18,8 @@ def do_job(job_pk: int, **kwargs: object) -> None:
 @receiver(night_due)
 def do_night(**kwargs: object) -> None:
     """Run the nightly work."""
-    nightly.run(timezone.now())
+    with stoppable():
+        nightly.run(timezone.now())
 
 
 @receiver(hour_due)
@@ -29,4 +31,5 @@ def do_hour(**kwargs: object) -> None:
 @receiver(chore_due)
 def do_chore(name: str, **kwargs: object) -> None:
     """Try a chore again."""
-    chores.repeat(name, timezone.now())
+    with stoppable():
+        chores.repeat(name, timezone.now())

@@ -1,4 +1,4 @@
-"""Ends a job in good order when its worker is told to stop, before the worker would be killed."""
+"""Ends a job or a chore in good order when its worker is told to stop, before the worker would be killed."""
 
 import signal
 import threading
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from types import FrameType
 
-GRACE = 3  # seconds in which the job may still finish
+GRACE = 3  # seconds in which the work may still finish
 
 
 class Stopped(SystemExit):
@@ -24,7 +24,7 @@ def stoppable() -> Iterator[None]:
 
     def hear(number: int, frame: FrameType | None) -> None:
         heard(number, frame)
-        before.setdefault(signal.SIGALRM, signal.signal(signal.SIGALRM, _stop))
+        before.setdefault(signal.SIGALRM, signal.signal(signal.SIGALRM, stop))
         signal.alarm(GRACE)
 
     before = {number: signal.signal(number, hear) for number in (signal.SIGTERM, signal.SIGINT)}
@@ -37,5 +37,6 @@ def stoppable() -> Iterator[None]:
             signal.signal(number, handler)
 
 
-def _stop(number: int, frame: FrameType | None) -> None:
+def stop(number: int, frame: FrameType | None) -> None:
+    """A signal's handler."""
     raise Stopped

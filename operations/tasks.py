@@ -8,6 +8,7 @@ from operations.health import notifications
 from operations.health.problems import CODES, Problem, problems
 from organization.models import User
 from web.tasks import Task, TaskSource, register
+from web.tasks.sources import WEEK
 
 
 @register
@@ -17,7 +18,8 @@ class Problems(TaskSource):
     code, title, order = "problems", "稼働状況", 5
     actions, roles = ("system_state",), notifications.ROLES
     counted_in, list_url = "system_state", reverse_lazy("system_state")
-    button, assumed_days, is_computed = "確認", 0, True
+    button, is_computed = "確認", True
+    assumed_days = WEEK + 1  # after the legal terms that are about to end
     queryset = User.objects.none()
 
     def own_rows(self) -> QuerySet:

@@ -3,6 +3,8 @@
 import multiprocessing
 import os
 import signal
+import time
+from contextlib import suppress
 from datetime import timedelta
 
 import boto3
@@ -17,7 +19,7 @@ from common import failures
 from files import private, storage
 from files.errors import StoreAway
 from history.writing import SYSTEM
-from notices import chores, housekeeping, nightly, queue, services
+from notices import chores, housekeeping, nightly, queue, services, shutdown
 from notices.tasks import run_nightly
 from organization.models import MailTiming, Role
 from tests import buckets
@@ -108,6 +110,28 @@ def test_a_chore_that_kills_its_worker_does_not_keep_the_next_one_from_starting(
     due_now()
     worker()
     assert (len(tries), failing()) == (1, [])
+
+
+@commits
+@pytest.mark.both_engines
+@pytest.mark.parametrize("calls_before", [0, 1], ids=["at the start", "at night"])
+def test_a_stop_amid_a_chore_is_no_failure_and_the_next_worker_goes_on(calls_before, register, worker, monkeypatch):
+    calls = []
+
+    def work(now):
+        calls.append(now)
+        if len(calls) == calls_before + 1:
+            signal.raise_signal(signal.SIGTERM)
+            time.sleep(30)
+
+    monkeypatch.setattr(shutdown, "GRACE", 1)
+    register(work, "試し")
+    run_nightly.enqueue()
+    with suppress(shutdown.Stopped):
+        worker()
+    assert (failing(), TrailCheck.objects.count(), DBTaskResult.objects.running().count()) == ([], 0, 0)
+    worker()
+    assert (failing(), TrailCheck.objects.count(), DBTaskResult.objects.ready().count()) == ([], 1, 0)
 
 
 def test_a_bad_row_is_raised_after_the_others_and_a_store_that_is_away_is_not_asked_for_every_row():

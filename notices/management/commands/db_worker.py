@@ -1,6 +1,7 @@
 """背景処理のプログラム: django-tasks-db's worker, with the housekeeping, saying only what goes wrong."""
 
 import logging
+import signal
 from typing import Any
 
 from django.core.management import CommandError
@@ -10,7 +11,7 @@ from django_tasks_db.management.commands import db_worker
 
 from common import newer
 from history import keys
-from notices import hourly, housekeeping, nightly, queue
+from notices import hourly, housekeeping, nightly, queue, shutdown
 from notices.life import signs
 
 REFUSED = 3  # the exit status with which the server refuses, too
@@ -34,6 +35,7 @@ class Command(db_worker.Command):
             raise CommandError(f"起動できません: {''.join(refusals)}", returncode=REFUSED)
         keys.require_fitting()
         queue.recover_chores()
+        signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
         with signs().of_worker():
             housekeeping.tidy(timezone.now())
             if not options["batch"]:

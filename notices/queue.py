@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
 from django.db import transaction
-from django.db.models import Case, Count, Max, Min, Q, When
+from django.db.models import Case, Count, Max, Min, Q, QuerySet, When
 from django.dispatch import receiver
 from django.utils import timezone
 from django_tasks import TaskResultStatus
@@ -108,14 +108,17 @@ def recover_chores() -> None:
             try_later(entry)
 
 
+def behind(now: datetime) -> QuerySet:
+    """The entries that have failed, or have been due for a while; without any there is no backlog."""
+    due_at = Case(When(run_after=get_date_max(), then="enqueued_at"), default="run_after")
+    is_late = Q(status=TaskResultStatus.READY, due_at__lt=now - UNATTENDED)
+    entries: QuerySet = DBTaskResult.objects.filter(status__in=_NOT_DONE).annotate(due_at=due_at)
+    return entries.filter(~Q(exception_class_path="") | is_late)
+
+
 def backlog(now: datetime) -> Backlog:
     """One query, and another where a mail was given up: that counts until a later one has gone out."""
-    failing, waiting = ~Q(exception_class_path=""), Q(status=TaskResultStatus.READY)
-    entries = DBTaskResult.objects.filter(status__in=_NOT_DONE).annotate(
-        due_at=Case(When(run_after=get_date_max(), then="enqueued_at"), default="run_after"),
-        has_worker=signs().any_worker(),
-    )
-    entries = entries.filter(failing | (waiting & Q(due_at__lt=now - UNATTENDED))).defer("traceback")
+    entries = behind(now).annotate(has_worker=signs().any_worker()).defer("traceback")
     mails, given_up, chores, is_unattended = 0, [], set(), False
     for entry in entries.order_by():
         is_mail, has_failed = entry.task_path in _MAILS, bool(entry.exception_class_path)

@@ -9,6 +9,7 @@ from typing import Any
 
 from django.conf import settings
 from django.contrib.auth.hashers import make_password
+from django.db.models import QuerySet
 
 from history.writing import SYSTEM
 from organization import services
@@ -90,16 +91,16 @@ def _load_accounts(items: Iterable[Mapping[str, str]], departments: Mapping[str,
         services.assign(user, departments[item["department"]], Role(item["role"]), actor=SYSTEM)
 
 
-def is_loaded() -> bool:
-    """Whether the database holds a demo ward, known by its clerks; one query."""
+def clerks() -> QuerySet:
+    """Those of the demo wards: by them a database is known to hold one."""
     usernames, names = _clerks()
-    return User.objects.filter(username__in=usernames, name__in=names).exists()
+    return User.objects.filter(username__in=usernames, name__in=names)
 
 
 @cache
 def _clerks() -> tuple[list[str], list[str]]:
-    clerks = [item for ward in WARDS for item in read_ward(ward)["accounts"] if item["role"] == Role.CLERK]
-    return [item["username"] for item in clerks], [item["name"] for item in clerks]
+    items = [item for ward in WARDS for item in read_ward(ward)["accounts"] if item["role"] == Role.CLERK]
+    return [item["username"] for item in items], [item["name"] for item in items]
 
 
 def accounts() -> list[Account]:

@@ -8,7 +8,7 @@ from pathlib import Path
 from django.conf import settings
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
-from django.db.models import Min
+from django.db.models import Exists, QuerySet, Subquery
 from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
 
@@ -36,24 +36,34 @@ class Problem:
 
 
 def problems(now: datetime) -> list[Problem]:
-    """All that there are; two or three queries, and some more where something is wrong."""
+    """All that there are; one query, two on PostgreSQL, and some more where the queue is behind."""
     if not settings.WATCH_OPERATION:
         return []
-    made = backups.read()
-    check = TrailCheck.objects.order_by("-pk").values_list("ended_at", "fault_count").first()
-    neglected = [*_overdue_backup(made, now), *_overdue_verification(check and check[0], now)]
+    made, checks = backups.read(), TrailCheck.objects.order_by("-pk")
+    facts = MigrationRecorder.Migration.objects.order_by("pk").values_list(
+        "applied",
+        Subquery(checks.values("ended_at")[:1]),
+        Subquery(checks.values("fault_count")[:1]),
+        Exists(queue.behind(now)),
+        Exists(_demo_clerks()),
+    )
+    begun_at, checked_at, faults, is_behind, is_calm = facts[0]
     return [
         *_failed_backup(made),
-        *([] if neglected and is_demo() else neglected),
-        *_trail(check[1] if check else 0),
+        *([] if is_calm else [*_overdue_backup(made, now), *_overdue_verification(checked_at, begun_at, now)]),
+        *_trail(faults or 0),
         *_disks(made),
-        *_queue(queue.backlog(now)),
+        *(_queue(queue.backlog(now)) if is_behind else []),
     ]
 
 
 def is_demo() -> bool:
     """Whether this is the demo ward on somebody's own machine, which nobody backs up or leaves running at night."""
-    return not getattr(settings, "REFUSE_UNSAFE_START", False) and demo.is_loaded()
+    return _demo_clerks().exists()
+
+
+def _demo_clerks() -> QuerySet:
+    return demo.clerks().none() if getattr(settings, "REFUSE_UNSAFE_START", False) else demo.clerks()
 
 
 def remarks() -> list[str]:
@@ -77,10 +87,8 @@ def _overdue_backup(made: backups.Backups, now: datetime) -> Iterator[Problem]:
     yield Problem("backup", "バックアップ", *_not_since("バックアップ", made.made_at), remedy)
 
 
-def _overdue_verification(ended_at: datetime | None, now: datetime) -> Iterator[Problem]:
-    # A new ward has not had its first night.
-    since = ended_at or MigrationRecorder.Migration.objects.aggregate(first=Min("applied"))["first"] or now
-    if now - since > OVERDUE:
+def _overdue_verification(ended_at: datetime | None, begun_at: datetime, now: datetime) -> Iterator[Problem]:
+    if now - (ended_at or begun_at) > OVERDUE:  # a new ward has not had its first night
         remedy = localize(
             "db_worker のサービスとログを確認してください。情報公開課は「履歴の検証」からも実行できます。"
         )

@@ -37,7 +37,7 @@ def no_room(*arguments, **named):
 
 @pytest.mark.django_db
 def test_an_upload_to_a_full_disk_keeps_nothing_and_says_why(office, monkeypatch):
-    monkeypatch.setattr("files.storage.os.fsync", no_room)
+    monkeypatch.setattr("os.fsync", no_room)
     sent = SimpleUploadedFile("台帳.csv", "業務の名称,所管課,登録年月日\nあ,い,R3.4.1".encode())
     answer = office.post(reverse("import_register", args=["registry"]), {"file": sent})
     assert (answer.status_code, WORDS in answer.text) == (503, True)

@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 from django.core import mail
 from django.core.management import CommandError, call_command
+from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 from django.urls import reverse
 from django.utils import timezone
@@ -175,7 +176,7 @@ def test_the_worker_mails_a_problem_and_while_mail_is_down_task_and_notice_still
 
 
 def test_the_demo_is_calm_and_says_why_but_not_as_a_wards_server(client, settings, django_assert_max_num_queries):
-    with django_assert_max_num_queries(4):
+    with django_assert_max_num_queries(1 + (connection.vendor == "postgresql")):
         assert found() == {}
     demo.load_organization(demo.read_ward("nerima"))
     settings.LAST_BACKUP.unlink()

@@ -3,11 +3,13 @@
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 from typing import Any
 
 from django.conf import settings
 from django.contrib.auth.hashers import make_password
+from django.db.models import QuerySet
 
 from history.writing import SYSTEM
 from organization import services
@@ -87,6 +89,18 @@ def _load_accounts(items: Iterable[Mapping[str, str]], departments: Mapping[str,
         user.password = password_hash
         user.save(update_fields=["password"])
         services.assign(user, departments[item["department"]], Role(item["role"]), actor=SYSTEM)
+
+
+def clerks() -> QuerySet:
+    """Those of the demo wards: by them a database is known to hold one."""
+    usernames, names = _clerks()
+    return User.objects.filter(username__in=usernames, name__in=names)
+
+
+@cache
+def _clerks() -> tuple[list[str], list[str]]:
+    items = [item for ward in WARDS for item in read_ward(ward)["accounts"] if item["role"] == Role.CLERK]
+    return [item["username"] for item in items], [item["name"] for item in items]
 
 
 def accounts() -> list[Account]:

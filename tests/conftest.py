@@ -146,6 +146,7 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> None:
     settings.LAST_BACKUP = tmp_path_factory.getbasetemp() / "last-backup"
     settings.CACHES["prints"]["LOCATION"] = tmp_path_factory.getbasetemp() / "prints"
     settings.STORAGES["files"]["OPTIONS"]["location"] = tmp_path_factory.getbasetemp() / "files"
+    settings.WATCH_OPERATION = False  # else this machine's disk and missing backups would be tasks in every test
     own = tmp_path_factory.getbasetemp()
     settings.CHECKED_STATES = (own.parent if "PYTEST_XDIST_WORKER" in os.environ else own) / "checked-states"
     settings.CHECKED_STATES.mkdir(exist_ok=True)  # one for all processes (tests/e2e/access.py)

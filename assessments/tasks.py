@@ -45,7 +45,7 @@ class Assessments(TaskSource):
         step = current(steps) or awaited(steps)
         # The words of a running round may name a later step.
         duty = row.running.kind_words if row.running and point.kind == PointKind.STEP else point.words
-        detail = "　".join(filter(None, [row.departments, duty, step and f"つぎの処理：{step.title}"]))
+        detail = "　".join(filter(None, [row.departments, duty, f"つぎの処理：{step.title}" if step else ""]))
         return self.line(row.work, detail=detail, state=("accepted", str(point.kind.label)), day=point.last)
 
     def dates(self, row: Standing) -> Iterator[Due]:

@@ -126,4 +126,4 @@ def test_nor_is_a_drafts_paper_printed_through_a_past_agenda(client):
     clerks = User.objects.filter(username__in=["hoiku-tanto", "shuno-tanto"])
     client.force_login(next(one for one in clerks if not rules.may_on(one, "view_proposal", laid.paper.proposal)))
     for url in (reverse("print_meeting_paper", args=[laid.pk]), reverse("print_packet", args=[laid.meeting_id])):
-        assert "所管課が修正中の案件" in client.get(url, follow=True).text
+        assert "所管課が修正中の案件" in client.get(client.get(url).headers["Location"]).text

@@ -75,5 +75,6 @@ def _page(
 ) -> HttpResponse:
     flatten_form = flatten_form or FlattenForm()
     context = {"form": form, "check": check, "flatten_form": flatten_form, "lifetime": LIFETIME_WORDS}
+    context["is_unjudged"] = bool(check and check.findings and all(one.is_unjudged for one in check.findings))
     is_invalid = bool(form.errors or flatten_form.errors)
     return answer_form(request, "disclosures/check_redaction.html", context, invalid=is_invalid)

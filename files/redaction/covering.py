@@ -1,8 +1,8 @@
-"""覆われたもの: letters and pictures that nobody sees and everybody can take out, and annotations over them."""
+"""覆われたもの: letters, drawings and pictures that nobody sees and everybody can take out."""
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -10,27 +10,31 @@ from urllib.parse import unquote
 
 import pikepdf
 
+from files.redaction import scans
+from files.redaction.canvas import MARGIN, Canvas
 from files.redaction.findings import Box, Finding, Hidden
+from files.redaction.interpreter import Painting
+from files.redaction.marks import Kind, Mark, Piece, around, transformed
 from files.redaction.objects import is_hidden
-from files.redaction.painting import Painted
-from files.redaction.seeing import black_boxes, lost_pictures, words_of
 from files.redaction.telling import folded, is_read
+from files.redaction.visibility import Visibility
 
 _HALF = 0.5  # a letter is under something when that much of it is
-_WITHIN = 0.9  # a picture lies on another when that much of it does
+_WHOLE = 0.8  # of the sheet: a scan
 _SMALLEST = 20.0  # square points; what is smaller is a dot or a rule
-_EDGE = 15.0  # points, 5 mm: a scan that was put straight or fills the sheet may reach as far beyond it
+_SHRUNK, _PIXELS = 9.0, 20_000  # points: nobody sees what so many pixels show in 3 mm
 # A link opens a page, a widget is a box of a form (its value is told apart), a pop-up belongs to its comment.
 _HARMLESS = frozenset({"/Link", "/Widget", "/Popup"})
+_ENCLOSING = frozenset("○◯〇□△◇◎_＿-－‐―—─=＝￣‾/／.,、。・ﾞﾟ゛゜")  # a letter is read in spite of these
 
 
 @dataclass(frozen=True)
 class Sheet:
-    """一枚: page `number` and what it paints, in this order."""
+    """一枚: page `number` and what it paints."""
 
     number: int
     page: pikepdf.Page
-    painted: Sequence[Painted]
+    painting: Painting
 
     def findings(self) -> Iterator[Finding]:
         """What it hides."""
@@ -38,6 +42,9 @@ class Sheet:
         if outside := len(self._words) - len(self._there):
             yield Finding(Hidden.OUTSIDE, f"紙の外に文字があります（{outside}文字）", self.number)
         yield from self._pictures()
+        for box in self._visibility.drawings:
+            yield self._at(box, Hidden.DRAWING, "見えない図形が残っています（図形化された文字、手書き、コードなど）")
+        yield from self._doubts()
         yield from self._annotations()
         yield from self._links()
         if "/Thumb" in self.page.obj:
@@ -50,77 +57,115 @@ class Sheet:
         """What everybody reads on it."""
         return "".join(one.text for one in self._there if one not in self._hidden)
 
-    @cached_property
-    def _words(self) -> list[Painted]:
-        return [one for one in self.painted if one.text]
+    def _at(self, box: Box | None, kind: Hidden, what: str) -> Finding:
+        return Finding(kind, what, self.number, box, self._seen.y1)
 
     @cached_property
-    def _there(self) -> list[Painted]:
+    def _canvas(self) -> Canvas:
+        return Canvas(self.painting, self._seen)
+
+    @cached_property
+    def _visibility(self) -> Visibility:
+        return Visibility(self._canvas)
+
+    @cached_property
+    def _words(self) -> list[Piece]:
+        return [one for mark in self.painting.marks for one in mark.pieces if one.text]
+
+    @cached_property
+    def _images(self) -> list[Mark]:
+        return [one for one in self.painting.marks if one.image is not None]
+
+    @cached_property
+    def _there(self) -> list[Piece]:
         """Letters that stand on what one sees of the sheet."""
-        return [one for one in self._words if self._seen.shared(one.box) > 0]
+        seen = self._seen
+        return [one for one in self._words if seen.holds(one.box, 0) or seen.shared(one.box) > 0]
 
     @cached_property
-    def _hidden(self) -> frozenset[Painted]:
-        """Those of them that nobody sees."""
-        if all(one.is_unseen for one in self._there):  # a scan with its recognised words: nothing to look for
-            return frozenset(self._there)
-        words = words_of(self.page)
-        return frozenset(one for one in self._there if one.is_unseen or words.hide(one))
+    def _unpainted(self) -> set[Piece]:
+        return {one for mark in self.painting.marks if mark.kind is Kind.INVISIBLE_TEXT for one in mark.pieces}
+
+    @cached_property
+    def _hidden(self) -> set[Piece]:
+        """Those of them that nobody sees, other than the recognised words that a scan shows."""
+        unseen = self._visibility.letters | self._unpainted
+        hidden = [one for one in self._there if one in unseen]
+        recognised = [one for one in hidden if self._may_be_recognised(one)]
+        return set(hidden) - (scans.on_ink(self._canvas, recognised) if recognised else set())
+
+    def _may_be_recognised(self, letter: Piece) -> bool:
+        """Scanners write their words without paint, or put the whole scan over them."""
+        images = (mark.pieces[0] for mark in self._images)
+        if letter in self._unpainted:
+            return any(image.box.shared(letter.box) for image in images)
+        return any(image.order > letter.order and image.box.shared(self._seen) >= _WHOLE for image in images)
 
     def _letters(self) -> Iterator[Finding]:
         """One finding for what lies under one thing, or stands together and is hidden in another way."""
-        places: dict[Painted | int, list[Painted]] = defaultdict(list)
+        places: dict[Mark | int, list[Piece]] = defaultdict(list)
         read = 0
-        for order, one in enumerate(self.painted):
+        for one in self._words:
             if one in self._hidden:
-                places[self._cover(order) or read].append(one)
-            elif one.text:
+                places[self._cover(one) or read].append(one)
+            else:
                 read += 1
         for cover, letters in places.items():
             count = f"{len(letters)}文字"
             if isinstance(cover, int):
                 kind, what = Hidden.UNSEEN, f"見えない文字があります（文字認識の結果、地と同じ色、透明など、{count}）"
-            elif cover.is_image:
+            elif cover.is_annotation:
+                kind, what = Hidden.UNDER_ANNOTATION, f"入力欄やリンクの下に文字が残っています（{count}）"
+            elif cover.image is not None:
                 kind, what = Hidden.UNDER_IMAGE, f"画像の下に文字が残っています（{count}）"
             else:
                 kind, what = Hidden.UNDER_FILL, f"塗りつぶしの下に文字が残っています（{count}）"
-            yield Finding(kind, what, self.number, _around(letters), self._seen.y1)
+            yield self._at(around(letters), kind, what)
 
-    def _cover(self, order: int) -> Painted | None:
+    def _cover(self, letter: Piece) -> Mark | None:
         """What was painted over a letter."""
-        letter = self.painted[order]
-        if letter.is_unseen:
+        if letter in self._unpainted:
             return None
-        covers = (one for one in self._covers if one[0] > order)
-        return next((cover for _, cover in covers if cover.box.shared(letter.box) >= _HALF), None)
+        over = (one for one in self._covers if one.order > letter.order and one.box.shared(letter.box) >= _HALF)
+        return next((self.painting.marks[one.order] for one in over), None)
 
     @cached_property
-    def _covers(self) -> list[tuple[int, Painted]]:
-        return [(order, one) for order, one in enumerate(self.painted) if one.covers and one.box.area >= _SMALLEST]
+    def _covers(self) -> list[Piece]:
+        pieces = (one for mark in self.painting.marks if mark.is_area for one in mark.pieces)
+        return [one for one in pieces if one.box.area >= _SMALLEST]
 
     def _pictures(self) -> Iterator[Finding]:
-        pictures = [one for one in self.painted if one.is_image]
-        if not pictures:
-            return
-        lost = [] if self._is_one_picture() else [box for box in lost_pictures(self.page) if box.area >= _SMALLEST]
-        lost += [one.box for one in pictures if not self._seen.holds(one.box, _EDGE)]
-        # All pictures are drawn alike: one that lies on another is told by its place.
-        solid = [one.box for one in pictures if one.is_solid]
-        lost += [
-            over for order, over in enumerate(solid) if any(below.shared(over) >= _WITHIN for below in solid[:order])
-        ]
-        for box in lost:
+        boxes = (mark.pieces[0].box for mark in self._images)
+        beyond = [box for box in boxes if not self._seen.holds(box, MARGIN)]
+        lost = [box for box in self._visibility.images if not any(one.shared(box) >= _HALF for one in beyond)]
+        for box in lost + beyond:
             what = "画像の見えない部分が、そのまま残っています（墨塗りの下、切り取った外側など）"
-            yield Finding(Hidden.IMAGE, what, self.number, box, self._seen.y1)
+            yield self._at(box, Hidden.IMAGE, what)
 
-    def _is_one_picture(self) -> bool:
-        """A plain scan: nothing can cover or clip it, so it need not be drawn."""
-        operators = [str(one.operator) for one in pikepdf.parse_content_stream(self.page)]
-        objects = list(self.page.resources.get("/XObject", {}).values())
-        is_image = len(objects) == 1 and objects[0].get("/Subtype") == "/Image"
-        return (
-            is_image and len(self.painted) == 1 and self.painted[0].is_solid and {*operators} <= {"q", "Q", "cm", "Do"}
-        )
+    def _doubts(self) -> Iterator[Finding]:
+        """What may hide something, though the check cannot tell."""
+        doubts: list[tuple[Box | None, str]] = [(box, "重なりや配置が複雑") for box in self._visibility.unclear]
+        if self.painting.is_unclear or any(map(scans.may_hold_writing, self.painting.mask_images)):
+            doubts.append((None, "模様やマスクの中の文字・画像、または解釈できない描画"))
+        if len(overprinted := self._overprinted()) > 1:
+            doubts.append((around(overprinted), "文字の上に別の文字"))
+        for mark in self._images:
+            box = mark.pieces[0].box
+            if box.longest < _SHRUNK and mark.image.Width * mark.image.Height > _PIXELS:
+                doubts.append((box, "極端に縮小された画像"))
+            elif mark.kind is Kind.IMAGE and scans.shows_through(mark.image, box):
+                doubts.append((box, "画像の中の墨塗りが透けているおそれ"))
+        for place, cause in doubts:
+            yield self._at(place, Hidden.UNJUDGED, f"隠れた内容の有無を判定できません（{cause}）")
+
+    def _overprinted(self) -> set[Piece]:
+        """Letters with others of their size typed over them: both are seen, and neither is read."""
+        return {
+            under
+            for under, over, share in self._visibility.overlaps.get(Kind.TEXT, ())
+            if share >= 0.7 and under.is_upright and over.is_upright and over.size <= 2 * under.size <= 4 * over.size
+            if under.text.isalnum() and not {under.text, over.text} & _ENCLOSING and not {under, over} & self._hidden
+        }
 
     def _links(self) -> Iterator[Finding]:
         """A link's address may differ from its words, but it must hang on something that is left to be seen."""
@@ -128,12 +173,13 @@ class Sheet:
         unread = [(one, address) for one, address in links if address and not is_read(address, folded(self.text))]
         if not unread:
             return
-        is_blacked_out = black_boxes(self.page)
-        shown = [one for one in self.painted if (one.text and one not in self._hidden) or one.is_image]
+        marks = (mark for mark in self.painting.marks if mark.kind is not Kind.PLAIN)
+        shown = [one for mark in marks for one in mark.pieces if one not in self._hidden]
         for link, address in unread:
-            box = _placed(self.page, link["/Rect"])
+            box = transformed(self.painting.matrix, link["/Rect"])
             hangs = any(max(box.shared(one.box), one.box.shared(box)) >= _HALF for one in shown)
-            if not hangs or is_hidden(link) or "@" in address or is_blacked_out(box):
+            is_blacked_out = self._visibility.black.crop(self._canvas.place(box.grown(-2))).getbbox()
+            if not hangs or is_hidden(link) or "@" in address or is_blacked_out:
                 what = "ページに表示されていないリンク先（URL・メールアドレス）が残っています"
                 yield Finding(Hidden.LINK, what, self.number, box, self._seen.y1)
 
@@ -143,11 +189,11 @@ class Sheet:
             if subtype == "/FileAttachment":
                 yield Finding(Hidden.ATTACHMENT, "添付ファイルの注釈があります", self.number)
             elif subtype not in _HARMLESS:
-                box = _placed(self.page, annotation["/Rect"])
+                box = transformed(self.painting.matrix, annotation["/Rect"])
                 below = [one for one in self._words if box.shared(one.box) >= _HALF]
                 if below:
                     what = f"注釈の下に文字が残っています（{len(below)}文字）。墨塗りが確定していません"
-                    yield Finding(Hidden.UNDER_ANNOTATION, what, self.number, _around(below), self._seen.y1)
+                    yield Finding(Hidden.UNDER_ANNOTATION, what, self.number, around(below), self._seen.y1)
                 else:
                     what = "注釈があります。削除するか、紙面に統合してください"
                     yield Finding(Hidden.ANNOTATION, what, self.number, box, self._seen.y1)
@@ -155,7 +201,8 @@ class Sheet:
     @cached_property
     def _seen(self) -> Box:
         """What one sees of the sheet."""
-        return _placed(self.page, self.page.cropbox)
+        crop, media = (transformed(self.painting.matrix, box) for box in (self.page.cropbox, self.page.mediabox))
+        return crop.within(media) if crop.shared(media) else media
 
 
 def _address(link: Any) -> str:
@@ -163,28 +210,3 @@ def _address(link: Any) -> str:
     action = link.get("/A")
     uri = str(action.get("/URI", "")) if isinstance(action, pikepdf.Dictionary) else ""
     return unquote(re.sub(r"^(https?://|mailto:|tel:)", "", uri))
-
-
-def _around(items: Iterable[Painted]) -> Box:
-    first, *others = [item.box for item in items]
-    for other in others:
-        first = first.around(other)
-    return first
-
-
-def _placed(page: pikepdf.Page, rectangle: Iterable[Any]) -> Box:
-    """A rectangle of a page as its letters are placed: on the sheet as it is read, from the lower left corner."""
-    left, bottom, right, top = _sides(page.mediabox)
-    x0, y0, x1, y1 = _sides(rectangle)
-    box = Box(x0 - left, y0 - bottom, x1 - left, y1 - bottom)
-    width, height = right - left, top - bottom
-    for _ in range(page.rotation // 90 % 4):
-        box = Box(box.y0, width - box.x1, box.y1, width - box.x0)
-        width, height = height, width
-    return box
-
-
-def _sides(rectangle: Iterable[Any]) -> tuple[float, float, float, float]:
-    """Of two corners, whichever they are."""
-    x0, y0, x1, y1 = map(float, rectangle)
-    return min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1)

@@ -1,6 +1,6 @@
 """墨塗りの検査: whether a PDF that is about to be handed out still holds what its black boxes hide.
 
-`examine` puts together what the pages paint and nobody sees (`covering`, from `painting` and `seeing`), texts that
+`examine` puts together what the pages paint and nobody sees (`covering`, from `visibility`), texts that
 stand for it (`telling`), what lies around the pages (`parts`) and every other object (`accounting`).
 It changes nothing in the file: whoever finds something makes the copy anew.
 """
@@ -24,7 +24,8 @@ from files.redaction.accounting import unaccounted
 from files.redaction.apart import Ended, Report, apart
 from files.redaction.covering import Sheet
 from files.redaction.findings import Finding, Hidden
-from files.redaction.painting import pages_of
+from files.redaction.glyphs import Font
+from files.redaction.interpreter import Painting
 from files.redaction.parts import in_document
 from files.redaction.telling import unshown
 from files.redaction.translucency import see_through_pages
@@ -109,11 +110,13 @@ def findings_in(
     found: list[Finding] = []
     words = []
     try:
-        for number, (page, painted) in enumerate(zip(pdf.pages, pages_of(content), strict=True), start=1):
-            sheet = Sheet(number, page, painted)
-            found += sheet.findings()
-            words.append(sheet.text)
-            report(number, len(pdf.pages))
+        fonts: dict[object, Font] = {}
+        with pikepdf.open(BytesIO(content)) as drawn:  # takes the variants, which `pdf` must not account for
+            for number, page in enumerate(list(drawn.pages), start=1):
+                sheet = Sheet(number, page, Painting.of(page, drawn, fonts))
+                found += sheet.findings()
+                words.append(sheet.text)
+                report(number, len(pdf.pages))
         shown = "".join(words)
         found = sorted([*found, *_see_through(content, folder)], key=lambda finding: finding.page or 0)
         return [*found, *unshown(pdf, shown), *in_document(pdf, content, shown, publisher), *unaccounted(pdf, shown)]
@@ -122,6 +125,6 @@ def findings_in(
 
 
 def _see_through(content: bytes, within: str | None) -> list[Finding]:
-    with tempfile.TemporaryDirectory(dir=within) as folder:
+    with tempfile.TemporaryDirectory(dir=within) if within else scratch.folder() as folder:
         pages = list(see_through_pages(content, Path(folder), only_translucent=True))
     return [Finding(Hidden.SEE_THROUGH, "墨塗りが透けています。不透明な黒で塗り直してください", page) for page in pages]

@@ -29,6 +29,8 @@ class Hidden(StrEnum):
     REMOVED_PAGE = "removed_page"
     UNDRAWN = "undrawn_object"
     LINK = "hidden_link"
+    DRAWING = "hidden_drawing"
+    UNJUDGED = "cannot_judge"
 
 
 @dataclass(frozen=True)
@@ -45,12 +47,36 @@ class Box:
         """In square points; 0 for a line."""
         return max(0.0, self.x1 - self.x0) * max(0.0, self.y1 - self.y0)
 
+    @property
+    def sides(self) -> tuple[float, float, float, float]:
+        """Left, bottom, right, top."""
+        return self.x0, self.y0, self.x1, self.y1
+
+    @property
+    def width(self) -> float:
+        """In points."""
+        return self.x1 - self.x0
+
+    @property
+    def height(self) -> float:
+        """In points."""
+        return self.y1 - self.y0
+
+    @property
+    def longest(self) -> float:
+        """The longer side."""
+        return max(self.width, self.height)
+
+    def grown(self, edge: float) -> "Box":
+        """With so much more on each side."""
+        return Box(self.x0 - edge, self.y0 - edge, self.x1 + edge, self.y1 + edge)
+
     def shared(self, other: "Box") -> float:
         """How much of `other` lies in this one, from 0 to 1; of a line or a point, whether its middle does."""
         if other.area == 0:
             x, y = (other.x0 + other.x1) / 2, (other.y0 + other.y1) / 2
             return float(self.x0 <= x <= self.x1 and self.y0 <= y <= self.y1)
-        both = Box(max(self.x0, other.x0), max(self.y0, other.y0), min(self.x1, other.x1), min(self.y1, other.y1))
+        both = self.within(other)
         return both.area / other.area if both.x1 > both.x0 and both.y1 > both.y0 else 0.0
 
     def holds(self, other: "Box", edge: float) -> bool:
@@ -58,9 +84,9 @@ class Box:
         below = other.x0 >= self.x0 - edge and other.y0 >= self.y0 - edge
         return below and other.x1 <= self.x1 + edge and other.y1 <= self.y1 + edge
 
-    def around(self, other: "Box") -> "Box":
-        """The smallest place that holds both."""
-        return Box(min(self.x0, other.x0), min(self.y0, other.y0), max(self.x1, other.x1), max(self.y1, other.y1))
+    def within(self, other: "Box") -> "Box":
+        """The part that lies in `other`."""
+        return Box(max(self.x0, other.x0), max(self.y0, other.y0), min(self.x1, other.x1), min(self.y1, other.y1))
 
 
 @dataclass(frozen=True)
@@ -82,6 +108,11 @@ class Finding:
             return f"{self.page}ページ"
         left, top = max(0.0, self.box.x0) * _POINT, max(0.0, self.height - self.box.y1) * _POINT
         return f"{self.page}ページ、左から{left:.0f}mm・上から{top:.0f}mm"
+
+    @property
+    def is_unjudged(self) -> bool:
+        """Whether the check only cannot tell what the place holds."""
+        return self.kind is Hidden.UNJUDGED
 
     def __str__(self) -> str:
         return f"{self.place}：{self.what}"

@@ -66,6 +66,23 @@ def below(items: Iterable[Any], stop: Iterable[str] = ("/P", "/Parent", "/Pg", "
     return found - {(0, 0)}
 
 
+def masks_of(pdf: pikepdf.Pdf) -> set[tuple[int, int]]:
+    """Pictures that only say how opaque something else is: a picture, or what is drawn in a state."""
+    found = set()
+    for item in pdf.objects:
+        if not isinstance(item, pikepdf.Dictionary | pikepdf.Stream):
+            continue
+        found |= {item[key].objgen for key in ("/SMask", "/Mask") if isinstance(item.get(key), pikepdf.Stream)}
+        for state in _resources(item, "/ExtGState"):
+            if isinstance(mask := state.get("/SMask"), pikepdf.Dictionary):
+                found |= {drawn.objgen for drawn in _resources(mask["/G"], "/XObject")}
+    return found
+
+
+def _resources(item: Any, kind: str) -> list[Any]:
+    return list(item.get("/Resources", {}).get(kind, {}).values())
+
+
 class Drawn:
     """The numbers of the objects that drawing the pages reads. Naming a resource does not draw it."""
 

@@ -1,5 +1,6 @@
 """ページの外にあるもの: layers, metadata, attachments, scripts, values of forms, earlier revisions, private data."""
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -21,6 +22,11 @@ _UNTOLD_XMP = frozenset(
     }
 )  # fmt: skip
 _PADDING = 16  # bytes
+# Word ends a file with a second cross-reference section that changes nothing.
+_EMPTY_SECTION = re.compile(
+    rb"%%EOF\s*xref\s+(?:0\s+0\s+|0\s+1\s+0{10} 65535 f\s+)?trailer\s*<<[^%]{0,500}?>>\s*startxref"
+)
+_OBJECT = re.compile(rb"endobj\s+(\d{1,9}) (\d{1,5}) obj\s*<<(?![^>]{0,300}/XRef)")
 _RDF = "{http://www.w3.org/1999/02/22-rdf-syntax-ns#}"
 _XMP_PREFIXES = {"purl.org/dc": "dc:", "ns.adobe.com/pdf/": "pdf:", "/xap/1.0/mm/": "xmpMM:"}
 
@@ -40,6 +46,8 @@ def in_document(pdf: pikepdf.Pdf, content: bytes, shown: str, publisher: str = "
         yield Finding(Hidden.FORM, f"入力欄の値が残っています（{values}件）")
     if _revisions(pdf, content) > 1:
         yield Finding(Hidden.REVISION, "変更の前の版がファイルに残っています。別名で新しく保存し直してください")
+    elif _has_unlisted_object(pdf, content):
+        yield Finding(Hidden.UNDRAWN, "削除したデータがファイルに残っています。別名で新しく保存し直してください")
     if len(content.rpartition(b"%%EOF")[2].strip(b"\0\t\r\n\x1a ")) > _PADDING:
         yield Finding(Hidden.UNDRAWN, "PDFの末尾の後ろに、別のデータが付いています")
     if any("/PieceInfo" in item for item in dictionaries(pdf)):
@@ -100,4 +108,11 @@ def count_values(field: pikepdf.Dictionary) -> int:
 
 def _revisions(pdf: pikepdf.Pdf, content: bytes) -> int:
     """How often the file was written; one that is laid out for the web has two ends of one writing."""
-    return content.count(b"startxref") - int(pdf.is_linearized)
+    return content.count(b"startxref") - int(pdf.is_linearized) - len(_EMPTY_SECTION.findall(content))
+
+
+def _has_unlisted_object(pdf: pikepdf.Pdf, content: bytes) -> bool:
+    """Whether an object was struck from the cross-reference table, or replaced, and left in the file."""
+    numbers = [(int(number), int(generation)) for number, generation in _OBJECT.findall(content)]
+    listed = {item.objgen for item in pdf.objects if isinstance(item, pikepdf.Object)}
+    return len(set(numbers)) < len(numbers) or not listed.issuperset(numbers)

@@ -1,5 +1,6 @@
 """紙に出ない文字: what is read aloud, copied or listed in place of what a page shows, and says more than it does."""
 
+import re
 import unicodedata
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -17,6 +18,7 @@ _TEXTS = (
     ("/Title", "/Parent", "しおり"),
     ("/Contents", "/Subtype", "リンクなどの説明"),
 )
+_WORDS = re.compile(rb"[\x80-\xff]{4}|[)>\]]\s*T[jJ]")
 _Numbers = dict[tuple[int, int], int]
 
 
@@ -51,6 +53,25 @@ def _marked(stream: Any) -> Iterator[tuple[str, str]]:
     for instruction in pikepdf.parse_content_stream(stream, "BDC DP"):
         for operand in instruction.operands:
             yield from _texts(operand)
+    page = stream if isinstance(stream, pikepdf.Page) else pikepdf.Page(stream)
+    comments = _Comments()
+    contents = page.obj.get("/Contents", page.obj)
+    parts = contents if isinstance(contents, pikepdf.Array) else [contents]
+    if any(isinstance(one, pikepdf.Stream) and b"%" in one.read_bytes() for one in parts):
+        page.get_filtered_contents(comments)
+    yield from (("描画命令の中のコメント", text) for text in comments.found)
+
+
+class _Comments(pikepdf.TokenFilter):
+    """Comments that hold words or text operators; programs write harmless ones in ASCII."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.found: list[str] = []
+
+    def handle_token(self, token: Any = None) -> None:
+        if token.type_ == pikepdf.TokenType.comment and _WORDS.search(token.raw_value):
+            self.found.append(token.raw_value.decode("latin-1"))
 
 
 def _texts(item: Any) -> Iterator[tuple[str, str]]:

@@ -10,7 +10,6 @@ import pikepdf
 from PIL import Image, ImageChops, ImageFilter
 
 from files.redaction import objects
-from files.redaction.seeing import masks_of
 
 _DOTS = 50  # an inch
 _CELL = 4  # dots, 2 mm: what is smaller is no box
@@ -94,7 +93,7 @@ def _under(drawing: Image.Image, limit: int) -> Image.Image:
 def _blank_images(pdf: pikepdf.Pdf) -> None:
     """A photograph's dark parts are no box. An image that is translucent all over stays: it may be one."""
     images = [item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.get("/Subtype") == "/Image"]
-    masks = masks_of(pdf)
+    masks = objects.masks_of(pdf)
     for image in images:
         if image.objgen not in masks and not _is_veil(image):
             for key in {"/ImageMask", "/Decode", "/SMask", "/Mask"} & set(image.keys()):

@@ -11,6 +11,7 @@ from disclosures.views import redaction
 from files.models import StoredFile
 from organization.models import Role
 from tests.files.test_redaction import BLACK, NAME, written
+from tests.files.test_redaction_hiding import unjudged
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
@@ -45,6 +46,12 @@ def test_a_clean_copy_is_told_to_be_one_and_pictures_are_left_to_the_eye(office)
     words = send(office, written()).content.decode()
     assert "見つかりませんでした" in words
     assert "画像の中の文字は、目視で確認してください" in words
+
+
+def test_what_cannot_be_judged_is_said_so_and_the_copy_is_offered(office):
+    words = send(office, unjudged()).content.decode()
+    assert all(text in words for text in ("判定できない箇所があります", "交付用の写しを作成</button>"))
+    assert not any(text in words for text in ("見つかりませんでした", "抽出できる情報が残っています"))
 
 
 def test_what_cannot_be_examined_is_refused_in_words(office):

@@ -1,13 +1,15 @@
 """墨塗りの検査: whether a PDF that is about to be handed out still holds what it hides (docs/redaction-check.md)."""
 
 import json
-import tempfile
+import os
+import shutil
 from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
 from django.core.management.base import CommandError
 
+from common import scratch
 from common.commands import ProjectCommand
 from common.released import as_released
 from files import checks
@@ -16,6 +18,7 @@ from files.redaction import examine
 from files.redaction.findings import Finding
 
 FOUND, USAGE = 1, 2
+_OFFER = "--flatten 出力先.pdf で交付用の写しを作成し、全ページを目視で確認してください。"
 
 
 class Command(ProjectCommand):
@@ -46,10 +49,14 @@ class Command(ProjectCommand):
         except FileRefused as refusal:
             raise CommandError(str(refusal), returncode=USAGE) from refusal
         if options["format"] == "json":
-            answer = {"findings": [_data(one) for one in found]}
+            answer: dict[str, Any] = {"findings": [_data(one) for one in found]}
+            if any(one.is_unjudged for one in found):
+                answer["advice"] = _OFFER
             self.stdout.write(json.dumps(answer, ensure_ascii=False, indent=2))
         else:
             self.stdout.write("\n".join(map(str, found)) or "見つかりませんでした。")
+            if any(one.is_unjudged for one in found):
+                self.stdout.write(_OFFER)
         if found:
             raise SystemExit(FOUND)
 
@@ -61,15 +68,41 @@ class Command(ProjectCommand):
             raise CommandError(
                 "--flatten には、元のPDFとは別のファイルを、存在するフォルダーに指定してください。", returncode=USAGE
             )
-        with tempfile.TemporaryDirectory(dir=out.parent) as folder:
+        with scratch.folder() as folder:
             try:
-                copy = flatten(source.name, source.resolve(strict=True), Path(folder).resolve(), colour=in_colour)
+                copy = flatten(source.name, source.resolve(strict=True), folder, colour=in_colour)
             except UnsafeRedaction as refusal:
                 raise CommandError(str(refusal), returncode=FOUND) from refusal
-            copy.pdf.replace(out)
+            _publish(copy.pdf, out)
         words = f"{out} に写しを作成しました（{len(copy.pages)}ページ）。交付の前に、全ページを目視で確認してください。"
         answer = json.dumps({"findings": [], "copy": str(out), "pages": len(copy.pages)}, ensure_ascii=False, indent=2)
         self.stdout.write(answer if form == "json" else words)
+
+
+def _publish(copy: Path, out: Path) -> None:
+    """Write `out` under no name and name it when it is whole, so that a killed command leaves no part of it."""
+    try:
+        try:
+            descriptor = os.open(out.parent, os.O_TMPFILE | os.O_WRONLY, 0o666)
+        except OSError:  # a network share has no nameless files
+            _write_beside(copy, out)
+            return
+        with open(descriptor, "wb") as file, copy.open("rb") as source:
+            shutil.copyfileobj(source, file)
+            file.flush()
+            out.unlink(missing_ok=True)
+            os.link(f"/proc/self/fd/{descriptor}", out, src_dir_fd=descriptor)
+    except OSError as refusal:
+        raise CommandError(f"「{out}」に書き込めません（{refusal.strerror}）。", returncode=USAGE) from refusal
+
+
+def _write_beside(copy: Path, out: Path) -> None:
+    part = out.with_name(f".{out.name}.part")  # the next run takes the same name
+    try:
+        shutil.copyfile(copy, part)
+        part.replace(out)
+    finally:
+        part.unlink(missing_ok=True)
 
 
 def _data(found: Finding) -> dict[str, Any]:

@@ -1,0 +1,62 @@
+"""Sorts marks into layers in which none can hide another, so that one drawing serves a whole layer."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+
+from files.redaction.findings import Box
+from files.redaction.marks import Mark, Piece
+
+Overlap = tuple[Piece, Piece, float]
+
+_CELL = 24  # points
+_TOUCH = 1.0  # points: the bands of a scan may overlap so far
+_FINE, _SHORT, _CROWD = 6.0, 72.0, 8
+
+
+def overlaps(marks: Sequence[Mark], canvas: Box) -> Iterator[Overlap]:
+    """An earlier piece, a later one of another shape, and how much of the smaller they share."""
+    grid: dict[tuple[int, int], list[Piece]] = defaultdict(list)
+    for piece in (piece for mark in marks for piece in mark.pieces):
+        x0, y0, x1, y1 = piece.box.sides
+        near: set[Piece] = set()
+        for column in range(int(max(x0, canvas.x0) // _CELL), int(min(x1, canvas.x1) // _CELL) + 1):
+            for row in range(int(max(y0, canvas.y0) // _CELL), int(min(y1, canvas.y1) // _CELL) + 1):
+                near.update(grid[column, row])
+                grid[column, row].append(piece)
+        for other in near:
+            box = other.box
+            crosses = box.x0 + _TOUCH < x1 and x0 + _TOUCH < box.x1 and box.y0 + _TOUCH < y1 and y0 + _TOUCH < box.y1
+            if crosses and other.shape != piece.shape and not (other.is_thin and piece.is_thin):
+                yield other, piece, max(box.shared(piece.box), piece.box.shared(box))
+
+
+def layers_of(marks: Sequence[Mark], found: Sequence[Overlap], least: float) -> list[list[Mark]]:
+    """Marks that overlap by the share `least` are in different layers."""
+    under: dict[Piece, list[Piece]] = defaultdict(list)
+    for earlier, later, share in found:
+        if share >= least and earlier.order != later.order:
+            under[later].append(earlier)
+    layers: dict[int, list[Mark]] = defaultdict(list)
+    numbers: dict[int, int] = {}
+    for mark in marks:
+        taken = {numbers[other.order] for piece in mark.pieces for other in under.get(piece, ())}
+        number = min(set(range(len(taken) + 1)) - taken)
+        layers[number].append(mark)
+        numbers |= {piece.order: number for piece in mark.pieces[:1]}
+    return list(layers.values())
+
+
+def crowded(marks: Sequence[Mark]) -> list[Mark]:
+    """Plain marks that stand as close as the bars of a code or the strokes of plotted letters."""
+    middles = {
+        mark: {
+            (round(box.x0 + box.x1) / 2, round(box.y0 + box.y1) / 2)
+            for box in (piece.box for piece in mark.pieces)
+            if min(box.width, box.height) <= _FINE and box.longest <= _SHORT
+        }
+        for mark in marks
+    }
+    crowd = Counter((x // _CELL, y // _CELL) for x, y in set().union(*middles.values()))
+    full = {cell for cell, pieces in crowd.items() if pieces >= _CROWD}
+    near = {(x + right, y + up) for x, y in full for right in (-1, 0, 1) for up in (-1, 0, 1)}
+    return [mark for mark in marks if any((x // _CELL, y // _CELL) in near for x, y in middles[mark])]

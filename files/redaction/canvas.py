@@ -4,7 +4,7 @@ import subprocess
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from io import BytesIO
-from typing import Any
+from typing import Any, cast
 
 import pikepdf
 from pikepdf import Dictionary, Name
@@ -37,6 +37,7 @@ class Canvas:
 
     def __init__(self, painting: Painting, sheet: Box, dpi: int = 100) -> None:
         self.painting, self.sheet, self.box = painting, sheet, sheet.grown(MARGIN)
+        self._streams: list[pikepdf.Stream] = []
         self.dots = dpi * min(1 / 72, _LONGEST / 100 / self.box.longest)
 
     def place(self, box: Box) -> Place:
@@ -58,6 +59,8 @@ class Canvas:
             for variant in variants:
                 together.pages.append(self._page(variant))
             together.save(content, compress_streams=False, stream_decode_level=pikepdf.StreamDecodeLevel.none)
+        while self._streams:  # the document would keep every variant of every page in memory
+            self._streams.pop().write(b"")
         aliasing = [] if smooth else ["-aa", "no", "-aaVector", "no"]
         command = ["pdftoppm", "-gray", "-r", str(self.dots * 72), *aliasing, "-"]
         done = subprocess.run(command, input=content.getvalue(), capture_output=True, check=True)  # noqa: S603
@@ -71,6 +74,7 @@ class Canvas:
         page = pdf.add_blank_page()
         page.MediaBox = page.CropBox = list(self.box.sides)
         page.Rotate, page.Resources, page.Contents = 0, resources, pdf.make_stream(clip.encode() + operators)
+        self._streams.append(cast(pikepdf.Stream, page.Contents))
         return page
 
     def _content(self, content: Content, variant: Variant) -> tuple[bytes, Dictionary]:
@@ -90,4 +94,5 @@ class Canvas:
         for key in ("/Matrix",) if variant.is_bare else ("/Matrix", "/BBox", "/Group"):
             if key in content.form:
                 form[key] = content.form[key]
+        self._streams.append(form)
         return form

@@ -90,7 +90,14 @@ class Sheet:
     def _hidden(self) -> set[Piece]:
         """Those of them that nobody sees, other than the recognised words that a scan shows."""
         unseen = self._visibility.letters | self._unpainted
-        hidden = [one for one in self._there if one in unseen]
+        read: dict[str, list[Box]] = defaultdict(list)
+        for one in self._there if unseen else ():
+            if one not in unseen:
+                read[one.text].append(one.box)
+        # A copy of a letter that is read at the same place is its shadow.
+        hidden = [
+            one for one in self._there if one in unseen and all(box.shared(one.box) < _HALF for box in read[one.text])
+        ]
         recognised = [one for one in hidden if self._may_be_recognised(one)]
         return set(hidden) - (scans.on_ink(self._canvas, recognised) if recognised else set())
 
@@ -145,7 +152,7 @@ class Sheet:
     def _doubts(self) -> Iterator[Finding]:
         """What may hide something, though the check cannot tell."""
         doubts: list[tuple[Box | None, str]] = [(box, "重なりや配置が複雑") for box in self._visibility.unclear]
-        if self.painting.is_unclear or any(map(scans.may_hold_writing, self.painting.mask_images)):
+        if self.painting.is_unclear or any(map(scans.may_hold_writing, self.painting.placeless_images)):
             doubts.append((None, "模様やマスクの中の文字・画像、または解釈できない描画"))
         if len(overprinted := self._overprinted()) > 1:
             doubts.append((around(overprinted), "文字の上に別の文字"))
@@ -153,8 +160,8 @@ class Sheet:
             box = mark.pieces[0].box
             if box.longest < _SHRUNK and mark.image.Width * mark.image.Height > _PIXELS:
                 doubts.append((box, "極端に縮小された画像"))
-            elif mark.kind is Kind.IMAGE and scans.shows_through(mark.image, box):
-                doubts.append((box, "画像の中の墨塗りが透けているおそれ"))
+            elif mark.kind is Kind.IMAGE and not mark.unmasked and scans.shows_through(mark.image, box):
+                doubts.append((None, "画像の中の墨塗りに濃淡あり。文字が透けていれば塗り直しが必要"))
         for place, cause in doubts:
             yield self._at(place, Hidden.UNJUDGED, f"隠れた内容の有無を判定できません（{cause}）")
 

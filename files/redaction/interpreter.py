@@ -33,6 +33,7 @@ class _State:
     matrix: Matrix
     pen: float = 1.0
     opacity: float = 1.0
+    has_opaque_tiles: bool = False
     font: Font | None = None
     size: float = 0.0
     letter_space: float = 0.0
@@ -47,21 +48,21 @@ class Painting:
     """The marks of one page of `pdf`, to which it adds objects. `fonts` is shared by the pages of a file.
 
     Places are in points on the sheet as it is read, from its lower left corner. `is_unclear` says that something
-    could not be split into marks; `mask_images` are the images of soft masks.
+    could not be split into marks; `placeless_images` are those of patterns, soft masks and spare appearances.
     """
 
     def __init__(self, pdf: pikepdf.Pdf, fonts: dict[object, Font]) -> None:
         self.pdf, self._fonts = pdf, fonts
         self.marks: list[Mark] = []
         self.operators: set[str] = set()
-        self.mask_images: list[Any] = []
+        self.placeless_images: list[Any] = []
         self.is_unclear = False
         self.root = self._content = Content(Dictionary(), Dictionary())
         self.matrix = self._line = self._pen = MATRIX_IDENTITY
         self._state = _State(MATRIX_IDENTITY)
         self._path: list[Any] = []
         self._gap: list[Any] = []
-        self._inspected: set[object] = set()
+        self._inspected: dict[object, list[Mark]] = {}
         self._is_annotation = False
 
     @classmethod
@@ -147,6 +148,7 @@ class Painting:
                 self.is_unclear = True
         else:
             self._gap.append(instruction)
+            self._state.has_opaque_tiles &= name not in ("g", "rg", "k", "cs", "sc", "scn")
             if name in _NUMBERS:
                 setattr(self._state, _NUMBERS[name], float(instruction.operands[0]))
             elif name in _SETTERS:
@@ -193,6 +195,8 @@ class Painting:
         alone = (
             b"q 0 G [] 0 d %s %s S Q" % (b"0 w" if is_filled else b"", path) if telling else path + drawn[len(whole) :]
         )
+        if name in _FILLS and self._state.has_opaque_tiles:  # poppler leaves seams between them
+            drawn = b"q 0.5 g %s %s Q %s" % (path, b"f*" if "*" in name else b"f", drawn)
         pieces = [one.piece(len(self.marks), pen) for one in telling or subpaths]
         kind = Kind.OUTLINE if telling else Kind.PLAIN
         self._add(Mark(drawn, kind=kind, pieces=pieces, alone=alone, absent=absent, is_area=name in _FILLS))
@@ -221,7 +225,7 @@ class Painting:
             self._next_line()
         pieces = list(self._letters(strings if name == "TJ" else [strings]))
         drawn, mode = pikepdf.unparse_content_stream([instruction]), int(state.mode)
-        is_invisible = mode % 4 == 3 or (mode == 0 and state.opacity == 0)
+        is_invisible = mode == 3 or (mode == 0 and state.opacity == 0)
         self._add(
             Mark(
                 drawn,
@@ -287,33 +291,40 @@ class Painting:
             self._state.pen = float(parameters.LW)
             self._gap.append(pikepdf.ContentStreamInstruction([parameters.LW], pikepdf.Operator("w")))
         if isinstance(mask := parameters.get("/SMask"), Dictionary):
-            self.mask_images += self._inspect(mask.G, takes_images=True)
+            self._inspect(mask.G)
 
     def _set_colour(self, *operands: Any) -> None:
         if isinstance(operands[-1], Name):
             pattern = self._resource("/Pattern", operands[-1])
             if isinstance(pattern, pikepdf.Stream):
-                self._inspect(pattern)
+                tile = transformed(_matrix(pattern.get("/Matrix", MATRIX_IDENTITY)), pattern.BBox)
+                areas = (one for one in self._inspect(pattern) if one.is_area and one.kind is not Kind.STENCIL)
+                self._state.has_opaque_tiles = any(
+                    one.pieces[0].box.shared(tile) > 0.99 for one in areas if one.pieces and not one.unmasked
+                )
             elif "/Shading" in pattern:
                 self.is_unclear |= pattern.Shading.ShadingType not in _GRADIENTS
 
     def _shade(self, name: Any) -> None:
         self.is_unclear |= self._resource("/Shading", name).get("/ShadingType", 2) not in _GRADIENTS
 
-    def _inspect(self, stream: Any, *, most: int = 0, takes_images: bool = False) -> list[Any]:
+    def _inspect(self, stream: Any, *, most: int = 0) -> list[Mark]:
         """A pattern, mask or spare appearance has no one place on the page, so it must hold nothing to read."""
         if stream.objgen in self._inspected:
-            return []
-        self._inspected.add(stream.objgen)
+            return self._inspected[stream.objgen]
         inner = Painting(self.pdf, self._fonts)
         inner.root.resources, inner._inspected = self._content.resources, self._inspected
+        self._inspected[stream.objgen] = inner.marks
         inner._form(stream)
         letters = sum(len(one.pieces) for one in inner.marks if one.kind in (Kind.TEXT, Kind.INVISIBLE_TEXT))
         outlines = sum(len(one.pieces) for one in inner.marks if one.kind is Kind.OUTLINE)
         images = [one.image for one in inner.marks if one.image is not None]
-        images = [one for one in images if max(one.Width, one.Height) > _TILE]
-        self.is_unclear |= inner.is_unclear or letters > most or outlines > 2 or bool(images and not takes_images)
-        return images + inner.mask_images
+        self.is_unclear |= inner.is_unclear or letters > most or outlines > 2
+        self.placeless_images += [
+            *inner.placeless_images,
+            *(one for one in images if max(one.Width, one.Height) > _TILE),
+        ]
+        return inner.marks
 
 
 _SETTERS: dict[str, Callable[..., None]] = {

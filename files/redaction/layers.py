@@ -10,7 +10,7 @@ Overlap = tuple[Piece, Piece, float]
 
 _CELL = 24  # points
 _TOUCH = 1.0  # points: the bands of a scan may overlap so far
-_FINE, _SHORT, _CROWD = 6.0, 72.0, 8
+_FINE, _SHORT, _CROWD = 6.0, 72.0, 7  # points wide and long; so many in a cell
 
 
 def overlaps(marks: Sequence[Mark], canvas: Box) -> Iterator[Overlap]:
@@ -48,15 +48,27 @@ def layers_of(marks: Sequence[Mark], found: Sequence[Overlap], least: float) -> 
 
 def crowded(marks: Sequence[Mark]) -> list[Mark]:
     """Plain marks that stand as close as the bars of a code or the strokes of plotted letters."""
-    middles = {
-        mark: {
-            (round(box.x0 + box.x1) / 2, round(box.y0 + box.y1) / 2)
-            for box in (piece.box for piece in mark.pieces)
-            if min(box.width, box.height) <= _FINE and box.longest <= _SHORT
-        }
-        for mark in marks
-    }
-    crowd = Counter((x // _CELL, y // _CELL) for x, y in set().union(*middles.values()))
-    full = {cell for cell, pieces in crowd.items() if pieces >= _CROWD}
+    cells: dict[tuple[float, float], dict[Box, Mark]] = defaultdict(dict)
+    for mark in marks:
+        for box in (piece.box for piece in mark.pieces):
+            if min(box.width, box.height) <= _FINE and box.longest <= _SHORT:
+                cells[box.x0 // _CELL, box.y0 // _CELL][box] = mark
+    full = [cell for cell, boxes in cells.items() if len(boxes) >= _CROWD and _is_code(list(boxes))]
     near = {(x + right, y + up) for x, y in full for right in (-1, 0, 1) for up in (-1, 0, 1)}
-    return [mark for mark in marks if any((x // _CELL, y // _CELL) in near for x, y in middles[mark])]
+    return list({mark for cell in near for mark in cells[cell].values()})
+
+
+def _is_code(boxes: list[Box]) -> bool:
+    """Many bars side by side, or more dots than a table's dotted rules have: two across and one down."""
+    bars = [box for box in boxes if box.longest > _FINE]
+    columns, rows = (
+        {box.x0 for box in bars if box.height > box.width},
+        {box.y0 for box in bars if box.width > box.height},
+    )
+    if max(len(columns), len(rows)) >= _CROWD:
+        return True
+    corners = [(box.x0, box.y0) for box in boxes]
+    for axis in (1, 1, 0):
+        for line, _ in Counter(round(corner[axis]) for corner in corners).most_common(1):
+            corners = [corner for corner in corners if abs(corner[axis] - line) > _TOUCH * 1.5]
+    return len(corners) >= _CROWD - 2

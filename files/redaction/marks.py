@@ -32,6 +32,8 @@ class Piece:
     text: str = ""
     size: float = 0.0  # of a letter, in points
     is_upright: bool = True
+    is_polygon: bool = False  # a large area with straight sides
+    is_line: bool = False  # says nothing by itself
     is_thin: bool = False  # a pen line that covers little of its box
 
 

@@ -21,6 +21,7 @@ _UNTOLD_XMP = frozenset(
         "schemas", "Trapped", "type", "VersionID",
     }
 )  # fmt: skip
+_PLACEHOLDERS = frozenset({"untitled", "anonymous", "unspecified"})  # of Ghostscript and ReportLab
 _PADDING = 16  # bytes
 # Word ends a file with a second cross-reference section that changes nothing.
 _EMPTY_SECTION = re.compile(
@@ -61,6 +62,7 @@ def _metadata(pdf: pikepdf.Pdf, read: str, publisher: str) -> list[str]:
     for item in pdf.objects:  # pages and images have their own
         if isinstance(item, pikepdf.Stream) and item.get("/Type") == "/Metadata":
             told += _xmp_properties(item.read_bytes())
+    told = [(name, value) for name, value in told if value.strip(" \n'()").lower() not in _PLACEHOLDERS]
     told = [one for one in told if one not in {("/Author", publisher), ("dc:creator", publisher)}]
     return sorted({name.removeprefix("/") for name, value in told if not _is_harmless_title(name, value, read)})
 

@@ -9,6 +9,7 @@ from typing import Any
 from files.redaction.marks import Matrix, Piece, Point, bounds
 
 _SMALL = 60.0  # points: a letter, a tick, the ring around a choice
+_STEP = 15.0  # points
 _PEN = 2.5  # points: a wider stroke may be meant to cover
 _STRAIGHT = 0.05  # points
 
@@ -26,12 +27,20 @@ class Subpath:
         box = bounds(self.points)
         shape = (len(self.points), round(box.x1 - box.x0), round(box.y1 - box.y0))
         is_thin = 0 < pen < _PEN and 4 * pen * sum(dist(*step) for step in pairwise(self.points)) < box.area
-        return Piece(box.grown(pen / 2), order, shape, is_thin=is_thin)
+        return Piece(
+            box.grown(pen / 2),
+            order,
+            shape,
+            is_thin=is_thin,
+            is_line=len(self.points) < 3,
+            is_polygon=not (pen or self.is_curved or box.longest <= _SMALL),
+        )
 
     def is_intricate(self, is_filled: bool) -> bool:
         """Whether it is more than a line, a frame or a convex area."""
-        if len(self.points) < 3:
-            return False
+        if len(self.points) < 3:  # a tablet writes a signature as many short lines
+            box = bounds(self.points)
+            return not is_filled and min(box.width, box.height) > _STRAIGHT and box.longest <= _STEP
         is_closed = is_filled or self.is_closed or dist(self.points[0], self.points[-1]) < _STRAIGHT
         ends = pairwise([*self.points, self.points[0]] if is_closed else self.points)
         steps = [(x1 - x0, y1 - y0) for (x0, y0), (x1, y1) in ends if dist((x0, y0), (x1, y1)) > _STRAIGHT]

@@ -7,6 +7,7 @@ from PIL import Image, ImageChops, ImageDraw, ImageFilter
 Place = tuple[int, int, int, int]
 
 CONTRAST = 20  # of 255, in brightness: with less, nobody reads it
+WRITTEN = 0.14  # of a window's dots are edges where it meets one line of writing
 _WINDOW = 12  # 3 mm to each side
 _BUSY = 0.19  # of a window's dots are edges: more than two crossing rules have
 

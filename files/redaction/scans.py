@@ -1,5 +1,6 @@
 """What the pixels of a scan say: whether recognised words stand on ink, and whether a painted box shows writing."""
 
+import warnings
 from collections.abc import Iterator, Sequence
 from functools import cache
 from io import BytesIO
@@ -8,19 +9,22 @@ from math import sqrt
 from typing import Any
 
 import pikepdf
-from PIL import Image, ImageChops
+from PIL import Image, ImageChops, ImageStat
 
 from files.redaction.canvas import Canvas, Variant
 from files.redaction.findings import Box
+from files.redaction.glyphs import UNKNOWN
 from files.redaction.marks import Kind, Piece, around
-from files.redaction.rasters import at_least, below, busy, count, edges, narrowed, patches, solid
+from files.redaction.rasters import WRITTEN, at_least, below, busy, count, edges, narrowed, patches, solid
 
 _DPI = 150
 _BODY = 36  # dots: a larger letter is looked at in a reduced drawing
 _STROKE = 3  # dots to either side of a stroke, there is paper
 _INK = 48  # of 255, darker than that paper
+_LEAST = 0.25  # em of strokes make a letter
 _DARK = 128
 _ONE_WAY = frozenset("一二三ー1lIiｌ１Ｉ")  # strokes in one direction, like a rule
+_WIDTHS = 12  # more widths of letters than a font has
 _MARKER = 120  # of 255: what is darker may be a painted box
 _FAINT = 10
 _TALLEST = 70  # dots at 100 dpi, 18 mm: a taller dark area is a photograph
@@ -51,22 +55,22 @@ def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
         weaker, stronger, is_box = look(letter.box, letter.size)
         if is_box:
             boxed.add(letter)
-        elif (letter.text.isalnum() and (stronger if letter.text in _ONE_WAY else weaker) < 0.25) or (
-            not letter.text.isalnum() and not stronger
-        ):
+        elif (weaker if letter.text.isalnum() and letter.text not in _ONE_WAY else stronger) < _LEAST:
             blank.add(letter)
     return set(letters) - boxed - set(_gaps(letters, blank))
 
 
 def _gaps(letters: Sequence[Piece], blank: set[Piece]) -> Iterator[Piece]:
-    """Recognition places a letter roughly, so a narrow one beside its ink is no gap, nor is a lone sign."""
+    """The blank letters, but for a lone sign and one that recognition has only put beside its ink."""
+    # Where each word is stretched to its own width, a letter may be a whole em off.
+    is_rough = len({round(one.box.area / one.size**2, 2) for one in letters if one.size}) > _WIDTHS
     for is_blank, group in groupby(letters, blank.__contains__):
         run = list(group)
-        if not is_blank or not (len(run) > 3 or any(one.text.isalnum() or one.text == "\ufffd" for one in run)):
+        if not is_blank or not (len(run) > 3 or any(one.text.isalnum() or one.text == UNKNOWN for one in run)):
             continue
         box, size = around(run), run[0].size
-        has_neighbour = any(one not in blank and box.grown(size / 3).shared(one.box) for one in letters)
-        if len(run) > 1 or not has_neighbour or box.area >= 0.8 * size * size:
+        is_short = len(run) < 3 and box.area < (1.2 if is_rough else 0.5) * size * size
+        if not (is_short and any(one not in blank and box.grown(size).shared(one.box) for one in letters)):
             yield from run
 
 
@@ -90,16 +94,18 @@ def shows_through(image: Any, box: Box) -> bool:
             continue
         frame = drawing.crop((x0 - 12, y0 - 12, x1 + 12, y1 + 12))
         is_on_paper = count(at_least(frame, 190)) >= 0.35 * (frame.width * frame.height - area)
-        faint = ImageChops.darker(edges(drawing.crop((x0, y0, x1, y1)), _FAINT), narrowed(bar, 1))
+        part = drawing.crop((x0, y0, x1, y1))
+        noise = ImageStat.Stat(ImageChops.difference(part, ImageChops.offset(part, 1, 0)), bar).median[0]
+        faint = ImageChops.darker(edges(part, _FAINT + 5 * noise), narrowed(bar, 1))
         if is_on_paper and count(faint) >= max(60, 0.05 * count(bar)):
             return True
     return False
 
 
 def may_hold_writing(image: Any) -> bool:
-    """Whether the image of a soft mask is more than a shadow or a fade."""
+    """Whether the image of a pattern or soft mask is more than a shadow or a gradient."""
     drawing = _pixels(image, min(1.0, 1200 / max(image.Width, image.Height)))
-    return drawing is None or busy(edges(drawing, _INK), 0.14).getbbox() is not None
+    return drawing is None or busy(edges(drawing), WRITTEN).getbbox() is not None
 
 
 def _pixels(image: Any, scale: float) -> Image.Image | None:
@@ -110,7 +116,8 @@ def _pixels(image: Any, scale: float) -> Image.Image | None:
             picture: Image.Image = Image.open(BytesIO(image.read_raw_bytes()))
             picture.draft("L", size)  # decodes at a fraction of the cost
         else:
-            picture = pikepdf.PdfImage(image).as_pil_image()
+            with warnings.catch_warnings(action="ignore"):  # of modes that pikepdf converts
+                picture = pikepdf.PdfImage(image).as_pil_image()
         return picture.convert("L").resize(size, Image.Resampling.BOX)
     except Exception:  # pikepdf and Pillow have no common class for the formats that they lack
         return None

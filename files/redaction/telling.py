@@ -19,6 +19,8 @@ _TEXTS = (
     ("/Contents", "/Subtype", "リンクなどの説明"),
 )
 _WORDS = re.compile(rb"[\x80-\xff]{4}|[)>\]]\s*T[jJ]")
+# Chromium names a glyph by the radical that shares it, and gives the letter as ActualText.
+_RADICALS = str.maketrans("⺒⺠⻁⻄⻑⻘⻝⻣⻤⻨⻩⻫⻭⻯⻲戶黑", "巳民虎西長青食骨鬼麦黄斉歯竜亀戸黒")
 _Numbers = dict[tuple[int, int], int]
 
 
@@ -107,4 +109,4 @@ def is_read(text: str, read: str) -> bool:
 
 def folded(text: str) -> str:
     """Letters and digits alone, of one width."""
-    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text)))
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text).translate(_RADICALS)))

@@ -7,6 +7,7 @@ colour of its background. What changes nothing in the drawing when it is taken o
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
+import pikepdf
 from PIL import Image, ImageChops
 
 from files.redaction import rasters
@@ -17,7 +18,10 @@ from files.redaction.marks import Kind, Mark, Piece, around
 from files.redaction.rasters import below, busy, count, differing, edges, narrowed, patches, solid, spread, widened
 
 _HALF = 0.5  # a letter is hidden when that much of its strokes is
+_HATCHED = 0.65  # or when so much is, in however fine a mesh
 _MOSTLY = 0.85  # and a large drawing, which others may overlap, when that much is
+_WHOLLY = 0.99  # the areas of a chart lie behind each other
+_CODE = 0.11  # of its dots are edges, where a code has large modules
 _LARGE = 100.0  # points
 _SMALLEST_LETTER = 2.0  # points
 _HEADLINE = 24.0  # points: its strokes may be as wide as a box
@@ -108,48 +112,43 @@ class Visibility:
     def _text(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
         strokes = below(alone, 128)
         self._writing.append((strokes, layer))
-        hidden = self._unseen(strokes, without)
+        unchanged = ImageChops.subtract(strokes, differing(self.page, without))
+        hidden = _apart(strokes, unchanged)
         letters = [piece for mark in layer for piece in mark.pieces]
-        lost = {one for one in letters if self._is_lost(one, strokes, hidden)}
+        lost = {one for one in letters if self._is_lost(one, strokes, unchanged, hidden)}
         self.letters |= lost
         if hidden and not lost:  # glyphs that stand elsewhere than their font says, or that it calls blanks
             for letter in letters:
                 hidden.paste(0, self._canvas.place(letter.box.grown(letter.size / 3)))
             self.unclear += self._clusters(hidden)
 
-    def _unseen(self, strokes: Image.Image, without: Image.Image) -> Image.Image | None:
-        hidden = ImageChops.subtract(strokes, differing(self.page, without))
-        if hidden.getbbox() is None:
-            return None
-        # The shadow of a letter is often the letter itself, unseen, a dot beside the one that is read.
-        return ImageChops.subtract(strokes, widened(ImageChops.subtract(strokes, hidden), 1))
-
-    def _is_lost(self, letter: Piece, strokes: Image.Image, hidden: Image.Image | None) -> bool:
+    def _is_lost(self, letter: Piece, strokes: Image.Image, unchanged: Image.Image, hidden: Image.Image | None) -> bool:
         place = self._canvas.place(letter.box)
         own = strokes.crop(place)
         if own.getbbox() is None or (letter.size < _SMALLEST_LETTER and letter.box.longest < _SMALLEST_LETTER):
             return letter.text.isalnum()  # a blank, or a dot beside its place, hides nothing
-        if hidden is None or (lost := hidden.crop(place)).getbbox() is None:
+        if hidden is None or (lost := unchanged.crop(place)).getbbox() is None:
             return False
-        return count(lost) >= _HALF * count(own)
+        return count(hidden.crop(place)) >= _HALF * count(own) or count(lost) >= _HATCHED * count(own)
 
     def _paths(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
-        """A path is seen by its contour: the page has an edge there, and has it because of the path."""
+        """A path is seen by its contour: the page changes there when the path is taken out."""
         is_outline = layer[0].kind is Kind.OUTLINE
         if is_outline:
             self._writing.append((widened(below(alone, 128), 1), ()))
-        contours, page = edges(alone), self.page.point(_LIGHTNESS)
-        seen = ImageChops.darker(widened(differing(page, without.point(_LIGHTNESS)), 2), widened(edges(page), 2))
+        contours, seen = edges(alone), widened(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS)), 2)
+        if is_outline:  # a box and the letters under it may be one path
+            seen = ImageChops.subtract(seen, narrowed(self.black, 4))
         hidden = ImageChops.subtract(contours, seen)
         pieces = [piece for mark in layer for piece in mark.pieces]
         if outside := [one for one in pieces if not self._canvas.box.shared(one.box)]:
             self.drawings.append(around(outside))
         if hidden.getbbox() is None:
             return
-        lost = busy(hidden)
-        for piece in pieces if is_outline else ():
+        lost = busy(hidden) if is_outline else busy(hidden, _CODE)
+        for piece in (one for one in pieces if is_outline and not one.is_line):
             place = self._canvas.place(piece.box.grown(1))
-            share = _HALF if piece.box.longest <= _LARGE else _MOSTLY
+            share = _WHOLLY if piece.is_polygon else _HALF if piece.box.longest <= _LARGE else _MOSTLY
             if count(hidden.crop(place)) >= max(_FEW / 2, share * count(contours.crop(place))):
                 lost.paste(255, place)
         for place, _ in patches(ImageChops.darker(hidden, self.black), 8) if is_outline else ():
@@ -160,7 +159,7 @@ class Visibility:
     def _stencils(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
         ink = below(alone, 192)
         self._writing.append((ink, ()))
-        if hidden := self._unseen(ink, without):
+        if hidden := _apart(ink, ImageChops.subtract(ink, differing(self.page, without))):
             self.images += self._clusters(ImageChops.subtract(hidden, widened(solid(ink), 1)))
 
     def _clusters(self, hidden: Image.Image) -> Iterator[Box]:
@@ -189,14 +188,17 @@ class Visibility:
             return
         whole = Variant({**_alone(layer).replaced, **masked}, is_bare=True)
         stored = self._canvas.draw([_alone(layer), *([whole] if masked else [])])
-        self.images += [self._canvas.box_at(one[0]) for one in found if self._holds_something(stored, *one)]
+        self.images += [self._canvas.box_at(one[0]) for one in found if self._holds_something(stored, area, *one)]
         # Beyond the sheet a straightened scan has blank paper and the shadow of its edge.
         paper = ImageChops.darker(rasters.at_least(stored[-1], _PAPER), narrowed(beyond, 1))
         lost = ImageChops.darker(edges(stored[-1], _INK), widened(paper, 1))
         if masked:
-            shown = widened(edges(stored[0]), 6)
-            lost = ImageChops.lighter(lost, ImageChops.subtract(edges(stored[-1]), shown))
-        self.images += [self._canvas.box_at(place) for place, _ in patches(widened(busy(lost, 0.14), 6))]
+            # poppler leaves a pale fringe of what a colour key takes out.
+            is_keyed = any(isinstance(one.image.get("/Mask"), pikepdf.Array) for one in masked)
+            contrast = 2 * _INK if is_keyed else rasters.CONTRAST
+            shown = widened(edges(stored[0], contrast), 6)
+            lost = ImageChops.lighter(lost, ImageChops.subtract(edges(stored[-1], contrast), shown))
+        self.images += [self._canvas.box_at(place) for place, _ in patches(widened(busy(lost, rasters.WRITTEN), 6))]
 
     @cached_property
     def _thin_writing(self) -> Image.Image:
@@ -211,22 +213,31 @@ class Visibility:
             thin = ImageChops.lighter(thin, ImageChops.subtract(strokes, wide))
         return thin
 
-    def _holds_something(self, stored: Sequence[Image.Image], place: rasters.Place, patch: Image.Image) -> bool:
+    def _holds_something(
+        self, stored: Sequence[Image.Image], area: Image.Image, place: rasters.Place, patch: Image.Image
+    ) -> bool:
         """Whether a hidden part of an image is neither blanked nor a copy of what the page shows there."""
         framed = Image.new("L", (patch.width + 2, patch.height + 2))
         framed.paste(patch, (1, 1))
         inner = next((one for reach in (2, 1) if (one := narrowed(framed, reach)).getbbox()), framed)
         inner = inner.crop((1, 1, patch.width + 1, patch.height + 1))
-        # An image that is white all over may be one that poppler could not decode, unless the page is a
-        # mixed-raster scan, whose background often is.
+        # An image that is blank all over may be one that poppler could not decode, unless it is a black cover or
+        # the background of a mixed-raster scan.
         is_mixed = any(one.kind is Kind.STENCIL or one.unmasked for one in self._marks)
-        if not is_mixed and below(stored[0], 255).getbbox() is None:
+        if not is_mixed and spread(stored[0], narrowed(area, 2)) < _FLAT and below(stored[0], _BLACK).getbbox() is None:
             return True
         shown = self.page.crop(place)
         return any(
             spread(part, inner) >= _FLAT and ImageChops.darker(differing(part, shown, _FLAT), inner).getbbox()
             for part in (one.crop(place) for one in stored)
         )
+
+
+def _apart(strokes: Image.Image, unchanged: Image.Image) -> Image.Image | None:
+    """The unchanged strokes that are not a dot beside one that is read, as a letter's shadow is. None: all are read."""
+    if unchanged.getbbox() is None:
+        return None
+    return ImageChops.subtract(strokes, widened(ImageChops.subtract(strokes, unchanged), 1))
 
 
 def _alone(layer: Sequence[Mark]) -> Variant:

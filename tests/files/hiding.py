@@ -51,6 +51,7 @@ def _changes():
         "Blurred": lambda part: part.filter(ImageFilter.GaussianBlur(12)),
         "Mosaic": lambda part: part.reduce(22).resize(part.size, Image.Resampling.NEAREST),
         "HalfBlanked": lambda part: ImageChops.lighter(part, Image.new("L", (330, 88), 255).crop((-170, 0, 330, 88))),
+        "Grainy": lambda part: Image.effect_noise(part.size, 20).point(lambda value: max(0, value - 100)),
         "Marked": lambda part: part.point(lambda value: 10 + value // 6),
     }
 

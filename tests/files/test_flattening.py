@@ -85,7 +85,7 @@ def test_the_check_finds_a_see_through_box_too(style):
     assert "see_through_box" in kinds(written(more=f'<div style="{style}"></div>'))
 
 
-@pytest.mark.parametrize("title", [NAME, "about:blank"])
+@pytest.mark.parametrize("title", [NAME, "about:blank", "'Untitled'"])
 def test_a_title_that_hides_nothing_passes(title):
     assert kinds(changed(written(), lambda opened: opened.docinfo.__setitem__("/Title", title))) == []
 

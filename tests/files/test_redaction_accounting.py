@@ -131,7 +131,7 @@ def test_a_link_must_hang_on_something_that_is_seen(body, address, found):
 def test_a_tagged_pdf_of_chromium_passes(page):
     page.set_content(
         """<html lang="ja"><h1 id="top">開示する文書</h1><p><a href="https://example.jp/annai">区の案内</a>
-        <a href="#top">先頭へ</a></p><ul><li>項目</li></ul>
+        <a href="#top">先頭へ</a></p><ul><li>区長と区民の戸籍</li></ul>
         <table border="1"><tr><th>見出し<td style="background: linear-gradient(#fff, #ddd)">値</table>"""
     )
     assert kinds(page.pdf(tagged=True, outline=True, print_background=True)) == []

@@ -29,6 +29,8 @@ from tests.files.hiding import (
 from tests.files.test_redaction import WORDS, changed, pdf, run, written
 from tests.files.test_redaction_accounting import kinds
 
+pytestmark = pytest.mark.filterwarnings("ignore:This document has")  # fields that no AcroForm lists
+
 TEXT = {Hidden.UNDER_FILL, Hidden.UNDER_IMAGE, Hidden.UNDER_ANNOTATION, Hidden.UNSEEN, Hidden.OUTSIDE}
 DRAWING, IMAGE = {Hidden.DRAWING}, {Hidden.IMAGE}
 _dice = random.Random(1)
@@ -98,7 +100,9 @@ def covered(stored, cover):
 )
 def test_it_is_found_under_every_cover(stored):
     content, expected = STORED[stored]
-    found = judged({name: covered(content, cover) for name, cover in COVERS.items()})
+    # An image's own mask takes the place of the soft mask, so it stays visible.
+    covers = [name for name in COVERS if name != "soft mask" or stored not in ("image in its mask", "mixed raster")]
+    found = judged({name: covered(content, COVERS[name]) for name in covers})
     assert {name: kinds for name, kinds in found.items() if not kinds & expected} == {}
 
 
@@ -142,6 +146,15 @@ def test_other_ways_of_hiding_are_found():
             ),
             "a field's text under another field": (("", field(NAME), field(BOX)), Hidden.UNDER_ANNOTATION),
             "a box in a field's appearance": (("", field(f"{NAME} {BOX}")), Hidden.UNDER_ANNOTATION),
+            "a close hatching": (
+                f"{NAME} " + " ".join(f"66 {694 + 2.88 * y} 125 2.1 re f" for y in range(8)),
+                Hidden.UNSEEN,
+            ),
+            "a signature of short lines": (
+                " ".join(f"{x} {700 + x % 2 * 9} m {x + 5} {709 - x % 2 * 9} l S" for x in range(70, 150, 5))
+                + f" {BOX}",
+                Hidden.DRAWING,
+            ),
             "tiny letters": (NAME.replace("14", "0.5"), Hidden.UNSEEN),
             "text as a comment": (f"% {NAME}\n{BOX}", Hidden.UNSHOWN),
         }
@@ -183,6 +196,9 @@ def test_ordinary_pages_pass():
             "text on a table": f"{TABLE} {NAME}",
             "text on a hatching": f"q /Pattern cs /Hatching scn {PLACE} f Q {NAME}",
             "bold by printing twice": f"{NAME} 1 0 0 1 0.3 0 cm {NAME}",
+            "a shadow without paint": f"q 1 0 0 1 1 -1 cm {RECOGNISED} Q {NAME}",
+            "areas of a chart": "0.5 g 50 670 m 50 700 l 120 735 l 150 690 l 250 700 l 250 670 l f "
+            "0.7 g 50 670 m 50 720 l 120 725 l 150 710 l 250 740 l 250 670 l f",
             "hollow letters": f"1 Tr 0.3 w {NAME}",
             "white outlines on black": f"{BOX} 1 g {outlined()}",
             "a field with text": ("", field(f"0.9 g {PLACE} f 0 g {NAME}")),
@@ -191,6 +207,7 @@ def test_ordinary_pages_pass():
             "outlines on a scan": f"{SCAN} {outlined()}",
             "a box over a blanked scan": f"q {ON_SHEET} /Blanked Do Q {BOX}",
             "a box over a blacked scan": f"q {ON_SHEET} /Blacked Do Q {BOX}",
+            "a grainy box in a scan": f"{ON_SHEET} /Grainy Do",
             "a straightened scan": "220 4 -2 90 41 658 cm /Scan Do",
             "mixed raster with a stencil": f"{ON_SHEET} /Background Do /Ink Do",
             "mixed raster with a mask": f"{ON_SHEET} /Background Do /Foreground Do",
@@ -212,7 +229,7 @@ def test_a_searchable_scan_passes_where_it_shows_each_word():
 
 
 def test_a_recognised_word_that_the_scan_does_not_show_is_found():
-    names = ("Blacked", "Blanked", "Greyed", "Blurred", "Mosaic", "HalfBlanked")
+    names = ("Blacked", "Blanked", "Greyed", "Grainy", "Blurred", "Mosaic", "HalfBlanked")
     cases = {name: (f"{RECOGNISED} {ON_SHEET} /{name} Do", Hidden.UNSEEN) for name in names}
     cases["under the scan"] = (f"{NAME} {ON_SHEET} /Blacked Do", Hidden.UNDER_IMAGE)
     cases["on a blanked table"] = (f"q {ON_SHEET} /Blanked Do Q 60 703 m 200 703 l S {RECOGNISED}", Hidden.UNSEEN)

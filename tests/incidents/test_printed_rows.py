@@ -96,8 +96,10 @@ def test_every_line_is_printed_once_in_its_order(entries, way):
 
 @given(ENTRIES)
 def test_a_day_line_stands_only_where_the_day_changes(entries):
-    lines = [row.when for row in by_day_lines(entries) if row.is_day]
-    assert all(one != other for one, other in pairwise(lines))
+    """A day without a time stands in its own row, after which the day before it is new again."""
+    rows, times = by_day_lines(entries), {"", *(entry.time for entry in entries)}
+    lines = [row.when for row in rows if row.is_day]
+    assert all(one != other for one, other in pairwise(row.when for row in rows if row.when not in times))
     assert len(lines) <= len([entry for entry in entries if entry.day and entry.time])
 
 

@@ -9,7 +9,7 @@ from django.core.cache import cache
 from files.errors import FileRefused, TooIntricate
 from files.private import LIFETIME, LIFETIME_WORDS
 from files.redaction import examine
-from files.redaction.findings import Finding
+from files.redaction.findings import Finding, summary
 from files.storage import digest_of
 from history.errors import DomainError
 
@@ -19,7 +19,7 @@ class UnfitCopy(DomainError):
 
     def __init__(self, findings: Sequence[Finding]) -> None:
         self.findings = findings
-        super().__init__(f"このPDFは交付できません。抽出できる情報が{len(findings)}か所に残っています。")
+        super().__init__(f"このPDFは交付できません。{summary(findings)}")
 
 
 @dataclass(frozen=True)

@@ -16,7 +16,7 @@ from disclosures.copies import note_fit
 from files.errors import TooIntricate
 from files.private import Expired, PrivateFolder
 from files.redaction import examine
-from files.redaction.findings import Box, Finding, Hidden
+from files.redaction.findings import Box, Finding, Hidden, summary
 from notices import jobs
 from notices.models import Job
 from notices.progress import Progress
@@ -96,7 +96,7 @@ def _work_check(job: Job, progress: Progress, key: str) -> None:
     _keep_findings(folder, findings)
     if not findings:
         note_fit(content)
-    job.message = f"抽出できる情報が{len(findings)}か所に残っています。" if findings else "問題は見つかりませんでした。"
+    job.message = summary(findings)
     job.result_url = reverse("view_redaction", args=[key])
 
 

@@ -1,5 +1,6 @@
 """墨塗りの検査で見つかったもの: what it is, on which page and where; never the hidden words themselves."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -116,3 +117,11 @@ class Finding:
 
     def __str__(self) -> str:
         return f"{self.place}：{self.what}"
+
+
+def summary(findings: Sequence[Finding]) -> str:
+    """How many places leak, and how many cannot be judged, as sentences."""
+    unjudged = sum(finding.is_unjudged for finding in findings)
+    leaking = f"抽出できる情報が{len(findings) - unjudged}か所に残っています。" if len(findings) > unjudged else ""
+    doubtful = f"検査で判定できない箇所が{unjudged}か所あります。" if unjudged else ""
+    return leaking + doubtful or "問題は見つかりませんでした。"

@@ -129,7 +129,7 @@ def test_the_packet_of_2013_has_agenda_and_papers_in_the_order_of_their_numbers_
     assert print_packet(Meeting.objects.get(), timezone.localdate(), False) == content
 
 
-def test_a_word_that_was_said_or_stands_on_a_paper_finds_the_consultation():
+def test_a_word_that_was_said_finds_the_consultation_and_one_on_a_drafts_paper_does_not():
     answer = found(signed_in(), "?q=守秘義務")
     assert titles(answer) == [
         "特別区民税・都民税に関する業務に係る外部委託について",
@@ -138,7 +138,7 @@ def test_a_word_that_was_said_or_stands_on_a_paper_finds_the_consultation():
     words = answer.content.decode()
     assert "<mark>守秘義務</mark>" in words
     assert "賛成多数で承認（原案通り承認）" in words
-    assert "戸籍に関する業務に係る電子計算組織の結合について" in titles(found(signed_in(), "?q=磁気ディスク"))
+    assert titles(found(signed_in(), "?q=磁気ディスク")) == []  # only on the paper of a proposal that is a draft
 
 
 def test_kinds_results_and_years_narrow_the_list():

@@ -1,17 +1,10 @@
 """審議会 in the admin: what the ward laid down about its bodies is edited here; meetings are read-only."""
 
-from typing import Any
-
 from django.contrib import admin
-from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
-from django.utils import timezone
 
 from councils.models import Appointment, Body, BodyRule, Meeting, Member, Minutes, OutcomePhrase, Term
-from organization import rules
 from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
-from printing import output, sheets
-from printing.errors import MissingGlyphs
+from web.register_admin import RegisterAdminMixin
 
 
 @admin.register(Body)
@@ -46,62 +39,38 @@ class OutcomePhraseAdmin(ReferenceAdmin):
 
 
 @admin.register(Member)
-class MemberAdmin(ReadOnlyAdmin):
+class MemberAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """委員."""
 
+    register, lookup = "members", "member"
     list_display = ["surname", "given_name", "distinction", "body"]
     list_select_related = ["body"]
     search_fields = ["surname", "given_name"]
 
 
 @admin.register(Appointment)
-class AppointmentAdmin(ReadOnlyAdmin):
+class AppointmentAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """委嘱."""
 
+    register = "members"
     list_display = ["member", "term", "category", "starts_on", "ends_on"]
     list_select_related = ["member", "term"]
 
 
-class PrintedAdmin(ReadOnlyAdmin):
-    """A read-only table whose rows print as the sheet `code`, for who may `action`."""
-
-    code = ""
-    action = ""
-    actions = ["print_sheets"]
-
-    @admin.action(description="様式を印刷", permissions=["view"])
-    def print_sheets(self, request: HttpRequest, rows: QuerySet) -> Any:
-        """The sheets of the rows chosen, one PDF."""
-        sheet = sheets.get(self.code)
-        chosen = rules.permitted(rows, request.user, self.action).values_list("pk", flat=True)
-        found = list(sheet.queryset().filter(pk__in=list(chosen)))
-        if not found:
-            self.message_user(request, str(rules.NotPermitted(self.action)), level="ERROR")
-            return None
-        try:
-            pdf = output.print_rows(sheet, found, today=timezone.localdate())
-        except MissingGlyphs as refusal:
-            self.message_user(request, str(refusal), level="ERROR")
-            return None
-        response = HttpResponse(pdf, content_type="application/pdf")
-        response.headers["Content-Disposition"] = f'attachment; filename="{sheet.code}.pdf"'
-        return response
-
-
 @admin.register(Meeting)
-class MeetingAdmin(PrintedAdmin):
+class MeetingAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """会議."""
 
-    code, action = "agenda", "print_agenda"
+    sheet, print_route = "agenda", "print_agenda"
     list_display = ["__str__", "body", "held_on", "status"]
     list_filter = ["status", "body"]
     list_select_related = ["body", "term"]
 
 
 @admin.register(Minutes)
-class MinutesAdmin(PrintedAdmin):
+class MinutesAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """会議要録."""
 
-    code, action = "minutes", "print_minutes"
+    sheet, print_route = "minutes", "print_minutes"
     list_display = ["title", "status", "settled_on", "published_on"]
     list_filter = ["status"]

@@ -36,6 +36,16 @@ def answer_review(minutes: Minutes, words: str, actor: Actor) -> None:
             tell(user, f"{minutes.meeting}の会議要録が{words}", minutes.get_absolute_url())
 
 
+def cancel_review(minutes: Minutes, actor: Actor) -> None:
+    """Notify both sides of the 確認依頼 that were made for the correction that is abandoned."""
+    begun = minutes.history.filter(action="correct_minutes").latest("history_id")
+    requests = minutes.history.filter(action="send_minutes", history_id__gt=begun.history_id)
+    senders = User.objects.filter(pk__in=requests.values("history_user_id"))
+    for user in _others({one for sender in senders for one in [sender, *reviewers(sender)]}, actor):
+        if user.is_active and rules.may(user, "send_minutes"):
+            tell(user, f"{minutes.meeting}の会議要録の訂正は、取りやめになりました。", minutes.get_absolute_url())
+
+
 def request_answer(row: FollowUp, actor: Actor) -> None:
     """Notify the department that has to answer a 要対応事項."""
     if row.department is None:

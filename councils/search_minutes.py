@@ -3,9 +3,9 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
-from itertools import groupby
 from typing import Any
 
+from councils import editions
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
 from councils.sheets.minutes import public_said
 from organization import rules
@@ -57,7 +57,7 @@ def build(identities: Collection[int]) -> Iterable[Document]:
 
 def build_public(identities: Collection[int]) -> Iterable[Document]:
     """What everybody reads of the published 要録 of open meetings."""
-    rows = Minutes.objects.filter(pk__in=identities, status=MinutesStatus.PUBLISHED, meeting__is_public=True)
+    rows = editions.as_published(editions.online().filter(pk__in=identities))
     texts = public_texts(rows)
     for minutes in rows:
         lines = [Line(label, text) for label, text in texts[minutes.pk]]
@@ -65,14 +65,13 @@ def build_public(identities: Collection[int]) -> Iterable[Document]:
 
 
 def public_texts(rows: Collection[Minutes]) -> Mapping[int, list[tuple[str, str]]]:
-    """By 要録 its public texts with their labels: items, and what was said outside of closed ones; two statements."""
+    """By 要録 its public texts with their labels: items, and what was said outside of closed ones."""
     found: dict[int, list[tuple[str, str]]] = defaultdict(list)
     by_meeting = {minutes.meeting_id: minutes.pk for minutes in rows}
     items = AgendaItem.objects.filter(meeting__in=by_meeting, is_removed=False)
     for meeting, title in items.values_list("meeting", "title"):
         found[by_meeting[meeting]].append(("議題", title))
-    said = Utterance.objects.filter(minutes__in=by_meeting.values(), is_removed=False).select_related("item")
-    for minutes, utterances in groupby(said.order_by("minutes", "position", "pk"), key=lambda one: one.minutes_id):
+    for minutes, utterances in editions.published_utterances(rows).items():
         for one in public_said(utterances):
             found[minutes].append((f"（{one['speaker']}）", "\n".join(one["paragraphs"])))
     return found

@@ -8,7 +8,7 @@ from functools import cached_property
 from django.urls import reverse
 
 from common.wareki import format_date
-from councils import distributing
+from councils import distributing, editions
 from councils.agenda import Part
 from councils.drafting import is_drafted
 from councils.models import Convocation, Meeting, MeetingStatus, Minutes, MinutesStatus
@@ -190,12 +190,17 @@ class MeetingSteps:
 
     def _publication(self) -> Step:
         title, minutes = "会議要録の公開", self.minutes
-        if minutes is not None and minutes.published_on:
-            link = Link("公表ページ", reverse("public_minutes", args=[self.meeting.token]))
+        link = Link("公表ページ", reverse("public_minutes", args=[self.meeting.token]))
+        if minutes is not None and minutes.status == MinutesStatus.PUBLISHED:
             return Step(title, done=True, note=f"{format_date(minutes.published_on)}公開", links=[link])
         refusal = publication_refusal(self.meeting)
         if not self.meeting.is_public:
             return Step(title, unneeded=True, note=str(refusal))
+        if minutes is not None and refusal is None and editions.pending_correction(minutes):
+            button = self._button("publish_minutes", "確認して公開", minutes.get_absolute_url())
+            if minutes.is_being_corrected:
+                return Step(title, note="訂正中です。訂正前の内容を公開しています。", links=[link], button=button)
+            return Step(title, note="公開を停止しています。確定後に公開できます。", button=button)
         if minutes is None or minutes.status != MinutesStatus.SETTLED:
             return Step(title, note="閉会し、会議要録を確定した後に公開できます。")
         if refusal is not None:

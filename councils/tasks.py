@@ -88,7 +88,7 @@ class MinutesToWrite(TaskSource):
     def task(self, row: Meeting) -> Task:
         minutes = getattr(row, "minutes", None)
         look = "scheduled" if minutes and minutes.status == MinutesStatus.SETTLED else "draft"
-        state = look, minutes.get_status_display() if minutes else "未作成"
+        state = look, minutes.status_words if minutes else "未作成"
         return self.line(row, detail=_NEXT[minutes.status if minutes else ""], state=state, countdown=None)
 
 

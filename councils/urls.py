@@ -12,6 +12,7 @@ from councils.views import (
     meetings,
     members,
     minutes,
+    minutes_corrections,
     minutes_editor,
     papers,
     precedents,
@@ -76,6 +77,23 @@ urlpatterns = [
         path("minutes/<int:pk>/settle/", minutes.SettleMinutesView.as_view(), name="settle_minutes"),
         path("minutes/<int:pk>/publish/", minutes.PublishMinutesView.as_view(), name="publish_minutes"),
         path("minutes/<int:pk>/return/", minutes.ReturnMinutesView.as_view(), name="return_minutes"),
+        path("minutes/<int:pk>/correct/", minutes_corrections.CorrectMinutesView.as_view(), name="correct_minutes"),
+        path(
+            "minutes/<int:pk>/republish/", minutes_corrections.RepublishMinutesView.as_view(), name="republish_minutes"
+        ),
+        path(
+            "minutes/<int:pk>/abandon/",
+            minutes_corrections.AbandonCorrectionView.as_view(),
+            name="abandon_minutes_correction",
+        ),
+        path(
+            "minutes/<int:pk>/unpublish/", minutes_corrections.UnpublishMinutesView.as_view(), name="unpublish_minutes"
+        ),
+        path(
+            "minutes/<int:pk>/corrections/<int:number>/",
+            minutes_corrections.EditCorrectionNoteView.as_view(),
+            name="edit_correction_note",
+        ),
         path("utterances/<int:pk>/edit/", minutes.EditUtteranceView.as_view(), name="edit_utterance"),
         path("utterances/<int:pk>/move/", minutes.MoveUtteranceView.as_view(), name="move_utterance"),
         path("utterances/<int:pk>/remove/", minutes.RemoveUtteranceView.as_view(), name="remove_utterance"),

@@ -1,6 +1,9 @@
 """個人情報ファイル in the admin: the ward's policies are edited, the register is read-only."""
 
+from typing import Any
+
 from django.contrib import admin
+from django.db.models import QuerySet
 
 from file_register.models import (
     FileCount,
@@ -10,7 +13,9 @@ from file_register.models import (
     PublicEntry,
     PublishedState,
 )
+from file_register.sheets import BATCH
 from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
+from web.register_admin import RegisterAdminMixin
 
 
 @admin.register(FilePolicy)
@@ -21,9 +26,10 @@ class FilePolicyAdmin(ReferenceAdmin):
 
 
 @admin.register(PersonalFileVersion)
-class PersonalFileVersionAdmin(ReadOnlyAdmin):
+class PersonalFileVersionAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """個人情報ファイルの登録."""
 
+    register, batch, print_route = "files", BATCH, BATCH.action
     list_display = ["name", "department", "status", "valid_from", "valid_to"]
     list_filter = ["status"]
     list_select_related = ["department__parent"]
@@ -49,11 +55,16 @@ class FileCountAdmin(ReadOnlyAdmin):
 
 
 @admin.register(PublicEntry)
-class PublicEntryAdmin(ReadOnlyAdmin):
+class PublicEntryAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """公表した記載."""
 
+    batch, print_route = BATCH, BATCH.action
     list_display = ["file", "register", "published_on", "corrected_on", "removed_on"]
     list_select_related = ["file"]
+
+    def get_printable(self, user: Any, rows: QuerySet) -> QuerySet:
+        """The versions that they publish."""
+        return super().get_printable(user, PersonalFileVersion.objects.filter(pk__in=rows.values("version")))
 
 
 @admin.register(PublishedState)

@@ -79,6 +79,23 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
     return paper
 
 
+def kept_key(code: str, row: Any) -> int | None:
+    """Which kept paper counts for `row` now, for `keep_again`."""
+    return paper.pk if (paper := _last(code, row.pk)) else None
+
+
+def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
+    """`row` says again what it said when its `kept_key` was `key`: that PDF counts, not one that was kept since."""
+    if kept_key(code, row) == key:
+        return
+    paper = KeptPaper.objects.exclude(file=None).filter(pk__in=[key] if key else []).first()
+    if paper is None:
+        keep(code, row, actor=actor)
+        return
+    paper.pk, paper._state.adding = None, True
+    paper.save_as(actor, action=ACTION)
+
+
 @contextmanager
 def printed_later() -> Iterator[None]:
     """What is kept inside gets its PDF from `print_owed`, or when it is first requested, not at the commit."""

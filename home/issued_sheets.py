@@ -35,7 +35,8 @@ _SHEETS = {
     ("disposal",): Issued(Disposal, Q(status="decided")),
     ("convocation", "agenda"): Issued(Meeting, _CONVENED, again="convene_meeting"),
     ("meeting-paper",): Issued(Meeting, _CONVENED, attrgetter("meeting_id")),
-    ("minutes",): Issued(Minutes, Q(status__in=["settled", "published"])),
+    # The published edition keeps its wording while a correction is drafted.
+    ("minutes",): Issued(Minutes, Q(status__in=["settled", "published"]) | Q(published_on__isnull=False)),
     ("amendment",): Issued(Amendment, Q(enacted_on__isnull=False)),
     ("activity",): Issued(ActivityVersion, _REGISTERED, again="abolish_activity"),
     ("file-entry",): Issued(PersonalFileVersion, _REGISTERED),

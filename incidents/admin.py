@@ -4,10 +4,15 @@ from typing import Any
 
 from django import forms
 from django.contrib import admin
+from django.db.models import QuerySet
+from django.urls import reverse
 
 from common import leaks
-from incidents.models import CauseCode, Incident, IncidentKind, LeakPolicy, PublicationPolicy
+from incidents.joint_releases import readable_about
+from incidents.models import CauseCode, Incident, IncidentKind, LeakPolicy, PublicationPolicy, Statement
+from incidents.sheets.statements import code_of
 from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
+from web.register_admin import RegisterAdminMixin
 
 
 @admin.register(IncidentKind)
@@ -59,9 +64,23 @@ class PublicationPolicyAdmin(ReferenceAdmin):
 
 
 @admin.register(Incident)
-class IncidentAdmin(ReadOnlyAdmin):
+class IncidentAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """事故."""
 
+    register, print_route = "incidents", "print_statement"
     list_display = ["title", "kind", "status", "department"]
     list_select_related = ["kind", "department"]
     search_fields = ["title", "summary"]
+
+    def get_printable(self, user: Any, rows: QuerySet) -> QuerySet:
+        """Their statements, but for the dropped ones."""
+        return readable_about(super().get_printable(user, rows), user).standing()
+
+    def get_sheet_code(self, row: Statement) -> str:
+        """By the statement's kind."""
+        return code_of(row)
+
+    def get_print_link(self, row: Statement) -> tuple[str, str]:
+        """An incident has several."""
+        label = f"{row.get_kind_display()}（{row.get_status_display()}）を印刷"
+        return label, reverse(self.print_route, args=[row.incident_id, row.pk])

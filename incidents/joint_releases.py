@@ -1,11 +1,13 @@
 """複数の事故のプレスリリース: which incidents one release may announce, and who may read it."""
 
 from datetime import date, timedelta
+from typing import Any
 
 from django.db.models import Q, QuerySet
 
 from history.writing import Actor
 from incidents.models import Incident, IncidentStatus, JointIncident, Publication, Statement, StatementStatus
+from incidents.models.statements import StatementQuerySet
 from organization import rules
 
 MOST = 20  # incidents of one release
@@ -38,5 +40,15 @@ def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
 
 def readable(incident: Incident, actor: Actor) -> QuerySet[Statement]:
     """`statements_about`, but a joint release that has not gone out only for those who see all its incidents."""
-    hidden = hidden_from(actor).exclude(statement__status=StatementStatus.ISSUED)
-    return statements_about(incident).exclude(pk__in=hidden.values("statement"))
+    return statements_about(incident).exclude(pk__in=_unreadable(actor))
+
+
+def readable_about(incidents: QuerySet[Incident], actor: Actor) -> StatementQuerySet:
+    """`readable` for several incidents."""
+    joint = JointIncident.objects.filter(incident__in=incidents).values("statement")
+    rows = Statement.objects.filter(Q(incident__in=incidents) | Q(pk__in=joint))
+    return rows.exclude(pk__in=_unreadable(actor))
+
+
+def _unreadable(actor: Actor) -> QuerySet[Any, Any]:
+    return hidden_from(actor).exclude(statement__status=StatementStatus.ISSUED).values("statement")

@@ -1,13 +1,13 @@
 """公表した運用状況: the reports that the ward has issued, as they were issued; the ward decides whether (PublicPolicy).
 
-What has been put right since stands with the staff: it is told from the registers of today, which are not public.
+Of what has been corrected since, only the published 正誤表 is shown: the registers of today are not public.
 """
 
 import json
 from collections.abc import Mapping
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 
@@ -16,13 +16,14 @@ from printing import caching, catalog, imprint, output
 from public.fields import REPORT_KEYS
 from public.framing import for_everybody, show, today
 from public.setting import Setting
-from reports import sheets
-from reports.models import AnnualReport
+from reports import errata, sheets
+from reports.models import AnnualReport, Erratum
 
 
 def issued_reports(known: Setting) -> QuerySet[AnnualReport]:
-    """発行した運用状況, newest year first; none where the ward does not publish them."""
-    found = AnnualReport.objects.as_of(known.today)
+    """発行した運用状況, newest year first, with `corrected_on`; none where the ward does not publish them."""
+    days = Erratum.objects.filter(report=OuterRef("pk"), withdrawn_on=None).order_by("-pk").values("published_on")
+    found = AnnualReport.objects.as_of(known.today).annotate(corrected_on=Subquery(days[:1]))
     return found if known.publishes_reports else found.none()
 
 
@@ -40,12 +41,16 @@ def report(request: HttpRequest, year: int) -> HttpResponse:
     known = today()
     found = find_report(year, known)
     fragment = sheets.fragment(found, told(found), paging={"in_full": True})
-    return show(request, "report", known, {"current": "reports", "report": found, "fragment": fragment})
+    context = {"current": "reports", "report": found, "fragment": fragment, "errata": errata.standing(found)}
+    return show(request, "report", known, context)
 
 
 @for_everybody
 def report_pdf(request: HttpRequest, year: int) -> HttpResponse:
-    """年度の運用状況の印刷: the kept PDF, if all that it says is public; else made once, as anybody may ask."""
+    """年度の運用状況の印刷: the kept PDF, if all that it says is public; else made once, as anybody may ask.
+
+    The 正誤表 follows it, unless `?as_issued=1`.
+    """
     known = today()
     found = find_report(year, known)
     said = told(found)
@@ -55,6 +60,8 @@ def report_pdf(request: HttpRequest, year: int) -> HttpResponse:
         texts = [str(found), json.dumps([said, sheets.wording_of(found)])]
         with imprint.using(day=found.issued_on, numbers_pages=issued.is_kept(sheets.CODE, found)):
             content = caching.once(texts, lambda: sheets.printed(found, known.today, True, said))
+    if request.GET.get("as_issued") != "1":
+        content = errata.appended(content, found, allow_missing=True)
     answer = HttpResponse(content, content_type="application/pdf")
     answer.headers["Content-Disposition"] = f'inline; filename="annual-report-{year}.pdf"'
     return answer

@@ -3,29 +3,32 @@
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 
 from common.paging import page_of
-from councils.models import Minutes, MinutesStatus
+from councils import editions
+from councils.models import CorrectionStatus, Minutes, MinutesCorrection
 from councils.sheets import minutes as sheet
 from printing import caching, imprint, output, pdf, sheets
 from public.framing import for_everybody, show, today
 
 
 def published_minutes() -> QuerySet[Minutes]:
-    """公開した会議要録 of open meetings, newest meeting first."""
-    rows = Minutes.objects.filter(status=MinutesStatus.PUBLISHED, meeting__is_public=True)
+    """公開した会議要録 of open meetings, newest meeting first, with `corrected_on`; see `editions.as_published`."""
+    corrections = MinutesCorrection.objects.filter(minutes=OuterRef("pk"), status=CorrectionStatus.PUBLISHED)
+    rows = editions.online().annotate(corrected_on=Subquery(corrections.order_by("-pk").values("corrected_on")[:1]))
     return rows.select_related("meeting__body", "meeting__term").order_by("-meeting__held_on", "-pk")
 
 
 @for_everybody
 def minutes_list(request: HttpRequest) -> HttpResponse:
     """会議要録の一覧, newest meeting first."""
-    context = {"current": "minutes", "page": page_of(request, published_minutes())}
+    page = page_of(request, published_minutes())
+    context = {"current": "minutes", "page": page, "rows": editions.as_published(page.rows)}
     return show(request, "minutes_list", today(), context)
 
 
@@ -33,12 +36,14 @@ def minutes_list(request: HttpRequest) -> HttpResponse:
 def minutes(request: HttpRequest, key: UUID) -> HttpResponse:
     """会議要録の全文."""
     found = _find(key)
+    values, layout = sheet.public_values(found), _layout(found).as_mapping()
     context = {
         "current": "minutes",
         "minutes": found,
-        "said": sheet.public_values(found)["said"],
-        "parts": sheet.context(sheet.public_values(found), _layout(found).as_mapping())["parts"],
-        "closed": _layout(found).as_mapping()["wording"]["phrases"]["closed"],
+        "said": values["said"],
+        "corrections": values["corrections"],
+        "parts": sheet.context(values, layout)["parts"],
+        "closed": layout["wording"]["phrases"]["closed"],
         "pdf_url": reverse("public_minutes_pdf", args=[key]),
     }
     return show(request, "minutes", today(), context)
@@ -50,15 +55,15 @@ def minutes_pdf(request: HttpRequest, key: UUID) -> HttpResponse:
     found = _find(key)
     fragment = sheets.render_fragment(sheets.get(sheet.CODE), sheet.public_values(found), _layout(found))
     (checked,) = output.checked([fragment], allow_missing=True)
-    with imprint.using(day=found.published_on or timezone.localdate()):
+    with imprint.using(day=found.corrected_on or found.published_on):
         content = caching.once([str(found), checked], lambda: pdf.render([checked], title=str(found)))
     answer = HttpResponse(content, content_type="application/pdf")
     answer.headers["Content-Disposition"] = f'inline; filename="minutes-{key}.pdf"'
     return answer
 
 
-def _find(key: UUID) -> Minutes:
-    return get_object_or_404(published_minutes(), meeting__token=key)
+def _find(key: UUID) -> Any:
+    return editions.as_published([get_object_or_404(published_minutes(), meeting__token=key)])[0]
 
 
 def _layout(found: Minutes) -> Any:

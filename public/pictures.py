@@ -17,6 +17,7 @@ from public.framing import answer_csv, answer_json, for_everybody, show, today
 from public.open_data import licence
 from public.registers import open_today
 from public.setting import Setting
+from reports import errata
 from reports.facts import STOCKS
 from reports.models import AnnualReport
 from reports.pictures import total_picture, with_marks
@@ -116,6 +117,16 @@ def report_json(request: HttpRequest, year: int) -> HttpResponse:
         "label": str(report),
         "fiscal_year": year,
         "issued_on": report.issued_on.isoformat(),
+        "errata": [
+            {
+                "on": row.published_on.isoformat(),
+                "place": row.place,
+                "wrong": row.wrong,
+                "right": row.right,
+                "note": row.note,
+            }
+            for row in errata.standing(report)
+        ],
         "licence": licence(known),
         "pictures": [
             {

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.urls import reverse
 
 from common.wareki import format_date
+from councils.editions import as_published
 from councils.models import Minutes
 from councils.search_minutes import KIND as MINUTES
 from councils.search_minutes import public_texts
@@ -110,7 +111,7 @@ def _of_entry(register: Register, entry: Entry, identity: int, query: Query, off
 def _minutes(wanted: list[int], readings: list[Reading]) -> Iterator[Hit]:
     if not wanted:
         return
-    said = list(published_minutes().filter(pk__in=wanted))
+    said = as_published(published_minutes().filter(pk__in=wanted))
     texts = public_texts(said) if said else {}
     for minutes in said:
         if reading := _reading_in([minutes.title, *(words for _, words in texts[minutes.pk])], readings):

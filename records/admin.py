@@ -3,15 +3,10 @@
 from typing import Any
 
 from django.contrib import admin
-from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
-from django.utils import timezone
+from django.urls import reverse
 
-from organization import rules
 from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
-from printing import output, sheets
-from printing.errors import MissingGlyphs
-from records.kinds import KINDS, kind_of
+from records.importing.registration import RECORD_RESOURCES
 from records.models import (
     Criterion,
     Partner,
@@ -23,6 +18,8 @@ from records.models import (
     SurveyPolicy,
     SurveySheet,
 )
+from records.sheets.registration import BATCHES
+from web.register_admin import RegisterAdminMixin
 
 
 @admin.register(Proposal)
@@ -35,39 +32,31 @@ class ProposalAdmin(ReadOnlyAdmin):
     search_fields = ["title"]
 
 
-class RecordAdmin(ReadOnlyAdmin):
+class RecordAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """記録票."""
 
     list_display = ["activity_name", "department_name", "status", "route", "valid_from", "valid_to"]
     list_filter = ["status", "route"]
     search_fields = ["activity_name", "department_name"]
-    actions = ["print_sheets"]
+    print_route = "print_record"
+    kind: Any
 
-    @admin.action(description="様式を印刷", permissions=["view"])
-    def print_sheets(self, request: HttpRequest, rows: QuerySet) -> Any:
-        """The official sheets of those rows chosen that the person may print, one PDF."""
-        records = list(rules.permitted(rows, request.user, "print_record").select_related("proposal"))
-        if not records:
-            self.message_user(request, str(rules.NotPermitted("print_record")), level="ERROR")
-            return None
-        sheet = sheets.get(kind_of(records[0]).sheet_code)
-        try:
-            pdf = output.print_rows(sheet, records, today=timezone.localdate())
-        except MissingGlyphs as refusal:
-            self.message_user(request, str(refusal), level="ERROR")
-            return None
-        response = HttpResponse(pdf, content_type="application/pdf")
-        response.headers["Content-Disposition"] = f'attachment; filename="{sheet.code}.pdf"'
-        return response
+    def get_print_link(self, row: Any) -> tuple[str, str]:
+        """The route names the kind."""
+        return "様式を印刷", reverse(self.print_route, args=[self.kind, row.pk])
 
 
-admin.site.register([kind.model for kind in KINDS.values()], RecordAdmin)
+for code, resource in RECORD_RESOURCES.items():
+    admin.site.register(
+        resource.kind.model, RecordAdmin, kind=resource.kind, register=code, batch=BATCHES[resource.kind.code]
+    )
 
 
 @admin.register(Partner)
-class PartnerAdmin(ReadOnlyAdmin):
+class PartnerAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     """相手方."""
 
+    register = "partners"
     list_display = ["name", "address"]
     search_fields = ["name", "address"]
 

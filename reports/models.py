@@ -10,6 +10,7 @@ from django.urls import reverse
 from common import fiscal_year
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
+from history.conflicts import Difference
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -73,6 +74,36 @@ class AnnualReport(CountedSaves, FrozenOnceIssued):
     def get_absolute_url(self) -> str:
         """The page of the year."""
         return f"{reverse('annual_report')}?year={self.fiscal_year}"
+
+
+class Erratum(TrackedModel):
+    """正誤表の行: a mistake of an issued report, as it is told to everybody."""
+
+    report = models.ForeignKey(AnnualReport, models.PROTECT, related_name="errata", verbose_name="運用状況")
+    place = models.TextField("箇所", validators=[long_text])
+    wrong = models.TextField("誤", blank=True, validators=[long_text])
+    right = models.TextField("正", blank=True, validators=[long_text])
+    note = models.TextField("説明", blank=True, validators=[reason_text])
+    is_computed = models.BooleanField("記録との相違から選択", default=False)
+    published_on = models.DateField("掲載日")
+    withdrawn_on = models.DateField("取消日", null=True, blank=True)
+
+    class Meta:
+        verbose_name = "正誤表の行"
+        verbose_name_plural = "正誤表の行"
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.report}の正誤（{self.place[:40]}）"
+
+    def get_absolute_url(self) -> str:
+        """The page of its report."""
+        return self.report.get_absolute_url()
+
+    @property
+    def difference(self) -> Difference:
+        """As reports.corrections would say it."""
+        return Difference(self.place, self.wrong, self.right)
 
 
 def _figure(label: str) -> models.PositiveIntegerField:

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from reports.views import annual, matters, moving_in, pictures
+from reports.views import annual, errata, matters, moving_in, pictures
 from web.menu import in_menu
 
 urlpatterns = [
@@ -19,6 +19,8 @@ urlpatterns = [
         path("<int:year>.docx", annual.export_annual_report, name="export_annual_report"),
         path("<int:year>/edit/", annual.EditAnnualReportView.as_view(), name="edit_annual_report"),
         path("<int:year>/issue/", annual.IssueAnnualReportView.as_view(), name="issue_annual_report"),
+        path("<int:year>/errata/", errata.PublishErrataView.as_view(), name="publish_errata"),
+        path("<int:year>/errata/withdraw/", errata.WithdrawErrataView.as_view(), name="withdraw_errata"),
     ),
     *in_menu(
         "matter_list",

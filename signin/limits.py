@@ -33,7 +33,9 @@ class LimitMiddleware:
     def process_view(self, request: HttpRequest, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
         """Count the request; None lets it pass."""
         action = page_action(request)
-        sort = sort_of(action)
+        # All of the admin is one page; what it is asked to do stands in its form.
+        is_admin_print = action == "admin" and request.POST.get("action", "").startswith("print_")
+        sort = "print" if is_admin_print else sort_of(action)
         allowed = settings.REQUESTS_A_MINUTE.get(sort)
         if allowed is None or (sort == "login" and request.method != "POST"):
             return None

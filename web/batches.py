@@ -19,6 +19,8 @@ from exchange.slow_requests import time_limit
 from web.lists import ListView
 
 MOST_DIGITS = 18
+# The fields that choose rows: those of a staff list, and those of the admin.
+_CHOICE = ("all", "page", "shown", "row", "action", "select_across", "_selected_action")
 
 
 class BatchListView(ListView):
@@ -49,8 +51,11 @@ class BatchListView(ListView):
 
 def print_selected(request: HttpRequest, batch: Batch, rows: QuerySet, *, list_page: str) -> HttpResponse:
     """まとめた印刷: `rows` are those of the list under its filters, in its order, all that the person may see."""
-    pks = _chosen(request, rows)
-    back = f"{reverse(list_page)}?{request.GET.urlencode()}"
+    return print_rows(request, batch, _chosen(request, rows), back=f"{reverse(list_page)}?{request.GET.urlencode()}")
+
+
+def print_rows(request: HttpRequest, batch: Batch, pks: list[int], *, back: str) -> HttpResponse:
+    """The PDF of these rows, its job, or a question whose form repeats the request."""
     if not pks:
         messages.warning(request, "印刷する票を選択してください。")
         return go_to(request, back)
@@ -91,7 +96,7 @@ def _ask(
 ) -> HttpResponse:
     """What to do with characters without a shape; the choice of rows goes along as it was made."""
     posted = request.POST
-    keep = [(name, value) for name in ("all", "page", "shown", "row") for value in posted.getlist(name)]
+    keep = [(name, value) for name in _CHOICE for value in posted.getlist(name)]
     context = {"batch": batch, "count": len(pks), "in_background": False, "keep": keep, "back": back}
     return render(request, "exchange/batch.html", context | more, status=status)
 

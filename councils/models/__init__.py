@@ -18,6 +18,7 @@ from councils.models.meetings import (
 )
 from councils.models.members import Appointment, Member, Office, OfficeHolding
 from councils.models.minutes import Minutes, MinutesStatus, Utterance
+from councils.models.minutes_corrections import CorrectionStatus, MinutesCorrection
 from councils.models.papers import Distribution, MeetingAttachment, MeetingPaper
 from councils.models.votes import APPROVALS, Extent, Method, Outcome, OutcomePhrase, Result, Vote
 
@@ -39,6 +40,7 @@ __all__ = [
     "ComparedProvision",
     "Consultation",
     "Convocation",
+    "CorrectionStatus",
     "Distribution",
     "Extent",
     "FollowUp",
@@ -52,6 +54,7 @@ __all__ = [
     "MemberCategory",
     "Method",
     "Minutes",
+    "MinutesCorrection",
     "MinutesStatus",
     "OfMeeting",
     "Office",

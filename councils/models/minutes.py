@@ -12,6 +12,8 @@ from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel
 
+HEADINGS = ("title", "when", "place", "members", "ward_side", "observers")
+
 
 class MinutesStatus(models.TextChoices):
     """会議要録の状態."""
@@ -70,6 +72,16 @@ class Minutes(CountedSaves, TrackedModel):
     def get_absolute_url(self) -> str:
         """The 要録's own page."""
         return reverse("view_minutes", args=[self.pk])
+
+    @property
+    def is_being_corrected(self) -> bool:
+        """Whether this is the draft of a correction, while the former edition is online (councils.editions)."""
+        return self.published_on is not None and self.status != MinutesStatus.PUBLISHED
+
+    @property
+    def status_words(self) -> str:
+        """「案」, or 「案（訂正中）」."""
+        return self.get_status_display() + ("（訂正中）" if self.is_being_corrected else "")
 
 
 class Utterance(CountedSaves, TrackedModel):

@@ -6,17 +6,24 @@ from typing import Any
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
-from councils import notifications
+from councils import editions, notifications
 from councils.drafting import headings_of, skeleton_of
 from councils.marks import unresolved
-from councils.models import Meeting, MeetingStatus, Minutes, MinutesStatus, Utterance
+from councils.models import (
+    CorrectionStatus,
+    Meeting,
+    MeetingStatus,
+    Minutes,
+    MinutesCorrection,
+    MinutesStatus,
+    Utterance,
+)
+from councils.models.minutes import HEADINGS
 from councils.sheets.minutes import CODE
 from files import issued
-from history.errors import DomainError
+from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from organization import rules
-
-HEADINGS = ("title", "when", "place", "members", "ward_side", "observers")
 
 
 class NothingSaid(DomainError):
@@ -123,24 +130,63 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minut
 
 @transaction.atomic
 def publish_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
-    """確定 → 公開: from now on everybody can read it. Raises ClosedMeeting, MeetingNotOverError."""
+    """確定 → 公開: from now on everybody can read it. Raises ClosedMeeting, MeetingNotOverError.
+
+    Minutes that were taken down and changed are marked with the day of the correction, without a note.
+    """
     minutes = locked(minutes)
     rules.require(actor, "publish_minutes", minutes)
+    if minutes.is_being_corrected:
+        raise DomainError("訂正には説明が必要です。会議要録のページの「訂正を公開」から公開してください。")
+    return publish(minutes, "", "publish_minutes", actor)
+
+
+def publish(minutes: Minutes, note: str, action: str, actor: Actor) -> Minutes:
+    """For a service that has locked them. Minutes that were public before keep their first day."""
     if refusal := publication_refusal(minutes.meeting):
         raise refusal
-    minutes.published_on = timezone.localdate()
-    return _move(minutes, MinutesStatus.PUBLISHED, "publish_minutes", actor)
+    minutes.published_on = today = timezone.localdate()
+    if correction := editions.pending_correction(minutes):
+        minutes.published_on = editions.day_of(correction, "published_on")
+        if editions.changes(correction):
+            correction.status, correction.corrected_on, correction.note = CorrectionStatus.PUBLISHED, today, note
+        else:
+            correction.status = CorrectionStatus.ABANDONED
+        correction.full_clean()
+        correction.save_as(actor, action=action)
+    return _move(minutes, MinutesStatus.PUBLISHED, action, actor)
 
 
 @transaction.atomic
 def return_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
-    """差戻し: what was published is taken back with it. Raises ReasonRequired."""
+    """差戻し. It takes published minutes down; that of a correction leaves them online. Raises ReasonRequired."""
     minutes = locked(minutes)
     rules.require(actor, "return_minutes", minutes)
-    minutes.settled_on = minutes.published_on = None
-    minutes.return_reason = reason
+    if minutes.status == MinutesStatus.PUBLISHED:
+        return take_down(minutes, reason, "return_minutes", actor)
+    minutes.settled_on, minutes.return_reason = None, reason
     notifications.answer_review(minutes, "差し戻されました。", actor)
     return _move(minutes, MinutesStatus.DRAFT, "return_minutes", actor, reason)
+
+
+def begin_correction(minutes: Minutes, reason: str) -> MinutesCorrection:
+    """Not saved yet; it holds the published minutes as they are. Raises ReasonRequired."""
+    if not reason.strip():
+        raise ReasonRequired("会議要録の訂正・公開停止")
+    before = editions.snapshot(minutes) | {"paper": issued.kept_key(CODE, minutes)}
+    return MinutesCorrection(minutes=minutes, reason=reason, before=before)
+
+
+def take_down(minutes: Minutes, reason: str, action: str, actor: Actor) -> Minutes:
+    """For a service that has locked minutes which are online. What was typed for a correction stays."""
+    correction = editions.pending_correction(minutes) or begin_correction(minutes, reason)
+    correction.status, correction.reason = CorrectionStatus.OFFLINE, reason.strip() or correction.reason
+    correction.full_clean()
+    correction.save_as(actor, action=action, reason=reason)
+    minutes.settled_on = minutes.published_on = None
+    minutes.return_reason = reason
+    notifications.answer_review(minutes, "公開停止となり、差し戻されました。", actor)
+    return _move(minutes, MinutesStatus.DRAFT, action, actor, reason)
 
 
 def publication_refusal(meeting: Meeting) -> DomainError | None:

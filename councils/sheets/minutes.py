@@ -3,7 +3,10 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from common.wareki import format_date
+from councils import editions
 from councils.models import Minutes, Utterance
+from councils.models.minutes import HEADINGS
 from councils.sheets import agenda
 from files import issued
 from printing.sheets import Sheet, register
@@ -14,8 +17,7 @@ CODE = "minutes"
 def values(minutes: Minutes) -> Mapping[str, Any]:
     """title, when, place, members, ward_side, observers, parts (see the 次第), and said [{speaker, paragraphs}]."""
     return {
-        **{name: getattr(minutes, name) for name in ("title", "when", "place", "members", "ward_side", "observers")},
-        "parts": agenda.values(minutes.meeting)["parts"],
+        **_head(minutes),
         "said": [
             {"speaker": one.speaker, "paragraphs": one.text.splitlines()}
             for one in minutes.utterances.filter(is_removed=False)
@@ -23,10 +25,19 @@ def values(minutes: Minutes) -> Mapping[str, Any]:
     }
 
 
+def _head(minutes: Minutes) -> dict[str, Any]:
+    return {**{name: getattr(minutes, name) for name in HEADINGS}, "parts": agenda.values(minutes.meeting)["parts"]}
+
+
 def public_values(minutes: Minutes) -> Mapping[str, Any]:
-    """The same for everybody: of an item that was closed to the public, only that it was."""
-    said = minutes.utterances.filter(is_removed=False).select_related("item")
-    return {**values(minutes), "said": public_said(said)}
+    """The published edition, with its corrections [{day, note}]; of a closed item, only that it was closed."""
+    (shown,) = editions.as_published([minutes])
+    corrections = editions.published_corrections(minutes)
+    return {
+        **_head(shown),
+        "said": public_said(editions.published_utterances([minutes])[minutes.pk]),
+        "corrections": [{"day": format_date(one.corrected_on), "note": one.note} for one in corrections],
+    }
 
 
 def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
@@ -61,6 +72,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "parts": agenda.printed_parts(values.get("parts", ()), phrases),
         "closed": phrases["closed"],
         "said": values.get("said", ()),
+        "corrections": values.get("corrections", ()),
     }
 
 

@@ -69,7 +69,17 @@ class MeetingListView(ListView):
     caption = "会議の一覧。新しい順。"
     queryset = Meeting.objects.select_related("body", "minutes")
     ordering = ["-held_on", "-pk"]
-    only = ["series", "number", "held_on", "place", "status", "body__name", "body__short_name", "minutes__status"]
+    only = [
+        "series",
+        "number",
+        "held_on",
+        "place",
+        "status",
+        "body__name",
+        "body__short_name",
+        "minutes__status",
+        "minutes__published_on",
+    ]
     columns = [
         Column("会議", str, link=link_to("view_meeting")),
         Column("審議体", "body.name"),
@@ -78,7 +88,7 @@ class MeetingListView(ListView):
         state_column(),
         Column(
             "会議要録",
-            lambda row: row.minutes.get_status_display() if hasattr(row, "minutes") else "なし",
+            lambda row: row.minutes.status_words if hasattr(row, "minutes") else "なし",
             export_label="要録",
         ),
     ]

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_GET
 from common.text import row_number
 from common.views import go_to
 from councils.forms.minutes import AddUtteranceForm, HeadingsForm, ReturnMinutesForm, SettleMinutesForm, UtteranceForm
-from councils.models import Minutes, Utterance
+from councils.models import Minutes, MinutesStatus, Utterance
 from councils.sections import meeting_frame
 from councils.services import minutes as services
 from councils.services import utterances
@@ -38,6 +38,7 @@ def meeting_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     context = {
         **meeting_frame(meeting, request.user, SECTION),
         "is_written": minutes is not None,
+        "is_online": minutes is not None and minutes.is_being_corrected and meeting.is_public,
         "may": rules.allowed(request.user, ["begin_minutes"], meeting),
     }
     return render(request, "councils/no_minutes.html", context)
@@ -184,6 +185,11 @@ class ReturnMinutesView(MinutesFormView):
     service = services.return_minutes
     heading = "会議要録の差戻し"
     submit_label = "差戻し"
+
+    def get_explanation(self) -> str:
+        if self.object.status != MinutesStatus.PUBLISHED:
+            return ""
+        return "差し戻すと、公開を直ちに停止します。公開を続けたまま訂正する場合は、「訂正」を使用してください。"
 
 
 def _place_of(utterance: Utterance) -> str:

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_GET, require_POST
 
 from common.views import answer_form, go_to
+from councils import editions
 from councils.drafting import is_drafted
 from councils.forms.minutes_editor import MinutesEditorForm
 from councils.models import Minutes, MinutesStatus, Utterance
@@ -26,7 +27,10 @@ from web.sheets import sheet_html
 SECTION = "meeting_minutes"
 MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from")
 PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
-_ACTIONS = ["save_minutes", "send_minutes", "settle_minutes", "publish_minutes", "return_minutes"]
+_ACTIONS = [
+    "save_minutes", "send_minutes", "settle_minutes", "publish_minutes", "return_minutes", "correct_minutes",
+    "republish_minutes", "abandon_minutes_correction", "unpublish_minutes", "edit_correction_note",
+]  # fmt: skip
 
 
 @require_GET
@@ -112,13 +116,17 @@ def _utterances(request: HttpRequest, minutes: Minutes) -> Page:
 
 def _page(request: HttpRequest, minutes: Minutes, form: MinutesEditorForm | None = None) -> HttpResponse:
     may = rules.allowed(_user(request), _ACTIONS, minutes)
+    correction = editions.pending_correction(minutes) if "unpublish_minutes" in may else None
     context: dict[str, Any] = {
         **meeting_frame(minutes.meeting, _user(request), SECTION),
         "minutes": minutes,
         "may": may,
+        "correction": correction,
+        "corrections": editions.published_corrections(minutes),
     }
     if "save_minutes" not in may:
         is_settled = minutes.status == MinutesStatus.SETTLED
+        context["is_changed"] = correction is not None and bool(editions.changes(correction))
         context["fragment"] = sheet_html(CODE, minutes)
         context["unpublishable"] = services.publication_refusal(minutes.meeting) if is_settled else None
         return answer_form(request, "councils/minutes.html", context, invalid=form is not None)

@@ -124,6 +124,13 @@ MINUTES = {
     "settle_minutes": Rule("会議要録の確定", keepers(CHECKING)),
     "publish_minutes": Rule("会議要録の公開", keepers(SETTLED)),
     "return_minutes": Rule("会議要録の差戻し", keepers(CHECKING, SETTLED, PUBLISHED), needs_reason=True),
+    "correct_minutes": Rule("会議要録の訂正の開始", keepers(PUBLISHED), needs_reason=True),
+    "republish_minutes": Rule("訂正した会議要録の公開", keepers(SETTLED)),
+    "abandon_minutes_correction": Rule(
+        "会議要録の訂正の取りやめ", keepers(DRAFT, CHECKING, SETTLED), needs_reason=True
+    ),
+    "unpublish_minutes": Rule("会議要録の公開停止", keepers(), needs_reason=True),
+    "edit_correction_note": Rule("会議要録の訂正の説明の編集", keepers(), needs_reason=True),
 }
 
 # The department that owes the answer writes it; the secretariat may in its place.

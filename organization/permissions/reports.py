@@ -14,6 +14,8 @@ REPORTS: dict[str, Rule] = {
     "export_annual_report": Rule("運用状況の本文の出力", _SEE),
     "edit_annual_report": Rule("運用状況の本文の編集", _OFFICE),
     "issue_annual_report": Rule("運用状況の発行", _OFFICE),
+    "publish_errata": Rule("正誤表への掲載", _OFFICE),
+    "withdraw_errata": Rule("正誤表の掲載の取消し", _OFFICE, needs_reason=True),
     "carried_over_list": Rule("移行値の一覧", _SEE),
     "view_carriedoveryear": Rule("移行値の閲覧", _SEE),
     "record_carried_over": Rule("移行値の登録", _OFFICE),

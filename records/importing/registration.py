@@ -3,16 +3,18 @@
 from exchange import registers
 from records.importing import record_tables
 from records.importing.partner_resource import PartnerResource
+from records.importing.record_resource import RecordResource
+
+RECORD_RESOURCES: dict[str, type[RecordResource]] = {
+    "outsourcings": record_tables.OutsourcingResource,
+    "linkages": record_tables.LinkageResource,
+    "out_of_purpose_uses": record_tables.OutOfPurposeUseResource,
+    "provisions": record_tables.ProvisionResource,
+}
 
 
 def register_resources() -> None:
     """Called when the application starts; in the order in which a municipality moves in."""
     registers.register(registers.Register("partners", "相手方", PartnerResource, "partner_list"))
-    resources = {
-        "outsourcings": record_tables.OutsourcingResource,
-        "linkages": record_tables.LinkageResource,
-        "out_of_purpose_uses": record_tables.OutOfPurposeUseResource,
-        "provisions": record_tables.ProvisionResource,
-    }
-    for code, resource in resources.items():
+    for code, resource in RECORD_RESOURCES.items():
         registers.register(registers.Register(code, resource.kind.short, resource, resource.kind.list_page))

@@ -26,7 +26,9 @@ class AlreadyIssued(DomainError):
     """発行ずみの運用状況: what went out is not changed; what has become known since stands in its 正誤."""
 
     def __init__(self, report: AnnualReport) -> None:
-        super().__init__(f"{report}は発行済みです。発行後に変わった数は、正誤に表示します。")
+        super().__init__(
+            f"{report}は発行済みです。発行後に変わった数は、正誤に表示します。誤りは「正誤表に掲載」で訂正します。"
+        )
 
 
 class TableNotIssued(DomainError):

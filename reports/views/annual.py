@@ -14,9 +14,11 @@ from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
 from incidents.models import IncidentKind
 from organization import rules
+from printing import catalog, output
+from printing.answering import answer_pdf
 from printing.errors import NoLayout
 from registry import statistics
-from reports import sheets, trends
+from reports import errata, sheets, trends
 from reports.checks import checks, mismatches
 from reports.corrections import corrections
 from reports.exports import FIGURES, INCIDENTS, figure_rows, incident_rows
@@ -30,7 +32,6 @@ from reports.steps import ACTIONS, Preparation
 from reports.texts import shown_text
 from reports.years import choose_year
 from web.editing import ServiceFormView
-from web.sheets import sheet_pdf
 from web.word import word_response
 
 _TABLE_6 = "incidents"  # `?table=`
@@ -51,6 +52,7 @@ def annual_report(request: HttpRequest) -> HttpResponse:
     compared = trends.years_up_to(year, 2)
     paper, found = _paper(report, told, links_of(facts)), checks(facts, told)
     may = {name for name in ACTIONS if rules.may(request.user, name) and report.printed is None}
+    differences, published = corrections(report, declarations), errata.standing(report)
     context = {
         "steps": Preparation(report, facts, told, found, may, today, has_layout="fragment" in paper).steps(),
         "report": report,
@@ -59,7 +61,10 @@ def annual_report(request: HttpRequest) -> HttpResponse:
         "year_error": year_error,
         **paper,
         "checks": found,
-        "corrections": corrections(report, declarations),
+        "corrections": differences,
+        "errata": published,
+        "unpublished": errata.unpublished(differences, published),
+        "outdated": errata.outdated(differences, published),
         "kinds": _kinds(facts),
         "lines": trends.lines(compared, declarations),
         "exports": _menu(request),
@@ -104,15 +109,21 @@ def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, yea
 
 @require_GET
 def print_annual_report(request: HttpRequest, year: int) -> HttpResponse:
-    """運用状況の印刷."""
-    return sheet_pdf(request, sheets.CODE, _find(year), f"annual-report-{year}")
+    """運用状況の印刷, with its 正誤表 unless `?as_issued=1`."""
+    report = _find(year)
+
+    def printed(allow_missing: bool) -> bytes:
+        content = output.print_one(catalog.get(sheets.CODE), report, timezone.localdate(), allow_missing)
+        return content if request.GET.get("as_issued") == "1" else errata.appended(content, report, allow_missing)
+
+    return answer_pdf(request, printed, name=f"annual-report-{year}", record=report, back=report.get_absolute_url())
 
 
 @require_GET
 def export_annual_report(request: HttpRequest, year: int) -> HttpResponse:
-    """運用状況の文の書出し: the same report as .docx."""
+    """運用状況の文の書出し: the same report as .docx, with its 正誤表."""
     report = _find(year)
-    fragment = sheets.unpaged(report, timezone.localdate())
+    fragment = sheets.unpaged(report, timezone.localdate()) + errata.fragment(report, errata.standing(report))
     return word_response(fragment, str(report), title=str(report), day=report.issued_on)
 
 

@@ -11,6 +11,7 @@ from councils.services.agenda import add_block, add_item, give_number
 from councils.services.follow_ups import answer_followup
 from councils.services.members import hold_office
 from councils.services.minutes import begin_minutes, send_minutes
+from councils.services.minutes_corrections import republish_minutes
 from councils.services.papers import add_paper
 from councils.services.utterances import add_utterance
 from history.writing import SYSTEM
@@ -27,6 +28,7 @@ from incidents.services.tellings import edit_tellings
 from incidents.services.timeline import edit_timeline
 from organization.models import Department
 from tests.councils.factories import an_amendment
+from tests.councils.minutes import corrected, published_minutes
 from tests.councils.sittings import sitting, told
 from tests.e2e.councils import a_meeting
 from tests.e2e.page import Page
@@ -212,6 +214,10 @@ def minutes():
     checked = begin_minutes(sitting(term=term), actor=SYSTEM)
     add_utterance(checked, speaker="会長", text="開会します。", actor=SYSTEM)
     checked = send_minutes(checked, actor=SYSTEM)
+    first = republish_minutes(
+        corrected(published_minutes(sitting(term=term))), note="誤記を訂正しました。", actor=SYSTEM
+    )
+    again = corrected(first, "再度の訂正です。")
     return [
         Page("public_minutes_list", "shingikai"),
         Page("followup_list", "shingikai"),
@@ -238,6 +244,13 @@ def minutes():
         Page("edit_utterance", "shingikai", [said.pk]),
         Page("settle_minutes", "shingikai", [checked.pk]),
         Page("return_minutes", "shingikai", [checked.pk]),
+        *[Page(name, "shingikai", [published.pk]) for name in ("correct_minutes", "unpublish_minutes")],
+        *[
+            Page(name, "shingikai", [again.pk])
+            for name in ("view_minutes", "republish_minutes", "abandon_minutes_correction")
+        ],
+        Page("edit_correction_note", "shingikai", [again.pk, again.corrections.first().pk]),
+        Page("public_minutes", "shingikai", [again.meeting.token]),
         Page("import_minutes", "shingikai"),
         Page("confirm_minutes_import", "shingikai", [stored.pk]),
     ]

@@ -1,12 +1,16 @@
 """Every page of the yearly report and of the correspondence, in a state in which somebody can open it."""
 
+from history.conflicts import Difference
+from history.writing import SYSTEM
+from reports.services.errata import publish_errata
 from tests.e2e.page import Page
-from tests.reports.factories import carried, issued, matter, table_issued
+from tests.reports.factories import TODAY, carried, issued, matter, table_issued
 
 
 def reports():
     """運用状況: a year that was issued, one that was not, one that runs; a matter that waits."""
     issued(2021)
+    publish_errata(2021, typed=[Difference("前文", "見本の誤り", "見本の訂正")], on=TODAY, actor=SYSTEM)
     table_issued(2022)
     row, office, auditor = matter(), "kokai-tanto", "kansa"
     return [
@@ -18,6 +22,7 @@ def reports():
         Page("public_report_list", ""),
         Page("public_report", "", [2021]),
         Page("public_report_pictures", "", [2021]),
+        *[Page(name, office, [2021]) for name in ("publish_errata", "withdraw_errata")],
         Page("edit_annual_report", office, [2022]),
         Page("issue_annual_report", office, [2022]),
         *[Page("commission_answers", office, query=query) for query in ("", "?of=my_number")],

@@ -15,6 +15,10 @@ from django.utils import timezone
 
 from common.wareki import PartialDate
 from councils.models import Minutes, Utterance
+from councils.models.minutes import HEADINGS
+from councils.services.minutes import edit_minutes
+from councils.services.minutes_corrections import correct_minutes
+from councils.services.utterances import add_utterance
 from file_register.kinds import PublicRegister
 from file_register.models import FileCount, FilePolicy, PersonalFileVersion
 from history.writing import SYSTEM
@@ -26,7 +30,7 @@ from public.fields import ACTIVITY_FIELDS, FILE_FIELDS
 from public.models import PublicPolicy
 from registry.models import ActivityStatus, ActivityVersion, CollectingForm
 from reports import sheets
-from reports.models import AnnualReport
+from reports.models import AnnualReport, Erratum
 from tests.councils.factories import TermFactory, meeting_of
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
@@ -133,7 +137,12 @@ class Scene:
 
     def _councils(self):
         term = TermFactory()
-        self._minutes(term, "title", "when", "place", "members", "ward_side", "observers", status="published")
+        self._minutes(term, *HEADINGS, status="published")
+        draft = correct_minutes(
+            self._minutes(term, *HEADINGS, status="published"), reason=self.marks.hidden(), actor=SYSTEM
+        )
+        edit_minutes(draft, values=self.marks.fill(Minutes), lock=draft.lock, actor=SYSTEM)
+        add_utterance(draft, speaker=self.marks.hidden(), text=self.marks.hidden(), actor=SYSTEM)
         self._minutes(term, status="settled")
         self._minutes(term, status="draft")
 
@@ -189,6 +198,11 @@ class Scene:
         issued.printed = {"sheet": told, "data": self.marks.hidden(), "layouts": sheets.wording_of(issued)}
         issued.status, issued.issued_on = "issued", self.today
         issued.save_as(self.actor, action="load_demo")
+        for withdrawn_on, shown in ((None, ("place", "wrong", "right", "note")), (self.today, ())):
+            line = Erratum(
+                report=issued, published_on=self.today, withdrawn_on=withdrawn_on, **self.marks.fill(Erratum, *shown)
+            )
+            line.save_as(self.actor, action="publish_errata", reason=self.marks.hidden())
 
     def _minutes(self, term, *shown, status):
         meeting = meeting_of(term, source_note=self.marks.hidden())
@@ -201,6 +215,7 @@ class Scene:
             self.actor, action="add_utterance"
         )
         self.minutes.append(meeting.token)
+        return row
 
 
 def addresses(scene):

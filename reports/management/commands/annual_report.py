@@ -15,7 +15,7 @@ from history.errors import DomainError
 from printing import catalog, checks, output
 from printing.errors import MissingGlyphs
 from registry import statistics
-from reports import incident_table, sheets
+from reports import errata, incident_table, sheets
 from reports.annual import annual_report
 from reports.models import AnnualReport
 
@@ -40,6 +40,7 @@ class Command(ProjectCommand):
         )
         parser.add_argument("--out", metavar="FILE", help="出力先のファイル（初期値: 標準出力）")
         parser.add_argument("--allow-missing", action="store_true", help="外字・未対応文字を〓で印刷する（pdf）")
+        parser.add_argument("--as-issued", action="store_true", help="正誤表を添えずに、発行時のまま出力する（pdf）")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Values of labels are Japanese; months are YYYY-MM, days ISO 8601."""
@@ -66,6 +67,8 @@ class Command(ProjectCommand):
         report = AnnualReport.objects.of_year(year)
         try:
             pdf = output.print_one(catalog.get(sheets.CODE), report, timezone.localdate(), options["allow_missing"])
+            if not options["as_issued"]:
+                pdf = errata.appended(pdf, report, options["allow_missing"])
         except MissingGlyphs as refusal:
             raise CommandError(str(refusal), returncode=MISSING) from refusal
         except DomainError as refusal:  # no layout, or the kept PDF is damaged

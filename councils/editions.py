@@ -1,0 +1,100 @@
+"""The published edition of a 会議要録, which stays online while its correction is drafted in the same rows."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from copy import copy
+from datetime import date
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from councils.models import AgendaItem, CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus, Utterance
+from councils.models.minutes import HEADINGS
+from councils.models.minutes_corrections import PENDING
+from history.conflicts import Difference
+
+_SPOKEN = ("id", "position", "speaker", "text", "item_id", "remark")
+_OPEN = MinutesCorrection.objects.filter(status=CorrectionStatus.OPEN)
+
+
+def online() -> QuerySet[Minutes]:
+    """The minutes that everybody may read. Show them only through `as_published` and `published_utterances`."""
+    is_out = Q(status=MinutesStatus.PUBLISHED) | Exists(_OPEN.filter(minutes=OuterRef("pk")))
+    return Minutes.objects.filter(is_out, meeting__is_public=True)
+
+
+def as_published(rows: Iterable[Minutes]) -> list[Minutes]:
+    """Copies of `online` rows with their published headings; never to be saved."""
+    shown = [copy(row) for row in rows]
+    snapshots = _snapshots(shown)
+    for row in shown:
+        vars(row).update(snapshots[row.pk]["headings"] if row.pk in snapshots else {})
+    return shown
+
+
+def published_utterances(rows: Iterable[Minutes]) -> dict[int, list[Utterance]]:
+    """In their order, by the key of their minutes. The items are today's, so that closing one hides it at once."""
+    rows = list(rows)
+    snapshots = _snapshots(rows)
+    found: dict[int, list[Utterance]] = defaultdict(list)
+    current = [row.pk for row in rows if row.pk not in snapshots]
+    for one in Utterance.objects.filter(minutes__in=current, is_removed=False).select_related("item"):
+        found[one.minutes_id].append(one)
+    items = AgendaItem.objects.in_bulk({one["item_id"] for kept in snapshots.values() for one in kept["said"]} - {None})
+    for pk, kept in snapshots.items():
+        found[pk] = [
+            Utterance(speaker=one["speaker"], text=one["text"], item=items.get(one["item_id"])) for one in kept["said"]
+        ]
+    return found
+
+
+def _snapshots(rows: Iterable[Minutes]) -> dict[int, Any]:
+    drafts = [row.pk for row in rows if row.status != MinutesStatus.PUBLISHED]
+    return dict(_OPEN.filter(minutes__in=drafts).values_list("minutes", "before"))
+
+
+def published_corrections(minutes: Minutes) -> QuerySet[MinutesCorrection]:
+    """Oldest first."""
+    return minutes.corrections.filter(status=CorrectionStatus.PUBLISHED).defer("before")
+
+
+def pending_correction(minutes: Minutes) -> MinutesCorrection | None:
+    """The one that is being drafted, whether the minutes are online or taken down meanwhile."""
+    return minutes.corrections.filter(status__in=PENDING).first()
+
+
+def snapshot(minutes: Minutes) -> dict[str, Any]:
+    """All that a correction can change, as JSON."""
+    return {
+        "headings": {name: getattr(minutes, name) for name in HEADINGS},
+        "said": list(minutes.utterances.filter(is_removed=False).values(*_SPOKEN)),
+        "settled_on": minutes.settled_on and minutes.settled_on.isoformat(),
+        "published_on": minutes.published_on and minutes.published_on.isoformat(),
+        "return_reason": minutes.return_reason,
+    }
+
+
+def day_of(correction: MinutesCorrection, name: str) -> date:
+    """`settled_on` or `published_on` before the correction."""
+    return date.fromisoformat(correction.before[name])
+
+
+def changes(correction: MinutesCorrection) -> list[Difference]:
+    """Where the draft differs from what was published; remarks are not printed and do not count."""
+    before, now = correction.before, snapshot(correction.minutes)
+    labels = {field.name: str(field.verbose_name) for field in Minutes._meta.fields}
+    found = [Difference(labels[name], before["headings"][name], now["headings"][name]) for name in HEADINGS]
+    old, new = ({one["id"]: one for one in state["said"]} for state in (before, now))
+    titles = dict(correction.minutes.meeting.items.values_list("pk", "title"))
+    for pk in new | old:
+        found.append(Difference("発言", _words(old.get(pk)), _words(new.get(pk))))
+        if pk in old and pk in new and old[pk]["item_id"] != new[pk]["item_id"]:
+            was, becomes = (titles.get(state[pk]["item_id"], "議題なし") for state in (old, new))
+            found.append(Difference(f"「{new[pk]['text'][:20]}」の議題", was, becomes))
+    if [pk for pk in old if pk in new] != [pk for pk in new if pk in old]:
+        found.append(Difference("発言の順序", "公開時の順序", "並べ替えあり"))
+    return [one for one in found if one.before != one.after]
+
+
+def _words(said: dict[str, Any] | None) -> str:
+    return f"（{said['speaker']}）{said['text']}" if said else ""

@@ -76,7 +76,7 @@ def test_errata_reach_the_page_the_pdf_and_the_word_file_and_leave_again(report,
     for flags, expected in (([], pdf), (["--as-issued"], kept)):
         call_command("annual_report", "2024", "--format=pdf", f"--out={tmp_path / 'a.pdf'}", *flags)
         assert (tmp_path / "a.pdf").read_bytes() == expected
-    assert [(one["wrong"], one["right"]) for one in Client().get(JSON).json()["errata"]][0] == ("1件", "2件")
+    assert [one["right"] for one in Client().get(JSON).json()["errata"]] == ["2件", "見本の訂正"]
     assert all("訂正" in Client().get(url).text for url in (PICTURES, LIST))
     assert AnnualReport.objects.get().printed == report.printed
 

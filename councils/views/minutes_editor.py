@@ -4,6 +4,7 @@ from typing import Any, cast
 
 from django.contrib import messages
 from django.core.paginator import Page, Paginator
+from django.db.models import Exists, OuterRef
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_GET, require_POST
@@ -12,7 +13,7 @@ from common.views import answer_form, go_to
 from councils import editions
 from councils.drafting import is_drafted
 from councils.forms.minutes_editor import MinutesEditorForm
-from councils.models import Minutes, MinutesStatus, Utterance
+from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
 from councils.notifications import reviewers
 from councils.sections import meeting_frame
 from councils.services import minutes as services
@@ -25,7 +26,9 @@ from web.refusals import refusals_as_message, refusals_in
 from web.sheets import sheet_html
 
 SECTION = "meeting_minutes"
-MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from")
+MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from").annotate(
+    has_corrections=Exists(MinutesCorrection.objects.filter(minutes=OuterRef("pk")))  # spares most pages two queries
+)
 PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
 _ACTIONS = [
     "save_minutes", "send_minutes", "settle_minutes", "publish_minutes", "return_minutes", "correct_minutes",
@@ -114,15 +117,17 @@ def _utterances(request: HttpRequest, minutes: Minutes) -> Page:
     return Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
 
 
-def _page(request: HttpRequest, minutes: Minutes, form: MinutesEditorForm | None = None) -> HttpResponse:
+def _page(request: HttpRequest, minutes: Any, form: MinutesEditorForm | None = None) -> HttpResponse:
     may = rules.allowed(_user(request), _ACTIONS, minutes)
-    correction = editions.pending_correction(minutes) if "unpublish_minutes" in may else None
+    correction = (
+        editions.pending_correction(minutes) if minutes.has_corrections and "unpublish_minutes" in may else None
+    )
     context: dict[str, Any] = {
         **meeting_frame(minutes.meeting, _user(request), SECTION),
         "minutes": minutes,
         "may": may,
         "correction": correction,
-        "corrections": editions.published_corrections(minutes),
+        "corrections": editions.published_corrections(minutes) if minutes.has_corrections else (),
     }
     if "save_minutes" not in may:
         is_settled = minutes.status == MinutesStatus.SETTLED

@@ -9,6 +9,7 @@ from django.test import Client
 from django.urls import reverse
 
 from common.tables.reading import read_table
+from common.tables.writing import csv_bytes
 from exchange import registers
 from exchange.exports import whole
 from history.writing import SYSTEM
@@ -39,7 +40,7 @@ def one_of_each():
     file, incident = registered_file(), known()
     statement(incident, "incident-report")
     drop_statement(statement(incident, "incident-notice"), reason="不要になった", actor=SYSTEM)
-    carried()
+    carried(requests=300)
     return {
         "activity": registered_activity(name="=見本の業務"),
         "file": file,
@@ -117,12 +118,11 @@ def test_every_register_is_exported_by_its_resource_and_leads_to_its_import(rows
     for model, code in tables.items():
         resource = registers.get(code).resource
         columns, cells = whole(resource, resource().get_queryset())
-        table = read_table("a.csv", exported(client, model).content)
-        assert [list(row.cells) for row in table.rows] == [[str(cell) for cell in row] for row in cells] != [], code
+        assert len(cells), code
+        assert exported(client, model).content == csv_bytes(columns, cells, "utf-8-sig").content, code
         listing = client.get(page(model)).text
         assert f'href="{reverse("import_register", args=[code])}"' in listing
         assert 'href="?export=xlsx"' in listing
-        assert columns[0] in exported(client, model).content.decode()
 
 
 def test_an_export_follows_the_search_leaves_out_drafts_and_disarms_formulas(rows):

@@ -17,6 +17,7 @@ class CouncilsConfig(AppConfig):
         from councils.mentions import register_mentions
         from councils.packet import register_packet
         from councils.services.bodies import follow_renaming
+        from councils.services.proposal_sync import connect_signals
         from councils.shares import register_shares
         from councils.sheets.agenda import register_agenda
         from councils.sheets.amendment import register_amendment
@@ -43,4 +44,5 @@ class CouncilsConfig(AppConfig):
         register_meetings(is_asked_under_the_act)
         register_shares()
         register_work()
+        connect_signals()
         ward_renamed.connect(follow_renaming)

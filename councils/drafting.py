@@ -8,20 +8,24 @@ from typing import Any
 from common.wareki import format_date
 from councils import agenda
 from councils.agenda import Line, fullwidth
-from councils.models import Appointment, BlockKind, Extent, Meeting, Method, Office, Outcome, Vote
+from councils.models import Appointment, BlockKind, Extent, Meeting, Method, Office, Outcome, Result, Vote
+from councils.models.meetings import WRITTEN
 from councils.models.votes import APPROVALS
 from councils.naming import names_of
 from councils.numbering import rule_of
 from organization.models import Department
 
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
-_RESULT = re.compile(r"(諮問第|（)[^。]*(については、.*でよろしいでしょうか。＜|の採決をとりたいと思います。)")
+_RESULT = re.compile(
+    r"(諮問第|（)[^。]*(については、.*でよろしいでしょうか。＜|の採決をとりたいと思います。|については、書面による回答の結果、)"
+)
 
 
 def headings_of(meeting: Meeting) -> dict[str, str]:
     """title, when, place, members, ward_side and observers as the 要録 prints them."""
+    taking_part = meeting.attendances.replied() if meeting.is_written else meeting.attendances.filter(came=True)
     present = list(
-        Appointment.objects.filter(attendances__meeting=meeting, attendances__came=True)
+        Appointment.objects.filter(attendances__in=taking_part)
         .select_related("member")
         .order_by("attendances__position", "pk")
     )
@@ -29,9 +33,10 @@ def headings_of(meeting: Meeting) -> dict[str, str]:
     titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
     return {
         "title": f"{meeting.numbering.translate(_FULL)}{meeting.body.name}会議要録",
-        "when": _when(meeting),
+        "when": _when(meeting) + ("（定足数に満たないため流会）" if meeting.lacked_quorum else ""),
         "place": meeting.place,
-        "members": "、".join(f"{name}委員" for name in names_of(present, among=roster)),
+        "members": "、".join(f"{name}委員" for name in names_of(present, among=roster))
+        + ("（書面による回答）" if meeting.is_written and present else ""),
         "ward_side": "、".join(titles),
         "observers": "" if meeting.observers is None else f"{meeting.observers}名",
     }
@@ -53,10 +58,17 @@ def skeleton_of(meeting: Meeting) -> list[dict[str, Any]]:
             continue
         together = _together(line, lines)
         done |= {one.item.pk for one in together}
+        if (outcome := line.outcome) and outcome.result == Result.CONTINUED and outcome.vote is None:
+            text = f"――― {line.number}{line.consultation_mark}{line.item.title} {outcome.phrase} ―――"
+            found.append({"speaker": chairs[line.item.pk], "text": text, "item": line.item})
+            continue
         explained = "\n".join(_explained(one) for one in together)
         found.append({"speaker": _presents(line, heads), "text": explained, "item": line.item})
         if line.outcome is not None and line.item.block.kind == BlockKind.CONSULTATION:
             text = _settled(together, line.outcome)
+            found.append({"speaker": chairs[line.item.pk], "text": text, "item": line.item})
+        elif line.outcome is not None and line.outcome.conditions:
+            text = f"――― {line.number}に付された条件：{line.outcome.conditions} ―――"
             found.append({"speaker": chairs[line.item.pk], "text": text, "item": line.item})
     return found
 
@@ -91,6 +103,8 @@ def _head(name: str, title: str) -> str:
 def _when(meeting: Meeting) -> str:
     """「平成25年1月17日（木）午前10時から12時05分まで」."""
     day = format_date(meeting.held_on, "weekday")
+    if meeting.is_written:
+        return f"{day}　{WRITTEN}（回答期限　{format_date(meeting.replies_due_on)}）"
     if meeting.starts_at is None:
         return day
     starts = _clock(meeting.starts_at, ("午前", "午後")[meeting.starts_at.hour >= 12])
@@ -150,6 +164,10 @@ def _settled(lines: list[Line], outcome: Outcome) -> str:
 
 def _put(lines: list[Line], outcome: Outcome) -> str:
     numbers = "および".join(_consultation(line) or line.number for line in lines)
+    if (vote := outcome.vote) is not None and vote.method == Method.WRITTEN:
+        counts = {"賛成": vote.in_favour, "反対": vote.against}
+        marks = "".join(f"＜{side}{fullwidth(count)}名＞" for side, count in counts.items() if count is not None)
+        return f"{numbers}については、書面による回答の結果、{outcome.phrase}といたします。{marks}"
     if outcome.vote is None or outcome.vote.method == Method.NONE:
         meeting = outcome.item.meeting
         word = rule_of(meeting.body, meeting.held_on).approval_word

@@ -29,7 +29,7 @@ def on_agendas(user: User, proposal: Proposal) -> SafeString:
 
     One statement, and none for a file that has not come so far: with its place on an agenda it is 付議.
     """
-    if proposal.status in _BEFORE or not rules.may(user, "view_agenda"):
+    if (proposal.status in _BEFORE and not proposal.deferred_on) or not rules.may(user, "view_agenda"):
         return mark_safe("")
     items = AgendaItem.objects.filter(proposal=proposal, is_removed=False).exclude(
         meeting__status=MeetingStatus.CANCELLED

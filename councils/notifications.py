@@ -5,12 +5,12 @@ from collections.abc import Iterable
 from django.utils import timezone
 
 from common.wareki import format_date
-from councils.models import FollowUp, Minutes
+from councils.models import AgendaItem, FollowUp, Meeting, Minutes
 from history.writing import Actor, SystemActor
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
-from organization.models import Role, User
+from organization.models import Department, Role, User
 
 _TASK_LENGTH = 60
 
@@ -45,6 +45,23 @@ def request_answer(row: FollowUp, actor: Actor) -> None:
     until = f"{format_date(row.due_on)}までに" if row.due_on else ""
     for user in _others(holders([Role.CLERK, Role.HEAD], timezone.localdate(), row.department), actor):
         tell(user, f"審議会の要対応事項「{task}」に、{until}回答してください。", row.get_absolute_url())
+
+
+def tell_departments(meeting: Meeting, words: str, actor: Actor, also: Iterable[AgendaItem] = ()) -> None:
+    """Notify the departments that have a proposal on the agenda or present an item, and those of `also`; each once."""
+    items = [*meeting.items.filter(is_removed=False).select_related("proposal__department"), *also]
+    names = [name for item in items if item.proposal is None for name in item.presenter_names]
+    departments = {item.proposal.department for item in items if item.proposal is not None}
+    departments.update(Department.objects.filter(name__in=names))
+    people = {user for one in departments for user in holders([Role.CLERK, Role.HEAD], timezone.localdate(), one)}
+    for user in _others(people, actor):
+        tell(user, f"{meeting}{words}", meeting.get_absolute_url())
+
+
+def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:
+    """Notify it of what a step on a proposal has done to an item."""
+    for user in _others(holders([Role.SECRETARIAT], timezone.localdate()), actor):
+        tell(user, f"{item.meeting}の議題「{item}」{words}", item.meeting.get_absolute_url())
 
 
 def _others(people: Iterable[User], actor: Actor) -> list[User]:

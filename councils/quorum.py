@@ -2,8 +2,10 @@
 
 from datetime import time
 
+from django.utils import timezone
+
 from councils.errors import NoBodyRule
-from councils.models import Attendance, Meeting, Quorum
+from councils.models import Attendance, Meeting, MeetingStatus, Quorum
 from councils.numbering import rule_of
 
 NO_RULE = "開催日に審議体の定めがありません"
@@ -13,7 +15,10 @@ def members_present(meeting: Meeting, at: time | None) -> int:
     """出席: how many members were in the room at `at`; None: at the opening.
 
     Whoever came late was not there at the opening, whoever left was not there from that minute on.
+    Of a written meeting: how many replied in time.
     """
+    if meeting.is_written:
+        return meeting.attendances.replied().count()
     moment = at or meeting.starts_at
     return sum(_was_there(attendance, moment) for attendance in _attendances(meeting))
 
@@ -59,6 +64,20 @@ def moments(meeting: Meeting) -> list[tuple[time, int]]:
         (at, sum(_was_there(row, at) for row in rows))
         for at in sorted(at for at in times if at and (meeting.starts_at is None or at >= meeting.starts_at))
     ]
+
+
+def clock_of(meeting: Meeting) -> time | None:
+    """The present minute while the meeting runs; None before, afterwards and for a written one."""
+    now = timezone.localtime()
+    at = now.time().replace(second=0, microsecond=0)
+    is_on = meeting.status == MeetingStatus.OPEN and meeting.held_on == now.date() and not meeting.is_written
+    return at if is_on and (meeting.starts_at or at) <= at <= (meeting.ends_at or at) else None
+
+
+def counts_since(meeting: Meeting, since: time | None) -> set[int]:
+    """Every number of members that was present from `since` (None: the opening) until the close."""
+    later = (count for at, count in moments(meeting) if (since or time.min) < at < (meeting.ends_at or time.max))
+    return {members_present(meeting, since), *later}
 
 
 def _attendances(meeting: Meeting) -> list[Attendance]:

@@ -64,7 +64,7 @@ def unnumbered(parts: Sequence[Part]) -> list[Line]:
 def missing_words(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Remark]:
     """What the 次第 prints of the meeting and is not there: 開会の時刻, 場所, 議題."""
     about = reverse("view_meeting", args=[meeting.pk])
-    if meeting.starts_at is None:
+    if meeting.starts_at is None and not meeting.is_written:
         yield Remark("開会の時刻が未入力です。", about)
     if not meeting.place:
         yield Remark("場所が未入力です。", about)
@@ -101,7 +101,7 @@ def without_seat(meeting: Meeting) -> Iterator[Remark]:
 def too_few_coming(meeting: Meeting, needed: int | None) -> Iterator[Remark]:
     """Fewer members have answered that they come than the quorum `needed`; nothing while nobody was asked."""
     answers = list(meeting.attendances.seated().values_list("answer", flat=True))
-    if needed is None or not answers or meeting.status == MeetingStatus.OPEN:
+    if needed is None or not answers or meeting.status == MeetingStatus.OPEN or meeting.is_written:
         return
     coming, silent = sum(answer in _COMING for answer in answers), answers.count(Answer.NONE)
     if coming < needed:

@@ -12,9 +12,11 @@ from councils import distributing
 from councils.agenda import Part
 from councils.drafting import is_drafted
 from councils.models import Convocation, Meeting, MeetingStatus, Minutes, MinutesStatus
+from councils.models.votes import NO_DECISION
 from councils.packet_contents import OUTDATED, is_outdated
 from councils.quorum import members_present
 from councils.readiness import Remark, distribution_obstacles, unnumbered
+from councils.services.carry_overs import carried_over
 from councils.services.meetings import can_open_on
 from councils.services.minutes import needs_reason, publication_refusal
 from notices.models import JobState
@@ -25,6 +27,7 @@ from web.steps import Button, Link, Step
 ACTIONS = [
     "put_on_agenda", "number_consultation", "convene_meeting", "add_meeting_paper", "number_file_papers",
     "distribute_papers", "open_meeting", "record_presence", "record_outcome", "close_meeting", "begin_minutes",
+    "record_replies", "add_carried_items",
 ]  # fmt: skip
 _MINUTES_ACTIONS = ["edit_minutes", "settle_minutes", "publish_minutes"]
 _PACKET = "資料一式の作成"
@@ -67,6 +70,10 @@ class MeetingSteps:
 
     def _agenda(self) -> Step:
         title, links = "次第の作成", [Link("次第", self._url("view_agenda"))]
+        if "add_carried_items" in self.may and (carried := carried_over(self.meeting).count()):
+            button = self._button("add_carried_items", "持越しの議題を追加", post=True)
+            note = f"前回の会議から持ち越された議題が{carried}件あります。"
+            return Step(title, optional=bool(self.lines), note=note, links=links, button=button)
         if not self.lines:
             note = "受理済みの案件や報告事項を議題にします。"
             return Step(title, unneeded=self.is_closed, note=note, button=self._button("put_on_agenda", "議題を選択"))
@@ -130,6 +137,8 @@ class MeetingSteps:
 
     def _opening(self) -> Step:
         title, meeting = "開会・出欠の記録", self.meeting
+        if meeting.is_written:
+            return self._replies()
         links = [Link("出欠", self._url("meeting_attendance"))]
         is_recorded = meeting.attendances.filter(came__isnull=False).exists()
         if self.has_opened and (is_recorded or self.is_closed):
@@ -150,10 +159,23 @@ class MeetingSteps:
         note = "欠席と回答した委員は欠席とします。その他の欠席や遅参は開会後に記録できます。"
         return Step(title, note=note if button else _BY_SECRETARIAT, links=links, button=button)
 
+    def _replies(self) -> Step:
+        title, meeting, page = "書面の回答の記録・開会", self.meeting, self._url("meeting_attendance")
+        count, links = members_present(meeting, None), [Link("書面の回答", page)]
+        note = f"期限内の回答{count}人"
+        if self.has_opened and (count or self.is_closed):
+            return Step(title, done=True, note=note, links=links)
+        if count and can_open_on(meeting, self.today):
+            return Step(title, note=note, links=links, button=self._button("open_meeting", "開会", post=True))
+        button = self._button("record_replies", "回答を記録", page)
+        return Step(title, note=note, links=() if button else links, button=button, due=meeting.replies_due_on)
+
     def _results(self) -> Step:
         title, board = "審議結果の記録・閉会", self._url("run_meeting")
         left = sum(line.outcome is None for line in self.lines)
         if self.is_closed and not left:
+            if self.meeting.lacked_quorum:
+                return Step(title, done=True, note="定足数に満たないため流会")
             ends = self.meeting.ends_at
             return Step(title, done=True, note=f"{ends.hour}時{ends.minute:02}分閉会" if ends else "")
         if not self.has_opened:
@@ -167,7 +189,11 @@ class MeetingSteps:
         title, minutes = "会議要録の作成", self.minutes
         if minutes is None:
             note = "日時、出席者および審議結果は自動で入ります。" if self.has_opened else "開会後に作成できます。"
-            return Step(title, note=note, button=self._button("begin_minutes", "会議要録を作成", post=True))
+            is_void = self.meeting.lacked_quorum and all(
+                line.outcome and line.outcome.result in NO_DECISION for line in self.lines
+            )
+            button = self._button("begin_minutes", "会議要録を作成", post=True)
+            return Step(title, optional=is_void, note=note, button=button)
         if minutes.status != MinutesStatus.DRAFT:
             return Step(title, done=True, links=[Link("会議要録", self._url("meeting_minutes"))])
         button = self._button("edit_minutes", "会議要録を編集", minutes.get_absolute_url())

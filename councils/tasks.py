@@ -10,7 +10,18 @@ from common.countdown import Countdown
 from common.wareki import format_date
 from councils import readiness
 from councils.candidates import candidates
-from councils.models import BlockKind, FollowUp, FollowUpStatus, Meeting, MeetingPaper, MeetingStatus, MinutesStatus
+from councils.discrepancies import discrepancies
+from councils.models import (
+    BlockKind,
+    FollowUp,
+    FollowUpStatus,
+    Meeting,
+    MeetingPaper,
+    MeetingStatus,
+    MinutesStatus,
+    Outcome,
+)
+from councils.models.votes import NO_DECISION
 from organization.models import Role
 from records.states import Status
 from records.tasks import Proposals, proposals_in
@@ -58,7 +69,12 @@ class MeetingsAhead(TaskSource):
     def dates(self, row: Any) -> Iterator[Due]:
         """Never late here: whether papers or answers are still missing, the meeting's own page says."""
         yield from self.entry(row, is_event=True)
-        for words, day in (("資料の提出期限", row.papers_due_on), ("出欠の回答期限", row.reply_by)):
+        days = {
+            "資料の提出期限": row.papers_due_on,
+            "出欠の回答期限": row.reply_by,
+            "書面の回答期限": row.replies_due_on,
+        }
+        for words, day in days.items():
             yield from self.entry(row, day=day, title=f"{words}：{row}", is_event=True, part=words)
 
 
@@ -83,13 +99,34 @@ class MinutesToWrite(TaskSource):
     def rows(self) -> QuerySet:
         unsettled = Q(minutes=None) | Q(minutes__status__in=[MinutesStatus.DRAFT, MinutesStatus.CHECKING])
         unpublished = Q(minutes__status=MinutesStatus.SETTLED, is_public=True)
-        return Meeting.objects.filter(unsettled | unpublished, status=MeetingStatus.CLOSED)
+        settled = Outcome.objects.filter(is_undone=False).exclude(result__in=NO_DECISION).values("item__meeting")
+        is_void = Q(lacked_quorum=True, minutes=None) & ~Q(pk__in=settled)
+        return Meeting.objects.filter(unsettled | unpublished, ~is_void, status=MeetingStatus.CLOSED)
 
     def task(self, row: Meeting) -> Task:
         minutes = getattr(row, "minutes", None)
         look = "scheduled" if minutes and minutes.status == MinutesStatus.SETTLED else "draft"
         state = look, minutes.get_status_display() if minutes else "未作成"
         return self.line(row, detail=_NEXT[minutes.status if minutes else ""], state=state, countdown=None)
+
+
+@register
+class MeetingsToCorrect(TaskSource):
+    """Closed meetings in which an outcome was undone, until it is entered again and the minutes say the same."""
+
+    code, title, order = "meetings_to_correct", "訂正が必要な会議の記録", 49
+    actions, counted_in, button = ("undo_outcome",), "meeting_list", "確認"
+    is_computed = True
+
+    def rows(self) -> QuerySet:
+        undone = Outcome.history.filter(is_undone=True).order_by().values("item__meeting")
+        return Meeting.objects.filter(pk__in=undone, status=MeetingStatus.CLOSED)
+
+    def read(self, rows: QuerySet) -> list[Meeting]:
+        return [meeting for meeting in rows.select_related("body") if discrepancies(meeting)]
+
+    def task(self, row: Meeting) -> Task:
+        return self.line(row, detail="".join(discrepancies(row)))
 
 
 @register

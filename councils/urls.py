@@ -16,6 +16,7 @@ from councils.views import (
     papers,
     precedents,
     running,
+    undos,
 )
 from web.menu import in_menu
 
@@ -31,6 +32,12 @@ urlpatterns = [
         path("meetings/<int:pk>/open/", meetings.OpenMeetingView.as_view(), name="open_meeting"),
         path("meetings/<int:pk>/close/", meetings.CloseMeetingView.as_view(), name="close_meeting"),
         path("meetings/<int:pk>/cancel/", meetings.CancelMeetingView.as_view(), name="cancel_meeting"),
+        path("meetings/<int:pk>/abandon/", meetings.AbandonMeetingView.as_view(), name="abandon_meeting"),
+        path("meetings/<int:pk>/open/undo/", undos.UndoOpeningView.as_view(), name="undo_opening"),
+        path("meetings/<int:pk>/reopen/", undos.ReopenMeetingView.as_view(), name="reopen_meeting"),
+        path("meetings/<int:pk>/cancel/undo/", undos.UndoCancellationView.as_view(), name="undo_cancellation"),
+        path("meetings/<int:pk>/replies/", attendance.RecordRepliesView.as_view(), name="record_replies"),
+        path("meetings/<int:pk>/agenda/carried/", agenda.AddCarriedItemsView.as_view(), name="add_carried_items"),
         path("meetings/<int:pk>/attendance/", attendance.meeting_attendance, name="meeting_attendance"),
         path("meetings/<int:pk>/attendance/call/", attendance.CallMembersView.as_view(), name="call_members"),
         path("meetings/<int:pk>/attendance/record/", attendance.RecordPresenceView.as_view(), name="record_presence"),
@@ -127,6 +134,7 @@ urlpatterns = [
         path("follow-ups/<int:pk>/answer/", follow_ups.AnswerFollowupView.as_view(), name="answer_followup"),
         path("follow-ups/<int:pk>/report/", follow_ups.ReportFollowupView.as_view(), name="report_followup"),
         path("follow-ups/<int:pk>/drop/", follow_ups.DropFollowupView.as_view(), name="drop_followup"),
+        path("follow-ups/<int:pk>/reopen/", follow_ups.ReopenFollowupView.as_view(), name="reopen_followup"),
         path("meetings/<int:pk>/follow-ups/create/", follow_ups.CreateFollowupView.as_view(), name="create_followup"),
     ),
 ]

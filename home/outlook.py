@@ -72,6 +72,9 @@ def _preparation(meeting: Meeting, today: date) -> dict:
     answers = Counter(meeting.attendances.seated().values_list("answer", flat=True))
     with_paper = sum(bool(line.papers) for line in lines)
     papers_wait = meeting.papers_due_on and with_paper < len(lines)
+    counts = [(answer.label, answers[answer]) for answer in Answer if answers[answer]]
+    if meeting.is_written:
+        counts = [("書面の回答", meeting.attendances.replied().count())]
     return {
         "meeting": meeting,
         "days_left": (meeting.held_on - today).days,
@@ -79,6 +82,6 @@ def _preparation(meeting: Meeting, today: date) -> dict:
         "consultations": sum(line.item.block.kind == BlockKind.CONSULTATION for line in lines),
         "with_paper": with_paper,
         "papers_wait": papers_wait,
-        "answers": [(answer.label, answers[answer]) for answer in Answer if answers[answer]],
+        "answers": counts,
         "missing": len(readiness.remarks(meeting, parts)),
     }

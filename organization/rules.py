@@ -194,6 +194,8 @@ def _scope(scope: Scope, departments: set[int], model: type[Model]) -> Q:
         return model.put_to_it()
     if scope is Scope.SUPPLEMENT:
         return model.supplements()
+    if scope is Scope.DEFERRED:
+        return model.deferred()
     if scope is Scope.REQUESTED:
         return model.requested_from(departments)
     if scope is Scope.OWN_OR_SHARED:

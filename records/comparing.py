@@ -40,6 +40,7 @@ def mended(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordV
     The office never saw what a head gave back within the department. One statement for each kind of sheet.
     """
     returns = ["return_proposal"] if proposal.status == Status.SUBMITTED else ["return_proposal", "send_back_proposal"]
+    returns.append("reopen_proposal")
     found: dict[RecordVersion, dict[str, Compared]] = {}
     for model in {type(record) for record in records}:
         sheets = {record.pk: record for record in records if type(record) is model}

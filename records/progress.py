@@ -19,7 +19,8 @@ from records.services import contracts
 from records.services.authorship import edited_since_return, is_own_work
 from records.services.completeness import missing_fields
 from records.services.settling import awaiting_provider, open_records
-from records.states import FINAL, WAITING, Route, Status
+from records.services.steps import is_revisable
+from records.states import FINAL, RESULTS, Route, Status
 from web.steps import Button, Link, Step
 
 HANDING_ON = {"request_approval": "承認依頼", "submit_proposal": "提出"}
@@ -28,6 +29,7 @@ _ACTIONS = (
     "decide_proposal", "reject_proposal", "report_proposal", "undo_decision", "withdraw_proposal", "edit_proposal",
     "ask_inquiry", "number_proposal", "request_paper", "supplement_paper", "submit_papers", "record_contract",
     "start_registration", "link_activity",
+    "undo_acceptance", "undo_withdrawal", "reopen_proposal", "fulfil_conditions", "undo_fulfilment",
 )  # fmt: skip
 _ROUTES = {
     "decide_proposal": Route.CONSULTATION,
@@ -44,8 +46,15 @@ def open_actions(user: User, proposal: Proposal, records: Sequence[RecordVersion
     if "submit_proposal" in actions and not is_own_work(proposal, user):
         actions.remove("submit_proposal")
     actions -= {action for action, route in _ROUTES.items() if not open_records(records, route)}
-    if proposal.status in WAITING and all(record.status in WAITING for record in records):
-        actions.discard("undo_decision")  # nothing has come of the proposal yet
+    actions.discard("undo_acceptance" if any(record.status in RESULTS for record in records) else "undo_decision")
+    if proposal.is_waiting and not is_revisable(records):
+        actions -= {"reopen_proposal", "return_proposal"}
+    if not proposal.has_unmet_conditions:
+        actions.discard("fulfil_conditions")
+    if proposal.conditions_met_on is None:
+        actions.discard("undo_fulfilment")
+    if proposal.form_date is None and proposal.department_id not in user.department_ids_today:
+        actions.discard("undo_withdrawal")
     return actions
 
 
@@ -111,7 +120,9 @@ class Progress:
             *self.registrations,
             self._acceptance(),
             *self._requested_paper(),
+            *self._deferral(),
             *self._council(),
+            *self._conditions(),
             *self._contracts(),
         ]
 
@@ -238,6 +249,27 @@ class Progress:
             else:
                 note, button = "依頼された資料を作成します。", self._button("supplement_paper", "資料を作成")
         yield Step("資料の提出", note=note, button=button, due=self.proposal.paper_due_on)
+
+    def _deferral(self) -> Iterator[Step]:
+        day = self.proposal.deferred_on
+        # One that was submitted since has been revised.
+        if day and self.status == Status.ACCEPTED and day >= self.proposal.form_date:
+            yield Step(
+                "継続審議への対応（任意）",
+                optional=True,
+                note=f"{format_date(day)}の会議で継続審議となりました。修正しても、諮問番号は変わりません。",
+                links=self._links(return_proposal="差戻し"),
+                button=self._button("reopen_proposal", "修正を開始"),
+            )
+
+    def _conditions(self) -> Iterator[Step]:
+        title = "条件への対応"
+        if day := self.proposal.conditions_met_on:
+            links = self._links(undo_fulfilment="報告の取消し")
+            yield Step(title, done=True, note=f"{format_date(day)}対応", links=links)
+        elif self.proposal.all_conditions:
+            note = "審議会が付した条件に対応し、所管課が報告します。"
+            yield Step(title, note=note, button=self._button("fulfil_conditions", "対応を報告"))
 
     def _council(self) -> Iterator[Step]:
         waits = any(step.is_open for step in self.registrations)

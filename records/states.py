@@ -37,6 +37,8 @@ WAITING = [Status.ACCEPTED, Status.SCHEDULED]
 # Nothing more is to come: the council has dealt with it, the office has taken note of it (届出), or it came from the
 # former register (移行).
 SETTLED = [Status.DECIDED, Status.REPORTED, Status.NOTIFIED, Status.MIGRATED]
+# What a council made of a record.
+RESULTS = [Status.DECIDED, Status.REPORTED, Status.REJECTED]
 # The department has let it go: everything that the paper demands must be there, unless it was migrated.
 FINAL = [Status.SUBMITTED, *WAITING, *SETTLED, Status.REJECTED]
 # Sent to the office at least once, or withdrawn: what 情報政策課 may see of (with a 提出日).

@@ -25,6 +25,7 @@ from web.forms import ECHO, area
 
 COUNT = {"class": "num-in", "inputmode": "numeric"}
 MOST = 999
+_WRITTEN = ("is_written", "replies_due_on")
 
 
 def day_field(label: str, *, required: bool = True, help_text: str = "") -> WholeDateField:
@@ -51,9 +52,20 @@ class OpennessForm(WardForm):
         help_text="非公開の場合は必須です。",
     )
 
+    is_written = forms.BooleanField(
+        label="書面開催にする",
+        required=False,
+        help_text="開催日は、結果の日付とする日です。時刻と場所は保存しません。書面開催の可否は、条例や規則で確認してください。",
+    )
+    replies_due_on = day_field("書面の回答期限", required=False, help_text="書面開催の場合は必須です。")
+
     def clean(self) -> dict[str, Any]:
-        """A closed meeting needs its ground, an open one has none."""
+        """A closed meeting needs its ground, and a written one its deadline."""
         given = super().clean()
+        if given.get("is_written") and given.get("replies_due_on", True) is None:
+            self.add_error("replies_due_on", "書面開催には、回答期限が必要です。")
+        if given.get("replies_due_on") and not given.get("is_written"):
+            self.add_error("replies_due_on", "「書面開催にする」を選択するか、回答期限を空欄にしてください。")
         if given.get("is_closed") and not given.get("closed_ground"):
             self.add_error("closed_ground", "非公開の会議には、その理由が必要です。")
         return given
@@ -61,6 +73,7 @@ class OpennessForm(WardForm):
     def openness(self) -> dict[str, Any]:
         """What was typed, with is_public in the place of the box."""
         given = self.cleaned_data.copy()
+        del given["is_written"]
         return given | {"is_public": not given.pop("is_closed")}
 
 
@@ -86,7 +99,7 @@ class CreateMeetingForm(OpennessForm):
     place = forms.CharField(label="場所", required=False, max_length=200)
     papers_due_on = day_field("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     token = forms.UUIDField(widget=forms.HiddenInput)
-    field_order = ("body", "term", "number", "held_on", "starts_at", "place", "papers_due_on")
+    field_order = ("body", "term", "number", "held_on", "starts_at", "place", "papers_due_on", *_WRITTEN)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -146,14 +159,14 @@ class EditMeetingForm(OpennessForm):
     place = forms.CharField(label="場所", required=False, max_length=200)
     papers_due_on = day_field("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     observers = count_field("傍聴人の数")
-    field_order = ("number", "held_on", "starts_at", "ends_at", "place", "papers_due_on", "observers")
+    field_order = ("number", "held_on", "starts_at", "ends_at", "place", "papers_due_on", "observers", *_WRITTEN)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
     def of(cls, meeting: Meeting) -> dict[str, Any]:
         """What the boxes show."""
-        shown = {name: getattr(meeting, name) for name in (*EDITABLE, "lock")}
-        days = {name: wareki.format_date(shown[name], "short") for name in ("held_on", "papers_due_on") if shown[name]}
+        shown = {name: getattr(meeting, name) for name in (*EDITABLE, *_WRITTEN, "lock")}
+        days = {name: wareki.format_date(day, "short") for name, day in shown.items() if isinstance(day, date)}
         return shown | days | {"is_closed": not meeting.is_public}
 
     def arguments(self) -> dict[str, Any]:
@@ -179,6 +192,11 @@ class ConveneForm(WardForm):
     text = forms.CharField(label="追記事項", required=False, widget=area(4), validators=[long_text])
     allow_missing = forms.BooleanField(label="外字・未対応文字は〓で印刷する", required=False)
 
+    def __init__(self, *args: Any, is_written: bool = False, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if is_written:  # the meeting has the deadline
+            del self.fields["reply_by"]
+
 
 class CloseMeetingForm(WardForm):
     """閉会."""
@@ -186,6 +204,14 @@ class CloseMeetingForm(WardForm):
     starts_at = ClockField(label="開会の時刻")
     ends_at = ClockField(label="閉会の時刻")
     observers = count_field("傍聴人の数")
+    carry_over = forms.BooleanField(label="結果のない議題を次回へ持ち越す", required=False)
+
+    def __init__(self, *args: Any, is_written: bool = False, has_open_items: bool = True, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for name in ("starts_at", "ends_at", "observers") if is_written else ():
+            del self.fields[name]
+        if not has_open_items:
+            del self.fields["carry_over"]
 
     @staticmethod
     def of(meeting: Meeting) -> dict[str, Any]:
@@ -199,6 +225,14 @@ class CancelMeetingForm(WardForm):
     """中止."""
 
     reason = forms.CharField(label="中止の理由", widget=area(3), validators=[reason_text])
+
+
+class UndoCancellationForm(WardForm):
+    """中止の取消し."""
+
+    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
+    number = count_field("回", least=1)
+    optional_notes = {"number": "元の回を他の会議が使用している場合は必須"}
 
 
 class AttendanceForm(WardForm):

@@ -12,6 +12,7 @@ from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, R
 from councils.models.votes import FITTING
 
 MOST_VOTES = 999
+_CONTINUED = "継続審議（持越し）"
 _COUNT = {"class": "num-in", "inputmode": "numeric"}
 
 
@@ -80,14 +81,24 @@ class SettleForm(ItemsForm):
         widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}),
         validators=[reason_text],
     )
-    optional_notes = {"conditions": "条件付承認のときは必須", "phrase": "空欄のときは結果の名称"}
+    optional_notes = {
+        "conditions": "条件付承認のときは必須",
+        "phrase": "空欄のときは結果の名称",
+        "taken_at": "開催中は、空欄のときは現在の時刻",
+    }
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if meeting.is_written:
+            self.fields["method"].choices = [(Method.NONE, Method.WRITTEN.label)]
+            del self.fields["taken_at"]
         self.phrases = list(OutcomePhrase.objects.filter(body=meeting.body).values_list("words", flat=True))
         kinds = {line.item.block.kind for line in self.lines.values()}
         fitting = [result for result in Result if any(result in FITTING[kind] for kind in kinds)]
-        self.fields["result"].choices = [("", "選択してください"), *((one.value, one.label) for one in fitting)]
+        self.fields["result"].choices = [
+            ("", "選択してください"),
+            *((one.value, _CONTINUED if one == Result.CONTINUED else one.label) for one in fitting),
+        ]
         self.has_votes = any(kind != BlockKind.REPORT for kind in kinds) or self._has_typed_vote()
         self._list_results_by_kind(fitting)
         for field in self.fields.values():
@@ -96,16 +107,17 @@ class SettleForm(ItemsForm):
 
     def _has_typed_vote(self) -> bool:
         """A refused form keeps every field that was filled in."""
-        return any(self.data.get(name) for name in ("extent", "in_favour", "against", "conditions", "dissent"))
+        return any(self.data.get(name) for name in ("extent", "in_favour", "against", "dissent"))
 
     def _list_results_by_kind(self, fitting: list[Result]) -> None:
         """Where 諮問 and 報告 are both open, the list says which result is for which."""
         if Result.REPORTED in fitting and Result.APPROVED in fitting:
-            both = [Result.REPORTED, Result.WITHDRAWN]
+            both = [Result.REPORTED, Result.CONTINUED, Result.WITHDRAWN]
             self.fields["result"].choices = [
                 ("", "選択してください"),
                 ("諮問", [(one.value, one.label) for one in fitting if one not in both]),
                 ("報告", [(Result.REPORTED.value, Result.REPORTED.label)]),
+                (Result.CONTINUED.value, _CONTINUED),
                 (Result.WITHDRAWN.value, Result.WITHDRAWN.label),
             ]
 
@@ -118,8 +130,8 @@ class SettleForm(ItemsForm):
     @property
     def folded_fields(self) -> list[forms.BoundField]:
         """What most results lack."""
-        names = ("phrase", "conditions", "dissent", "taken_at") if self.has_votes else ("taken_at",)
-        return [self[name] for name in names]
+        names = ("phrase", "conditions", "dissent", "taken_at") if self.has_votes else ("conditions", "taken_at")
+        return [self[name] for name in names if name in self.fields]
 
     @property
     def ticked(self) -> set[str]:

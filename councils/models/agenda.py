@@ -107,6 +107,10 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     amendment = models.ForeignKey(
         "councils.Amendment", models.PROTECT, null=True, blank=True, related_name="items", verbose_name="条例改正"
     )
+    # Of an item without a proposal: the same matter at the meeting that put it off.
+    carried_from = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="carried_to", verbose_name="持越し元の議題"
+    )
     # Since when it is dealt with; an item begun and without an outcome is the one in progress.
     begun_at = models.TimeField("審議開始の時刻", null=True, blank=True)
     is_public = models.BooleanField("公開", default=True)

@@ -28,6 +28,8 @@ class MeetingStatus(models.TextChoices):
     CANCELLED = "cancelled", "中止"
 
 
+WRITTEN = "書面開催"  # stands for the place of such a meeting, in every list and on every paper
+
 # How pages show a state.
 _LOOKS = {
     MeetingStatus.PREPARING: "scheduled",
@@ -67,6 +69,8 @@ class Meeting(CountedSaves, TrackedModel):
     closed_ground = models.TextField("非公開の理由", blank=True, validators=[reason_text])
     observers = models.PositiveSmallIntegerField("傍聴人の数", null=True, blank=True)
     papers_due_on = models.DateField("資料の提出期限", null=True, blank=True)
+    replies_due_on = models.DateField("書面の回答期限", null=True, blank=True)  # only a written meeting has one
+    lacked_quorum = models.BooleanField("流会", default=False)
     convened_on = models.DateField("開催通知の日", null=True, blank=True)
     cancel_reason = models.TextField("中止の理由", blank=True, validators=[reason_text])
     # How often the agenda was arranged: two secretaries at once must not undo each other's order.
@@ -102,6 +106,11 @@ class Meeting(CountedSaves, TrackedModel):
                 violation_error_message="資料の提出期限は、開催日までの日にしてください。",
             ),
             models.CheckConstraint(
+                name="meeting_replies_due_by_its_day",
+                condition=Q(replies_due_on=None) | Q(replies_due_on__lte=F("held_on")),
+                violation_error_message="書面の回答期限は、開催日までの日にしてください。",
+            ),
+            models.CheckConstraint(
                 name="meeting_closed_to_public_has_ground",
                 condition=Q(is_public=True) | ~Q(closed_ground=""),
                 violation_error_message="非公開の会議には、その理由が必要です。",
@@ -118,7 +127,13 @@ class Meeting(CountedSaves, TrackedModel):
     @property
     def shown_state(self) -> ShownState:
         """The state as pages show it."""
-        return ShownState(_LOOKS[MeetingStatus(self.status)], self.get_status_display())
+        label = "流会" if self.lacked_quorum else self.get_status_display()
+        return ShownState(_LOOKS[MeetingStatus(self.status)], label)
+
+    @property
+    def is_written(self) -> bool:
+        """書面開催: the members reply in writing, and its day is that on which the results are dated."""
+        return self.replies_due_on is not None
 
     @property
     def numbering(self) -> str:
@@ -168,6 +183,10 @@ class AttendanceQuerySet(TrackedQuerySet):
         )
         return self.filter(began, lasts)
 
+    def replied(self) -> Self:
+        """Who takes part in a written meeting: those who replied by its deadline."""
+        return self.seated().filter(replied_on__lte=F("meeting__replies_due_on"))
+
 
 class Attendance(OfMeeting, TrackedModel):
     """出欠: one member asked to one meeting; whether they came is `came`, from when to when their `Presence`."""
@@ -178,6 +197,8 @@ class Attendance(OfMeeting, TrackedModel):
     answer = models.CharField("出欠の回答", max_length=8, choices=Answer, default=Answer.NONE)
     answer_note = models.CharField("回答の注記", max_length=200, blank=True)
     came = models.BooleanField("出席", null=True, blank=True)  # null: not known before the meeting
+    replied_on = models.DateField("書面の回答日", null=True, blank=True)
+    reply = models.TextField("書面の回答の内容", blank=True, default="", validators=[reason_text])
 
     objects = AttendanceQuerySet.as_manager()
 
@@ -299,6 +320,7 @@ class Convocation(OfMeeting, TrackedModel):
     told_day = models.DateField("通知した開催日", null=True, blank=True)
     told_time = models.TimeField("通知した開会の時刻", null=True, blank=True)
     told_place = models.CharField("通知した場所", max_length=200, blank=True)
+    told_replies_due_on = models.DateField("通知した書面の回答期限", null=True, blank=True)
     file = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発出した通知"
     )
@@ -314,5 +336,6 @@ class Convocation(OfMeeting, TrackedModel):
     def is_outdated(self) -> bool:
         """Whether the meeting was moved since the members were told."""
         meeting = self.meeting
-        told = (self.told_day, self.told_time, self.told_place)
-        return self.told_day is not None and told != (meeting.held_on, meeting.starts_at, meeting.place)
+        told = (self.told_day, self.told_time, self.told_place, self.told_replies_due_on)
+        now = (meeting.held_on, meeting.starts_at, meeting.place, meeting.replies_due_on)
+        return self.told_day is not None and told != now

@@ -15,6 +15,7 @@ class Method(models.TextChoices):
 
     NONE = "none", "採決なし（異議の有無を問う）"
     HANDS = "hands", "挙手"
+    WRITTEN = "written", "書面"
 
 
 class Extent(models.TextChoices):
@@ -39,10 +40,12 @@ class Result(models.TextChoices):
 
 # The 諮問 is over, and its file with it.
 APPROVALS = [Result.APPROVED, Result.BY_MAJORITY, Result.CONDITIONAL]
+# These settle nothing, so they need no quorum.
+NO_DECISION = [Result.CONTINUED, Result.WITHDRAWN]
 # What can become of a 諮問, and of a report.
 FITTING = {
     BlockKind.CONSULTATION: [*APPROVALS, Result.CONTINUED, Result.REJECTED, Result.WITHDRAWN],
-    BlockKind.REPORT: [Result.REPORTED, Result.WITHDRAWN],
+    BlockKind.REPORT: [Result.REPORTED, Result.CONTINUED, Result.WITHDRAWN],
     BlockKind.OTHER: [*Result],
 }
 
@@ -130,6 +133,8 @@ class Outcome(OfMeeting, TrackedModel):
     conditions = models.TextField("付された条件", blank=True, validators=[reason_text])
     dissent = models.TextField("反対の意見", blank=True, validators=[reason_text])
     decided_on = models.DateField("審議会の日付")
+    taken_at = models.TimeField("結果の時刻", null=True, blank=True)
+    by_clock = models.BooleanField("時刻の自動記録", default=False)
     # Whether it moved the item's 案件; not so for a file that was settled before the meeting was entered here.
     moved_file = models.BooleanField("案件に反映済", default=False)
     # Corrected away: the item is without an outcome again until the next is entered in the same row.

@@ -33,6 +33,13 @@ class NotYetThere(DomainError):
         super().__init__(f"開催日（{format_date(meeting.held_on)}）より前には、出席を記録できません。")
 
 
+class NobodyAttends(DomainError):
+    """A written meeting has replies."""
+
+    def __init__(self) -> None:
+        super().__init__("書面開催の会議には、出席を記録できません。「出欠」のページで、書面の回答を記録してください。")
+
+
 class OutsideAppointment(DomainError):
     """委嘱期間の外: nobody sits in a meeting without a seat on that day."""
 
@@ -111,6 +118,8 @@ def record_presence(
     """
     meeting = attendance.meeting
     rules.require(actor, "record_presence", meeting)
+    if came is not None and meeting.is_written:
+        raise NobodyAttends
     if came is not None and timezone.localdate() < meeting.held_on:
         raise NotYetThere(meeting)
     if came and not Appointment.objects.as_of(meeting.held_on).filter(pk=attendance.appointment_id).exists():

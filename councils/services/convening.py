@@ -78,6 +78,9 @@ def _notice(meeting: Meeting, today: date, **fields: Any) -> Convocation:
     notice = Convocation.objects.filter(meeting=meeting).first() or Convocation(meeting=meeting)
     for name, value in fields.items():
         setattr(notice, name, value)
+    notice.told_replies_due_on = meeting.replies_due_on
+    if meeting.is_written:
+        notice.reply_by = None
     if notice.reply_by is not None and not min(today, meeting.held_on) <= notice.reply_by <= meeting.held_on:
         raise TooLateToReply
     if blanks := [name for name in ("document_number", "issuer", "text") if is_unfilled(getattr(notice, name))]:

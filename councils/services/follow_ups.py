@@ -135,6 +135,18 @@ def drop_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     return _written(row, actor, "drop_followup", reason)
 
 
+@transaction.atomic
+def reopen_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
+    """Undo its report or its 対応不要; one without an answer is asked of its department again."""
+    row = _locked(row, actor, "reopen_followup")
+    row.reported_at, row.drop_reason = None, ""
+    row.status = FollowUpStatus.ANSWERED if row.answer else FollowUpStatus.OPEN
+    _written(row, actor, "reopen_followup", reason)
+    if not row.answer:
+        notifications.request_answer(row, actor)
+    return row
+
+
 def _check(meeting: Meeting, utterance: Utterance | None, passage: str, due_on: date | None) -> None:
     if due_on is not None and due_on <= meeting.held_on:
         raise DueBeforeMeeting(meeting)

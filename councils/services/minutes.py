@@ -155,7 +155,9 @@ def needs_reason(minutes: Minutes) -> bool:
     return bool(marks_left(minutes) or beside_closed(minutes))
 
 
-def update_headings(meeting: Meeting, before: Mapping[str, str], *, actor: Actor) -> None:
+def update_headings(
+    meeting: Meeting, before: Mapping[str, str], *, actor: Actor, action: str = "close_meeting", reason: str = ""
+) -> None:
     """A 要録 begun during the meeting learns its end; a heading that was edited, and so is not as `before`, stays."""
     unsettled = Minutes.objects.filter(meeting=meeting, settled_on=None)
     if (minutes := unsettled.select_for_update().first()) is None:
@@ -165,7 +167,7 @@ def update_headings(meeting: Meeting, before: Mapping[str, str], *, actor: Actor
         for name in changed:
             setattr(minutes, name, now[name])
         minutes.full_clean()
-        minutes.save_as(actor, action="close_meeting")
+        minutes.save_as(actor, action=action, reason=reason)
 
 
 def marks_left(minutes: Minutes) -> list[str]:

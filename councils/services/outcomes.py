@@ -8,16 +8,21 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from councils.models import AgendaItem, BlockKind, Extent, Meeting, Method, Outcome, Result, Vote
-from councils.models.votes import APPROVALS, FITTING
-from councils.quorum import has_quorum, members_present, quorum_needed
+from councils.models.votes import APPROVALS, FITTING, NO_DECISION
+from councils.quorum import clock_of, counts_since, has_quorum, members_present, quorum_needed
+from councils.services.proposal_sync import align, revoke, route_of, write_outcome
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from records.models import Proposal
-from records.services.scheduling import schedule_proposal, unschedule_proposal
+from records.services.conditions import conditions_of
+from records.services.locks import lock_proposal
 from records.services.settling import decide_proposal, reject_proposal, report_proposal
+from records.services.telling import tell_department
 from records.services.undoing import undo_decision
-from records.states import WAITING, Route, Status
+from records.states import RESULTS, WAITING, Route, Status
+
+CARRIED = "次回へ持越し"
 
 
 class NotYetHeld(DomainError):
@@ -33,6 +38,23 @@ class NoQuorum(DomainError):
     def __init__(self, present: int, needed: int) -> None:
         super().__init__(
             f"出席している委員が{present}名で、定足数{needed}名に足りません。出欠を確認してから記録してください。"
+            "定足数を欠く場合は、採決なしの継続審議とするか、流会とします。"
+        )
+
+
+class TimeNeeded(NoQuorum):
+    """Members came or left, so the quorum is not known without the time."""
+
+    def __init__(self) -> None:
+        DomainError.__init__(self, "会議中に出席者の数が変わっています。採決（報告）の時刻を入力してください。")
+
+
+class MovedOn(DomainError):
+    """継続審議 is not undone once the matter has gone on."""
+
+    def __init__(self, item: AgendaItem) -> None:
+        super().__init__(
+            f"「{item}」は、継続審議の後に修正、審議または後の会議への追加が行われています。先にそれらを元に戻してください。"
         )
 
 
@@ -138,15 +160,17 @@ def take_vote(
 ) -> Vote:
     """採決: counts as far as somebody counted; `present`, else those who were in the room at `taken_at`.
 
-    Raises OutsideMeeting, NoQuorum, VoteDoesNotFit, ValidationError (more votes than members present, 反対 beside
-    全員一致).
+    Raises OutsideMeeting, NoQuorum, TimeNeeded, VoteDoesNotFit, ValidationError (more votes than members present,
+    反対 beside 全員一致).
     """
     rules.require(actor, "record_outcome", meeting)
-    _require_within(meeting, taken_at)
-    _require_quorum(meeting, taken_at)
+    taken_at = _moment(meeting, taken_at)
+    _require_quorum(meeting, taken_at, present)
+    if method == Method.WRITTEN and not meeting.is_written:
+        raise VoteDoesNotFit("書面による採決は、書面開催の会議に限り記録できます。")
     vote = Vote(
         meeting=meeting,
-        method=method,
+        method=Method.WRITTEN if meeting.is_written else method,
         extent=extent,
         in_favour=in_favour,
         against=against,
@@ -185,25 +209,40 @@ def record_outcome(
     day = decided_on or meeting.held_on
     if timezone.localdate() < meeting.held_on or day < meeting.held_on:
         raise NotYetHeld(meeting)
-    if result not in FITTING[BlockKind(item.block.kind)]:
+    kind = BlockKind.REPORT if item.proposal_id and route_of(item) == Route.REPORT else BlockKind(item.block.kind)
+    if result not in FITTING[kind]:
         raise ResultDoesNotFit(item, result)
-    earlier = Outcome.objects.filter(item=item).first()
-    if earlier is not None and not earlier.is_undone:
+    if has_outcome(item):
         raise AlreadyHasOutcome(item)
-    if conditions.strip() and result != Result.CONDITIONAL:
-        raise VoteDoesNotFit(f"付された条件は、結果が「{Result.CONDITIONAL.label}」の場合に限り入力できます。")
-    if vote is None and result != Result.WITHDRAWN:
-        _require_quorum(meeting, at)
+    if conditions.strip() and result not in (Result.CONDITIONAL, Result.REPORTED):
+        raise VoteDoesNotFit("付された条件は、結果が「条件付承認」または「報告（了承）」の場合に限り入力できます。")
     if vote is not None:
         _require_fitting(vote, result)
-    outcome = earlier or Outcome(item=item)
-    outcome.vote, outcome.result, outcome.decided_on = vote, result, day
-    outcome.phrase = phrase or Result(result).label
-    outcome.conditions, outcome.dissent = conditions, dissent
-    outcome.is_undone, outcome.undone_reason = False, ""
-    outcome.moved_file = _carry_out(outcome, actor, settled_before=settled_before)
-    outcome.full_clean()
-    return outcome.save_as(actor, action="record_outcome")
+        moment = vote.taken_at
+    elif result in NO_DECISION:
+        _require_within(meeting, moment := at)
+    else:
+        _require_quorum(meeting, moment := _moment(meeting, at, [item]))
+    is_carried = result == Result.CONTINUED and kind == BlockKind.REPORT
+    outcome = Outcome(
+        item=item,
+        result=result,
+        phrase=phrase or (CARRIED if is_carried else Result(result).label),
+        conditions=conditions,
+        decided_on=day,
+    )
+    by_clock = at is None and moment is not None and clock_of(meeting) is not None
+    more = {"vote": vote, "dissent": dissent, "taken_at": moment, "by_clock": by_clock}
+    return _settle(outcome, actor, "record_outcome", settled_before=settled_before, **more)
+
+
+def carry_over(meeting: Meeting, *, phrase: str, actor: Actor, action: str) -> None:
+    """Put off every item without an outcome; part of the step that ends the meeting. Raises FileNotWaiting."""
+    items = meeting.items.filter(is_removed=False).exclude(outcome__is_undone=False)
+    for item in items.select_related("block", "proposal"):
+        is_gone = item.proposal is not None and item.proposal.status == Status.WITHDRAWN
+        result, words = (Result.WITHDRAWN, Result.WITHDRAWN.label) if is_gone else (Result.CONTINUED, phrase)
+        _settle(Outcome(item=item, result=result, phrase=words, decided_on=meeting.held_on), actor, action)
 
 
 @transaction.atomic
@@ -224,25 +263,24 @@ def settle_items(
 ) -> list[Outcome]:
     """一括の採決: one vote and the same outcome for several items (諮問第9号および第10号); all of them or none.
 
-    Without `taken_at` the moment is that at which the items were begun: who had left by then is not counted.
+    Without `taken_at` see `_moment`. 継続審議 needs neither quorum nor time, unless votes were counted.
     Raises NothingChosen, NoVoteOnReports and what `take_vote` and `record_outcome` raise.
     """
     if not items:
         raise NothingChosen
     vote = None
-    taken_at = taken_at or max((item.begun_at for item in items if item.begun_at), default=None)
+    is_counted = method == Method.HANDS or bool(extent) or in_favour is not None or against is not None
     if result in (Result.REPORTED, Result.WITHDRAWN):
-        if method != Method.NONE or extent or in_favour is not None or against is not None:
+        if is_counted:
             raise NoVoteOnReports(result)
-        _require_within(meeting, taken_at)
-    else:
+    elif result != Result.CONTINUED or is_counted or _could_be_put(meeting, taken_at, items):
         vote = take_vote(
             meeting,
             method=method,
             extent=extent,
             in_favour=in_favour,
             against=against,
-            taken_at=taken_at,
+            taken_at=_moment(meeting, taken_at, items),
             actor=actor,
         )
     return [
@@ -264,16 +302,33 @@ def settle_items(
 def undo_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
     """結果の訂正: takes a wrong outcome back, with the decision of its 案件; the right one is entered afterwards.
 
-    The trail keeps both. Raises what undoing the file's decision refuses.
+    The trail keeps both. Raises MovedOn, and what undoing the file's decision refuses.
     """
+    if outcome.item.proposal is not None:  # first, as when the undo starts from the proposal
+        lock_proposal(outcome.item.proposal)
     outcome = Outcome.objects.select_for_update(of=("self",)).select_related("item__meeting").get(pk=outcome.pk)
     rules.require(actor, "undo_outcome", outcome)
     if not outcome.is_undone:
-        outcome.is_undone, outcome.undone_reason = True, reason
-        outcome.full_clean()
-        outcome.save_as(actor, action="undo_outcome", reason=reason)
-        _take_back(outcome, reason, actor)
+        take_back(outcome, actor=actor, action="undo_outcome", reason=reason)
     return outcome
+
+
+def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
+    """Undo an outcome and what it means for its proposal; part of a step that has asked the table."""
+    item, proposal, route = outcome.item, outcome.item.proposal, route_of(outcome.item)
+    if outcome.result == Result.CONTINUED:
+        has_gone_on = outcome.moved_file and not _has(proposal, route, WAITING)
+        if has_gone_on or item.carried_to.filter(is_removed=False).exists():
+            raise MovedOn(item)
+    revoke(outcome, actor=actor, action=action, reason=reason)
+    if proposal is None:
+        return
+    if outcome.result not in NO_DECISION and _has(proposal, route, RESULTS):
+        undo_decision(proposal, route=route, reason=reason, actor=actor)
+        return
+    align(proposal, actor=actor, action=action, reason=reason)
+    if outcome.result == Result.CONTINUED:
+        tell_department(proposal, f"の継続審議（持越し）が取り消されました。理由：{reason}", actor=actor)
 
 
 def has_outcome(item: AgendaItem) -> bool:
@@ -281,9 +336,35 @@ def has_outcome(item: AgendaItem) -> bool:
     return Outcome.objects.filter(item=item, is_undone=False).exists()
 
 
-def _require_quorum(meeting: Meeting, at: time | None) -> None:
-    if not has_quorum(meeting, at):
-        raise NoQuorum(members_present(meeting, at), quorum_needed(meeting) or 0)
+def _moment(meeting: Meeting, typed: time | None, items: Sequence[AgendaItem] = ()) -> time | None:
+    """The time of a result: as typed, else by the clock while the meeting runs, else when its items were begun.
+
+    Raises TimeNeeded where only that last is known and the attendance varied since, OutsideMeeting.
+    """
+    if meeting.is_written:
+        return None
+    at = typed or clock_of(meeting)
+    if at is None:
+        at = max((item.begun_at for item in items if item.begun_at), default=None)
+        if len(counts_since(meeting, at)) > 1:
+            raise TimeNeeded
+    _require_within(meeting, at)
+    return at
+
+
+def _could_be_put(meeting: Meeting, typed: time | None, items: Sequence[AgendaItem]) -> bool:
+    """Whether the council itself resolved on 継続審議; else the items were merely carried over."""
+    try:
+        is_asked = any(item.block.kind != BlockKind.REPORT for item in items)
+        return is_asked and has_quorum(meeting, _moment(meeting, typed, items))
+    except TimeNeeded:
+        return False
+
+
+def _require_quorum(meeting: Meeting, at: time | None, counted: int | None = None) -> None:
+    present, needed = members_present(meeting, at), quorum_needed(meeting) or 0
+    if (fewest := present if counted is None else min(present, counted)) < needed:
+        raise NoQuorum(fewest, needed)
 
 
 def _require_within(meeting: Meeting, at: time | None) -> None:
@@ -323,55 +404,61 @@ def _require_fitting(vote: Vote, result: str) -> None:
         raise VoteDoesNotFit("全員一致で賛成した議題を、不承認にはできません。")
 
 
+def _settle(draft: Outcome, actor: Actor, action: str, *, settled_before: bool = False, **more: object) -> Outcome:
+    """Carry the unsaved outcome out on its proposal, and store it."""
+    item = draft.item
+    moved_file = _carry_out(draft, actor, settled_before=settled_before)
+    values = {name: getattr(draft, name) for name in ("result", "phrase", "conditions", "decided_on")}
+    outcome = write_outcome(item, moved_file=moved_file, actor=actor, action=action, **values, **more)
+    if item.proposal is not None:
+        align(item.proposal, actor=actor, action=action, reason=outcome.phrase)
+    return outcome
+
+
 def _carry_out(outcome: Outcome, actor: Actor, *, settled_before: bool) -> bool:
     """What the outcome means for the file; False for none, or one settled before the meeting was entered here."""
-    item, result = outcome.item, outcome.result
-    if item.lacks_number:
+    item, result, route = outcome.item, outcome.result, route_of(outcome.item)
+    if item.lacks_number and result not in NO_DECISION:
         raise NumberNotGiven(item)
-    proposal = item.proposal
-    if proposal is None:
+    if item.proposal is None:
         return False
+    proposal = lock_proposal(item.proposal)
     if result == Result.WITHDRAWN:
-        if proposal.status != Status.WITHDRAWN:
+        if _has(proposal, route, [*WAITING, *RESULTS]):
             raise NotWithdrawn(proposal)
         return False
-    if not _has_open(proposal, Route.REPORT if result == Result.REPORTED else Route.CONSULTATION):
+    if not _has(proposal, route, WAITING):
         if not settled_before and not _says_so(proposal, outcome):
             raise FileNotWaiting(proposal)
         return False
-    if result == Result.REPORTED:
-        report_proposal(proposal, on=outcome.decided_on, actor=actor)
-    else:
-        _decide(outcome, proposal, actor)
+    _move(outcome, proposal, actor)
     return True
 
 
-def _decide(outcome: Outcome, proposal: Proposal, actor: Actor) -> None:
-    day, number = outcome.decided_on, str(outcome.item.consultation.number)
-    if outcome.result == Result.CONTINUED:
-        unschedule_proposal(proposal, actor=actor, reason=outcome.phrase)
+def _move(outcome: Outcome, proposal: Proposal, actor: Actor) -> None:
+    item, day = outcome.item, outcome.decided_on
+    if outcome.result == Result.REPORTED:
+        report_proposal(proposal, on=day, conditions=outcome.conditions, actor=actor)
+    elif outcome.result == Result.CONTINUED and route_of(item) == Route.REPORT:
+        tell_department(proposal, f"の報告は、{item.meeting}から次回の会議に持ち越されました。", actor=actor)
+    elif outcome.result == Result.CONTINUED:
+        words = f"は、{item.meeting}で継続審議となりました。修正する場合は、案件の「修正を開始」を押してください。"
+        tell_department(proposal, words, actor=actor)
     elif outcome.result == Result.REJECTED:
+        number = str(item.consultation.number)
         reject_proposal(proposal, council_date=day, consultation_number=number, reason=outcome.phrase, actor=actor)
     else:
+        number = str(item.consultation.number)
         decide_proposal(
             proposal, council_date=day, consultation_number=number, conditions=outcome.conditions, actor=actor
         )
 
 
-def _take_back(outcome: Outcome, reason: str, actor: Actor) -> None:
-    if not outcome.moved_file:
-        return
-    proposal = outcome.item.proposal
-    if outcome.result == Result.CONTINUED:
-        if proposal.status == Status.ACCEPTED:
-            schedule_proposal(proposal, actor=actor)
-    else:
-        route = Route.REPORT if outcome.result == Result.REPORTED else Route.CONSULTATION
-        undo_decision(proposal, route=route, reason=reason, actor=actor)
-
-
 def _says_so(proposal: Proposal, outcome: Outcome) -> bool:
-    """Whether the file was settled with this very day and number before the meeting was entered here."""
+    """Whether the file was settled with this very result before the meeting was entered here."""
+    conditions = conditions_of(proposal, route_of(outcome.item))
+    if outcome.result == Result.CONTINUED or outcome.conditions.split() != conditions.split():
+        return False
     if outcome.result == Result.REPORTED:
         return any(record.reported_on == outcome.decided_on for record in proposal.records())
     expected = Status.REJECTED if outcome.result == Result.REJECTED else Status.DECIDED
@@ -383,5 +470,5 @@ def _says_so(proposal: Proposal, outcome: Outcome) -> bool:
     )
 
 
-def _has_open(proposal: Proposal, route: str) -> bool:
-    return any(record.status in WAITING and record.route == route for record in proposal.records())
+def _has(proposal: Proposal, route: str, states: Sequence[str]) -> bool:
+    return any(record.status in states and record.route == route for record in proposal.records())

@@ -10,7 +10,8 @@ from typing import Any
 from django.utils import timezone
 
 from common.wareki import format_date
-from councils.models import Convocation, Meeting
+from councils.agenda import read
+from councils.models import BlockKind, Convocation, Meeting
 from councils.sheets import agenda
 from files import issued
 from files.models import StoredFile
@@ -51,6 +52,14 @@ def notice_values(notice: Convocation, meeting: Meeting, sent_on: date | None) -
         "reply_by": format_date(notice.reply_by, "weekday") if notice.reply_by else "",
         "text": notice.text,
         "parts": agenda.values(meeting)["parts"],
+    } | (_written_values(meeting) if meeting.is_written else {})
+
+
+def _written_values(meeting: Meeting) -> dict[str, Any]:
+    asked = [line for part in read(meeting) if part.block.kind == BlockKind.CONSULTATION for line in part.lines]
+    return {
+        "replies_due": format_date(meeting.replies_due_on, "weekday"),
+        "asked": [f"{line.consultation_mark}{line.item.title}" for line in asked],
     }
 
 
@@ -65,7 +74,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         (labels["where"], given["place"] or phrases["undecided"]),
     ]
     reply = (labels["reply"], phrases["reply_by"].format(day=reply_by, office=given["office"])) if reply_by else None
-    return {
+    found = {
         "sheet": {"code": layout["code"], "form_label": layout["form_label"], "title": layout["title"]},
         "head": {**values.get("head", {}), "to_name": phrases["to"].format(**given)} if has_letterhead else None,
         "notes": phrases["notes"] if has_letterhead else "",
@@ -89,6 +98,16 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
             "name": labels["slip_name"],
         },
     }
+    if due := values.get("replies_due"):
+        found["lead"], found["reply"] = phrases["written_lead"], (labels["replies_due"], due)
+        found["rows"] = [(labels["written_day"], given["day"]), (labels["method"], given["place"])]
+        found["slip"] |= {
+            "title": labels["written_slip"],
+            "asked": values["asked"],
+            "answers": phrases["written_answers"].splitlines(),
+            "opinion": labels["opinion"],
+        }
+    return found
 
 
 def register_convocation() -> None:

@@ -32,9 +32,11 @@ from councils.ordering import Order
 from councils.readiness import UNDER_WAY, remarks
 from councils.sections import meeting_frame
 from councils.services import agenda as services
+from councils.services.carry_overs import add_carried_items, carried_over
 from councils.services.papers import number_file_papers
 from councils.sheets.agenda import CODE
 from councils.views.steps import (
+    MeetingActionView,
     MeetingFormView,
     MeetingPartMixin,
     find_meeting,
@@ -47,6 +49,7 @@ from records.states import Status
 from web.refusals import refusals_as_message
 
 _ACTIONS = [
+    "add_carried_items",
     "arrange_agenda",
     "add_agenda_block",
     "edit_agenda_block",
@@ -212,6 +215,14 @@ def _put(request: HttpRequest, meeting: Meeting, kind: str) -> HttpResponse:
     return go_to(request, f"{request.path}?kind={kind}")
 
 
+class AddCarriedItemsView(MeetingActionView):
+    section = "view_agenda"
+    service = add_carried_items
+
+    def get_success_message(self, result: Any) -> str:
+        return f"持ち越された議題を{len(result)}件追加しました。資料は、改めて追加してください。"
+
+
 class ItemFormView(MeetingPartMixin, AgendaFormView):
     queryset = AgendaItem.objects.filter(is_removed=False).select_related("meeting__body", "block", "consultation")
 
@@ -273,6 +284,7 @@ def _board(
         "parts": [(part, _rows(part, parts)) for part in parts],
         "order": ordering.written(order),
         "remarks": remarks(meeting, parts),
+        "carried": list(carried_over(meeting)) if meeting.status in UNDER_WAY else [],
         "is_ahead": meeting.status in UNDER_WAY,
         "may": rules.allowed(request.user, _ACTIONS, meeting),
         "stale": stale,

@@ -10,13 +10,16 @@ from django.utils import timezone
 
 from common.municipality import localize_lazy
 from councils import agenda
+from councils.discrepancies import discrepancies
 from councils.drafting import heads_of
 from councils.forms.meetings import AttendanceForm, ChairForm, WardSideForm
+from councils.forms.replies import RepliesForm
 from councils.models import Attendance, Chairing, Meeting
 from councils.quorum import moments, quorum_shown
 from councils.sections import meeting_frame
 from councils.services import attendance as services
 from councils.services.meetings import can_open_on
+from councils.services.replies import record_replies
 from councils.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -33,6 +36,8 @@ _ACTIONS = ["call_members", "record_presence", "record_all_present", "take_chair
 def meeting_attendance(request: HttpRequest, pk: int) -> HttpResponse:
     """出欠."""
     meeting = find_meeting(request, SECTION, pk)
+    if meeting.is_written:
+        return render(request, "councils/replies.html", _replies(request, meeting, RepliesForm(meeting=meeting)))
     form = AttendanceForm(attendances=_attendances(meeting))
     return render(request, "councils/attendance.html", _board(request, meeting, form))
 
@@ -98,6 +103,31 @@ class RecordPresenceView(MeetingFormView):
         return _board(self.request, self.object, form)
 
 
+class RecordRepliesView(MeetingFormView):
+    """書面の回答, for the whole roster at once."""
+
+    section = SECTION
+    template_name = "councils/replies.html"
+    form_class = RepliesForm
+    form_takes = {"meeting": "object"}
+    service = record_replies
+    success_message = "書面の回答を保存しました。"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return _replies(self.request, self.object, form)
+
+
+def _replies(request: HttpRequest, meeting: Meeting, form: RepliesForm) -> dict[str, Any]:
+    return {
+        **meeting_frame(meeting, request.user, SECTION),
+        "form": form,
+        "may": rules.allowed(request.user, ["call_members", "record_replies", "run_meeting"], meeting),
+        "quorum_words": quorum_shown(meeting)[1],
+        "counted": meeting.attendances.replied().count(),
+        "discrepancies": discrepancies(meeting),
+    }
+
+
 class TakeChairView(MeetingFormView):
     form_class = ChairForm
     form_takes = {"meeting": "object"}
@@ -161,6 +191,7 @@ def _board(request: HttpRequest, meeting: Meeting, form: AttendanceForm) -> dict
         "can_call_all": can_open_on(meeting, timezone.localdate())
         and all(row.came is None for row in form.attendances),
         "quorum_words": quorum_words,
+        "discrepancies": discrepancies(meeting),
         "unseated": {row.pk for row in form.attendances} - seated,
         "moments": [(at, present, needed is None or present >= needed) for at, present in moments(meeting)],
         "chairings": meeting.chairings.filter(is_removed=False).select_related(

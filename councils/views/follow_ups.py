@@ -11,6 +11,7 @@ from django.views.decorators.http import require_GET
 
 from common.text import row_number
 from councils.forms.follow_ups import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
+from councils.forms.running import UndoForm
 from councils.models import FollowUp, FollowUpStatus, Utterance
 from councils.services import follow_ups as services
 from councils.views.steps import (
@@ -26,7 +27,7 @@ LATE = "late"
 _FOLLOW_UPS = FollowUp.objects.select_related(
     "meeting__body", "meeting__term", "department__parent__parent", "utterance", "item", "reported_at__body"
 )
-_ACTIONS = ["edit_followup", "answer_followup", "report_followup", "drop_followup"]
+_ACTIONS = ["edit_followup", "answer_followup", "report_followup", "drop_followup", "reopen_followup"]
 _RELEASED = {"未回答の質問": "答えられていない質問", "対応不要": "対応しない"}  # released
 
 
@@ -128,3 +129,10 @@ class DropFollowupView(FollowupFormView):
     form_class = DropForm
     service = services.drop_followup
     submit_label = "対応不要として登録"
+
+
+class ReopenFollowupView(FollowupFormView):
+    form_class = UndoForm
+    service = services.reopen_followup
+    heading = "報告・対応不要の取消し"
+    submit_label = "取消し"

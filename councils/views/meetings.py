@@ -16,6 +16,7 @@ from django.views.decorators.http import require_GET
 
 from common import fiscal_year
 from councils import agenda
+from councils.discrepancies import discrepancies
 from councils.forms.meetings import (
     CancelMeetingForm,
     CloseMeetingForm,
@@ -60,7 +61,10 @@ from web.refusals import refusals_as_message, refusals_in
 from web.routes import link_to
 from web.sheets import sheet_pdf
 
-_ACTIONS = [*ACTIONS, "edit_meeting", "cancel_meeting", "create_followup"]
+_ACTIONS = [
+    *ACTIONS, "edit_meeting", "cancel_meeting", "create_followup", "abandon_meeting", "undo_opening", "reopen_meeting",
+    "undo_cancellation",
+]  # fmt: skip
 
 
 class MeetingListView(ListView):
@@ -69,7 +73,10 @@ class MeetingListView(ListView):
     caption = "会議の一覧。新しい順。"
     queryset = Meeting.objects.select_related("body", "minutes")
     ordering = ["-held_on", "-pk"]
-    only = ["series", "number", "held_on", "place", "status", "body__name", "body__short_name", "minutes__status"]
+    only = [
+        "series", "number", "held_on", "place", "status", "lacked_quorum", "body__name", "body__short_name",
+        "minutes__status",
+    ]  # fmt: skip
     columns = [
         Column("会議", str, link=link_to("view_meeting")),
         Column("審議体", "body.name"),
@@ -144,6 +151,8 @@ def view_meeting(request: HttpRequest, pk: int) -> HttpResponse:
         "coming": sum(answer in (Answer.COMING, Answer.LATE) for answer in answers),
         "unanswered": answers.count(Answer.NONE),
         "quorum_words": quorum_shown(meeting)[1],
+        "discrepancies": discrepancies(meeting),
+        "can_open": services.can_open_on(meeting, timezone.localdate()),
         "follow_ups": _waiting(meeting),
     }
     return render(request, "councils/meeting.html", context)
@@ -160,10 +169,14 @@ class EditMeetingView(MeetingFormView):
     form_class = EditMeetingForm
     service = services.edit_meeting
     heading = "会議の編集"
+    explanation = (
+        "開会前に開催日、開会の時刻または開催方法を変更すると、出欠の回答を未回答に戻し、議題の所管課に通知します。"
+    )
 
 
 class ConveneMeetingView(MeetingFormView):
     form_class = ConveneForm
+    form_takes = {"is_written": "object.is_written"}
     service = convene_meeting
     heading = "開催通知の発出"
     submit_label = "この内容で発出"
@@ -234,9 +247,25 @@ class CloseMeetingView(MeetingFormView):
     heading = "閉会"
     submit_label = "閉会"
     success_message = "閉会しました。"
+    form_takes = {"is_written": "object.is_written"}
+
+    def get_initial(self) -> dict[str, Any]:
+        return super().get_initial() | {"carry_over": "carry_over" in self.request.GET}
 
     def get_next_url(self, result: Any) -> Any:
         return begin_minutes(result, actor=self.user) if self.request.GET.get("then") == "minutes" else result
+
+
+class AbandonMeetingView(MeetingFormView):
+    service = services.abandon_meeting
+    heading = "流会"
+    submit_label = "流会として終了"
+    is_destructive = True
+    explanation = (
+        "定足数に満たないため、会議を終了します。結果のない議題は次回へ持ち越し、案件の所管課に通知します。"
+        "記録済みの結果と、この回の番号は残ります。"
+    )
+    success_message = "流会として終了しました。"
 
 
 class CancelMeetingView(MeetingFormView):
@@ -244,4 +273,4 @@ class CancelMeetingView(MeetingFormView):
     service = services.cancel_meeting
     heading = "会議の中止"
     submit_label = "会議を中止"
-    explanation = "付議した案件は、付議待ちに戻ります。この回の番号は、つぎの会議で使えます。"
+    explanation = "付議した案件は付議待ちに戻り、所管課に通知します。この回の番号は、つぎの会議で使えます。"

@@ -4,17 +4,19 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from common.views import answer_form, go_to
 from councils import agenda
+from councils.discrepancies import discrepancies
 from councils.forms.meetings import CloseMeetingForm, ExceptionForm
 from councils.forms.running import BeginForm, SettleForm, UndoForm
 from councils.models import BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
-from councils.quorum import members_present, quorum_shown
+from councils.quorum import counts_since, members_present, quorum_shown
 from councils.sections import meeting_frame
 from councils.services import outcomes
 from councils.services.attendance import record_presence
@@ -25,7 +27,7 @@ from web.refusals import refusals_in
 
 _ACTIONS = [
     "open_meeting", "record_all_present", "record_exception", "number_consultation", "begin_items", "record_outcome",
-    "undo_outcome", "close_meeting",
+    "undo_outcome", "close_meeting", "abandon_meeting",
 ]  # fmt: skip
 
 
@@ -59,7 +61,10 @@ def run_meeting(request: HttpRequest, pk: int) -> HttpResponse:
     if form.is_bound and form.is_valid():
         rules.require(request.user, "record_outcome", meeting)
         with refusals_in(form):
-            outcomes.settle_items(meeting, form.chosen(), actor=request.user, **form.arguments())
+            try:
+                outcomes.settle_items(meeting, form.chosen(), actor=request.user, **form.arguments())
+            except outcomes.TimeNeeded as refusal:
+                raise ValidationError({"taken_at": str(refusal)}) from refusal
             messages.success(request, "結果を記録しました。")
             return go_to(request, "run_meeting", pk=meeting.pk)
     return _page(request, meeting, settle=form)
@@ -100,17 +105,23 @@ class UndoOutcomeView(MeetingFormView):
     service = outcomes.undo_outcome
     heading = "結果の訂正"
     submit_label = "取消し"
-    explanation = (
-        "「{object.item}」の結果「{object.phrase}」を取り消します。"
-        "案件の決定と、記録票に記載した審議会の日付・諮問番号も取り消します。"
-        "取消しとその理由は、変更履歴に残ります。取消し後に、正しい結果を記録してください。"
-    )
     is_destructive = True
     success_message = "結果を取り消しました。正しい結果を記録してください。"
 
     @property
     def meeting(self) -> Meeting:
         return self.object.item.meeting
+
+    def get_explanation(self) -> str:
+        outcome, of_proposal = self.object, ""
+        if outcome.item.proposal_id and outcome.result == Result.WITHDRAWN:
+            of_proposal = "案件の取下げは、案件のページの「取下げの取消し」で取り消します。"
+        elif outcome.item.proposal_id:
+            of_proposal = "案件の結果と、記録票に記載した日付、諮問番号および条件も取り消し、所管課に通知します。"
+        return (
+            f"「{outcome.item}」の結果「{outcome.phrase}」を取り消します。{of_proposal}"
+            "取消しとその理由は、変更履歴に残ります。取消し後に、正しい結果を記録してください。"
+        )
 
     def get_breadcrumbs(self) -> list[str]:
         return [str(self.meeting), self.get_back_url()]
@@ -133,7 +144,9 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
     needed, quorum_words = quorum_shown(meeting)
     may = rules.allowed(request.user, _ACTIONS, meeting)
     settle = sent.get("settle") or _settle_form(request, meeting, bound=False)
-    is_unrecorded = all(row.came is None for row in roster)
+    is_unrecorded = all(row.came is None for row in roster) and not meeting.is_written
+    has_open_items = any(line.outcome is None for part in parts for line in part.lines)
+    fewest = present if _is_on(meeting) else min(counts_since(meeting, None))
     # Where no quorum is laid down, results can be recorded without any roster.
     needs_attendance = "close_meeting" in may and is_unrecorded and bool(roster or needed) and not settle.is_bound
     context: dict[str, Any] = {
@@ -144,7 +157,15 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
         "can_settle": settle.is_bound or ("record_outcome" in may and bool(settle.lines) and not needs_attendance),
         "begin": sent.get("begin") or BeginForm(parts=[]),
         "exception": sent.get("exception") or ExceptionForm(meeting=meeting),
-        "close": CloseMeetingForm(initial=CloseMeetingForm.of(meeting), auto_id="close_%s"),
+        "close": CloseMeetingForm(
+            initial=CloseMeetingForm.of(meeting),
+            auto_id="close_%s",
+            is_written=meeting.is_written,
+            has_open_items=False,
+        ),
+        "has_open_items": has_open_items,
+        "lacks_quorum": fewest < (needed or 0) and not is_unrecorded,
+        "discrepancies": discrepancies(meeting),
         "may": may,
         "can_open": can_open_on(meeting, timezone.localdate()),
         "is_unrecorded": is_unrecorded,
@@ -154,7 +175,7 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
         "quorum_words": quorum_words,
         "enough": needed is None or present >= needed,
         "absent": [row.appointment.member for row in roster if row.came is False],
-        "unrecorded": [row.appointment.member for row in roster if row.came is None],
+        "unrecorded": [row.appointment.member for row in roster if row.came is None and not meeting.is_written],
         "chairings": meeting.chairings.filter(is_removed=False).select_related(
             "attendance__appointment__member", "from_item"
         ),

@@ -30,6 +30,10 @@ MEETINGS = {
     "open_meeting": Rule("開会", keepers(*BEFORE)),
     "close_meeting": Rule("閉会", keepers(OPEN)),
     "cancel_meeting": Rule("会議の中止", keepers(*BEFORE), needs_reason=True),
+    "abandon_meeting": Rule("流会", keepers(*BEFORE, OPEN)),
+    "undo_opening": Rule("開会の取消し", keepers(OPEN), needs_reason=True),
+    "reopen_meeting": Rule("閉会・流会の取消し", keepers(CLOSED), needs_reason=True),
+    "undo_cancellation": Rule("中止の取消し", keepers(CANCELLED), needs_reason=True),
 }
 
 MEMBERS = {
@@ -53,6 +57,7 @@ ATTENDANCE = {
     "record_presence": Rule("出欠の記録", keepers(*BEFORE, OPEN, CLOSED)),
     "record_all_present": Rule("全員出席の記録", keepers(*BEFORE, OPEN, CLOSED)),
     "record_exception": Rule("欠席・遅参・早退の記録", keepers(*BEFORE, OPEN, CLOSED)),
+    "record_replies": Rule("書面の回答の記録", keepers(*BEFORE, OPEN, CLOSED)),
     "take_chair": Rule("議長の登録", keepers(*BEFORE, OPEN, CLOSED)),
     "remove_chairing": Rule("議長の登録の取消し", keepers(*BEFORE, OPEN, CLOSED)),
     "name_ward_side": Rule("区側の出席者の登録", keepers(*BEFORE, OPEN, CLOSED)),
@@ -64,6 +69,7 @@ AGENDA = {
     "edit_agenda_block": Rule("区分の編集", keepers(*BEFORE, OPEN)),
     "add_agenda_item": Rule("議題の追加", keepers(*BEFORE, OPEN)),
     "put_on_agenda": Rule("案件の付議", keepers(*BEFORE, OPEN)),
+    "add_carried_items": Rule("持ち越された議題の追加", keepers(*BEFORE, OPEN)),
     "edit_agenda_item": Rule("議題の編集", keepers(*BEFORE, OPEN)),
     "remove_agenda_item": Rule("議題の削除", keepers(*BEFORE, OPEN)),
     "number_consultation": Rule("諮問番号の付番", keepers(*BEFORE, OPEN)),
@@ -138,6 +144,7 @@ FOLLOW_UPS = {
     ),
     "report_followup": Rule("要対応事項の報告", keepers("answered")),
     "drop_followup": Rule("要対応事項の対応不要の登録", keepers("open", "answered"), needs_reason=True),
+    "reopen_followup": Rule("要対応事項の報告・対応不要の取消し", keepers("reported", "dropped"), needs_reason=True),
 }
 
 PRECEDENTS = {

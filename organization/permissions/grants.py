@@ -19,6 +19,7 @@ class Scope(Enum):
     TECHNICAL = "技術確認の照会"
     SUPPLEMENT = "受理後に追加した資料"
     REQUESTED = "自課が提出を依頼されている資料"
+    DEFERRED = "継続審議となった案件"
 
 
 ANY: frozenset[str] | None = None

@@ -47,6 +47,8 @@ _WRITE_PAPER = {
     **dict.fromkeys(_WRITE, Grant(Scope.OWN, frozenset({DRAFT}), besides=_REQUESTED)),
     **dict.fromkeys((Role.OFFICE, Role.SECRETARIAT), Grant(Scope.SUPPLEMENT, frozenset(WAITING))),
 }
+_WITH_RESULT = [*WAITING, "decided", "reported"]
+_CONDITIONS = {**dict.fromkeys(_WRITE, own(*_WITH_RESULT)), **_council(*_WITH_RESULT)}
 _ANSWER_CHECK = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT, AWAITING_HEAD)}
 RECORDS = {
     "proposal_list": page("案件の一覧", *[role for role in STAFF if role != Role.ADMIN]),
@@ -133,7 +135,11 @@ RECORDS = {
         },
         needs_reason=True,
     ),
-    "return_proposal": Rule("差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True),
+    "return_proposal": Rule(
+        "差戻し",
+        {Role.OFFICE: Grant(Scope.WARD, frozenset({SUBMITTED}), besides=Grant(Scope.DEFERRED, frozenset({ACCEPTED})))},
+        needs_reason=True,
+    ),
     "accept_proposal": Rule("受理", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}),
     # 付議 and what comes of it: from the agenda and the outcomes of a meeting; decision and report also by hand.
     "schedule_proposal": Rule("付議", _council(ACCEPTED)),
@@ -143,6 +149,15 @@ RECORDS = {
     "report_proposal": Rule("審議会への報告の記入", _council(*WAITING)),
     "reject_proposal": Rule("審議会の不承認の記入", _council(*WAITING), needs_reason=True),
     "undo_decision": Rule("結果の取消し", _council(*WAITING, *CONCLUDED, REJECTED), needs_reason=True),
+    "undo_acceptance": Rule(
+        "受理の取消し", dict.fromkeys((Role.OFFICE, Role.SYSTEM), ward(*WAITING, "notified")), needs_reason=True
+    ),
+    "reopen_proposal": Rule("諮問する案件の修正", dict.fromkeys(_WRITE, own(ACCEPTED)), needs_reason=True),
+    "fulfil_conditions": Rule("条件への対応の報告", _CONDITIONS),
+    "undo_fulfilment": Rule("条件への対応の報告の取消し", _CONDITIONS, needs_reason=True),
+    "undo_withdrawal": Rule(
+        "取下げの取消し", {**dict.fromkeys(_WRITE, own("withdrawn")), Role.OFFICE: ward("withdrawn")}, needs_reason=True
+    ),
     "withdraw_proposal": Rule(
         "取下げ",
         {Role.CLERK: own(*OPEN), Role.HEAD: own(*OPEN), Role.OFFICE: ward(SUBMITTED, *WAITING)},

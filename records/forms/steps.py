@@ -12,7 +12,7 @@ from common.validators import reason_text
 from records.models import RecordVersion
 from records.services.routes import offered_routes
 from records.states import Route
-from web.forms import ECHO
+from web.forms import ECHO, area
 
 
 class WithoutFieldsForm(WardForm):
@@ -127,3 +127,11 @@ class ReportForm(WithoutFieldsForm):
     """審議会への報告の記入."""
 
     on = WholeDateField(label="報告した審議会の日付", widget=forms.TextInput(attrs=ECHO))
+    conditions = forms.CharField(label="付された条件", required=False, widget=area(3), validators=[reason_text])
+
+
+class FulfilForm(WithoutFieldsForm):
+    """条件への対応の報告."""
+
+    met_on = WholeDateField(label="対応した日", widget=forms.TextInput(attrs=ECHO))
+    report = forms.CharField(label="対応の内容", widget=area(4), validators=[reason_text])

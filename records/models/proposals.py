@@ -56,6 +56,10 @@ class ProposalQuerySet(TrackedQuerySet):
             waiting |= Exists(rows.filter(proposal=OuterRef("pk")).order_by())
         return self.filter(waiting, status__in=WAITING)
 
+    def with_unmet_conditions(self) -> Self:
+        """Those with a condition of the council that nobody has reported as met."""
+        return self.filter(~Q(conditions="") | ~Q(report_conditions=""), conditions_met_on=None)
+
     def with_kinds(self) -> Self:
         """With the kinds of their 記録票, for pages that only read: `records` then need not ask which there are."""
         return self.annotate(kinds=_kinds_there())
@@ -117,6 +121,11 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     return_reason = models.TextField("差戻しの理由", blank=True)
     # What the council said beside its decision.
     conditions = models.TextField("付された条件", blank=True, validators=[reason_text])
+    report_conditions = models.TextField("報告に付された条件", blank=True, default="", validators=[reason_text])
+    conditions_met_on = models.DateField("条件に対応した日", null=True, blank=True)
+    conditions_report = models.TextField("条件への対応の内容", blank=True, default="", validators=[reason_text])
+    # The last meeting that put its 諮問 off.
+    deferred_on = models.DateField("継続審議となった日", null=True, blank=True, editable=False)
     rejection_reason = models.TextField("不承認の理由", blank=True, validators=[reason_text])
     # 資料の提出依頼: open while it has a day. The trail keeps those that were answered or cancelled.
     paper_due_on = models.DateField("資料の提出期限", null=True, blank=True)
@@ -165,6 +174,21 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     def requested_from(cls, departments: Iterable[int]) -> Q:
         """The proposals of `departments` for which a paper is requested."""
         return Q(department__in=departments, paper_due_on__isnull=False)
+
+    @classmethod
+    def deferred(cls) -> Q:
+        """The proposals that a council has put off (継続審議)."""
+        return Q(deferred_on__isnull=False)
+
+    @property
+    def all_conditions(self) -> str:
+        """Those of the decision and those of the report."""
+        return "\n".join(filter(None, [self.conditions, self.report_conditions]))
+
+    @property
+    def has_unmet_conditions(self) -> bool:
+        """As `with_unmet_conditions`."""
+        return bool(self.all_conditions) and self.conditions_met_on is None
 
     @property
     def is_waiting(self) -> bool:

@@ -50,7 +50,20 @@ class NothingToUndo(DomainError):
     """取り消す結果なし: nothing of the file has been decided, refused or reported."""
 
     def __init__(self) -> None:
-        super().__init__("取り消す結果がありません。審議会の決定、不承認または報告は登録されていません。")
+        super().__init__(
+            "取り消す結果がありません。審議会の決定、不承認または報告は登録されていません。"
+            "受理の誤りは、「受理の取消し」で訂正します。"
+        )
+
+
+class NotRevisable(DomainError):
+    """A proposal goes back to its department whole, so none of its records may have taken effect."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "効力が生じた記録票、または結果が登録された記録票を含むため、下書きに戻せません。"
+            "先に「結果の取消し」または「受理の取消し」が必要です。"
+        )
 
 
 class NothingToDecide(DomainError):
@@ -111,7 +124,7 @@ class InForce(DomainError):
     def __init__(self, since: date) -> None:
         super().__init__(
             f"{format_date(since)}から効力のある記録票があるため、取り下げられません。"
-            "終了する場合は、終了の案件を作成してください。"
+            "終了する場合は、終了の案件を作成してください。受理が誤りの場合は、先に「受理の取消し」が必要です。"
         )
 
 

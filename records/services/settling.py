@@ -14,6 +14,7 @@ from organization import rules
 from records.kinds import kind_of
 from records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
 from records.services.completeness import require_complete
+from records.services.conditions import set_conditions
 from records.services.criteria import add_precedents
 from records.services.errors import (
     ConsultationNumberMissing,
@@ -97,8 +98,8 @@ def decide_proposal(
         _fill_bracket(record, PartialDate.of(council_date), number)
         record.status = Status.DECIDED
         put_into_force(record, actor=actor, action="decide_proposal")
-    proposal.conditions = conditions
-    tell_department(proposal, "が決定しました。", actor=actor)
+    set_conditions(proposal, Route.CONSULTATION, conditions)
+    tell_department(proposal, f"が決定しました。{_in_notice(conditions)}", actor=actor)
     return _settle(proposal, records, actor, "decide_proposal")
 
 
@@ -126,7 +127,7 @@ def reject_proposal(
 
 
 @transaction.atomic
-def report_proposal(proposal: Proposal, *, on: date, actor: Actor) -> Proposal:
+def report_proposal(proposal: Proposal, *, on: date, actor: Actor, conditions: str = "") -> Proposal:
     """報告: the council was told on `on`; the line 審議会事項 stays empty, the record was in force already.
 
     A case under the criteria becomes one of their 事例.
@@ -141,8 +142,13 @@ def report_proposal(proposal: Proposal, *, on: date, actor: Actor) -> Proposal:
         record.full_clean()
         record.save_as(actor, action="report_proposal")
     add_precedents(reported, on=on, actor=actor, action="report_proposal")
-    tell_department(proposal, "を審議会に報告しました。", actor=actor)
+    set_conditions(proposal, Route.REPORT, conditions)
+    tell_department(proposal, f"を審議会に報告しました。{_in_notice(conditions)}", actor=actor)
     return _settle(proposal, records, actor, "report_proposal")
+
+
+def _in_notice(conditions: str) -> str:
+    return f"条件が付されています。対応後に報告してください。条件：{conditions.strip()}" if conditions.strip() else ""
 
 
 def plain_number(text: str) -> str:

@@ -9,16 +9,17 @@ from django.utils import timezone
 from common.municipality import localize
 from history.writing import Actor
 from organization import rules
+from organization.models import Role
 from records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
 from records.services.authorship import is_own_work
 from records.services.comments import end_review
 from records.services.completeness import require_complete
-from records.services.errors import AlreadySettled, WrittenByAnother
+from records.services.errors import AlreadySettled, NotRevisable, WrittenByAnother
 from records.services.locks import lock_proposal, lock_record
 from records.services.routes import suggested_route
-from records.services.telling import ask_head, ask_provider, tell_department
+from records.services.telling import ask_head, ask_provider, tell_department, tell_roles
 from records.services.validity import take_out_of_force
-from records.states import SETTLED, Status
+from records.states import SETTLED, WAITING, Route, Status
 
 
 def move(
@@ -115,9 +116,34 @@ def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     """差戻し: the office gives the file back; it is a draft again, and the head approves again."""
     proposal = lock_proposal(proposal)
     rules.require(actor, "return_proposal", proposal)
+    if proposal.is_waiting:  # after 継続審議
+        _leave_council(proposal)
     proposal.return_reason = reason
     tell_department(proposal, localize("を情報公開課が差し戻しました。"), actor=actor)
     return move(proposal, Status.DRAFT, actor=actor, action="return_proposal", reason=reason)
+
+
+@transaction.atomic
+def reopen_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
+    """A department takes its 諮問 back to revise it, as after 継続審議; the 諮問番号 stays. Raises NotRevisable."""
+    proposal = lock_proposal(proposal)
+    rules.require(actor, "reopen_proposal", proposal)
+    _leave_council(proposal)
+    words = f"は、修正のため下書きに戻りました。理由：{reason}"
+    tell_department(proposal, words, actor=actor)
+    tell_roles(proposal, [Role.OFFICE], words, actor=actor)
+    return move(proposal, Status.DRAFT, actor=actor, action="reopen_proposal", reason=reason)
+
+
+def is_revisable(records: Iterable[RecordVersion]) -> bool:
+    """Whether all records of an accepted proposal wait for their 諮問, so that none has taken effect."""
+    return all(record.status in WAITING and record.route == Route.CONSULTATION for record in records)
+
+
+def _leave_council(proposal: Proposal) -> None:
+    if not is_revisable(proposal.records()):
+        raise NotRevisable
+    proposal.paper_due_on, proposal.paper_request = None, ""
 
 
 @transaction.atomic
@@ -133,6 +159,7 @@ def withdraw_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Propo
         take_out_of_force(record, actor=actor, action="withdraw_proposal", reason=reason)
     end_review(proposal, Status.WITHDRAWN, actor=actor, action="withdraw_proposal", reason=reason)
     proposal.status = Status.WITHDRAWN
+    tell_department(proposal, "が取り下げられました。", actor=actor)
     return proposal.save_as(actor, action="withdraw_proposal", reason=reason)
 
 

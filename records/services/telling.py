@@ -29,7 +29,12 @@ def ask_provider(proposal: Proposal, department: Department, *, actor: Actor) ->
     _notify([Role.CLERK, Role.HEAD], department, proposal, words, actor)
 
 
-def _notify(roles: list[Role], department: Department, proposal: Proposal, words: str, actor: Actor) -> None:
+def tell_roles(proposal: Proposal, roles: list[Role], words: str, *, actor: Actor) -> None:
+    """As `tell_department`, to whoever has one of `roles` in the ward."""
+    _notify(roles, None, proposal, words, actor)
+
+
+def _notify(roles: list[Role], department: Department | None, proposal: Proposal, words: str, actor: Actor) -> None:
     if isinstance(actor, SystemActor):
         return
     for user in holders(roles, timezone.localdate(), department):

@@ -23,6 +23,7 @@ from records.models import RecordVersion
 from records.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
 from records.services import amending, contracts
 from records.services.completing import missing_labels
+from records.services.conditions import conditions_on
 from records.services.remarks import remarks
 from records.services.supervision import is_supervised
 from records.stale import refuse
@@ -44,6 +45,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "partner_slug": partner_slug(kind),
         "row_tables": row_tables(record),
         "remarks": remarks(record),
+        "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
         "entries": entries,
         "errata": errata(entries, kind.box_labels),
         "versions": earlier_versions(record),

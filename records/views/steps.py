@@ -1,7 +1,7 @@
 """案件の歩みのページ: one page a step, which asks what the step needs and calls its service."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from operator import attrgetter
 from typing import Any
 
@@ -32,16 +32,18 @@ from records.forms import (
     ReportForm,
     WithoutFieldsForm,
 )
+from records.forms.steps import FulfilForm
 from records.kinds import kind_of
 from records.models import CommentState, OutOfPurposeUseVersion, Proposal, RecordVersion, ReviewComment
 from records.presenting import sheet_fragment
 from records.progress import editor_url
-from records.services import inquiries, settling, steps, undoing
+from records.services import conditions, inquiries, settling, steps, undoing
 from records.services.authorship import is_own_work
 from records.services.completeness import missing_fields, require_complete
 from records.services.contradictions import contradictions
 from records.services.errors import ProviderNotAsked, WrittenByAnother
 from records.services.locks import file_version, require_version
+from records.states import Status
 from web.refusals import refusals_in
 from web.steps import Link
 
@@ -111,12 +113,37 @@ PROPOSAL_STEPS = [
     ),
     StepPage(
         "undo_decision", undoing.undo_decision, ReasonForm, "結果の取消し",
-        "誤って登録した審議会の結果を取り消します。日付と諮問番号は削除され、審議待ちに戻ります。"
-        "取消しとその理由は、変更履歴に残ります。", "審議会の結果を取り消しました。", refuses=True,
+        "誤って登録した審議会の結果を、会議の記録とともに取り消します。記録票の日付、諮問番号および条件は削除され、"
+        "審議待ちに戻ります。所管課に通知します。確定済みの会議要録は、別に訂正が必要です。",
+        "審議会の結果を取り消しました。", refuses=True,
+    ),
+    StepPage(
+        "undo_acceptance", undoing.undo_acceptance, ReasonForm, "受理の取消し",
+        "受理を取り消し、提出済に戻します。記録票の効力は当初からなかったものとなり、会議の議題からも外れます。"
+        "所管課に通知します。取消し後に、改めて受理または差戻しを行ってください。",
+        "受理を取り消しました。", refuses=True,
+    ),
+    StepPage(
+        "reopen_proposal", steps.reopen_proposal, ReasonForm, "修正を開始",
+        "案件を下書きに戻します。修正後は、改めて課長の承認と情報公開課の受理が必要です。諮問番号は変わりません。",
+        "下書きに戻しました。記録票を修正してください。",
+    ),
+    StepPage(
+        "fulfil_conditions", conditions.fulfil_conditions, FulfilForm, "対応を報告",
+        "審議会が付した条件に対応したことを、情報公開課と審議会の事務局に報告します。",
+        "条件への対応を報告しました。",
+    ),
+    StepPage(
+        "undo_fulfilment", conditions.undo_fulfilment, ReasonForm, "対応の報告の取消し",
+        "条件への対応の報告を取り消し、未対応に戻します。", "条件への対応の報告を取り消しました。", refuses=True,
+    ),
+    StepPage(
+        "undo_withdrawal", undoing.undo_withdrawal, ReasonForm, "取下げの取消し",
+        "取下げを取り消し、取下げ前の状態に戻します。", "取下げを取り消しました。", refuses=True,
     ),
     StepPage(
         "withdraw_proposal", steps.withdraw_proposal, ReasonForm, "取下げ",
-        "この案件を取り下げます。元に戻すことはできません。", "取り下げました。", refuses=True,
+        "この案件を取り下げます。誤りは「取下げの取消し」で戻せます。", "取り下げました。", refuses=True,
     ),
 ]  # fmt: skip
 
@@ -157,6 +184,8 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
 
     The page shows the sheets as they stand, and carries the version of the file that it shows.
     """
+    if page.action == "undo_decision" and proposal.status == Status.NOTIFIED:  # a 届出 has no result but its acceptance
+        page = replace(_STEPS["undo_acceptance"], action=page.action, service=page.service)
     version = file_version(proposal)
     records = proposal.records()
     extra = {"records": records} if page.form is AcceptForm else {}

@@ -193,14 +193,14 @@ def test_an_outcome_is_entered_once_and_corrected_with_a_reason(meeting, proposa
 
 
 @pytest.mark.both_engines
-def test_a_file_settled_before_the_meeting_was_entered_is_left_as_it_is(meeting, proposal):
+def test_a_file_settled_before_the_meeting_was_entered_is_linked_and_undone_with_the_outcome(meeting, proposal):
     item = consulted(meeting, proposal, number=8)
     proposal.refresh_from_db()
     factories.settling.decide_proposal(proposal, council_date=COUNCIL_DATE, consultation_number="8", actor=SYSTEM)
     (outcome,) = approve(meeting, item)
     assert not outcome.moved_file
-    undo_outcome(outcome, reason="結果の言葉の誤り", actor=SYSTEM)
-    assert state(proposal) == Status.DECIDED
+    undo_outcome(outcome, reason="結果の誤り", actor=SYSTEM)
+    assert state(proposal) == Status.SCHEDULED
 
 
 def test_items_dealt_with_together_are_in_progress_together(meeting):

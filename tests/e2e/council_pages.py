@@ -8,7 +8,9 @@ from django.utils import timezone
 from common.wareki import PartialDate
 from councils.models import Amendment, Appointment, FollowUp, Minutes
 from councils.services.agenda import add_block, add_item, give_number
-from councils.services.follow_ups import answer_followup
+from councils.services.attendance import call_members
+from councils.services.follow_ups import answer_followup, create_followup, drop_followup
+from councils.services.meetings import cancel_meeting
 from councils.services.members import hold_office
 from councils.services.minutes import begin_minutes, send_minutes
 from councils.services.papers import add_paper
@@ -26,11 +28,14 @@ from incidents.services.statements import draft_statement
 from incidents.services.tellings import edit_tellings
 from incidents.services.timeline import edit_timeline
 from organization.models import Department
-from tests.councils.factories import an_amendment
-from tests.councils.sittings import sitting, told
+from records.services.conditions import fulfil_conditions
+from records.services.settling import decide_proposal
+from tests.councils.factories import an_amendment, meeting_of
+from tests.councils.sittings import adjourned, sitting, told
 from tests.e2e.councils import a_meeting
 from tests.e2e.page import Page
 from tests.incidents.factories import answered, known, reported, spread
+from tests.records.factories import accepted, withdrawn
 
 
 def council():
@@ -81,6 +86,33 @@ def council():
         Page("remove_agenda_item", "shingikai", [first.pk]),
         Page("correct_consultation_number", "shingikai", [first.pk]),
         Page("number_consultation", "shingikai", [second.pk]),
+        *_ways_back(meeting.term),
+    ]
+
+
+def _ways_back(term):
+    """Undos, a council's conditions, 流会 and a written meeting."""
+    today, department = timezone.localdate(), Department.objects.get(name="収納課")
+    held, cancelled = sitting(term=term, members=2), cancel_meeting(meeting_of(term), reason="台風", actor=SYSTEM)
+    written = meeting_of(term, today, replies_due_on=today)
+    call_members(written, actor=SYSTEM)
+    owed = create_followup(held, kind="request", task="確認", token=uuid.uuid4(), actor=SYSTEM)
+    waiting, gone = accepted(department=department), withdrawn(department=department)
+    unmet, met = (accepted(department=department, partner_name=name) for name in ("見本甲", "見本乙"))
+    for proposal in (unmet, met):
+        decide_proposal(proposal, council_date=today, consultation_number="5", conditions="点検すること", actor=SYSTEM)
+    fulfil_conditions(met, met_on=today, report="点検した。", actor=SYSTEM)
+    return [
+        *[Page(name, "shingikai", [held.pk]) for name in ("undo_opening", "abandon_meeting")],
+        Page("reopen_meeting", "shingikai", [adjourned(sitting(term=term, members=0)).pk]),
+        Page("undo_cancellation", "shingikai", [cancelled.pk]),
+        Page("record_replies", "shingikai", [written.pk]),
+        Page("reopen_followup", "shingikai", [drop_followup(owed, reason="対応済み", actor=SYSTEM).pk]),
+        Page("undo_acceptance", "kokai-tanto", [waiting.pk]),
+        Page("reopen_proposal", "shuno-tanto", [waiting.pk]),
+        Page("undo_withdrawal", "kokai-tanto", [gone.pk]),
+        Page("fulfil_conditions", "shuno-tanto", [unmet.pk]),
+        Page("undo_fulfilment", "shuno-tanto", [met.pk]),
     ]
 
 

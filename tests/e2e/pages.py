@@ -140,6 +140,7 @@ EXCUSED = {
     "print_impact": "a PDF",
     "begin_items": "answers a POST and leads to the running of the meeting",
     "undo_outcome": "tests/councils/test_running_pages.py opens it",
+    "add_carried_items": "answers a POST and leads to the agenda",
     "print_convocation": "a PDF",
     "open_meeting": "answers a POST and leads to the running of the meeting",
     "close_meeting": "tests/councils/test_meeting_pages.py opens it",

@@ -34,6 +34,7 @@ from records.services.errors import (
     NothingToUndo,
     NotInForce,
     NotInForceYet,
+    NotRevisable,
     ProviderNotAsked,
     WrittenByAnother,
 )
@@ -84,6 +85,9 @@ ALLOWED = {
     "report_proposal": dict.fromkeys(COUNCIL, WAITING),
     "reject_proposal": dict.fromkeys(COUNCIL, WAITING),
     "undo_decision": {who: {*WAITING, *CONCLUDED, "rejected"} for who in COUNCIL},
+    "undo_acceptance": {"情報公開課": {*WAITING, "notified"}},
+    "reopen_proposal": {who: {"accepted"} for who in WRITERS},
+    "undo_withdrawal": {who: {"withdrawn"} for who in (*WRITERS, "情報公開課")},
     "withdraw_proposal": {**dict.fromkeys(WRITERS, OPEN), "情報公開課": {"submitted", *WAITING}},
     "revise_record": {who: {*WAITING, *SETTLED} for who in WRITERS},
     "end_record": {who: {*WAITING, *SETTLED} for who in WRITERS},
@@ -109,7 +113,7 @@ NOT_TRIED_HERE = {
     "filing_text", "correct_paper", "carry_correction", "supervision", "add_supervision", "correct_supervision",
     "answer_ending", "edit_end", "comment_on_proposal", "answer_comments", "end_activity_records", "copy_proposal",
     "request_paper", "cancel_paper_request", "supplement_paper", "submit_papers", "record_contract", "find_procedures",
-    "start_registration", "link_activity",
+    "start_registration", "link_activity", "fulfil_conditions", "undo_fulfilment",
 }  # fmt: skip
 
 
@@ -175,6 +179,7 @@ def refusal_of_the_permitted(case: Case, verb: str) -> type[DomainError] | None:
             "reject_proposal": None if by_council else NothingToDecide,
             "report_instead": None if by_council else NothingToDecide,
             "undo_decision": NothingToUndo,
+            "reopen_proposal": None if by_council else NotRevisable,
             "decide_proposal": None if by_council else NothingToDecide,
             "report_proposal": NothingToDecide if by_council else None,
             "withdraw_proposal": None if by_council else InForce,
@@ -213,6 +218,9 @@ def attempts(proposal, record, actor):
             proposal, council_date=COUNCIL_DATE, consultation_number=NUMBER, reason=REASON, actor=actor
         ),
         "undo_decision": lambda: undoing.undo_decision(proposal, reason=REASON, actor=actor),
+        "undo_acceptance": lambda: undoing.undo_acceptance(proposal, reason=REASON, actor=actor),
+        "reopen_proposal": lambda: steps.reopen_proposal(proposal, reason=REASON, actor=actor),
+        "undo_withdrawal": lambda: undoing.undo_withdrawal(proposal, reason=REASON, actor=actor),
         "withdraw_proposal": lambda: steps.withdraw_proposal(proposal, reason=REASON, actor=actor),
         "revise_record": lambda: amending.revise_record(
             record, title="変更", reason=REASON, token=uuid.uuid4(), actor=actor
@@ -256,6 +264,8 @@ def test_each_verb_is_done_for_those_whom_the_list_names_or_refused_by_name(case
         for verb, step in attempts(proposal, record, actor).items():
             permitted = case.status in ALLOWED[verb].get(who, ())
             expected = refusal_of_the_permitted(case, verb) if permitted else NotPermitted
+            if permitted and verb == "undo_withdrawal" and who in WRITERS:
+                expected = undoing.CannotUndo  # the office has withdrawn it
             assert outcome(step) is expected, (str(case), verb, who)
 
 

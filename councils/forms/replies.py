@@ -1,0 +1,42 @@
+"""The form of a written meeting's replies."""
+
+from typing import Any
+
+from django import forms
+
+from common.formfields import WholeDateField
+from common.validators import reason_text
+from common.wareki import format_date
+from councils.models import Attendance, Meeting
+from web.forms import StepForm, area
+
+
+class RepliesForm(StepForm):
+    """A day and a text for each member who has a seat."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.attendances = list(meeting.attendances.seated().select_related("appointment__member"))
+        self.fields["lock"].initial = meeting.lock
+        for row in self.attendances:
+            self.fields[f"day-{row.pk}"] = WholeDateField(
+                label=f"回答日：{row}",
+                required=False,
+                initial=format_date(row.replied_on, "short") if row.replied_on else "",
+                widget=forms.TextInput(attrs={"class": "in-d w-date"}),
+            )
+            self.fields[f"reply-{row.pk}"] = forms.CharField(
+                label=f"回答の内容：{row}", required=False, initial=row.reply, widget=area(1), validators=[reason_text]
+            )
+
+    def rows(self) -> list[tuple[Attendance, list[forms.BoundField]]]:
+        """Each member with the two fields."""
+        return [(row, [self[f"day-{row.pk}"], self[f"reply-{row.pk}"]]) for row in self.attendances]
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        replies = {row.pk: (given[f"day-{row.pk}"], given[f"reply-{row.pk}"]) for row in self.attendances}
+        return {"replies": replies, "lock": given["lock"]}

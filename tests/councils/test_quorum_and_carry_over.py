@@ -1,0 +1,192 @@
+"""No decision without quorum at its time; what is not reached goes on; a written meeting counts its replies."""
+
+import uuid
+from datetime import datetime, time, timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from councils.candidates import candidates
+from councils.discrepancies import discrepancies
+from councils.models import BlockKind, Meeting, Outcome, Result, Vote
+from councils.services import meetings
+from councils.services.agenda import add_block, add_item, give_number
+from councils.services.attendance import NobodyAttends, call_members, record_presence
+from councils.services.carry_overs import add_carried_items, carried_over
+from councils.services.convening import preview_convocation
+from councils.services.meeting_undos import reopen_meeting
+from councils.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
+from councils.services.outcomes import MovedOn, NoQuorum, TimeNeeded, begin_items, settle_items, undo_outcome
+from history.writing import SYSTEM
+from organization.models import Role
+from records.kinds import OUT_OF_PURPOSE
+from tests.councils.factories import meeting_of
+from tests.councils.sittings import consulted, sitting, told
+from tests.organization.factories import person
+from tests.records.cast import REASON
+from tests.records.factories import COUNCIL_DATE, accepted
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+HOURS = {"starts_at": time(10), "ends_at": time(12), "actor": SYSTEM}
+
+
+def build():
+    seed_layouts(SYSTEM)
+    meeting, proposal = sitting(members=3, present=3), accepted()
+    meeting.starts_at = time(10)
+    meeting.save_as(SYSTEM, action="edit_meeting")
+    return meeting, consulted(meeting, proposal), person(Role.SECRETARIAT)
+
+
+_rows, ward = shared(build)
+
+
+def two_leave(meeting):
+    for row in meeting.attendances.all()[:2]:
+        record_presence(row, came=True, stretches=[(None, time(10, 40))], actor=SYSTEM)
+
+
+def settle(meeting, item, result=Result.APPROVED, **values):
+    return settle_items(meeting, [item], result=result, **{"method": "none", "actor": SYSTEM} | values)[0]
+
+
+def set_clock(monkeypatch, *clock):
+    now = timezone.make_aware(datetime.combine(COUNCIL_DATE, time(*clock)))
+    monkeypatch.setattr(timezone, "now", lambda: now)
+
+
+def test_while_the_meeting_runs_a_result_has_the_time_of_the_clock(ward, monkeypatch):
+    meeting, item, _ = ward
+    two_leave(meeting)
+    set_clock(monkeypatch, 11)
+    with refused(NoQuorum, "1名で"):
+        settle(meeting, item)
+    set_clock(monkeypatch, 10, 30)
+    outcome = settle(meeting, item)
+    assert (outcome.taken_at, outcome.vote.taken_at, outcome.vote.present) == (time(10, 30), time(10, 30), 3)
+
+
+def test_results_entered_later_on_the_day_do_not_keep_the_meeting_from_its_true_end(ward, monkeypatch):
+    meeting, item, _ = ward
+    set_clock(monkeypatch, 15)
+    settle(meeting, item)
+    meetings.close_meeting(meeting, **HOURS)
+    assert (Outcome.objects.get().taken_at, Vote.objects.get().taken_at) == (None, None)
+
+
+def test_afterwards_the_time_is_asked_for_when_the_attendance_varied(ward, client):
+    meeting, item, secretary = ward
+    two_leave(meeting)
+    client.force_login(secretary)
+    url, given = reverse("run_meeting", args=[meeting.pk]), {"items": item.pk, "method": "none", "result": "approved"}
+    assert list(client.post(url, given).context["settle"].errors) == ["taken_at"]
+    begin_items(meeting, [item], at=time(10, 5), actor=SYSTEM)
+    with refused(TimeNeeded):
+        settle(meeting, meeting.items.get())
+    assert [client.post(url, given | {"taken_at": at}).status_code for at in ("11:00", "10:30")] == [422, 303]
+
+
+def test_an_attendance_that_no_longer_bears_a_decision_is_marked_and_stops_the_close(ward):
+    meeting, item, _ = ward
+    for at, is_doubtful in [(time(10, 30), False), (time(11), True), (None, True)]:
+        with rolled_back(at):
+            settle(meeting, item, taken_at=at)
+            two_leave(meeting)
+            assert bool(discrepancies(meeting)) == is_doubtful
+            if is_doubtful:
+                with refused(meetings.QuorumInDoubt):
+                    meetings.close_meeting(meeting, **HOURS)
+
+
+def test_without_quorum_an_item_is_put_off_but_not_voted_on(ward):
+    meeting, item, _ = ward
+    two_leave(meeting)
+    with refused(NoQuorum):
+        settle(meeting, item, Result.CONTINUED, method="hands", in_favour=1, taken_at=time(11))
+    for at in (None, time(11)):
+        with rolled_back(at):
+            assert settle(meeting, item, Result.CONTINUED, taken_at=at).vote is None
+            assert meetings.close_meeting(meeting, **HOURS).status == "closed"
+
+
+def test_a_meeting_without_quorum_ends_as_such_and_can_be_taken_up_again(ward, client):
+    meeting, item, secretary = ward
+    with refused(meetings.HadQuorum):
+        meetings.abandon_meeting(meeting, actor=SYSTEM)
+    two_leave(meeting)
+    client.force_login(secretary)
+    url = reverse("abandon_meeting", args=[meeting.pk])
+    assert url in client.get(reverse("run_meeting", args=[meeting.pk])).text
+    assert client.post(url, follow=True).context["meeting"].shown_state.label == "流会"
+    assert list(candidates(BlockKind.CONSULTATION)) == [item.proposal]
+    minutes = begin_minutes(Meeting.objects.get(), actor=SYSTEM)
+    assert ("流会" in minutes.when, "流会のため次回へ持越し" in minutes.utterances.get().text) == (True, True)
+    meeting = reopen_meeting(meeting, reason=REASON, actor=secretary)
+    assert (meeting.shown_state.label, list(candidates(BlockKind.CONSULTATION))) == ("開催中", [])
+
+
+def test_what_was_not_reached_goes_to_the_next_meeting(ward):
+    meeting, item, secretary = ward
+    use = accepted(OUT_OF_PURPOSE)
+    clerk, free = person(Role.CLERK, use.department), add_item(item.block, title="制度の在り方", actor=SYSTEM)
+    number = give_number(free, actor=SYSTEM)
+    told(meeting)
+    outcome = settle(meeting, told(meeting, "適用の報告", use), Result.CONTINUED, actor=secretary)
+    assert (outcome.phrase, outcome.vote, list(candidates(BlockKind.REPORT))) == ("次回へ持越し", None, [use])
+    assert "持ち越されました" in clerk.notices.get().text
+    meetings.close_meeting(meeting, carry_over=True, **HOURS)
+    later = meeting_of(meeting.term, COUNCIL_DATE + timedelta(days=90))
+    added = add_carried_items(later, actor=secretary)
+    assert [(one.title, one.consultation) for one in added] == [("制度の在り方", number), ("監査について", None)]
+    assert not carried_over(later).exists()
+    with refused(MovedOn):
+        undo_outcome(Outcome.objects.get(item=free), reason=REASON, actor=SYSTEM)
+
+
+def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, client):
+    held, _, secretary = ward
+    client.force_login(secretary)
+    given = {
+        "body": held.body_id,
+        "term": held.term_id,
+        "held_on": "R4.3.10",
+        "token": uuid.uuid4(),
+        "is_written": "on",
+    }
+    for due, status in [("", 422), ("R4.3.11", 422), ("R4.3.8", 303)]:
+        assert client.post(reverse("create_meeting"), given | {"replies_due_on": due}).status_code == status
+    meeting = Meeting.objects.get(place="書面開催")
+    item = add_item(add_block(meeting, kind="consultation", actor=SYSTEM), title="制度の在り方", actor=SYSTEM)
+    give_number(item, actor=SYSTEM)
+    notice = preview_convocation(meeting)
+    assert all(words in notice for words in ("書面開催", "令和4年3月8日（火）", "書面回答書", "□　賛成"))
+    assert "出席" not in notice
+    first, second, _ = call_members(meeting, actor=SYSTEM)
+    with refused(NobodyAttends):
+        record_presence(first, came=True, actor=SYSTEM)
+
+    def reply(day):
+        typed = {f"day-{first.pk}": "R4.3.7", f"day-{second.pk}": day, f"reply-{second.pk}": "1件目に賛成"}
+        lock = Meeting.objects.get(pk=meeting.pk).lock
+        return client.post(reverse("record_replies", args=[meeting.pk]), typed | {"lock": lock}, follow=True).text
+
+    assert "回答日を入力してください" in reply("")
+    assert "期限後の回答" in reply("R4.3.9")
+    meeting = meetings.open_meeting(meeting, actor=SYSTEM)
+    with refused(NoQuorum):
+        settle(meeting, item)
+    reply("R4.3.8")
+    vote = settle(meeting, item, in_favour=2, against=0).vote
+    assert (vote.method, vote.present) == ("written", 2)
+    client.post(f"{reverse('close_meeting', args=[meeting.pk])}?then=minutes")
+    minutes = Meeting.objects.get(pk=meeting.pk).minutes
+    publish_minutes(settle_minutes(send_minutes(minutes, actor=SYSTEM), actor=SYSTEM), actor=SYSTEM)
+    page = client.get(reverse("public_minutes", args=[meeting.token])).text
+    for words in ("書面開催（回答期限　令和4年3月8日）", "（書面による回答）", "書面による回答の結果"):
+        assert words in page
+    client.force_login(person(Role.CLERK))
+    assert "1件目に賛成" not in client.get(reverse("meeting_attendance", args=[meeting.pk])).text

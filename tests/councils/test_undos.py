@@ -1,0 +1,252 @@
+"""A step of a proposal or of a meeting is undone; both agree afterwards, and whoever was told of it is told again."""
+
+import uuid
+from datetime import date, time, timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from councils.candidates import candidates
+from councils.discrepancies import discrepancies
+from councils.models import Answer, BlockKind, Meeting, Outcome, Result, Vote
+from councils.services import meetings
+from councils.services.agenda import give_number, put_on_agenda, remove_agenda_item
+from councils.services.attendance import call_members, record_all_present
+from councils.services.follow_ups import create_followup, drop_followup, reopen_followup
+from councils.services.meeting_undos import CannotGoBack, reopen_meeting, undo_cancellation, undo_opening
+from councils.services.minutes import begin_minutes, publish_minutes, return_minutes, send_minutes, settle_minutes
+from councils.services.outcomes import MovedOn, settle_items, undo_outcome
+from councils.services.papers import add_paper
+from councils.tasks import MeetingsToCorrect
+from history.errors import DomainError, ReasonRequired
+from history.writing import SYSTEM
+from notices.models import Notice
+from organization.models import Role
+from records.kinds import OUT_OF_PURPOSE
+from records.models import Proposal
+from records.services import steps
+from records.services.settling import decide_proposal
+from records.services.undoing import undo_acceptance, undo_decision, undo_withdrawal
+from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
+from tests.councils.sittings import consulted, sitting, told
+from tests.organization.factories import person
+from tests.records.cast import REASON
+from tests.records.factories import COUNCIL_DATE, accepted, carry_on, edited, the_record
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+HOURS = {"starts_at": time(10), "ends_at": time(12), "actor": SYSTEM}
+
+
+def build():
+    seed_layouts(SYSTEM)
+    proposal = accepted()
+    people = {role: person(role, proposal.department) for role in (Role.CLERK, Role.OFFICE, Role.SECRETARIAT)}
+    return sitting(members=3, present=3), proposal, *people.values()
+
+
+_rows, ward = shared(build)
+
+
+def state(row):
+    return type(row).objects.get(pk=row.pk).status
+
+
+def last_notice(user):
+    return Notice.objects.filter(user=user).first().text
+
+
+def settle(meeting, item, result=Result.APPROVED, actor=SYSTEM, **values):
+    return settle_items(meeting, [item], result=result, method="none", actor=actor, **values)[0]
+
+
+def test_a_result_is_undone_on_both_sides_from_either_and_the_department_is_told(ward):
+    meeting, proposal, clerk, office, secretary = ward
+    use = accepted(OUT_OF_PURPOSE, department=proposal.department)
+    asked, heard = consulted(meeting, proposal), told(meeting, proposal=use)
+    for item, result in [(asked, Result.APPROVED), (asked, Result.REJECTED), (heard, Result.REPORTED)]:
+        for side in ("meeting", "proposal"):
+            with rolled_back((result, side)):
+                outcome = settle(meeting, item, result, secretary)
+                if side == "meeting":
+                    undo_outcome(outcome, reason=REASON, actor=office)
+                else:
+                    undo_decision(item.proposal, reason=REASON, actor=office)
+                    assert "案件のページで取り消されました" in last_notice(secretary)
+                assert (Outcome.objects.get().is_undone, state(item.proposal)) == (True, "scheduled")
+                assert not Vote.objects.filter(is_removed=False).exists()
+                assert last_notice(clerk).endswith(f"結果が取り消されました。理由：{REASON}")
+
+
+def test_a_result_entered_by_hand_is_contradicted_by_no_other_at_the_meeting(ward):
+    meeting, proposal, *_ = ward
+    item = consulted(meeting, proposal, number=8)
+    decide_proposal(proposal, council_date=COUNCIL_DATE, consultation_number="8", actor=SYSTEM)
+    for values in ({"result": Result.CONTINUED}, {"result": Result.CONDITIONAL, "conditions": "報告すること"}):
+        with refused(DomainError, "結果を待っていません"):
+            settle(meeting, item, **values)
+
+
+def test_published_minutes_need_correction_while_a_result_differs_from_what_they_say(ward, client):
+    meeting, proposal, _, office, secretary = ward
+    item = consulted(meeting, proposal)
+    settle(meeting, item)
+    meeting = meetings.close_meeting(meeting, **HOURS)
+
+    def publish(minutes):
+        return publish_minutes(settle_minutes(send_minutes(minutes, actor=SYSTEM), actor=SYSTEM), actor=SYSTEM)
+
+    def tasks():
+        source = MeetingsToCorrect(secretary, timezone.localdate(), {})
+        return source.read(source.own_rows())
+
+    minutes = publish(begin_minutes(meeting, actor=SYSTEM))
+    undo_decision(proposal, reason=REASON, actor=office)
+    client.force_login(secretary)
+    for row in (meeting, minutes):
+        assert "会議要録の訂正が必要です" in client.get(row.get_absolute_url()).text
+    assert "訂正が必要な会議の記録" in client.get(reverse("home")).text
+    with refused(CannotGoBack):
+        reopen_meeting(meeting, reason=REASON, actor=secretary)
+    with rolled_back():
+        settle(meeting, item)
+        assert tasks() == []
+    settle(meeting, item, Result.REJECTED)
+    assert tasks() == [meeting]
+    publish(return_minutes(minutes, reason=REASON, actor=SYSTEM))
+    assert tasks() == []
+
+
+def test_a_deferred_proposal_is_revised_and_comes_back_under_its_number(ward, client):
+    meeting, proposal, clerk, office, secretary = ward
+    outcome = settle(meeting, consulted(meeting, proposal, number=8), Result.CONTINUED, secretary)
+    assert "継続審議となりました" in last_notice(clerk)
+    client.force_login(clerk)
+    assert "修正を開始" in client.get(proposal.get_absolute_url()).text
+    with rolled_back():
+        assert steps.return_proposal(proposal, reason=REASON, actor=office).status == "draft"
+    with rolled_back():
+        undo_outcome(outcome, reason=REASON, actor=secretary)
+        assert Proposal.objects.values_list("status", "deferred_on").get() == ("scheduled", None)
+        assert "継続審議（持越し）が取り消されました" in last_notice(clerk)
+    steps.reopen_proposal(proposal, reason=REASON, actor=clerk)
+    edited(the_record(proposal), purpose="見直した目的")
+    with refused(MovedOn):
+        undo_outcome(outcome, reason=REASON, actor=secretary)
+    later = sitting(term=meeting.term, members=0, held_on=COUNCIL_DATE + timedelta(days=30))
+    item = put_on_agenda(later, carry_on(proposal, "accepted"), kind=BlockKind.CONSULTATION, actor=SYSTEM)
+    give_number(item, actor=SYSTEM)
+    settle(later, item)
+    assert (the_record(proposal).consultation_number, the_record(proposal).purpose) == ("8", "見直した目的")
+
+
+def test_an_undone_acceptance_leaves_no_item_waiting(ward):
+    meeting, proposal, _, office, secretary = ward
+    item = consulted(meeting, proposal)
+    with rolled_back():
+        undo_acceptance(proposal, reason=REASON, actor=office)
+        assert (state(proposal), meeting.items.get().is_removed) == ("submitted", True)
+        assert "受理が取り消された" in last_notice(secretary)
+    settle(meeting, item)
+    meeting = meetings.close_meeting(meeting, **HOURS)
+    undo_decision(proposal, reason=REASON, actor=office)
+    undo_acceptance(proposal, reason=REASON, actor=office)
+    assert (Outcome.objects.get().result, meeting.items.get().is_removed) == ("withdrawn", False)
+    assert discrepancies(meeting) == []
+    assert carry_on(proposal, "accepted") in candidates(BlockKind.CONSULTATION)
+
+
+def test_an_undone_withdrawal_follows_the_agenda_as_it_is_now(ward):
+    meeting, proposal, clerk, *_ = ward
+    item = consulted(meeting, proposal)
+    steps.withdraw_proposal(proposal, reason=REASON, actor=clerk)
+    with rolled_back():
+        settle(meeting, item, Result.WITHDRAWN)
+        assert undo_withdrawal(proposal, reason=REASON, actor=clerk).status == "scheduled"
+        assert Outcome.objects.get().is_undone
+    remove_agenda_item(item, reason=REASON, actor=SYSTEM)
+    assert undo_withdrawal(proposal, reason=REASON, actor=clerk).status == "accepted"
+
+
+def test_an_undone_opening_frees_the_meeting_to_be_postponed(ward):
+    held, proposal, *_, secretary = ward
+    settle(held, consulted(held, proposal))
+    with refused(CannotGoBack):
+        undo_opening(held, reason=REASON, actor=secretary)
+    meeting = meetings.open_meeting(meeting_of(held.term, timezone.localdate()), actor=SYSTEM)
+    record_all_present(meeting, actor=SYSTEM)
+    with refused(ReasonRequired):
+        undo_opening(meeting, reason="", actor=secretary)
+    meeting = undo_opening(meeting, reason=REASON, actor=secretary)
+    assert (meeting.status, meeting.starts_at) == ("preparing", None)
+    assert {row.came for row in meeting.attendances.all()} == {None}
+
+
+def test_an_undone_close_opens_only_what_the_close_carried_over(ward):
+    meeting, proposal, clerk, _, secretary = ward
+    item, done = consulted(meeting, proposal), told(meeting)
+    settle(meeting, done, Result.CONTINUED)
+    meetings.close_meeting(meeting, carry_over=True, **HOURS)
+    with rolled_back():
+        later = meeting_of(meeting.term, COUNCIL_DATE + timedelta(days=30))
+        put_on_agenda(later, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
+        with refused(CannotGoBack, "次第にあります"):
+            reopen_meeting(meeting, reason=REASON, actor=secretary)
+    meeting = reopen_meeting(meeting, reason=REASON, actor=secretary)
+    assert (meeting.status, meeting.ends_at, state(proposal)) == ("open", None, "scheduled")
+    assert dict(Outcome.objects.values_list("item", "is_undone")) == {item.pk: True, done.pk: False}
+    assert "取り消されました" in last_notice(clerk)
+
+
+def test_an_undone_cancellation_brings_back_what_the_cancellation_removed(ward, client):
+    held, proposal, clerk, _, secretary = ward
+    meeting = meeting_of(held.term, COUNCIL_DATE + timedelta(days=30))
+    item, dropped = consulted(meeting, proposal), told(meeting)
+    add_paper(item, title="資料", text="本文", actor=SYSTEM)
+    remove_agenda_item(dropped, actor=SYSTEM)
+    meetings.cancel_meeting(meeting, reason="台風のため", actor=secretary)
+    assert "中止となりました" in last_notice(clerk)
+    with rolled_back():
+        assert undo_cancellation(meeting, reason=REASON, actor=secretary) == []
+        assert list(meeting.items.filter(is_removed=False)) == [item]
+        assert (state(meeting), state(proposal), item.papers.get().is_removed) == ("preparing", "scheduled", False)
+        assert "中止は取り消されました" in last_notice(clerk)
+    put_on_agenda(meeting_of(held.term, meeting.held_on), proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
+    client.force_login(secretary)
+    url = reverse("undo_cancellation", args=[meeting.pk])
+    assert "この回の会議は既にあります" in client.post(url, {"reason": REASON}).text
+    assert "次第に戻していません" in client.post(url, {"reason": REASON, "number": "9"}, follow=True).text
+    assert (Meeting.objects.get(pk=meeting.pk).number, meeting.items.filter(is_removed=False).count()) == (9, 0)
+
+
+def test_postponing_asks_the_members_again_and_tells_the_departments(ward):
+    _, proposal, clerk, _, secretary = ward
+    term = TermFactory()
+    AppointmentFactory(term=term)
+    meeting = meeting_of(term, COUNCIL_DATE, starts_at=time(10))
+    consulted(meeting, proposal)
+    (row,) = call_members(meeting, actor=SYSTEM)
+    row.answer = Answer.COMING
+    row.save_as(SYSTEM, action="record_presence")
+    for change, words in [
+        ({"place": "別室"}, ""),
+        ({"held_on": date(2022, 2, 8)}, "から令和4年2月8日（火）午前10時に変更されました"),
+        ({"starts_at": time(14)}, "午後2時に変更されました"),
+        ({"replies_due_on": COUNCIL_DATE}, "の書面開催に変更されました"),
+    ]:
+        with rolled_back(change):
+            values = {name: getattr(meeting, name) for name in meetings.EDITABLE} | change
+            meetings.edit_meeting(meeting, values=values, lock=meeting.lock, actor=secretary)
+            assert meeting.attendances.get().answer == (Answer.NONE if words else Answer.COMING)
+            assert [words in one.text for one in clerk.notices.all()] == ([True] if words else [])
+
+
+def test_a_dropped_follow_up_is_asked_of_its_department_again(ward):
+    meeting, proposal, clerk, _, secretary = ward
+    given = {"kind": "request", "task": "確認", "department": proposal.department, "token": uuid.uuid4()}
+    row = drop_followup(create_followup(meeting, actor=SYSTEM, **given), reason=REASON, actor=SYSTEM)
+    row = reopen_followup(row, reason=REASON, actor=secretary)
+    assert (row.status, row.drop_reason, "回答してください" in last_notice(clerk)) == ("open", "", True)

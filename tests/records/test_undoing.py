@@ -1,0 +1,148 @@
+"""An acceptance, a result and a withdrawal are undone; a council's conditions stand until they are met."""
+
+from datetime import date
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+from django.utils import timezone
+
+from history.bulk import create_all_as
+from history.errors import DomainError, ReasonRequired
+from history.writing import SYSTEM
+from organization.models import Role
+from records.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.models import Linkage, Proposal
+from records.services import steps
+from records.services.conditions import fulfil_conditions, undo_fulfilment
+from records.services.errors import NotRevisable
+from records.services.locks import file_version
+from records.services.settling import decide_proposal, report_instead, report_proposal
+from records.services.undoing import CannotUndo, HasSuccessor, undo_acceptance, undo_decision, undo_withdrawal
+from tests.organization.factories import person
+from tests.records import factories
+from tests.records.cast import REASON
+from tests.records.factories import COUNCIL_DATE, accepted, carry_on, change_of, proposal_in, section, the_record, token
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+
+
+def build():
+    department = section("収納課")
+    return department, person(Role.CLERK, department), person(Role.OFFICE)
+
+
+_rows, cast = shared(build)
+
+
+def send(client, action, proposal, **given):
+    return client.post(reverse(action, args=[proposal.pk]), {"version": file_version(proposal)} | given)
+
+
+def test_an_acceptance_by_any_route_is_undone_in_its_own_words(cast, client):
+    department, clerk, office = cast
+    client.force_login(office)
+    for status, kind in [("notified", LINKAGE), ("accepted", LINKAGE), ("accepted", OUT_OF_PURPOSE)]:
+        with rolled_back((status, kind.code)):
+            proposal = proposal_in(status, kind, department=department)
+            page = client.get(proposal.get_absolute_url()).text
+            assert ("受理の取消し" in page, "結果の取消し" in page) == (True, False)
+            if status == "notified":
+                assert "審議会の結果" not in client.get(reverse("undo_decision", args=[proposal.pk])).text
+            with refused(ReasonRequired):
+                undo_acceptance(proposal, reason="", actor=office)
+            assert send(client, "undo_acceptance", proposal, reason=REASON).status_code == 303
+            assert (the_record(proposal).status, the_record(proposal).valid_from) == ("submitted", None)
+            assert "受理が取り消されました" in clerk.notices.get().text
+            assert steps.withdraw_proposal(proposal, reason=REASON, actor=office).status == "withdrawn"
+
+
+def test_an_undone_acceptance_forgets_the_route_that_it_was_given_since(cast):
+    proposal = report_instead(accepted(), actor=SYSTEM)
+    with refused(NotRevisable):
+        steps.reopen_proposal(proposal, reason=REASON, actor=person(Role.CLERK, proposal.department))
+    undo_acceptance(proposal, reason=REASON, actor=cast[2])
+    assert the_record(carry_on(proposal, "accepted")).route == "consultation"
+
+
+def test_a_result_that_came_from_paper_is_undone(cast):
+    for status in ("reported", "decided"):
+        record = the_record(proposal_in(status))
+        paper = Proposal(title="紙の案件", department=cast[0], status=status, form_date=COUNCIL_DATE, token=token())
+        identity = Linkage(token=token())
+        for row in (paper, identity):
+            create_all_as([row], SYSTEM, action="load_demo")
+        record.pk, record.proposal, record.linkage, record._state.adding = None, paper, identity, True
+        record.partner_name = f"見本{status}"
+        create_all_as([record], SYSTEM, action="load_demo")
+        assert undo_decision(paper, reason=REASON, actor=cast[2]).status == "accepted"
+        record = the_record(paper)
+        assert (record.reported_on, record.consultation_number) == (None, "")
+        assert (record.valid_from is not None) == (status == "reported")
+
+
+def test_nothing_is_undone_under_what_was_built_on_it_or_revived_beside_what_took_its_place(cast):
+    department, clerk, office = cast
+    first = factories.decided(department=department)
+    change = change_of(the_record(first), changed_on="令和5年4月1日")
+    with refused(HasSuccessor, "変更の案件"):
+        undo_decision(first, reason=REASON, actor=office)
+    with rolled_back():
+        carry_on(change, "rejected")
+        carry_on(change_of(the_record(first), changed_on="令和5年5月1日"), "decided")
+        with refused(DomainError, "既に変更されています"):
+            undo_decision(change, reason=REASON, actor=office)
+    steps.withdraw_proposal(change, reason=REASON, actor=clerk)
+    undo_decision(first, reason=REASON, actor=office)
+    with refused(CannotUndo, "効力がない"):
+        undo_withdrawal(change, reason=REASON, actor=clerk)
+
+
+def test_a_withdrawal_is_undone_by_the_side_that_withdrew(cast):
+    department, clerk, office = cast
+    for status, who, other in [("draft", clerk, office), ("submitted", office, clerk)]:
+        proposal = steps.withdraw_proposal(proposal_in(status, department=department), reason=REASON, actor=who)
+        with refused(CannotUndo):
+            undo_withdrawal(proposal, reason=REASON, actor=other)
+        assert undo_withdrawal(proposal, reason=REASON, actor=who).status == the_record(proposal).status == status
+    assert "取下げが取り消されました" in clerk.notices.first().text
+
+
+def test_an_undone_withdrawal_gives_a_record_its_first_day_back(cast):
+    future = {"period_from": "", "period_to": "", "continues_from": "令和60年4月1日"}
+    draft = factories.draft(OUT_OF_PURPOSE, **factories.UNDER_THE_ACT["out-of-purpose"] | future)
+    proposal = steps.withdraw_proposal(factories.accepted_under_the_act(draft), reason=REASON, actor=cast[2])
+    assert the_record(undo_withdrawal(proposal, reason=REASON, actor=cast[2])).valid_from == date(2078, 4, 1)
+
+
+@pytest.mark.parametrize("kind", [LINKAGE, OUT_OF_PURPOSE], ids=["decision", "report"])
+def test_conditions_stand_on_the_record_and_in_the_notice_until_they_are_met(kind, cast, client):
+    department, clerk, office = cast
+    proposal, given = accepted(kind, department=department), {"conditions": "年1回点検すること", "actor": office}
+    if kind is LINKAGE:
+        decide_proposal(proposal, council_date=COUNCIL_DATE, consultation_number="5", **given)
+    else:
+        report_proposal(proposal, on=COUNCIL_DATE, **given)
+    client.force_login(clerk)
+    unmet, record = Proposal.objects.with_unmet_conditions(), the_record(proposal)
+    for words in (
+        clerk.notices.get().text,
+        client.get(record.get_absolute_url()).text,
+        client.get(the_record(change := change_of(record)).get_absolute_url()).text,
+    ):
+        assert "年1回点検すること" in words
+    assert list(unmet.all()) == [proposal]
+    with refused(ValidationError):
+        fulfil_conditions(proposal, met_on=date(2099, 1, 1), report="点検した", actor=clerk)
+    assert (
+        send(client, "fulfil_conditions", proposal, met_on=timezone.localdate(), report="点検した").status_code == 303
+    )
+    assert (unmet.exists(), "対応が報告されました" in office.notices.get().text) == (False, True)
+    assert "点検した" in client.get(record.get_absolute_url()).text
+    undo_fulfilment(proposal, reason=REASON, actor=clerk)
+    assert (unmet.exists(), office.notices.count()) == (True, 2)
+    steps.withdraw_proposal(change, reason=REASON, actor=clerk)
+    undo_decision(proposal, reason=REASON, actor=office)
+    assert not unmet.exists()

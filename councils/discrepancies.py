@@ -19,9 +19,13 @@ def discrepancies(meeting: Meeting) -> list[str]:
         found.append(f"{_named(items)}の結果が取り消されたままです。進行のページで、正しい結果を記録してください。")
     if items := without_quorum(meeting):
         found.append(quorum_words(items))
-    if items := changed_since_minutes(meeting):
-        found.append(f"会議要録の確定後に、{_named(items)}の結果が変更されました。会議要録の訂正が必要です。")
-    return found
+    return found + of_minutes(meeting)
+
+
+def of_minutes(meeting: Meeting) -> list[str]:
+    """That its 要録 needs correction, if it does."""
+    items = changed_since_minutes(meeting)
+    return [f"会議要録の確定後に、{_named(items)}の結果が変更されました。会議要録の訂正が必要です。"] if items else []
 
 
 def quorum_words(items: list[AgendaItem]) -> str:

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_GET, require_POST
 
 from common.views import answer_form, go_to
-from councils.discrepancies import discrepancies
+from councils.discrepancies import of_minutes
 from councils.drafting import is_drafted
 from councils.forms.minutes_editor import MinutesEditorForm
 from councils.models import Minutes, MinutesStatus, Utterance
@@ -117,7 +117,7 @@ def _page(request: HttpRequest, minutes: Minutes, form: MinutesEditorForm | None
         **meeting_frame(minutes.meeting, _user(request), SECTION),
         "minutes": minutes,
         "may": may,
-        "discrepancies": discrepancies(minutes.meeting),
+        "discrepancies": of_minutes(minutes.meeting),
     }
     if "save_minutes" not in may:
         is_settled = minutes.status == MinutesStatus.SETTLED

@@ -121,7 +121,7 @@ def test_a_meeting_without_quorum_ends_as_such_and_can_be_taken_up_again(ward, c
     client.force_login(secretary)
     url = reverse("abandon_meeting", args=[meeting.pk])
     assert url in client.get(reverse("run_meeting", args=[meeting.pk])).text
-    assert client.post(url, follow=True).context["meeting"].shown_state.label == "流会"
+    assert client.get(client.post(url)["Location"]).context["meeting"].shown_state.label == "流会"
     assert list(candidates(BlockKind.CONSULTATION)) == [item.proposal]
     minutes = begin_minutes(Meeting.objects.get(), actor=SYSTEM)
     assert ("流会" in minutes.when, "流会のため次回へ持越し" in minutes.utterances.get().text) == (True, True)
@@ -172,7 +172,8 @@ def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, clie
     def reply(day):
         typed = {f"day-{first.pk}": "R4.3.7", f"day-{second.pk}": day, f"reply-{second.pk}": "1件目に賛成"}
         lock = Meeting.objects.get(pk=meeting.pk).lock
-        return client.post(reverse("record_replies", args=[meeting.pk]), typed | {"lock": lock}, follow=True).text
+        sent = client.post(reverse("record_replies", args=[meeting.pk]), typed | {"lock": lock})
+        return (client.get(sent["Location"]) if sent.status_code == 303 else sent).text
 
     assert "回答日を入力してください" in reply("")
     assert "期限後の回答" in reply("R4.3.9")

@@ -218,7 +218,7 @@ def test_an_undone_cancellation_brings_back_what_the_cancellation_removed(ward, 
     client.force_login(secretary)
     url = reverse("undo_cancellation", args=[meeting.pk])
     assert "この回の会議は既にあります" in client.post(url, {"reason": REASON}).text
-    assert "次第に戻していません" in client.post(url, {"reason": REASON, "number": "9"}, follow=True).text
+    assert "次第に戻していません" in client.get(client.post(url, {"reason": REASON, "number": "9"})["Location"]).text
     assert (Meeting.objects.get(pk=meeting.pk).number, meeting.items.filter(is_removed=False).count()) == (9, 0)
 
 

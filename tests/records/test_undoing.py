@@ -60,9 +60,9 @@ def test_an_acceptance_by_any_route_is_undone_in_its_own_words(cast, client):
 
 
 def test_an_undone_acceptance_forgets_the_route_that_it_was_given_since(cast):
-    proposal = report_instead(accepted(), actor=SYSTEM)
+    proposal = report_instead(accepted(department=cast[0]), actor=SYSTEM)
     with refused(NotRevisable):
-        steps.reopen_proposal(proposal, reason=REASON, actor=person(Role.CLERK, proposal.department))
+        steps.reopen_proposal(proposal, reason=REASON, actor=cast[1])
     undo_acceptance(proposal, reason=REASON, actor=cast[2])
     assert the_record(carry_on(proposal, "accepted")).route == "consultation"
 

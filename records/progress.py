@@ -253,7 +253,7 @@ class Progress:
     def _deferral(self) -> Iterator[Step]:
         day = self.proposal.deferred_on
         # One that was submitted since has been revised.
-        if day and self.status == Status.ACCEPTED and day >= self.proposal.form_date:
+        if day and self.status == Status.ACCEPTED and day >= (self.proposal.form_date or day):
             yield Step(
                 "継続審議への対応（任意）",
                 optional=True,

@@ -7,7 +7,7 @@ from django.db import transaction
 from councils import notifications
 from councils.candidates import ROUTES, standing, waiting
 from councils.drafting import headings_of
-from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Minutes, Outcome
+from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper, MeetingStatus, Minutes, Outcome, Result
 from councils.services.attendance import record_presence
 from councils.services.meetings import lock_meeting, save_meeting
 from councils.services.minutes import update_headings
@@ -88,7 +88,9 @@ def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: in
         if not _can_return(item):
             left_out.append(item)
             continue
-        for row in (item, *(paper for paper in item.papers.filter(is_removed=True) if _went_with(paper, cancelled))):
+        papers = [paper for paper in item.papers.filter(is_removed=True) if _went_with(paper, cancelled)]
+        rows: list[AgendaItem | MeetingPaper] = [item, *papers]
+        for row in rows:
             row.is_removed = False
             row.full_clean()
             row.save_as(actor, action=action, reason=reason)
@@ -118,7 +120,7 @@ def _can_return(item: AgendaItem) -> bool:
     if item.carried_from is not None:
         source = item.carried_from
         is_taken = source.carried_to.filter(is_removed=False).exists()
-        return not is_taken and Outcome.objects.filter(item=source, is_undone=False, result="continued").exists()
+        return not is_taken and Outcome.objects.filter(item=source, is_undone=False, result=Result.CONTINUED).exists()
     kind = item.block.kind if item.block.kind in ROUTES else BlockKind.REPORT
     return item.proposal_id is None or (
         waiting(kind).filter(pk=item.proposal_id).exists()

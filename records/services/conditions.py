@@ -64,7 +64,7 @@ def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: A
         raise NothingToFulfil
     if not report.strip():
         raise ValidationError({"report": "対応の内容を入力してください。"})
-    if not proposal.form_date <= met_on <= timezone.localdate():
+    if not (proposal.form_date or met_on) <= met_on <= timezone.localdate():
         raise ValidationError({"met_on": "対応した日は、案件の提出日から本日までの日にしてください。"})
     proposal.conditions_met_on, proposal.conditions_report = met_on, report
     return _save(proposal, "について、審議会の条件への対応が報告されました。", actor, "fulfil_conditions")

@@ -19,6 +19,7 @@ class CouncilsConfig(AppConfig):
         from councils.mentions import register_mentions
         from councils.packet import register_packet
         from councils.services.bodies import follow_renaming
+        from councils.services.proposal_sync import connect_signals
         from councils.shares import register_shares
         from councils.sheets.agenda import register_agenda
         from councils.sheets.amendment import register_amendment
@@ -47,4 +48,5 @@ class CouncilsConfig(AppConfig):
         register_shares()
         register_work()
         post_migrate.connect(after_migrate, sender=self)
+        connect_signals()
         ward_renamed.connect(follow_renaming)

@@ -73,8 +73,8 @@ class IncidentAdmin(RegisterAdminMixin, ReadOnlyAdmin):
     search_fields = ["title", "summary"]
 
     def get_printable(self, user: Any, rows: QuerySet) -> QuerySet:
-        """Their statements, but for the dropped ones."""
-        return readable_about(super().get_printable(user, rows), user).standing()
+        """Their statements, but for the dropped and the destroyed ones."""
+        return readable_about(super().get_printable(user, rows), user).standing().filter(is_destroyed=False)
 
     def get_sheet_code(self, row: Statement) -> str:
         """By the statement's kind."""

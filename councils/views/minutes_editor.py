@@ -11,6 +11,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from common.views import answer_form, go_to
 from councils import editions
+from councils.discrepancies import of_minutes
 from councils.drafting import is_drafted
 from councils.forms.minutes_editor import MinutesEditorForm
 from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
@@ -128,6 +129,7 @@ def _page(request: HttpRequest, minutes: Any, form: MinutesEditorForm | None = N
         "may": may,
         "correction": correction,
         "corrections": editions.published_corrections(minutes) if minutes.has_corrections else (),
+        "discrepancies": of_minutes(minutes.meeting),
     }
     if "save_minutes" not in may:
         is_settled = minutes.status == MinutesStatus.SETTLED

@@ -22,6 +22,7 @@ class RecordsConfig(AppConfig):
         from records.search import register_documents
         from records.services.endings import send_reminders
         from records.services.linking import link_registered
+        from records.services.notifications import notify_of_business_name
         from records.shares import register_shares
         from records.sheets.registration import register_sheets
         from records.sheets.survey import register_survey_sheet
@@ -41,3 +42,4 @@ class RecordsConfig(AppConfig):
         housekeeping.register(lambda now: send_reminders(timezone.localdate(now)))
         register_offers()
         activity_registered.connect(link_registered)
+        activity_registered.connect(notify_of_business_name)

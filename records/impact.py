@@ -13,6 +13,8 @@ from organization import rules
 from organization.models import User
 from records.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
 from records.models import LinkageVersion, OutOfPurposeUseVersion
+from records.partner_names import partner_key
+from records.present_names import related_name_keys
 from registry.impact import (
     Entry,
     Group,
@@ -87,11 +89,17 @@ def partner_slug(kind: RecordKind) -> str:
 
 
 def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
-    """相手方: that of the record `pk`, under every spelling of its name that is in force on `day`."""
+    """相手方: that of the record `pk`, under every spelling and former name in force on `day`, with those it has
+    succeeded or is succeeded by.
+    """
     record = rules.find(kind.model.objects.all(), user, kind.view_page, pk=pk)
     key = search_key(record.partner_name)
     first, *rest = (one.model.objects.as_of(day).order_by().values_list("partner_name") for one in _PARTNER_KINDS)
-    names = sorted({name for (name,) in first.union(*rest) if key and search_key(name) == key} | {record.partner_name})
+    related = related_name_keys(record)
+    found = {
+        name for (name,) in first.union(*rest) if key and (search_key(name) == key or partner_key(name) in related)
+    }
+    names = sorted(found | {record.partner_name})
     others = [name for name in names if name != record.partner_name]
     note = f"「{'」「'.join(others)}」と記載された記録票を含みます。" if others else ""
     title = record.partner_name or "相手方の記入がない記録票"

@@ -4,6 +4,8 @@ import re
 import uuid
 from functools import lru_cache
 
+from django.db.models import Q
+
 from common.text import name_key
 from records.models import Partner
 
@@ -52,8 +54,8 @@ def _bare(name: str) -> str:
 class PartnerBook:
     """All partners by their present and former names, read in one query, and those that are yet to be saved."""
 
-    def __init__(self, *, locking: bool = False) -> None:
-        rows = Partner.objects.order_by("pk")
+    def __init__(self, *, locking: bool = False, among: Q | None = None) -> None:
+        rows = Partner.objects.filter(among or Q()).order_by("pk")
         self.by_pk: dict[int, Partner] = {row.pk: row for row in (rows.select_for_update() if locking else rows)}
         self._by_key: dict[str, Partner] = {}
         self._by_bare_name: dict[str, Partner] = {}

@@ -19,6 +19,7 @@ from records.kinds import KINDS, RecordKind, kind_of
 from records.models import LinkageVersion, OutOfPurposeUseVersion, Partner, Proposal, RecordVersion
 from records.models.parts import WithPartner
 from records.papers.layouts import headings_of
+from records.present_names import naming_partners, with_predecessors
 from records.services import completing
 from records.services.completeness import missing_labels
 from records.services.remarks import remarks
@@ -152,13 +153,15 @@ class RecordLine:
 
 
 def records_of_partner(partner: Partner, user: User, day: date) -> list[RecordLine]:
-    """The records of all kinds with this partner that are in force on `day` and that `user` may see."""
-    found = []
+    """The records of all kinds with this partner, or one it has succeeded, in force on `day` and seen by `user`."""
+    found, partners = [], with_predecessors([partner])
     for kind in KINDS.values():
         if issubclass(kind.model, WithPartner):
-            rows = kind.model.objects.as_of(day).filter(partner=partner).order_by("pk")
+            rows = naming_partners(kind, partners).as_of(day).order_by("pk")
             for record in rules.permitted(rows, user, kind.view_page):
                 words = f"{record.department_name}　{record}"
+                if record.partner_name != partner.name:
+                    words += f"（記録票の記載：{record.partner_name}）"
                 found.append(RecordLine(kind.short, words, record.get_absolute_url()))
     return found
 

@@ -27,7 +27,7 @@ _ACTIONS = (
     *HANDING_ON, "approve_proposal", "send_back_proposal", "accept_proposal", "return_proposal", "comment_on_proposal",
     "decide_proposal", "reject_proposal", "report_proposal", "undo_decision", "withdraw_proposal", "edit_proposal",
     "ask_inquiry", "number_proposal", "request_paper", "supplement_paper", "submit_papers", "record_contract",
-    "start_registration", "link_activity",
+    "start_registration", "link_activity", "explain_late_filing",
 )  # fmt: skip
 _ROUTES = {
     "decide_proposal": Route.CONSULTATION,

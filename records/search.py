@@ -10,12 +10,13 @@ from django.db.models import CharField, Q, TextField
 from common.rows import RowsField
 from organization.models import Department, Succession
 from organization.names import named_by
+from records import present_names
 from records.hits import PROPOSAL, alone, other_side, read_number, shown, state_of
-from records.kinds import KINDS, RecordKind
-from records.models import LinkageVersion, Paper, PaperSection, Proposal, RecordVersion
+from records.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
+from records.models import LinkageVersion, Paper, PaperSection, Partner, Proposal, RecordVersion
 from records.sheets.values import written
 from records.states import Status
-from registry.models import Activity
+from registry.models import Activity, ActivityVersion
 from search.documents import Document, DocumentKind, Line, register
 from search.places import Audience
 from search.versioned import Versioned
@@ -23,6 +24,7 @@ from search.versioned import Versioned
 # Stand in primary keys of documents: never changed, never used twice.
 _PLACES = {"linkage": 3, "out-of-purpose": 4, "outsourcing": 5, "provision": 6}
 _PROPOSAL_PLACE = 7
+_OTHER_NAMES = [(present_names.ACTIVITY_NAMES, "業務の新旧の名称"), (present_names.PARTNER_NAMES, "相手方の新旧の名称")]
 
 
 def register_documents() -> None:
@@ -61,7 +63,7 @@ def _versions_of(kind: RecordKind) -> Versioned:
         holds=lambda version: version.valid_from is not None,
         kept=~Q(status=Status.WITHDRAWN),
         view=kind.view_page,
-        fields=[("name", "業務の名称"), *_fields(kind), ("council", "諮問"), ("department", "所管課")],
+        fields=[("name", "業務の名称"), *_fields(kind), ("council", "諮問"), ("department", "所管課"), *_OTHER_NAMES],
         texts=partial(_texts, kind),
         number=_number,
         title_of=title_of,
@@ -85,7 +87,9 @@ def _register_records(kind: RecordKind, place: int) -> None:
             build=versions.build,
             touched={
                 kind.model: versions.of_versions,
-                Activity: lambda rows: _of_activities(kind, rows),
+                Activity: lambda rows: _of_activities(kind, {row.pk for row in rows}),
+                ActivityVersion: lambda rows: _of_activities(kind, {row.activity_id for row in rows}),
+                Partner: lambda rows: _of_partners(kind, rows),
                 Department: lambda rows: versions.of_departments([row.pk for row in rows]),
                 Succession: lambda rows: versions.of_departments([row.before_id for row in rows]),
             },
@@ -117,8 +121,11 @@ def _holds_words(column: Any) -> bool:
 
 def _texts(kind: RecordKind, versions: Sequence[RecordVersion]) -> dict[int, dict[str, str]]:
     rows = [column for column in kind.model._meta.concrete_fields if isinstance(column, RowsField)]
+    # Not of drafts, whose every save would pay for it; their department can type the new name.
+    others = present_names.other_names(kind, [version for version in versions if version.status != Status.DRAFT])
     return {
         version.pk: {
+            **others.get(version.pk, {}),
             "name": version.activity_name,
             "council": "、".join(_councils(version)),
             **{column.name: _rows(column, getattr(version, column.name)) for column in rows},
@@ -147,9 +154,17 @@ def _number(version: RecordVersion) -> str:
     return read_number(version.activity_number)
 
 
-def _of_activities(kind: RecordKind, rows: Sequence[Activity]) -> set[int]:
-    """The records of businesses whose number may have come."""
-    versions = kind.model.objects.filter(activity__in=[row.pk for row in rows])
+def _of_activities(kind: RecordKind, activities: Collection[int]) -> set[int]:
+    """The records of businesses whose number may have come, or whose name may have changed."""
+    return set(present_names.naming_businesses(kind, activities).order_by().values_list(kind.identity, flat=True))
+
+
+def _of_partners(kind: RecordKind, rows: Sequence[Partner]) -> set[int]:
+    """The records of partners that may have another name; one just registered with one name changes none."""
+    changed = [row for row in rows if row.lock or row.former_names]
+    if not changed or kind is OUT_OF_PURPOSE:
+        return set()
+    versions = present_names.naming_partners(kind, present_names.with_predecessors(changed))
     return set(versions.order_by().values_list(kind.identity, flat=True))
 
 

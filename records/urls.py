@@ -14,6 +14,7 @@ from records.views import (
     filing,
     flows,
     inquiries,
+    late_reasons,
     lists,
     migration,
     paper_parts,
@@ -24,7 +25,9 @@ from records.views import (
     record_ends,
     records,
     registrations,
+    reversals,
     steps,
+    successions,
     supervision,
     supplements,
     survey_sheets,
@@ -52,6 +55,14 @@ def _of_kind(kind: RecordKind, folder: str) -> list[URLPattern]:
     )
 
 
+def _of_use(step: str, view: type[reversals.UseStepView], name: str) -> URLPattern:
+    return path(f"out-of-purpose/<int:pk>/{step}/", view.as_view(), name=name)
+
+
+def _undo(step: str, view: type[reversals.UndoView], name: str) -> URLPattern:
+    return path(f"records/<kind:kind>/<int:pk>/{step}/undo/", view.as_view(), name=name)
+
+
 urlpatterns = [
     *in_menu(
         "proposal_list",
@@ -71,6 +82,7 @@ urlpatterns = [
             "proposals/<int:pk>/activity/new/", registrations.StartRegistrationView.as_view(), name="start_registration"
         ),
         path("proposals/<int:pk>/activity/link/", registrations.LinkActivityView.as_view(), name="link_activity"),
+        path("proposals/<int:pk>/late/", late_reasons.ExplainLateFilingView.as_view(), name="explain_late_filing"),
         path("proposals/<int:pk>/filing/", filing.filing_text, name="filing_text"),
         path("proposals/<int:pk>/filing.txt", filing.export_filing_text, name="export_filing_text"),
         path("proposals/<int:pk>/filing.docx", filing.export_filing_word, name="export_filing_word"),
@@ -129,6 +141,17 @@ urlpatterns = [
     ),
     *(route for code, folder in _FOLDERS.items() for route in _of_kind(KINDS[code], folder)),
     *in_menu("proposal_list", *steps.STEP_URLS),
+    *in_menu(
+        "proposal_list",
+        _of_use("consent/withdraw", reversals.WithdrawConsentView, "withdraw_consent"),
+        _of_use("consent/undo", reversals.UndoConsentWithdrawalView, "undo_consent_withdrawal"),
+        _of_use("answer/undo", reversals.UndoProviderAnswerView, "undo_provider_answer"),
+        _undo("remove", reversals.UndoRecordRemovalView, "undo_record_removal"),
+        _undo("ending", reversals.UndoEndingAnswerView, "undo_ending_answer"),
+        _undo("contract", reversals.UndoContractView, "undo_contract"),
+        _undo("complete", reversals.UndoCompletionView, "undo_completion"),
+        _undo("migrate", reversals.UndoMigrationView, "undo_migration"),
+    ),
     path("flows/", flows.FlowMapView.as_view(), name="flow_map"),
     *in_menu(
         "partner_list",
@@ -136,6 +159,13 @@ urlpatterns = [
         path("partners/new/", partners.CreatePartnerView.as_view(), name="create_partner"),
         path("partners/<int:pk>/", partners.view_partner, name="view_partner"),
         path("partners/<int:pk>/edit/", partners.EditPartnerView.as_view(), name="edit_partner"),
+        path("partners/<int:pk>/edit/undo/", successions.UndoPartnerRenameView.as_view(), name="undo_partner_rename"),
+        path("partners/<int:pk>/succeed/", successions.SucceedPartnerView.as_view(), name="succeed_partner"),
+        path(
+            "partners/<int:pk>/succeed/undo/",
+            successions.UndoPartnerSuccessionView.as_view(),
+            name="undo_partner_succession",
+        ),
     ),
     path("criteria/", criteria.criterion_list, name="criterion_list"),
     *in_menu(

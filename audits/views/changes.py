@@ -182,5 +182,7 @@ def unusual_changes(request: HttpRequest) -> HttpResponse:
         "hours": unusual.out_of_hours(since, until, policy) if policy else [],
         "masses": unusual.in_masses(since, until, policy) if policy else [],
         "corrections": unusual.corrections(since, until),
+        "late": unusual.filed_late(since, until),
+        "self_approvals": unusual.approved_by_the_asker(since, until),
     }
     return answer_form(request, "audits/unusual_changes.html", context, invalid=not form.is_valid())

@@ -14,6 +14,7 @@ from organization.permissions.states import (
     SETTLED,
     SUBMITTED,
     WAITING,
+    WITHDRAWN,
 )
 from organization.roles import Role
 
@@ -260,6 +261,41 @@ RECORDS["answer_ending"] = Rule("事業の継続の確認", {Role.CLERK: own(*_I
 RECORDS["record_contract"] = Rule(
     "委託の契約内容の登録", {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE), Role.OFFICE: ward(*_IN_FORCE)}
 )
+
+# What changes after a step on one record or partner, and the ways back.
+_KEEP_PARTNERS = RECORDS["edit_partner"].grants
+
+
+def _provider(*states: str) -> dict[Role, Grant]:
+    return dict.fromkeys((Role.CLERK, Role.HEAD), Grant(Scope.PROVIDER, frozenset(states)))
+
+
+RECORDS |= {
+    "withdraw_consent": Rule(
+        "提供課の同意の撤回", {**_provider(*_IN_FORCE), Role.OFFICE: ward(*_IN_FORCE)}, needs_reason=True
+    ),
+    "undo_consent_withdrawal": Rule(
+        "提供課の同意の撤回の取消し",
+        {**_provider(SUBMITTED, *_IN_FORCE), Role.OFFICE: ward(SUBMITTED, *_IN_FORCE)},
+        needs_reason=True,
+    ),
+    "undo_provider_answer": Rule("提供課の回答の取消し", _provider(SUBMITTED), needs_reason=True),
+    "undo_record_removal": Rule("記録票の削除の取消し", dict.fromkeys(_WRITE, own(WITHDRAWN)), needs_reason=True),
+    "undo_ending_answer": Rule("事業の継続の確認への回答の取消し", RECORDS["answer_ending"].grants, needs_reason=True),
+    "undo_contract": Rule("委託の契約内容の取消し", RECORDS["record_contract"].grants, needs_reason=True),
+    "undo_completion": Rule("移行した記録票の補記の取消し", RECORDS["complete_record"].grants, needs_reason=True),
+    "undo_migration": Rule("記録票の移行の取消し", {Role.OFFICE: ward(MIGRATED)}, needs_reason=True),
+    "succeed_partner": Rule("相手方の合併・承継の登録", _KEEP_PARTNERS, needs_reason=True),
+    "undo_partner_succession": Rule("相手方の合併・承継の取消し", _KEEP_PARTNERS, needs_reason=True),
+    "undo_partner_rename": Rule("相手方の名称の変更の取消し", _KEEP_PARTNERS, needs_reason=True),
+    "explain_late_filing": Rule(
+        "事後届出の理由の入力",
+        {
+            **dict.fromkeys(_WRITE, own(*OPEN, *CONCLUDED, REJECTED)),
+            Role.OFFICE: ward(SUBMITTED, *WAITING, *CONCLUDED, REJECTED),
+        },
+    ),
+}
 
 # A new business is registered beside its proposal. A sheet that has taken effect also needs `correct_record`.
 _NOT_CLOSED = [*OPEN, *CONCLUDED]

@@ -6,6 +6,7 @@ SUBMITTED = "submitted"
 ACCEPTED = "accepted"
 SCHEDULED = "scheduled"
 REJECTED = "rejected"
+WITHDRAWN = "withdrawn"
 WAITING = [ACCEPTED, SCHEDULED]
 OPEN = [DRAFT, AWAITING_HEAD, SUBMITTED, *WAITING]
 MIGRATED = "migrated"

@@ -1,4 +1,4 @@
-"""形式の点検 F1–F11: what the sheets must say, may not say, and should say (docs/decisions/0010).
+"""形式の点検 F1–F12: what the sheets must say, may not say, and should say (docs/decisions/0010).
 
 What keeps a file back stands in records.services (completeness, contradictions, criteria) and is asked there; here it
 is only gathered, so that a clerk sees it before the step refuses.
@@ -14,6 +14,7 @@ from records.checks.comparing import comparisons
 from records.checks.reading import Facet, Reading, folded
 from records.checks.words import is_public_body
 from records.kinds import kind_of, sheet_name
+from records.late_filings import MARK, late_filing
 from records.models import ActGround, Ground, OutOfPurposeUseVersion, RecordVersion
 from records.models.parts import WithPeriod
 from records.services.completeness import missing_labels
@@ -175,6 +176,11 @@ def _partner_agrees(reading: Reading) -> Finding | None:
     return _of_lines(lines)
 
 
+def _filed_late(reading: Reading) -> Finding | None:
+    late = late_filing(reading.proposal, reading.records)
+    return late and Finding(lines=tuple(late.lines), fill={"事情": late.words, "理由": late.reason})
+
+
 def _of_lines(lines: object) -> Finding | None:
     found = tuple(dict.fromkeys(lines))  # type: ignore[call-overload]
     return Finding(lines=found) if found else None
@@ -237,5 +243,10 @@ RULES = (
         "F11", "資料と記録票の相手方", "資料と記録票の相手方の名称が異なります。",
         _because("審議会は、資料に基づいて記録票を承認します。", PAPERS),
         _partner_agrees, fill_in=(Facet.PARTNER,), about=(Facet.PARTNER,),
+    ),
+    Rule(
+        "F12", MARK, "{事情}理由：{理由}",
+        _because("記録票は、開始の前に提出します。開始日に誤りがないか、確認してください。", SHEET),
+        _filed_late, about=(Facet.PERIOD,),
     ),
 )  # fmt: skip

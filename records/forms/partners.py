@@ -20,6 +20,11 @@ class PartnerForm(WardModelForm):
         model = Partner
         fields = ["name", "address", "former_names", "certifications", "policies", "note"]
         widgets = {"note": area(3)}
+        error_messages = {
+            "name": {
+                "unique": "この名称の相手方は、台帳にあります。合併の場合は「合併・承継を登録」を使用してください。"
+            }
+        }
         help_texts = {
             "name": "名称を変更すると、従前の名称が旧名称に残ります。記録票の名称は変わりません。",
             "certifications": "例：プライバシーマーク",

@@ -9,10 +9,21 @@ from django import forms
 from common.formfields import WholeDateField
 from common.forms import WardForm
 from common.validators import reason_text
-from records.models import RecordVersion
+from records.late_filings import LateFiling
+from records.models import Proposal, RecordVersion
 from records.services.routes import offered_routes
 from records.states import Route
-from web.forms import ECHO
+from web.forms import ECHO, StepForm, area
+
+
+def _late_reason(**options: Any) -> forms.CharField:
+    return forms.CharField(
+        label="事後届出の理由",
+        widget=area(3),
+        validators=[reason_text],
+        help_text="提出より前に開始した事情を入力します。",
+        **options,
+    )
 
 
 class WithoutFieldsForm(WardForm):
@@ -23,6 +34,26 @@ class WithoutFieldsForm(WardForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return {name: value for name, value in self.cleaned_data.items() if name != "version"}
+
+
+class HandOnForm(WithoutFieldsForm):
+    """承認依頼, 提出 and 承認; of a 事後届出 with its reason, which may also be given later."""
+
+    def __init__(self, *args: Any, late: LateFiling | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if late is not None or "late_reason" in self.data:
+            self.fields["late_reason"] = _late_reason(required=False, initial=late and late.proposal.late_reason)
+
+
+class LateReasonForm(StepForm):
+    """事後届出の理由 by itself."""
+
+    late_reason = _late_reason()
+
+    @staticmethod
+    def of(proposal: Proposal) -> dict[str, Any]:
+        """The values that it opens with."""
+        return {"late_reason": proposal.late_reason}
 
 
 class ReasonForm(WithoutFieldsForm):

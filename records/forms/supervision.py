@@ -56,7 +56,7 @@ class CorrectSupervisionForm(SupervisionForm):
     is_struck = forms.BooleanField(
         label="この記録を取り消す",
         required=False,
-        help_text="誤って別の委託・結合に登録した場合など。履歴には残ります。",
+        help_text="誤って別の委託・結合に登録した場合など。履歴には残り、選択を外すと元に戻ります。",
     )
     reason = forms.CharField(label="訂正の理由", widget=area(3), validators=[reason_text])
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

@@ -189,7 +189,7 @@ class RecordResource(RegisterResource):
             draft.remarks.append(Remark(self._label(name), why))
 
     def _may_change(self, record: Any) -> bool:
-        return bool(record.is_migrated and record.pk not in self.followed)
+        return bool(record.is_migrated and record.pk not in self.followed and record.consent_ends_on is None)
 
     def _changed(self, draft: Draft) -> list[str]:
         labels = {change.column for change in self.changes_of(draft)}

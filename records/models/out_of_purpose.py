@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from django.db import models
 from django.db.models import Q
 
+from common.validators import reason_text
 from history.models import TrackedModel
 from history.versions import VersionQuerySet
 from organization.models import Department
@@ -56,6 +57,9 @@ class OutOfPurposeUseVersion(WithPeriod, WithGrounds, RecordVersion):
     providing_activity_name = models.CharField("目的外利用させる業務の名称", max_length=200, blank=True)
     confirmation = models.CharField("提供課の確認", max_length=12, choices=Confirmation, default=Confirmation.PENDING)
     confirmation_note = models.TextField("提供課の意見", blank=True)
+    # Set by records.services.consents; the sheet does not print them.
+    consent_ends_on = models.DateField("同意の撤回による最終日", null=True, blank=True)
+    consent_end_reason = models.TextField("同意の撤回の理由", blank=True, default="", validators=[reason_text])
 
     objects = VersionQuerySet.as_manager()
 
@@ -64,7 +68,7 @@ class OutOfPurposeUseVersion(WithPeriod, WithGrounds, RecordVersion):
         verbose_name = "目的外利用記録票"
         verbose_name_plural = "目的外利用記録票"
         constraints = [
-            *version_constraints("use"),
+            *version_constraints("use", never_in_force=Q(consent_ends_on__isnull=False)),
             models.CheckConstraint(
                 name="outofpurposeuse_decided_has_number",
                 condition=~Q(status=Status.DECIDED) | ~Q(consultation_number=""),

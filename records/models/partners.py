@@ -33,6 +33,10 @@ class Partner(CountedSaves, TrackedModel):
     # 個人情報保護方針、情報セキュリティ方針…: named once, and named again on every paper that attaches them.
     policies = RowsField("方針などの文書", POLICIES)
     note = models.TextField("備考", blank=True, validators=[long_text])
+    successor = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="predecessors", verbose_name="承継先"
+    )
+    succeeded_on = models.DateField("承継日", null=True, blank=True)
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)

@@ -115,6 +115,7 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     # 移行: the day on which it came in from the former register. What was over by then is asked of nobody.
     migrated_on = models.DateField("移行日", null=True, blank=True, editable=False)
     return_reason = models.TextField("差戻しの理由", blank=True)
+    late_reason = models.TextField("事後届出の理由", blank=True, default="", validators=[reason_text])
     # What the council said beside its decision.
     conditions = models.TextField("付された条件", blank=True, validators=[reason_text])
     rejection_reason = models.TextField("不承認の理由", blank=True, validators=[reason_text])

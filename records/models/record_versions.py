@@ -1,6 +1,7 @@
 """記録票: what all kinds of records share."""
 
 from collections.abc import Iterable
+from datetime import date, timedelta
 from functools import reduce
 from operator import and_
 
@@ -33,6 +34,8 @@ class RecordVersion(DepartmentScoped, VersionModel):
 
     # Name of the foreign key to what the record is a version of; set by each kind.
     IDENTITY: str
+    # 提供課の同意の撤回: a column of a 目的外利用 alone.
+    consent_ends_on: date | None = None
 
     proposal = models.ForeignKey("records.Proposal", models.PROTECT, related_name="%(class)ss", verbose_name="案件")
     position = models.PositiveSmallIntegerField("案件内の順序", default=0)
@@ -106,10 +109,16 @@ class RecordVersion(DepartmentScoped, VersionModel):
         """終了: whether this version takes the one before it out of force."""
         return self.ends_on is not None
 
+    @property
+    def consent_until(self) -> date | None:
+        """The first day without the providing department's consent; None unless it was withdrawn."""
+        return self.consent_ends_on + timedelta(days=1) if self.consent_ends_on else None
+
 
 def taken_out(model: type[RecordVersion]) -> Exists:
     """取りやめ: whether a sheet was taken out by itself; the trail tells it from one withdrawn with its file."""
-    return Exists(model.history.filter(id=OuterRef("pk"), action="remove_record"))
+    back = model.history.filter(id=OuterRef("id"), action="undo_record_removal", history_id__gt=OuterRef("history_id"))
+    return Exists(model.history.filter(~Exists(back), id=OuterRef("pk"), action="remove_record"))
 
 
 def end_in_effect() -> Q:
@@ -127,8 +136,12 @@ def decided_has_day(name: str, *days: str) -> models.BaseConstraint:
     )
 
 
-def version_constraints(identity: str) -> list[models.BaseConstraint]:
-    """The rules that the database keeps for every kind of record; `identity` names its foreign key."""
+def version_constraints(identity: str, never_in_force: Q | None = None) -> list[models.BaseConstraint]:
+    """The rules that the database keeps for every kind of record; `identity` names its foreign key.
+
+    `never_in_force`: the settled versions that may be without a first day, beside the ends.
+    """
+    has_start = ~Q(status__in=SETTLED) | Q(valid_from__isnull=False) | Q(ends_on__isnull=False)
     return [
         *VersionModel.Meta.constraints,
         models.UniqueConstraint(
@@ -150,7 +163,7 @@ def version_constraints(identity: str) -> list[models.BaseConstraint]:
         ),
         models.CheckConstraint(
             name="%(class)s_settled_has_start",
-            condition=~Q(status__in=SETTLED) | Q(valid_from__isnull=False) | Q(ends_on__isnull=False),
+            condition=has_start | never_in_force if never_in_force else has_start,
             violation_error_message="決定、報告または届出には、効力発生日が必要です。",
         ),
         models.CheckConstraint(

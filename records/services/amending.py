@@ -77,6 +77,8 @@ def require_latest(record: RecordVersion) -> None:
     """Raise AlreadyChanged, Ended or ChangeUnderWay unless a change or an end may follow on `record`."""
     if record.replaced_by.filter(valid_from__isnull=False).exists():
         raise AlreadyChanged
+    if record.consent_ends_on is not None:
+        raise Ended(record.consent_ends_on)
     kind = kind_of(record)
     versions = kind.model.objects.filter(**{kind.identity: getattr(record, kind.identity)})
     if end := versions.filter(end_in_effect()).first():

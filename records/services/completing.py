@@ -73,7 +73,9 @@ def _incomplete(kind: RecordKind, today: date) -> QuerySet:
     empty = (
         Q((field.name, None if field.is_relation else [] if isinstance(field, JSONField) else "")) for field in fields
     )
-    return kind.model.objects.filter(reduce(or_, empty)).exclude(valid_to__lte=today).order_by()
+    return (
+        kind.model.objects.filter(reduce(or_, empty), valid_from__isnull=False).exclude(valid_to__lte=today).order_by()
+    )
 
 
 def records_by_proposal(proposals: list[Proposal]) -> list[RecordVersion]:

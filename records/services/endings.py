@@ -19,7 +19,7 @@ from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Role
-from records.kinds import RecordKind, kind_of
+from records.kinds import OUT_OF_PURPOSE, RecordKind, kind_of
 from records.models import EndingAnswer, PeriodEnd, RecordVersion, ReminderDay
 from records.models.about import column_of
 from records.services.locks import lock_record
@@ -60,6 +60,8 @@ def run_out(kind: RecordKind, since: date, day: date) -> QuerySet:
 
 def _left_open(kind: RecordKind, records: QuerySet) -> QuerySet:
     """Those of `records` after which nobody knows whether the business goes on."""
+    if kind is OUT_OF_PURPOSE:
+        records = records.filter(consent_ends_on=None)
     # A change follows, or an end was filed.
     filed = Q(replaced_by__ends_on__isnull=False) & ~Q(replaced_by__status=Status.WITHDRAWN)
     followed = records.filter(Q(replaced_by__valid_from__isnull=False) | filed).order_by().values("pk")

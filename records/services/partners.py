@@ -15,6 +15,7 @@ from history.writing import Actor
 from organization import rules
 from records.kinds.base import partner_spelt_like
 from records.models import Partner
+from records.services.notifications import notify_of_partner_name
 
 FIELDS = ("name", "address", "former_names", "certifications", "policies", "note")
 
@@ -32,7 +33,7 @@ def create_partner(*, values: Mapping[str, Any], token: UUID, actor: Actor, sour
         return existing
     partner = Partner(token=token, source_note=source_note, **given)
     partner.full_clean()
-    _require_new_name(partner)
+    require_new_name(partner)
     return partner.save_as(actor, action="create_partner")
 
 
@@ -45,10 +46,13 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
     partner = Partner.objects.select_for_update().get(pk=partner.pk)
     rules.require(actor, "edit_partner", partner)
     partner.check_lock(lock)
+    before = partner.name
     assign(partner, values, on=on)
     partner.full_clean()
-    _require_new_name(partner)
-    return partner.save_as(actor, action="edit_partner")
+    require_new_name(partner)
+    partner.save_as(actor, action="edit_partner")
+    notify_of_partner_name(partner, before, actor=actor)
+    return partner
 
 
 def assign(partner: Partner, values: Mapping[str, Any], *, on: date) -> None:
@@ -66,13 +70,16 @@ def assign(partner: Partner, values: Mapping[str, Any], *, on: date) -> None:
 def save_partners(rows: Sequence[Partner], *, actor: Actor, action: str, reason: str) -> None:
     """Write validated partners, new and stored ones, in bulk; the caller has checked the permission."""
     new, stored = [row for row in rows if row.pk is None], [row for row in rows if row.pk is not None]
+    before = dict(Partner.objects.filter(pk__in=[row.pk for row in stored]).values_list("pk", "name"))
     for row in stored:
         row.lock += 1
     save_all_as(stored, actor, action=action, reason=reason)
+    for row in stored:
+        notify_of_partner_name(row, before[row.pk], actor=actor)
     create_all_as(new, actor, action=action, reason=reason)
 
 
-def _require_new_name(partner: Partner) -> None:
+def require_new_name(partner: Partner) -> None:
     """ValidationError when the register has the name already in another spelling (㈱, blanks, widths)."""
     if (other := partner_spelt_like(partner.name, but=partner.pk)) is not None:
         raise ValidationError({"name": f"この名称の相手方は、「{other.name}」として既にあります。"})

@@ -10,12 +10,13 @@ from records.kinds import is_judged_by_act, kind_of
 from records.models import RecordVersion
 from records.models.parts import WithPartner
 from records.regimes import CRITERIA_CLOSED, Successor, successors
+from records.services.validity import is_barred
 from records.states import Status
 
 
 def remarks(record: RecordVersion) -> list[str]:
     """Sentences to be shown beside the sheet."""
-    found = [*_late_documents(record), *_of_the_grounds(record)]
+    found = [*_withdrawn_consent(record), *_late_documents(record), *_of_the_grounds(record)]
     if isinstance(record, WithPartner) and record.partner_is_open:
         found.append("相手方が未定です。決定後に、変更の案件を作成してください。")
     return found
@@ -29,6 +30,13 @@ def successor_grounds(record: RecordVersion) -> list[Successor]:
     found = successors(record.grounds, kind.act_grounds)
     # They are all of 法第69条, which does not hold for every record.
     return found if found and open_families(record)[0].grounds == kind.act_grounds else []
+
+
+def _withdrawn_consent(record: RecordVersion) -> Iterator[str]:
+    if record.consent_ends_on is not None:
+        day = format_date(record.consent_ends_on)
+        effect = "この記録票は、効力を生じません。" if is_barred(record) else ""
+        yield f"提供課が同意を撤回しています（利用は{day}まで）。{effect}理由：{record.consent_end_reason}"
 
 
 def _of_the_grounds(record: RecordVersion) -> Iterator[str]:

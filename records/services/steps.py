@@ -15,6 +15,7 @@ from records.services.comments import end_review
 from records.services.completeness import require_complete
 from records.services.errors import AlreadySettled, WrittenByAnother
 from records.services.locks import lock_proposal, lock_record
+from records.services.notifications import notify
 from records.services.routes import suggested_route
 from records.services.telling import ask_head, ask_provider, tell_department
 from records.services.validity import take_out_of_force
@@ -51,37 +52,39 @@ def move(
 
 
 @transaction.atomic
-def request_approval(proposal: Proposal, *, actor: Actor) -> Proposal:
+def request_approval(proposal: Proposal, *, actor: Actor, late_reason: str = "") -> Proposal:
     """課長の確認に出す: the clerk hands a complete file to the head. Raises RecordIncomplete, NothingToSubmit."""
     proposal = lock_proposal(proposal)
     rules.require(actor, "request_approval", proposal)
     records = proposal.records()
     require_complete(records)
     proposal.return_reason = ""
+    proposal.late_reason = late_reason.strip() or proposal.late_reason
     ask_head(proposal, actor=actor)
     return move(proposal, Status.AWAITING_HEAD, actor=actor, action="request_approval", records=records)
 
 
 @transaction.atomic
-def approve_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None) -> Proposal:
+def approve_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None, late_reason: str = "") -> Proposal:
     """課長承認: the head lets the file go to the office; `on` is the day that the sheets count as submitted."""
     proposal = lock_proposal(proposal)
     rules.require(actor, "approve_proposal", proposal)
-    return _submit(proposal, actor=actor, action="approve_proposal", on=on)
+    return _submit(proposal, actor=actor, action="approve_proposal", on=on, late_reason=late_reason)
 
 
 @transaction.atomic
-def submit_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None) -> Proposal:
+def submit_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None, late_reason: str = "") -> Proposal:
     """自ら起案した案件の提出: what a head wrote, or took over; the trail says so. Raises WrittenByAnother."""
     proposal = lock_proposal(proposal)
     rules.require(actor, "submit_proposal", proposal)
     if not is_own_work(proposal, actor):
         raise WrittenByAnother
     proposal.return_reason = ""
-    return _submit(proposal, actor=actor, action="submit_proposal", on=on)
+    return _submit(proposal, actor=actor, action="submit_proposal", on=on, late_reason=late_reason)
 
 
-def _submit(proposal: Proposal, *, actor: Actor, action: str, on: date | None) -> Proposal:
+def _submit(proposal: Proposal, *, actor: Actor, action: str, on: date | None, late_reason: str) -> Proposal:
+    proposal.late_reason = late_reason.strip() or proposal.late_reason
     day = on or timezone.localdate()
     proposal.form_date = day  # the rules that hold are those of the day of submission
     records = proposal.records()
@@ -117,7 +120,12 @@ def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     rules.require(actor, "return_proposal", proposal)
     proposal.return_reason = reason
     tell_department(proposal, localize("を情報公開課が差し戻しました。"), actor=actor)
-    return move(proposal, Status.DRAFT, actor=actor, action="return_proposal", reason=reason)
+    records = proposal.records()
+    asked = [one.providing_department for one in records if isinstance(one, OutOfPurposeUseVersion) and not one.is_end]
+    # Without a link: they do not see a draft.
+    words = f"案件「{proposal.title}」が差し戻されました。提供課の確認は、再提出の後に改めて依頼します。"
+    notify(set(asked) - {proposal.department, None}, words, "", actor=actor)
+    return move(proposal, Status.DRAFT, actor=actor, action="return_proposal", reason=reason, records=records)
 
 
 @transaction.atomic
@@ -154,5 +162,7 @@ def _answer(
     use = lock_record(use)
     rules.require(actor, action, use)
     use.confirmation, use.confirmation_note = answer, note
+    if answer == Confirmation.CONFIRMED:  # a new consent, in place of one that was withdrawn
+        use.consent_ends_on, use.consent_end_reason = None, ""
     use.full_clean()
     return use.save_as(actor, action=action, reason=reason)

@@ -1,8 +1,8 @@
 """効力の期間: from the dates on a record's paper to the days on which it is in force.
 
 The versions of one record that took effect follow each other; each ends on the first of: its own last day on paper, the
-day on which the next one starts. Within the procedure only `put_into_force`, `take_out_of_force` and
-`take_back_force` write the two dates.
+day on which the next one starts, the last day of a withdrawn consent. Within the procedure only this module writes the
+two dates.
 """
 
 from datetime import date, timedelta
@@ -36,7 +36,11 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     if record.is_end:
         _end_what_it_replaces(record, actor=actor, action=action, reason=reason)
         return
+    if is_barred(record):
+        take_back_force(record, actor=actor, action=action, reason=reason)
+        return
     start, own_end = period_on_paper(record)
+    own_end = earlier(own_end, record.consent_until)
     # Two files about one business may be decided at the same moment: the second waits, and sees the first.
     if record.activity_id is not None:
         Activity.objects.select_for_update().filter(pk=record.activity_id).first()
@@ -86,6 +90,22 @@ def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason:
     record.save_as(actor, action=action, reason=reason)
     if replaced is not None and (was_in_force or record.is_end):
         _end_on(replaced, period_on_paper(replaced)[1], actor=actor, action=action, reason=reason)
+
+
+def is_barred(record: RecordVersion) -> bool:
+    """Whether the providing department's consent ends before the record would begin."""
+    return record.consent_ends_on is not None and record.consent_ends_on < (starts_on(record) or date.min)
+
+
+def end_with_consent(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
+    """Save a version whose `consent_ends_on` was just set, and end it then."""
+    if is_barred(record):
+        take_back_force(record, actor=actor, action=action, reason=reason)
+        return
+    if record.valid_from is not None:
+        record.valid_to = earlier(record.valid_to, record.consent_until)
+    record.full_clean()
+    record.save_as(actor, action=action, reason=reason)
 
 
 def ended_on(record: RecordVersion) -> date | None:
@@ -173,7 +193,8 @@ def earlier(one: date | None, other: date | None) -> date | None:
 
 
 def _end_on(record: RecordVersion, day: date | None, *, actor: Actor, action: str, reason: str) -> None:
-    if record.valid_to == day:
+    day = earlier(day, record.consent_until)
+    if record.valid_from is None or record.valid_to == day:
         return
     record.valid_to = day
     record.full_clean()

@@ -193,5 +193,5 @@ def remove_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespon
     """記録票の取りやめ."""
     record = rules.find(records_of(kind), request.user, "remove_record", pk=pk)
     drafting.remove_record(record, actor=request.user)
-    messages.success(request, "記録票を削除しました。")
+    messages.success(request, "記録票を削除しました。元に戻す場合は、「変更履歴」を開いてください。")
     return go_to(request, "view_proposal", pk=record.proposal_id)

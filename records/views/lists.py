@@ -2,18 +2,20 @@
 
 from typing import Any
 
-from django.db.models import IntegerField, Q, QuerySet
+from django.db.models import F, IntegerField, Q, QuerySet
 from django.db.models.expressions import RawSQL
 from django.http import HttpRequest
 from django.urls import reverse
 
-from common.paging import ListPage
+from common.paging import ListPage, page_of
 from exchange.states import by_number
 from organization import rules
 from records import narrowing
 from records.hits import PROPOSAL
 from records.kinds import KINDS, RecordKind
+from records.late_filings import was_filed_late
 from records.models import Proposal
+from records.present_names import with_present_names
 from records.search import VERSIONS
 from records.sheets.registration import BATCHES
 from records.states import Status
@@ -37,7 +39,7 @@ class ProposalListView(ListView):
     queryset = Proposal.objects.select_related("department__parent")
     ordering = ["-pk"]
     columns = [
-        Column("件名", "title", link=link_to("view_proposal")),
+        Column("件名", "title", link=link_to("view_proposal"), below=lambda row: record_columns.late_chip(row.is_late)),
         Column("所管課", "department.full_name"),
         words_column("記録票", _numbers_of_sheets),
         Column("提出日", "form_date", "num"),
@@ -48,7 +50,7 @@ class ProposalListView(ListView):
     create = ("create_proposal", "案件を作成")
 
     def get_queryset(self) -> QuerySet:
-        return _with_counts(super().get_queryset())
+        return _with_counts(super().get_queryset()).annotate(is_late=was_filed_late())
 
     def filter_q(self, rows: QuerySet, text: str) -> QuerySet:
         return rows.filter(matches(PROPOSAL, text, identity="pk", registered=Q(pk__in=[])))
@@ -105,6 +107,12 @@ class RecordListView(BatchListView):
     def filter_queryset(self, rows: QuerySet) -> QuerySet:
         rows, self.linked = narrowing.narrowed(rows, self.request.GET, self.day)
         return rows.filter(VERSIONS[self.kind.code].matches(self.values["q"])) if "q" in self.values else rows
+
+    def paginate(self, rows: QuerySet) -> ListPage:
+        """The marks and present names are read for the rows of the page alone."""
+        shown = self.kind.model.objects.select_related("activity").only(*self.only).order_by(*self.ordering)
+        shown = with_present_names(shown, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))
+        return page_of(self.request, rows, shown=shown, keyset=self.keyset)
 
     def get_columns(self) -> list[Column]:
         """With the state, where not all are in force."""

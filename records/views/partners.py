@@ -12,7 +12,8 @@ from organization import rules
 from records.forms import PartnerForm
 from records.models import Partner
 from records.presenting import records_of_partner, row_tables
-from records.services import partners
+from records.services import partners, successions
+from records.views.record_columns import second_line
 from web.columns import Column, words_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter
@@ -22,9 +23,9 @@ from web.lists import ListView
 class PartnerListView(ListView):
     title = "相手方の台帳"
     caption = "相手方の一覧。名称の順。"
-    queryset = Partner.objects.all()
+    queryset = Partner.objects.select_related("successor")
     columns = [
-        Column("名称", str, link=True),
+        Column("名称", str, link=True, below=lambda partner: second_line("承継先", partner.successor)),
         Column("住所", "address"),
         words_column("認証", lambda partner: [row["name"] for row in partner.certifications]),
     ]
@@ -35,9 +36,11 @@ class PartnerListView(ListView):
 
 def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
     """相手方: its names, certifications and policies, and the records that name it."""
-    partner = rules.find(Partner.objects.all(), request.user, "view_partner", pk=pk)
+    partner = rules.find(Partner.objects.select_related("successor"), request.user, "view_partner", pk=pk)
     context = {
         "partner": partner,
+        "predecessors": partner.predecessors.all(),
+        "is_renamed": bool(successions.name_before(partner)),
         "row_tables": row_tables(partner),
         "records": records_of_partner(partner, request.user, timezone.localdate()),
         "entries": changes.entries([partner]),

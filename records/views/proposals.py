@@ -14,11 +14,13 @@ from records import buffering, mentions, procedures
 from records.forms import AddRecordsForm, CopyProposalForm, CreateProposalForm, EditProposalForm
 from records.inquiring import of_file
 from records.kinds import kind_of
+from records.late_filings import late_filing
 from records.models import Proposal
 from records.presenting import cards, trail_subjects
 from records.progress import Progress, open_actions
 from records.registration_steps import registration_steps
 from records.registrations import unlinked
+from records.self_approvals import self_approver, self_approver_of
 from records.services import copying, drafting
 from records.supervising import earlier_parts
 from records.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
@@ -30,7 +32,8 @@ EARLIER = 5
 
 def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     """案件: its state, its sheets, and what may be done next."""
-    proposal = rules.find(PROPOSALS.with_kinds(), request.user, "view_proposal", pk=pk)
+    rows = PROPOSALS.with_kinds().annotate(self_approver=self_approver())
+    proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
     records = proposal.records()
     rights = open_actions(request.user, proposal, records)
     papers = list(proposal.papers.in_use())
@@ -43,6 +46,9 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "proposal": proposal,
         "cards": sheets,
         "papers": papers,
+        "late": late_filing(proposal, records),
+        "may_explain": "explain_late_filing" in rights,
+        "self_approver": self_approver_of(proposal),
         "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),
         "further": procedures.noted_for(proposal, records, waiting, request.user) if is_own else [],
         "may_edit": may_edit,
@@ -70,7 +76,10 @@ def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
         replace(entry, changes=[]) if entry.action == "comment_on_proposal" else entry
         for entry in changes.entries(subjects, subjects)
     ]
-    return render(request, "records/proposal_history.html", {"proposal": proposal, "entries": entries})
+    may_restore = rules.may_on(request.user, "edit_proposal", proposal)
+    removed = [(kind_of(record), record) for record in proposal.removed_records()] if may_restore else []
+    context = {"proposal": proposal, "entries": entries, "removed": removed}
+    return render(request, "records/proposal_history.html", context)
 
 
 class CreateProposalView(ServiceFormView):

@@ -19,23 +19,28 @@ from records.errata import errata
 from records.forms import FORMS, ReviseForm
 from records.impact import partner_slug
 from records.kinds import RecordKind
+from records.late_filings import late_filing
 from records.models import RecordVersion
+from records.present_names import name_changes, with_present_names
 from records.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
 from records.services import amending, contracts
 from records.services.completing import missing_labels
 from records.services.remarks import remarks
 from records.services.supervision import is_supervised
 from records.stale import refuse
+from records.views import reversals
 from records.views.base import RecordFormView, records_of
 
 
 def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """記録票; `?changes=1` marks what a 変更 changes."""
-    record = rules.find(records_of(kind), request.user, kind.view_page, pk=pk)
+    today = timezone.localdate()
+    record = rules.find(with_present_names(records_of(kind), kind, today), request.user, kind.view_page, pk=pk)
     marks = request.GET.get("changes") == "1"
     entries = changes.entries([record])
     actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
-    allowed = rules.allowed(request.user, actions, record)
+    allowed = rules.allowed(request.user, [*actions, *reversals.actions_of(record)], record)
+    goes_on = record.in_force(today) and record.consent_ends_on is None
     context = {
         "record": record,
         "kind": kind,
@@ -47,8 +52,11 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "entries": entries,
         "errata": errata(entries, kind.box_labels),
         "versions": earlier_versions(record),
-        "may_revise": record.in_force(timezone.localdate()) and "revise_record" in allowed,
-        "may_end": record.in_force(timezone.localdate()) and "end_record" in allowed,
+        "late": late_filing(record.proposal, [record]),
+        "name_changes": name_changes(record),
+        "reversals": reversals.offered(record, allowed, entries, today),
+        "may_revise": goes_on and "revise_record" in allowed,
+        "may_end": goes_on and "end_record" in allowed,
         "may_correct": not record.is_end and "correct_record" in allowed,
         "contract_fields": _contract_fields(record) if "record_contract" in allowed else {},
         "may_complete": "complete_record" in allowed,

@@ -26,6 +26,7 @@ from records.forms import (
     AcceptForm,
     ConfirmForm,
     DecideForm,
+    HandOnForm,
     ObjectForm,
     ReasonForm,
     RejectForm,
@@ -33,9 +34,11 @@ from records.forms import (
     WithoutFieldsForm,
 )
 from records.kinds import kind_of
+from records.late_filings import late_filing
 from records.models import CommentState, OutOfPurposeUseVersion, Proposal, RecordVersion, ReviewComment
 from records.presenting import sheet_fragment
 from records.progress import editor_url
+from records.self_approvals import self_approver_of, was_requested_by
 from records.services import inquiries, settling, steps, undoing
 from records.services.authorship import is_own_work
 from records.services.completeness import missing_fields, require_complete
@@ -69,16 +72,16 @@ class Obstacle:
 
 PROPOSAL_STEPS = [
     StepPage(
-        "request_approval", steps.request_approval, WithoutFieldsForm, "承認依頼",
+        "request_approval", steps.request_approval, HandOnForm, "承認依頼",
         "内容を確認して、課長に承認を依頼します。依頼後は、差し戻されない限り編集できません。",
         "課長に承認を依頼しました。",
     ),
     StepPage(
-        "submit_proposal", steps.submit_proposal, WithoutFieldsForm, "提出",
+        "submit_proposal", steps.submit_proposal, HandOnForm, "提出",
         "自ら起案した案件を、課長として直接提出します。その旨が変更履歴に残ります。", "情報公開課へ提出しました。",
     ),
     StepPage(
-        "approve_proposal", steps.approve_proposal, WithoutFieldsForm, "承認",
+        "approve_proposal", steps.approve_proposal, HandOnForm, "承認",
         "個人情報保護管理責任者として承認し、情報公開課へ提出します。目的外利用は、提供する課にも表示されます。",
         "承認し、情報公開課へ提出しました。",
     ),
@@ -165,6 +168,9 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
     is_return = page.refuses and page.action in COMMENTED
     lines = [as_reason(comments), take_typed_reason(request.session, proposal)] if is_return else []
     initial = {"version": version, "reason": "\n".join(filter(None, lines))}
+    late = late_filing(proposal, records) if page.action in CHECKED else None
+    if page.form is HandOnForm:
+        extra = {"late": late}
     form = page.form(data, initial=initial, **extra)
     if form.is_valid():
         with refusals_in(form):
@@ -186,6 +192,8 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
     if page.action in HANDING_ON:
         context["unsaved"] = buffering.unsaved(request.user, [*records, *proposal.papers.in_use()])
     if page.action in CHECKED:
+        context["late"], context["self_approver"] = late, self_approver_of(proposal)
+        context["approves_own"] = page.action == "approve_proposal" and was_requested_by(proposal, request.user)
         context["checks"] = checks = check_file(proposal)
         if page.refuses and request.GET.get("copy") == "checks":
             form.initial["reason"] = "\n".join(filter(None, [initial["reason"], _open_warnings(checks)]))

@@ -50,6 +50,7 @@ class SupervisionView(ListView):
             "record": self.record,
             "kind": self.kwargs["kind"],
             "since": services.last_decision(self.record),
+            "struck": services.entries_of(self.record).filter(is_struck=True),
             "inspections": self._inspections(),
             "may_add": rules.may_on(self.user, "add_supervision", self.record),
         }

@@ -38,6 +38,8 @@ from records.models import (
     Survey,
 )
 from records.services import record_ends, steps, surveying
+from records.services.completing import complete_record
+from records.services.drafting import remove_record
 from records.services.inquiries import Participant, answer_inquiry, ask_inquiry
 from records.services.supervision import add_supervision
 from registry.models import ActivityVersion
@@ -351,7 +353,9 @@ def drafts():
     draft = collection_draft(["軽自動車税に関する業務"])
     of_the_file = ["view_proposal", "edit_proposal", "add_record", "request_approval", "withdraw_proposal"]
     of_the_file += ["proposal_checks"]
+    removed = remove_record(sheet_draft(LINKAGE), actor=person("shuno-tanto"))
     return [
+        Page("undo_record_removal", "shuno-tanto", [LINKAGE, removed.pk]),
         Page("home", "shuno-tanto"),
         Page("create_proposal", "shuno-tanto"),
         Page("find_procedures", "shuno-tanto"),
@@ -403,6 +407,8 @@ def on_the_way():
         Page("view_proposal", "chugaku-tanto", [use.proposal_id]),
         Page("confirm_provision", "chugaku-tanto", [use.pk]),
         Page("object_to_provision", "chugaku-tanto", [use.pk]),
+        Page("undo_provider_answer", "chugaku-tanto", [use.pk]),
+        Page("explain_late_filing", "shuno-tanto", [sent.proposal_id]),
     ]
 
 
@@ -440,6 +446,8 @@ def partners():
         Page("create_partner", "shuno-tanto"),
         Page("view_partner", "kansa", [partner.pk]),
         Page("edit_partner", "kokai-tanto", [partner.pk]),
+        Page("succeed_partner", "shuno-tanto", [partner.pk]),
+        *[Page(name, "kokai-tanto", [partner.pk]) for name in ("undo_partner_succession", "undo_partner_rename")],
         Page("criterion_list", "kansa", query="?as_of=R4.1.24"),
         Page("criterion_list", "shuno-tanto"),
     ]
@@ -449,7 +457,10 @@ def migrations():
     """Records of the former register: typed in, listed, completed."""
     kind = KINDS["outsourcing"]
     record = migrated(kind, department=Department.objects.get(name="収納課")).records()[0]
+    complete_record(record, values={"items": "氏名、住所"}, lock=record.lock, actor=person("shuno-tanto"))
     return [
+        Page("undo_completion", "shuno-tanto", [kind, record.pk]),
+        Page("undo_migration", "kokai-tanto", [kind, record.pk]),
         Page("migrate_record", "kokai-tanto", [kind]),
         Page("incomplete_record_list", "shuno-tanto"),
         Page("complete_record", "shuno-tanto", [kind, record.pk]),
@@ -479,7 +490,10 @@ def in_force():
         Page("correct_record", "kokai-tanto", [LINKAGE, decided.pk]),
         *supervised(decided),
         Page("record_contract", "kokai-tanto", [OUTSOURCING, outsourced.pk]),
+        Page("undo_contract", "kokai-tanto", [OUTSOURCING, outsourced.pk]),
         Page("answer_ending", "hoiku-tanto", [LINKAGE, decided.pk]),
+        Page("undo_ending_answer", "hoiku-tanto", [LINKAGE, decided.pk]),
+        *[Page(name, "kokai-tanto", [use.pk]) for name in ("withdraw_consent", "undo_consent_withdrawal")],
         Page("correct_record", "kokai-tanto", [OUT_OF_PURPOSE, use.pk]),
     ]
 

@@ -110,6 +110,8 @@ NOT_TRIED_HERE = {
     "answer_ending", "edit_end", "comment_on_proposal", "answer_comments", "end_activity_records", "copy_proposal",
     "request_paper", "cancel_paper_request", "supplement_paper", "submit_papers", "record_contract", "find_procedures",
     "start_registration", "link_activity",
+    "withdraw_consent", "undo_consent_withdrawal", "undo_provider_answer", "undo_record_removal", "undo_ending_answer",
+    "undo_contract", "undo_completion", "undo_migration", "explain_late_filing",
 }  # fmt: skip
 
 

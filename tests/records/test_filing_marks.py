@@ -74,7 +74,7 @@ def test_the_mark_follows_a_correction_and_its_reason_is_given_afterwards(client
     client.force_login(person(Role.CLERK, proposal.department))
     step, page = reverse("explain_late_filing", args=[proposal.pk]), client.get(proposal.get_absolute_url()).text
     assert (step in page, "理由：未記入" in page) == (True, True)
-    assert f"理由：{REASON}" in client.post(step, {"late_reason": REASON}, follow=True).text
+    assert f"理由：{REASON}" in client.get(client.post(step, {"late_reason": REASON})["Location"]).text
 
 
 def test_head_office_and_auditor_see_a_late_filing_with_its_reason(client):

@@ -33,14 +33,14 @@ def clerk_of(record):
 
 
 def undo(client, action, record, actor, **typed):
-    """By the button on the record's page; the service refuses without a reason."""
+    """By the button on the record's page, and never without a reason; returns whether the page still offers it."""
     with refused(ReasonRequired):
         getattr(reversals, action)(record, reason="", actor=actor)
     url = reverse(action, args=[record.pk] if action == "undo_provider_answer" else [kind_of(record), record.pk])
     client.force_login(actor)
     assert url in client.get(record.get_absolute_url()).text
     assert client.get(url).status_code == 200
-    assert client.post(url, {"reason": REASON, **typed}, follow=True).redirect_chain
+    assert client.post(url, {"reason": REASON, **typed}).status_code == 303
     record.refresh_from_db()
     return url in client.get(record.get_absolute_url()).text
 
@@ -60,10 +60,11 @@ def test_a_removed_sheet_returns_to_its_draft_and_is_withdrawn_with_it(client):
 
 def test_a_removed_change_does_not_return_beside_another():
     record = the_record(made.decided())
-    removed = drafting.remove_record(the_record(made.change_of(record)), actor=clerk_of(record))
+    clerk = clerk_of(record)
+    removed = drafting.remove_record(the_record(made.change_of(record)), actor=clerk)
     made.change_of(record)
     with refused(ChangeUnderWay):
-        reversals.undo_record_removal(removed, reason=REASON, actor=clerk_of(record))
+        reversals.undo_record_removal(removed, reason=REASON, actor=clerk)
 
 
 def test_the_provider_takes_its_answer_back_and_learns_of_a_return(client):

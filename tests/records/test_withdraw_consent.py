@@ -93,8 +93,9 @@ def test_only_the_provider_and_the_office_may_with_a_reason_and_a_day_within_the
         consents.withdraw_consent(use, ends_on=LAST, reason=" ", actor=people["提供課"])
     with refused(consents.WrongLastDay, "令和5年4月3日以後"):
         withdraw(use, people["情報公開課"], date(2023, 4, 2))
+    over = the_record(made.reported())
     with refused(consents.WrongLastDay, "その日までに終了"):
-        withdraw(the_record(made.reported()), people["情報公開課"], date(2022, 3, 31))
+        withdraw(over, people["情報公開課"], date(2022, 3, 31))
 
 
 @pytest.mark.both_engines
@@ -153,7 +154,7 @@ def test_the_records_page_leads_to_the_withdrawal_and_back(ward, client):
     client.force_login(people["提供課"])
     assert step in client.get(page).text
     assert "ends_on" in client.post(step, {"ends_on": "R3.4.1", "reason": REASON}).context["form"].errors
-    shown = client.post(step, {"ends_on": "R6.9.30", "reason": REASON}, follow=True).text
+    shown = client.get(client.post(step, {"ends_on": "R6.9.30", "reason": REASON})["Location"]).text
     assert f"提供課が同意を撤回しています（利用は令和6年9月30日まで）。理由：{REASON}" in shown
     assert (step in shown, undo in shown) == (False, True)
     assert page not in client.get(reverse("out_of_purpose_list")).text

@@ -14,7 +14,7 @@ from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from organization.models.departments import successors_on
-from records.models import OutOfPurposeUseVersion
+from records.models import Confirmation, OutOfPurposeUseVersion
 from records.services.errors import SamePairInForce
 from records.services.locks import lock_record
 from records.services.notifications import notify
@@ -22,6 +22,7 @@ from records.services.validity import end_with_consent, period_on_paper, put_int
 from records.states import FINAL, SETTLED, WAITING, Route, Status
 
 Use = OutOfPurposeUseVersion
+_GONE = (Status.WITHDRAWN, Status.REJECTED)
 
 
 class AlreadyWithdrawn(DomainError):
@@ -70,14 +71,13 @@ def withdraw_consent(use: Use, *, ends_on: date, reason: str, actor: Actor) -> U
     if use.consent_ends_on is not None:
         raise AlreadyWithdrawn(use.consent_ends_on)
     after = ends_on + timedelta(days=1)
-    given = [one for one in versions if one.status in FINAL and one.status != Status.REJECTED and not one.is_end]
-    provided = [one for one in given if _has_same_provider(one, use)]
+    provided = [one for one in versions if _rests_on_consent(one) and _has_same_provider(one, use)]
     earliest = min([timezone.localdate(), *(one.valid_from for one in provided if one.valid_from)])
     if ends_on < earliest:
         raise WrongLastDay(f"利用できる最終日は、{format_date(earliest)}以後の日にしてください。")
     reaching = [one for one in provided if _reaches(period_on_paper(one)[1], after)]
     reaching = [one for one in reaching if _reaches(one.consent_until, after)]
-    if not any(_reaches(one.valid_to, after) for one in reaching):
+    if not any(_reaches(one.valid_to, after) for one in reaching if one.status not in _GONE):
         raise WrongLastDay("この目的外利用は、その日までに終了します。終了する日より前の日にしてください。")
     for version in reaching:
         version.refresh_from_db()  # the version before may have changed it
@@ -118,6 +118,12 @@ def _lock(use: Use, action: str, actor: Actor) -> tuple[Use, list[Use]]:
 
 def _reaches(end: date | None, day: date) -> bool:
     return end is None or end > day
+
+
+def _rests_on_consent(version: Use) -> bool:
+    """Also a rejected or withdrawn one, which an undo may revive without asking the provider again."""
+    is_revivable = version.status == Status.WITHDRAWN and version.confirmation == Confirmation.CONFIRMED
+    return not version.is_end and (version.status in FINAL or is_revivable)
 
 
 def _has_same_provider(version: Use, use: Use) -> bool:

@@ -54,7 +54,7 @@ def notify_of_business(activity: int, text: str, *, actor: Actor) -> None:
 
 def notify_of_business_name(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
     """Receives `activity_registered`: a change that renames the business."""
-    before = version.replaces
+    before: Any = version.replaces
     if before is not None and version.valid_from and name_key(before.name) != name_key(version.name):
         text = f"業務「{before.name}」の名称が、{format_date(version.valid_from)}から「{version.name}」になります。"
         notify_of_business(version.activity_id, text, actor=actor)

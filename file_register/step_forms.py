@@ -5,77 +5,31 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.utils import timezone
 
 from common import persons
-from common.formfields import WholeDateField
 from file_register.kinds import PublicRegister
 from file_register.models import PersonalFileVersion, PublicEntry
 from file_register.services.renaming import names_of, successors
-from history.versions import too_early
 from organization.models import Department
-from web.forms import ECHO, StepForm, area
+from registry.procedure.forms import AbolitionForm, ReasonForm, RegistrationForm, day_field
+from web.forms import StepForm, area
 
 
-def _day(label: str, help_text: str = "例：R4.4.1") -> WholeDateField:
-    return WholeDateField(label=label, widget=forms.TextInput(attrs=ECHO), help_text=help_text)
-
-
-class ReasonForm(StepForm):
-    """A step that needs a reason."""
-
-    reason = forms.CharField(label="理由", widget=area(4))
-
-
-class RegisterPersonalFileForm(StepForm):
+class RegisterPersonalFileForm(RegistrationForm):
     """個人情報ファイルの登録: from when it holds."""
 
-    on = _day("効力発生日", "例：R4.4.1。変更の場合、現在の内容はこの日の前日まで有効です。")
-    registered_on = WholeDateField(
-        label="登録年月日",
-        required=False,
-        widget=forms.TextInput(attrs=ECHO),
-        help_text="空欄の場合は、効力発生日と同じ日になります。",
-    )
 
-    optional_notes = {"registered_on": "任意"}
-
-    def __init__(self, *args: Any, version: PersonalFileVersion, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.replaced = version.replaces
-
-    def clean_on(self) -> Any:
-        """A change starts after what it replaces has started."""
-        day = self.cleaned_data["on"]
-        if self.replaced and (fault := too_early(day, self.replaced.valid_from, today=timezone.localdate())):
-            raise ValidationError(fault)
-        return day
-
-
-class AbolishPersonalFileForm(ReasonForm):
+class AbolishPersonalFileForm(AbolitionForm):
     """個人情報ファイルの廃止: from when the ward no longer holds it."""
 
-    on = _day("廃止日", "保有しなくなった最初の日。例：R4.4.1")
-
-    field_order = ["on", "reason"]
-
-    def __init__(self, *args: Any, version: PersonalFileVersion, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.version = version
-
-    def clean_on(self) -> Any:
-        """The version that ends had a first day."""
-        day = self.cleaned_data["on"]
-        if fault := too_early(day, self.version.valid_from, today=timezone.localdate()):
-            raise ValidationError(fault)
-        return day
+    on = day_field("廃止日", "保有しなくなった最初の日。例：R4.4.1")
 
 
 class RenameSectionForm(StepForm):
     """所管課の名称を改める: the department that took over, its names, from when."""
 
     department = forms.ModelChoiceField(label="改正後の所管課", queryset=Department.objects.none(), empty_label=None)
-    on = _day("効力発生日", "組織改正の日。例：R5.4.1")
+    on = day_field("効力発生日", "組織改正の日。例：R5.4.1")
     organ_name = forms.CharField(
         label="行政機関等の名称",
         max_length=100,
@@ -114,7 +68,7 @@ class CountPersonsForm(StepForm):
         widget=forms.TextInput(attrs={"class": "w-date"}),
         help_text="例：1,234人、約1,200人、900〜1,100人、1,000人未満、不明",
     )
-    counted_on = _day("調査日", "例：R4.3.31")
+    counted_on = day_field("調査日", "例：R4.3.31")
     note = forms.CharField(label="算定方法・注記", max_length=200, required=False)
 
     def clean_text(self) -> str:
@@ -135,7 +89,7 @@ class PublishEntryForm(StepForm):
     """個人情報ファイル簿への掲載."""
 
     register = forms.ChoiceField(label="帳簿", choices=PublicRegister.choices, widget=forms.RadioSelect)
-    on = _day("公表日", "公表した日。例：R5.4.1")
+    on = day_field("公表日", "公表した日。例：R5.4.1")
     confirmed = forms.BooleanField(label="掲載の要否と異なることを確認の上、公表した", required=False)
     reason = forms.CharField(
         label="掲載の要否と異なる公表の理由",
@@ -150,13 +104,13 @@ class PublishEntryForm(StepForm):
 class CorrectEntryForm(StepForm):
     """個人情報ファイル簿の修正."""
 
-    on = _day("修正日", "修正した日。例：R5.4.1")
+    on = day_field("修正日", "修正した日。例：R5.4.1")
 
 
 class RemoveEntryForm(ReasonForm):
     """個人情報ファイル簿からの消除."""
 
-    on = _day("消除日", "消除した日。例：R5.4.1")
+    on = day_field("消除日", "消除した日。例：R5.4.1")
 
     field_order = ["on", "reason"]
 
@@ -164,9 +118,9 @@ class RemoveEntryForm(ReasonForm):
 class CorrectEntryDaysForm(ReasonForm):
     """公表日・修正日・消除日の訂正: the days of one entry, as far as it has them."""
 
-    published_on = _day("公表日", "例：R5.4.1")
-    corrected_on = _day("修正日", "最終修正日")
-    removed_on = _day("消除日", "消除していない場合は、空欄にします。")
+    published_on = day_field("公表日", "例：R5.4.1")
+    corrected_on = day_field("修正日", "最終修正日")
+    removed_on = day_field("消除日", "消除していない場合は、空欄にします。")
 
     field_order = ["published_on", "corrected_on", "removed_on", "reason"]
     optional_notes = {"removed_on": "消除した場合のみ"}

@@ -21,13 +21,13 @@ from file_register.step_forms import (
     CorrectEntryForm,
     CountPersonsForm,
     PublishEntryForm,
-    ReasonForm,
     RegisterPersonalFileForm,
     RemoveEntryForm,
     RenameSectionForm,
 )
 from file_register.views import version_rows
 from registry import impact_paper
+from registry.procedure import views as steps
 from web.editing import ServiceFormView
 
 
@@ -63,50 +63,26 @@ class FileStepView(VersionStepView):
         return self.file
 
 
-class SubmitPersonalFileView(VersionStepView):
+class SubmitPersonalFileView(steps.SubmitView, VersionStepView):
     service = services.submit_personal_file
-    submit_label = "提出"
-    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変更できません。")
-    success_message = localize_lazy("情報公開課へ提出しました。")
 
 
-class ReturnPersonalFileView(VersionStepView):
-    form_class = ReasonForm
+class ReturnPersonalFileView(steps.ReturnView, VersionStepView):
     service = services.return_personal_file
-    submit_label = "差戻し"
-    explanation = "理由を付して、所管課に差し戻します。"
-    success_message = "所管課へ差し戻しました。"
-    is_destructive = True
 
 
-class WithdrawPersonalFileView(VersionStepView):
-    form_class = ReasonForm
+class WithdrawPersonalFileView(steps.WithdrawView, VersionStepView):
     service = services.withdraw_personal_file
-    submit_label = "取下げ"
-    explanation = "この下書きは登録されません。現在有効な内容には影響しません。この操作は取り消せません。"
-    success_message = "取り下げました。"
-    is_destructive = True
 
 
-class RegisterPersonalFileView(VersionStepView):
+class RegisterPersonalFileView(steps.RegisterView, VersionStepView):
     form_class = RegisterPersonalFileForm
-    form_takes = {"version": "object"}
     service = services.register_personal_file
-    submit_label = "登録"
-    explanation = "登録し、効力発生日から有効にします。"
-    success_message = "登録しました。"
 
 
-class RevisePersonalFileView(VersionStepView):
-    form_class = ReasonForm
+class RevisePersonalFileView(steps.ReviseView, VersionStepView):
     service = services.revise_personal_file
-    submit_label = "変更を起案"
-    explanation = "現在の内容を複写した下書きを作成します。登録されるまでは、現在の内容が有効です。"
-    success_message = "変更の下書きを作成しました。"
-    shows_impact = True
-
-    def get_next_url(self, result: Any) -> Any:
-        return reverse("edit_personal_file", args=[result.pk])
+    edit_route = "edit_personal_file"
 
 
 class RenameFileSectionView(VersionStepView):
@@ -122,17 +98,13 @@ class RenameFileSectionView(VersionStepView):
     success_message = "名称を変更しました。公表している場合は、記載の修正を記録してください。"
 
 
-class AbolishPersonalFileView(VersionStepView):
+class AbolishPersonalFileView(steps.AbolishView, VersionStepView):
     form_class = AbolishPersonalFileForm
-    form_takes = {"version": "object"}
     service = services.abolish_personal_file
-    submit_label = "廃止"
     explanation = localize_lazy(
         "区がこのファイルを保有しなくなったときに行います。公表しているときは、記載の消除も必要です。"
     )
     success_message = "廃止しました。"
-    is_destructive = True
-    shows_impact = True
 
 
 class CountPersonalFileView(FileStepView):

@@ -5,11 +5,9 @@ from datetime import date
 from typing import Any
 
 from django import forms
-from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common.business_number import validate_business_number, with_example_lazy
-from common.formfields import WholeDateField
 from common.forms import WardForm, WardModelForm
 from common.municipality import localize_lazy
 from organization import rules
@@ -18,8 +16,10 @@ from registry.collecting import FormEntry
 from registry.coming import course_of
 from registry.kinds import ItemKind
 from registry.models import ActivityVersion, Collection
+from registry.procedure.forms import AbolitionForm, DatedForm, RegistrationForm, day_field
+from registry.procedure.forms import ReasonForm as ReasonForm  # its first home
 from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
-from web.forms import ECHO, StepForm, area
+from web.forms import ECHO, area
 
 NUMBER = {"class": "num-in"}
 NUMBER_HELP = with_example_lazy("例：1309-14。未定の場合は空欄で構いません。記録票の効力が生じるまでに必要です。")
@@ -131,13 +131,15 @@ class CreateActivityForm(ActivityForm):
         self.fields["token"].initial = uuid.uuid4
 
 
-class ReasonForm(StepForm):
-    """A step that needs a reason."""
+class _InCourse(DatedForm):
+    """Versions of reorganisations to come do not hold a step back."""
 
-    reason = forms.CharField(label="理由", widget=area(4))
+    def first_day(self, ending: ActivityVersion) -> date | None:
+        """That of what holds now, or will hold next."""
+        return course_of(ending, today=timezone.localdate()).first.valid_from
 
 
-class RegisterActivityForm(StepForm):
+class RegisterActivityForm(_InCourse, RegistrationForm):
     """業務の登録: from when it holds, and the number where the department has given none."""
 
     number = forms.CharField(
@@ -148,24 +150,13 @@ class RegisterActivityForm(StepForm):
         help_text=NUMBER_HELP,
         strip=False,
     )
-    on = WholeDateField(
-        label="効力発生日",
-        widget=forms.TextInput(attrs=ECHO),
-        help_text="例：R4.4.1。変更の場合、現在の内容はこの日の前日まで有効です。",
-    )
-    registered_on = WholeDateField(
-        label="登録年月日",
-        required=False,
-        widget=forms.TextInput(attrs=ECHO),
-        help_text="空欄の場合は、効力発生日と同じ日になります。",
-    )
     reason = forms.CharField(label="登録の理由", required=False, widget=area(2))
 
-    optional_notes = {"number": "未定の場合は空欄", "registered_on": "任意"}
+    field_order = ["number"]
+    optional_notes = {"number": "未定の場合は空欄"}
 
     def __init__(self, *args: Any, version: ActivityVersion, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.replaced = version.replaces
+        super().__init__(*args, version=version, **kwargs)
         if version.number_as_printed or version.activity.number:
             del self.fields["number"]
 
@@ -173,41 +164,11 @@ class RegisterActivityForm(StepForm):
         """Any of the four spellings."""
         return _number_as_typed(self.cleaned_data["number"])
 
-    def clean_on(self) -> Any:
-        """A change starts after what it replaces has started."""
-        day = self.cleaned_data["on"]
-        if self.replaced:
-            _refuse_too_early(day, self.replaced)
-        return day
 
-
-class AbolishActivityForm(ReasonForm):
+class AbolishActivityForm(_InCourse, AbolitionForm):
     """業務の廃止: from which day, and why."""
 
-    on = WholeDateField(
-        label="廃止年月日",
-        widget=forms.TextInput(attrs=ECHO),
-        help_text="例：R5.4.1。この日から効力を失います。前日までは有効です。",
-    )
-
-    field_order = ["on", "reason"]
-
-    def __init__(self, *args: Any, version: ActivityVersion, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.version = version
-
-    def clean_on(self) -> Any:
-        """A business ends after what is registered of it has started."""
-        day = self.cleaned_data["on"]
-        _refuse_too_early(day, self.version)
-        return day
-
-
-def _refuse_too_early(day: date, version: ActivityVersion) -> None:
-    """Beside the day: a step on `version` takes place after what holds now, or will hold next, has started."""
-    today = timezone.localdate()
-    if fault := course_of(version, today=today).too_early(day, today):
-        raise ValidationError(fault)
+    on = day_field("廃止年月日", "例：R5.4.1。この日から効力を失います。前日までは有効です。")
 
 
 class CollectingFormLine(WardForm):

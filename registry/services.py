@@ -11,7 +11,7 @@ from django.utils import timezone
 from common import business_number, persons
 from history import actions
 from history.errors import DomainError
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization import rules
 from organization.models import Department
 from organization.models.departments import successors_on
@@ -19,6 +19,7 @@ from organization.services import one_at_a_time
 from registry import collecting, coming
 from registry.coming import Course, course_of
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.procedure import steps
 from registry.signals import activity_registered
 
 # What a person fills in; number, state and dates of validity are set by the steps of the procedure.
@@ -30,11 +31,8 @@ EDITABLE = [
 REQUIRED_TO_SUBMIT = ["name", "purpose", "responsible", "subjects"]
 
 
-class ActivityIncomplete(DomainError):
+class ActivityIncomplete(steps.Incomplete):
     """未記入: a business cannot be submitted before these are filled in."""
-
-    def __init__(self, labels: list[str]) -> None:
-        super().__init__(f"提出するには、{'、'.join(labels)}の入力が必要です。")
 
 
 class NumberTaken(DomainError):
@@ -98,12 +96,7 @@ def submit_activity(version: ActivityVersion, *, actor: Actor) -> ActivityVersio
     """業務登録の提出: to the disclosure office. Raises ActivityIncomplete."""
     version = _locked(version)
     rules.require(actor, "submit_activity", version)
-    missing = [name for name in REQUIRED_TO_SUBMIT if not getattr(version, name).strip()]
-    if missing:
-        raise ActivityIncomplete([str(version._meta.get_field(name).verbose_name) for name in missing])
-    version.status, version.return_reason = ActivityStatus.SUBMITTED, ""
-    version.full_clean()
-    return version.save_as(actor, action="submit_activity")
+    return steps.submit(version, Write(actor, "submit_activity", ""), REQUIRED_TO_SUBMIT, ActivityIncomplete)
 
 
 @transaction.atomic
@@ -111,8 +104,7 @@ def return_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> A
     """業務登録の差戻し: back to a draft, with the reason for the department."""
     version = _locked(version)
     rules.require(actor, "return_activity", version)
-    version.status, version.return_reason = ActivityStatus.DRAFT, reason
-    return version.save_as(actor, action="return_activity", reason=reason)
+    return steps.send_back(version, Write(actor, "return_activity", reason))
 
 
 @transaction.atomic
@@ -123,9 +115,7 @@ def withdraw_activity(version: ActivityVersion, *, reason: str, actor: Actor) ->
     """
     version = _locked(version)
     rules.require(actor, "withdraw_activity", version)
-    version.status = ActivityStatus.WITHDRAWN
-    version.full_clean()
-    return version.save_as(actor, action="withdraw_activity", reason=reason)
+    return steps.withdraw(version, Write(actor, "withdraw_activity", reason))
 
 
 @transaction.atomic
@@ -151,13 +141,11 @@ def register_activity(
     later: list[ActivityVersion] = []
     if version.replaces is not None:
         course = course_of(version.replaces, today=timezone.localdate(), locking=True)
-        later = _take_place(version, course, on, actor, reason)
+        later = _take_place(version, course, on, actor)
     version.department = _keeper(version, on)
     version.number_as_printed = version.number_as_printed or number
     _give_number(version, actor)
-    version.status, version.valid_from, version.registered_on = ActivityStatus.REGISTERED, on, registered_on or on
-    version.full_clean()
-    version.save_as(actor, action="register_activity", reason=reason)
+    steps.register(version, Write(actor, "register_activity", reason), on=on, registered_on=registered_on)
     coming.carry_over(version, later, actor=actor)
     activity_registered.send(ActivityVersion, version=version, actor=actor)
     return version
@@ -174,7 +162,7 @@ def revise_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> A
     rules.require(actor, "revise_activity", version)
     under_way = version.activity.versions.filter(status__in=UNDECIDED).first()
     if under_way is not None:
-        if _is_second_click(under_way, version, actor, reason):
+        if steps.is_second_click(under_way, version, actor=actor, action="revise_activity", reason=reason):
             return under_way
         raise ChangeUnderWay
     _require_newest(version)
@@ -217,7 +205,7 @@ def _require_newest(version: ActivityVersion) -> Course:
     return course
 
 
-def _take_place(version: ActivityVersion, course: Course, on: date, actor: Actor, reason: str) -> list[ActivityVersion]:
+def _take_place(version: ActivityVersion, course: Course, on: date, actor: Actor) -> list[ActivityVersion]:
     """Make room for a change from `on`; answers the versions of reorganisations after it, not yet written."""
     if fault := course.too_early(on, timezone.localdate()):
         raise ValidationError({"on": fault})
@@ -227,9 +215,6 @@ def _take_place(version: ActivityVersion, course: Course, on: date, actor: Actor
     begins_with = [one for one in later if one.valid_from == on]
     later = [one for one in later if one not in begins_with]
     coming.withdraw(begins_with, on=on, what="変更", actor=actor)
-    ended.valid_to = on
-    ended.full_clean()
-    ended.save_as(actor, action="register_activity", reason=reason)
     version.replaces = ended
     version.valid_to = later[0].valid_from if later else None
     return later
@@ -253,13 +238,6 @@ def _keeper(version: ActivityVersion, on: date) -> Department:
         return version.department
     successors = successors_on(version.department, on)
     return successors[0] if len(successors) == 1 else version.department
-
-
-def _is_second_click(draft: ActivityVersion, version: ActivityVersion, actor: Actor, reason: str) -> bool:
-    started = draft.history.filter(
-        action="revise_activity", history_user_id=actor.pk, history_change_reason=reason.strip()
-    )
-    return draft.status == ActivityStatus.DRAFT and draft.replaces_id == version.pk and started.exists()
 
 
 def _locked(version: ActivityVersion) -> ActivityVersion:

@@ -8,7 +8,6 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
-from common.municipality import localize_lazy
 from common.views import as_of
 from history import changes, conflicts
 from history.conflicts import Difference
@@ -19,11 +18,11 @@ from registry.forms import (
     AbolishActivityForm,
     CreateActivityForm,
     EditActivityForm,
-    ReasonForm,
     RegisterActivityForm,
 )
 from registry.impact_subjects import of_activity
 from registry.models import Activity, ActivityVersion
+from registry.procedure import views as steps
 from registry.scans import SCANS
 from web.editing import ServiceFormView
 
@@ -107,61 +106,34 @@ class ActivityStepView(VersionFormView):
         return {"lines": presenting.lines(self.object), "impact": impact}
 
 
-class SubmitActivityView(ActivityStepView):
+class SubmitActivityView(steps.SubmitView, ActivityStepView):
     service = services.submit_activity
-    submit_label = "提出"
-    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変更できません。")
-    success_message = localize_lazy("情報公開課へ提出しました。")
 
 
-class ReturnActivityView(ActivityStepView):
-    form_class = ReasonForm
+class ReturnActivityView(steps.ReturnView, ActivityStepView):
     service = services.return_activity
-    submit_label = "差戻し"
-    explanation = "理由を付して、所管課に差し戻します。"
-    success_message = "所管課へ差し戻しました。"
-    is_destructive = True
 
 
-class WithdrawActivityView(ActivityStepView):
-    form_class = ReasonForm
+class WithdrawActivityView(steps.WithdrawView, ActivityStepView):
     service = services.withdraw_activity
-    submit_label = "取下げ"
-    explanation = "この下書きは登録されません。現在有効な内容には影響しません。この操作は取り消せません。"
-    success_message = "取り下げました。"
-    is_destructive = True
 
 
-class RegisterActivityView(ActivityStepView):
+class RegisterActivityView(steps.RegisterView, ActivityStepView):
     form_class = RegisterActivityForm
-    form_takes = {"version": "object"}
     service = services.register_activity
-    submit_label = "登録"
     explanation = "業務登録簿に登録し、効力発生日から有効にします。"
-    success_message = "登録しました。"
 
 
-class ReviseActivityView(ActivityStepView):
-    form_class = ReasonForm
+class ReviseActivityView(steps.ReviseView, ActivityStepView):
     service = services.revise_activity
-    submit_label = "変更を起案"
-    explanation = "現在の内容を複写した下書きを作成します。登録されるまでは、現在の内容が有効です。"
-    success_message = "変更の下書きを作成しました。"
-    shows_impact = True
-
-    def get_next_url(self, result: Any) -> Any:
-        return reverse("edit_activity", args=[result.pk])
+    edit_route = "edit_activity"
 
 
-class AbolishActivityView(ActivityStepView):
+class AbolishActivityView(steps.AbolishView, ActivityStepView):
     form_class = AbolishActivityForm
-    form_takes = {"version": "object"}
     service = services.abolish_activity
-    submit_label = "廃止"
     explanation = "廃止年月日から効力を失います。業務登録番号は、他の業務に使用できません。この操作は取り消せません。"
     success_message = "業務を廃止しました。"
-    is_destructive = True
-    shows_impact = True
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return super().page_context(form) | {"offers": offers.shown(self.user, self.object)}

@@ -6,13 +6,11 @@ from common import municipality
 from common.wareki import format_date
 from file_register.publication import Decision
 from history.errors import DomainError
+from registry.procedure.steps import Incomplete
 
 
-class FileIncomplete(DomainError):
+class FileIncomplete(Incomplete):
     """未記入: a file cannot be submitted before these are filled in."""
-
-    def __init__(self, labels: list[str]) -> None:
-        super().__init__(f"提出するには、{'、'.join(labels)}の入力が必要です。")
 
 
 class ChangeUnderWay(DomainError):

@@ -12,9 +12,10 @@ from file_register.models import PersonalFileVersion
 from file_register.services.drafting import EDITABLE, link_activities
 from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay, FileIncomplete
 from file_register.services.locks import locked_file, locked_version
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization import rules
 from organization.models.departments import heir_for
+from registry.procedure import steps
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
 REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]
@@ -36,12 +37,8 @@ def submit_personal_file(version: PersonalFileVersion, *, actor: Actor, on: date
     """
     version = locked_version(version)
     rules.require(actor, "submit_personal_file", version)
-    missing = [name for name in required_on(on or timezone.localdate()) if _is_empty(getattr(version, name))]
-    if missing:
-        raise FileIncomplete([str(version._meta.get_field(name).verbose_name) for name in missing])
-    version.status, version.return_reason = FileStatus.SUBMITTED, ""
-    version.full_clean()
-    return version.save_as(actor, action="submit_personal_file")
+    required = required_on(on or timezone.localdate())
+    return steps.submit(version, Write(actor, "submit_personal_file", ""), required, FileIncomplete)
 
 
 @transaction.atomic
@@ -49,8 +46,7 @@ def return_personal_file(version: PersonalFileVersion, *, reason: str, actor: Ac
     """個人情報ファイルの差戻し: back to a draft, with the reason for the department."""
     version = locked_version(version)
     rules.require(actor, "return_personal_file", version)
-    version.status, version.return_reason = FileStatus.DRAFT, reason
-    return version.save_as(actor, action="return_personal_file", reason=reason)
+    return steps.send_back(version, Write(actor, "return_personal_file", reason))
 
 
 @transaction.atomic
@@ -61,9 +57,7 @@ def withdraw_personal_file(version: PersonalFileVersion, *, reason: str, actor: 
     """
     version = locked_version(version)
     rules.require(actor, "withdraw_personal_file", version)
-    version.status = FileStatus.WITHDRAWN
-    version.full_clean()
-    return version.save_as(actor, action="withdraw_personal_file", reason=reason)
+    return steps.withdraw(version, Write(actor, "withdraw_personal_file", reason))
 
 
 @transaction.atomic
@@ -76,13 +70,7 @@ def register_personal_file(
     """
     version = locked_version(version)
     rules.require(actor, "register_personal_file", version)
-    if version.replaces is not None:
-        version.replaces.valid_to = on
-        version.replaces.full_clean()
-        version.replaces.save_as(actor, action="register_personal_file", reason=reason)
-    version.status, version.valid_from, version.registered_on = FileStatus.REGISTERED, on, registered_on or on
-    version.full_clean()
-    return version.save_as(actor, action="register_personal_file", reason=reason)
+    return steps.register(version, Write(actor, "register_personal_file", reason), on=on, registered_on=registered_on)
 
 
 @transaction.atomic
@@ -97,7 +85,9 @@ def revise_personal_file(version: PersonalFileVersion, *, reason: str, actor: Ac
     version = locked_version(version)
     rules.require(actor, "revise_personal_file", version)
     under_way = version.file.versions.filter(status__in=UNDECIDED).first()
-    if under_way is not None and _is_second_click(under_way, version, actor, reason):
+    if under_way and steps.is_second_click(
+        under_way, version, actor=actor, action="revise_personal_file", reason=reason
+    ):
         return under_way
     refuse_unless_newest(version, under_way)
     department = heir_for(actor, version.department, timezone.localdate())
@@ -141,14 +131,3 @@ def refuse_unless_newest(version: PersonalFileVersion, under_way: PersonalFileVe
         raise ChangeUnderWay
     if version.replaced_by.exclude(status=FileStatus.WITHDRAWN).exists():
         raise AlreadyChanged
-
-
-def _is_second_click(draft: PersonalFileVersion, version: PersonalFileVersion, actor: Actor, reason: str) -> bool:
-    started = draft.history.filter(
-        action="revise_personal_file", history_user_id=actor.pk, history_change_reason=reason.strip()
-    )
-    return draft.status == FileStatus.DRAFT and draft.replaces_id == version.pk and started.exists()
-
-
-def _is_empty(value: object) -> bool:
-    return value is None or (isinstance(value, str) and not value.strip())

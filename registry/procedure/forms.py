@@ -1,0 +1,64 @@
+"""The forms of the steps that both registers have."""
+
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
+from common.formfields import WholeDateField
+from history.versions import too_early
+from web.forms import ECHO, StepForm, area
+
+
+def day_field(label: str, help_text: str = "例：R4.4.1", *, required: bool = True) -> WholeDateField:
+    """A day, with the echo of what was understood."""
+    return WholeDateField(label=label, required=required, widget=forms.TextInput(attrs=ECHO), help_text=help_text)
+
+
+class ReasonForm(StepForm):
+    """A step that needs a reason."""
+
+    reason = forms.CharField(label="理由", widget=area(4))
+
+
+class DatedForm(StepForm):
+    """A step that ends a version on the day `on`, which must come after that version's first."""
+
+    def __init__(self, *args: Any, version: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.version = version
+
+    def ending(self) -> Any:
+        """The version that ends; None where there is none."""
+        return self.version
+
+    def first_day(self, ending: Any) -> date | None:
+        """The day after which `ending` can end."""
+        return ending.valid_from
+
+    def clean_on(self) -> date:
+        """Refused beside the field."""
+        day: date = self.cleaned_data["on"]
+        ending = self.ending()
+        if ending and (fault := too_early(day, self.first_day(ending), today=timezone.localdate())):
+            raise ValidationError(fault)
+        return day
+
+
+class RegistrationForm(DatedForm):
+    """登録: from when it holds."""
+
+    on = day_field("効力発生日", "例：R4.4.1。変更の場合、現在の内容はこの日の前日まで有効です。")
+    registered_on = day_field("登録年月日", "空欄の場合は、効力発生日と同じ日になります。", required=False)
+
+    def ending(self) -> Any:
+        """What the change replaces."""
+        return self.version.replaces
+
+
+class AbolitionForm(DatedForm, ReasonForm):
+    """廃止: from which day, and why. Each register names the day in its own words."""
+
+    field_order = ["on", "reason"]

@@ -11,10 +11,13 @@ class AssessmentsConfig(AppConfig):
         from assessments.demo import load_assessments
         from assessments.keeping import register_purposes
         from assessments.search import register_documents
+        from assessments.services.activities import works_in_the_way
         from assessments.shares import register_shares
         from records.demo import register_part
+        from registry.procedure import effects
 
         register_part(load_assessments)
         register_purposes()
         register_documents()
         register_shares()
+        effects.register("undo_activity_registration", works_in_the_way)

@@ -6,15 +6,24 @@ from datetime import date
 from django.db.models import QuerySet
 
 from assessments.models import WorkDepartment
+from assessments.services.activities import move_share, shares_of
 from organization import reassignment
-from organization.reassignment import Share, Way
+from organization.reassignment import Share, Way, WithActivity
 
 
 def register_shares() -> None:
     """Called when the application starts."""
     reassignment.register(
         WorkDepartment,
-        Share("department", "特定個人情報保護評価の対象の事務", Way.FOLLOWS, _works, "view_assessedwork", _name),
+        Share(
+            "department",
+            "特定個人情報保護評価の対象の事務",
+            Way.FOLLOWS,
+            _works,
+            "view_assessedwork",
+            _name,
+            with_activity=WithActivity(shares_of, move_share),
+        ),
     )
 
 

@@ -111,7 +111,7 @@ def contractors_without_record(departments: Iterable[int], since: date, day: dat
     """ウ: incidents of the year whose 委託事業者 has no record of the department, at no time."""
     cases = Incident.objects.as_of(day).filter(department__in=departments, occurred_on__end__gte=since.isoformat())
     known = OutsourcingVersion.objects.filter(partner=OuterRef("partner"), valid_from__isnull=False)
-    recorded = Exists(known.filter(proposal__department__in=departments))
+    recorded = Exists(known.filter(OutsourcingVersion.owned_by(departments)))
     named = cases.filter(actor=ActorKind.CONTRACTOR, partner__isnull=False).exclude(recorded)
     return named.select_related("partner").order_by("occurred_on", "pk")
 
@@ -148,7 +148,7 @@ def without_training(department: Department, departments: Iterable[int], since: 
 
 
 def _owned(rows: QuerySet, departments: Iterable[int]) -> QuerySet:
-    return rows.filter(proposal__department__in=departments).order_by("valid_from", "pk")
+    return rows.filter(rows.model.owned_by(departments)).order_by("valid_from", "pk")
 
 
 def _activities(about: About) -> Iterator[Fault]:

@@ -244,7 +244,7 @@ class VersionedResource(VersionStates):
             faults["changed_on"] = [f"登録には{words}の変更があります。最新の内容を出力して修正してください。"]
         ended = draft.state["abolished_on"]
         if ended and not draft.target("abolished_on"):
-            faults["abolished_on"] = [f"{format_date(ended)}に廃止されています。廃止は取り消せません。"]
+            faults["abolished_on"] = [f"{format_date(ended)}に廃止されています。取込みでは、廃止は取り消せません。"]
         elif ended and set(draft.target("changed_on")) - set(draft.state["changed_on"]):
             faults["changed_on"] = [f"{format_date(ended)}に廃止されています。変更はできません。"]
         return faults

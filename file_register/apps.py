@@ -13,11 +13,13 @@ class FileRegisterConfig(AppConfig):
         from file_register.resources import register_resource
         from file_register.scans import SCANS
         from file_register.search import register_documents
+        from file_register.services.corrections import register_effects
         from file_register.shares import register_shares
         from file_register.sheets import register_sheets
 
         register_sheets()
         register_shares()
+        register_effects()
         register_links()
         register_resource()
         register_impact()

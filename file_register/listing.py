@@ -38,7 +38,8 @@ def state_condition(state: str, day: date) -> Q:
         return registered & Q(valid_from__gt=day)
     if state == "abolished":
         return registered & Q(file__abolished_on__lte=day, has_newer=False)
-    return Q(status=state)
+    # Nobody withdrew what an undone transfer or a correction has left behind.
+    return Q(status=state, moved=False, is_published_copy=False) if state == FileStatus.WITHDRAWN else Q(status=state)
 
 
 @dataclass(frozen=True)

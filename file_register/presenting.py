@@ -15,12 +15,14 @@ from file_register.models import FileCount, PersonalFile, PersonalFileVersion, P
 from file_register.publication import Decision
 from file_register.reading import Line, differences, lines_beside, old_lines, withheld_lines
 from file_register.scans import SCANS
+from file_register.services.corrections import FILES
 from files.scanning import Panel
 from history.conflicts import Difference
 from organization import rules
 from organization.models import User
 from printing import sheets as printing
 from registry.models import ActivityStatus, ActivityVersion
+from registry.procedure import menu
 
 
 @dataclass(frozen=True)
@@ -132,6 +134,7 @@ class FilePage:
     counts: list[FileCount]
     entries: list[EntryRow]
     buttons: list[Button]
+    corrections: list[tuple[str, str]]
     public_buttons: list[Button]
     may_count: bool
     may_correct_days: bool
@@ -168,6 +171,7 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
         counts=_counts(file, day, today),
         entries=[entry_row(entry, day, today) for entry in entries],
         buttons=_open_buttons(file, undecided, registered, today, open_now),
+        corrections=menu.corrections(FILES, user, version, registered),
         public_buttons=public_buttons(
             file, entries, open_now, held=any(row.in_force(today) for row in registered), today=today
         ),
@@ -229,7 +233,8 @@ def visible_versions(user: User, file: PersonalFile) -> QuerySet:
     Each knows whether one is `under_way`, seen or not.
     """
     under_way = PersonalFileVersion.objects.filter(file=file, status__in=UNDECIDED)
-    versions = rules.permitted(file.versions.annotate(under_way=Exists(under_way)), user, "view_personalfileversion")
+    rows = file.versions.filter(is_published_copy=False).annotate(under_way=Exists(under_way))
+    versions = rules.permitted(rows, user, "view_personalfileversion")
     newest_first = versions.order_by(F("valid_from").desc(nulls_first=True), "-pk")
     return newest_first.select_related("department__parent", "file")
 

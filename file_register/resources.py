@@ -136,6 +136,7 @@ class PersonalFileResource(VersionedResource):
     writer = FileWriter
     statuses = UNDECIDED
     name_column = "個人情報ファイルの名称"
+    life_fields = ("moved",)
     version_fields = (
         "name", "organ_name", "section_name", "department", "purpose", "items", "scope", "collection_method",
         "has_sensitive", "has_ordinance_sensitive", "recipients", "request_office", "special_procedure", "kind",

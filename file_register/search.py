@@ -4,6 +4,8 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
 
+from django.db.models import Q
+
 from file_register.kinds import FileStatus
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from file_register.presenting import state_of
@@ -84,4 +86,5 @@ VERSIONS = Versioned(
     page="view_personalfile",
     related=["file", "department__parent"],
     long=["purpose", "items", "scope", "remarks"],
+    kept=Q(is_published_copy=False) & ~Q(moved=True, status=FileStatus.WITHDRAWN),
 )

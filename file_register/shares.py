@@ -10,8 +10,9 @@ from django.utils.safestring import SafeString
 
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
+from file_register.services import transfers
 from organization import reassignment
-from organization.reassignment import Share, Way
+from organization.reassignment import Share, Way, WithActivity
 
 
 def register_shares() -> None:
@@ -27,6 +28,7 @@ def register_shares() -> None:
             text=str,
             needs_successor=True,
             in_split=_to_assign,
+            with_activity=WithActivity(transfers.files_of, transfers.move_file, transfers.serves_another),
         ),
     )
 

@@ -103,6 +103,7 @@ class AbolishPersonalFileView(steps.AbolishView, VersionStepView):
     service = services.abolish_personal_file
     explanation = localize_lazy(
         "区がこのファイルを保有しなくなったときに行います。公表しているときは、記載の消除も必要です。"
+        "誤って廃止した場合は、取り消せます。"
     )
     success_message = "廃止しました。"
 

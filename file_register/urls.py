@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from file_register import publication_views, scan_views, step_views, views
+from file_register import correction_views, publication_views, scan_views, step_views, views
 from web.menu import in_menu
 
 urlpatterns = in_menu(
@@ -35,4 +35,23 @@ urlpatterns = in_menu(
     path("versions/<int:pk>/revise/", step_views.RevisePersonalFileView.as_view(), name="revise_personal_file"),
     path("versions/<int:pk>/rename/", step_views.RenameFileSectionView.as_view(), name="rename_file_section"),
     path("versions/<int:pk>/abolish/", step_views.AbolishPersonalFileView.as_view(), name="abolish_personal_file"),
+    path(
+        "versions/<int:pk>/correct/", correction_views.CorrectPersonalFileView.as_view(), name="correct_personal_file"
+    ),
+    path("versions/<int:pk>/correct-day/", correction_views.CorrectFileDayView.as_view(), name="correct_file_day"),
+    path(
+        "versions/<int:pk>/undo-registration/",
+        correction_views.UndoFileRegistrationView.as_view(),
+        name="undo_file_registration",
+    ),
+    path(
+        "versions/<int:pk>/correct-abolition/",
+        correction_views.CorrectFileAbolitionView.as_view(),
+        name="correct_file_abolition",
+    ),
+    path(
+        "versions/<int:pk>/undo-abolition/",
+        correction_views.UndoFileAbolitionView.as_view(),
+        name="undo_file_abolition",
+    ),
 )

@@ -13,7 +13,7 @@ from typing import Any, Protocol
 from django.db.models import Model, QuerySet
 from django.utils.safestring import SafeString
 
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization.models import Department
 
 
@@ -40,6 +40,34 @@ class Mover(Protocol):
     ) -> Model | None: ...
 
 
+class Transferring(Protocol):
+    """One business on its way to `target`. What is written through it can be undone (registry.transfers)."""
+
+    target: Department
+    on: date
+    write: Write
+
+    def change(self, row: Any, **values: Any) -> None:
+        """Write `values`, by the names of their columns."""
+
+    def created(self, row: Any, **undone: Any) -> None:
+        """Note a new row, with the values that take it out of use again."""
+
+
+@dataclass(frozen=True)
+class WithActivity:
+    """業務の移管: how the rows of a share go when one business leaves its department.
+
+    rows   (business id, department ids, day) → those that hang on the business
+    move   writes one over
+    stays  (row, and the same three) → whether the department's other businesses keep it there
+    """
+
+    rows: Callable[[int, Collection[int], date], QuerySet]
+    move: Callable[[Any, Transferring], None]
+    stays: Callable[[Any, int, Collection[int], date], bool] | None = None
+
+
 @dataclass(frozen=True)
 class Share:
     """承継の対象の一種: rows of one table that name a department.
@@ -53,6 +81,7 @@ class Share:
     needs_successor  whether a department cannot be abolished without a successor while there are such rows
     whole     the attribute of a row that names what it is a part of: in a split its rows go the same way
     in_split  (department ids, day) → what a split leaves to be done by hand, a piece of its page; empty for nothing
+    with_activity  see WithActivity; None for rows that stay when a single business leaves
     """
 
     field: str
@@ -65,6 +94,7 @@ class Share:
     needs_successor: bool = False
     whole: str = "pk"
     in_split: Callable[[Collection[int], date], SafeString] | None = None
+    with_activity: WithActivity | None = None
 
 
 @dataclass(frozen=True)

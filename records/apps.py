@@ -20,6 +20,7 @@ class RecordsConfig(AppConfig):
         from records.papers.attaching import register_attachments
         from records.papers.sheets import register_papers
         from records.search import register_documents
+        from records.services.activity_undos import register_effects
         from records.services.endings import send_reminders
         from records.services.linking import link_registered
         from records.shares import register_shares
@@ -40,4 +41,5 @@ class RecordsConfig(AppConfig):
         register_resources()
         housekeeping.register(lambda now: send_reminders(timezone.localdate(now)))
         register_offers()
+        register_effects()
         activity_registered.connect(link_registered)

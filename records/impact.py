@@ -110,7 +110,7 @@ def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
 def _uses(subject: Subject, day: date) -> QuerySet:
     """In force, with one of the businesses or departments meant on either side; of a file's businesses as provider."""
     providing = Q(providing_activity__in=subject.activities) | Q(providing_department__in=subject.departments)
-    using = Q(activity__in=subject.activities) | Q(proposal__department__in=subject.departments)
+    using = Q(activity__in=subject.activities) | OutOfPurposeUseVersion.owned_by(subject.departments)
     wanted = providing if subject.kind == "file" else providing | using
     rows = OutOfPurposeUseVersion.objects.as_of(day).annotate(is_providing=providing, is_using=using)
     return rows.filter(wanted).select_related("activity", "providing_activity").order_by("activity__number", "pk")
@@ -140,7 +140,7 @@ def _use_entry(use: OutOfPurposeUseVersion, group: Group) -> Entry:
 
 
 def _with_partner(kind: RecordKind, subject: Subject, day: date) -> QuerySet:
-    wanted = Q(activity__in=subject.activities) | Q(proposal__department__in=subject.departments)
+    wanted = Q(activity__in=subject.activities) | kind.model.owned_by(subject.departments)
     wanted |= Q(partner_name__in=subject.partners)
     rows = kind.model.objects.as_of(day).filter(wanted)
     return rows.select_related("activity").order_by("activity__number", "pk")

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import F, OuterRef, Subquery
+from django.db.models import OuterRef, Subquery
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from organization.models.departments import NAMED_WITH_SECTION
@@ -52,9 +53,9 @@ def next_inspections(records: Any, day: date) -> list[Inspection]:
     first, last = begun.order_by("valid_from")[:1], begun.order_by("-valid_from")[:1]
     rows = records.as_of(day).values(
         *("pk", "subject", "activity_name", "partner_name"),
-        section=F("proposal__department__name"),
-        parent=F("proposal__department__parent__name"),
-        parent_kind=F("proposal__department__parent__kind"),
+        section=_of_owner("name"),
+        parent=_of_owner("parent__name"),
+        parent_kind=_of_owner("parent__kind"),
         entered=Subquery(visits.values("on")[:1]),
         imported=Subquery(first.values("last_inspected_on")),
         moved=Subquery(first.values("proposal__migrated_on")),
@@ -67,6 +68,10 @@ def next_inspections(records: Any, day: date) -> list[Inspection]:
 def overdue_inspections(records: Any, day: date) -> list[Inspection]:
     """Those whose last day lies before `day`."""
     return [one for one in next_inspections(records, day) if one.due_on < day]
+
+
+def _of_owner(path: str) -> Coalesce:
+    return Coalesce(f"transferred_to__{path}", f"proposal__department__{path}")
 
 
 def _inspection(row: Mapping[str, Any], day: date) -> Inspection:

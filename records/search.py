@@ -65,7 +65,7 @@ def _versions_of(kind: RecordKind) -> Versioned:
         texts=partial(_texts, kind),
         number=_number,
         title_of=title_of,
-        department_of=lambda version: version.proposal.department,
+        department_of=lambda version: version.owner,
         department_path="proposal__department",
         state_of=state_of,
         page=kind.view_page,

@@ -2,11 +2,14 @@
 
 from collections.abc import Collection
 from datetime import date
+from functools import partial
+from typing import Any
 
 from django.db.models import Q, QuerySet
 
 from organization import reassignment
-from organization.reassignment import OpenWork, Share, Way
+from organization.reassignment import OpenWork, Share, Way, WithActivity
+from records.kinds import KINDS
 from records.models import (
     EditBuffer,
     Inquiry,
@@ -16,6 +19,7 @@ from records.models import (
     SheetStatus,
     SurveySheet,
 )
+from records.services import activity_transfers as transfers
 from records.states import SETTLED, UNDECIDED, Status
 
 
@@ -23,7 +27,14 @@ def register_shares() -> None:
     """Called when the application starts."""
     reassignment.register(
         Proposal,
-        _share("department", "手続中の案件", _open_proposals, "view_proposal", needs_successor=True),
+        _share(
+            "department",
+            "手続中の案件",
+            _open_proposals,
+            "view_proposal",
+            needs_successor=True,
+            with_activity=WithActivity(transfers.proposals_of, transfers.move_proposal, transfers.carries_another),
+        ),
         _share("department", "決定または報告の済んだ案件", _settled_proposals, "view_proposal"),
     )
     reassignment.register(
@@ -35,9 +46,28 @@ def register_shares() -> None:
             "view_outofpurposeuseversion",
             needs_successor=True,
         ),
-        _share("providing_department", "提供している目的外利用", _provisions, "view_outofpurposeuseversion"),
+        _share(
+            "providing_department",
+            "提供している目的外利用",
+            _provisions,
+            "view_outofpurposeuseversion",
+            with_activity=WithActivity(transfers.uses_provided_by, transfers.move_provision),
+        ),
     )
-    reassignment.register(Inquiry, _share("provider", "提供課との照会", _open_inquiries, "view_inquiry"))
+    reassignment.register(
+        Inquiry,
+        _share(
+            "provider",
+            "提供課との照会",
+            _open_inquiries,
+            "view_inquiry",
+            with_activity=WithActivity(transfers.inquiries_about, transfers.move_inquiry, transfers.provides_another),
+        ),
+    )
+    for kind in KINDS.values():
+        moving = WithActivity(partial(transfers.records_of, kind.model), transfers.move_record)
+        label, rows = f"{kind.short}の記録票", partial(_transferred, kind.model)
+        reassignment.register(kind.model, _share("transferred_to", label, rows, kind.view_page, with_activity=moving))
     reassignment.register(
         SurveySheet,
         _share("department", "回答中の状況調査票", _open_surveys, "view_surveysheet", needs_successor=True),
@@ -47,8 +77,13 @@ def register_shares() -> None:
     reassignment.register_open_work(OpenWork("一時保存中の入力", _buffers, "", str))
 
 
-def _share(field: str, label: str, affected: object, view: str, *, needs_successor: bool = False) -> Share:
-    return Share(field, label, Way.FOLLOWS, affected, view, str, needs_successor=needs_successor)  # type: ignore[arg-type]
+def _share(field: str, label: str, affected: Any, view: str, **options: Any) -> Share:
+    return Share(field, label, Way.FOLLOWS, affected, view, str, **options)
+
+
+def _transferred(model: Any, departments: Collection[int], on: date) -> QuerySet:
+    rows = model.objects.filter(transferred_to__in=departments)
+    return rows.filter(Q(valid_to__isnull=True) | Q(valid_to__gt=on)).order_by("pk")
 
 
 def _open_proposals(departments: Collection[int], on: date) -> QuerySet:

@@ -116,7 +116,7 @@ def by_department(found: Iterable[Due], day: date) -> dict[Department, list[Due]
     heirs: dict[int, Department] = {}
     answering: dict[Department, list[Due]] = {}
     for due in found:
-        filed_by = due.version.proposal.department
+        filed_by = due.version.owner
         if filed_by.pk not in heirs:
             later = successors_on(filed_by, day)
             heirs[filed_by.pk] = later[0] if len(later) == 1 else filed_by

@@ -188,7 +188,7 @@ class Endings(TaskSource):
 
     def task(self, row: Any) -> Task:
         asks = rules.may(self.user, "answer_ending")
-        question, department = "事業は継続しますか　" if asks else "", row.proposal.department.full_name
+        question, department = "事業は継続しますか　" if asks else "", row.owner.full_name
         detail = f"{self.kind.short}　{format_date(row.last_day)}まで　{question}{department}"
         step_url = reverse("answer_ending", args=[self.kind, row.pk]) if asks else ""
         return self.line(row, detail=detail, state=(row.status, row.get_status_display()), step_url=step_url)

@@ -8,14 +8,20 @@ class RegistryConfig(AppConfig):
     verbose_name = "業務登録"
 
     def ready(self) -> None:
+        from django.utils import timezone
+
+        from notices import housekeeping
         from organization.models.municipality import ward_validating
+        from registry.corrections import ACTIVITIES, transfers_in_the_way
         from registry.impact_subjects import register_subjects
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
+        from registry.procedure import effects
         from registry.resources import register_resource
         from registry.scans import SCANS
         from registry.search import register_documents
         from registry.sheets import register_sheets
+        from registry.transfers.services import complete_due_transfers
 
         register_shares()
         register_sheets()
@@ -24,3 +30,5 @@ class RegistryConfig(AppConfig):
         register_documents()
         SCANS.register()
         ward_validating.connect(require_numbers_fit)
+        effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
+        housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)))

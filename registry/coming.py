@@ -12,7 +12,7 @@ from common.wareki import format_date
 from history.versions import too_early
 from history.writing import Actor
 from registry import collecting
-from registry.models import ActivityStatus, ActivityVersion
+from registry.models import ActivityStatus, ActivityTransfer, ActivityVersion
 from registry.moving import ACTION, OWN_FIELDS
 
 # What a coming version takes over from a change: all but what it has for itself, and its own end.
@@ -99,8 +99,11 @@ def carry_over(change: ActivityVersion, versions: Sequence[ActivityVersion], *, 
     """
     reason = f"{format_date(change.valid_from)}の変更の内容を、組織改正の後に引き継ぐ" if change.valid_from else ""
     before = change
+    transfers = ActivityTransfer.objects.standing().filter(activity=change.activity_id, on__gt=change.valid_from)
     for version in versions:
-        for name in CARRIED:
+        # After a transfer the 責任者 is the new department's.
+        own = {"responsible"} if transfers.filter(on__lte=version.valid_from).exists() else set()
+        for name in set(CARRIED) - own:
             setattr(version, name, getattr(change, name))
         version.replaces, version.activity = before, change.activity
         version.full_clean()

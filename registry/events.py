@@ -31,6 +31,15 @@ class Event:
 
 # What an import writes on a version when it ends it: told by the version that follows, or by the abolition.
 _ENDING = {"valid_to", "abolished_on", "abolition_reason", "lock"}
+# Each with the fields by which the version that it was about is told from those that it only touched.
+_CORRECTIONS = {
+    "correct_activity": ("誤記の訂正", ("lock",)),
+    "correct_collecting_forms": ("帳票の誤記の訂正", ("lock",)),
+    "correct_activity_day": ("日付の訂正", ("valid_from", "registered_on")),
+    "undo_activity_registration": ("登録の取消し", ("status",)),
+    "correct_activity_abolition": ("廃止の訂正", ("abolished_on", "abolition_reason")),
+    "undo_activity_abolition": ("廃止の取消し", ("abolition_reason",)),
+}
 
 
 def events(versions: list[ActivityVersion]) -> list[Event]:
@@ -52,15 +61,20 @@ def events(versions: list[ActivityVersion]) -> list[Event]:
 
 def _events_of(version: ActivityVersion, trail: list[Any]) -> Iterator[Event]:
     """By the steps of the procedure."""
-    written: dict[str, Any] = {}
-    for row in trail:
-        # The version that a change ends is written under the change's name too; its own registration came first.
-        written.setdefault(row.action, row)
-    if registration := written.get("register_activity"):
+    written = {row.action: row for row in trail}
+    pairs = list(itertools.pairwise(trail))
+    # The version that a change ends is written under the change's name too, and keeps its state.
+    stepped = {after.action: after for before, after in pairs if before.status != after.status}
+    if version.valid_from and (registration := stepped.get("register_activity")):
         # A change tells its reason when it is begun, not when it is registered.
         why = written.get("revise_activity", registration)
         kind = "変更" if version.replaces_id else "登録"
         yield _event(kind, version.registered_on or version.valid_from, registration, version, why)
+    for before, after in pairs:
+        kind, shows = _CORRECTIONS.get(after.action, ("", ()))
+        is_own = "abolition_reason" in shows or not after.moved  # a moved version repeats the one before it
+        if is_own and any(getattr(before, name) != getattr(after, name) for name in shows):
+            yield _event(kind, _day_of(after), after, version)
     if version.abolished_on and (abolition := written.get("abolish_activity")):
         yield _event("廃止", version.abolished_on, abolition, version)
     if withdrawal := written.get("withdraw_activity"):
@@ -70,7 +84,7 @@ def _events_of(version: ActivityVersion, trail: list[Any]) -> Iterator[Event]:
 def _imports_of(version: ActivityVersion, trail: list[Any]) -> Iterator[Event]:
     """By files: old entries as they came in, and what later ones corrected or ended."""
     # A version that a 組織改正 made of a migrated one is marked too, but did not come in so.
-    if trail and trail[0].is_migrated and not trail[0].moved:
+    if version.is_migrated and trail and trail[0].is_migrated and not trail[0].moved:
         kind = "変更" if version.replaces_id else "移行"
         yield _event(kind, version.registered_on or version.valid_from, trail[0], version, is_migrated=True)
         if trail[0].abolished_on and version.abolished_on:

@@ -51,6 +51,8 @@ def _in_state(state: str, day: date) -> Q:
         return registered & in_force_on(day)
     if state == "coming":
         return registered & Q(valid_from__gt=day)
+    if state == "withdrawn":  # nobody withdrew the version of a reorganisation or a transfer that did not come about
+        return Q(status=state, moved=False)
     return registered & Q(abolished_on__lte=day) if state == "abolished" else Q(status=state)
 
 

@@ -9,9 +9,9 @@ from exchange.states import by_number
 from history.writing import Actor
 from organization import reassignment
 from organization.models import Department
-from organization.reassignment import Share, Way
+from organization.reassignment import Share, Transferring, Way, WithActivity
 from registry import collecting
-from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
+from registry.models import UNDECIDED, ActivityStatus, ActivityTransfer, ActivityVersion
 
 ACTION = "reorganize"
 # What a version of its own has for itself; everything else goes over as it stands.
@@ -41,17 +41,30 @@ def register_shares() -> None:
             view="view_activityversion",
             text=_text,
             needs_successor=True,
+            with_activity=WithActivity(
+                lambda activity, *when: _undecided(*when).filter(activity=activity), _move_draft
+            ),
         ),
     )
+    for side in ("source", "target"):
+        reassignment.exempt(ActivityTransfer, side, "移管そのものの記録であり、改正の後も変わらない")
 
 
 def move_activity(
-    version: ActivityVersion, successor: Department | None, *, on: date, actor: Actor, reason: str
+    version: ActivityVersion,
+    successor: Department | None,
+    *,
+    on: date,
+    actor: Actor,
+    reason: str,
+    action: str = ACTION,
+    responsible: str = "",
 ) -> ActivityVersion | None:
     """組織改正による所管課の変更: `version` ends on `on`, an equal one of `successor` is in force from then.
 
     One that starts on that day or later changes its department in place: it never was the old department's. A 変更
     under way goes on from the new version. None without a successor; `organization.reorganizing` lets none be left.
+    A transfer splits its business in the same way, under its own `action`, and with another `responsible`.
     """
     if successor is None:
         return None
@@ -59,8 +72,9 @@ def move_activity(
     if version.valid_from is not None and version.valid_from >= on:
         version.department = successor
         version.full_clean()
-        return version.save_as(actor, action=ACTION, reason=reason)
+        return version.save_as(actor, action=action, reason=reason)
     values = {field.name: getattr(version, field.name) for field in version._meta.concrete_fields}
+    values["responsible"] = responsible or version.responsible
     moved = ActivityVersion(
         **{name: value for name, value in values.items() if name not in OWN_FIELDS},
         department=successor,
@@ -73,15 +87,20 @@ def move_activity(
     # An abolition already entered for a later day goes over with the rest.
     version.valid_to, version.abolished_on, version.abolition_reason = on, None, ""
     version.full_clean()
-    version.save_as(actor, action=ACTION, reason=reason)
+    version.save_as(actor, action=action, reason=reason)
     moved.full_clean()
-    moved.save_as(actor, action=ACTION, reason=reason)
+    moved.save_as(actor, action=action, reason=reason)
     collecting.copy_forms(version, moved, actor=actor)
     for follower in followers:
         follower.replaces = moved
         follower.full_clean()
-        follower.save_as(actor, action=ACTION, reason=reason)
+        follower.save_as(actor, action=action, reason=reason)
     return moved
+
+
+def _move_draft(version: ActivityVersion, transferring: Transferring) -> None:
+    target = transferring.target
+    transferring.change(version, department_id=target.pk, responsible=target.head_title or version.responsible)
 
 
 def _registered(departments: Collection[int], on: date) -> QuerySet:

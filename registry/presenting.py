@@ -16,8 +16,10 @@ from organization import rules
 from organization.models import User
 from registry import links
 from registry.coming import through
+from registry.corrections import ACTIVITIES
 from registry.events import Event, events
-from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfer, ActivityVersion
+from registry.procedure import menu
 from registry.scans import SCANS
 
 _YES_NO = {None: "", True: "あり", False: "なし"}
@@ -134,6 +136,11 @@ class ActivityPage:
     links: list[links.LinkCount]
     buttons: list[Button]
     scans: Panel
+    corrections: list[tuple[str, str]]
+    may_transfer: bool
+    transfers: list[ActivityTransfer]
+    last_transfer: ActivityTransfer | None  # the one that this user may undo
+    is_transfer_due: bool
 
 
 def activity_page(user: User, activity: Activity, day: date, today: date) -> ActivityPage:
@@ -149,6 +156,11 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
     shown = in_force or next(iter(registered), undecided or versions[0])
     changing = undecided if registered else None
     replaced = next((version for version in registered if changing and version.pk == changing.replaces_id), shown)
+    transfers = transfers_of(shown)
+    last = next((one for one in transfers if not one.is_undone and rules.may(user, "undo_activity_transfer")), None)
+    corrections = menu.corrections(ACTIVITIES, user, shown, registered)
+    if corrections:
+        corrections.insert(1, ("帳票の誤記を訂正", reverse("correct_collecting_forms", args=[shown.pk])))
     return ActivityPage(
         activity=activity,
         shown=shown,
@@ -162,7 +174,18 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         links=links.counts([activity.pk], day)[activity.pk],
         buttons=_open_buttons(user, undecided, registered, today),
         scans=SCANS.panel(versions),
+        corrections=corrections,
+        may_transfer=rules.may_in_state(user, "transfer_activity", shown.status) and not registered[0].abolished_on,
+        transfers=transfers,
+        last_transfer=last,
+        is_transfer_due=last is not None and ActivityTransfer.objects.due(today).filter(pk=last.pk).exists(),
     )
+
+
+def transfers_of(version: ActivityVersion) -> list[ActivityTransfer]:
+    """Those of the business of a row of `visible_versions`, newest first; no statement without any."""
+    rows = ActivityTransfer.objects.filter(activity=version.activity_id)
+    return list(rows.select_related("source__parent", "target__parent").reverse()) if version.has_transfers else []
 
 
 def _open_buttons(
@@ -189,7 +212,9 @@ def visible_versions(user: User, activity: Activity) -> QuerySet:
     Each knows whether one is `under_way`, seen or not, and its `first_registered_on`.
     """
     under_way = ActivityVersion.objects.filter(activity=activity, status__in=UNDECIDED)
-    rows = activity.versions.with_first_registered_on().annotate(under_way=Exists(under_way))
+    rows = activity.versions.with_first_registered_on().annotate(
+        under_way=Exists(under_way), has_transfers=Exists(ActivityTransfer.objects.filter(activity=activity))
+    )
     versions = rules.permitted(rows, user, "view_activityversion")
     newest_first = versions.order_by(F("valid_from").desc(nulls_first=True), "-pk")
     return newest_first.select_related("department__parent", "activity").prefetch_related("collecting_forms")

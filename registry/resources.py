@@ -192,6 +192,8 @@ class ActivityResource(VersionedResource):
             return super().entry_of(row, draft, faults)
         owner = self.owners.get(number)
         if not text:
+            if owner and owner not in self.entries:
+                faults["number"] = [f"業務登録番号 {number} は、登録を取り消した業務で使用されています。"]
             return self.entries.get(owner) if owner else self._unnumbered(row, faults)
         entry = self.entry_by_id(text, faults)
         if owner is not None and entry is not None and owner != entry.identity.pk:

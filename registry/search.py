@@ -2,6 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 
+from django.db.models import Q
+
 from common.business_number import BusinessNumberError, parse
 from organization.models import Department, Succession
 from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm, with_forms
@@ -81,4 +83,5 @@ VERSIONS = Versioned(
     related=["activity", "department__parent"],
     prefetch=[with_forms()],
     long=["purpose", "items", "subjects"],
+    kept=~Q(moved=True, status=ActivityStatus.WITHDRAWN),
 )

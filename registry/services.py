@@ -16,7 +16,7 @@ from organization import rules
 from organization.models import Department
 from organization.models.departments import successors_on
 from organization.services import one_at_a_time
-from registry import collecting, coming
+from registry import collecting, coming, departments
 from registry.coming import Course, course_of
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
 from registry.procedure import steps
@@ -77,7 +77,7 @@ def create_activity(
     activity.full_clean()
     activity.save_as(actor, action="create_activity")
     version = ActivityVersion(activity=activity, department=department, source_note=source_note)
-    _fill(version, values)
+    fill(version, values)
     return version.save_as(actor, action="create_activity")
 
 
@@ -87,7 +87,7 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
     version = _locked(version)
     rules.require(actor, "edit_activity", version)
     version.check_lock(lock)
-    _fill(version, values)
+    fill(version, values)
     return version.save_as(actor, action="edit_activity")
 
 
@@ -144,8 +144,13 @@ def register_activity(
         later = _take_place(version, course, on, actor)
     version.department = _keeper(version, on)
     version.number_as_printed = version.number_as_printed or number
-    _give_number(version, actor)
-    steps.register(version, Write(actor, "register_activity", reason), on=on, registered_on=registered_on)
+    write = Write(actor, "register_activity", reason)
+    give_number(version, write)
+    steps.register(version, write, on=on, registered_on=registered_on)
+    if version.replaces is None and version.replaced_by.exists():
+        # Registered again after an undo, which took the versions of later reorganisations with it.
+        departments.realign(version.activity_id, on, write)
+        version.refresh_from_db()
     coming.carry_over(version, later, actor=actor)
     activity_registered.send(ActivityVersion, version=version, actor=actor)
     return version
@@ -167,7 +172,7 @@ def revise_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> A
         raise ChangeUnderWay
     _require_newest(version)
     draft = ActivityVersion(activity=version.activity, replaces=version, department=version.department)
-    _fill(draft, {name: getattr(version, name) for name in EDITABLE})
+    fill(draft, {name: getattr(version, name) for name in EDITABLE})
     draft.save_as(actor, action="revise_activity", reason=reason)
     collecting.copy_forms(version, draft, actor=actor)
     return draft
@@ -209,8 +214,11 @@ def _take_place(version: ActivityVersion, course: Course, on: date, actor: Actor
     """Make room for a change from `on`; answers the versions of reorganisations after it, not yet written."""
     if fault := course.too_early(on, timezone.localdate()):
         raise ValidationError({"on": fault})
-    if not version.department.exists_on(on):
-        version.department = course.on(on).department
+    then = course.on(on)
+    if version.department != then.department:  # reorganised or transferred between the draft and its day
+        version.department = then.department
+        if version.responsible == version.replaces.responsible:
+            version.responsible = then.responsible
     ended, later = course.until(on), course.since(on)
     begins_with = [one for one in later if one.valid_from == on]
     later = [one for one in later if one not in begins_with]
@@ -220,16 +228,14 @@ def _take_place(version: ActivityVersion, course: Course, on: date, actor: Actor
     return later
 
 
-def _give_number(version: ActivityVersion, actor: Actor) -> None:
+def give_number(version: ActivityVersion, write: Write) -> None:
     """業務登録番号: unique when present, never taken away from a business that has one."""
     if not version.number_as_printed or version.activity.number:
         return
     number = business_number.parse(version.number_as_printed).number
     if Activity.objects.filter(number=number).exclude(pk=version.activity_id).exists():
         raise NumberTaken(number)
-    version.activity.number = number
-    version.activity.full_clean()
-    version.activity.save_as(actor, action="register_activity")
+    steps.store(version.activity, write, number=number)
 
 
 def _keeper(version: ActivityVersion, on: date) -> Department:
@@ -244,7 +250,7 @@ def _locked(version: ActivityVersion) -> ActivityVersion:
     return ActivityVersion.objects.select_for_update(of=("self",)).select_related("activity").get(pk=version.pk)
 
 
-def _fill(version: ActivityVersion, values: dict[str, Any]) -> None:
+def fill(version: ActivityVersion, values: dict[str, Any]) -> None:
     """What a person filled in, with the bounds of the number of persons. ValidationError when something is wrong."""
     for name in EDITABLE:
         if name in values:

@@ -2,7 +2,8 @@
 
 from django.urls import path
 
-from registry import list_views, paper_views, scan_views, views
+from registry import correction_views, list_views, paper_views, scan_views, views
+from registry.transfers import views as transfer_views
 from web.menu import in_menu
 
 urlpatterns = in_menu(
@@ -24,4 +25,39 @@ urlpatterns = in_menu(
     path("versions/<int:pk>/scans/new/", scan_views.AttachActivityScanView.as_view(), name="attach_activity_scan"),
     path("scans/<int:pk>/remove/", scan_views.RemoveActivityScanView.as_view(), name="remove_activity_scan"),
     path("versions/<int:pk>/print/", paper_views.print_activity, name="print_activity"),
+    path("versions/<int:pk>/correct/", correction_views.CorrectActivityView.as_view(), name="correct_activity"),
+    path(
+        "versions/<int:pk>/correct-forms/",
+        correction_views.CorrectCollectingFormsView.as_view(),
+        name="correct_collecting_forms",
+    ),
+    path(
+        "versions/<int:pk>/correct-day/", correction_views.CorrectActivityDayView.as_view(), name="correct_activity_day"
+    ),
+    path(
+        "versions/<int:pk>/undo-registration/",
+        correction_views.UndoActivityRegistrationView.as_view(),
+        name="undo_activity_registration",
+    ),
+    path(
+        "versions/<int:pk>/correct-abolition/",
+        correction_views.CorrectActivityAbolitionView.as_view(),
+        name="correct_activity_abolition",
+    ),
+    path(
+        "versions/<int:pk>/undo-abolition/",
+        correction_views.UndoActivityAbolitionView.as_view(),
+        name="undo_activity_abolition",
+    ),
+    path("versions/<int:pk>/transfer/", transfer_views.TransferActivityView.as_view(), name="transfer_activity"),
+    path(
+        "<int:pk>/transfers/<int:transfer>/complete/",
+        transfer_views.CompleteTransferView.as_view(),
+        name="complete_activity_transfer",
+    ),
+    path(
+        "<int:pk>/transfers/<int:transfer>/undo/",
+        transfer_views.UndoTransferView.as_view(),
+        name="undo_activity_transfer",
+    ),
 )

@@ -39,7 +39,8 @@ def activity_history(request: HttpRequest, pk: int) -> HttpResponse:
     """業務登録の履歴: of the business, of each version that the person may see, and of their scans."""
     activity = rules.find(Activity.objects.all(), request.user, "activity_history", pk=pk)
     versions = list(presenting.visible_versions(request.user, activity))
-    entries = changes.entries([activity, *versions, *SCANS.every(versions)])
+    transfers = presenting.transfers_of(versions[0])
+    entries = changes.entries([activity, *versions, *transfers, *SCANS.every(versions)])
     context = {"activity": activity, "version": versions[0], "entries": entries}
     return render(request, "registry/activity_history.html", context)
 
@@ -132,7 +133,9 @@ class ReviseActivityView(steps.ReviseView, ActivityStepView):
 class AbolishActivityView(steps.AbolishView, ActivityStepView):
     form_class = AbolishActivityForm
     service = services.abolish_activity
-    explanation = "廃止年月日から効力を失います。業務登録番号は、他の業務に使用できません。この操作は取り消せません。"
+    explanation = (
+        "廃止年月日から効力を失います。業務登録番号は、他の業務に使用できません。誤って廃止した場合は、取り消せます。"
+    )
     success_message = "業務を廃止しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:

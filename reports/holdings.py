@@ -41,7 +41,14 @@ class Register:
 
 REGISTERS = [
     Register("activities", "業務登録", "業務登録", "activity_list", _of_department(ActivityVersion), Q(moved=True)),
-    Register("files", "個人情報ファイル", "ファイル", "personal_file_list", _of_department(PersonalFileVersion)),
+    Register(
+        "files",
+        "個人情報ファイル",
+        "ファイル",
+        "personal_file_list",
+        _of_department(PersonalFileVersion),
+        Q(moved=True),
+    ),
     *(Register(kind.code, kind.short, kind.short, kind.list_page, _of_business(kind.model)) for kind in KINDS.values()),
 ]
 

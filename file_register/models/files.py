@@ -108,6 +108,10 @@ class PersonalFileVersion(DepartmentScoped, VersionModel):
     held_from = PartialDateField("保有を始めた年月日", blank=True)
     # 移行: came in from the old paper register at its old dates, past the procedure (file_register.migrating).
     is_migrated = models.BooleanField("移行", default=False, editable=False)
+    # 移管: only the department changed, with the file's business; no 変更 of the file.
+    moved = models.BooleanField("移管による", default=False, editable=False)
+    # Never in force: it holds what an entry said before its version was rewritten (services.published_copies).
+    is_published_copy = models.BooleanField("公表した内容の控え", default=False, editable=False)
     registered_on = models.DateField("登録年月日", null=True, blank=True)
     return_reason = models.TextField("差戻しの理由", blank=True)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)

@@ -1,5 +1,12 @@
 """個人情報ファイルの手続: every write of the register of files."""
 
+from file_register.services.corrections import (
+    correct_file_abolition,
+    correct_file_day,
+    correct_personal_file,
+    undo_file_abolition,
+    undo_file_registration,
+)
 from file_register.services.counting import correct_file_count, count_personal_file
 from file_register.services.drafting import create_personal_file, edit_personal_file
 from file_register.services.entry_days import correct_entry_days
@@ -45,8 +52,11 @@ __all__ = [
     "SectionGone",
     "abolish_personal_file",
     "correct_entry_days",
+    "correct_file_abolition",
     "correct_file_count",
+    "correct_file_day",
     "correct_file_entry",
+    "correct_personal_file",
     "count_personal_file",
     "create_personal_file",
     "edit_personal_file",
@@ -57,5 +67,7 @@ __all__ = [
     "return_personal_file",
     "revise_personal_file",
     "submit_personal_file",
+    "undo_file_abolition",
+    "undo_file_registration",
     "withdraw_personal_file",
 ]

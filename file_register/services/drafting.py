@@ -10,7 +10,8 @@ from django.utils import timezone
 from file_register.defaults import starting_values
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from file_register.services.locks import locked_version
-from history.writing import Actor
+from file_register.services.published_copies import keep_published_words
+from history.writing import Actor, Write
 from organization import rules
 from organization.models import Department
 from registry.models import Activity
@@ -73,6 +74,8 @@ def edit_personal_file(
     for name, value in only_editable(values).items():
         setattr(version, name, value)
     version.full_clean()
+    # A draft may have been published before its registration was undone.
+    keep_published_words(version, Write(actor, "edit_personal_file", ""), EDITABLE)
     version.save_as(actor, action="edit_personal_file")
     if activities is not None:
         link_activities(version, activities, actor=actor, action="edit_personal_file")

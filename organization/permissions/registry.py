@@ -20,6 +20,8 @@ _WITHDRAW = {
     Role.OFFICE: ward(SUBMITTED),
     Role.SYSTEM: ward(DRAFT, SUBMITTED),
 }
+_CORRECT = {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")}
+_TRANSFER = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 REGISTRY = {
     "activity_list": page("業務登録の一覧"),
     "view_activity": Rule("業務登録の閲覧", _SEE_ACTIVITY),
@@ -62,6 +64,15 @@ REGISTRY = {
     "abolish_activity": Rule(
         "業務の廃止", {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")}, needs_reason=True
     ),
+    "correct_activity": Rule("業務登録の誤記の訂正", _CORRECT, needs_reason=True),
+    "correct_collecting_forms": Rule("帳票の誤記の訂正", _CORRECT, needs_reason=True),
+    "correct_activity_day": Rule("業務登録の効力発生日の訂正", _CORRECT, needs_reason=True),
+    "undo_activity_registration": Rule("業務の登録の取消し", _CORRECT, needs_reason=True),
+    "correct_activity_abolition": Rule("業務の廃止の訂正", _CORRECT, needs_reason=True),
+    "undo_activity_abolition": Rule("業務の廃止の取消し", _CORRECT, needs_reason=True),
+    "transfer_activity": Rule("業務の移管", _CORRECT, needs_reason=True),
+    "complete_activity_transfer": Rule("業務の移管の実施", _TRANSFER),
+    "undo_activity_transfer": Rule("業務の移管の取消し", _TRANSFER, needs_reason=True),
 }
 
 _DRAFT_FILE = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)}
@@ -111,6 +122,11 @@ FILES = {
         {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")},
         needs_reason=True,
     ),
+    "correct_personal_file": Rule("個人情報ファイルの誤記の訂正", _CORRECT, needs_reason=True),
+    "correct_file_day": Rule("個人情報ファイルの効力発生日の訂正", _CORRECT, needs_reason=True),
+    "undo_file_registration": Rule("個人情報ファイルの登録の取消し", _CORRECT, needs_reason=True),
+    "correct_file_abolition": Rule("個人情報ファイルの廃止の訂正", _CORRECT, needs_reason=True),
+    "undo_file_abolition": Rule("個人情報ファイルの廃止の取消し", _CORRECT, needs_reason=True),
     "count_personal_file": Rule("本人の数の記入", _COUNT_FILE),
     "correct_file_count": Rule("本人の数の訂正", _COUNT_FILE, needs_reason=True),
     "publish_file_entry": Rule("個人情報ファイル簿への掲載", _PUBLISH_FILE),

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from itertools import chain
 
 from django.db.models import Q
+from django.utils import timezone
 
 from records.kinds.base import (
     NAMES,
@@ -45,13 +46,16 @@ def _contradictions(use: OutOfPurposeUseVersion) -> Iterator[str]:
 
 def _of_the_provider(use: OutOfPurposeUseVersion) -> Iterator[str]:
     """The department asked to confirm is the one whose business provides; one's own only where the register says so."""
-    owner = None
+    owners = []
     if use.providing_activity_id is not None:
         versions = ActivityVersion.objects.filter(activity=use.providing_activity_id, valid_from__isnull=False)
-        owner = versions.order_by("-valid_from").values_list("department", flat=True).first()
-    if owner is not None and owner != use.providing_department_id:
+        newest_first = list(versions.order_by("-valid_from").values_list("department", "valid_to"))
+        # Until the day of a transfer or a reorganisation, the department of today answers too.
+        today = timezone.localdate()
+        owners = [pk for at, (pk, end) in enumerate(newest_first) if at == 0 or (end or today) > today]
+    if owners and use.providing_department_id not in owners:
         yield "提供する課が、目的外利用させる業務の所管課と異なります。"
-    elif owner is None and use.providing_department_id == use.proposal.department_id:
+    elif not owners and use.providing_department_id == use.proposal.department_id:
         yield "提供する課に自課を選択できるのは、目的外利用させる業務が自課の登録業務の場合に限られます。"
 
 

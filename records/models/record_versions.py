@@ -13,6 +13,7 @@ from common.fields import PartialDateField
 from common.rows import Column, RowsField
 from common.validators import long_text, reason_text
 from history.versions import VersionModel
+from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.states import SETTLED, UNDECIDED, WAITING, Route, Status
 from registry.models import Activity
@@ -41,6 +42,10 @@ class RecordVersion(DepartmentScoped, VersionModel):
     route = models.CharField("審議会への経路", max_length=16, choices=Route, default=Route.CONSULTATION)
     activity = models.ForeignKey(
         Activity, models.PROTECT, null=True, blank=True, related_name="%(class)ss", verbose_name="業務"
+    )
+    # 移管: who answers for the record in place of the proposal's department, once it is in force. The sheet stays.
+    transferred_to = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="移管先の課"
     )
     activity_number = models.CharField("業務登録番号", max_length=40, blank=True)
     department_name = models.CharField("所管課名", max_length=200, blank=True)
@@ -71,8 +76,14 @@ class RecordVersion(DepartmentScoped, VersionModel):
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
-        """A record belongs to the department of its proposal."""
-        return Q(proposal__department__in=departments)
+        """The rows whose `owner` is one of `departments`."""
+        filed = Q(proposal__department__in=departments) & (Q(transferred_to=None) | Q(valid_from=None))
+        return filed | Q(transferred_to__in=departments, valid_from__isnull=False)
+
+    @property
+    def owner(self) -> Department:
+        """所管課: that of its proposal, unless the record has gone to another with its business."""
+        return self.transferred_to if self.transferred_to_id and self.valid_from else self.proposal.department
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:

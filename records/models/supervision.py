@@ -97,9 +97,9 @@ class SupervisionEntry(DepartmentScoped, TrackedModel):
     def owned_by(cls, departments: Iterable[int]) -> Q:
         """Of the department that has the record in force, or had."""
         departments = list(departments)
-        own = {"proposal__department__in": departments, "valid_from__isnull": False}
-        outsourced = OutsourcingVersion.objects.filter(**own).values("outsourcing")
-        return Q(outsourcing__in=outsourced) | Q(linkage__in=LinkageVersion.objects.filter(**own).values("linkage"))
+        own = OutsourcingVersion.owned_by(departments) & Q(valid_from__isnull=False)
+        outsourced = OutsourcingVersion.objects.filter(own).values("outsourcing")
+        return Q(outsourcing__in=outsourced) | Q(linkage__in=LinkageVersion.objects.filter(own).values("linkage"))
 
     def clean(self) -> None:
         """What the kind asks is there, and nothing that it does not ask (ValidationError by field)."""

@@ -39,7 +39,7 @@ def revise_record(
     if existing is not None:
         return existing
     require_latest(record)
-    department = heir_for(actor, record.proposal.department, timezone.localdate())
+    department = heir_for(actor, record.owner, timezone.localdate())
     proposal = create_proposal(title=title, department=department, token=token, actor=actor, source_note=source_note)
     add_change(record, proposal, position=1, actor=actor, action="revise_record", reason=reason)
     return proposal

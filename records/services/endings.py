@@ -93,7 +93,7 @@ def _remind(record: RecordVersion, times: Iterable[int], day: date, actor: Actor
     end = _end_of(record)
     left = (record.last_day - day).days
     due = [days for days in times if left <= days and days not in end.told]
-    people = holders((Role.CLERK, Role.HEAD), day, record.proposal.department) if due else []
+    people = holders((Role.CLERK, Role.HEAD), day, record.owner) if due else []
     if not people:
         return False
     end.told = [*end.told, *due]

@@ -70,7 +70,7 @@ def end_record(record: RecordVersion, *, title: str, ends_on: date, reason: str,
     existing: Proposal | None = sent_before(Proposal, token, {"title": title})
     if existing is not None:
         return existing
-    department = heir_for(actor, record.proposal.department, timezone.localdate())
+    department = heir_for(actor, record.owner, timezone.localdate())
     proposal = create_proposal(title=title, department=department, token=token, actor=actor)
     _add_ends(proposal, [record], ends_on, reason, actor, "end_record")
     return proposal

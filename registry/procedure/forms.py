@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common.formfields import WholeDateField
+from common.validators import reason_text
 from history.versions import too_early
 from web.forms import ECHO, StepForm, area
 
@@ -62,3 +63,45 @@ class AbolitionForm(DatedForm, ReasonForm):
     """廃止: from which day, and why. Each register names the day in its own words."""
 
     field_order = ["on", "reason"]
+
+
+def correction_reason() -> forms.CharField:
+    """Why what was registered is corrected."""
+    return forms.CharField(label="訂正の理由", widget=area(2), validators=[reason_text])
+
+
+class CorrectDayForm(StepForm):
+    """効力発生日の訂正."""
+
+    on = day_field("正しい効力発生日")
+    registered_on = day_field(
+        "正しい登録年月日", "空欄の場合、効力発生日と同じ日で登録していたときは合わせて訂正します。", required=False
+    )
+    reason = correction_reason()
+
+    @staticmethod
+    def of(version: Any) -> dict[str, Any]:
+        """What is registered."""
+        return {"on": version.valid_from}
+
+
+class CorrectAbolitionForm(StepForm):
+    """廃止の訂正."""
+
+    on = day_field("正しい廃止の日", "例：R5.4.1。この日から効力を失います。")
+    abolition_reason = forms.CharField(label="廃止の理由", widget=area(2))
+    reason = correction_reason()
+
+
+class UndoForm(StepForm):
+    """取消し."""
+
+    reason = forms.CharField(label="取消しの理由", widget=area(3), validators=[reason_text])
+
+
+class UndoAbolitionForm(UndoForm):
+    """廃止の取消し."""
+
+    alone = forms.BooleanField(
+        label="廃止のみを取り消す", required=False, help_text="記録票の終了や記載の消除は、そのまま残します。"
+    )

@@ -8,6 +8,7 @@ from history.errors import DomainError
 from history.models import TrackedModel
 from history.writing import Actor, Write
 from registry.models import ActivityStatus
+from registry.signals import row_rewriting
 
 Row = TypeVar("Row", bound=TrackedModel)
 # Both registers store the same four states.
@@ -26,6 +27,13 @@ def store(row: Row, write: Write, **values: Any) -> Row:
     for name, value in values.items():
         setattr(row, name, value)
     row.full_clean()
+    return row.save_as(write.actor, action=write.action, reason=write.reason)
+
+
+def rewrite(row: Row, write: Write) -> Row:
+    """Save a row whose words were changed in memory, though others may have read or published the stored ones."""
+    row.full_clean()
+    row_rewriting.send(type(row), row=row, write=write)
     return row.save_as(write.actor, action=write.action, reason=write.reason)
 
 

@@ -2,10 +2,13 @@
 
 from typing import Any
 
+from django.http import HttpResponse
 from django.urls import reverse
 
 from common.municipality import localize_lazy
-from registry.procedure.forms import ReasonForm
+from registry.procedure import corrections
+from registry.procedure.forms import CorrectAbolitionForm, CorrectDayForm, ReasonForm, UndoAbolitionForm, UndoForm
+from registry.procedure.registers import Register
 from web.editing import ServiceFormView
 
 
@@ -55,3 +58,65 @@ class AbolishView(ServiceFormView):
     submit_label = "廃止"
     is_destructive = True
     shows_impact = True
+
+
+class CorrectView(ServiceFormView):
+    """Put before a register's editor, whose form gets a `reason`."""
+
+    heading = "誤記の訂正"
+    explanation = (
+        "誤記を、効力発生日に遡って訂正します。同じ誤りを引き継いだ版と手続中の変更も訂正します。"
+        "内容が実際に変わった場合は、「変更を起案」を使用してください。"
+    )
+    success_message = "誤記を訂正しました。"
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        self.reason = form.cleaned_data["reason"]
+        return super().form_valid(form)
+
+    def call_service(self, **arguments: Any) -> Any:
+        return super().call_service(reason=self.reason, **arguments)
+
+
+class CorrectDayView(ServiceFormView):
+    form_class = CorrectDayForm
+    submit_label = "効力発生日を訂正"
+    explanation = (
+        "誤って登録した日付を訂正します。変更の場合は、変更前の内容の末日も変わります。訂正前の日付は履歴に残ります。"
+    )
+    success_message = "日付を訂正しました。"
+
+
+class CorrectAbolitionView(ServiceFormView):
+    form_class = CorrectAbolitionForm
+    submit_label = "廃止を訂正"
+    explanation = "廃止の日または理由を訂正します。記録票の終了や記載の消除の日は、変わりません。"
+    success_message = "廃止を訂正しました。"
+    register: Register
+
+    def get_initial(self) -> dict[str, Any]:
+        on, reason = self.register.abolition(self.register.last(self.object))
+        return {"on": on, "abolition_reason": reason}
+
+
+class UndoRegistrationView(ServiceFormView):
+    form_class = UndoForm
+    submit_label = "登録を取消し"
+    explanation = "誤って行った登録を取り消します。取消しの後に、改めて登録、差戻しまたは取下げを行ってください。"
+    success_message = "登録を取り消しました。提出済に戻っています。"
+    is_destructive = True
+    register: Register
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return super().page_context(form) | {"effects": corrections.registration_effects(self.register, self.object)}
+
+
+class UndoAbolitionView(ServiceFormView):
+    form_class = UndoAbolitionForm
+    submit_label = "廃止を取消し"
+    explanation = "誤って行った廃止を取り消します。廃止と取消しは、どちらも履歴に残ります。"
+    success_message = "廃止を取り消しました。"
+    register: Register
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return super().page_context(form) | {"effects": corrections.abolition_effects(self.register, self.object)}

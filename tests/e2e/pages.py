@@ -42,6 +42,7 @@ from records.services.inquiries import Participant, answer_inquiry, ask_inquiry
 from records.services.supervision import add_supervision
 from registry.models import ActivityVersion
 from registry.scans import attach_activity_scan
+from registry.transfers.services import transfer_activity
 from tests.e2e import (
     assessment_pages,
     audit_pages,
@@ -69,6 +70,7 @@ from tests.e2e.page import Page
 from tests.exchange.conftest import table as register_file
 from tests.file_register.factories import counted, file_draft, published, registered_file, submitted_file
 from tests.records.factories import migrated
+from tests.registry.factories import abolished_activity, registered_activity
 
 EXCUSED = {
     "health_live": "a word for machines",
@@ -113,6 +115,7 @@ EXCUSED = {
     "export_paper": "a file for Word",
     "export_filing_word": "a file for Word",
     "export_filing_text": "a text file",
+    "complete_activity_transfer": "answers a POST and leads to the business",
     "print_activity": "a PDF",
     "print_file_entry": "a PDF",
     "export_file_entry": "a file for Word",
@@ -296,7 +299,21 @@ def activities():
     """業務登録, with its steps."""
     registered = ActivityVersion.objects.get(name="特別区民税・都民税に関する業務")
     draft, sent = activity_draft("滞納整理に関する業務"), activity_draft("納付相談に関する業務", "submitted")
+    ended = abolished_activity(registered.department, name="見本の廃止した業務")
+    moved = registered_activity(registered.department, name="見本の移管した業務")
+    transfer = transfer_activity(
+        moved,
+        department=person("hoiku-tanto").assignments.first().department,
+        on=timezone.localdate(),
+        reason="見本",
+        actor=SYSTEM,
+    )
+    corrections = ["correct_activity", "correct_collecting_forms", "correct_activity_day", "undo_activity_registration"]
     return [
+        *[Page(name, "kokai-tanto", [registered.pk]) for name in [*corrections, "transfer_activity"]],
+        *[Page(name, "kokai-tanto", [ended.pk]) for name in ["correct_activity_abolition", "undo_activity_abolition"]],
+        Page("view_activity", "kokai-tanto", [moved.activity_id]),
+        Page("undo_activity_transfer", "kokai-tanto", [moved.activity_id, transfer.pk]),
         Page("create_activity", "shuno-tanto"),
         Page("view_activity", "kokai-tanto", [registered.activity_id]),
         Page("activity_history", "kansa", [registered.activity_id]),
@@ -322,6 +339,10 @@ def files():
     held = counted(registered_file(collection), "1,200人")
     out = counted(registered_file(collection), "1,500人")
     published(out)
+    corrections = [
+        "correct_personal_file", "correct_file_day", "undo_file_registration", "correct_file_abolition",
+        "undo_file_abolition",
+    ]  # fmt: skip
     of_the_file = ["view_personalfile", "personal_file_history", "count_personal_file", "publish_file_entry"]
     return [
         Page("personal_file_list", "kansa"),
@@ -340,6 +361,7 @@ def files():
         Page("withdraw_personal_file", "kokai-tanto", [sent.pk]),
         Page("revise_personal_file", "shuno-tanto", [held.pk]),
         Page("abolish_personal_file", "kokai-tanto", [held.pk]),
+        *[Page(name, "kokai-tanto", [held.pk]) for name in corrections],
         Page("attach_file_scan", "kokai-tanto", [held.pk]),
         Page("remove_file_scan", "kokai-tanto", [scanned(attach_file_scan, held)]),
         Page("rename_file_section", "kokai-tanto", [held.pk]),

@@ -1,0 +1,148 @@
+"""個人情報ファイルの訂正と取消し: the services. `registry.procedure.corrections` says what each does and refuses."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+
+from common.wareki import format_date
+from file_register import duties
+from file_register.kinds import FileStatus
+from file_register.models import PersonalFileVersion
+from file_register.services.drafting import EDITABLE, link_activities
+from file_register.services.published_copies import keep_published_words
+from file_register.services.steps import required_on
+from history.writing import Actor, Write
+from registry.corrections import ACTIVITIES
+from registry.models import Activity, ActivityVersion
+from registry.procedure import corrections, effects
+from registry.procedure.effects import Effect, named
+from registry.procedure.registers import Register
+from registry.procedure.steps import store
+from registry.signals import row_rewriting
+
+
+class Files(Register):
+    model, identity, noun, page = PersonalFileVersion, "file", "個人情報ファイル", "view_personalfile"
+    editable = EDITABLE
+    correct, correct_day = "correct_personal_file", "correct_file_day"
+    undo_registration = "undo_file_registration"
+    correct_abolition, undo_abolition = "correct_file_abolition", "undo_file_abolition"
+
+    def required(self) -> Sequence[str]:
+        return required_on(timezone.localdate())
+
+    def parts(self, version: Any) -> Any:
+        return set(version.activities)
+
+    def set_parts(self, version: Any, parts: Any, write: Write) -> None:
+        link_activities(version, parts, actor=write.actor, action=write.action, reason=write.reason)
+
+    def abolition(self, last: Any) -> tuple[date | None, str]:
+        return last.file.abolished_on, last.file.abolition_reason
+
+    def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
+        store(last, write, valid_to=on)
+        store(last.file, write, abolished_on=on, abolition_reason=reason)
+
+    def before_new_start(self, version: Any, on: date) -> None:
+        """A file was not published before it was held."""
+        first = version.file.public_entries.order_by("published_on").first()
+        if version.replaces_id is None and first is not None and on > max(first.published_on, version.valid_from):
+            day = format_date(first.published_on)
+            raise ValidationError({"on": f"{day}に公表しています。その日以前にするか、先に公表日を訂正してください。"})
+
+
+FILES = Files()
+
+
+@transaction.atomic
+def correct_personal_file(
+    version: PersonalFileVersion,
+    *,
+    values: Mapping[str, Any],
+    lock: int,
+    reason: str,
+    actor: Actor,
+    activities: Iterable[Activity] | None = None,
+) -> PersonalFileVersion:
+    """個人情報ファイルの誤記の訂正; `activities` None leaves the links. An entry says it after its 修正."""
+    write, parts = Write(actor, FILES.correct, reason), None if activities is None else set(activities)
+    return corrections.correct(FILES, version, write, values=values, lock=lock, parts=parts)
+
+
+@transaction.atomic
+def correct_file_day(
+    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, registered_on: date | None = None
+) -> PersonalFileVersion:
+    """個人情報ファイルの効力発生日の訂正."""
+    write = Write(actor, FILES.correct_day, reason)
+    return corrections.correct_day(FILES, version, write, on=on, registered_on=registered_on)
+
+
+@transaction.atomic
+def undo_file_registration(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの登録の取消し: of the first one, of a change, or of 名称の変更."""
+    return corrections.undo_registration(FILES, version, Write(actor, FILES.undo_registration, reason))
+
+
+@transaction.atomic
+def correct_file_abolition(
+    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str = ""
+) -> PersonalFileVersion:
+    """個人情報ファイルの廃止の訂正."""
+    write = Write(actor, FILES.correct_abolition, reason)
+    return corrections.correct_abolition(FILES, version, write, on=on, abolition_reason=abolition_reason)
+
+
+@transaction.atomic
+def undo_file_abolition(
+    version: PersonalFileVersion, *, reason: str, actor: Actor, alone: bool = False
+) -> PersonalFileVersion:
+    """個人情報ファイルの廃止の取消し; unless `alone`, also of the 消除 that followed it."""
+    return corrections.undo_abolition(FILES, version, Write(actor, FILES.undo_abolition, reason), alone=alone)
+
+
+def register_effects() -> None:
+    """Called once, while the application starts."""
+    effects.register(FILES.undo_registration, _of_registration)
+    effects.register(FILES.undo_abolition, _of_abolition)
+    effects.register(ACTIVITIES.undo_registration, _of_activity)
+    row_rewriting.connect(_before_rewrite, sender=PersonalFileVersion)
+
+
+def _before_rewrite(row: PersonalFileVersion, write: Write, **kwargs: Any) -> None:
+    keep_published_words(row, write, EDITABLE)
+
+
+def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:
+    if version.replaced_by.filter(status=FileStatus.REGISTERED).exists():
+        yield Effect("この後に、業務とともに移管されています。先に業務の移管を取り消してください。")
+    if version.replaces_id is None and version.file.public_entries.open_on(timezone.localdate()).exists():
+        yield Effect("このファイルは公表中です。先に消除を記録してください。")
+
+
+def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
+    """The entry that was struck out because of it, unless the file may not be published today."""
+    file, today = last.file, timezone.localdate()
+    entry = file.public_entries.order_by("published_on", "pk").last()
+    entered = file.history.filter(action="abolish_personal_file").order_by("history_id").last()
+    since = min(filter(None, (file.abolished_on, entered and timezone.localdate(entered.history_date))))
+    if entry is None or entry.removed_on is None or entry.removed_on < since:
+        return
+    facts = duties.with_facts(PersonalFileVersion.objects.filter(pk=last.pk), today).get()
+    if not duties.judged(facts, day=today)[0].forbids:
+        text = (
+            f"{entry.get_register_display()}からの消除（{format_date(entry.removed_on)}）を取り消し、再び公表します。"
+        )
+        yield Effect(text, partial(store, entry, removed_on=None))
+
+
+def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
+    files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=FileStatus.WITHDRAWN)
+    if version.replaces_id is None and (names := named(one.name for one in files)):
+        yield Effect(f"個人情報ファイル{names}が、この業務を利用しています。先にファイルから業務を外してください。")

@@ -1,0 +1,38 @@
+"""An entry keeps the words that it was published with, also when their version is rewritten (令第21条第3項).
+
+The entry then points to a copy, so the file has the duty 修正 as after a change, and the public sees the correction.
+"""
+
+from collections.abc import Sequence
+from typing import Any
+
+from file_register import sheets
+from file_register.kinds import FileStatus
+from file_register.models import PersonalFileVersion, PublicEntry, PublishedState
+from history.writing import Write
+from registry.procedure.steps import store
+
+
+def keep_published_words(row: PersonalFileVersion, write: Write, fields: Sequence[str]) -> None:
+    """Call before `row` is saved with other values of `fields`. Words that come back take their entry back."""
+    states = PublishedState.objects.filter(entry__file=row.file_id).select_related("version")
+    published = {state.version for state in states}
+    for version in sorted(published, key=lambda one: one != row):  # the row's own entries leave before others return
+        is_same = _words(version) == _words(row)
+        if version == row and not is_same:
+            copy = PersonalFileVersion(
+                **{name: getattr(version, name) for name in fields}, file_id=row.file_id, replaces=version,
+                department_id=version.department_id, status=FileStatus.WITHDRAWN, is_published_copy=True,
+            )  # fmt: skip
+            _point(version, store(copy, write), write)
+        elif is_same and version.is_published_copy and version.replaces_id == row.pk:
+            _point(version, row, write)
+
+
+def _words(version: PersonalFileVersion) -> tuple[Any, ...]:
+    return sheets.values(version), sorted(version.withheld_parts)
+
+
+def _point(old: PersonalFileVersion, new: PersonalFileVersion, write: Write) -> None:
+    for row in (*PublishedState.objects.filter(version=old), *PublicEntry.objects.filter(version=old)):
+        store(row, write, version=new)

@@ -1,0 +1,120 @@
+"""業務登録の訂正と取消し: the services. `registry.procedure.corrections` says what each does and refuses."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from django.db import transaction
+
+from common.business_number import validate_business_number
+from history.writing import Actor, Write
+from registry import collecting, departments, services
+from registry.collecting import FormEntry
+from registry.models import ActivityTransfer, ActivityVersion, CollectingForm
+from registry.procedure import corrections
+from registry.procedure.effects import Effect
+from registry.procedure.registers import Register
+from registry.procedure.steps import store
+
+
+class Activities(Register):
+    model, identity, noun, page = ActivityVersion, "activity", "業務", "view_activity"
+    editable = services.EDITABLE
+    correct, correct_day = "correct_activity", "correct_activity_day"
+    undo_registration = "undo_activity_registration"
+    correct_abolition, undo_abolition = "correct_activity_abolition", "undo_activity_abolition"
+
+    def required(self) -> Sequence[str]:
+        return services.REQUIRED_TO_SUBMIT
+
+    def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:
+        if str(values.get("number_as_printed", "")).strip():
+            validate_business_number(values["number_as_printed"])
+        services.fill(version, dict(values))
+        services.give_number(version, write)
+
+    def parts(self, version: Any) -> Any:
+        return [(form.name, form.edition, form.items) for form in version.collecting_forms.in_use()]
+
+    def set_parts(self, version: Any, parts: Any, write: Write) -> None:
+        collecting.take_out_forms(version, actor=write.actor, reason=write.reason)
+        for position, (name, edition, items) in enumerate(parts):
+            store(CollectingForm(version=version, position=position, name=name, edition=edition, items=items), write)
+
+    def abolition(self, last: Any) -> tuple[date | None, str]:
+        return last.abolished_on, last.abolition_reason
+
+    def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
+        store(last, write, valid_to=on, abolished_on=on, abolition_reason=reason)
+
+    def before_new_start(self, version: Any, on: date) -> None:
+        """A change that began with a transfer or a reorganisation starts earlier under the department before."""
+        before, old = version.replaces, version.valid_from
+        if before is None or on >= old:
+            return
+        if ActivityTransfer.objects.standing().filter(activity=version.activity_id, on=old).exists():
+            version.department, version.responsible = before.department, before.responsible
+        elif before.department.valid_to == old:
+            version.department = before.department
+
+    def realign(self, version: Any, since: date, write: Write) -> None:
+        departments.realign(version.activity_id, since, write)
+
+
+ACTIVITIES = Activities()
+
+
+def transfers_in_the_way(version: ActivityVersion) -> Iterator[Effect]:
+    """For the undo of a first registration."""
+    if version.replaces_id is None and version.activity.transfers.filter(is_undone=False).exists():
+        yield Effect("この後に移管が登録されています。先に移管を取り消してください。")
+
+
+@transaction.atomic
+def correct_activity(
+    version: ActivityVersion, *, values: Mapping[str, Any], lock: int, reason: str, actor: Actor
+) -> ActivityVersion:
+    """業務登録の誤記の訂正. A business without a number may be given one; a number once given stays."""
+    return corrections.correct(ACTIVITIES, version, Write(actor, ACTIVITIES.correct, reason), values=values, lock=lock)
+
+
+@transaction.atomic
+def correct_collecting_forms(
+    version: ActivityVersion, *, entries: Iterable[FormEntry], lock: int, reason: str, actor: Actor
+) -> ActivityVersion:
+    """帳票の誤記の訂正: `entries` are all lines of the version."""
+    lines = [(one.name.strip(), one.edition.strip(), one.items.strip()) for one in entries if not one.remove]
+    write = Write(actor, "correct_collecting_forms", reason)
+    return corrections.correct(ACTIVITIES, version, write, values={}, lock=lock, parts=lines)
+
+
+@transaction.atomic
+def correct_activity_day(
+    version: ActivityVersion, *, on: date, reason: str, actor: Actor, registered_on: date | None = None
+) -> ActivityVersion:
+    """業務登録の効力発生日の訂正."""
+    write = Write(actor, ACTIVITIES.correct_day, reason)
+    return corrections.correct_day(ACTIVITIES, version, write, on=on, registered_on=registered_on)
+
+
+@transaction.atomic
+def undo_activity_registration(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
+    """業務の登録の取消し, of the first one or of a change. The business keeps its number."""
+    return corrections.undo_registration(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_registration, reason))
+
+
+@transaction.atomic
+def correct_activity_abolition(
+    version: ActivityVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str = ""
+) -> ActivityVersion:
+    """業務の廃止の訂正."""
+    write = Write(actor, ACTIVITIES.correct_abolition, reason)
+    return corrections.correct_abolition(ACTIVITIES, version, write, on=on, abolition_reason=abolition_reason)
+
+
+@transaction.atomic
+def undo_activity_abolition(
+    version: ActivityVersion, *, reason: str, actor: Actor, alone: bool = False
+) -> ActivityVersion:
+    """業務の廃止の取消し; unless `alone`, also of the 終了 that were filed in bulk for it."""
+    return corrections.undo_abolition(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_abolition, reason), alone=alone)

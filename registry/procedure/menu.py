@@ -1,0 +1,40 @@
+"""The links to corrections and undos on the page of a business or a file."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.urls import reverse
+
+from common.wareki import format_date
+from organization import rules
+from organization.models import User
+from registry.procedure.registers import Register
+from registry.procedure.steps import Status
+
+
+def corrections(register: Register, user: User, shown: Any, registered: Sequence[Any]) -> list[tuple[str, str]]:
+    """(label, URL) for the version that is shown and for the newest; `registered` is newest first. No query."""
+    if not registered:
+        return []
+    own = [version for version in registered if not version.moved]
+    meant = dict.fromkeys([next((one for one in own if one.valid_from <= shown.valid_from), own[0]), own[0]])
+    links = []
+    for version in meant:
+        day = format_date(version.valid_from)
+        links += [
+            (f"誤記を訂正（{day}からの内容）", register.correct, shown if version is next(iter(meant)) else version),
+            (f"効力発生日を訂正（{day}）", register.correct_day, version),
+        ]
+    if register.abolition(registered[0])[0]:
+        links += [
+            ("廃止を訂正", register.correct_abolition, registered[0]),
+            ("廃止を取消し", register.undo_abolition, registered[0]),
+        ]
+    else:
+        what = "変更" if own[0].replaces_id else "登録"
+        links.append((f"{what}を取消し（{format_date(own[0].valid_from)}）", register.undo_registration, own[0]))
+    return [
+        (label, reverse(action, args=[version.pk]))
+        for label, action, version in links
+        if rules.may_in_state(user, action, Status.REGISTERED)
+    ]

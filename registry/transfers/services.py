@@ -1,0 +1,216 @@
+"""業務の移管: entered, completed on its day, undone.
+
+The business's versions are split at once, as by a reorganisation. What hangs on it stays with the old department until
+the day, and then goes as its `reassignment.Share` says.
+"""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.urls import reverse
+from django.utils import timezone
+
+from common.wareki import format_date
+from history.errors import DomainError
+from history.writing import SYSTEM, Actor, Write
+from notices.services import tell
+from organization import reassignment, rules
+from organization.charge_holders import holders
+from organization.models import Department, DepartmentKind, Role
+from organization.models.departments import successors_on, with_predecessors
+from organization.reassignment import Share, WithActivity
+from registry.corrections import ACTIVITIES
+from registry.departments import lasting, realign
+from registry.models import ActivityTransfer, ActivityVersion
+from registry.procedure.corrections import drop_move
+from registry.procedure.effects import BuiltUpon, named
+from registry.procedure.steps import store
+from registry.transfers import undo_log
+
+
+class NotTransferable(DomainError):
+    """移管不可: the message says why."""
+
+
+@dataclass(frozen=True)
+class Dependents:
+    """The rows of one kind that go with a business, and those that other businesses keep in its department."""
+
+    share: Share
+    going: list[Any]
+    staying: list[Any]
+
+
+def dependents(activity: int, source: Department, on: date, *, target: int | None = None) -> Iterator[Dependents]:
+    """What hangs on the business in `source`, under its former and later names too; each kind is read in its turn."""
+    departments = _line(source, timezone.localdate()) - {target}
+    for share, way in _ways():
+        rows = list(way.rows(activity, departments, on))
+        staying = [row for row in rows if way.stays and way.stays(row, activity, departments, on)]
+        if rows:
+            yield Dependents(share, [row for row in rows if row not in staying], staying)
+
+
+@transaction.atomic
+def transfer_activity(
+    version: ActivityVersion, *, department: Department, on: date, reason: str, actor: Actor
+) -> ActivityTransfer:
+    """業務の移管: from `on`, past or future, the business is `department`'s. Both departments are told.
+
+    The same again (a double click) gives the first back. Raises NotTransferable, ValidationError.
+    """
+    write = Write(actor, "transfer_activity", reason)
+    version = ACTIVITIES.locked(version, write)
+    activity = version.activity_id
+    latest = ActivityTransfer.objects.standing().filter(activity=activity).last()
+    if latest is not None and (latest.target, latest.on) == (department, on):
+        return latest
+    before = _giver(activity, department, on, latest)
+    transfer = ActivityTransfer(
+        activity=version.activity, source=before.department, target=department, on=on, reason=reason.strip(),
+        former_responsible=before.responsible,
+    )  # fmt: skip
+    store(transfer, write)
+    for later in lasting(activity, on).filter(valid_from__gte=on):
+        store(later, write, department=department, responsible=department.head_title or later.responsible)
+    realign(activity, on, write)
+    if any((one.department.valid_to or date.max) < (one.valid_to or date.max) for one in lasting(activity, on)):
+        fault = "この課は、移管日の後に分割または廃止されます。組織改正の日以後に、その後の課へ移管してください。"
+        raise ValidationError({"department": fault})
+    if on <= timezone.localdate():
+        _complete(transfer, write)
+    else:
+        _notify(transfer, "は、{day}に{source}から{target}へ移管されます。", actor)
+    return transfer
+
+
+@transaction.atomic
+def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> ActivityTransfer:
+    """移管の実施: move what hangs on the business, once its day has come. Raises NotTransferable."""
+    write = Write(actor, "complete_activity_transfer", transfer.reason)
+    transfer = _locked(transfer, write)
+    if not ActivityTransfer.objects.due(timezone.localdate()).filter(pk=transfer.pk).exists():
+        raise NotTransferable("この移管は、移管日の前であるか、実施済みであるか、その日までに業務が廃止されています。")
+    return _complete(transfer, write)
+
+
+def complete_due_transfers(day: date) -> None:
+    """For the daily housekeeping. One that is refused holds no other back, and the office is told."""
+    for transfer in ActivityTransfer.objects.due(day):
+        try:
+            complete_activity_transfer(transfer, actor=SYSTEM)
+        except (DomainError, ValidationError) as refusal:
+            why = " ".join(getattr(refusal, "messages", [str(refusal)]))
+            for user in holders([Role.OFFICE], day):
+                url = reverse("view_activity", args=[transfer.activity_id])
+                tell(user, f"業務 {transfer.activity} の移管を実施できませんでした。{why}", url)
+
+
+@transaction.atomic
+def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Actor) -> ActivityTransfer:
+    """移管の取消し: the business never left, and all that went with it is back. Raises NotTransferable, BuiltUpon."""
+    write = Write(actor, "undo_activity_transfer", reason)
+    transfer = _locked(transfer, write)
+    if obstacle := undo_obstacle(transfer):
+        raise BuiltUpon(obstacle)
+    store(transfer, write, is_undone=True)
+    undo_log.reverse(transfer.undo_log.get("entries", []), write)
+    activity, on = transfer.activity_id, transfer.on
+    for move in list(lasting(activity, on).filter(moved=True, valid_from__gte=on)):
+        drop_move(move, write)
+    for version in lasting(activity, on).exclude(department=transfer.source):
+        is_retitled = version.responsible == transfer.target.head_title
+        responsible = transfer.former_responsible if is_retitled else version.responsible
+        store(version, write, department=transfer.source, responsible=responsible)
+    realign(activity, on, write)
+    _notify(transfer, "の{source}から{target}への移管（{day}）は、取り消されました。", actor)
+    return transfer
+
+
+def undo_obstacle(transfer: ActivityTransfer) -> str:
+    """Why it cannot be undone, as far as that is known beforehand; empty when it can."""
+    if transfer.is_undone:
+        return "この移管は、既に取り消されています。"
+    if ActivityTransfer.objects.standing().filter(activity=transfer.activity_id, on__gt=transfer.on).exists():
+        return "この後にも移管が登録されています。新しい移管から順に取り消してください。"
+    if transfer.completed_on is None:
+        return ""
+    known = set(transfer.undo_log["held"])
+    if new := [text for key, text in _held(transfer).items() if key not in known]:
+        return f"移管の後に、移管先で{named(new)}が加わっています。{undo_log.AGAIN}"
+    return ""
+
+
+def _giver(activity: int, target: Department, on: date, latest: ActivityTransfer | None) -> ActivityVersion:
+    """The version that holds until the transfer. Raises what refuses it."""
+    if latest is not None and (latest.completed_on is None or latest.on >= on):
+        raise NotTransferable(
+            f"{format_date(latest.on)}の移管が登録されています。先にその移管を取り消すか、その実施後の日に移管してください。"
+        )
+    current = lasting(activity, on).first()
+    if current is None or not current.in_force(on):
+        raise ValidationError(
+            {"on": "この日には、業務登録の効力がありません。登録から廃止までの間の日にしてください。"}
+        )
+    if target.kind != DepartmentKind.SECTION or not target.exists_on(on):
+        raise ValidationError({"department": f"{format_date(on)}に存在する課を選択してください。"})
+    if target == current.department:
+        raise ValidationError({"department": "その日の所管課と同じです。別の課を選択してください。"})
+    before = lasting(activity, on - timedelta(days=1))[0]
+    if other := lasting(activity, on).exclude(department__in=_line(before.department, date.max)).first():
+        since = format_date(other.valid_from or on)
+        raise ValidationError({"on": f"{since}に所管課が変わっています。それより後の日にしてください。"})
+    return before
+
+
+def _complete(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
+    log = undo_log.UndoLog(transfer.target, transfer.on, write)
+    moved = []
+    for kind in dependents(transfer.activity_id, transfer.source, transfer.on, target=transfer.target_id):
+        if kind.going and kind.share.with_activity:
+            moved.append(kind.share.label)
+            for row in kind.going:
+                kind.share.with_activity.move(row, log)
+    kept = {"entries": log.entries, "held": list(_held(transfer))}
+    store(transfer, write, completed_on=timezone.localdate(), undo_log=kept)
+    along = f"併せて移管されたもの：{'、'.join(moved)}" if moved else ""
+    _notify(transfer, "は、{day}に{source}から{target}へ移管されました。" + along, write.actor)
+    return transfer
+
+
+def _held(transfer: ActivityTransfer) -> dict[str, str]:
+    """All that hangs on the business in the new department: its key, and its title."""
+    departments = {transfer.target_id, *(one.pk for one in successors_on(transfer.target, timezone.localdate()))}
+    return {
+        f"{row._meta.label}:{row.pk}": f"{row._meta.verbose_name}：{share.text(row)}"
+        for share, way in _ways()
+        for row in way.rows(transfer.activity_id, departments, transfer.on)
+    }
+
+
+def _ways() -> list[tuple[Share, WithActivity]]:
+    return [(share, share.with_activity) for share in reassignment.shares() if share.with_activity]
+
+
+def _line(department: Department, day: date) -> set[int]:
+    """The department under all the names that it has had by `day`."""
+    later: Collection[Department] = successors_on(department, day)
+    return with_predecessors([department.pk, *(one.pk for one in later)], day=day)
+
+
+def _locked(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
+    activity = type(transfer.activity).objects.select_for_update().get(pk=transfer.activity_id)
+    rules.require(write.actor, write.action, activity)
+    list(activity.versions.select_for_update().order_by("pk"))
+    return ActivityTransfer.objects.get(pk=transfer.pk)
+
+
+def _notify(transfer: ActivityTransfer, words: str, actor: Actor) -> None:
+    source, target = transfer.source, transfer.target
+    text = words.format(day=format_date(transfer.on), source=source.full_name, target=target.full_name)
+    version = ACTIVITIES.last(transfer)
+    ACTIVITIES.notify(version, text, actor, [source, target])

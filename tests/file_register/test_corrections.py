@@ -1,0 +1,89 @@
+"""訂正と取消し of a published file: the public reads no word that nobody has published."""
+
+from datetime import date
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+from django.utils import timezone
+
+from file_register import duties, services
+from file_register.duties import DutyKind
+from history.writing import SYSTEM
+from organization.models import Role
+from registry.procedure.effects import BuiltUpon
+from tests.file_register.factories import STARTS, changed_file, counted, published, registered_file
+from tests.organization.factories import person
+from tests.writes import refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+WHY = {"reason": "入力の誤りのため", "actor": SYSTEM}
+LATER, TODAY = date(2024, 4, 1), timezone.localdate()
+
+
+@pytest.fixture
+def version(department):
+    version = counted(registered_file(department, name="誤字のファイル"), "1,500人")
+    published(version)
+    return version
+
+
+def duty(version):
+    found = duties.judged(duties.with_facts(version.file.versions.as_of(TODAY), TODAY).get(), day=TODAY)[1]
+    return found and found.kind
+
+
+def said(version):
+    return [state.version.name for state in version.file.public_entries.get().states.all()]
+
+
+def rename(version, name):
+    return services.correct_personal_file(version, values={"name": name}, lock=version.lock, **WHY)
+
+
+def test_a_corrected_typo_is_published_by_a_recorded_correction(version, layouts, client, sign_in):
+    version, url = rename(version, "正しいファイル"), reverse("public_entry", args=["files", version.file.token])
+    assert (said(version), duty(version)) == (["誤字のファイル"], DutyKind.CORRECT)
+    assert "誤字のファイル" in client.get(url).text
+    withdrawn = sign_in(person(Role.OFFICE)).get(reverse("personal_file_list"), {"state": "withdrawn"})
+    assert "誤字のファイル" not in withdrawn.text
+    with rolled_back():
+        rename(version, "誤字のファイル")
+        assert duty(version) is None
+    services.correct_file_entry(version.file, on=TODAY, actor=SYSTEM)
+    assert (said(version), duty(version)) == (["誤字のファイル", "正しいファイル"], None)
+    assert "正しいファイル" in client.get(url).text
+
+
+def test_a_correction_of_what_is_not_public_brings_no_duty(version):
+    services.correct_personal_file(version, values={"held_from": "令和4年4月"}, lock=version.lock, **WHY)
+    assert duty(version) is None
+
+
+def test_a_published_change_that_is_undone_and_edited_stays_as_published_until_corrected(version):
+    change = changed_file(version, LATER, name="変更後")
+    services.correct_file_entry(version.file, on=LATER, actor=SYSTEM)
+    services.undo_file_registration(change, **WHY)
+    draft = services.return_personal_file(change, reason="再検討", actor=person(Role.OFFICE))
+    services.edit_personal_file(draft, values={"name": "下書きの名称"}, lock=draft.lock, actor=SYSTEM)
+    assert (said(version), duty(version)) == (["誤字のファイル", "変更後"], DutyKind.CORRECT)
+
+
+def test_a_published_file_is_neither_unregistered_nor_begun_after_its_publication(version):
+    with refused(BuiltUpon, "先に消除を記録"):
+        services.undo_file_registration(version, **WHY)
+    with refused(ValidationError, "先に公表日を訂正"):
+        services.correct_file_day(version, on=LATER, **WHY)
+
+
+def test_an_undone_abolition_publishes_again_what_was_struck_out_because_of_it(version):
+    for removed_on, alone, expected in [
+        (LATER, False, None),
+        (LATER, True, DutyKind.PUBLISH),
+        (STARTS, False, DutyKind.PUBLISH),
+    ]:
+        with rolled_back((removed_on, alone)):
+            services.abolish_personal_file(version, on=LATER, **WHY)
+            services.remove_file_entry(version.file, on=removed_on, **WHY)
+            services.undo_file_abolition(version, alone=alone, **WHY)
+            assert duty(version) == expected

@@ -4,14 +4,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import forms
-from django.db.models import Q
+from django.db.models import F
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 
 from common.validators import reason_text
 from common.wareki import format_date
-from organization.models import Department
+from organization.models import Department, DepartmentKind
 from registry import presenting
 from registry.departments import lasting
 from registry.models import Activity, ActivityTransfer
@@ -30,7 +30,11 @@ class SectionField(forms.ModelChoiceField):
 
     def label_from_instance(self, obj: Any) -> str:
         label, today = f"{obj.lineage[-1].name}　{obj.full_name}", timezone.localdate()
-        return label if obj.exists_on(today) else f"{label}（{format_date(obj.valid_from)}から）"
+        if obj.exists_on(today):
+            return label
+        if obj.valid_to is not None and obj.valid_to <= today:
+            return f"{label}（{format_date(obj.valid_to)}廃止）"
+        return f"{label}（{format_date(obj.valid_from)}設置）"
 
 
 class TransferForm(StepForm):
@@ -42,9 +46,9 @@ class TransferForm(StepForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        sections = Department.objects.filter(Q(valid_to=None) | Q(valid_to__gt=timezone.localdate())).sections()
+        sections = Department.objects.filter(kind=DepartmentKind.SECTION).select_related("parent__parent__parent")
         field: Any = self.fields["department"]
-        field.queryset = sections.select_related("parent__parent__parent").order_by("parent", "name", "pk")
+        field.queryset = sections.order_by(F("valid_to").desc(nulls_first=True), "parent", "name", "pk")
 
 
 @dataclass(frozen=True)

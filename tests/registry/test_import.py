@@ -14,6 +14,7 @@ from exchange.lives import COPIED, Life
 from history.writing import SYSTEM
 from organization.reorganizing import NewDepartment, reorganize
 from organization.services import succeed
+from registry.corrections import undo_activity_registration
 from registry.migrating import migrate_activities
 from registry.models import Activity, ActivityVersion, CollectingForm
 from registry.statistics import registration_status
@@ -156,6 +157,12 @@ def test_a_file_older_than_the_register_is_refused(department):
     older = standing(version)
     write(standing(version, 業務の名称="新しい名称", 変更年月日="R5.4.1"))
     assert "登録には令和5年4月1日の変更があります" in messages(older)["変更年月日"]
+
+
+def test_the_number_of_an_undone_registration_is_refused_at_its_cell(department):
+    version = registered_activity(department, number_as_printed="1309-14")
+    undo_activity_registration(version, reason="誤り", actor=SYSTEM)
+    assert "登録を取り消した業務" in messages(NAMED)["業務登録番号"]
 
 
 def test_what_an_import_cannot_take_back_is_refused(department):

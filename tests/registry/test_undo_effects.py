@@ -106,7 +106,8 @@ def test_collecting_forms_are_corrected_on_both_sides_of_a_reorganisation(busine
         "form-0-name": "申請書",
     }
     url = reverse("correct_collecting_forms", args=[business.pk])
-    assert sign_in(person(Role.OFFICE)).post(url, sent).status_code == 303
+    office = sign_in(person(Role.OFFICE))
+    assert (office.get(url).status_code, office.post(url, sent).status_code) == (200, 303)
     assert [[form.name for form in one.forms_in_use] for one in (business, moved)] == [["申請書"]] * 2
 
 

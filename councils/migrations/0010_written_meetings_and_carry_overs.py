@@ -7,7 +7,7 @@ from django.db import migrations, models
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("councils", "0008_packet_source_digest"),
+        ("councils", "0009_minutes_corrections"),
     ]
 
     operations = [

@@ -8,7 +8,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
     dependencies = [
         ("organization", "0010_selecting_wording"),
-        ("records", "0007_new_activity"),
+        ("records", "0008_conditions_and_deferral"),
         ("registry", "0004_dates_of_effect"),
     ]
 

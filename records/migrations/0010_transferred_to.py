@@ -8,7 +8,7 @@ class Migration(migrations.Migration):
 
     dependencies = [
         ('organization', '0010_selecting_wording'),
-        ('records', '0007_new_activity'),
+        ('records', '0009_consent_succession_and_late_reason'),
     ]
 
     operations = [

@@ -137,6 +137,6 @@ def _has_same_provider(version: Use, use: Use) -> bool:
 
 
 def _notify(use: Use, words: str, reason: str, actor: Actor) -> None:
-    sides = [one for one in (use.proposal.department, use.providing_department) if one is not None]
+    sides = [one for one in (use.owner, use.providing_department) if one is not None]
     text = f"目的外利用「{use}」{words}理由：{reason.strip()}"
     notify(sides, text, use.get_absolute_url(), actor=actor, office=True)

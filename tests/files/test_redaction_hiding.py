@@ -10,6 +10,7 @@ import pikepdf
 import pytest
 from pikepdf import Dictionary, Name
 
+from common import scratch
 from files.redaction.findings import Hidden
 from tests.files.hiding import (
     BOX,
@@ -287,5 +288,5 @@ def test_the_command_offers_the_copy_where_it_cannot_judge_and_writes_nothing_el
     assert run(source, "--flatten", copy)[1] == 0
     assert kinds(written()) == []
     assert made
-    assert [folder for folder in made if "nerima-privacy-scratch-" not in folder or os.path.exists(folder)] == []
+    assert [folder for folder in made if scratch.PREFIX not in folder or os.path.exists(folder)] == []
     assert (set(tmp_path.iterdir()), copy.read_bytes()[:5]) == ({source, copy}, b"%PDF-")

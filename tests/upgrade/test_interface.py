@@ -6,6 +6,7 @@ from pathlib import Path
 from pkgutil import resolve_name
 
 import pytest
+from django.conf import settings
 
 from tests.upgrade import interface, signatures
 from tests.wards import copy_ward
@@ -51,7 +52,9 @@ def found(name):
 
 
 def test_every_dotted_path_of_released_settings_can_be_imported():
-    assert {path for path in released("settings", "signatures") if found(path) is None} == set()
+    """But the WSGI application, whose import starts a server's process: tests/setup/test_serve.py loads that."""
+    paths = set(released("settings", "signatures")) - {settings.WSGI_APPLICATION}
+    assert {path for path in paths if found(path) is None} == set()
 
 
 def test_every_released_function_takes_the_calls_that_it_took():

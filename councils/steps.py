@@ -191,7 +191,7 @@ class MeetingSteps:
     def _publication(self) -> Step:
         title, minutes = "会議要録の公開", self.minutes
         link = Link("公表ページ", reverse("public_minutes", args=[self.meeting.token]))
-        if minutes is not None and minutes.status == MinutesStatus.PUBLISHED:
+        if minutes is not None and minutes.published_on and not minutes.is_being_corrected:
             return Step(title, done=True, note=f"{format_date(minutes.published_on)}公開", links=[link])
         refusal = publication_refusal(self.meeting)
         if not self.meeting.is_public:

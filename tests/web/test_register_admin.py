@@ -24,7 +24,6 @@ from tests.organization.factories import AssignmentFactory, person
 from tests.printing.papers import fold, text_of
 from tests.records.factories import migrated, the_record
 from tests.registry.factories import activity_draft, change_of, registered_activity
-from tests.reports.factories import carried
 from tests.seeds import seed_layouts
 from tests.wards import shared
 
@@ -40,7 +39,6 @@ def one_of_each():
     file, incident = registered_file(), known()
     statement(incident, "incident-report")
     drop_statement(statement(incident, "incident-notice"), reason="不要になった", actor=SYSTEM)
-    carried(requests=300)
     return {
         "activity": registered_activity(name="=見本の業務"),
         "file": file,
@@ -114,7 +112,7 @@ def test_every_register_is_exported_by_its_resource_and_leads_to_its_import(rows
     AssignmentFactory(user=user, role=Role.ADMIN)
     client.force_login(user)
     tables = {model: table.register for model, table in admin.site._registry.items() if getattr(table, "register", "")}
-    assert set(tables.values()) == set(registers.codes())
+    assert set(tables.values()) == set(registers.codes()) - {"yearly_figures"}  # 移行値 has no admin
     for model, code in tables.items():
         resource = registers.get(code).resource
         columns, cells = whole(resource, resource().get_queryset())

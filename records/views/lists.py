@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db.models import F, IntegerField, Q, QuerySet
 from django.db.models.expressions import RawSQL
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
 from common.paging import ListPage, page_of
@@ -13,7 +13,7 @@ from organization import rules
 from records import narrowing
 from records.hits import PROPOSAL
 from records.kinds import KINDS, RecordKind
-from records.late_filings import was_filed_late
+from records.late_filings import MARK, was_filed_late
 from records.models import Proposal
 from records.present_names import with_present_names
 from records.search import VERSIONS
@@ -39,11 +39,12 @@ class ProposalListView(ListView):
     queryset = Proposal.objects.select_related("department__parent")
     ordering = ["-pk"]
     columns = [
-        Column("件名", "title", link=link_to("view_proposal"), below=lambda row: record_columns.late_chip(row.is_late)),
+        Column("件名", "title", link=link_to("view_proposal")),
         Column("所管課", "department.full_name"),
         words_column("記録票", _numbers_of_sheets),
         Column("提出日", "form_date", "num"),
         state_column(),
+        record_columns.notes_column(lambda proposal: [MARK] if proposal.is_late else []),
     ]
     filters = [SearchFilter(label="件名、所管課、資料の本文で検索"), ChipFilter("status", choices=Status.choices)]
     keyset = True
@@ -111,13 +112,18 @@ class RecordListView(BatchListView):
     def paginate(self, rows: QuerySet) -> ListPage:
         """The marks and present names are read for the rows of the page alone."""
         shown = self.kind.model.objects.select_related("activity").only(*self.only).order_by(*self.ordering)
-        shown = with_present_names(shown, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))
-        return page_of(self.request, rows, shown=shown, keyset=self.keyset)
+        return page_of(self.request, rows, shown=self._with_notes(shown), keyset=self.keyset)
+
+    def export(self, rows: QuerySet) -> HttpResponse:
+        return super().export(self._with_notes(rows))
+
+    def _with_notes(self, rows: QuerySet) -> QuerySet:
+        return with_present_names(rows, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))
 
     def get_columns(self) -> list[Column]:
         """With the state, where not all are in force."""
         state = [record_columns.state_on(self.day)] if "state" in self.values else []
-        return [*record_columns.COLUMNS[self.kind.code], *state]
+        return [*record_columns.COLUMNS[self.kind.code], *state, record_columns.NOTES]
 
     def get_count(self, page: ListPage) -> str:
         return f"{self.shown if 'state' in self.values else '有効'} {page.total:,}件"

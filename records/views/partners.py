@@ -13,7 +13,6 @@ from records.forms import PartnerForm
 from records.models import Partner
 from records.presenting import records_of_partner, row_tables
 from records.services import partners, successions
-from records.views.record_columns import second_line
 from web.columns import Column, words_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter
@@ -25,9 +24,10 @@ class PartnerListView(ListView):
     caption = "相手方の一覧。名称の順。"
     queryset = Partner.objects.select_related("successor")
     columns = [
-        Column("名称", str, link=True, below=lambda partner: second_line("承継先", partner.successor)),
+        Column("名称", str, link=True),
         Column("住所", "address"),
         words_column("認証", lambda partner: [row["name"] for row in partner.certifications]),
+        Column("承継先", lambda partner: partner.successor and partner.successor.name),
     ]
     filters = [SearchFilter(label="名称または住所で検索", fields=("name", "address", "former_names"))]
     clearable = False

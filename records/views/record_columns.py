@@ -1,9 +1,10 @@
 """The columns of the lists of records, and the fields that they read."""
 
+from collections.abc import Callable
 from datetime import date
 from typing import Any
 
-from django.utils.html import format_html
+from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
 from common.templatetags.ui import chip, state_chip
@@ -38,71 +39,39 @@ def _route_and_number(record: Any) -> str:
     return record.get_route_display() + (f" 第{record.consultation_number}号" if record.consultation_number else "")
 
 
-def second_line(label: str, text: Any) -> str:
-    """Under a cell's text; nothing without `text`."""
-    return format_html('<span class="two">{}：{}</span>', label, text) if text else ""
-
-
-def late_chip(is_late: bool) -> str:
-    """The mark 事後届出 behind a cell's text."""
-    return format_html(" {}", chip(late_filings.MARK, "warn")) if is_late else ""
-
-
-def _late(record: Any) -> str:
-    return late_chip(late_filings.is_late(record, record.filed_on))
-
-
-def _business_now(record: Any) -> str:
-    return second_line("現在の名称", renamed_business(record))
-
-
-def _late_and_business_now(record: Any) -> str:
-    return f"{_late(record)}{_business_now(record)}"
-
-
-def _provider_now(record: Any) -> str:
-    return second_line("現在の名称", renamed_business(record, "providing_activity"))
-
-
-def _partner_now(record: Any) -> str:
-    return f"{second_line('現在の名称', renamed_partner(record))}{second_line('承継先', record.successor_name)}"
-
-
 _NUMBER = Column("業務登録番号", lambda record: record.activity and record.activity.number, "num")
 _PERIOD = Column("期間", _period, "num")
 COLUMNS = {
     LINKAGE.code: [
-        Column("業務の名称", str, link=link_to(LINKAGE.view_page), below=_late_and_business_now),
+        Column("業務の名称", str, link=link_to(LINKAGE.view_page)),
         _NUMBER,
         Column("所管課名", "department_name"),
-        Column("相手方", "partner_name", below=_partner_now),
+        Column("相手方", "partner_name"),
         Column("結合年月日", "linked_on", "num"),
         Column("審議会", _council, "num"),
     ],
     OUT_OF_PURPOSE.code: [
-        Column("利用する業務", str, link=link_to(OUT_OF_PURPOSE.view_page), below=_late_and_business_now),
+        Column("利用する業務", str, link=link_to(OUT_OF_PURPOSE.view_page)),
         Column("利用する課", "department_name"),
-        Column("提供する業務", "providing_activity_name", below=_provider_now),
+        Column("提供する業務", "providing_activity_name"),
         Column("提供する課", "providing_department_name"),
         _PERIOD,
         Column("経路", _route),
     ],
     OUTSOURCING.code: [
-        Column(
-            "件名", lambda record: subject_of(record) or str(record), link=link_to(OUTSOURCING.view_page), below=_late
-        ),
-        Column("業務の名称", str, below=_business_now),
+        Column("件名", lambda record: subject_of(record) or str(record), link=link_to(OUTSOURCING.view_page)),
+        Column("業務の名称", str),
         _NUMBER,
         Column("所管課名", "department_name"),
-        Column("委託先", "partner_name", below=_partner_now),
+        Column("委託先", "partner_name"),
         _PERIOD,
         Column("経路", _route_and_number, "nowrap"),
     ],
     PROVISION.code: [
-        Column("提供する業務", str, link=link_to(PROVISION.view_page), below=_late_and_business_now),
+        Column("提供する業務", str, link=link_to(PROVISION.view_page)),
         _NUMBER,
         Column("提供する課", "department_name"),
-        Column("提供先", "partner_name", below=_partner_now),
+        Column("提供先", "partner_name"),
         _PERIOD,
         Column("経路", _route),
     ],
@@ -116,6 +85,32 @@ FIELDS = {
     OUTSOURCING.code: [*_DATED, "subject", "work", "partner_name", "continuing_clause", "consultation_number"],
     PROVISION.code: [*_DATED, "partner_name", "continuing_clause", *_GROUNDS],
 }
+
+
+def notes_column(notes: Callable[[Any], list[str]]) -> Column:
+    """注意事項, a line each. A column of its own, so that the other cells of a file keep their released values."""
+
+    def line(text: str) -> SafeString:
+        return chip(text, "warn") if text == late_filings.MARK else format_html('<span class="two">{}</span>', text)
+
+    def html(row: Any) -> SafeString:
+        return format_html_join(" ", "{}", ([line(text)] for text in notes(row)))
+
+    return Column("注意事項", lambda row: " ".join(notes(row)), html=html)
+
+
+def _notes(record: Any) -> list[str]:
+    names = {
+        "現在の業務名": renamed_business(record),
+        "現在の提供業務名": renamed_business(record, "providing_activity"),
+    }
+    if hasattr(record, "partner_now"):
+        names |= {"現在の相手方名": renamed_partner(record), "承継先": record.successor_name}
+    marks = [late_filings.MARK] if late_filings.is_late(record, record.filed_on) else []
+    return marks + [f"{label}：{name}" for label, name in names.items() if name]
+
+
+NOTES = notes_column(_notes)
 
 
 def state_on(day: date) -> Column:

@@ -7,6 +7,7 @@ from records.views.base import ProposalFormView
 
 class ExplainLateFilingView(ProposalFormView):
     template_name = "web/step.html"
+    context_object_name = "object"
     form_class = LateReasonForm
     service = late_reasons.explain_late_filing
     heading = "事後届出の理由"

@@ -49,6 +49,7 @@ def offered(record: Any, allowed: Collection[str], entries: Iterable[Entry], tod
 
 class UndoView(RecordFormView):
     template_name = "web/step.html"
+    context_object_name = "object"
     form_class: Any = UndoForm
     is_destructive = True
 

@@ -20,6 +20,11 @@ class Effect:
     text: str
     apply: Callable[[Write], object] | None = None
 
+    @property
+    def is_obstacle(self) -> bool:
+        """Whether it forbids the undo."""
+        return self.apply is None
+
 
 Source = Callable[[Any], Iterable[Effect]]
 _SOURCES: dict[str, list[Source]] = defaultdict(list)
@@ -38,7 +43,7 @@ def of(action: str, version: Any) -> list[Effect]:
 
 def apply(effects: Sequence[Effect], write: Write) -> None:
     """All of them in their order. Raises BuiltUpon, before any write, where there is an obstacle."""
-    if obstacles := [effect.text for effect in effects if effect.apply is None]:
+    if obstacles := [effect.text for effect in effects if effect.is_obstacle]:
         raise BuiltUpon("".join(obstacles))
     for effect in effects:
         if effect.apply is not None:

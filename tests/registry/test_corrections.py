@@ -196,6 +196,8 @@ def test_the_office_alone_reaches_every_correction_from_the_page(kind, first, wa
     kind.abolished(first)
     assert "取り消せません" not in office.get(reverse(f"abolish_{kind.word}", args=[first.pk])).text
     send("correct_abolition", on="R7.5.1", abolition_reason="統合")
+    preview = office.get(reverse(kind.register.undo_abolition, args=[first.pk])).text
+    assert "<p>令和7年5月1日の廃止がなくなり" in preview
     send("undo_abolition")
     send("undo_registration")
     first.refresh_from_db()

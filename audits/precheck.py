@@ -1,7 +1,9 @@
 """監査の事前点検: what the ward's own registers say about a department on a day, for each 監査項目.
 
-Each register has one question; its queryset says what does not fit on the day. The statements do not grow with the
-rows. What happened in the year before the day is asked where a fault leaves no row in force: a period that ran out, a
+The rules of `registry.misfits` say what no longer fits; what only an audit asks is here. The queries do not grow
+with the rows.
+
+What happened in the year before the day is asked where a fault leaves no row in force: a period that ran out, a
 survey, the trainings.
 """
 
@@ -26,13 +28,13 @@ from incidents.models import ActorKind, Incident
 from organization import rules
 from organization.models import Department
 from records.inspections import overdue_inspections
-from records.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
+from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.models import LinkageVersion, OutsourcingVersion, ProvisionVersion, SheetStatus, SurveyRow, SurveySheet
-from records.models.outsourcings import Renewal
 from records.regimes import is_under_act
 from records.services.endings import run_out
 from records.states import WAITING, Status
-from registry.models import ActivityVersion
+from registry.misfits import queries
+from registry.misfits.rules import Misfit
 
 YEAR = timedelta(days=365)
 
@@ -67,27 +69,35 @@ class Checked:
 
     item: AuditItem
     faults: Sequence[Fault]
+    dismissed: Sequence[Fault] = ()  # 対応不要, each with its reason
 
 
 def precheck(department: Department, day: date, reader: Actor) -> list[Checked]:
     """The items of the day, each with what its register says; an item without a register has nothing said."""
     about = About(department, frozenset(same_work(department, day)), day, reader)
     items = AuditItem.objects.as_of(day)
-    return [Checked(item, list(_faults(item, about))) for item in items]
+    misfits = [one for one in queries.of_departments(about.departments, day, reader) if one.since and one.since <= day]
+    return [_checked(item, about, misfits) for item in items]
 
 
-def _faults(item: AuditItem, about: About) -> Iterator[Fault]:
-    if item.register:
-        yield from _QUESTIONS[item.register](about)
+def _checked(item: AuditItem, about: About, misfits: Sequence[Misfit]) -> Checked:
     # An item worded under the ordinance asks about the procedure alone, not about supervision.
-    if item.register == Register.OUTSOURCINGS and item.valid_from and is_under_act(item.valid_from):
-        yield from _inspections(about)
+    supervises = bool(item.valid_from and is_under_act(item.valid_from))
+    asked = [one for one in misfits if supervises or not one.rule.is_supervision]
+    its = [one for one in asked if item.register in one.rule.audit_registers(one.row)]
+    faults = [_fault(one) for one in its if one.dismissal is None]
+    if item.register in _QUESTIONS:
+        faults += _QUESTIONS[item.register](about)
+    if item.register == Register.OUTSOURCINGS and supervises:
+        faults += _inspections(about)
+    return Checked(item, faults, [_fault(one) for one in its if one.dismissal])
 
 
-def records_of_abolished_activities(kind: RecordKind, departments: Iterable[int], day: date) -> QuerySet:
-    """ア: records in force on a business that was abolished."""
-    abolished = ActivityVersion.objects.filter(activity=OuterRef("activity"), abolished_on__lte=day)
-    return _owned(kind.model.objects.as_of(day), departments).filter(Exists(abolished))
+def _fault(misfit: Misfit) -> Fault:
+    if not misfit.is_visible:
+        return Fault(misfit.rule.noun, misfit.words, "")
+    reason = f"対応不要とした理由：{misfit.dismissal.reason}" if misfit.dismissal else ""
+    return Fault(misfit.title, misfit.words + reason, misfit.url)
 
 
 def files_without_entry(departments: Iterable[int], day: date) -> QuerySet:
@@ -99,12 +109,8 @@ def files_without_entry(departments: Iterable[int], day: date) -> QuerySet:
 
 
 def outsourcings_past_their_term(departments: Iterable[int], since: date, day: date) -> QuerySet:
-    """ウ: the record ran out and nobody said that the work ended, or the contract did while the record goes on."""
-    renewed = Q(contract_renewal__in=[Renewal.YEARLY, Renewal.AUTOMATIC])
-    over = Q(contract_to__end__lt=day.isoformat()) & ~Q(contract_to__end="") & ~renewed
-    going_on = OutsourcingVersion.objects.as_of(day).filter(over)
-    found = Q(pk__in=run_out(OUTSOURCING, since, day).values("pk")) | Q(pk__in=going_on.values("pk"))
-    return _owned(OutsourcingVersion.objects.filter(found), departments)
+    """ウ: the record ran out and nobody said that the work ended."""
+    return _owned(run_out(OUTSOURCING, since, day), departments)
 
 
 def contractors_without_record(departments: Iterable[int], since: date, day: date) -> QuerySet:
@@ -151,14 +157,6 @@ def _owned(rows: QuerySet, departments: Iterable[int]) -> QuerySet:
     return rows.filter(rows.model.owned_by(departments)).order_by("valid_from", "pk")
 
 
-def _activities(about: About) -> Iterator[Fault]:
-    for kind in KINDS.values():
-        for row in records_of_abolished_activities(kind, about.departments, about.day):
-            yield Fault(
-                str(row), f"業務は廃止されていますが、{kind.short}の記録票に効力があります。", row.get_absolute_url()
-            )
-
-
 def _files(about: About) -> Iterator[Fault]:
     law = regime.files_on(about.day)
     for row in files_without_entry(about.departments, about.day) if law else ():
@@ -169,8 +167,7 @@ def _files(about: About) -> Iterator[Fault]:
 
 def _outsourcings(about: About) -> Iterator[Fault]:
     for row in outsourcings_past_their_term(about.departments, about.since, about.day):
-        ended = row.last_day if row.valid_to and row.valid_to <= about.day else row.contract_to.end
-        words = f"委託の期間が{format_date(ended)}に終了しましたが、継続も終了も記録されていません。"
+        words = f"委託の期間が{format_date(row.last_day)}に終了しましたが、継続も終了も記録されていません。"
         yield Fault(row.subject or str(row), words, row.get_absolute_url())
     cases = contractors_without_record(about.departments, about.since, about.day)
     open_to_reader = set(rules.permitted(cases, about.reader, "view_incident").values_list("pk", flat=True))
@@ -220,7 +217,6 @@ def _trainings(about: About) -> Iterator[Fault]:
 
 
 _QUESTIONS: dict[str, Callable[[About], Iterator[Any]]] = {
-    Register.ACTIVITIES: _activities,
     Register.FILES: _files,
     Register.OUTSOURCINGS: _outsourcings,
     Register.USES: _uses,

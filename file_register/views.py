@@ -30,6 +30,7 @@ from organization import rules
 from printing import output
 from printing import sheets as printing
 from printing.answering import answer_pdf
+from registry.misfits.queries import marks, with_marks
 from registry.models import Activity
 from web.batches import BatchListView, print_as_job
 from web.columns import ASCENDING, NUMBER, Column
@@ -134,10 +135,11 @@ class PersonalFileListView(BatchListView):
 
 def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
     """個人情報ファイル: the version in force on a day, its sheet, the rule's answer, what may be done."""
-    file = rules.find(PersonalFile.objects.all(), request.user, "view_personalfile", pk=pk)
-    asked = as_of(request)
-    page = presenting.file_page(request.user, file, asked.day, timezone.localdate())
-    return render(request, "file_register/personal_file.html", {"page": page, "as_of": asked})
+    asked, today = as_of(request), timezone.localdate()
+    file = rules.find(with_marks(PersonalFile.objects.all(), today), request.user, "view_personalfile", pk=pk)
+    page = presenting.file_page(request.user, file, asked.day, today)
+    context = {"page": page, "as_of": asked, "misfits": marks(request.user, file, today)}
+    return render(request, "file_register/personal_file.html", context)
 
 
 def personal_file_history(request: HttpRequest, pk: int) -> HttpResponse:

@@ -7,6 +7,7 @@ urlpatterns = [
     path("", include("home.urls")),
     path("activities/", include("registry.urls")),
     path("impact/", include("registry.impact_views")),
+    path("misfits/", include("registry.misfits.views")),
     path("personal-files/", include("file_register.urls")),
     path("council/", include("councils.urls")),
     path("incidents/", include("incidents.urls")),

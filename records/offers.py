@@ -6,7 +6,6 @@ from django.utils.safestring import SafeString, mark_safe
 
 from organization import rules
 from organization.models import User
-from records.kinds import kind_of
 from records.services.record_ends import records_of_activity
 from registry import offers
 from registry.models import ActivityVersion
@@ -24,5 +23,4 @@ def offer_ends(user: User, version: ActivityVersion) -> SafeString:
     records = records_of_activity(version, timezone.localdate(), actor=user)
     if not records:
         return mark_safe("")
-    lines = [(kind_of(record).short, record) for record in records]
-    return render_to_string("records/_offer_ends.html", {"version": version, "lines": lines})
+    return render_to_string("records/_offer_ends.html", {"version": version, "records": records})

@@ -8,8 +8,10 @@ from django.db import transaction
 
 from common.business_number import validate_business_number
 from history.writing import Actor, Write
+from organization.models import Department
 from registry import collecting, departments, services
 from registry.collecting import FormEntry
+from registry.misfits import leftovers
 from registry.models import ActivityTransfer, ActivityVersion, CollectingForm
 from registry.procedure import corrections
 from registry.procedure.effects import Effect
@@ -43,6 +45,9 @@ class Activities(Register):
 
     def abolition(self, last: Any) -> tuple[date | None, str]:
         return last.abolished_on, last.abolition_reason
+
+    def concerned(self, last: Any, on: date) -> list[Department]:
+        return leftovers.concerned(last, on)
 
     def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
         store(last, write, valid_to=on, abolished_on=on, abolition_reason=reason)

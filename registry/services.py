@@ -6,9 +6,11 @@ from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.urls import reverse
 from django.utils import timezone
 
 from common import business_number, persons
+from common.wareki import format_date
 from history import actions
 from history.errors import DomainError
 from history.writing import Actor, Write
@@ -18,8 +20,10 @@ from organization.models.departments import successors_on
 from organization.services import one_at_a_time
 from registry import collecting, coming, departments
 from registry.coming import Course, course_of
+from registry.misfits import leftovers
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
 from registry.procedure import steps
+from registry.procedure.registers import notify_departments
 from registry.signals import activity_registered
 
 # What a person fills in; number, state and dates of validity are set by the steps of the procedure.
@@ -196,7 +200,14 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     version.valid_to = version.abolished_on = on
     version.abolition_reason = actions.reason_or_label("abolish_activity", reason)
     version.full_clean()
-    return version.save_as(actor, action="abolish_activity", reason=reason)
+    version.save_as(actor, action="abolish_activity", reason=reason)
+    text = (
+        f"業務「{version.name}」の廃止が登録されました（廃止の日：{format_date(on)}）。"
+        "この業務に関係する記録票などがある場合は、終了または変更が必要です。"
+    )
+    url = reverse("view_activity", args=[version.activity_id])
+    notify_departments(leftovers.concerned(version, on), text, url, actor)
+    return version
 
 
 def _require_newest(version: ActivityVersion) -> Course:

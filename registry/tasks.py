@@ -1,9 +1,10 @@
-"""What waits of 業務登録."""
+"""What waits of 業務登録, and the misfits of all registers."""
 
 from typing import Any
 
 from django.urls import reverse_lazy
 
+from registry.misfits.tasks import Misfits, WatchedMisfits
 from registry.models import ActivityStatus, ActivityVersion
 from web.tasks import Drafts, Task, TaskSource, register
 
@@ -30,3 +31,7 @@ class ActivityDrafts(Activities, Drafts):
     code, title, order = "activity_drafts", "作成中の業務登録", 73
     actions = ("submit_activity",)
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.DRAFT})
+
+
+register(Misfits)
+register(WatchedMisfits)

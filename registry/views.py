@@ -21,6 +21,7 @@ from registry.forms import (
     RegisterActivityForm,
 )
 from registry.impact_subjects import of_activity
+from registry.misfits import leftovers
 from registry.models import Activity, ActivityVersion
 from registry.procedure import views as steps
 from registry.scans import SCANS
@@ -139,4 +140,5 @@ class AbolishActivityView(steps.AbolishView, ActivityStepView):
     success_message = "業務を廃止しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return super().page_context(form) | {"offers": offers.shown(self.user, self.object)}
+        hanging = leftovers.hanging_on(self.user, self.object.activity_id, self.today)
+        return super().page_context(form) | {"leftovers": hanging, "offers": offers.shown(self.user, self.object)}

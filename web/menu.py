@@ -77,6 +77,7 @@ PAGES = {
     "partner_list": Page("相手方", "相手方"),
     "supervision_list": Page("監督と検証", "検証"),
     "inspection_list": Page("実地検査", "検査"),
+    "misfit_list": Page("台帳の点検", "点検"),
     "flow_map": Page("情報の流れ", "流れ"),
     "assessed_work_list": Page("特定個人情報保護評価", "評価"),
     "audit_list": Page("監査", "監査"),
@@ -106,7 +107,10 @@ _HOME, _PROPOSALS = Entry("home", ("home",)), Entry("doc", ("proposal_list",))
 _ACTIVITIES = Entry("docs", ("activity_list",))
 _KINDS = ("outsourcing_list", "linkage_list", "out_of_purpose_list", "provision_list")
 _RECORDS = Entry(
-    "link", (*_KINDS, "partner_list", "supervision_list", "inspection_list", "flow_map"), "記録票", "記録票"
+    "link",
+    (*_KINDS, "partner_list", "supervision_list", "inspection_list", "misfit_list", "flow_map"),
+    "記録票",
+    "記録票",
 )
 _COUNCIL = ("meeting_list", "followup_list", "precedent_list", "criterion_list", "amendment_list", "member_list")
 _REQUESTS = ("request_list", "referral_list", "request_figures", "check_redaction")

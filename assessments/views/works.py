@@ -19,6 +19,7 @@ from common.views import as_of
 from incidents.models import Incident
 from organization import rules
 from organization.models import Role
+from registry.misfits.queries import marks, with_marks
 from web.forms import ReasonForm
 
 _ACTIONS = [
@@ -32,8 +33,8 @@ _ACTIONS = [
 @require_GET
 def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     """事務: what is due, the しきい値判断 of any day, its assessments and what they rest on."""
-    work = rules.find(AssessedWork.objects.standing(), request.user, "view_assessedwork", pk=pk)
     asked, today = as_of(request), timezone.localdate()
+    work = rules.find(with_marks(AssessedWork.objects.standing(), today), request.user, "view_assessedwork", pk=pk)
     may = rules.allowed(request.user, _ACTIONS, work)
     rows = AssessedWork.objects.filter(pk=work.pk).select_related("activity")
     (standing,) = standings(rows, asked.day)
@@ -46,6 +47,7 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         may.add("settle_severity")
     context = {
         "work": standing.work,
+        "misfits": marks(request.user, work, today),
         "may": may,
         "as_of": asked,
         "standing": standing,

@@ -33,6 +33,7 @@ REGISTERS = {
     "personal-files": Register("個人情報ファイル", ("file_register",)),
     "proposals": Register("案件", ("records",)),
     "record-sheets": Register("記録票", _records(*_KINDS, *(f"{kind}version" for kind in _KINDS), *_SHEET_PARTS)),
+    "misfits": Register("台帳の点検", ("registry.dismissal",)),
     "partners": Register("相手方", _records("partner")),
     "surveys": Register("状況調査", _records("survey", "surveypolicy", "surveyrow", "surveysheet")),
     "councils": Register("審議会", ("councils",)),

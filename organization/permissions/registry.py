@@ -22,6 +22,7 @@ _WITHDRAW = {
 }
 _CORRECT = {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")}
 _TRANSFER = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
+_DISMISS = {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward()}
 REGISTRY = {
     "activity_list": page("業務登録の一覧"),
     "view_activity": Rule("業務登録の閲覧", _SEE_ACTIVITY),
@@ -73,6 +74,10 @@ REGISTRY = {
     "transfer_activity": Rule("業務の移管", _CORRECT, needs_reason=True),
     "complete_activity_transfer": Rule("業務の移管の実施", _TRANSFER),
     "undo_activity_transfer": Rule("業務の移管の取消し", _TRANSFER, needs_reason=True),
+    # 台帳の点検: asked of the row that no longer fits, of whichever register.
+    "misfit_list": page("台帳の点検の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
+    "dismiss_misfit": Rule("対応不要の登録", _DISMISS, needs_reason=True),
+    "undo_dismissal": Rule("対応不要の取消し", _DISMISS, needs_reason=True),
 }
 
 _DRAFT_FILE = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)}

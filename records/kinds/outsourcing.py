@@ -95,6 +95,7 @@ OUTSOURCING = RecordKind(
         "responsible",
     ),
     slips=NAMES | {"partner_address", "contract_number", "clauses_signed_on", "return_certificate_on"},
+    not_copied=("return_certificate_on",),  # each contractor owes its own
     labels={
         "purpose": "委託理由",
         "partner_name": "委託先の名称",

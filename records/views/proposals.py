@@ -7,6 +7,7 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils import timezone
 
 from history import changes
 from organization import rules
@@ -24,6 +25,7 @@ from records.self_approvals import self_approver, self_approver_of
 from records.services import copying, drafting
 from records.supervising import earlier_parts
 from records.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
+from registry.misfits.queries import marks, with_marks
 from web.editing import ServiceFormView
 
 # How many earlier files the page of a new one offers to begin from; the others are found in their list.
@@ -32,7 +34,8 @@ EARLIER = 5
 
 def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     """案件: its state, its sheets, and what may be done next."""
-    rows = PROPOSALS.with_kinds().annotate(self_approver=self_approver())
+    today = timezone.localdate()
+    rows = with_marks(PROPOSALS.with_kinds().annotate(self_approver=self_approver()), today)
     proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
     records = proposal.records()
     rights = open_actions(request.user, proposal, records)
@@ -44,6 +47,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     registrations = registration_steps(proposal, records, waiting, request.user, rights)
     context = {
         "proposal": proposal,
+        "misfits": marks(request.user, proposal, today),
         "cards": sheets,
         "papers": papers,
         "late": late_filing(proposal, records),

@@ -31,12 +31,14 @@ from records.services.supervision import is_supervised
 from records.stale import refuse
 from records.views import reversals
 from records.views.base import RecordFormView, records_of
+from registry.misfits import queries as misfits
 
 
 def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """記録票; `?changes=1` marks what a 変更 changes."""
     today = timezone.localdate()
-    record = rules.find(with_present_names(records_of(kind), kind, today), request.user, kind.view_page, pk=pk)
+    rows = misfits.with_marks(with_present_names(records_of(kind), kind, today), today)
+    record = rules.find(rows, request.user, kind.view_page, pk=pk)
     marks = request.GET.get("changes") == "1"
     entries = changes.entries([record])
     actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
@@ -49,6 +51,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "marks": marks,
         "partner_slug": partner_slug(kind),
         "row_tables": row_tables(record),
+        "misfits": misfits.marks(request.user, record, today),
         "remarks": remarks(record),
         "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
         "entries": entries,

@@ -128,7 +128,8 @@ def correct_abolition(register: Register, version: Any, write: Write, *, on: dat
         raise ValidationError({"on": fault})
     register.set_abolition(last, on, reason, write)
     register.realign(last, old, write)
-    register.notify(last, f"の廃止が訂正されました（廃止の日：{format_date(on)}）。", write.actor)
+    words = f"の廃止が訂正されました（廃止の日：{format_date(on)}）。"
+    register.notify(last, words, write.actor, register.concerned(last, min(on, old)))
     return register.last(last)
 
 
@@ -150,9 +151,10 @@ def abolition_effects(register: Register, version: Any, *, alone: bool = False) 
 def undo_abolition(register: Register, version: Any, write: Write, *, alone: bool) -> Any:
     """廃止の取消し: in force again without a gap. Answers the last version. Raises BuiltUpon."""
     version = register.locked(version, write)
+    on = register.abolition(register.last(version))[0]
     effects.apply(abolition_effects(register, version, alone=alone), write)
     last = register.last(version)
-    register.notify(last, "の廃止が取り消されました。", write.actor)
+    register.notify(last, "の廃止が取り消されました。", write.actor, register.concerned(last, on or date.max))
     return last
 
 

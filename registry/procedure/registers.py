@@ -16,6 +16,19 @@ from organization.models import Department, Role
 from registry.procedure.steps import Status
 
 
+def notify_departments(departments: Iterable[Department], text: str, url: str, actor: Actor) -> None:
+    """Tell their clerks and heads, each once, but not the actor."""
+    today = timezone.localdate()
+    people = {
+        user
+        for department in departments
+        for user in holders([Role.CLERK, Role.HEAD], max(today, department.valid_from or today), department)
+    }
+    for user in people:
+        if user.pk != actor.pk:
+            tell(user, text, url)
+
+
 class Register:
     """台帳: a table of versions, and the actions that correct it. A version with `moved` changes only the 所管課."""
 
@@ -48,15 +61,12 @@ class Register:
 
     def notify(self, version: Any, words: str, actor: Actor, departments: Iterable[Department] = ()) -> None:
         """Tell the clerks and heads of `departments`, else of the version's, but not the actor."""
-        today, url = timezone.localdate(), reverse(self.page, args=[getattr(version, f"{self.identity}_id")])
-        people = {
-            user
-            for department in departments or [version.department]
-            for user in holders([Role.CLERK, Role.HEAD], max(today, department.valid_from or today), department)
-        }
-        for user in people:
-            if user.pk != actor.pk:
-                tell(user, f"{self.noun}「{version.name}」{words}", url)
+        url = reverse(self.page, args=[getattr(version, f"{self.identity}_id")])
+        notify_departments(departments or [version.department], f"{self.noun}「{version.name}」{words}", url, actor)
+
+    def concerned(self, last: Any, on: date) -> list[Department]:
+        """The departments that a 廃止 from `on` concerns."""
+        return [last.department]
 
     def required(self) -> Sequence[str]:
         """The fields that a correction may not empty."""

@@ -25,6 +25,7 @@ from notices.services import tell
 from organization import rules
 from organization.models import Assignment, Department, User
 from organization.saved_lists import save_list
+from records.businesses import Business
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import (
     LinkageVersion,
@@ -311,10 +312,14 @@ def activities():
         reason="見本",
         actor=SYSTEM,
     )
+    (left,) = migrated(LINKAGE, department=ended.department, business=Business(ended.activity_id, ended.name)).records()
     corrections = ["correct_activity", "correct_collecting_forms", "correct_activity_day", "undo_activity_registration"]
     return [
         *[Page(name, "kokai-tanto", [registered.pk]) for name in [*corrections, "transfer_activity"]],
         *[Page(name, "kokai-tanto", [ended.pk]) for name in ["correct_activity_abolition", "undo_activity_abolition"]],
+        Page("misfit_list", "kokai-tanto"),
+        Page("view_linkageversion", "kokai-tanto", [left.pk]),
+        *[Page(name, "kokai-tanto", ["abolished-linkage", left.pk]) for name in ["dismiss_misfit", "undo_dismissal"]],
         Page("view_activity", "kokai-tanto", [moved.activity_id]),
         Page("undo_activity_transfer", "kokai-tanto", [moved.activity_id, transfer.pk]),
         Page("create_activity", "shuno-tanto"),

@@ -47,6 +47,7 @@ STANDS_ON = {
     "inquiries/#": "records.Inquiry",
     "jobs/#": "notices.Job",
     "linkages/#": "records.LinkageVersion",
+    "misfits/abolished-linkage/#": "records.LinkageVersion",
     "notices/#": "notices.Notice",
     "out-of-purpose/#": "records.OutOfPurposeUseVersion",
     "outsourcings/#": "records.OutsourcingVersion",

@@ -1,0 +1,300 @@
+"""How records and proposals stop fitting (`registry.misfits`)."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date, timedelta
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.urls import reverse
+
+from common.wareki import format_date
+from file_register.models import FileActivity, PersonalFile
+from organization.models import Department
+from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+from records.models import Proposal
+from records.models.outsourcings import Renewal
+from records.models.record_versions import end_in_effect
+from records.partner_names import PartnerBook, partner_key
+from records.present_names import business_fields, names_of, with_successors
+from records.regimes import CRITERIA_CLOSED
+from records.states import UNDECIDED, WAITING, Status
+from registry.misfits.leftovers import Leftovers
+from registry.misfits.rules import Misfit, Remedy, Rule, register, remedy
+from registry.models import ActivityVersion
+from registry.procedure.effects import named
+
+_AUDITED_IN = {
+    OUTSOURCING.code: "outsourcings",
+    LINKAGE.code: "linkages",
+    OUT_OF_PURPOSE.code: "uses",
+    PROVISION.code: "provisions",
+}
+_CONNECTIVES = re.compile("および|及び|ならびに|並びに|または|又は|など|等")
+
+
+class RecordRule(Rule):
+    """A rule about the records of one kind."""
+
+    related = ["proposal__department__parent", "transferred_to__parent"]
+
+    def __init__(self, kind: RecordKind) -> None:
+        self.kind, self.noun, self.model = kind, kind.short, kind.model
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        under_way = self.followers().filter(status__in=UNDECIDED, valid_from=None).exclude(end_in_effect())
+        return super().read(rows).annotate(is_being_changed=Exists(under_way))
+
+    def title_of(self, row: Any) -> str:
+        return f"{self.noun}：{getattr(row, 'subject', '') or row}"
+
+    def departments_of(self, row: Any) -> list[Department]:
+        return [row.owner]
+
+    def followers(self) -> QuerySet:
+        """For a subquery: the changes and ends of a row."""
+        followers: QuerySet = self.model.objects.filter(replaces=OuterRef("pk")).order_by()
+        return followers
+
+    def not_ended(self, day: date) -> Q:
+        """An end that was filed by `day` and has taken effect leaves nothing to do, even before its last day."""
+        return Q(~Exists(self.followers().filter(end_in_effect(), proposal__form_date__lte=day)))
+
+    def offer_change(self, misfit: Misfit, *more: Remedy) -> Misfit:
+        """It is settled by a 変更 or a 終了; a record has one of them under way at most."""
+        row = misfit.row
+        if row.is_being_changed:
+            misfit.words += "変更または終了の案件が手続中です。"
+        else:
+            change = remedy("変更の案件を作成", "revise_record", row, self.kind)
+            misfit.remedies = [remedy("終了の案件を作成", "end_record", row, self.kind), change, *more]
+        misfit.is_inherited = _is_inherited(misfit)
+        return misfit
+
+
+def _not_over(day: date) -> Q:
+    """In force on `day` or later."""
+    return Q(valid_from__isnull=False) & (Q(valid_to=None) | Q(valid_to__gt=day))
+
+
+def _is_inherited(misfit: Misfit) -> bool:
+    migrated_on = misfit.row.proposal.migrated_on
+    return bool(migrated_on and misfit.since and misfit.since < migrated_on)
+
+
+class RecordsOfAbolished(RecordRule, Leftovers):
+    field, advice = "activity", "記録票の終了または変更が必要です。"
+
+    def __init__(self, kind: RecordKind) -> None:
+        super().__init__(kind)
+        self.code = f"abolished-{kind.code}"
+
+    def hanging_on(self, activities: Any, day: date) -> QuerySet:
+        rows: QuerySet = self.model.objects.filter(_not_over(day), Q((f"{self.field}__in", activities)))
+        return rows
+
+    def rows(self, day: date) -> QuerySet:
+        return super().rows(day).filter(self.not_ended(day))
+
+    def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
+        return [(row.pk, row.serializable_value(self.field)) for row in rows]
+
+    def leftover(self, misfit: Misfit, abolished: ActivityVersion) -> None:
+        self.offer_change(misfit, remedy("終了の案件を一括作成", "end_activity_records", abolished))
+
+
+for _kind in KINDS.values():
+    register(RecordsOfAbolished, _kind)
+
+
+class UsesOfAbolished(RecordsOfAbolished):
+    """A use whose providing activity is abolished; the using department ends it."""
+
+    field, relation, audited_in = "providing_activity", "提供する業務", "uses"
+
+    def __init__(self) -> None:
+        super().__init__(OUT_OF_PURPOSE)
+        self.code = "abolished-provider"
+
+    def leftover(self, misfit: Misfit, abolished: ActivityVersion) -> None:
+        self.offer_change(misfit)
+
+
+register(UsesOfAbolished)
+
+
+@register
+class ProposalsOfAbolished(Leftovers):
+    """Open proposals with a sheet that is still to take effect; one that has is a record."""
+
+    code, noun, model, related = "abolished-proposal", "案件", Proposal, ["department__parent"]
+    advice = "案件の取下げまたは記録票の修正が必要です。"
+
+    def hanging_on(self, activities: Any, day: date) -> QuerySet:
+        naming = Q()
+        for sheets, field in self._sheets():
+            naming |= Q(pk__in=sheets.filter(Q((f"{field}__in", activities))).values("proposal"))
+        return Proposal.objects.filter(naming, status__in=UNDECIDED)
+
+    def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
+        first, *rest = (one.filter(proposal__in=rows).values_list("proposal", field) for one, field in self._sheets())
+        return first.union(*rest)
+
+    def leftover(self, misfit: Misfit, abolished: ActivityVersion) -> None:
+        misfit.remedies = [remedy("案件を取下げ", "withdraw_proposal", misfit.row)]
+        misfit.for_office = misfit.row.status in (Status.SUBMITTED, *WAITING)
+
+    def _sheets(self) -> Iterator[tuple[QuerySet, str]]:
+        for kind in KINDS.values():
+            model: Any = kind.model
+            sheets = model.objects.filter(status__in=UNDECIDED, valid_from=None, ends_on=None).order_by()
+            yield from ((sheets, field) for field in business_fields(kind))
+
+
+class MissingCertificates(RecordRule):
+    """An outsourcing that is over, or went to another contractor, without the 返還・廃棄の証明書 of its own."""
+
+    code, label, audited_in, is_supervision = "certificate", "証明書が未登録", "outsourcings", True
+
+    def rows(self, day: date) -> QuerySet:
+        same = Q(partner_name=OuterRef("partner_name")) | Q(partner=OuterRef("partner"))
+        # What had long been over when the Act began is not raked up.
+        since = min(CRITERIA_CLOSED, day - timedelta(days=365))
+        over: QuerySet = self.model.objects.filter(
+            valid_to__gt=since, valid_to__lte=day, return_certificate_on__start=""
+        )
+        return over.filter(~Exists(self._next().filter(same)))
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        next_partner = Subquery(self._next().values("partner_name")[:1])
+        was_ended = Exists(self.followers().filter(end_in_effect()))
+        return super().read(rows).annotate(next_partner=next_partner, was_ended=was_ended)
+
+    def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Misfit]:
+        book = PartnerBook()
+        for row in rows:
+            goes_on = row.next_partner and partner_key(row.next_partner) in map(partner_key, _names(row, book))
+            if goes_on or (row.partner_is_open and row.next_partner):
+                continue
+            words = (
+                f"「{row.partner_name}」への委託は{format_date(row.last_day)}に終了していますが、"
+                "返還・廃棄の証明書が登録されていません。"
+            )
+            enter = remedy("返還・廃棄の証明書を登録", "record_contract", row, self.kind, query="?stage=end")
+            misfit = Misfit(self, row, words, [row.valid_to], row.valid_to, [enter])
+            misfit.is_inherited = _is_inherited(misfit) and not (row.was_ended or row.next_partner)
+            yield misfit
+
+    def _next(self) -> QuerySet:
+        return self.followers().filter(valid_from__isnull=False)
+
+
+register(MissingCertificates, OUTSOURCING)
+
+
+def _names(record: Any, book: PartnerBook) -> list[str]:
+    """Every name of the record's partner and of its successors."""
+    partner = book.by_pk.get(record.partner_id) or book.find(record.partner_name)
+    return [record.partner_name, *(name for one in with_successors(partner, book) for name in names_of(one))]
+
+
+class ExpiredContracts(RecordRule):
+    """The contract is past its last day and does not renew, while the record goes on."""
+
+    code, label, audited_in = "contract", "契約期間の経過", "outsourcings"
+
+    def rows(self, day: date) -> QuerySet:
+        over = Q(contract_to__end__lt=day.isoformat()) & ~Q(contract_to__end="")
+        rows: QuerySet = self.model.objects.as_of(day).filter(over, self.not_ended(day))
+        return rows.exclude(contract_renewal__in=[Renewal.YEARLY, Renewal.AUTOMATIC])
+
+    def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Misfit]:
+        for row in rows:
+            last = row.contract_to.end
+            words = f"契約期間が{format_date(last)}に終了しましたが、継続も終了も記録されていません。"
+            yield self.offer_change(Misfit(self, row, words, [last], last + timedelta(days=1)))
+
+
+register(ExpiredContracts, OUTSOURCING)
+
+
+class UnlistedRecipients(RecordRule):
+    """A provision whose recipient none of its activity's files names; a record does not say which file it uses."""
+
+    code, label, audited_in = "recipient", "提供先の記載なし", "provisions"
+
+    def rows(self, day: date) -> QuerySet:
+        under_way = Q(status__in=UNDECIDED, valid_from=None, ends_on=None)
+        has_file = Exists(self._links(day).filter(activity=OuterRef("activity")))
+        rows: QuerySet = self.model.objects.filter(_not_over(day) | under_way, has_file, self.not_ended(day))
+        return rows.exclude(partner_name="")
+
+    def pages(self) -> Mapping[Any, str]:
+        return {self.model: "pk", Proposal: "proposal", PersonalFile: "activity__file_links__version__file"}
+
+    def shown_on(self, model: Any, key: Any) -> Q:
+        if model is not PersonalFile:
+            return super().shown_on(model, key)
+        return super().shown_on(model, key) & Q(
+            activity__file_links__is_linked=True,
+            activity__file_links__version__valid_from__isnull=False,
+            activity__file_links__version__valid_to=None,
+        )
+
+    def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Misfit]:
+        book, files = PartnerBook(), defaultdict(list)
+        links = self._links(day).filter(activity__in={row.activity_id for row in rows})
+        for link in links.select_related("version__file").order_by("version__file"):
+            files[link.activity_id].append(link.version)
+        for row in rows:
+            its, names = files[row.activity_id], _names(row, book)
+            if not row.partner_is_open and not any(is_listed(name, one.recipients) for one in its for name in names):
+                yield self._misfit(row, its)
+
+    def _misfit(self, row: Any, files: Sequence[Any]) -> Misfit:
+        words = f"提供先「{row.partner_name}」が、個人情報ファイル{named(files)}の経常的提供先に記載されていません。"
+        remedies = [
+            Remedy(f"「{one}」を開く", "view_personalfile", one.file, reverse("view_personalfile", args=[one.file_id]))
+            for one in files[:3]
+        ]
+        fact = [partner_key(row.partner_name), *(one.file_id for one in files)]
+        misfit = Misfit(self, row, words, fact, row.valid_from, remedies)
+        misfit.is_inherited = _is_inherited(misfit)
+        return misfit
+
+    def _links(self, day: date) -> QuerySet:
+        held = Q(version__valid_to=None) | Q(version__valid_to__gt=day)
+        return FileActivity.objects.filter(held, is_linked=True, version__valid_from__lte=day)
+
+
+register(UnlistedRecipients, PROVISION)
+
+
+def is_listed(name: str, text: str) -> bool:
+    """Whether the free `text` has the whole `name`, in any spelling: 東京都 is not in 東京都水道局."""
+    wanted, words = (list(map(partner_key, _CONNECTIVES.sub(" ", one).split())) for one in (name, text))
+    pattern = " ?".join(map(re.escape, "".join(wanted)))
+    return bool(pattern and re.search(rf"(?<![^\W\d]){pattern}(?![^\W\d])", " ".join(words)))
+
+
+@register
+class UnmetConditions(Rule):
+    """A condition of the council, until it is reported as met."""
+
+    code, label, noun, model, related = "conditions", "条件が未対応", "案件", Proposal, ["department__parent"]
+
+    def rows(self, day: date) -> QuerySet:
+        return Proposal.objects.with_unmet_conditions().filter(status__in=[*WAITING, Status.DECIDED, Status.REPORTED])
+
+    def read(self, rows: Any) -> QuerySet:
+        return super().read(rows.with_kinds())
+
+    def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Misfit]:
+        for row in rows:
+            report = remedy("条件への対応を報告", "fulfil_conditions", row)
+            words = "審議会が付した条件への対応が、報告されていません。"
+            yield Misfit(self, row, words, [row.all_conditions], row.form_date, [report])
+
+    def audit_registers(self, row: Any) -> Iterator[str]:
+        return (_AUDITED_IN[code] for code, is_there in row.kinds.items() if is_there)

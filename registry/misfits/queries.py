@@ -1,0 +1,99 @@
+"""What the rules find: for departments, for a user, and for the page of one row."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from datetime import date
+from functools import lru_cache, reduce
+from operator import or_
+from typing import Any
+
+from django.db.models import Exists, OuterRef, QuerySet
+
+from history.writing import Actor
+from organization import rules as permissions
+from organization.models import Role, User
+from registry.misfits.rules import Misfit, Remedy, Rule, all_rules
+from registry.models import Dismissal
+
+
+def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Misfit]:
+    """The misfits among some of each rule's `rows`, dismissed ones too; a query a rule, and few for what it finds."""
+    found: list[Misfit] = []
+    for rule, rows in asked:
+        same = rule.model.objects.filter(pk=OuterRef("pk"))
+        is_visible = Exists(permissions.permitted(same, reader, f"view_{rule.model._meta.model_name}"))
+        # A page's lookup may join a row more than once.
+        if read := list(dict.fromkeys(rule.read(rows.annotate(is_visible=is_visible).order_by("pk")))):
+            found += rule.misfits(read, day)
+    standing = Dismissal.objects.filter(rule__in={one.rule.code for one in found}, is_undone=False)
+    dismissals = {(one.rule, one.case, one.fact): one for one in standing}
+    for one in found:
+        one.dismissal = dismissals.get(one.key)
+    return found
+
+
+def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Misfit]:
+    """Of these departments, or with None of all; without mere warnings."""
+    asked = [(rule, rule.rows(day)) for rule in all_rules().values()]
+    if departments is not None:
+        asked = [(rule, rows.filter(rule.model.owned_by(departments))) for rule, rows in asked]
+    return [one for one in find(asked, day, reader) if one.since is not None]
+
+
+def of_user(user: User, day: date) -> list[Misfit]:
+    """All for the office and the auditor, else those of the user's departments; the newest first."""
+    sees_all = not user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR})
+    found = of_departments(None if sees_all else own_departments(user), day, user)
+    return sorted((one for one in found if one.is_visible), key=lambda one: one.since or day, reverse=True)
+
+
+def own_departments(user: User) -> set[int]:
+    """Those for which the user works as a clerk or a head."""
+    return user.departments_of(one for one in user.assignments_today if one.role in (Role.CLERK, Role.HEAD))
+
+
+def of_row(rule: Rule, row: Any, day: date, reader: Actor) -> Misfit | None:
+    """What `rule` says of one of its model's rows."""
+    return next(iter(find([(rule, rule.rows(day).filter(pk=row.pk))], day, reader)), None)
+
+
+@dataclass(frozen=True)
+class Mark:
+    """A misfit on a page, with what the user may do about it. `is_own`: it is about the page's own row."""
+
+    misfit: Misfit
+    is_own: bool
+    remedies: list[Remedy]
+    may_dismiss: bool
+
+
+def with_marks(rows: QuerySet, day: date) -> QuerySet:
+    """For `marks`: a page on which everything fits needs no query of its own to know that."""
+    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(rows.model, day))
+    return annotated
+
+
+def marks(user: User, row: Any, day: date) -> list[Mark]:
+    """For the page of `row`, which was read through `with_marks`."""
+    if not row.may_have_marks:
+        return []
+    found = find(_shown_on(type(row), row.pk, day), day, user)
+    return [_mark(user, one, type(row)) for one in found if one.is_visible]
+
+
+def _mark(user: User, misfit: Misfit, model: Any) -> Mark:
+    is_own = misfit.rule.pages()[model] == misfit.rule.case_field
+    remedies = misfit.remedies if is_own and misfit.dismissal is None else ()
+    allowed = [one for one in remedies if permissions.may_on(user, one.action, one.row)]
+    action = "undo_dismissal" if misfit.dismissal else "dismiss_misfit"
+    return Mark(misfit, is_own, allowed, permissions.may_on(user, action, misfit.row))
+
+
+def _shown_on(model: Any, key: Any, day: date) -> list[tuple[Rule, QuerySet]]:
+    shown = [rule for rule in all_rules().values() if model in rule.pages()]
+    return [(rule, rule.rows(day).filter(rule.shown_on(model, key))) for rule in shown]
+
+
+@lru_cache(maxsize=32)  # putting it together takes longer than the database's answer
+def _may_have_marks(model: Any, day: date) -> Any:
+    return reduce(or_, (Exists(rows.order_by()) for _, rows in _shown_on(model, OuterRef("pk"), day)))

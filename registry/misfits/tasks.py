@@ -1,0 +1,81 @@
+"""The misfits on the dashboard: a line for each row, and one for all that came in so from the former register."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from typing import NamedTuple
+from zlib import crc32
+
+from django.db.models import QuerySet
+from django.urls import reverse, reverse_lazy
+
+from organization.models import Role
+from registry.misfits import queries
+from registry.misfits.rules import Misfit
+from registry.models import Dismissal
+from web.tasks import Place, Task, TaskSource
+
+
+class Line(NamedTuple):
+    """`is_own`: the user's task, and not only watched."""
+
+    is_own: bool
+    task: Task
+
+
+class Misfits(TaskSource):
+    """Those of the user's departments, and those that the office settles."""
+
+    code, title, order = "misfits", "台帳の点検", 125
+    actions, list_url = ("dismiss_misfit",), reverse_lazy("misfit_list")
+    counted_in: str | None = "misfit_list"
+    day_label, button = "発生日", "確認"
+    is_computed, memo = True, code
+    queryset = Dismissal.objects.none()  # the rules have the rows
+
+    def own_rows(self) -> QuerySet:
+        return self.rows()
+
+    def probe(self) -> None:
+        """None: one for each rule would cost every visit more than the memo does."""
+
+    def read(self, rows: QuerySet) -> list[Line]:
+        own, is_office = queries.own_departments(self.user), Role.OFFICE in self.user.roles_today
+        together: dict[tuple[bool, str], list[Misfit]] = defaultdict(list)
+        for one in queries.of_user(self.user, self.day):
+            if one.dismissal is None:
+                is_own = any(department.pk in own for department in one.departments)
+                is_own |= is_office and (one.for_office or not one.departments)
+                together[is_own, "" if one.is_inherited else one.url].append(one)
+        lines = [Line(is_own, _task(its) if url else _summary(its)) for (is_own, url), its in together.items()]
+        return sorted(lines, key=lambda line: line.task.day is not None)  # the summary is never cut off
+
+    def key(self, item: Line) -> int:
+        return crc32(item.task.url.encode())
+
+    def is_pressing(self, item: Line) -> bool:
+        return item.is_own
+
+    def task(self, row: Line) -> Task:
+        return row.task
+
+
+class WatchedMisfits(Misfits):
+    """The office sees those of all departments."""
+
+    code, title, roles = "watched_misfits", "所管課が対応する台帳の点検", [Role.OFFICE]
+    counted_in, place = None, Place.FOLDED
+
+    def is_pressing(self, item: Line) -> bool:
+        return not item.is_own
+
+
+def _task(misfits: Sequence[Misfit]) -> Task:
+    first = misfits[0]
+    detail = f"{first.department_names}　{''.join(one.words for one in misfits)}".strip()
+    return Task(first.title, first.url, detail, ("submitted", first.rule.label), first.since)
+
+
+def _summary(misfits: Sequence[Misfit]) -> Task:
+    url, count = reverse("misfit_list", query={"state": "migrated"}), len(misfits)
+    detail = misfits[0].title + (f"　ほか{count - 1:,}件" if count > 1 else "")
+    return Task(f"移行した記録票の確認（{count:,}件）", url, detail, ("migrated", "移行"))

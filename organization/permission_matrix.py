@@ -19,11 +19,12 @@ The code is also the page's URL name and the word of the trail. Roles are held f
 | ● | 区全体 | the whole ward |
 | ○ | 自課 | the own department |
 | ◎ | 自課および他課に公開された記録 | the own department, and what others may see (registered, in force, shared) |
-| △ | その他、「状態・対象」の欄のとおり | others, named in the last column |
+| △ | その他、「状態・対象」の欄のとおり | others, named in that column |
 | （空欄） | できない | not at all |
 
 「状態・対象」: in which states (codes of the row's `status`) and, for △, on which rows; nothing there means always.
 ＊: a reason must be typed, and stands in the trail.
+「戻し方」: the action that leads back, or 取消不可 and why; 編集 and 閲覧 change no state, nor does a blank.
 """
 MARKS = {Scope.WARD: "●", Scope.OWN: "○", Scope.OWN_OR_SHARED: "◎"}
 SHORT = {
@@ -50,11 +51,20 @@ def written() -> str:
 
 
 def _table(lines: dict[str, Rule]) -> Iterator[str]:
-    yield f"| 操作 | code | {' | '.join(SHORT.values())} | 状態・対象 |"
-    yield f"|---|---|{':-:|' * len(SHORT)}---|"
+    yield f"| 操作 | code | {' | '.join(SHORT.values())} | 状態・対象 | 戻し方 |"
+    yield f"|---|---|{':-:|' * len(SHORT)}---|---|"
     for action, rule in lines.items():
         marks = " | ".join(_mark(rule, role) for role in SHORT)
-        yield f"| {rule.label}{'＊' if rule.needs_reason else ''} | `{action}` | {marks} | {_conditions(rule)} |"
+        label = f"{rule.label}{'＊' if rule.needs_reason else ''}"
+        yield f"| {label} | `{action}` | {marks} | {_conditions(rule)} | {_way_back(rule)} |"
+
+
+def _way_back(rule: Rule) -> str:
+    if rule.reverse:
+        return f"`{rule.reverse}`"
+    if rule.final:
+        return f"取消不可：{rule.final}"
+    return rule.only.value if rule.only else ""
 
 
 def _mark(rule: Rule, role: Role) -> str:

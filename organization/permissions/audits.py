@@ -1,6 +1,7 @@
 """権限表の中身（監査・研修）: the office and 監査 plan and settle, whoever audits writes, a department puts right."""
 
-from organization.permissions.grants import DEPARTMENT, STAFF, Grant, Rule, Scope, own, page, ward
+from organization.permissions import finals
+from organization.permissions.grants import DEPARTMENT, EDITS, READS, STAFF, Grant, Rule, Scope, own, page, ward
 from organization.roles import Role
 
 PLANNED = "planned"
@@ -27,35 +28,41 @@ AUDITS: dict[str, Rule] = {
     "audit_list": page("監査の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "view_audit": Rule("監査の閲覧", _SEE),
     "audit_precheck": Rule("監査の事前点検", _SEE),
-    "plan_audit": Rule("監査の計画", _desk()),
-    "edit_audit": Rule("監査の計画の編集", _desk(PLANNED)),
-    "name_auditor": Rule("監査員の指名", _desk(PLANNED)),
-    "remove_auditor": Rule("監査員の取消し", _desk(PLANNED)),
-    "answer_audit": Rule("監査の結果の記入", _team(PLANNED)),
-    "attach_audit_evidence": Rule("確認資料の写しの添付", _team(PLANNED)),
-    "add_finding": Rule("指摘事項の記入", _team(PLANNED)),
-    "settle_audit": Rule("監査の結果の確定", _desk(PLANNED)),
-    "reopen_audit": Rule("監査の結果の確定の取消し", _desk(SETTLED), needs_reason=True),
-    "drop_audit": Rule("監査の取りやめ", _desk(PLANNED), needs_reason=True),
+    "plan_audit": Rule("監査の計画", _desk(), reverse="drop_audit"),
+    "edit_audit": Rule("監査の計画の編集", _desk(PLANNED), only=EDITS),
+    "name_auditor": Rule("監査員の指名", _desk(PLANNED), only=EDITS),
+    "remove_auditor": Rule("監査員の取消し", _desk(PLANNED), only=EDITS),
+    "answer_audit": Rule("監査の結果の記入", _team(PLANNED), only=EDITS),
+    "attach_audit_evidence": Rule("確認資料の写しの添付", _team(PLANNED), only=EDITS),
+    "add_finding": Rule("指摘事項の記入", _team(PLANNED), reverse="withdraw_finding"),
+    "settle_audit": Rule("監査の結果の確定", _desk(PLANNED), reverse="reopen_audit"),
+    "reopen_audit": Rule("監査の結果の確定の取消し", _desk(SETTLED), needs_reason=True, reverse="settle_audit"),
+    "drop_audit": Rule("監査の取りやめ", _desk(PLANNED), needs_reason=True, final=finals.DROPPED),
     "finding_list": page("指摘事項の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "view_auditfinding": Rule("指摘事項の閲覧", _SEE),
-    "edit_finding": Rule("指摘事項の編集", _team(OPEN)),
-    "withdraw_finding": Rule("指摘事項の取消し", _desk(OPEN, REPORTED), needs_reason=True),
-    "move_finding_due": Rule("改善の期限の変更", _desk(OPEN), needs_reason=True),
-    "report_improvement": Rule("改善の報告", {**{role: own(OPEN) for role in DEPARTMENT}, **_desk(OPEN)}),
-    "confirm_improvement": Rule("改善の確認", _desk(REPORTED)),
-    "return_improvement": Rule("改善の報告の差戻し", _desk(REPORTED), needs_reason=True),
+    "edit_finding": Rule("指摘事項の編集", _team(OPEN), only=EDITS),
+    "withdraw_finding": Rule("指摘事項の取消し", _desk(OPEN, REPORTED), needs_reason=True, final=finals.REMOVED),
+    "move_finding_due": Rule("改善の期限の変更", _desk(OPEN), needs_reason=True, only=EDITS),
+    "report_improvement": Rule(
+        "改善の報告", {**{role: own(OPEN) for role in DEPARTMENT}, **_desk(OPEN)}, reverse="return_improvement"
+    ),
+    "confirm_improvement": Rule(
+        "改善の確認", _desk(REPORTED), final="指摘事項は完了となり、差戻しはできなくなります。"
+    ),
+    "return_improvement": Rule("改善の報告の差戻し", _desk(REPORTED), needs_reason=True, reverse="report_improvement"),
 }
 
 _READ_PAPERS = {role: ward() for role in (Role.OFFICE, Role.SECRETARIAT, Role.AUDITOR, Role.SYSTEM)}
 _WRITE_PAPERS = {Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)}
 AUDITS |= {
-    "draft_audit_paper": Rule("監査の資料の作成", {Role.OFFICE: ward(), Role.SYSTEM: ward()}),
+    "draft_audit_paper": Rule(
+        "監査の資料の作成", {Role.OFFICE: ward(), Role.SYSTEM: ward()}, reverse="drop_audit_paper"
+    ),
     "view_auditpaper": Rule("監査の資料の閲覧", _READ_PAPERS),
     "print_audit_paper": Rule("監査の資料の印刷", _READ_PAPERS),
-    "edit_audit_paper": Rule("監査の資料の編集", _WRITE_PAPERS),
-    "issue_audit_paper": Rule("監査の資料の発出", _WRITE_PAPERS),
-    "drop_audit_paper": Rule("監査の資料の取りやめ", _WRITE_PAPERS, needs_reason=True),
+    "edit_audit_paper": Rule("監査の資料の編集", _WRITE_PAPERS, only=EDITS),
+    "issue_audit_paper": Rule("監査の資料の発出", _WRITE_PAPERS, final=finals.ISSUED),
+    "drop_audit_paper": Rule("監査の資料の取りやめ", _WRITE_PAPERS, needs_reason=True, final=finals.DROPPED),
 }
 
 _RECORD_TRAINING = {**{role: own() for role in DEPARTMENT}, Role.OFFICE: ward(), Role.SYSTEM: ward()}
@@ -63,9 +70,9 @@ _RECORD_TRAINING = {**{role: own() for role in DEPARTMENT}, Role.OFFICE: ward(),
 AUDITS |= {
     "training_list": page("研修の一覧"),
     "view_training": Rule("研修の閲覧", {role: ward() for role in [*STAFF, Role.SYSTEM]}),
-    "record_training": Rule("研修の記録", _RECORD_TRAINING),
-    "edit_training": Rule("研修の記録の編集", _RECORD_TRAINING),
-    "cancel_training": Rule("研修の記録の取消し", _RECORD_TRAINING, needs_reason=True),
+    "record_training": Rule("研修の記録", _RECORD_TRAINING, reverse="cancel_training"),
+    "edit_training": Rule("研修の記録の編集", _RECORD_TRAINING, only=EDITS),
+    "cancel_training": Rule("研修の記録の取消し", _RECORD_TRAINING, needs_reason=True, final=finals.REMOVED),
 }
 
 # The trail is held against its chain by the worker each night; the office and 監査 may ask for it, and are told.
@@ -73,7 +80,7 @@ _TRAIL = {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}
 AUDITS |= {
     "trail_check_list": page("履歴の検証の一覧", Role.OFFICE, Role.AUDITOR),
     "view_trailcheck": Rule("履歴の検証の結果の閲覧", _TRAIL),
-    "check_trail": Rule("履歴の検証", _TRAIL),
+    "check_trail": Rule("履歴の検証", _TRAIL, only=READS),
     # 変更の記録: the whole trail, for whoever audits and for nobody else.
     "change_list": page("変更履歴", Role.AUDITOR),
     "trail_state": page("ホームの履歴の状況", Role.AUDITOR),

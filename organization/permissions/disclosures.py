@@ -1,6 +1,7 @@
 """権限表の中身（開示等請求）: the office works on a request, a department sees what it is asked, others nothing."""
 
-from organization.permissions.grants import Grant, Rule, own, page, ward
+from organization.permissions import finals
+from organization.permissions.grants import EDITS, READS, Grant, Rule, own, page, ward
 from organization.roles import Role
 
 OPEN = "open"
@@ -23,25 +24,29 @@ def _office(*states: str) -> dict[Role, Grant]:
 _ANSWER = {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN), Role.SYSTEM: ward(OPEN)}
 
 DISCLOSURES: dict[str, Rule] = {
-    "check_redaction": page("墨塗りの検査", Role.CLERK, Role.HEAD, Role.OFFICE),
+    "check_redaction": page("墨塗りの検査", Role.CLERK, Role.HEAD, Role.OFFICE, only=READS),
     # Each opens only to who uploaded the file (files.private).
     "view_redaction": page("墨塗りの検査の結果と写し", Role.CLERK, Role.HEAD, Role.OFFICE),
-    "flatten_copy": page("交付用の写しの作成", Role.CLERK, Role.HEAD, Role.OFFICE),
+    "flatten_copy": page("交付用の写しの作成", Role.CLERK, Role.HEAD, Role.OFFICE, only=READS),
     "copy_page": page("交付用の写しのページ", Role.CLERK, Role.HEAD, Role.OFFICE),
     "request_figures": page("開示等請求の状況", Role.OFFICE, Role.AUDITOR),
     "view_disclosurerequest": Rule("開示等請求の閲覧", _SEE),
     "view_referral": Rule("開示等請求の照会の閲覧", _SEE),
-    "receive_request": Rule("開示等請求の受付", _office()),
-    "edit_request": Rule("開示等請求の編集", _office(OPEN)),
-    "look_at_requester": Rule("請求者の閲覧", _office()),
-    "unlock_requester": Rule("請求者の閲覧（監査）", {Role.AUDITOR: ward()}, needs_reason=True),
+    "receive_request": Rule("開示等請求の受付", _office(), final=finals.KEPT),
+    "edit_request": Rule("開示等請求の編集", _office(OPEN), only=EDITS),
+    "look_at_requester": Rule("請求者の閲覧", _office(), only=READS),
+    "unlock_requester": Rule("請求者の閲覧（監査）", {Role.AUDITOR: ward()}, needs_reason=True, only=READS),
     # Letters bear name and address: they are read by whoever works on the request alone.
     "view_letter": Rule("通知書等の閲覧", _office()),
-    "draft_letter": Rule("通知書等の作成", _office(OPEN, DECIDED, CLOSED)),
-    "edit_letter": Rule("通知書等の編集", _office(OPEN, DECIDED, CLOSED)),
-    "redraft_letter": Rule("通知書等の再作成", _office(OPEN, DECIDED, CLOSED)),
-    "issue_letter": Rule("通知書等の発出", _office(OPEN, DECIDED, CLOSED)),
-    "drop_letter": Rule("通知書等の取りやめ", _office()),
+    "draft_letter": Rule("通知書等の作成", _office(OPEN, DECIDED, CLOSED), reverse="drop_letter"),
+    "edit_letter": Rule("通知書等の編集", _office(OPEN, DECIDED, CLOSED), only=EDITS),
+    "redraft_letter": Rule(
+        "通知書等の再作成",
+        _office(OPEN, DECIDED, CLOSED),
+        final="現在の下書きは取りやめとなり、入力した内容は新しい下書きに引き継がれます。",
+    ),
+    "issue_letter": Rule("通知書等の発出", _office(OPEN, DECIDED, CLOSED), final=finals.ISSUED),
+    "drop_letter": Rule("通知書等の取りやめ", _office(), final=finals.DROPPED),
     "print_letter": Rule("通知書等の印刷", _office()),
     "export_letter": Rule("通知書等のWord出力", _office()),
     "print_enclosure": Rule("通知書等に同封する用紙の印刷", _office()),
@@ -60,40 +65,47 @@ DISCLOSURES |= {
         "開示等請求の決定の閲覧", {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}
     ),
     "referral_list": page("自課への開示等請求の照会の一覧", Role.CLERK, Role.HEAD),
-    "refer_request": Rule("所管課への照会", _office(OPEN)),
-    "answer_referral": Rule("開示等請求の照会への回答", _ANSWER),
+    "refer_request": Rule("所管課への照会", _office(OPEN), reverse="remove_referral"),
+    "answer_referral": Rule("開示等請求の照会への回答", _ANSWER, reverse="return_referral"),
     # Until the department has answered (disclosures.services.referring.may_identify).
-    "identify_person": Rule("照会の対象者の閲覧", {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN)}),
-    "return_referral": Rule("照会への回答の差戻し", _office(OPEN)),
-    "remove_referral": Rule("所管課への照会の取消し", _office(OPEN), needs_reason=True),
-    "edit_documents": Rule("対象文書の編集", _office(OPEN)),
-    "decide_request": Rule("開示等請求の決定", _office(OPEN)),
-    "withdraw_request": Rule("開示等請求の取下げ", _office(OPEN)),
-    "notify_outcome": Rule("決定の通知", _RUNNING),
-    "remove_outcome": Rule("決定の取消し", _office(OPEN, DECIDED, WITHDRAWN), needs_reason=True),
-    "report_authority_loss": Rule("代理人の資格喪失の届出の登録", _RUNNING),
-    "revoke_authority_loss": Rule(
-        "代理人の資格喪失の届出の取消し", _office(OPEN, DECIDED, WITHDRAWN), needs_reason=True
+    "identify_person": Rule("照会の対象者の閲覧", {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN)}, only=READS),
+    "return_referral": Rule("照会への回答の差戻し", _office(OPEN), reverse="answer_referral"),
+    "remove_referral": Rule("所管課への照会の取消し", _office(OPEN), needs_reason=True, final=finals.REMOVED),
+    "edit_documents": Rule("対象文書の編集", _office(OPEN), only=EDITS),
+    "decide_request": Rule("開示等請求の決定", _office(OPEN), reverse="remove_outcome"),
+    "withdraw_request": Rule("開示等請求の取下げ", _office(OPEN), reverse="remove_outcome"),
+    "notify_outcome": Rule("決定の通知", _RUNNING, only=EDITS),
+    "remove_outcome": Rule(
+        "決定の取消し", _office(OPEN, DECIDED, WITHDRAWN), needs_reason=True, reverse="decide_request"
     ),
-    "ask_third_party": Rule("第三者への意見照会", _office(OPEN)),
-    "answer_third_party": Rule("第三者の意見の登録", _RUNNING),
-    "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING),
-    "remove_third_party": Rule("第三者への意見照会の取消し", _RUNNING, needs_reason=True),
-    "execute_disclosure": Rule("開示の実施", _RUNNING),
-    "pay_fee": Rule("費用の受領", _AFTERWARDS),
-    "remove_execution": Rule("開示の実施の取消し", _RUNNING, needs_reason=True),
-    "file_appeal": Rule("審査請求の受付", _AFTERWARDS),
-    "file_inaction_appeal": Rule("不作為についての審査請求の受付", _AFTERWARDS),
-    "join_appeal": Rule("審査請求の参加人の登録", _AFTERWARDS),
-    "remove_participant": Rule("審査請求の参加人の取消し", _AFTERWARDS, needs_reason=True),
-    "notify_party": Rule("審査請求の関係人への通知", _AFTERWARDS),
-    "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS),
-    "report_appeal": Rule("審査請求の答申", _AFTERWARDS),
-    "rule_appeal": Rule("審査請求の裁決", _AFTERWARDS),
-    "remove_appeal": Rule("審査請求の取消し", _AFTERWARDS, needs_reason=True),
-    "list_recipients": Rule("訂正した情報の提供先の登録", _AFTERWARDS),
-    "tell_recipient": Rule("訂正した情報の提供先への通知", _AFTERWARDS),
-    "remove_recipient": Rule("提供先の取消し", _AFTERWARDS, needs_reason=True),
+    "report_authority_loss": Rule("代理人の資格喪失の届出の登録", _RUNNING, reverse="revoke_authority_loss"),
+    "revoke_authority_loss": Rule(
+        "代理人の資格喪失の届出の取消し",
+        _office(OPEN, DECIDED, WITHDRAWN),
+        needs_reason=True,
+        reverse="report_authority_loss",
+    ),
+    "ask_third_party": Rule("第三者への意見照会", _office(OPEN), reverse="remove_third_party"),
+    "answer_third_party": Rule("第三者の意見の登録", _RUNNING, only=EDITS),
+    "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING, only=EDITS),
+    "remove_third_party": Rule("第三者への意見照会の取消し", _RUNNING, needs_reason=True, final=finals.REMOVED),
+    "execute_disclosure": Rule("開示の実施", _RUNNING, reverse="remove_execution"),
+    "pay_fee": Rule("費用の受領", _AFTERWARDS, only=EDITS),
+    "remove_execution": Rule("開示の実施の取消し", _RUNNING, needs_reason=True, reverse="execute_disclosure"),
+    "file_appeal": Rule("審査請求の受付", _AFTERWARDS, reverse="remove_appeal"),
+    "file_inaction_appeal": Rule("不作為についての審査請求の受付", _AFTERWARDS, reverse="remove_appeal"),
+    "join_appeal": Rule("審査請求の参加人の登録", _AFTERWARDS, reverse="remove_participant"),
+    "remove_participant": Rule("審査請求の参加人の取消し", _AFTERWARDS, needs_reason=True, reverse="join_appeal"),
+    "notify_party": Rule("審査請求の関係人への通知", _AFTERWARDS, only=EDITS),
+    "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS, only=EDITS),
+    "report_appeal": Rule("審査請求の答申", _AFTERWARDS, only=EDITS),
+    "rule_appeal": Rule(
+        "審査請求の裁決", _AFTERWARDS, final="裁決のみの修正はできません。誤りは、審査請求を取り消して登録し直します。"
+    ),
+    "remove_appeal": Rule("審査請求の取消し", _AFTERWARDS, needs_reason=True, final=finals.REMOVED),
+    "list_recipients": Rule("訂正した情報の提供先の登録", _AFTERWARDS, reverse="remove_recipient"),
+    "tell_recipient": Rule("訂正した情報の提供先への通知", _AFTERWARDS, only=EDITS),
+    "remove_recipient": Rule("提供先の取消し", _AFTERWARDS, needs_reason=True, reverse="list_recipients"),
 }
 
 # 受付から終了まで: what the office does about every request, whatever is decided.
@@ -101,20 +113,22 @@ _NOT_CLOSED = _office(OPEN, DECIDED, WITHDRAWN)
 DISCLOSURES |= {
     "request_list": Rule("開示等請求の一覧", _SEE),
     "look_list": page("閲覧履歴", Role.AUDITOR),
-    "repeat_request": Rule("同一請求者の別の請求の受付", _office()),
+    "repeat_request": Rule("同一請求者の別の請求の受付", _office(), final=finals.KEPT),
     "read_request_subject": Rule(
-        "請求の内容の閲覧", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
+        "請求の内容の閲覧", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=READS
     ),
-    "edit_requester": Rule("請求者の氏名・住所の編集", _NOT_CLOSED),
-    "ask_request_correction": Rule("補正の求め", _office(OPEN)),
-    "settle_request_correction": Rule("補正の完了", _office(OPEN)),
-    "take_back_request_correction": Rule("補正の取消し", _office(OPEN), needs_reason=True),
-    "extend_request": Rule("決定の期限の延長", _office(OPEN)),
-    "notify_mass": Rule("期限の特例の通知", _office(OPEN)),
-    "take_back_extension": Rule("延長・期限の特例の取消し", _office(OPEN), needs_reason=True),
-    "remind_request_ends": Rule("開示等請求の期限の通知", {Role.SYSTEM: ward()}),
-    "close_request": Rule("開示等請求の終了", _NOT_CLOSED),
-    "reopen_request": Rule("開示等請求の終了の取消し", _office(CLOSED), needs_reason=True),
-    "erase_request": Rule("開示等請求の消去", _office(CLOSED)),
+    "edit_requester": Rule("請求者の氏名・住所の編集", _NOT_CLOSED, only=EDITS),
+    "ask_request_correction": Rule("補正の求め", _office(OPEN), reverse="take_back_request_correction"),
+    "settle_request_correction": Rule("補正の完了", _office(OPEN), only=EDITS),
+    "take_back_request_correction": Rule(
+        "補正の取消し", _office(OPEN), needs_reason=True, reverse="ask_request_correction"
+    ),
+    "extend_request": Rule("決定の期限の延長", _office(OPEN), reverse="take_back_extension"),
+    "notify_mass": Rule("期限の特例の通知", _office(OPEN), reverse="take_back_extension"),
+    "take_back_extension": Rule("延長・期限の特例の取消し", _office(OPEN), needs_reason=True, reverse="extend_request"),
+    "remind_request_ends": Rule("開示等請求の期限の通知", {Role.SYSTEM: ward()}, final=finals.SENT),
+    "close_request": Rule("開示等請求の終了", _NOT_CLOSED, reverse="reopen_request"),
+    "reopen_request": Rule("開示等請求の終了の取消し", _office(CLOSED), needs_reason=True, reverse="close_request"),
+    "erase_request": Rule("開示等請求の消去", _office(CLOSED), final=finals.DESTROYED),
     "print_erasure": Rule("消去証明の印刷", {role: ward(CLOSED) for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}),
 }

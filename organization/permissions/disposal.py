@@ -1,6 +1,7 @@
 """権限表の中身（廃棄）: the office draws the list up, departments keep what they need, the office's head decides."""
 
-from organization.permissions.grants import Grant, Rule, Scope, own, ward
+from organization.permissions import finals
+from organization.permissions.grants import EDITS, Grant, Rule, Scope, own, ward
 from organization.roles import Role
 
 OPEN = "open"
@@ -22,19 +23,21 @@ DISPOSALS: dict[str, Rule] = {
             **{role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)},
         },
     ),
-    "draw_up_disposal": Rule("廃棄予定一覧の作成", {Role.OFFICE: ward()}),
-    "refresh_disposal": Rule("廃棄予定一覧の更新", {Role.OFFICE: ward(OPEN)}),
+    "draw_up_disposal": Rule("廃棄予定一覧の作成", {Role.OFFICE: ward()}, only=EDITS),
+    "refresh_disposal": Rule("廃棄予定一覧の更新", {Role.OFFICE: ward(OPEN)}, only=EDITS),
     "extend_retention": Rule(
         "保存の延長",
         {Role.CLERK: own(DUE, EXTENDED), Role.HEAD: own(DUE, EXTENDED), Role.OFFICE: ward(DUE, EXTENDED)},
         needs_reason=True,
+        reverse="take_back_retention",
     ),
     "take_back_retention": Rule(
         "保存の延長の取消し",
         {Role.CLERK: own(EXTENDED), Role.HEAD: own(EXTENDED), Role.OFFICE: ward(EXTENDED)},
         needs_reason=True,
+        reverse="extend_retention",
     ),
-    "decide_disposal": Rule("廃棄の決定", {Role.HEAD: own(OPEN)}),
+    "decide_disposal": Rule("廃棄の決定", {Role.HEAD: own(OPEN)}, final=finals.DESTROYED),
     "disposal_record": Rule("廃棄の記録の閲覧", _RECORD),
     "print_disposal": Rule("廃棄の記録の印刷", _RECORD),
 }

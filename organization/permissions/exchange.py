@@ -1,6 +1,6 @@
 """Rules for importing registers."""
 
-from organization.permissions.grants import Rule, page, ward
+from organization.permissions.grants import EDITS, Rule, page, ward
 from organization.roles import Role
 
 # Registers from and to files; exchange.registers says what a register asks beside.
@@ -10,17 +10,22 @@ _LOOK = {role: ward("uploaded", "ready", "wrong", "refused", "applying") for rol
 _MATCH = {role: ward("uploaded", "ready", "wrong", "refused") for role in (Role.OFFICE, Role.ADMIN)}
 EXCHANGE = {
     "import_list": page("取込みの一覧", Role.OFFICE, Role.ADMIN),
-    "import_register": Rule("台帳の取込み", _IMPORT, needs_reason=True),
+    "import_register": Rule("台帳の取込み", _IMPORT, needs_reason=True, reverse="cancel_import"),
     "blank_table": Rule("取込みのひな形", _IMPORT),
     "view_importrun": Rule("取込みの内容の閲覧", _IMPORT),
     "view_import": Rule("取込みの内容", _IMPORT),
     "import_errors": Rule("取込みの誤りの一覧", _IMPORT),
-    "check_import": Rule("取込みの確認", _LOOK),
-    "import_columns": Rule("取込みの列の対応", _MATCH),
-    "import_values": Rule("取込みの値の対応", _MATCH),
-    "confirm_import": Rule("取込みの確定", {role: ward("ready") for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)}),
+    "check_import": Rule("取込みの確認", _LOOK, only=EDITS),
+    "import_columns": Rule("取込みの列の対応", _MATCH, only=EDITS),
+    "import_values": Rule("取込みの値の対応", _MATCH, only=EDITS),
+    "confirm_import": Rule(
+        "取込みの確定",
+        {role: ward("ready") for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)},
+        final="取込みの単位では戻せません。誤りは、行ごとに訂正します。",
+    ),
     "cancel_import": Rule(
         "取込みの取りやめ",
         {role: ward("uploaded", "ready", "wrong", "refused", "applying") for role in (Role.OFFICE, Role.ADMIN)},
+        reverse="import_register",
     ),
 }

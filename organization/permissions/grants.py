@@ -37,22 +37,40 @@ class Grant:
     besides: "Grant | None" = None
 
 
+class Only(Enum):
+    """What an action does that takes a POST and yet moves nothing to another state."""
+
+    EDITS = "編集"  # words, days, the lines of a list or a person's own settings: the next edit corrects them
+    READS = "閲覧"  # also where the look is logged or its result is kept
+
+
+EDITS, READS = Only.EDITS, Only.READS
+
+
 @dataclass(frozen=True)
 class Rule:
-    """One line of the table."""
+    """One line of the table. An action that takes a POST, or has no page, has exactly one of:
+
+    reverse  the action that leads back to the state before it; of an undo, the step itself
+    final    why none does, for the user: its page and its button say so
+    only     it changes no state
+    """
 
     label: str
     grants: dict[Role, Grant] = field(default_factory=dict)
     needs_reason: bool = False
+    reverse: str = ""
+    final: str = ""
+    only: Only | None = None
 
 
 STAFF = [Role.CLERK, Role.HEAD, Role.OFFICE, Role.IT, Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN]
 DEPARTMENT = [Role.CLERK, Role.HEAD]
 
 
-def page(label: str, *roles: Role) -> Rule:
+def page(label: str, *roles: Role, reverse: str = "", final: str = "", only: Only | None = None) -> Rule:
     """A page for `roles` (else all staff) without a row of its own."""
-    return Rule(label, {role: Grant() for role in roles or STAFF})
+    return Rule(label, {role: Grant() for role in roles or STAFF}, reverse=reverse, final=final, only=only)
 
 
 def own(*states: str) -> Grant:

@@ -1,6 +1,6 @@
 """Rules for the dashboard and the other pages that have no row of their own."""
 
-from organization.permissions.grants import page
+from organization.permissions.grants import EDITS, READS, page
 from organization.roles import Role
 
 PAGES = {
@@ -10,7 +10,7 @@ PAGES = {
     "due_calendar": page("期限カレンダー"),
     "due_calendar_file": page("期限カレンダーの出力"),
     "first_steps": page("初期設定", Role.ADMIN, Role.OFFICE),
-    "starting_choices": page("標準の区分の登録", Role.ADMIN, Role.OFFICE),
+    "starting_choices": page("標準の区分の登録", Role.ADMIN, Role.OFFICE, only=EDITS),
     "system_state": page("稼働状況", Role.ADMIN, Role.IT, Role.OFFICE),
     "stopped_parts": page("ホームの稼働上の問題", Role.ADMIN),
     "year_so_far": page("ホームの年度の動き", Role.OFFICE),
@@ -18,10 +18,10 @@ PAGES = {
     "manual": page("手引き"),
     "manual_task": page("手引きの項目"),
     "search": page("検索"),
-    "password_change": page("パスワードの変更"),
+    "password_change": page("パスワードの変更", only=EDITS),
     "password_change_done": page("パスワードの変更の完了"),
-    "account_reauthenticate": page("パスワードの確認"),
-    "continue_form": page("一時保存した内容の送信"),
-    "form_buffer": page("入力内容の一時保存"),
-    "admin": page("管理サイト", Role.ADMIN, Role.OFFICE),
+    "account_reauthenticate": page("パスワードの確認", only=READS),
+    "continue_form": page("一時保存した内容の送信", only=EDITS),
+    "form_buffer": page("入力内容の一時保存", only=EDITS),
+    "admin": page("管理サイト", Role.ADMIN, Role.OFFICE, only=EDITS),
 }

@@ -1,6 +1,7 @@
 """権限表の中身（事故）: a department reports its own, the office completes; others do not see them."""
 
-from organization.permissions.grants import DEPARTMENT, Grant, Rule, Scope, own, page, ward
+from organization.permissions import finals
+from organization.permissions.grants import DEPARTMENT, EDITS, Grant, Rule, Scope, own, page, ward
 from organization.roles import Role
 
 REPORTED = "reported"
@@ -27,51 +28,54 @@ INCIDENTS: dict[str, Rule] = {
     "report_incident": Rule(
         "事故の報告",
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()},
+        reverse="cancel_incident",
     ),
     "occurrence_echo": page("発生日の読み取り", *DEPARTMENT, Role.OFFICE),
     "edit_incident": Rule(
-        "事案の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}
+        "事案の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}, only=EDITS
     ),
-    "edit_timeline": Rule("経緯の編集", _OWN_OR_OFFICE),
-    "edit_event": Rule("経緯の行の編集", _OWN_OR_OFFICE),
-    "move_event": Rule("経緯の並べ替え", _OWN_OR_OFFICE),
-    "remove_event": Rule("経緯の行の取消し", _OWN_OR_OFFICE),
-    "edit_tellings": Rule("報告・通知先の登録", _OWN_OR_OFFICE),
-    "edit_telling": Rule("報告・通知先の編集", _OWN_OR_OFFICE),
-    "remove_telling": Rule("報告・通知先の取消し", _OWN_OR_OFFICE, needs_reason=True),
-    "edit_measures": Rule("再発防止策の登録", _ALSO_CLOSED),
-    "edit_measure": Rule("再発防止策の編集", _ALSO_CLOSED),
-    "remove_measure": Rule("再発防止策の取消し", _ALSO_CLOSED),
-    "accept_incident": Rule("事故の受付", _office(REPORTED)),
+    "edit_timeline": Rule("経緯の編集", _OWN_OR_OFFICE, only=EDITS),
+    "edit_event": Rule("経緯の行の編集", _OWN_OR_OFFICE, only=EDITS),
+    "move_event": Rule("経緯の並べ替え", _OWN_OR_OFFICE, only=EDITS),
+    "remove_event": Rule("経緯の行の取消し", _OWN_OR_OFFICE, only=EDITS),
+    "edit_tellings": Rule("報告・通知先の登録", _OWN_OR_OFFICE, reverse="remove_telling"),
+    "edit_telling": Rule("報告・通知先の編集", _OWN_OR_OFFICE, only=EDITS),
+    "remove_telling": Rule("報告・通知先の取消し", _OWN_OR_OFFICE, needs_reason=True, reverse="edit_tellings"),
+    "edit_measures": Rule("再発防止策の登録", _ALSO_CLOSED, only=EDITS),
+    "edit_measure": Rule("再発防止策の編集", _ALSO_CLOSED, only=EDITS),
+    "remove_measure": Rule("再発防止策の取消し", _ALSO_CLOSED, only=EDITS),
+    "accept_incident": Rule(
+        "事故の受付", _office(REPORTED), final="受付前には戻せません。事故でなかった場合は、事故を取り消します。"
+    ),
     "answer_duties": Rule(
-        "報告義務の判定", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}
+        "報告義務の判定", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}, only=EDITS
     ),
-    "exempt_notice": Rule("本人通知を行わない理由の登録", _office(OPEN)),
-    "settle_severity": Rule("重大事故の判定", _office(REPORTED, OPEN, CLOSED), needs_reason=True),
-    "close_incident": Rule("事故の終了", _office(OPEN)),
-    "reopen_incident": Rule("事故の終了の取消し", _office(CLOSED), needs_reason=True),
+    "exempt_notice": Rule("本人通知を行わない理由の登録", _office(OPEN), only=EDITS),
+    "settle_severity": Rule("重大事故の判定", _office(REPORTED, OPEN, CLOSED), needs_reason=True, only=EDITS),
+    "close_incident": Rule("事故の終了", _office(OPEN), reverse="reopen_incident"),
+    "reopen_incident": Rule("事故の終了の取消し", _office(CLOSED), needs_reason=True, reverse="close_incident"),
     "incident_figures": Rule("事故の件数", _SEE),
     # The table is the ward's: its numbers run over all departments.
     "incident_year": Rule("事故の年度別一覧", _SEE_ALL),
     "print_incident_year": Rule("事故の年度別一覧の印刷", _SEE_ALL),
     "export_incident_year": Rule("事故の年度別一覧のWord出力", _SEE_ALL),
-    "edit_yearly_table": Rule("事故の年度別一覧の編集", _office()),
-    "publish_yearly_table": Rule("事故の年度別一覧の公表", _office()),
-    "decide_publication": Rule("事故の公表方法の決定", _office(OPEN, CLOSED)),
-    "publish_incident": Rule("事故の公表", _office(OPEN, CLOSED)),
-    "publish_batch": Rule("事故の一括公表", _office(OPEN, CLOSED)),
-    "cancel_incident": Rule("事故の取消し", _office(REPORTED, OPEN), needs_reason=True),
-    "draft_statement": Rule("書類の作成", _office(OPEN)),
+    "edit_yearly_table": Rule("事故の年度別一覧の編集", _office(), only=EDITS),
+    "publish_yearly_table": Rule("事故の年度別一覧の公表", _office(), reverse="edit_yearly_table"),
+    "decide_publication": Rule("事故の公表方法の決定", _office(OPEN, CLOSED), only=EDITS),
+    "publish_incident": Rule("事故の公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
+    "publish_batch": Rule("事故の一括公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
+    "cancel_incident": Rule("事故の取消し", _office(REPORTED, OPEN), needs_reason=True, final=finals.REMOVED),
+    "draft_statement": Rule("書類の作成", _office(OPEN), reverse="drop_statement"),
     "view_statement": Rule("書類の閲覧", _SEE),
     "print_statement": Rule("書類の印刷", _SEE),
     "export_statement": Rule("書類のWord出力", _SEE),
     "copy_statement": Rule("漏えい等報告の転記", _SEE),
     "compare_statements": Rule("書類の比較", _SEE),
-    "edit_statement": Rule("書類の編集", _office(OPEN)),
-    "complete_statement": Rule("書類の必要事項の入力", _office(OPEN)),
-    "redraft_section": Rule("書類の項目の再作成", _office(OPEN)),
-    "issue_statement": Rule("書類の発出", _office(OPEN)),
-    "drop_statement": Rule("書類の取りやめ", _office(OPEN), needs_reason=True),
+    "edit_statement": Rule("書類の編集", _office(OPEN), only=EDITS),
+    "complete_statement": Rule("書類の必要事項の入力", _office(OPEN), only=EDITS),
+    "redraft_section": Rule("書類の項目の再作成", _office(OPEN), only=EDITS),
+    "issue_statement": Rule("書類の発出", _office(OPEN), final=finals.ISSUED),
+    "drop_statement": Rule("書類の取りやめ", _office(OPEN), needs_reason=True, final=finals.DROPPED),
 }
 
 # 横展開: the office asks; a department sees what it was asked and its own answer, never the case of another.
@@ -79,17 +83,17 @@ _READ_SPREADS = {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTE
 _ASKED = {role: Grant(Scope.ADDRESSED) for role in DEPARTMENT}
 _ASKED_WHILE_OPEN = {role: Grant(Scope.ADDRESSED, frozenset({OPEN})) for role in DEPARTMENT}
 INCIDENTS |= {
-    "open_spread": Rule("横展開の照会", _office(OPEN)),
+    "open_spread": Rule("横展開の照会", _office(OPEN), final=finals.SENT),
     "spread_list": page("横展開の一覧", Role.OFFICE, Role.AUDITOR),
     "view_spread": Rule("横展開の照会の閲覧", _READ_SPREADS),
-    "remind_spread": Rule("横展開の督促", _office(OPEN)),
-    "close_spread": Rule("横展開の締切り", _office(OPEN)),
-    "move_spread_due": Rule("横展開の回答期限の変更", _office(OPEN), needs_reason=True),
-    "reopen_spread": Rule("横展開の締切りの取消し", _office(CLOSED), needs_reason=True),
-    "enter_spread_answer": Rule("横展開の回答の入力", _office(OPEN)),
+    "remind_spread": Rule("横展開の督促", _office(OPEN), final=finals.SENT),
+    "close_spread": Rule("横展開の締切り", _office(OPEN), reverse="reopen_spread"),
+    "move_spread_due": Rule("横展開の回答期限の変更", _office(OPEN), needs_reason=True, only=EDITS),
+    "reopen_spread": Rule("横展開の締切りの取消し", _office(CLOSED), needs_reason=True, reverse="close_spread"),
+    "enter_spread_answer": Rule("横展開の回答の入力", _office(OPEN), only=EDITS),
     "spread_answer_list": page("自課への横展開の照会の一覧", *DEPARTMENT),
     "view_spreadanswer": Rule("横展開の回答の閲覧", {**_READ_SPREADS, **_ASKED}),
-    "answer_spread": Rule("横展開への回答", {**_ASKED_WHILE_OPEN, Role.SYSTEM: ward(OPEN)}),
+    "answer_spread": Rule("横展開への回答", {**_ASKED_WHILE_OPEN, Role.SYSTEM: ward(OPEN)}, only=EDITS),
     # Also what was found on the last day, after the closing.
-    "report_found": Rule("横展開で判明した事故の報告", {**_ASKED, **_office()}),
+    "report_found": Rule("横展開で判明した事故の報告", {**_ASKED, **_office()}, reverse="cancel_incident"),
 }

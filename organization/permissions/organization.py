@@ -1,6 +1,7 @@
 """Rules for departments, people and reference data."""
 
-from organization.permissions.grants import STAFF, Grant, Rule, page, ward
+from organization.permissions import finals
+from organization.permissions.grants import EDITS, STAFF, Grant, Rule, page, ward
 from organization.roles import Role
 
 # Departments and people through time: the administrator changes them, the office reads.
@@ -8,9 +9,19 @@ ORGANIZATION = {
     "department_list": page("組織の一覧", Role.ADMIN, Role.OFFICE),
     "view_department": page("組織の閲覧", Role.ADMIN, Role.OFFICE),
     "people_list": page("担当の一覧", Role.ADMIN, Role.OFFICE),
-    "reorganize": Rule("組織改正", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
-    "hand_over": Rule("異動・引継ぎ", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
-    "stand_in": Rule("代理", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True),
+    "reorganize": Rule(
+        "組織改正",
+        {Role.ADMIN: ward(), Role.SYSTEM: ward()},
+        needs_reason=True,
+        final="改正前の組織には戻せません。誤りは、改めて組織改正を行います。",
+    ),
+    "hand_over": Rule(
+        "異動・引継ぎ",
+        {Role.ADMIN: ward(), Role.SYSTEM: ward()},
+        needs_reason=True,
+        final="引継ぎの単位では戻せません。誤りは、担当ごとに訂正します。",
+    ),
+    "stand_in": Rule("代理", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True, only=EDITS),
 }
 
 _LAYOUTS = {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
@@ -22,20 +33,20 @@ REFERENCE = {
     "closed_day_list": page("閉庁日", Role.ADMIN, Role.OFFICE),
     "master_rows": page("マスタの一覧", Role.ADMIN, Role.OFFICE),
     "view_master": page("マスタの閲覧", Role.ADMIN, Role.OFFICE),
-    "create_master": page("マスタの登録画面", Role.ADMIN, Role.OFFICE),
-    "edit_master": page("マスタの編集画面", Role.ADMIN, Role.OFFICE),
-    "end_master": page("マスタの終了画面", Role.ADMIN, Role.OFFICE),
-    "edit_reference": Rule("マスタの編集", {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}),
-    "edit_organization": Rule("組織・利用者の編集", {Role.ADMIN: ward(), Role.SYSTEM: ward()}),
-    "seed_sheet_layout": Rule("様式の版の初期登録", {Role.SYSTEM: ward()}),
+    "create_master": page("マスタの登録画面", Role.ADMIN, Role.OFFICE, only=EDITS),
+    "edit_master": page("マスタの編集画面", Role.ADMIN, Role.OFFICE, only=EDITS),
+    "end_master": page("マスタの終了画面", Role.ADMIN, Role.OFFICE, only=EDITS),
+    "edit_reference": Rule("マスタの編集", {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=EDITS),
+    "edit_organization": Rule("組織・利用者の編集", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, only=EDITS),
+    "seed_sheet_layout": Rule("様式の版の初期登録", {Role.SYSTEM: ward()}, only=EDITS),
     "layout_list": page("様式の一覧", Role.ADMIN, Role.OFFICE),
-    "edit_layout": Rule("様式の編集", _LAYOUTS),
-    "adopt_layout": Rule("様式の採用", _LAYOUTS),
-    "adopt_all_layouts": Rule("様式の一括採用", _LAYOUTS),
-    "create_own_letter": Rule("独自の通知書の追加", _LAYOUTS),
-    "end_own_letter": Rule("独自の通知書の使用の終了", _LAYOUTS),
-    "store_file": Rule("ファイルの保管", {role: Grant() for role in [*STAFF, Role.SYSTEM]}),
-    "send_reminders": Rule("継続の確認の通知", {Role.SYSTEM: ward()}),
-    "discard_file": Rule("期限を経過したファイルの廃棄", {Role.SYSTEM: ward()}),
-    "load_demo": Rule("見本データの取込み", {Role.SYSTEM: ward()}),
+    "edit_layout": Rule("様式の編集", _LAYOUTS, only=EDITS),
+    "adopt_layout": Rule("様式の採用", _LAYOUTS, final=finals.ADOPTED),
+    "adopt_all_layouts": Rule("様式の一括採用", _LAYOUTS, final=finals.ADOPTED),
+    "create_own_letter": Rule("独自の通知書の追加", _LAYOUTS, reverse="end_own_letter"),
+    "end_own_letter": Rule("独自の通知書の使用の終了", _LAYOUTS, final=finals.DROPPED),
+    "store_file": Rule("ファイルの保管", {role: Grant() for role in [*STAFF, Role.SYSTEM]}, only=EDITS),
+    "send_reminders": Rule("継続の確認の通知", {Role.SYSTEM: ward()}, final=finals.SENT),
+    "discard_file": Rule("期限を経過したファイルの廃棄", {Role.SYSTEM: ward()}, final=finals.DESTROYED),
+    "load_demo": Rule("見本データの取込み", {Role.SYSTEM: ward()}, final="見本のデータは削除できません。"),
 }

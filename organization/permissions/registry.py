@@ -1,6 +1,7 @@
 """Rules for activities (業務登録) and personal information files (個人情報ファイル)."""
 
-from organization.permissions.grants import DEPARTMENT, Grant, Rule, Scope, own, page, ward
+from organization.permissions import finals
+from organization.permissions.grants import DEPARTMENT, EDITS, READS, Grant, Rule, Scope, own, page, ward
 from organization.permissions.states import (
     DRAFT,
     SUBMITTED,
@@ -28,51 +29,67 @@ REGISTRY = {
     "view_activityversion": Rule("業務登録票の閲覧", _SEE_ACTIVITY),
     "activity_history": Rule("業務登録の履歴の閲覧", _SEE_ACTIVITY),
     "print_activity": Rule("業務登録票の印刷", _SEE_ACTIVITY),
-    "print_activities": page("業務登録票の一括印刷"),
+    "print_activities": page("業務登録票の一括印刷", only=READS),
     "attach_activity_scan": Rule(
         "業務登録の写しの添付",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(), Role.SYSTEM: ward()},
+        reverse="remove_activity_scan",
     ),
     "remove_activity_scan": Rule(
         "業務登録の写しの削除",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward()},
         needs_reason=True,
+        reverse="attach_activity_scan",
     ),
     "registration_status": page("登録状況"),
     "view_impact": page("影響一覧"),
     "print_impact": page("影響一覧の印刷"),
     "create_activity": Rule(
-        "業務登録の起案", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
+        "業務登録の起案",
+        {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()},
+        reverse="withdraw_activity",
     ),
-    "edit_activity": Rule("業務登録の編集", {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT)}),
+    "edit_activity": Rule(
+        "業務登録の編集", {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT)}, only=EDITS
+    ),
     "edit_collecting_forms": Rule(
         "帳票の編集",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)},
+        only=EDITS,
     ),
     "submit_activity": Rule(
         "業務登録の提出",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)},
+        reverse="return_activity",
     ),
-    "return_activity": Rule("業務登録の差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True),
-    "withdraw_activity": Rule("業務登録の取下げ", _WITHDRAW, needs_reason=True),
-    "register_activity": Rule("業務の登録", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}),
+    "return_activity": Rule(
+        "業務登録の差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True, reverse="submit_activity"
+    ),
+    "withdraw_activity": Rule("業務登録の取下げ", _WITHDRAW, needs_reason=True, final=finals.DROPPED),
+    "register_activity": Rule(
+        "業務の登録", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}, reverse="undo_activity_registration"
+    ),
     "revise_activity": Rule(
         "業務登録の変更の起案",
         {Role.CLERK: own("registered"), Role.HEAD: own("registered"), Role.OFFICE: ward("registered")},
         needs_reason=True,
+        reverse="withdraw_activity",
     ),
     "abolish_activity": Rule(
-        "業務の廃止", {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")}, needs_reason=True
+        "業務の廃止",
+        {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")},
+        needs_reason=True,
+        reverse="undo_activity_abolition",
     ),
-    "correct_activity": Rule("業務登録の誤記の訂正", _CORRECT, needs_reason=True),
-    "correct_collecting_forms": Rule("帳票の誤記の訂正", _CORRECT, needs_reason=True),
-    "correct_activity_day": Rule("業務登録の効力発生日の訂正", _CORRECT, needs_reason=True),
-    "undo_activity_registration": Rule("業務の登録の取消し", _CORRECT, needs_reason=True),
-    "correct_activity_abolition": Rule("業務の廃止の訂正", _CORRECT, needs_reason=True),
-    "undo_activity_abolition": Rule("業務の廃止の取消し", _CORRECT, needs_reason=True),
-    "transfer_activity": Rule("業務の移管", _CORRECT, needs_reason=True),
-    "complete_activity_transfer": Rule("業務の移管の実施", _TRANSFER),
-    "undo_activity_transfer": Rule("業務の移管の取消し", _TRANSFER, needs_reason=True),
+    "correct_activity": Rule("業務登録の誤記の訂正", _CORRECT, needs_reason=True, only=EDITS),
+    "correct_collecting_forms": Rule("帳票の誤記の訂正", _CORRECT, needs_reason=True, only=EDITS),
+    "correct_activity_day": Rule("業務登録の効力発生日の訂正", _CORRECT, needs_reason=True, only=EDITS),
+    "undo_activity_registration": Rule("業務の登録の取消し", _CORRECT, needs_reason=True, reverse="register_activity"),
+    "correct_activity_abolition": Rule("業務の廃止の訂正", _CORRECT, needs_reason=True, only=EDITS),
+    "undo_activity_abolition": Rule("業務の廃止の取消し", _CORRECT, needs_reason=True, reverse="abolish_activity"),
+    "transfer_activity": Rule("業務の移管", _CORRECT, needs_reason=True, reverse="undo_activity_transfer"),
+    "complete_activity_transfer": Rule("業務の移管の実施", _TRANSFER, reverse="undo_activity_transfer"),
+    "undo_activity_transfer": Rule("業務の移管の取消し", _TRANSFER, needs_reason=True, reverse="transfer_activity"),
 }
 
 _DRAFT_FILE = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)}
@@ -86,25 +103,35 @@ FILES = {
     "personal_file_history": Rule("個人情報ファイルの履歴の閲覧", _SEE_ACTIVITY),
     "print_file_entry": Rule("単票の印刷", _SEE_ACTIVITY),
     "export_file_entry": Rule("単票のWord出力", _SEE_ACTIVITY),
-    "print_file_entries": page("単票の一括印刷"),
-    "attach_file_scan": Rule("個人情報ファイルの写しの添付", {**_DRAFT_FILE, Role.OFFICE: ward(), Role.SYSTEM: ward()}),
+    "print_file_entries": page("単票の一括印刷", only=READS),
+    "attach_file_scan": Rule(
+        "個人情報ファイルの写しの添付",
+        {**_DRAFT_FILE, Role.OFFICE: ward(), Role.SYSTEM: ward()},
+        reverse="remove_file_scan",
+    ),
     "remove_file_scan": Rule(
         "個人情報ファイルの写しの削除",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward()},
         needs_reason=True,
+        reverse="attach_file_scan",
     ),
-    "create_personal_file": Rule("個人情報ファイルの起案", _COUNT_FILE),
-    "edit_personal_file": Rule("個人情報ファイルの編集", _DRAFT_FILE),
-    "submit_personal_file": Rule("個人情報ファイルの提出", _DRAFT_FILE),
-    "return_personal_file": Rule("個人情報ファイルの差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True),
-    "withdraw_personal_file": Rule("個人情報ファイルの取下げ", _WITHDRAW, needs_reason=True),
+    "create_personal_file": Rule("個人情報ファイルの起案", _COUNT_FILE, reverse="withdraw_personal_file"),
+    "edit_personal_file": Rule("個人情報ファイルの編集", _DRAFT_FILE, only=EDITS),
+    "submit_personal_file": Rule("個人情報ファイルの提出", _DRAFT_FILE, reverse="return_personal_file"),
+    "return_personal_file": Rule(
+        "個人情報ファイルの差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True, reverse="submit_personal_file"
+    ),
+    "withdraw_personal_file": Rule("個人情報ファイルの取下げ", _WITHDRAW, needs_reason=True, final=finals.DROPPED),
     "register_personal_file": Rule(
-        "個人情報ファイルの登録", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}
+        "個人情報ファイルの登録",
+        {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)},
+        reverse="undo_file_registration",
     ),
     "revise_personal_file": Rule(
         "個人情報ファイルの変更の起案",
         {Role.CLERK: own("registered"), Role.HEAD: own("registered"), Role.OFFICE: ward("registered")},
         needs_reason=True,
+        reverse="withdraw_personal_file",
     ),
     # The department that took over knows best which files are its own; nothing but the names can change.
     "rename_file_section": Rule(
@@ -116,22 +143,30 @@ FILES = {
             Role.SYSTEM: ward("registered"),
         },
         needs_reason=True,
+        reverse="undo_file_registration",
     ),
     "abolish_personal_file": Rule(
         "個人情報ファイルの廃止",
         {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")},
         needs_reason=True,
+        reverse="undo_file_abolition",
     ),
-    "correct_personal_file": Rule("個人情報ファイルの誤記の訂正", _CORRECT, needs_reason=True),
-    "correct_file_day": Rule("個人情報ファイルの効力発生日の訂正", _CORRECT, needs_reason=True),
-    "undo_file_registration": Rule("個人情報ファイルの登録の取消し", _CORRECT, needs_reason=True),
-    "correct_file_abolition": Rule("個人情報ファイルの廃止の訂正", _CORRECT, needs_reason=True),
-    "undo_file_abolition": Rule("個人情報ファイルの廃止の取消し", _CORRECT, needs_reason=True),
-    "count_personal_file": Rule("本人の数の記入", _COUNT_FILE),
-    "correct_file_count": Rule("本人の数の訂正", _COUNT_FILE, needs_reason=True),
-    "publish_file_entry": Rule("個人情報ファイル簿への掲載", _PUBLISH_FILE),
-    "publish_migrated_files": Rule("移行したファイルの一括公表", _PUBLISH_FILE),
-    "correct_file_entry": Rule("個人情報ファイル簿の修正", _PUBLISH_FILE),
-    "remove_file_entry": Rule("個人情報ファイル簿からの消除", _PUBLISH_FILE, needs_reason=True),
-    "correct_entry_days": Rule("公表日・修正日・消除日の訂正", _PUBLISH_FILE, needs_reason=True),
+    "correct_personal_file": Rule("個人情報ファイルの誤記の訂正", _CORRECT, needs_reason=True, only=EDITS),
+    "correct_file_day": Rule("個人情報ファイルの効力発生日の訂正", _CORRECT, needs_reason=True, only=EDITS),
+    "undo_file_registration": Rule(
+        "個人情報ファイルの登録の取消し", _CORRECT, needs_reason=True, reverse="register_personal_file"
+    ),
+    "correct_file_abolition": Rule("個人情報ファイルの廃止の訂正", _CORRECT, needs_reason=True, only=EDITS),
+    "undo_file_abolition": Rule(
+        "個人情報ファイルの廃止の取消し", _CORRECT, needs_reason=True, reverse="abolish_personal_file"
+    ),
+    "count_personal_file": Rule("本人の数の記入", _COUNT_FILE, only=EDITS),
+    "correct_file_count": Rule("本人の数の訂正", _COUNT_FILE, needs_reason=True, only=EDITS),
+    "publish_file_entry": Rule("個人情報ファイル簿への掲載", _PUBLISH_FILE, final=finals.PUBLISHED),
+    "publish_migrated_files": Rule("移行したファイルの一括公表", _PUBLISH_FILE, final=finals.PUBLISHED),
+    "correct_file_entry": Rule("個人情報ファイル簿の修正", _PUBLISH_FILE, final=finals.PUBLISHED),
+    "remove_file_entry": Rule(
+        "個人情報ファイル簿からの消除", _PUBLISH_FILE, needs_reason=True, reverse="correct_entry_days"
+    ),
+    "correct_entry_days": Rule("公表日・修正日・消除日の訂正", _PUBLISH_FILE, needs_reason=True, only=EDITS),
 }

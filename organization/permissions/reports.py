@@ -1,6 +1,7 @@
 """権限表の中身（運用状況）: the office writes and issues the report, an auditor reads it."""
 
-from organization.permissions.grants import Rule, page, ward
+from organization.permissions import finals
+from organization.permissions.grants import EDITS, Rule, page, ward
 from organization.roles import Role
 
 _OFFICE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
@@ -12,19 +13,23 @@ REPORTS: dict[str, Rule] = {
     "annual_report_pictures": page("運用状況のグラフ", Role.OFFICE, Role.AUDITOR),
     "print_annual_report": Rule("運用状況の印刷", _SEE),
     "export_annual_report": Rule("運用状況の本文の出力", _SEE),
-    "edit_annual_report": Rule("運用状況の本文の編集", _OFFICE),
-    "issue_annual_report": Rule("運用状況の発行", _OFFICE),
-    "publish_errata": Rule("正誤表への掲載", _OFFICE),
-    "withdraw_errata": Rule("正誤表の掲載の取消し", _OFFICE, needs_reason=True),
+    "edit_annual_report": Rule("運用状況の本文の編集", _OFFICE, only=EDITS),
+    "issue_annual_report": Rule(
+        "運用状況の発行",
+        _OFFICE,
+        final="発行後は、数値と本文を変更できません。発行後に判明した相違は、正誤に表示します。",
+    ),
+    "publish_errata": Rule("正誤表への掲載", _OFFICE, reverse="withdraw_errata"),
+    "withdraw_errata": Rule("正誤表の掲載の取消し", _OFFICE, needs_reason=True, reverse="publish_errata"),
     "carried_over_list": Rule("移行値の一覧", _SEE),
     "view_carriedoveryear": Rule("移行値の閲覧", _SEE),
-    "record_carried_over": Rule("移行値の登録", _OFFICE),
-    "edit_carried_over": Rule("移行値の編集", _OFFICE),
-    "declare_registers": Rule("台帳の登録完了", _OFFICE),
+    "record_carried_over": Rule("移行値の登録", _OFFICE, only=EDITS),
+    "edit_carried_over": Rule("移行値の編集", _OFFICE, only=EDITS),
+    "declare_registers": Rule("台帳の登録完了", _OFFICE, only=EDITS),
     "commission_answers": page("国の調査への回答案", Role.OFFICE, Role.AUDITOR),
     "matter_list": Rule("個人情報保護委員会対応の一覧", _SEE),
     "view_commissionmatter": Rule("個人情報保護委員会対応の閲覧", _SEE),
-    "record_matter": Rule("個人情報保護委員会対応の登録", _OFFICE),
-    "edit_matter": Rule("個人情報保護委員会対応の編集", _OFFICE),
-    "answer_matter": Rule("委員会への回答の記入", _OFFICE),
+    "record_matter": Rule("個人情報保護委員会対応の登録", _OFFICE, final=finals.KEPT),
+    "edit_matter": Rule("個人情報保護委員会対応の編集", _OFFICE, only=EDITS),
+    "answer_matter": Rule("委員会への回答の記入", _OFFICE, only=EDITS),
 }

@@ -1,6 +1,7 @@
 """Rules for the yearly survey (状況調査)."""
 
-from organization.permissions.grants import Rule, own, page, ward
+from organization.permissions import finals
+from organization.permissions.grants import EDITS, Rule, own, page, ward
 from organization.permissions.states import (
     DRAFT,
     SUBMITTED,
@@ -16,16 +17,24 @@ SURVEYS = {
     "survey_list": page("状況調査の一覧", Role.OFFICE, Role.AUDITOR),
     "view_survey": Rule("状況調査の閲覧", _READ_SURVEYS),
     "survey_row_list": Rule("状況調査の行の一覧", _READ_SURVEYS),
-    "open_survey": Rule("状況調査の開始", {Role.OFFICE: ward(), Role.SYSTEM: ward()}),
-    "refresh_survey": Rule("状況調査の対象の更新", _RUN_SURVEY),
-    "remind_survey": Rule("状況調査の督促", _RUN_SURVEY),
-    "close_survey": Rule("状況調査の締切り", _RUN_SURVEY),
-    "move_survey_due": Rule("状況調査の回答期限の変更", _RUN_SURVEY, needs_reason=True),
-    "reopen_survey": Rule("状況調査の締切りの取消し", {Role.OFFICE: ward("closed")}, needs_reason=True),
+    "open_survey": Rule(
+        "状況調査の開始",
+        {Role.OFFICE: ward(), Role.SYSTEM: ward()},
+        final="対象の課に通知されます。調査は、年度に1回に限られます。",
+    ),
+    "refresh_survey": Rule("状況調査の対象の更新", _RUN_SURVEY, only=EDITS),
+    "remind_survey": Rule("状況調査の督促", _RUN_SURVEY, final=finals.SENT),
+    "close_survey": Rule("状況調査の締切り", _RUN_SURVEY, reverse="reopen_survey"),
+    "move_survey_due": Rule("状況調査の回答期限の変更", _RUN_SURVEY, needs_reason=True, only=EDITS),
+    "reopen_survey": Rule(
+        "状況調査の締切りの取消し", {Role.OFFICE: ward("closed")}, needs_reason=True, reverse="close_survey"
+    ),
     "survey_sheet_list": page("自課の状況調査票の一覧", Role.CLERK, Role.HEAD),
     "view_surveysheet": Rule("状況調査票の閲覧", _SEE_SURVEY_SHEET),
     "print_survey_sheet": Rule("状況調査票の印刷", _SEE_SURVEY_SHEET),
-    "answer_survey": Rule("状況調査の回答", _ANSWER_SURVEY),
-    "submit_survey": Rule("状況調査票の提出", _ANSWER_SURVEY),
-    "return_survey": Rule("状況調査票の返却", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True),
+    "answer_survey": Rule("状況調査の回答", _ANSWER_SURVEY, only=EDITS),
+    "submit_survey": Rule("状況調査票の提出", _ANSWER_SURVEY, reverse="return_survey"),
+    "return_survey": Rule(
+        "状況調査票の返却", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True, reverse="submit_survey"
+    ),
 }

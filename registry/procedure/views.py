@@ -29,7 +29,7 @@ class ReturnView(ServiceFormView):
 class WithdrawView(ServiceFormView):
     form_class = ReasonForm
     submit_label = "取下げ"
-    explanation = "この下書きは登録されません。現在有効な内容には影響しません。この操作は取り消せません。"
+    explanation = "この下書きは登録されません。現在有効な内容には影響しません。"
     success_message = "取り下げました。"
     is_destructive = True
 

@@ -4,9 +4,11 @@ import re
 from datetime import timedelta
 
 from django.template import Context, Template
+from django.urls import reverse
 from django.utils import timezone
 
 from organization.models import Role
+from organization.permissions import RULES
 from tests.organization.factories import person
 from web.steps import Button, Link, Step
 
@@ -52,6 +54,18 @@ def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button()
     assert page.count("<b>1</b>日超過") == 1
     for part in ("6件中1件完了（不要1件）", "&lt;原因&gt;", '<a href="/cause/">', 'name="lock" value="1200"'):
         assert part in page
+
+
+def test_a_one_click_button_says_that_its_step_is_final():
+    assert "取り消せません" in drawn('{% post_button "close_inquiry" 1 "照会を終了" %}')
+    assert "取り消せません" not in drawn('{% post_button "cancel_paper_request" 1 "依頼の取消し" %}')
+
+    def step(action, *, post=True):
+        button = Button("実行", reverse(action, args=[1]) + "?then=1", post=post)
+        return drawn('{% steps listed "手順" %}', listed=[Step("手順", button=button)])
+
+    assert f"この操作は取り消せません。{RULES['accept_incident'].final}" in step("accept_incident")
+    assert "取り消せません" not in step("close_incident") + step("publish_incident", post=False)
 
 
 def test_a_menu_of_actions_is_left_out_when_nothing_is_allowed():

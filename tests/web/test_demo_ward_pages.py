@@ -4,6 +4,7 @@ import pytest
 from django.test import Client
 from lxml import html
 
+from organization.permissions import RULES
 from records.models import Paper
 from tests.e2e import pages
 from tests.e2e.drafts import FILLED, collection_draft, person
@@ -40,6 +41,18 @@ def test_every_page_of_the_resolver_is_opened_in_the_browser_or_excused_with_a_r
     opened = {page.name for page in pages.everything()}
     assert opened | pages.EXCUSED.keys() == pages.names_of_the_resolver()
     assert not opened & pages.EXCUSED.keys()
+
+
+@pytest.mark.sweep
+def test_the_page_of_a_final_step_says_so_once_and_why():
+    final = {page.name: page for page in pages.everything() if page.name in RULES and RULES[page.name].final}
+    assert {"erase_request", "withdraw_activity", "publish_batch"} <= set(final)
+    silent = []
+    for name, page in final.items():
+        notes = texts(signed_in(page.username).get(page.address), of_class("note-warn"))
+        if notes.count(f"この操作は取り消せません。{RULES[name].final}") != 1:
+            silent.append(name)
+    assert silent == []
 
 
 def test_an_unfinished_file_does_not_leave_the_department():

@@ -4,22 +4,26 @@ from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from html import escape
 from typing import Any
+from urllib.parse import urlsplit
 
 from django import template
 from django.template import Context
 from django.template.defaulttags import CsrfTokenNode
 from django.template.loader import render_to_string
-from django.urls import reverse
+from django.urls import Resolver404, get_script_prefix, resolve, reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
 
+from common.municipality import localize
 from common.templatetags import ui
 from organization import rules
 from web.columns import Column
-from web.steps import Step, current
+from web.steps import Button, Step, current
 
 register = template.Library()
+
+_FINAL = "この操作は取り消せません。"
 
 
 @register.simple_tag(takes_context=True)
@@ -36,17 +40,20 @@ def action_link(context: Context, action: str, *rest: Any, icon: str = "", css: 
 
 @register.simple_tag(takes_context=True)
 def action_button(
-    context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = ""
+    context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "", opens: bool = False
 ) -> str:
-    """`{% action_button "settle_audit" audit "確定する" css="btn-p" %}`: as `action_link`, but it sends a POST."""
+    """`{% action_button "settle_audit" audit "確定する" css="btn-p" %}`: as `action_link`, but it sends a POST.
+
+    `opens`: the POST only opens the step's form, so it is for that page to say whether the step is final.
+    """
     url = _permitted_url(context, action, rest[:-1])
-    return url and _post_form(context, url, _label(rest[-1], icon, about), css)
+    return url and _post_form(context, url, _label(rest[-1], icon, about), css, "" if opens else final_mark(action))
 
 
 @register.simple_tag(takes_context=True)
 def post_button(context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
     """As `action_button`, under a condition of the template's own."""
-    return _post_form(context, _url(action, rest[:-1]), _label(rest[-1], icon, about), css)
+    return _post_form(context, _url(action, rest[:-1]), _label(rest[-1], icon, about), css, final_mark(action))
 
 
 @register.simple_tag
@@ -75,9 +82,43 @@ def _label(label: Any, icon: str, about: Any) -> SafeString:
     return format_html("{}{}{}", ui.icon(icon) if icon else "", label, hidden)
 
 
-def _post_form(context: Context, url: str, label: SafeString, css: str) -> SafeString:
-    form = '<form method="post" action="{}">{}<button class="btn {}" type="submit">{}</button></form>'
-    return format_html(form, url, CsrfTokenNode().render(context), css, label)
+def _post_form(context: Context, url: str, label: SafeString, css: str, mark: str) -> SafeString:
+    form = '<form method="post" action="{}">{}<button class="btn {}" type="submit">{}</button>{}</form>'
+    return format_html(form, url, CsrfTokenNode().render(context), css, label, mark)
+
+
+@register.simple_tag(takes_context=True)
+def final_note(context: Context, action: str = "") -> str:
+    """`{% final_note %}`: that the page's step, or `action`, cannot be undone, and why; nothing where it can."""
+    match = getattr(context.get("request"), "resolver_match", None)
+    reason = _why_final(action or (match.url_name if match else ""))
+    if not reason:
+        return ""
+    return format_html('<p class="note note-warn">{}<span>{}{}</span></p>', ui.icon("alert", "warn"), _FINAL, reason)
+
+
+@register.simple_tag
+def final_mark(action: str) -> str:
+    """`{% final_mark "cancel_job" %}`: the same in short, behind a button that acts at once."""
+    reason = _why_final(action)
+    mark = ' <span class="warnline" title="{0}">取り消せません<span class="vh">。{0}</span></span>'
+    return reason and format_html(mark, reason)
+
+
+def _why_final(action: str) -> str:
+    return localize(rules.RULES[action].final) if action in rules.RULES else ""
+
+
+def _final_words(button: Button | None) -> str:
+    """Of a step's one-click button; a link leaves it to the page that it opens."""
+    if button is None or not button.post:
+        return ""
+    try:
+        match = resolve("/" + urlsplit(button.url).path.removeprefix(get_script_prefix()))
+    except Resolver404:
+        return ""
+    reason = _why_final(match.url_name or "")
+    return reason and _FINAL + reason
 
 
 @register.inclusion_tag("ui/_crumbs.html")
@@ -103,6 +144,7 @@ def steps(listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str,
             "now" if step is now else "done" if step.done else "open" if step.is_open and step.button else "later",
             "btn-p" if step is now else "btn-s" if step.is_open else "btn-s btn-n",
             step.countdown(today),
+            _final_words(step.button),
         )
         for step in listed
     ]

@@ -55,7 +55,7 @@ MEMBERS = {
 
 # 出欠: before and during the meeting; afterwards what was wrong is put right in the same place.
 ATTENDANCE = {
-    "meeting_attendance": Rule("出欠の閲覧", _READ),
+    "meeting_attendance": Rule("出欠の閲覧", _READ, only=READS),
     "call_members": Rule("名簿の読込み", keepers(*BEFORE, OPEN), only=EDITS),
     "record_presence": Rule("出欠の記録", keepers(*BEFORE, OPEN, CLOSED), only=EDITS),
     "record_all_present": Rule("全員出席の記録", keepers(*BEFORE, OPEN, CLOSED), only=EDITS),
@@ -81,8 +81,8 @@ AGENDA = {
         "諮問番号の付番", keepers(*BEFORE, OPEN), final="番号は削除できません。誤りは、結果を記録する前に訂正します。"
     ),
     "correct_consultation_number": Rule("諮問番号の訂正", keepers(*BEFORE, OPEN), needs_reason=True, only=EDITS),
-    "view_agenda": Rule("次第の閲覧", _READ),
-    "print_agenda": Rule("次第の印刷", _READ),
+    "view_agenda": Rule("次第の閲覧", _READ, only=READS),
+    "print_agenda": Rule("次第の印刷", _READ, only=READS),
 }
 
 MEETING_PAPERS = {

@@ -26,7 +26,7 @@ _ANSWER = {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN), Role.SYSTEM: ward(OPEN)}
 DISCLOSURES: dict[str, Rule] = {
     "check_redaction": page("墨塗りの検査", Role.CLERK, Role.HEAD, Role.OFFICE, only=READS),
     # Each opens only to who uploaded the file (files.private).
-    "view_redaction": page("墨塗りの検査の結果と写し", Role.CLERK, Role.HEAD, Role.OFFICE),
+    "view_redaction": page("墨塗りの検査の結果と写し", Role.CLERK, Role.HEAD, Role.OFFICE, only=READS),
     "flatten_copy": page("交付用の写しの作成", Role.CLERK, Role.HEAD, Role.OFFICE, only=READS),
     "copy_page": page("交付用の写しのページ", Role.CLERK, Role.HEAD, Role.OFFICE),
     "request_figures": page("開示等請求の状況", Role.OFFICE, Role.AUDITOR),

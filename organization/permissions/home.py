@@ -4,9 +4,9 @@ from organization.permissions.grants import EDITS, READS, page
 from organization.roles import Role
 
 PAGES = {
-    "home": page("ホーム"),
+    "home": page("ホーム", only=READS),
     "menu_counts": page("メニューの件数"),
-    "date_echo": page("日付の読み取り"),
+    "date_echo": page("日付の読み取り", only=READS),
     "due_calendar": page("期限カレンダー"),
     "due_calendar_file": page("期限カレンダーの出力"),
     "first_steps": page("初期設定", Role.ADMIN, Role.OFFICE),
@@ -17,7 +17,7 @@ PAGES = {
     "next_meeting": page("ホームの次回の審議会", Role.OFFICE, Role.SECRETARIAT),
     "manual": page("手引き"),
     "manual_task": page("手引きの項目"),
-    "search": page("検索"),
+    "search": page("検索", only=READS),
     "password_change": page("パスワードの変更", only=EDITS),
     "password_change_done": page("パスワードの変更の完了"),
     "account_reauthenticate": page("パスワードの確認", only=READS),

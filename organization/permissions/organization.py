@@ -1,13 +1,13 @@
 """Rules for departments, people and reference data."""
 
 from organization.permissions import finals
-from organization.permissions.grants import EDITS, STAFF, Grant, Rule, page, ward
+from organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, page, ward
 from organization.roles import Role
 
 # Departments and people through time: the administrator changes them, the office reads.
 ORGANIZATION = {
     "department_list": page("組織の一覧", Role.ADMIN, Role.OFFICE),
-    "view_department": page("組織の閲覧", Role.ADMIN, Role.OFFICE),
+    "view_department": page("組織の閲覧", Role.ADMIN, Role.OFFICE, only=READS),
     "people_list": page("担当の一覧", Role.ADMIN, Role.OFFICE),
     "reorganize": Rule(
         "組織改正",

@@ -24,11 +24,11 @@ _WITHDRAW = {
 _CORRECT = {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")}
 _TRANSFER = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 REGISTRY = {
-    "activity_list": page("業務登録の一覧"),
-    "view_activity": Rule("業務登録の閲覧", _SEE_ACTIVITY),
+    "activity_list": page("業務登録の一覧", only=READS),
+    "view_activity": Rule("業務登録の閲覧", _SEE_ACTIVITY, only=READS),
     "view_activityversion": Rule("業務登録票の閲覧", _SEE_ACTIVITY),
-    "activity_history": Rule("業務登録の履歴の閲覧", _SEE_ACTIVITY),
-    "print_activity": Rule("業務登録票の印刷", _SEE_ACTIVITY),
+    "activity_history": Rule("業務登録の履歴の閲覧", _SEE_ACTIVITY, only=READS),
+    "print_activity": Rule("業務登録票の印刷", _SEE_ACTIVITY, only=READS),
     "print_activities": page("業務登録票の一括印刷", only=READS),
     "attach_activity_scan": Rule(
         "業務登録の写しの添付",
@@ -41,9 +41,9 @@ REGISTRY = {
         needs_reason=True,
         reverse="attach_activity_scan",
     ),
-    "registration_status": page("登録状況"),
-    "view_impact": page("影響一覧"),
-    "print_impact": page("影響一覧の印刷"),
+    "registration_status": page("登録状況", only=READS),
+    "view_impact": page("影響一覧", only=READS),
+    "print_impact": page("影響一覧の印刷", only=READS),
     "create_activity": Rule(
         "業務登録の起案",
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()},
@@ -97,12 +97,12 @@ _COUNT_FILE = {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SY
 _PUBLISH_FILE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 # 個人情報ファイル is seen as 業務登録: registered ones by all staff.
 FILES = {
-    "personal_file_list": page("個人情報ファイルの一覧"),
-    "view_personalfile": Rule("個人情報ファイルの閲覧", _SEE_ACTIVITY),
+    "personal_file_list": page("個人情報ファイルの一覧", only=READS),
+    "view_personalfile": Rule("個人情報ファイルの閲覧", _SEE_ACTIVITY, only=READS),
     "view_personalfileversion": Rule("個人情報ファイルの登録の閲覧", _SEE_ACTIVITY),
-    "personal_file_history": Rule("個人情報ファイルの履歴の閲覧", _SEE_ACTIVITY),
-    "print_file_entry": Rule("単票の印刷", _SEE_ACTIVITY),
-    "export_file_entry": Rule("単票のWord出力", _SEE_ACTIVITY),
+    "personal_file_history": Rule("個人情報ファイルの履歴の閲覧", _SEE_ACTIVITY, only=READS),
+    "print_file_entry": Rule("単票の印刷", _SEE_ACTIVITY, only=READS),
+    "export_file_entry": Rule("単票のWord出力", _SEE_ACTIVITY, only=READS),
     "print_file_entries": page("単票の一括印刷", only=READS),
     "attach_file_scan": Rule(
         "個人情報ファイルの写しの添付",

@@ -1,12 +1,12 @@
 """Rules for sign-in settings and changes of access."""
 
 from organization.permissions import finals
-from organization.permissions.grants import EDITS, Rule, page, ward
+from organization.permissions.grants import EDITS, READS, Rule, page, ward
 from organization.roles import Role
 
 # One's own sign-in; the names that begin with mfa_ are those by which django-allauth leads to its pages.
 SIGN_IN = {
-    "mfa_index": page("ログインの設定"),
+    "mfa_index": page("ログインの設定", only=READS),
     "end_sessions": page("他の端末のログアウト", only=EDITS),
     "mfa_activate_totp": page("認証アプリの登録", only=EDITS),
     "mfa_deactivate_totp": page("認証アプリの登録解除", only=EDITS),

@@ -1,7 +1,7 @@
 """Rules for the yearly survey (状況調査)."""
 
 from organization.permissions import finals
-from organization.permissions.grants import EDITS, Rule, own, page, ward
+from organization.permissions.grants import EDITS, READS, Rule, own, page, ward
 from organization.permissions.states import (
     DRAFT,
     SUBMITTED,
@@ -30,8 +30,8 @@ SURVEYS = {
         "状況調査の締切りの取消し", {Role.OFFICE: ward("closed")}, needs_reason=True, reverse="close_survey"
     ),
     "survey_sheet_list": page("自課の状況調査票の一覧", Role.CLERK, Role.HEAD),
-    "view_surveysheet": Rule("状況調査票の閲覧", _SEE_SURVEY_SHEET),
-    "print_survey_sheet": Rule("状況調査票の印刷", _SEE_SURVEY_SHEET),
+    "view_surveysheet": Rule("状況調査票の閲覧", _SEE_SURVEY_SHEET, only=READS),
+    "print_survey_sheet": Rule("状況調査票の印刷", _SEE_SURVEY_SHEET, only=READS),
     "answer_survey": Rule("状況調査の回答", _ANSWER_SURVEY, only=EDITS),
     "submit_survey": Rule("状況調査票の提出", _ANSWER_SURVEY, reverse="return_survey"),
     "return_survey": Rule(

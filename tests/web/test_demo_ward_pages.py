@@ -45,14 +45,18 @@ def test_every_page_of_the_resolver_is_opened_in_the_browser_or_excused_with_a_r
 
 @pytest.mark.sweep
 def test_the_page_of_a_final_step_says_so_once_and_why():
-    final = {page.name: page for page in pages.everything() if page.name in RULES and RULES[page.name].final}
-    assert {"erase_request", "withdraw_activity", "publish_batch"} <= set(final)
-    silent = []
-    for name, page in final.items():
-        notes = texts(signed_in(page.username).get(page.address), of_class("note-warn"))
-        if notes.count(f"この操作は取り消せません。{RULES[name].final}") != 1:
-            silent.append(name)
-    assert silent == []
+    said = {}
+    for part in pages.PARTS:  # each is opened before the next one moves its rows on
+        for page in part():
+            if page.name in RULES and (reason := RULES[page.name].final) and page.name not in said:
+                answer = signed_in(page.username).get(page.address)
+                assert answer.status_code == 200, page
+                if page.name == "issue_statement" and answer.context["missing"]:
+                    continue  # it offers no issuing yet
+                notes = texts(answer, of_class("note-warn"))
+                said[page.name] = notes.count(f"この操作は取り消せません。{reason}")
+    assert {"erase_request", "withdraw_activity", "publish_batch"} <= set(said)
+    assert said == dict.fromkeys(said, 1)
 
 
 def test_an_unfinished_file_does_not_leave_the_department():

@@ -25,9 +25,10 @@ class _Write:
 
 
 @contextmanager
-def nothing_written() -> Iterator[None]:
-    """The block leaves every table as it was: it runs no writing query, or each is rolled back."""
+def kept_writes() -> Iterator[list[str]]:
+    """After the block, the list has its writing queries that were not rolled back."""
     writes: list[_Write] = []
+    kept: list[str] = []
 
     def note(execute, sql, params, many, context):
         result = execute(sql, params, many, context)
@@ -40,8 +41,15 @@ def nothing_written() -> Iterator[None]:
         return result
 
     with connection.execute_wrapper(note), TestCase.captureOnCommitCallbacks() as uncommitted:
+        yield kept
+    kept += [write.sql for write in writes if write.is_committed or write in uncommitted]
+
+
+@contextmanager
+def nothing_written() -> Iterator[None]:
+    """The block leaves every table as it was: it runs no writing query, or each is rolled back."""
+    with kept_writes() as kept:
         yield
-    kept = [write.sql for write in writes if write.is_committed or write in uncommitted]
     assert not kept, f"written: {kept}"
 
 

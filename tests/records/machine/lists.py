@@ -1,0 +1,78 @@
+"""What the lists and the yearly counts say."""
+
+from collections import Counter
+from datetime import timedelta
+from itertools import pairwise
+
+from common import fiscal_year
+from registry.statistics import registration_status
+from reports.facts import STOCKS, stocks_on
+from reports.holdings import REGISTERS, holdings
+from tests.records.machine.rows import identity
+
+COLUMNS = [
+    "status", "name", "responsible", "department_id", "section_name", "valid_from", "valid_to", "abolished_on", "moved",
+    "registered_on", "activity_id", "providing_department_id", "transferred_to_id", "consent_ends_on", "ends_on",
+    "council_date", "consultation_number", "change_consultation_number", "reported_on", "conditions",
+    "report_conditions", "conditions_met_on", "deferred_on", "held_on", "lacked_quorum", "result", "successor_id",
+    "published_on", "removed_on", "on",
+]  # fmt: skip
+
+
+def lines(rows):
+    """Every line that some list shows; a version has no key here, since an undo may write a transfer's anew."""
+
+    def line(row, key):
+        return row._meta.model_name, key, *(f"{name}={getattr(row, name)}" for name in COLUMNS if hasattr(row, name))
+
+    def is_listed(row):
+        return getattr(row, "status", "") not in ("withdrawn", "cancelled") and not getattr(row, "is_undone", False)
+
+    others = [*rows.proposals, *rows.meetings, *rows.items, *rows.outcomes, *rows.entries, *rows.partners]
+    found = [line(one, identity(one)) for one in rows.versions if is_listed(one)]
+    found += [line(one, one.pk) for one in [*others, *rows.transfers] if is_listed(one)]
+    return Counter([*found, *(("misfit", one.key, bool(one.dismissal)) for one in rows.misfits)])
+
+
+def periods(rows):
+    """All that the counts follow from."""
+    return [(identity(one), one.valid_from, one.valid_to, holder(one)) for one in rows.versions if one.valid_from]
+
+
+def holder(version):
+    return getattr(version, "department_id", None)
+
+
+def in_force(rows, register, day):
+    model = register.versions(day).model
+    return [one for one in rows.versions if isinstance(one, model) and one.in_force(day)]
+
+
+def movements(rows, register, year):
+    """New, changed and ended: by comparing the list of each day of the year with that of the day before."""
+    first, last = fiscal_year.first_day(year), fiscal_year.last_day(year)
+    days = {day for _, *period, _ in periods(rows) for day in period if day and first <= day <= last}
+    model, new, changed, ended = register.versions(last).model, 0, 0, 0
+    versions = [one for one in rows.versions if isinstance(one, model)]
+    lists = [
+        {identity(one): one for one in versions if one.in_force(day)} for day in [first - timedelta(1), *sorted(days)]
+    ]
+    for before, after in pairwise(lists):
+        new, ended = new + len(after.keys() - before), ended + len(before.keys() - after)
+        changed += sum(before.get(key, one) != one and not getattr(one, "moved", False) for key, one in after.items())
+    return new, changed, ended
+
+
+def the_yearly_counts_equal_the_lists(rows, year):
+    last = fiscal_year.last_day(year)
+    stocks, status = stocks_on(last)[last], registration_status(year)
+    for register, held in zip(REGISTERS, holdings(year, last), strict=True):
+        listed = (len(in_force(rows, register, last)), *movements(rows, register, year))
+        counted = (held.standing, held.new, held.changed, held.ended) if held else (0, 0, 0, 0)
+        assert counted == listed, (register.code, year)
+        for name, model in STOCKS.items():
+            assert register.versions(last).model is not model or (stocks[name] or 0) == listed[0], (name, year)
+        if register.code == "activities":
+            total = status.total
+            assert (total.end, total.new, total.changed, total.abolished) == listed, year
+    assert status.balanced, status

@@ -1,0 +1,160 @@
+"""Steps of activities, files and misfits."""
+
+from functools import partial
+
+from file_register import services as files
+from file_register.kinds import PublicRegister
+from registry import corrections
+from registry import services as activities
+from registry.misfits import services as misfits
+from registry.transfers import services as transfers
+from tests.file_register.factories import VALUES as FILE
+from tests.records.machine.steps import REASON, by, plain, result, step
+from tests.registry.factories import VALUES as ACTIVITY
+
+
+def goes_on(rows, version):
+    return rows.is_last(version) and version.valid_to is None
+
+
+def is_abolished(rows, version):
+    return rows.is_last(version) and version.valid_to is not None
+
+
+def is_newest(rows, version):
+    """But for the versions of transfers."""
+    return version.valid_from and all(one.moved for one in rows.course(version) if one.valid_from > version.valid_from)
+
+
+def department(version):
+    return version.department
+
+
+def some_activities(ward):
+    known = list(dict.fromkeys(one.activity for one in ward.rows.activities if one.valid_from))
+    return ward.random.sample(known, min(len(known), ward.one_of(0, 1, 1, 1, 2)))
+
+
+def shared_steps(table, submit, send_back, withdraw, register, revise, abolish, mend):
+    """Both registers have these; `mend` are the corrections and undos in the order of `Register`."""
+    correct, correct_day, undo_registration, correct_abolition, undo_abolition = mend
+
+    def declare(service, values, **options):
+        step(table, name=service.__name__, **options)(lambda ward, row: partial(service, row, **values(ward, row)))
+
+    def day(ward, row):
+        return {"on": ward.day(), "reason": REASON}
+
+    def words(ward, row):
+        return {"values": {"name": ward.word("訂正した名称")}, "lock": row.lock, "reason": REASON}
+
+    def old_day(row, result):
+        return partial(correct_day, row, on=row.valid_from, registered_on=row.registered_on, reason=REASON)
+
+    def old_end(row, result):
+        return partial(correct_abolition, result, on=row.valid_to or result.valid_to, reason=REASON)
+
+    plain(submit, table, reason=False, weight=6, undo=by(send_back))
+    plain(send_back, table, weight=0.5, undo=lambda row, result: partial(submit, row))
+    plain(withdraw, table, weight=0.5)
+    declare(register, day, weight=6, undo=by(undo_registration))
+    plain(revise, table, when=is_newest, undo=by(withdraw, result))
+    declare(abolish, day, when=is_newest, weight=0.8, undo=by(undo_abolition, result, alone=True))
+    declare(correct, words, weight=0.4)
+    declare(correct_day, day, when=lambda rows, row: not row.moved, weight=0.7, undo=old_day)
+    plain(undo_registration, table, when=is_newest, weight=0.7)
+    declare(correct_abolition, day, when=is_abolished, undo=old_end)
+    declare(undo_abolition, lambda ward, row: {"reason": REASON, "alone": ward.chance(0.3)}, when=is_abolished)
+
+
+shared_steps(
+    "activities", activities.submit_activity, activities.return_activity, activities.withdraw_activity,
+    activities.register_activity, activities.revise_activity, activities.abolish_activity,
+    [
+        corrections.correct_activity, corrections.correct_activity_day, corrections.undo_activity_registration,
+        corrections.correct_activity_abolition, corrections.undo_activity_abolition,
+    ],
+)  # fmt: skip
+shared_steps(
+    "files", files.submit_personal_file, files.return_personal_file, files.withdraw_personal_file,
+    files.register_personal_file, files.revise_personal_file, files.abolish_personal_file,
+    [
+        files.correct_personal_file, files.correct_file_day, files.undo_file_registration,
+        files.correct_file_abolition, files.undo_file_abolition,
+    ],
+)  # fmt: skip
+
+
+@step("activities", asked=department, weight=0.3, undo=by(activities.withdraw_activity, result))
+def create_activity(ward, beside):
+    values = {"name": ward.word("業務"), "number_as_printed": f"1304-{ward.random.randrange(1, 100):02}"}
+    values["responsible"] = beside.department.head_title
+    return partial(
+        activities.create_activity, department=beside.department, values=ACTIVITY | values, token=ward.token()
+    )
+
+
+@step("activities", weight=2)
+def edit_activity(ward, version):
+    return partial(activities.edit_activity, version, values={"name": ward.word("業務")}, lock=version.lock)
+
+
+@step("activities", when=goes_on, weight=1.5, undo=by(transfers.undo_activity_transfer, result))
+def transfer_activity(ward, version):
+    target = ward.one_of(*(one for one in ward.departments if one.pk != version.department_id))
+    return partial(transfers.transfer_activity, version, department=target, on=ward.day(), reason=REASON)
+
+
+plain(
+    transfers.undo_activity_transfer,
+    "transfers",
+    when=lambda rows, transfer: not transfer.is_undone,
+    asked=lambda transfer: transfer.activity,
+)
+
+
+@step("activities", asked=department, weight=0.3, undo=by(files.withdraw_personal_file, result))
+def create_personal_file(ward, beside):
+    values = {"values": FILE | {"name": ward.word("ファイル")}, "activities": [beside.activity], "token": ward.token()}
+    return partial(files.create_personal_file, department=beside.department, **values)
+
+
+@step("files", weight=2)
+def edit_personal_file(ward, version):
+    values = {"recipients": ward.one_of("", *(one.name for one in ward.rows.partners))}
+    linked = some_activities(ward) if ward.chance(0.5) else None
+    return partial(files.edit_personal_file, version, values=values, activities=linked, lock=version.lock)
+
+
+def is_published(rows, file):
+    return any(entry.file_id == file.pk and entry.removed_on is None for entry in rows.entries)
+
+
+@step("personal_files", when=lambda rows, file: not is_published(rows, file))
+def publish_file_entry(ward, file):
+    values = {"register": PublicRegister.ACT, "on": ward.day(-7, 0, 0), "confirmed": True, "reason": REASON}
+    return partial(files.publish_file_entry, file, **values)
+
+
+@step("personal_files", when=is_published, weight=0.7)
+def correct_file_entry(ward, file):
+    return partial(files.correct_file_entry, file, on=ward.today)
+
+
+@step("personal_files", when=is_published, weight=0.4)
+def remove_file_entry(ward, file):
+    return partial(files.remove_file_entry, file, on=ward.today, reason=REASON)
+
+
+def undismiss(misfit, dismissal):
+    return partial(misfits.undo_dismissal, misfit.row, rule=misfit.rule.code, reason=REASON)
+
+
+@step("misfits", when=lambda rows, misfit: not misfit.dismissal, asked=lambda misfit: misfit.row, undo=undismiss)
+def dismiss_misfit(ward, misfit):
+    return partial(misfits.dismiss_misfit, misfit.row, rule=misfit.rule.code, reason=REASON)
+
+
+@step("misfits", when=lambda rows, misfit: misfit.dismissal, asked=lambda misfit: misfit.row, weight=0.5)
+def undo_dismissal(ward, misfit):
+    return undismiss(misfit, None)

@@ -1,0 +1,212 @@
+"""One walk: steps chosen by a seed, and after each the invariants. The same seed takes the same steps."""
+
+from collections import Counter
+from contextlib import contextmanager
+from copy import deepcopy
+from datetime import time, timedelta
+from random import Random
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.db import connection
+from django.db.models import Model
+from django.utils import timezone
+
+from common import fiscal_year
+from history.errors import DomainError
+from history.verifying import verify
+from history.writing import request_id
+from notices.models import Notice
+from organization import rules
+from records.services.endings import send_reminders
+from registry.models import ActivityTransfer
+from registry.transfers.services import complete_due_transfers
+from tests.ending import end_transaction
+from tests.records.machine import invariants, lists, meeting_steps, pages, proposal_steps, register_steps  # noqa: F401
+from tests.records.machine.open_cases import open_cases
+from tests.records.machine.steps import STEPS
+from tests.records.machine.ward import BEFORE_THE_ACT, OPENS, UNDER_THE_ACT, Ward
+from tests.writes import kept_writes, rolled_back
+
+REFUSALS = (DomainError, ValidationError)
+NIGHTS, STRAYS, UNDOS = 0.06, 0.07, 0.3  # shares of the steps
+OPENING = ["migrate_record", "migrate_record", "create_proposal", "create_proposal", "create_meeting"]
+
+
+def in_words(value):
+    if isinstance(value, Model):
+        return f"{type(value).__name__}#{value.pk}"
+    if isinstance(value, dict):
+        shown = {key: one for key, one in value.items() if one and key != "token"}
+        return "{" + ", ".join(f"{in_words(key)}: {in_words(one)}" for key, one in shown.items()) + "}"
+    if isinstance(value, list | tuple):
+        return f"[{', '.join(map(in_words, value))}]"
+    return getattr(value, "code", None) or getattr(value, "__name__", None) or str(value)
+
+
+@contextmanager
+def tried():
+    """What the block writes is undone."""
+    try:
+        with rolled_back():
+            yield
+    finally:
+        connection.last_acts, connection.unlinked = {}, {}
+
+
+class Walk:
+    """`taken` and `refused` count its steps by name; `log` has them in their order."""
+
+    def __init__(self, seed):
+        self.seed, self.random = seed, Random(seed)
+        self.ward = Ward(self.random, BEFORE_THE_ACT if seed % 2 else UNDER_THE_ACT)
+        self.taken, self.refused, self.log = Counter(), Counter(), []
+        self.counted, self.can_go_on = None, set()
+        # Each walk has its own liking, so that rare steps also meet each other.
+        likings = {name: 1 if one.weight >= 4 else self.ward.one_of(0.3, 1, 1, 3) for name, one in STEPS.items()}
+        self.weights = [one.weight * likings[name] for name, one in STEPS.items()]
+
+    def run(self, steps):
+        """Leaves the database as it was. A failure has the steps so far as its note."""
+        with pytest.MonkeyPatch.context() as patched, tried():
+            patched.setattr(timezone, "now", lambda: self.ward.now)
+            try:
+                self.ward.found()
+                end_transaction()
+                for name in OPENING:
+                    self.take(STEPS[name], *self.choose(STEPS[name]))
+                for _ in range(steps):
+                    self.go_on()
+                self.end()
+            except Exception as fault:
+                fault.add_note("\n".join([f"The walk of seed {self.seed}:", *self.log]))
+                raise
+
+    def go_on(self):
+        if self.ward.chance(NIGHTS):
+            self.let_days_pass()
+            return
+        while True:
+            (step,) = self.random.choices(list(STEPS.values()), self.weights)
+            if chosen := self.stray(step) if self.ward.chance(STRAYS / 3) else self.choose(step):
+                self.take(step, *chosen)
+                return
+
+    def choose(self, step):
+        """A row on which the step makes sense, and somebody whom the permission table allows it."""
+        rows = self.ward.rows
+        states = [grant.states for grant in rules.RULES[step.action].grants.values()]
+        found = [row for row in getattr(rows, step.table) if step.when(rows, row)]
+        people = [one for one in self.ward.people if rules.may(one, step.action)]
+        for row in self.random.sample(found, len(found)):
+            asked = step.asked(row)
+            state = getattr(asked, "status", None)
+            if state is None or any(one is None or state in one for one in states) or step.action == "return_proposal":
+                for actor in self.random.sample(people, len(people)):
+                    if rules.may_on(actor, step.action, asked):
+                        return row, actor
+        return None
+
+    def stray(self, step):
+        """Any row and anybody."""
+        found = getattr(self.ward.rows, step.table)
+        return found and (self.ward.one_of(*found), self.ward.one_of(*self.ward.people))
+
+    def take(self, step, row, actor):
+        before = self.ward.rows
+        listed = lists.lines(before) if step.undo and self.ward.chance(UNDOS) else None
+        is_allowed, told = rules.may_on(actor, step.action, step.asked(row)), self.last_notice()
+        # A service may change the objects that it is given.
+        refusal, result = self.call(step.call(self.ward, deepcopy(row) if isinstance(row, Model) else row), actor)
+        (self.refused if refusal else self.taken)[step.name] += 1
+        if refusal:
+            return
+        assert is_allowed, "the permission table does not allow it"
+        self.check(before)
+        if listed is not None and lists.lines(self.ward.rows) != listed:
+            self.the_reverse_leads_back(step.undo(row, result), listed, told)
+
+    def call(self, call, actor, *, note=""):
+        """(refusal, result), as in a request of its own. Only a refusal for people may stop it, and writes nothing."""
+        self.ward.now += timedelta(minutes=0 if note else 1)
+        given = ", ".join(map(in_words, [*call.args, call.keywords]))
+        self.log.append(f"{self.ward.now:%F %R} {note}{actor.name}: {call.func.__name__}({given})")
+        refusal = result = None
+        with kept_writes() as written, request_id(f"{len(self.log):032}"):
+            try:
+                result = call(actor=actor)
+            except REFUSALS as error:
+                refusal = error
+                self.log[-1] += f" refused: {error}"
+        assert not (refusal and written), f"refused, but written: {written}"
+        return refusal, result
+
+    def anybody_takes(self, call, note):
+        """Who could; None if it is refused to all."""
+        for actor in [self.ward.office, *self.ward.people[:-2]]:
+            refusal, _ = self.call(call, actor, note=note)
+            if refusal is None:
+                return actor
+            if isinstance(refusal, rules.NotPermitted):
+                self.log.pop()
+        return None
+
+    def the_reverse_leads_back(self, call, listed, told):
+        after, middle = self.ward.rows, self.last_notice()
+        with tried():
+            actor = self.anybody_takes(call, "(on trial) ")
+            assert actor, "the reverse is refused to everybody"
+            self.taken["(a reverse on trial)"] += 1
+            self.ward.look()
+            now = lists.lines(self.ward.rows)
+            assert now == listed, f"the reverse lost {[*listed - now]} and added {[*now - listed]}"
+            if call.func.__name__.startswith(("undo_", "reopen_")):
+                notices = Notice.objects.filter(pk__gt=told).exclude(user=actor).values_list("user__name", flat=True)
+                assert {*notices.filter(pk__lte=middle)} <= {*notices.filter(pk__gt=middle)}, "not told of the undo"
+        self.ward.rows = after
+
+    def last_notice(self):
+        return Notice.objects.order_by("-pk").values_list("pk", flat=True).first() or 0
+
+    def let_days_pass(self):
+        ward = self.ward
+        ward.set_clock(ward.day(1, 1, 1, 1, 7, 7, 35), time(2))
+        self.log.append(f"{ward.now:%F %R} the night's chores")
+        complete_due_transfers(ward.today)
+        send_reminders(ward.today)
+        assert not ActivityTransfer.objects.due(ward.today).exists(), Notice.objects.latest("pk").text
+        self.taken["(a night)"] += 1
+        ward.set_clock(ward.today, OPENS)
+        self.check(ward.rows)
+
+    def check(self, before):
+        ward = self.ward
+        end_transaction()
+        ward.look()
+        for holds in invariants.INVARIANTS:
+            holds(ward, ward.rows)
+        invariants.every_state_follows_from_the_last(before, ward.rows)
+        invariants.a_paper_stays_as_it_left_its_department(before, ward.rows)
+        if self.counted != (periods := lists.periods(ward.rows)):
+            self.counted = periods
+            for year in range(fiscal_year.of(ward.first_day), fiscal_year.of(ward.day(45)) + 1):
+                lists.the_yearly_counts_equal_the_lists(ward.rows, year)
+        self.every_open_case_has_a_step()
+
+    def every_open_case_has_a_step(self):
+        """Really taken, and undone; again only when the case or what it depends on has changed."""
+        for case, calls in open_cases(self.ward):
+            if case not in self.can_go_on:
+                logged = len(self.log)
+                with tried():
+                    assert any(self.anybody_takes(call, "(way out) ") for call in calls), f"no step: {in_words(case)}"
+                del self.log[logged:]
+                self.can_go_on.add(case)
+
+    def end(self):
+        self.can_go_on.clear()
+        self.every_open_case_has_a_step()
+        for row in [*self.ward.rows.proposals, *self.ward.rows.versions]:
+            row.full_clean(validate_constraints=False, validate_unique=False)
+        assert list(verify()) == []
+        pages.the_pages_open_and_list_what_is_in_force(self.ward)

@@ -27,13 +27,15 @@ def test_whatever_is_tried_in_whatever_order_file_sheets_validity_and_trail_stay
 if "MACHINE_MINUTES" in os.environ:
 
     def test_a_long_run():
-        """Seed after seed, going on after a failure; at least one."""
+        """Seed after seed, at least one, going on after a failure; Ctrl+C ends it early."""
         ends = time.monotonic() + 60 * float(os.environ["MACHINE_MINUTES"])
         taken, refused, failed = Counter(), Counter(), []
         for seed in count(int(os.environ.get("MACHINE_SEED", 100))):
             walk = Walk(seed)
             try:
                 walk.run(STEPS_OF_A_WALK)
+            except KeyboardInterrupt:
+                break
             except Exception:
                 failed.append(seed)
                 print(traceback.format_exc())

@@ -1,1 +1,5 @@
 """A state machine over the services of activities, files, proposals, records and meetings (docs/development.md)."""
+
+import pytest
+
+pytest.register_assert_rewrite(*(f"{__name__}.{module}" for module in ("invariants", "lists", "pages", "walk")))

@@ -208,5 +208,5 @@ class Walk:
         self.every_open_case_has_a_step()
         for row in [*self.ward.rows.proposals, *self.ward.rows.versions]:
             row.full_clean(validate_constraints=False, validate_unique=False)
-        assert list(verify()) == []
+        assert not (faults := list(verify())), faults
         pages.the_pages_open_and_list_what_is_in_force(self.ward)

@@ -12,6 +12,7 @@ from councils import readiness
 from councils.candidates import candidates
 from councils.discrepancies import discrepancies
 from councils.models import (
+    Attendance,
     BlockKind,
     FollowUp,
     FollowUpStatus,
@@ -112,7 +113,7 @@ class MinutesToWrite(TaskSource):
 
 @register
 class MeetingsToCorrect(TaskSource):
-    """Closed meetings in which an outcome was undone, until it is entered again and the minutes say the same."""
+    """Closed meetings whose outcomes or attendance were changed, until results, quorum and minutes fit again."""
 
     code, title, order = "meetings_to_correct", "訂正が必要な会議の記録", 49
     actions, counted_in, button = ("undo_outcome",), "meeting_list", "確認"
@@ -120,7 +121,13 @@ class MeetingsToCorrect(TaskSource):
 
     def rows(self) -> QuerySet:
         undone = Outcome.history.filter(is_undone=True).order_by().values("item__meeting")
-        return Meeting.objects.filter(pk__in=undone, status=MeetingStatus.CLOSED)
+        closed = Meeting.history.filter(
+            id=OuterRef("meeting"),
+            action__in=["close_meeting", "abandon_meeting"],
+            history_date__lt=OuterRef("history_date"),
+        )
+        mended = Attendance.history.filter(Exists(closed)).order_by().values("meeting")
+        return Meeting.objects.filter(Q(pk__in=undone) | Q(pk__in=mended), status=MeetingStatus.CLOSED)
 
     def read(self, rows: QuerySet) -> list[Meeting]:
         return [meeting for meeting in rows.select_related("body") if discrepancies(meeting)]

@@ -31,4 +31,4 @@ class RegistryConfig(AppConfig):
         SCANS.register()
         ward_validating.connect(require_numbers_fit)
         effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
-        housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)))
+        housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)), "業務の移管の実施")

@@ -62,7 +62,8 @@ def reopen_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
             take_back(outcome, actor=actor, action=action, reason=reason)
     headings = headings_of(meeting)
     before = meeting.history.exclude(status=MeetingStatus.CLOSED).order_by("-history_id").first()
-    meeting.status = before.status if meeting.lacked_quorum and before else MeetingStatus.OPEN
+    has_results = Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists()
+    meeting.status = before.status if meeting.lacked_quorum and before and not has_results else MeetingStatus.OPEN
     meeting.ends_at, meeting.lacked_quorum = None, False
     save_meeting(meeting, actor, action, reason)
     update_headings(meeting, headings, actor=actor, action=action, reason=reason)

@@ -10,14 +10,14 @@ from common.wareki import format_date
 from councils.models import AgendaItem, BlockKind, Extent, Meeting, Method, Outcome, Result, Vote
 from councils.models.votes import APPROVALS, FITTING, NO_DECISION
 from councils.quorum import clock_of, counts_since, has_quorum, members_present, quorum_needed
-from councils.services.proposal_sync import align, revoke, route_of, write_outcome
+from councils.services.proposal_sync import align, revoke, route_of, write_outcome, written_by
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from records.models import Proposal
 from records.services.conditions import conditions_of
 from records.services.locks import lock_proposal
-from records.services.settling import decide_proposal, reject_proposal, report_proposal
+from records.services.settling import bracket_of, decide_proposal, reject_proposal, report_proposal
 from records.services.telling import tell_department
 from records.services.undoing import undo_decision
 from records.states import RESULTS, WAITING, Route, Status
@@ -50,11 +50,11 @@ class TimeNeeded(NoQuorum):
 
 
 class MovedOn(DomainError):
-    """継続審議 is not undone once the matter has gone on."""
+    """継続審議 or 取下げ is not undone once the matter has gone on."""
 
     def __init__(self, item: AgendaItem) -> None:
         super().__init__(
-            f"「{item}」は、継続審議の後に修正、審議または後の会議への追加が行われています。先にそれらを元に戻してください。"
+            f"「{item}」は、この結果の後に案件の状態が変わったか、後の会議に追加されています。先にそれらを元に戻してください。"
         )
 
 
@@ -316,10 +316,8 @@ def undo_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
 def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """Undo an outcome and what it means for its proposal; part of a step that has asked the table."""
     item, proposal, route = outcome.item, outcome.item.proposal, route_of(outcome.item)
-    if outcome.result == Result.CONTINUED:
-        has_gone_on = outcome.moved_file and not _has(proposal, route, WAITING)
-        if has_gone_on or item.carried_to.filter(is_removed=False).exists():
-            raise MovedOn(item)
+    if outcome.result in NO_DECISION and _has_gone_on(outcome):
+        raise MovedOn(item)
     revoke(outcome, actor=actor, action=action, reason=reason)
     if proposal is None:
         return
@@ -329,6 +327,18 @@ def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> No
     align(proposal, actor=actor, action=action, reason=reason)
     if outcome.result == Result.CONTINUED:
         tell_department(proposal, f"の継続審議（持越し）が取り消されました。理由：{reason}", actor=actor)
+
+
+def _has_gone_on(outcome: Outcome) -> bool:
+    """Whether the matter is on a later agenda, or its proposal has stopped waiting for the council."""
+    item, route = outcome.item, route_of(outcome.item)
+    if item.proposal is None:
+        return item.carried_to.filter(is_removed=False).exists()
+    others = item.proposal.agenda_items.filter(is_removed=False).exclude(pk=item.pk).select_related("block")
+    if any(route_of(one) == route and (one.pk > item.pk or not has_outcome(one)) for one in others):
+        return True
+    was_waiting = outcome.moved_file or written_by(outcome) == "undo_acceptance"
+    return was_waiting and not _has(item.proposal, route, WAITING)
 
 
 def has_outcome(item: AgendaItem) -> bool:
@@ -463,11 +473,12 @@ def _says_so(proposal: Proposal, outcome: Outcome) -> bool:
         return any(record.reported_on == outcome.decided_on for record in proposal.records())
     expected = Status.REJECTED if outcome.result == Result.REJECTED else Status.DECIDED
     number = str(outcome.item.consultation.number)
-    return any(
-        record.status == expected
-        and number in (record.consultation_number, getattr(record, "change_consultation_number", ""))
+    brackets = (
+        [getattr(record, name) for name in bracket_of(record)]
         for record in proposal.records()
+        if record.status == expected
     )
+    return any(its == number and day.start <= outcome.decided_on <= day.end for day, its in brackets if day)
 
 
 def _has(proposal: Proposal, route: str, states: Sequence[str]) -> bool:

@@ -13,6 +13,7 @@ from history.writing import Write
 from records.kinds import KINDS
 from records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from records.services.locks import lock_proposal, lock_record
+from records.services.notifications import is_renaming, notify_of_business
 from records.services.steps import move
 from records.services.telling import tell_department
 from records.services.validity import period_on_paper, require_only_one, take_back_force
@@ -35,6 +36,12 @@ def register_effects() -> None:
 
 def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
     """Sheets that waited for the registration wait again; any other that names the business stands on it."""
+    if is_renaming(version):
+        text = f"業務「{version.replaces}」の「{version}」への名称の変更が取り消されました。"
+        yield Effect(
+            "記録票にこの業務を記載している課に、名称が元に戻ることを通知します。",
+            lambda write: notify_of_business(version.activity_id, text, actor=write.actor),
+        )
     if version.replaces_id is not None:
         return
     standing = []

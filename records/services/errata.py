@@ -16,7 +16,7 @@ from history.writing import Actor, Write
 from records.kinds import kind_of
 from records.models import Paper, PaperSection, RecordVersion
 from records.services.papers import keep_rows
-from records.states import UNDECIDED
+from records.states import FINAL, UNDECIDED
 
 CARRY = "carry_correction"
 
@@ -102,7 +102,10 @@ def carry_into_change(
         return
     for name in same:
         setattr(draft, name, getattr(record, name))
+    route = draft.route
     kind.derive(draft)
+    if draft.status in FINAL:  # the route of its submission, or the one that the office chose
+        draft.route = route
     draft.lock += 1
     draft.full_clean()
     draft.save_as(actor, action=CARRY, reason=reason)

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable
 from typing import Any
 
 from django.db.models import Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
 
@@ -52,10 +53,15 @@ def notify_of_business(activity: int, text: str, *, actor: Actor) -> None:
     notify(_departments(records), f"{text}{_SHEETS_STAY}", url, actor=actor)
 
 
+def is_renaming(version: ActivityVersion) -> bool:
+    """Whether it is a change that gives its business another name."""
+    return version.replaces is not None and name_key(version.replaces.name) != name_key(version.name)
+
+
 def notify_of_business_name(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
     """Receives `activity_registered`: a change that renames the business."""
     before: Any = version.replaces
-    if before is not None and version.valid_from and name_key(before.name) != name_key(version.name):
+    if version.valid_from and is_renaming(version):
         text = f"業務「{before.name}」の名称が、{format_date(version.valid_from)}から「{version.name}」になります。"
         notify_of_business(version.activity_id, text, actor=actor)
 
@@ -66,5 +72,7 @@ def _departments(records: Collection[QuerySet[Any]]) -> QuerySet[Department]:
     current = is_not_over | Q(valid_from=None, status__in=UNDECIDED)
     owners = Q(pk__in=[])
     for rows in records:
-        owners |= Q(pk__in=rows.filter(current).order_by().values("proposal__department"))
+        owners |= Q(
+            pk__in=rows.filter(current).order_by().values(owner=Coalesce("transferred_to", "proposal__department"))
+        )
     return Department.objects.filter(owners)

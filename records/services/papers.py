@@ -9,7 +9,7 @@ from uuid import UUID
 from django.db import transaction
 from django.utils import timezone
 
-from history.errors import StaleEdit
+from history.errors import DomainError, StaleEdit
 from history.writing import Actor, Write
 from organization import rules
 from printing import sheets
@@ -124,7 +124,10 @@ def remove_paper(paper: Paper, *, actor: Actor) -> Paper:
 def lock_paper(paper: Paper) -> Paper:
     """The paper as it stands now, its file locked with it."""
     lock_proposal(paper.proposal)
-    return Paper.objects.in_use().select_for_update(of=("self",)).select_related("proposal").get(pk=paper.pk)
+    paper = Paper.objects.select_for_update(of=("self",)).select_related("proposal").get(pk=paper.pk)
+    if paper.is_removed:
+        raise DomainError("この資料は、削除されています。案件のページを開き直してください。")
+    return paper
 
 
 def _fields(paper: Paper) -> tuple[Any, ...]:

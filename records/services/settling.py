@@ -171,10 +171,14 @@ def _require_plausible(council_day: date, proposal: Proposal, actor: Actor) -> N
         raise ImplausibleDate(f"審議会の日付が、提出日（{format_date(proposal.form_date)}）より前になっています。")
 
 
-def _fill_bracket(record: RecordVersion, council_date: PartialDate, number: str) -> None:
-    """New: the bracket of 結合年月日; 変更: that of 結合変更年月日, the first stays."""
+def bracket_of(record: RecordVersion) -> tuple[str, str]:
+    """The fields for the day and the number of its decision. New: beside 結合年月日; 変更: beside 結合変更年月日."""
     bracket = kind_of(record).change_bracket if record.is_change else None
-    day_field, number_field = bracket or ("council_date", "consultation_number")
+    return bracket or ("council_date", "consultation_number")
+
+
+def _fill_bracket(record: RecordVersion, council_date: PartialDate, number: str) -> None:
+    day_field, number_field = bracket_of(record)
     setattr(record, day_field, council_date)
     setattr(record, number_field, number)
 

@@ -19,6 +19,7 @@ from records.services.conditions import set_conditions
 from records.services.errors import AlreadyChanged, NothingToUndo, SamePairInForce
 from records.services.locks import lock_proposal
 from records.services.routes import suggested_route
+from records.services.settling import bracket_of
 from records.services.telling import tell_department
 from records.services.validity import period_on_paper, put_into_force, require_only_one, take_back_force
 from records.states import RESULTS, UNDECIDED, WAITING, Route, Status
@@ -52,9 +53,9 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
     action = "undo_decision"
     proposal = lock_proposal(proposal)
     rules.require(actor, action, proposal)
-    if proposal.status == Status.NOTIFIED:
-        return _undo_acceptance(proposal, reason, actor, action)
     records = [one for one in proposal.records() if one.status in RESULTS and route in (None, one.route)]
+    if proposal.status == Status.NOTIFIED and not records:
+        return _undo_acceptance(proposal, reason, actor, action)
     if not records:
         raise NothingToUndo
     if not proposal.is_waiting:
@@ -134,8 +135,7 @@ def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) ->
         return
     # A record that came from paper with its decision never waited here.
     earlier = record.history.filter(status__in=WAITING).order_by("-history_id").first() or type(record)()
-    bracket = kind_of(record).change_bracket if record.is_change else None
-    for name in bracket or ("council_date", "consultation_number"):
+    for name in bracket_of(record):
         setattr(record, name, getattr(earlier, name))
     if was == Status.DECIDED:
         _end_force(record, actor, "undo_decision", reason)

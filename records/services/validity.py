@@ -36,18 +36,18 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     if record.is_end:
         _end_what_it_replaces(record, actor=actor, action=action, reason=reason)
         return
+    start, own_end = period_on_paper(record)
+    following = record.replaced_by.filter(valid_from__isnull=False).first()
+    if following is not None and following.valid_from <= start:
+        raise ChangeTooEarly(following.valid_from, start)
     if is_barred(record):
         take_back_force(record, actor=actor, action=action, reason=reason)
         return
-    start, own_end = period_on_paper(record)
     own_end = earlier(own_end, record.consent_until)
     # Two files about one business may be decided at the same moment: the second waits, and sees the first.
     if record.activity_id is not None:
         Activity.objects.select_for_update().filter(pk=record.activity_id).first()
     require_only_one(record, start, own_end)
-    following = record.replaced_by.filter(valid_from__isnull=False).first()
-    if following is not None and following.valid_from <= start:
-        raise ChangeTooEarly(following.valid_from, start)
     if record.replaces is not None:
         require_later(start, record.replaces)
         end = earlier(period_on_paper(record.replaces)[1], start)

@@ -28,6 +28,7 @@ from records.services.routes import offered_routes
 from records.states import RESULTS, UNDECIDED, Route, Status
 from tests.records.factories import VALUES
 from tests.records.machine.register_steps import department, goes_on, is_abolished
+from tests.records.machine.rows import Rows
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import written
 from tests.records.paper_factories import layout
@@ -156,7 +157,7 @@ def is_unconfirmed(rows, use):
     return bool(settling.awaiting_provider([use]))
 
 
-plain(steps.request_approval, "proposals", reason=False, weight=8, undo=by(steps.send_back_proposal))
+plain(steps.request_approval, "proposals", reason=False, when=Rows.sheets, weight=8, undo=by(steps.send_back_proposal))
 plain(steps.submit_proposal, "proposals", reason=False, when=is_own_draft, weight=8, undo=by(steps.return_proposal))
 plain(steps.approve_proposal, "proposals", reason=False, weight=14)
 plain(steps.send_back_proposal, "proposals")

@@ -68,6 +68,7 @@ class Walk:
 
     def run(self, steps):
         """Leaves the database as it was. A failure has the steps so far as its note."""
+        end_transaction()  # of the fixtures, whose links shall outlast the walk
         with pytest.MonkeyPatch.context() as patched, tried():
             patched.setattr(timezone, "now", lambda: self.ward.now)
             try:

@@ -100,7 +100,7 @@ def close(ward, meeting, **values):
     return partial(meetings.close_meeting, meeting, starts_at=meeting.starts_at or OPENS, ends_at=ends_at, **values)
 
 
-@step("meetings", weight=2, undo=by(meeting_undos.reopen_meeting))
+@step("meetings", weight=3, undo=by(meeting_undos.reopen_meeting))
 def close_meeting(ward, meeting):
     return close(ward, meeting, carry_over=ward.chance(0.7))
 
@@ -184,7 +184,14 @@ def record_presence(ward, member):
     return partial(attendance.record_presence, member, came=ward.one_of(True, True, False), stretches=[stretch])
 
 
-@step("meetings", when=lambda rows, meeting: meeting.is_written and meeting.attendances.exists(), weight=3)
+@step("meetings", when=lambda rows, meeting: meeting.is_written and meeting.status == "closed", weight=0.5)
+@step(
+    "meetings",
+    name="record_first_replies",
+    action="record_replies",
+    when=lambda rows, meeting: meeting.is_written and meeting.status == "open" and is_unrecorded(rows, meeting),
+    weight=12,
+)
 def record_replies(ward, meeting):
     in_time = min(meeting.held_on, ward.today)
     members = [one.pk for one in ward.rows.attendances if one.meeting_id == meeting.pk]
@@ -220,8 +227,8 @@ plain(outcomes.undo_outcome, "outcomes", weight=1.5)
 
 # Minutes, as far as a result depends on them
 
-plain(minutes.begin_minutes, "meetings", reason=False, when=lambda rows, meeting: not rows.minutes, weight=0.5)
+plain(minutes.begin_minutes, "meetings", reason=False, when=lambda rows, one: items_of(rows, one), weight=0.5)
 plain(minutes.send_minutes, "minutes", reason=False, weight=2)
 plain(minutes.settle_minutes, "minutes", weight=2)
-plain(minutes.publish_minutes, "minutes", reason=False)
+plain(minutes.publish_minutes, "minutes", reason=False, weight=3)
 plain(minutes.return_minutes, "minutes", weight=0.3)

@@ -24,6 +24,7 @@ from records.services import (
     successions,
     undoing,
 )
+from records.services.authorship import is_own_work
 from records.services.routes import offered_routes
 from records.states import RESULTS, UNDECIDED, Route, Status
 from tests.records.factories import VALUES
@@ -146,7 +147,7 @@ plain(papers.remove_paper, "papers", reason=False, weight=0.5)
 
 
 def is_own_draft(rows, proposal):
-    return proposal.written_by is not None and "head" in proposal.written_by.name
+    return proposal.status == Status.DRAFT and is_own_work(proposal, proposal.written_by)
 
 
 def is_confirmed(rows, proposal):
@@ -162,7 +163,7 @@ plain(steps.submit_proposal, "proposals", reason=False, when=is_own_draft, weigh
 plain(steps.approve_proposal, "proposals", reason=False, weight=14)
 plain(steps.send_back_proposal, "proposals")
 plain(steps.return_proposal, "proposals", weight=0.7)
-plain(steps.reopen_proposal, "proposals", when=lambda rows, proposal: proposal.deferred_on, weight=2)
+plain(steps.reopen_proposal, "proposals", when=lambda rows, one: rows.waits(one, Route.CONSULTATION), weight=1.5)
 plain(steps.withdraw_proposal, "proposals", undo=by(undoing.undo_withdrawal))
 plain(undoing.undo_withdrawal, "proposals")
 plain(steps.confirm_provision, "uses", reason=False, when=is_unconfirmed, weight=14)
@@ -225,7 +226,8 @@ plain(conditions.undo_fulfilment, "proposals", when=lambda rows, proposal: propo
 
 
 def is_latest(rows, record):
-    return rows.is_last(record)
+    followers = [one for one in rows.by_kind[kind_of(record)] if one.replaces_id == record.pk]
+    return rows.is_last(record) and all(one.status in (Status.WITHDRAWN, Status.REJECTED) for one in followers)
 
 
 @step("activities", when=goes_on, weight=0.7, undo=by(reversals.undo_migration, result))
@@ -264,7 +266,7 @@ def revise_record(ward, record):
 
 
 def end(ward):
-    return {"title": "終了", "ends_on": ward.day(), "reason": REASON, "token": ward.token()}
+    return {"title": "終了", "ends_on": ward.day(-7, 0, 0, 7, 40, 200), "reason": REASON, "token": ward.token()}
 
 
 @step("records", when=is_latest, weight=1.5, undo=WITHDRAW)

@@ -26,6 +26,10 @@ def is_newest(rows, version):
     return version.valid_from and all(one.moved for one in rows.course(version) if one.valid_from > version.valid_from)
 
 
+def can_change(rows, version):
+    return is_newest(rows, version) and rows.course(version)[-1].valid_to is None
+
+
 def department(version):
     return version.department
 
@@ -58,11 +62,11 @@ def shared_steps(table, submit, send_back, withdraw, register, revise, abolish, 
     plain(send_back, table, weight=0.5, undo=lambda row, result: partial(submit, row))
     plain(withdraw, table, weight=0.5)
     declare(register, day, weight=6, undo=by(undo_registration))
-    plain(revise, table, when=is_newest, undo=by(withdraw, result))
-    declare(abolish, day, when=is_newest, weight=0.8, undo=by(undo_abolition, result, alone=True))
+    plain(revise, table, when=can_change, undo=by(withdraw, result))
+    declare(abolish, day, when=can_change, weight=0.7, undo=by(undo_abolition, result, alone=True))
     declare(correct, words, weight=0.4)
     declare(correct_day, day, when=lambda rows, row: not row.moved, weight=0.7, undo=old_day)
-    plain(undo_registration, table, when=is_newest, weight=0.7)
+    plain(undo_registration, table, when=lambda rows, row: is_newest(rows, row) and not row.moved, weight=0.8)
     declare(correct_abolition, day, when=is_abolished, undo=old_end)
     declare(undo_abolition, lambda ward, row: {"reason": REASON, "alone": ward.chance(0.3)}, when=is_abolished)
 

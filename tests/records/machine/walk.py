@@ -19,6 +19,7 @@ from history.writing import request_id
 from notices.models import Notice
 from organization import rules
 from records.services.endings import send_reminders
+from registry.misfits.rules import Misfit
 from registry.models import ActivityTransfer
 from registry.transfers.services import complete_due_transfers
 from tests.ending import end_transaction
@@ -30,12 +31,15 @@ from tests.writes import kept_writes, rolled_back
 
 REFUSALS = (DomainError, ValidationError)
 NIGHTS, STRAYS, UNDOS = 0.06, 0.07, 0.3  # shares of the steps
+REST = 15  # steps for which a refused one is not chosen again
 OPENING = ["migrate_record", "migrate_record", "create_proposal", "create_proposal", "create_meeting"]
 
 
 def in_words(value):
     if isinstance(value, Model):
         return f"{type(value).__name__}#{value.pk}"
+    if isinstance(value, Misfit):
+        return f"{value.rule.code} of {in_words(value.row)}"
     if isinstance(value, dict):
         shown = {key: one for key, one in value.items() if one and key != "token"}
         return "{" + ", ".join(f"{in_words(key)}: {in_words(one)}" for key, one in shown.items()) + "}"
@@ -61,7 +65,7 @@ class Walk:
         self.seed, self.random = seed, Random(seed)
         self.ward = Ward(self.random, BEFORE_THE_ACT if seed % 2 else UNDER_THE_ACT)
         self.taken, self.refused, self.log = Counter(), Counter(), []
-        self.counted, self.can_go_on = None, set()
+        self.counted, self.can_go_on, self.resting = None, set(), {}
         # Each walk has its own liking, so that rare steps also meet each other.
         likings = {name: 1 if one.weight >= 4 else self.ward.one_of(0.3, 1, 1, 3) for name, one in STEPS.items()}
         self.weights = [one.weight * likings[name] for name, one in STEPS.items()]
@@ -98,6 +102,7 @@ class Walk:
         rows = self.ward.rows
         states = [grant.states for grant in rules.RULES[step.action].grants.values()]
         found = [row for row in getattr(rows, step.table) if step.when(rows, row)]
+        found = [row for row in found if self.resting.get((step.name, in_words(row)), 0) <= len(self.log)]
         people = [one for one in self.ward.people if rules.may(one, step.action)]
         for row in self.random.sample(found, len(found)):
             asked = step.asked(row)
@@ -121,6 +126,7 @@ class Walk:
         refusal, result = self.call(step.call(self.ward, deepcopy(row) if isinstance(row, Model) else row), actor)
         (self.refused if refusal else self.taken)[step.name] += 1
         if refusal:
+            self.resting[step.name, in_words(row)] = len(self.log) + REST * is_allowed
             return
         assert is_allowed, "the permission table does not allow it"
         self.check(before)

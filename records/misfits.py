@@ -1,6 +1,5 @@
 """How records and proposals stop fitting (`registry.misfits`)."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
@@ -18,6 +17,7 @@ from records.models.outsourcings import Renewal
 from records.models.record_versions import end_in_effect
 from records.partner_names import PartnerBook, partner_key
 from records.present_names import business_fields, names_of, with_successors
+from records.recipient_lists import is_listed
 from records.regimes import CRITERIA_CLOSED
 from records.states import UNDECIDED, WAITING, Status
 from registry.misfits.leftovers import Leftovers
@@ -31,7 +31,6 @@ _AUDITED_IN = {
     OUT_OF_PURPOSE.code: "uses",
     PROVISION.code: "provisions",
 }
-_CONNECTIVES = re.compile("および|及び|ならびに|並びに|または|又は|など|等")
 
 
 class RecordRule(Rule):
@@ -269,13 +268,6 @@ class UnlistedRecipients(RecordRule):
 
 
 register(UnlistedRecipients, PROVISION)
-
-
-def is_listed(name: str, text: str) -> bool:
-    """Whether the free `text` has the whole `name`, in any spelling: 東京都 is not in 東京都水道局."""
-    wanted, words = (list(map(partner_key, _CONNECTIVES.sub(" ", one).split())) for one in (name, text))
-    pattern = " ?".join(map(re.escape, "".join(wanted)))
-    return bool(pattern and re.search(rf"(?<![^\W\d]){pattern}(?![^\W\d])", " ".join(words)))
 
 
 @register

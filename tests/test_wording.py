@@ -32,6 +32,7 @@ QUOTATIONS = {
     "councils/reading/headings.py": "reads the headings of other bodies' minutes",
     "incidents/department_cells.py": "reads lists as other bodies write them, too",
     "incidents/figures.py": "reads lists as other bodies write them, too",
+    "records/recipient_lists.py": "reads lists as other bodies write them, too",
     "records/checks/items.py": "reads lists as other bodies write them, too",
     "fixtures/layouts/papers.json": "headings and set phrases of the papers of 2013 and of 新宿区, word for word",
     "fixtures/layouts/file-entry.json": "the headings of the national standard form 個人情報ファイル簿（単票）",

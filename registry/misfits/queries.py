@@ -7,7 +7,7 @@ from functools import lru_cache, reduce
 from operator import or_
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet, Value
 
 from history.writing import Actor
 from organization import rules as permissions
@@ -37,7 +37,11 @@ def of_departments(departments: Collection[int] | None, day: date, reader: Actor
     asked = [(rule, rule.rows(day)) for rule in all_rules().values()]
     if departments is not None:
         asked = [(rule, rows.filter(rule.model.owned_by(departments))) for rule, rows in asked]
-    return [one for one in find(asked, day, reader) if one.since is not None]
+    # Most rules find nothing on most days: one narrow query says which of them are worth reading.
+    first, *rest = (rows.order_by().values_list(Value(rule.code), flat=True) for rule, rows in asked)
+    codes = set(first.union(*rest))
+    found = find([(rule, rows) for rule, rows in asked if rule.code in codes], day, reader)
+    return [one for one in found if one.since is not None]
 
 
 def of_user(user: User, day: date) -> list[Misfit]:

@@ -100,7 +100,7 @@ def test_of_all_others_shows_none(role, department):
     assert waiting(person(role)) == {}
 
 
-def test_takes_three_statements_for_all_files_however_many(department):
+def test_takes_five_statements_for_all_files_however_many(department):
     office, figures = person(Role.OFFICE), []
     for more in (1, 15):
         for _ in range(more):
@@ -109,7 +109,7 @@ def test_takes_three_statements_for_all_files_however_many(department):
         with CaptureQueriesContext(connection) as statements:
             home(office)
         figures.append(len([one for one in statements if "file_register" in one["sql"]]))
-    assert figures == [3, 3]  # whether anything waits, the duties, and what was submitted
+    assert figures == [5, 5]  # whether anything waits, the duties, what was submitted, and two for the misfits
 
 
 def test_an_entry_of_a_file_that_is_held_no_longer_waits_until_it_is_struck_out(department):

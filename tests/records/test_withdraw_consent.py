@@ -127,13 +127,14 @@ def test_a_use_that_waits_for_the_council_is_decided_for_no_longer_than_the_cons
     assert periods(use) == [(date(2022, 4, 1), timezone.localdate() + timedelta(days=1))]
 
 
-def test_a_rejected_change_that_is_decided_after_all_does_not_bring_the_use_back(ward):
+def test_a_rejected_change_cannot_be_revived_to_bring_the_use_back(ward):
     _, people = ward
     office, values = people["情報公開課"], made.FOR_COUNCIL | OPEN | {"continues_from": "令和4年4月1日"}
     use = the_record(made.decided(OUT_OF_PURPOSE, **values))
     change = made.carry_on(made.change_of(use, continues_from="令和5年1月1日"), "rejected")
     withdraw(use, office, date(2022, 9, 30))
-    made.carry_on(undoing.undo_decision(change, reason=REASON, actor=office), "decided")
+    with refused(Ended):
+        undoing.undo_decision(change, reason=REASON, actor=office)
     assert periods(use) == [(date(2022, 4, 1), date(2022, 10, 1)), (None, None)]
 
 

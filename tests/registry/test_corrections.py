@@ -94,7 +94,7 @@ def test_an_undone_abolition_leaves_periods_and_counts_as_before_and_both_steps_
     version = kind("undo_abolition", kind.abolished(first))
     assert (kind.periods(first), counts(), kind.register.abolition(version)) == ([(FIRST, None)], before, (None, ""))
     assert [row.action for row in version.history.all()[:2]] == [kind.register.undo_abolition, f"abolish_{kind.word}"]
-    assert "廃止が取り消されました" in ward.people["担当"].notices.get().text
+    assert ward.people["担当"].notices.filter(text__contains="廃止が取り消されました").count() == 1
     with refused(BuiltUpon, "廃止されていません"):
         kind("undo_abolition", version)
     assert kind.changed(version).valid_from == CHANGED

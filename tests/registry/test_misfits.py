@@ -21,8 +21,8 @@ from organization.models import Role
 from organization.rules import NotPermitted
 from records.businesses import Business
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.misfits import is_listed
 from records.models import Partner
+from records.recipient_lists import is_listed
 from records.services import conditions, contracts, record_ends, settling, steps
 from records.states import Route, Status
 from registry.corrections import correct_activity_abolition, undo_activity_abolition
@@ -38,6 +38,7 @@ from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.registry.factories import registered_activity
+from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import refused
 
@@ -58,6 +59,7 @@ def notified(proposal):
 
 def build():
     """An activity with one of everything that can hang on it, and another department that uses its data."""
+    seed_layouts(SYSTEM)
     department, other = made.section("収納課"), made.section("保育課")
     version = registered_activity(department, name="収納の業務", number_as_printed="1303-02")
     named = {"activity": version.activity, "activity_number": "1303-02", "activity_name": version.name}
@@ -107,7 +109,9 @@ def browser(user):
 
 def marks(user, row):
     """By the code of each rule that marks the row's page, the links in its mark."""
-    notes = html.fromstring(browser(user).get(url_of(row)).text).xpath("//*[@data-misfit]")
+    response = browser(user).get(url_of(row))
+    assert response.status_code == 200
+    notes = html.fromstring(response.text).xpath("//*[@data-misfit]")
     return {note.get("data-misfit"): note.xpath(".//a/@href") for note in notes}
 
 
@@ -199,12 +203,12 @@ def test_a_dismissal_has_a_reason_is_undone_and_lapses_with_its_fact(ward):
     assert client.post(dismiss, seen | {"reason": " "}).status_code == 422
     assert browser(ward.stranger).post(dismiss, seen).status_code == 403
     assert client.get(reverse("dismiss_misfit", args=["no-rule", ward.record.pk])).status_code == 404
-    assert client.post(dismiss, seen).url == page
+    assert client.post(dismiss, seen)["Location"] == page
     assert (page in tasks(ward.clerk), marks(ward.clerk, ward.record)) == (False, {"abolished-outsourcing": [undo]})
     (fault,) = checked(ward, "activities").dismissed
     assert "精算が残るため" in fault.words
     assert "精算が残るため" in client.get(reverse("misfit_list"), {"state": "dismissed"}).text
-    assert client.post(undo, {"reason": REASON}).url in tasks(ward.clerk)
+    assert client.post(undo, {"reason": REASON})["Location"] in tasks(ward.clerk)
     client.post(dismiss, seen)
     actions = Dismissal.objects.get().history.order_by("history_id").values_list("action", flat=True)
     assert list(actions) == ["dismiss_misfit", "undo_dismissal", "dismiss_misfit"]

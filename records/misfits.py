@@ -94,7 +94,18 @@ class RecordsOfAbolished(RecordRule, Leftovers):
         return rows
 
     def rows(self, day: date) -> QuerySet:
-        return super().rows(day).filter(self.not_ended(day))
+        distant_end = Exists(self.followers().filter(end_in_effect(), ends_on__gt=day + self.notice))
+        return super().rows(day).filter(self.not_ended(day) | distant_end)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        return super().read(rows).annotate(is_ending=Exists(self.followers().filter(end_in_effect())))
+
+    def offer_change(self, misfit: Misfit, *more: Remedy) -> Misfit:
+        if not misfit.row.is_ending:
+            return super().offer_change(misfit, *more)
+        last = format_date(misfit.row.last_day)
+        misfit.words += f"登録済みの終了の日は{last}です。早める場合は、終了の案件の受理または結果の取消しが必要です。"
+        return misfit
 
     def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
         return [(row.pk, row.serializable_value(self.field)) for row in rows]

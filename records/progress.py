@@ -53,7 +53,7 @@ def open_actions(user: User, proposal: Proposal, records: Sequence[RecordVersion
         actions.discard("fulfil_conditions")
     if proposal.conditions_met_on is None:
         actions.discard("undo_fulfilment")
-    if proposal.form_date is None and proposal.department_id not in user.department_ids_today:
+    if proposal.migrated_on or (proposal.form_date is None and proposal.department_id not in user.department_ids_today):
         actions.discard("undo_withdrawal")
     return actions
 

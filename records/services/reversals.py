@@ -46,6 +46,8 @@ def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
     if record.proposal.status != Status.DRAFT:
         raise NotReversible("記録票を戻せるのは、案件が下書きの間に限られます。別の案件で記録票を作成してください。")
     if record.replaces is not None:
+        if record.replaces.valid_from is None:
+            raise NotReversible(f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、戻せません。")
         require_latest(record.replaces)
     record.status = Status.DRAFT
     return _save(record, "undo_record_removal", reason, actor)

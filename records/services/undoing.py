@@ -95,6 +95,8 @@ def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     action = "undo_withdrawal"
     proposal = lock_proposal(proposal)
     rules.require(actor, action, proposal)
+    if proposal.migrated_on is not None:
+        raise CannotUndo(localize("移行を取り消した記録票です。必要な場合は、情報公開課が改めて登録します。"))
     status = _last_status(proposal, UNDECIDED) or Status.DRAFT
     _require_same_side(proposal, status, actor)
     for record in proposal.records():

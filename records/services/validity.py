@@ -11,6 +11,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from common.wareki import format_date
+from history.errors import DomainError
 from history.writing import Actor
 from records.kinds import kind_of
 from records.models import RecordVersion
@@ -71,12 +72,16 @@ def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reaso
             raise InForce(record.valid_from)
         if record.replaced_by.filter(valid_from__isnull=False).exists():
             raise AlreadyChanged
+        if record.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]).exists():
+            raise DomainError(
+                f"記録票「{record}」には、変更または終了の案件があります。先に、その案件を取り下げてください。"
+            )
     was_in_force, replaced = record.valid_from is not None, record.replaces
     record.valid_from = record.valid_to = None
     record.full_clean()
     record.save_as(actor, action=action, reason=reason)
     if was_in_force and replaced is not None:
-        _end_on(replaced, period_on_paper(replaced)[1], actor=actor, action=action, reason=reason)
+        _resume(replaced, actor=actor, action=action, reason=reason)
 
 
 def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
@@ -132,8 +137,15 @@ def _undo_end(record: RecordVersion, *, actor: Actor, action: str, reason: str) 
     record.full_clean()
     record.save_as(actor, action=action, reason=reason)
     if took_effect:
-        own_end = period_on_paper(record.replaces)[1]
-        _end_on(record.replaces, own_end, actor=actor, action=action, reason=reason)
+        _resume(record.replaces, actor=actor, action=action, reason=reason)
+
+
+def _resume(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
+    """Let a version that was cut short go on as its paper says. Raises SamePairInForce where another took its place."""
+    own_end = earlier(period_on_paper(record)[1], record.consent_until)
+    if record.valid_to not in (None, own_end):
+        require_only_one(record, record.valid_to, own_end)
+    _end_on(record, own_end, actor=actor, action=action, reason=reason)
 
 
 def end_problems(record: RecordVersion) -> list[str]:

@@ -12,7 +12,7 @@ from councils.discrepancies import discrepancies
 from councils.models import Answer, BlockKind, Meeting, Outcome, Result, Vote
 from councils.services import meetings
 from councils.services.agenda import give_number, put_on_agenda, remove_agenda_item
-from councils.services.attendance import call_members, record_all_present
+from councils.services.attendance import call_members, record_all_present, record_presence
 from councils.services.follow_ups import create_followup, drop_followup, reopen_followup
 from councils.services.meeting_undos import CannotGoBack, reopen_meeting, undo_cancellation, undo_opening
 from councils.services.minutes import begin_minutes, publish_minutes, return_minutes, send_minutes, settle_minutes
@@ -30,6 +30,7 @@ from records.services.settling import decide_proposal
 from records.services.undoing import undo_acceptance, undo_decision, undo_withdrawal
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting, told
+from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import COUNCIL_DATE, accepted, carry_on, edited, the_record
@@ -169,6 +170,54 @@ def test_an_undone_withdrawal_follows_the_agenda_as_it_is_now(ward):
         assert Outcome.objects.get().is_undone
     remove_agenda_item(item, reason=REASON, actor=SYSTEM)
     assert undo_withdrawal(proposal, reason=REASON, actor=clerk).status == "accepted"
+
+
+def test_a_result_entered_by_hand_for_another_day_is_not_that_of_the_meeting(ward):
+    meeting, proposal, *_ = ward
+    item = consulted(meeting, proposal, number=8)
+    decide_proposal(proposal, council_date=COUNCIL_DATE + timedelta(days=1), consultation_number="8", actor=SYSTEM)
+    with refused(DomainError, "結果を待っていません"):
+        settle(meeting, item)
+
+
+def test_a_deferral_is_not_undone_while_a_later_agenda_has_the_proposal(ward):
+    meeting, proposal, *_ = ward
+    outcome = settle(meeting, consulted(meeting, proposal), Result.CONTINUED)
+    later = meeting_of(meeting.term, COUNCIL_DATE + timedelta(days=30))
+    again = put_on_agenda(later, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
+    with refused(MovedOn):
+        undo_outcome(outcome, reason=REASON, actor=SYSTEM)
+    remove_agenda_item(again, actor=SYSTEM)
+    assert undo_outcome(outcome, reason=REASON, actor=SYSTEM).is_undone
+
+
+def test_an_item_is_not_opened_again_for_a_proposal_that_is_not_accepted(ward):
+    meeting, proposal, *_ = ward
+    settle(meeting, consulted(meeting, proposal))
+    meetings.close_meeting(meeting, **HOURS)
+    undo_acceptance(undo_decision(proposal, reason=REASON, actor=SYSTEM), reason=REASON, actor=SYSTEM)
+    with refused(MovedOn):
+        undo_outcome(Outcome.objects.get(), reason=REASON, actor=SYSTEM)
+
+
+def test_an_abandoned_meeting_that_has_got_a_result_is_open_after_the_undo(ward):
+    meeting = meeting_of(ward[0].term, COUNCIL_DATE)
+    item = told(meeting)
+    meeting = meetings.abandon_meeting(meeting, actor=SYSTEM)
+    undo_outcome(Outcome.objects.get(), reason=REASON, actor=SYSTEM)
+    settle(meeting, item, Result.CONTINUED)
+    assert reopen_meeting(meeting, reason=REASON, actor=SYSTEM).status == "open"
+
+
+def test_an_attendance_that_loses_a_closed_meeting_its_quorum_is_a_task(ward):
+    meeting, proposal, *_, secretary = ward
+    settle(meeting, consulted(meeting, proposal))
+    meetings.close_meeting(meeting, **HOURS)
+    for row in meeting.attendances.all()[:2]:
+        assert groups(secretary, only="meetings_to_correct") == []
+        record_presence(row, came=False, actor=secretary)
+    (group,) = groups(secretary, only="meetings_to_correct")
+    assert "定足数" in group.rows[0].detail
 
 
 def test_an_undone_opening_frees_the_meeting_to_be_postponed(ward):

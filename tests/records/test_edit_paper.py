@@ -3,7 +3,7 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from history.errors import StaleEdit
+from history.errors import DomainError, StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
@@ -226,3 +226,11 @@ def test_what_a_copied_paper_shares_can_be_made_its_own_and_then_be_changed():
     assert contents(first) == [("仕様書", "平成24年度の仕様書")]
     assert contents(copy) == [("仕様書", "令和8年度の仕様書")]
     assert paper_parts.own_attachment(copy.attachments.in_use().get(), actor=SYSTEM) == own
+
+
+def test_a_paper_that_was_removed_meanwhile_is_refused_in_words():
+    paper = paper_draft()
+    clerk = clerk_of(paper)
+    papers.remove_paper(paper, actor=clerk)
+    with refused(DomainError, "削除されています"):
+        papers.remove_paper(paper, actor=clerk)

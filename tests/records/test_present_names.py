@@ -14,6 +14,7 @@ from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.models import Partner
 from records.presenting import sheet_fragment
 from records.services import partners, successions
+from registry.corrections import undo_activity_registration
 from registry.services import register_activity
 from tests.organization.factories import person
 from tests.records import factories as made
@@ -141,3 +142,12 @@ def test_a_renamed_business_is_found_on_either_side_and_the_departments_are_told
         assert "の現在の名称は、「車両課税に関する業務」です。" in client.get(row.get_absolute_url()).text
     register_activity(submitted_change_of(change, purpose="別の目的"), on=date(2025, 4, 1), actor=office)
     assert [sum("の名称が" in text for text in notices(one)) for one in (clerk, user, stranger)] == [1, 1, 0]
+
+
+def test_whoever_was_told_of_a_new_name_is_told_of_its_undo(ward):
+    _, _, business, _, office = ward
+    values = {"providing_number": "0701-02", "providing_activity_name": business.name, "period_to": "2099-03-31"}
+    user = person(Role.CLERK, made.reported(providing_department=business.department, **values).department)
+    change = register_activity(submitted_change_of(business, name="車両課税に関する業務"), on=DAY, actor=office)
+    undo_activity_registration(change, reason=REASON, actor=office)
+    assert "名称の変更が取り消されました" in notices(user)[-1]

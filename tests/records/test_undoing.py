@@ -11,14 +11,18 @@ from history.bulk import create_all_as
 from history.errors import DomainError, ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.models import Linkage, Proposal
 from records.services import steps
 from records.services.conditions import fulfil_conditions, undo_fulfilment
-from records.services.errors import NotRevisable
+from records.services.drafting import remove_record
+from records.services.errors import NotRevisable, SamePairInForce
 from records.services.locks import file_version
-from records.services.settling import decide_proposal, report_instead, report_proposal
+from records.services.record_ends import end_record
+from records.services.reversals import NotReversible, undo_migration, undo_record_removal
+from records.services.settling import accept_proposal, decide_proposal, report_instead, report_proposal
 from records.services.undoing import CannotUndo, HasSuccessor, undo_acceptance, undo_decision, undo_withdrawal
+from records.states import Route
 from tests.organization.factories import person
 from tests.records import factories
 from tests.records.cast import REASON
@@ -146,3 +150,51 @@ def test_conditions_stand_on_the_record_and_in_the_notice_until_they_are_met(kin
     steps.withdraw_proposal(change, reason=REASON, actor=clerk)
     undo_decision(proposal, reason=REASON, actor=office)
     assert not unmet.exists()
+
+
+def test_a_rejection_beside_a_notified_sheet_is_undone(cast, internal_meeting):
+    proposal = factories.draft(department=cast[0])
+    asked = factories.add_sheet(proposal, OUTSOURCING)
+    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    accept_proposal(proposal, routes={asked: Route.CONSULTATION}, actor=SYSTEM)
+    assert carry_on(proposal, "rejected").status == "notified"
+    undone = undo_decision(proposal, reason=REASON, actor=cast[2])
+    assert [one.status for one in (undone, *undone.records())] == ["accepted", "notified", "accepted"]
+
+
+def coming(department):
+    """Accepted to be reported, and in force from a day to come."""
+    return factories.accepted_under_the_act(
+        factories.draft(
+            department=department,
+            linked_on="令和60年4月1日",
+        )
+    )
+
+
+def test_a_proposal_is_not_withdrawn_from_under_a_change_of_its_record(cast):
+    department, clerk, office = cast
+    first = coming(department)
+    change = the_record(change_of(the_record(first), changed_on="令和61年4月1日"))
+    with refused(DomainError, "変更または終了の案件があります"):
+        steps.withdraw_proposal(first, reason=REASON, actor=office)
+    remove_record(change, actor=clerk)
+    steps.withdraw_proposal(first, reason=REASON, actor=office)
+    with refused(NotReversible, "効力がない"):
+        undo_record_removal(change, reason=REASON, actor=clerk)
+
+
+def test_an_end_is_not_withdrawn_once_another_record_has_taken_the_place(cast):
+    record = the_record(proposal_in("notified", department=cast[0]))
+    end = end_record(record, title="終了", ends_on=date(2077, 3, 31), reason=REASON, token=token(), actor=SYSTEM)
+    factories.accepted_under_the_act(end)
+    coming(cast[0])
+    with refused(SamePairInForce):
+        steps.withdraw_proposal(end, reason=REASON, actor=cast[2])
+
+
+def test_an_undone_migration_does_not_come_back_as_a_draft(cast):
+    proposal = factories.migrated(department=cast[0])
+    undo_migration(the_record(proposal), reason=REASON, actor=cast[2])
+    with refused(CannotUndo, "移行"):
+        undo_withdrawal(proposal, reason=REASON, actor=cast[1])

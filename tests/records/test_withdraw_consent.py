@@ -15,7 +15,7 @@ from records.kinds import OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion
 from records.presenting import sheet_fragment
 from records.services import amending, consents, endings, steps, undoing
-from records.services.errors import Ended
+from records.services.errors import ChangeTooEarly, Ended
 from records.states import Route
 from tests.organization.factories import person
 from tests.records import factories as made
@@ -171,3 +171,26 @@ def test_the_records_page_leads_to_the_withdrawal_and_back(ward, client):
     assert page not in client.get(reverse("out_of_purpose_list")).text
     assert client.post(undo, {"reason": REASON}).status_code == 303
     assert page in client.get(reverse("out_of_purpose_list")).text
+
+
+def correct(use, people, **values):
+    use.refresh_from_db()
+    given = {"reason": REASON, "evidence": "答申", "lock": use.lock, "actor": people["情報公開課"]}
+    return amending.correct_record(use, values=values, **given)
+
+
+def test_no_correction_moves_a_version_past_the_next_one_and_the_end_of_the_consent(ward):
+    use, people = ward
+    second = the_record(changed_from(use, "令和5年10月1日"))
+    withdraw(the_record(changed_from(second, "令和6年4月1日")), people["提供課"])
+    with refused(ChangeTooEarly):
+        correct(second, people, continues_from="令和7年4月1日")
+
+
+def test_a_correction_leaves_the_route_of_the_change_under_way(ward):
+    use, people = ward
+    change = made.change_of(use, continues_from="令和6年4月1日")
+    steps.approve_proposal(steps.request_approval(change, actor=SYSTEM), actor=SYSTEM)
+    route = the_record(change).route
+    correct(use, people, responsible="訂正した責任者")
+    assert (the_record(change).responsible, the_record(change).route) == ("訂正した責任者", route)

@@ -182,6 +182,14 @@ def test_each_leftover_is_settled_by_its_own_step(ward):
     assert tasks(ward.clerk) == {}
 
 
+def test_an_end_that_is_far_off_leaves_the_task(ward):
+    last = timezone.localdate() + timedelta(days=200)
+    notified(end(ward.record, last))
+    abolish(ward)
+    assert "登録済みの終了の日" in tasks(ward.clerk)[url_of(ward.record)].detail
+    assert url_of(ward.record) not in tasks(ward.clerk, last - timedelta(days=30))
+
+
 def test_a_coming_abolition_is_a_task_a_month_ahead_and_follows_a_transfer(ward):
     today = timezone.localdate()
     moved_to = ward.stranger.assignments.get().department

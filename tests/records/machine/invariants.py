@@ -36,6 +36,18 @@ def no_two_versions_overlap(ward, rows):
     assert all(len(same) == 1 for same in grouped(undecided, identity).values())
 
 
+def no_two_records_say_the_same_at_one_time(ward, rows):
+    """Those of the former register may."""
+
+    def pair(one):
+        return type(one), one.activity_id, getattr(one, "partner_name", None) or one.providing_activity_id
+
+    inherited = {identity(one) for one in rows.records if one.is_migrated}
+    filed = [one for one in rows.records if one.valid_from and identity(one) not in inherited]
+    for key, same in grouped(sorted(filed, key=lambda one: one.valid_from), pair).items():
+        assert None in key or all((one.valid_to or date.max) <= other.valid_from for one, other in pairwise(same)), key
+
+
 def has_end(version):
     return getattr(version, "ends_on", None) and has_effect(version)
 
@@ -196,6 +208,7 @@ def nothing_hangs_on_what_is_abolished_without_a_task(ward, rows):
 
 INVARIANTS = [
     no_two_versions_overlap,
+    no_two_records_say_the_same_at_one_time,
     an_activity_or_a_file_has_no_gap_and_ends_by_its_abolition_alone,
     an_activity_is_where_its_transfers_have_taken_it,
     a_record_is_in_force_as_its_sheet_and_what_followed_say,

@@ -7,9 +7,11 @@ from django.db import transaction
 from django.utils import timezone
 
 from common.wareki import format_date
-from councils.models import AgendaItem, BlockKind, Extent, Meeting, Method, Outcome, Result, Vote
+from councils.models import AgendaItem, BlockKind, Extent, Meeting, MeetingStatus, Method, Outcome, Result, Vote
 from councils.models.votes import APPROVALS, FITTING, NO_DECISION
+from councils.notifications import tell_secretariat
 from councils.quorum import clock_of, counts_since, has_quorum, members_present, quorum_needed
+from councils.services.agenda import remove_agenda_item
 from councils.services.proposal_sync import align, revoke, route_of, write_outcome, written_by
 from history.errors import DomainError
 from history.writing import Actor
@@ -315,9 +317,9 @@ def undo_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
 
 def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """Undo an outcome and what it means for its proposal; part of a step that has asked the table."""
-    item, proposal, route = outcome.item, outcome.item.proposal, route_of(outcome.item)
-    if outcome.result in NO_DECISION and _has_gone_on(outcome):
-        raise MovedOn(item)
+    proposal, route = outcome.item.proposal, route_of(outcome.item)
+    if outcome.result in NO_DECISION:
+        _call_back(outcome, actor, reason)
     revoke(outcome, actor=actor, action=action, reason=reason)
     if proposal is None:
         return
@@ -329,16 +331,21 @@ def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> No
         tell_department(proposal, f"の継続審議（持越し）が取り消されました。理由：{reason}", actor=actor)
 
 
-def _has_gone_on(outcome: Outcome) -> bool:
-    """Whether the matter is on a later agenda, or its proposal has stopped waiting for the council."""
+def _call_back(outcome: Outcome, actor: Actor, reason: str) -> None:
+    """A proposal that was put off leaves the agenda that has taken it since. Raises MovedOn if it went further."""
     item, route = outcome.item, route_of(outcome.item)
-    if item.proposal is None:
-        return item.carried_to.filter(is_removed=False).exists()
-    others = item.proposal.agenda_items.filter(is_removed=False).exclude(pk=item.pk).select_related("block")
-    if any(route_of(one) == route and (one.pk > item.pk or not has_outcome(one)) for one in others):
-        return True
     was_waiting = outcome.moved_file or written_by(outcome) == "undo_acceptance"
-    return was_waiting and not _has(item.proposal, route, WAITING)
+    if item.carried_to.filter(is_removed=False).exists() or (was_waiting and not _has(item.proposal, route, WAITING)):
+        raise MovedOn(item)
+    others = item.proposal.agenda_items.filter(is_removed=False).exclude(pk=item.pk) if item.proposal else ()
+    for other in others:
+        is_open = not has_outcome(other)
+        if route_of(other) != route or not (is_open or other.pk > item.pk):
+            continue
+        if not is_open or other.meeting.status == MeetingStatus.CLOSED:
+            raise MovedOn(item)
+        remove_agenda_item(other, actor=actor, reason=reason)
+        tell_secretariat(other, f"は、{item.meeting}の結果が取り消されたため、次第から削除されました。", actor)
 
 
 def has_outcome(item: AgendaItem) -> bool:

@@ -116,6 +116,8 @@ class UndoOutcomeView(MeetingFormView):
         outcome, of_proposal = self.object, ""
         if outcome.item.proposal_id and outcome.result == Result.WITHDRAWN:
             of_proposal = "案件の取下げは、案件のページの「取下げの取消し」で取り消します。"
+        elif outcome.item.proposal_id and outcome.result == Result.CONTINUED:
+            of_proposal = "案件が後の会議の次第にある場合は、その議題と資料を削除します。所管課に通知します。"
         elif outcome.item.proposal_id:
             of_proposal = "案件の結果と、記録票に記載した日付、諮問番号および条件も取り消し、所管課に通知します。"
         return (

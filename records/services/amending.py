@@ -73,11 +73,14 @@ def add_change(
     return draft.save_as(actor, action=action, reason=reason)
 
 
-def require_latest(record: RecordVersion) -> None:
-    """Raise AlreadyChanged, Ended or ChangeUnderWay unless a change or an end may follow on `record`."""
+def require_latest(record: RecordVersion, *, revived: RecordVersion | None = None) -> None:
+    """Raise AlreadyChanged, Ended or ChangeUnderWay unless a change or an end may follow on `record`.
+
+    `revived`: one that was given up. If it went on after the consent was withdrawn, it may do so again.
+    """
     if record.replaced_by.filter(valid_from__isnull=False).exists():
         raise AlreadyChanged
-    if record.consent_ends_on is not None:
+    if record.consent_ends_on is not None and not (revived and _outlived_consent(revived, record)):
         raise Ended(record.consent_ends_on)
     kind = kind_of(record)
     versions = kind.model.objects.filter(**{kind.identity: getattr(record, kind.identity)})
@@ -85,6 +88,12 @@ def require_latest(record: RecordVersion) -> None:
         raise Ended(end.ends_on)
     if versions.not_yet_in_force().filter(status__in=UNDECIDED).exists():
         raise ChangeUnderWay
+
+
+def _outlived_consent(follower: RecordVersion, record: RecordVersion) -> bool:
+    withdrawn = record.history.filter(action="withdraw_consent").order_by("-history_id").values("history_date")[:1]
+    given_up = follower.history.filter(action__in=["withdraw_proposal", "reject_proposal", "remove_record"])
+    return bool(given_up.filter(history_date__gt=withdrawn).exists())
 
 
 def _template(last: PartialDate) -> PartialDate:

@@ -48,7 +48,7 @@ def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
     if record.replaces is not None:
         if record.replaces.valid_from is None:
             raise NotReversible(f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、戻せません。")
-        require_latest(record.replaces)
+        require_latest(record.replaces, revived=record)
     record.status = Status.DRAFT
     return _save(record, "undo_record_removal", reason, actor)
 

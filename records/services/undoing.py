@@ -168,7 +168,7 @@ def _require_revivable(record: RecordVersion) -> None:
         return
     if record.replaces.valid_from is None:
         raise CannotUndo(f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、取り消せません。")
-    require_latest(record.replaces)
+    require_latest(record.replaces, revived=record)
 
 
 def _require_same_side(proposal: Proposal, status: str, actor: Actor) -> None:

@@ -180,15 +180,18 @@ def test_a_result_entered_by_hand_for_another_day_is_not_that_of_the_meeting(war
         settle(meeting, item)
 
 
-def test_a_deferral_is_not_undone_while_a_later_agenda_has_the_proposal(ward):
+def test_an_undone_deferral_takes_the_proposal_off_the_later_agenda_unless_that_has_dealt_with_it(ward):
     meeting, proposal, *_ = ward
     outcome = settle(meeting, consulted(meeting, proposal), Result.CONTINUED)
-    later = meeting_of(meeting.term, COUNCIL_DATE + timedelta(days=30))
+    later = sitting(term=meeting.term, members=0, held_on=COUNCIL_DATE + timedelta(days=30))
     again = put_on_agenda(later, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
-    with refused(MovedOn):
-        undo_outcome(outcome, reason=REASON, actor=SYSTEM)
-    remove_agenda_item(again, actor=SYSTEM)
-    assert undo_outcome(outcome, reason=REASON, actor=SYSTEM).is_undone
+    with rolled_back():
+        settle(later, again, Result.CONTINUED)
+        with refused(MovedOn):
+            undo_outcome(outcome, reason=REASON, actor=SYSTEM)
+    undo_outcome(outcome, reason=REASON, actor=ward[3])
+    assert (later.items.get().is_removed, state(proposal)) == (True, "scheduled")
+    assert "次第から削除されました" in last_notice(ward[4])
 
 
 def test_an_item_is_not_opened_again_for_a_proposal_that_is_not_accepted(ward):

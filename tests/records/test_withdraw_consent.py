@@ -194,3 +194,11 @@ def test_a_correction_leaves_the_route_of_the_change_under_way(ward):
     route = the_record(change).route
     correct(use, people, responsible="訂正した責任者")
     assert (the_record(change).responsible, the_record(change).route) == ("訂正した責任者", route)
+
+
+def test_a_change_that_outlived_the_consent_comes_back_from_its_withdrawal(ward):
+    use, people = ward
+    change = made.change_of(use, continues_from="令和7年4月1日")
+    withdraw(use, people["提供課"])
+    steps.withdraw_proposal(change, reason=REASON, actor=people["担当"])
+    assert undoing.undo_withdrawal(change, reason=REASON, actor=people["担当"]).status == "draft"

@@ -32,6 +32,12 @@ from tests.writes import kept_writes, rolled_back
 REFUSALS = (DomainError, ValidationError)
 NIGHTS, STRAYS, UNDOS = 0.06, 0.07, 0.3  # shares of the steps
 REST = 15  # steps for which a refused one is not chosen again
+THEMES = [
+    (),
+    ("activities", "transfers", "files", "personal_files"),
+    ("records", "uses", "proposals"),
+    ("meetings", "items", "outcomes", "attendances", "minutes"),
+]
 OPENING = ["migrate_record", "migrate_record", "create_proposal", "create_proposal", "create_meeting"]
 
 
@@ -68,7 +74,8 @@ class Walk:
         self.counted, self.can_go_on, self.resting = None, set(), {}
         # Each walk has its own liking, so that rare steps also meet each other.
         likings = {name: 1 if one.weight >= 4 else self.ward.one_of(0.3, 1, 1, 3) for name, one in STEPS.items()}
-        self.weights = [one.weight * likings[name] for name, one in STEPS.items()]
+        theme = self.ward.one_of(*THEMES)
+        self.weights = [one.weight * likings[name] * (3 if one.table in theme else 1) for name, one in STEPS.items()]
 
     def run(self, steps):
         """Leaves the database as it was. A failure has the steps so far as its note."""

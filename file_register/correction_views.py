@@ -38,3 +38,7 @@ class CorrectFileAbolitionView(views.CorrectAbolitionView, VersionStepView):
 class UndoFileAbolitionView(views.UndoAbolitionView, VersionStepView):
     register = FILES
     service = services.undo_file_abolition
+
+
+class UndoFileWithdrawalView(views.UndoWithdrawalView, VersionStepView):
+    service = services.undo_file_withdrawal

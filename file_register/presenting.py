@@ -171,7 +171,7 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
         counts=_counts(file, day, today),
         entries=[entry_row(entry, day, today) for entry in entries],
         buttons=_open_buttons(file, undecided, registered, today, open_now),
-        corrections=menu.corrections(FILES, user, version, registered),
+        corrections=menu.corrections(FILES, user, version, registered) + menu.undo_of_withdrawal(FILES, user, versions),
         public_buttons=public_buttons(
             file, entries, open_now, held=any(row.in_force(today) for row in registered), today=today
         ),

@@ -40,6 +40,11 @@ urlpatterns = in_menu(
     ),
     path("versions/<int:pk>/correct-day/", correction_views.CorrectFileDayView.as_view(), name="correct_file_day"),
     path(
+        "versions/<int:pk>/undo-withdrawal/",
+        correction_views.UndoFileWithdrawalView.as_view(),
+        name="undo_file_withdrawal",
+    ),
+    path(
         "versions/<int:pk>/undo-registration/",
         correction_views.UndoFileRegistrationView.as_view(),
         name="undo_file_registration",

@@ -159,7 +159,7 @@ class MissingCertificates(RecordRule):
     def rows(self, day: date) -> QuerySet:
         same = Q(partner_name=OuterRef("partner_name")) | Q(partner=OuterRef("partner"))
         # What had long been over when the Act began is not raked up.
-        since = min(CRITERIA_CLOSED, day - timedelta(days=365))
+        since = min(CRITERIA_CLOSED or day, day - timedelta(days=365))
         over: QuerySet = self.model.objects.filter(
             valid_to__gt=since, valid_to__lte=day, return_certificate_on__start=""
         )

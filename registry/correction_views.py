@@ -48,3 +48,7 @@ class CorrectActivityAbolitionView(views.CorrectAbolitionView, ActivityStepView)
 class UndoActivityAbolitionView(views.UndoAbolitionView, ActivityStepView):
     register = ACTIVITIES
     service = corrections.undo_activity_abolition
+
+
+class UndoActivityWithdrawalView(views.UndoWithdrawalView, ActivityStepView):
+    service = corrections.undo_activity_withdrawal

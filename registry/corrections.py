@@ -13,7 +13,7 @@ from registry import collecting, departments, services
 from registry.collecting import FormEntry
 from registry.misfits import leftovers
 from registry.models import ActivityTransfer, ActivityVersion, CollectingForm
-from registry.procedure import corrections
+from registry.procedure import corrections, withdrawals
 from registry.procedure.effects import Effect
 from registry.procedure.registers import Register
 from registry.procedure.steps import store
@@ -25,6 +25,7 @@ class Activities(Register):
     correct, correct_day = "correct_activity", "correct_activity_day"
     undo_registration = "undo_activity_registration"
     correct_abolition, undo_abolition = "correct_activity_abolition", "undo_activity_abolition"
+    withdraw, undo_withdrawal = "withdraw_activity", "undo_activity_withdrawal"
 
     def required(self) -> Sequence[str]:
         return services.REQUIRED_TO_SUBMIT
@@ -123,3 +124,9 @@ def undo_activity_abolition(
 ) -> ActivityVersion:
     """業務の廃止の取消し; unless `alone`, also of the 終了 that were filed in bulk for it."""
     return corrections.undo_abolition(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_abolition, reason), alone=alone)
+
+
+@transaction.atomic
+def undo_activity_withdrawal(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
+    """業務登録の取下げの取消し."""
+    return withdrawals.undo_withdrawal(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_withdrawal, reason))

@@ -37,6 +37,7 @@ _CORRECTIONS = {
     "correct_collecting_forms": ("帳票の誤記の訂正", ("lock",)),
     "correct_activity_day": ("日付の訂正", ("valid_from", "registered_on")),
     "undo_activity_registration": ("登録の取消し", ("status",)),
+    "undo_activity_withdrawal": ("取下げの取消し", ("status",)),
     "correct_activity_abolition": ("廃止の訂正", ("abolished_on", "abolition_reason")),
     "undo_activity_abolition": ("廃止の取消し", ("abolition_reason",)),
 }

@@ -174,7 +174,7 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         links=links.counts([activity.pk], day)[activity.pk],
         buttons=_open_buttons(user, undecided, registered, today),
         scans=SCANS.panel(versions),
-        corrections=corrections,
+        corrections=corrections + menu.undo_of_withdrawal(ACTIVITIES, user, versions),
         may_transfer=rules.may_in_state(user, "transfer_activity", shown.status) and not registered[0].abolished_on,
         transfers=transfers,
         last_transfer=last,

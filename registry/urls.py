@@ -35,6 +35,11 @@ urlpatterns = in_menu(
         "versions/<int:pk>/correct-day/", correction_views.CorrectActivityDayView.as_view(), name="correct_activity_day"
     ),
     path(
+        "versions/<int:pk>/undo-withdrawal/",
+        correction_views.UndoActivityWithdrawalView.as_view(),
+        name="undo_activity_withdrawal",
+    ),
+    path(
         "versions/<int:pk>/undo-registration/",
         correction_views.UndoActivityRegistrationView.as_view(),
         name="undo_activity_registration",

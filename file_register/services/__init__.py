@@ -6,6 +6,7 @@ from file_register.services.corrections import (
     correct_personal_file,
     undo_file_abolition,
     undo_file_registration,
+    undo_file_withdrawal,
 )
 from file_register.services.counting import correct_file_count, count_personal_file
 from file_register.services.drafting import create_personal_file, edit_personal_file
@@ -69,5 +70,6 @@ __all__ = [
     "submit_personal_file",
     "undo_file_abolition",
     "undo_file_registration",
+    "undo_file_withdrawal",
     "withdraw_personal_file",
 ]

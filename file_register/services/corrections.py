@@ -19,7 +19,7 @@ from file_register.services.steps import required_on
 from history.writing import Actor, Write
 from registry.corrections import ACTIVITIES
 from registry.models import Activity, ActivityVersion
-from registry.procedure import corrections, effects
+from registry.procedure import corrections, effects, withdrawals
 from registry.procedure.effects import Effect, named
 from registry.procedure.registers import Register
 from registry.procedure.steps import store
@@ -32,6 +32,7 @@ class Files(Register):
     correct, correct_day = "correct_personal_file", "correct_file_day"
     undo_registration = "undo_file_registration"
     correct_abolition, undo_abolition = "correct_file_abolition", "undo_file_abolition"
+    withdraw, undo_withdrawal = "withdraw_personal_file", "undo_file_withdrawal"
 
     def required(self) -> Sequence[str]:
         return required_on(timezone.localdate())
@@ -88,6 +89,12 @@ def correct_file_day(
 def undo_file_registration(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
     """個人情報ファイルの登録の取消し: of the first one, of a change, or of 名称の変更."""
     return corrections.undo_registration(FILES, version, Write(actor, FILES.undo_registration, reason))
+
+
+@transaction.atomic
+def undo_file_withdrawal(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの取下げの取消し."""
+    return withdrawals.undo_withdrawal(FILES, version, Write(actor, FILES.undo_withdrawal, reason))
 
 
 @transaction.atomic

@@ -5,6 +5,7 @@ from organization.permissions.grants import DEPARTMENT, EDITS, READS, Grant, Rul
 from organization.permissions.states import (
     DRAFT,
     SUBMITTED,
+    WITHDRAWN,
 )
 from organization.roles import Role
 
@@ -20,6 +21,12 @@ _WITHDRAW = {
     Role.HEAD: own(DRAFT, SUBMITTED),
     Role.OFFICE: ward(SUBMITTED),
     Role.SYSTEM: ward(DRAFT, SUBMITTED),
+}
+_UNDO_WITHDRAWAL = {
+    Role.CLERK: own(WITHDRAWN),
+    Role.HEAD: own(WITHDRAWN),
+    Role.OFFICE: ward(WITHDRAWN),
+    Role.SYSTEM: ward(WITHDRAWN),
 }
 _CORRECT = {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")}
 _TRANSFER = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
@@ -66,7 +73,10 @@ REGISTRY = {
     "return_activity": Rule(
         "業務登録の差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True, reverse="submit_activity"
     ),
-    "withdraw_activity": Rule("業務登録の取下げ", _WITHDRAW, needs_reason=True, final=finals.DROPPED),
+    "withdraw_activity": Rule("業務登録の取下げ", _WITHDRAW, needs_reason=True, reverse="undo_activity_withdrawal"),
+    "undo_activity_withdrawal": Rule(
+        "業務登録の取下げの取消し", _UNDO_WITHDRAWAL, needs_reason=True, reverse="withdraw_activity"
+    ),
     "register_activity": Rule(
         "業務の登録", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}, reverse="undo_activity_registration"
     ),
@@ -126,7 +136,12 @@ FILES = {
     "return_personal_file": Rule(
         "個人情報ファイルの差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True, reverse="submit_personal_file"
     ),
-    "withdraw_personal_file": Rule("個人情報ファイルの取下げ", _WITHDRAW, needs_reason=True, final=finals.DROPPED),
+    "withdraw_personal_file": Rule(
+        "個人情報ファイルの取下げ", _WITHDRAW, needs_reason=True, reverse="undo_file_withdrawal"
+    ),
+    "undo_file_withdrawal": Rule(
+        "個人情報ファイルの取下げの取消し", _UNDO_WITHDRAWAL, needs_reason=True, reverse="withdraw_personal_file"
+    ),
     "register_personal_file": Rule(
         "個人情報ファイルの登録",
         {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)},

@@ -73,7 +73,8 @@ class Mark:
 
 def with_marks(rows: QuerySet, day: date) -> QuerySet:
     """For `marks`: a page on which everything fits needs no query of its own to know that."""
-    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(rows.model, day))
+    model: Any = rows.model
+    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(model, day))
     return annotated
 
 

@@ -38,3 +38,15 @@ def corrections(register: Register, user: User, shown: Any, registered: Sequence
         for label, action, version in links
         if rules.may_in_state(user, action, Status.REGISTERED)
     ]
+
+
+def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) -> list[tuple[str, str]]:
+    """(label, URL) for the newest withdrawal that nothing has overtaken; `versions` as on a page, newest first."""
+    newest = next((one for one in versions if one.status == Status.REGISTERED), None)
+    if versions[0].under_way or (newest and register.abolition(newest)[0]):
+        return []
+    withdrawn = (one for one in versions if one.status == Status.WITHDRAWN and not one.moved)
+    version = next((one for one in withdrawn if one.replaces_id == (newest and newest.pk)), None)
+    if version is None or not rules.may_on(user, register.undo_withdrawal, version):
+        return []
+    return [(f"{'変更の' if newest else ''}取下げを取消し", reverse(register.undo_withdrawal, args=[version.pk]))]

@@ -42,6 +42,8 @@ class Register:
     undo_registration: str
     correct_abolition: str
     undo_abolition: str
+    withdraw: str
+    undo_withdrawal: str
 
     def versions(self, version: Any) -> QuerySet:
         """All of the same identity."""

@@ -34,6 +34,13 @@ class WithdrawView(ServiceFormView):
     is_destructive = True
 
 
+class UndoWithdrawalView(ServiceFormView):
+    form_class = UndoForm
+    submit_label = "取下げを取消し"
+    explanation = "誤って行った取下げを取り消します。取下げの前の状態（下書きまたは提出済）に戻ります。"
+    success_message = "取下げを取り消しました。"
+
+
 class RegisterView(ServiceFormView):
     form_takes = {"version": "object"}
     submit_label = "登録"

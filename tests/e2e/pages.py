@@ -18,7 +18,7 @@ from exchange import registers
 from exchange.applying import check_run
 from exchange.services import begin_import
 from file_register.scans import attach_file_scan
-from file_register.services import remove_file_entry
+from file_register.services import remove_file_entry, withdraw_personal_file
 from history.writing import SYSTEM
 from notices.models import Job
 from notices.services import tell
@@ -45,6 +45,7 @@ from records.services.inquiries import Participant, answer_inquiry, ask_inquiry
 from records.services.supervision import add_supervision
 from registry.models import ActivityVersion
 from registry.scans import attach_activity_scan
+from registry.services import withdraw_activity
 from registry.transfers.services import transfer_activity
 from tests.e2e import (
     assessment_pages,
@@ -313,10 +314,12 @@ def activities():
         actor=SYSTEM,
     )
     (left,) = migrated(LINKAGE, department=ended.department, business=Business(ended.activity_id, ended.name)).records()
+    withdrawn = withdraw_activity(activity_draft("還付に関する業務", "submitted"), reason="見本", actor=SYSTEM)
     corrections = ["correct_activity", "correct_collecting_forms", "correct_activity_day", "undo_activity_registration"]
     return [
         *[Page(name, "kokai-tanto", [registered.pk]) for name in [*corrections, "transfer_activity"]],
         *[Page(name, "kokai-tanto", [ended.pk]) for name in ["correct_activity_abolition", "undo_activity_abolition"]],
+        Page("undo_activity_withdrawal", "kokai-tanto", [withdrawn.pk]),
         Page("misfit_list", "kokai-tanto"),
         Page("view_linkageversion", "kokai-tanto", [left.pk]),
         *[Page(name, "kokai-tanto", ["abolished-linkage", left.pk]) for name in ["dismiss_misfit", "undo_dismissal"]],
@@ -347,6 +350,7 @@ def files():
     held = counted(registered_file(collection), "1,200人")
     out = counted(registered_file(collection), "1,500人")
     published(out)
+    withdrawn = withdraw_personal_file(submitted_file(collection), reason="見本", actor=SYSTEM)
     corrections = [
         "correct_personal_file", "correct_file_day", "undo_file_registration", "correct_file_abolition",
         "undo_file_abolition",
@@ -354,6 +358,7 @@ def files():
     of_the_file = ["view_personalfile", "personal_file_history", "count_personal_file", "publish_file_entry"]
     return [
         Page("personal_file_list", "kansa"),
+        Page("undo_file_withdrawal", "kokai-tanto", [withdrawn.pk]),
         Page("create_personal_file", "shuno-tanto"),
         Page("publish_migrated_files", "kokai-tanto"),
         *[Page(name, "kokai-tanto", [held.file_id]) for name in of_the_file],

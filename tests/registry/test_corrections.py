@@ -203,3 +203,35 @@ def test_the_office_alone_reaches_every_correction_from_the_page(kind, first, wa
     first.refresh_from_db()
     assert (first.name, first.status) == ("正しい名称", "submitted")
     assert office.get(kind.page(first)).status_code == 200
+
+
+@pytest.mark.parametrize("was", ["draft", "submitted"])
+def test_a_withdrawn_change_goes_on_where_it_stood_from_the_rows_page(kind, first, ward, client, was):
+    change = kind.factories.change_of(first, name="取り下げた名称")
+    change = kind.step("withdraw", kind.step("submit", change) if was == "submitted" else change, reason="誤り")
+    client.force_login(ward.people["担当"])
+    url = reverse(kind.register.undo_withdrawal, args=[change.pk])
+    assert url in client.get(kind.page(first)).text
+    assert client.post(url, {"reason": "取り違えたため"})["Location"] == kind.page(first)
+    change.refresh_from_db()
+    assert (change.status, change.name, change.history.first().action) == (
+        was, "取り下げた名称", kind.register.undo_withdrawal,
+    )  # fmt: skip
+    assert url not in client.get(kind.page(first)).text
+
+
+def test_a_withdrawal_stands_against_the_other_side_and_once_the_register_has_gone_on(kind, first, ward):
+    clerk, office = ward.people["担当"], ward.people["情報公開課"]
+    draft = kind.step("withdraw", kind.factories.change_of(first), reason="誤り")
+    sent = kind.step("submit", kind.factories.change_of(first))
+    with refused(BuiltUpon, "別の変更"):
+        kind("undo_withdrawal", draft)
+    getattr(kind.steps, kind.register.withdraw)(sent, reason="誤り", actor=office)
+    for version, actor, words in [(draft, office, "所管課が取り消します"), (sent, clerk, "情報公開課が取り消します")]:
+        with refused(BuiltUpon, words):
+            kind("undo_withdrawal", version, actor=actor)
+    for step, words in [(kind.abolished, "先に廃止"), (kind.changed, "改めて起案")]:
+        with rolled_back():
+            step(first)
+            with refused(BuiltUpon, words):
+                kind("undo_withdrawal", sent)

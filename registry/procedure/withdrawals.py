@@ -1,0 +1,58 @@
+"""取下げの取消し: a withdrawn version goes on where it stood."""
+
+from typing import Any
+
+from django.utils import timezone
+
+from common.municipality import localize
+from history.writing import Actor, Write
+from organization import rules
+from organization.models import User
+from registry.models import UNDECIDED
+from registry.procedure.effects import BuiltUpon
+from registry.procedure.registers import Register
+from registry.procedure.steps import Status, store
+
+_ANEW = "必要な場合は、改めて起案してください。"
+
+
+def undo_withdrawal(register: Register, version: Any, write: Write) -> Any:
+    """A draft again, or submitted again, while the register is as the version found it. Raises BuiltUpon."""
+    version = register.locked(version, write)
+    last, *earlier = version.history.order_by("-history_id")
+    if last.action != register.withdraw:
+        raise BuiltUpon(f"この版は、組織改正、移管または訂正に伴うもので、取り下げられたものではありません。{_ANEW}")
+    status = earlier[0].status
+    other_side = _other_side(register, version, status, last.history_user_id, write.actor)
+    if obstacle := other_side or _overtaken(register, version):
+        raise BuiltUpon(obstacle)
+    store(version, write, status=status)
+    register.notify(version, "の取下げが取り消されました。", write.actor)
+    return version
+
+
+def _other_side(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:
+    """The office does not revive a department's draft, nor a department what the office withdrew."""
+    if not isinstance(actor, User):
+        return ""
+    if status == Status.DRAFT:
+        is_own = version.department_id in actor.department_ids_today
+        return "" if is_own else "提出前の取下げは、所管課が取り消します。"
+    who = User.objects.filter(pk=withdrawer or 0).first()
+    if who and rules.may(who, register.undo_registration) and not rules.may(actor, register.undo_registration):
+        return localize("情報公開課が行った取下げは、情報公開課が取り消します。")
+    return ""
+
+
+def _overtaken(register: Register, version: Any) -> str:
+    versions = register.versions(version)
+    if versions.filter(status__in=UNDECIDED).exists():
+        return "別の変更が手続中です。先にその変更を取り下げてください。"
+    newest = register.last(version) if versions.filter(status=Status.REGISTERED).exists() else None
+    if newest != version.replaces:
+        return f"取下げの後に、登録の内容または所管課が変わっています。{_ANEW}"
+    if newest is not None and register.abolition(newest)[0]:
+        return "廃止が登録されています。先に廃止を取り消してください。"
+    if (ended := version.department.valid_to) and ended <= timezone.localdate():
+        return f"所管課が、組織改正で廃止されています。{_ANEW}"
+    return ""

@@ -14,6 +14,7 @@ import pikepdf
 from files.redaction import objects, telling
 from files.redaction.findings import Finding, Hidden
 from files.redaction.parts import count_values
+from files.redaction.picture_headers import in_pictures
 
 # What lies under these keys has a finding of its own (parts, covering).
 _REPORTED = ("/Thumb", "/PieceInfo", "/EmbeddedFiles", "/EF", "/JS", "/XFA", "/OCProperties")
@@ -28,11 +29,6 @@ _TECHNICAL = frozenset(
 _IDENTIFIERS = frozenset({"/CA", "/D", "/Dest", "/Headers", "/ID", "/Limits", "/Names", "/NM", "/P", "/T"})
 _IDENTIFIER = re.compile(r"[!-?A-~]*")
 _STRUCTURE = frozenset({"/XRef", "/ObjStm", "/Metadata"})
-_JPEG_START = b"\xff\xd8\xff"
-_WORDS = {
-    Hidden.REMOVED_PAGE: "削除したページの内容がファイルに残っています",
-    Hidden.THUMBNAIL: "画像の中に縮小画像が残っています。墨塗り前の内容が含まれているおそれがあります",
-}
 
 
 def unaccounted(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
@@ -46,16 +42,16 @@ def unaccounted(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
         if item.get("/Type") == "/Page" and item.objgen not in pages and objects.below([item.get("/Contents")]) - drawn
     ]
     if removed:
-        yield Finding(Hidden.REMOVED_PAGE, f"{_WORDS[Hidden.REMOVED_PAGE]}（{len(removed)}ページ）")
+        yield Finding(Hidden.REMOVED_PAGE, f"削除したページの内容がファイルに残っています（{len(removed)}ページ）")
     reported |= objects.below(removed)
     streams = [item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.objgen not in reported]
     undrawn = Counter(_kind(item) for item in streams if item.objgen not in drawn and _holds_content(item, pdf))
     for kind, count in sorted(undrawn.items()):
         yield Finding(Hidden.UNDRAWN, f"どのページにも表示されない{kind}が残っています（{count}件）")
-    if count := sum(_has_thumbnail(item) for item in streams if item.objgen in drawn):
-        yield Finding(Hidden.THUMBNAIL, f"{_WORDS[Hidden.THUMBNAIL]}（{count}件）")
+    yield from in_pictures(pdf, (item for item in streams if item.objgen in drawn))
     read = telling.folded(shown)
-    if count := sum(not telling.is_read(text, read) for text in _strings(pdf, reported)):
+    names = [name for name in {*_destinations(pdf)} - {*pdf.attachments} if telling.names_something(name, read)]
+    if count := len(names) + sum(not telling.is_read(text, read) for text in _strings(pdf, reported)):
         yield Finding(Hidden.UNSHOWN, f"紙面に表示されない文字が残っています（ファイル内のデータ、{count}件）")
 
 
@@ -82,17 +78,16 @@ def _holds_content(stream: pikepdf.Stream, pdf: pikepdf.Pdf) -> bool:
     return bool(set(stream.read_bytes().split()) - {b"q", b"Q", b"/Tx", b"BMC", b"EMC"})
 
 
-def _has_thumbnail(stream: pikepdf.Stream) -> bool:
-    """Whether a JPEG carries a second picture in its header (Exif), which an editor may not have painted over."""
-    if stream.get("/Filter") not in ("/DCTDecode", pikepdf.Array([pikepdf.Name.DCTDecode])):
-        return False
-    data, place = stream.read_raw_bytes(), 2
-    while data[place : place + 1] == b"\xff" and data[place + 1 : place + 2] not in (b"\xda", b""):
-        end = place + 2 + int.from_bytes(data[place + 2 : place + 4], "big")
-        if data[place + 1] in (0xE0, 0xE1, 0xED) and _JPEG_START in data[place:end]:  # JFXX, Exif, Photoshop
-            return True
-        place = end
-    return False
+def _destinations(pdf: pikepdf.Pdf) -> Iterator[str]:
+    """The names of the places that links lead to: a word processor's bookmarks, the anchors of a web page."""
+    for item in objects.dictionaries(pdf):
+        if isinstance(places := item.get("/Dests"), pikepdf.Dictionary):
+            yield from places.keys()
+        for name in (item.get("/Dest"), item.get("/D"), *objects.children(item.get("/Names"))):
+            if isinstance(name, pikepdf.Name):
+                yield bytes(name).decode(errors="replace")
+            elif isinstance(name, pikepdf.String):
+                yield str(name)
 
 
 def _strings(pdf: pikepdf.Pdf, reported: set[objects.Number]) -> Iterator[str]:

@@ -16,7 +16,7 @@ from files.redaction.findings import Box, Finding, Hidden
 from files.redaction.interpreter import Painting
 from files.redaction.marks import Kind, Mark, Piece, around, transformed
 from files.redaction.objects import is_hidden
-from files.redaction.telling import folded, is_read
+from files.redaction.telling import folded, has_unread_words, is_read
 from files.redaction.visibility import Visibility
 
 _HALF = 0.5  # a letter is under something when that much of it is
@@ -25,6 +25,7 @@ _SMALLEST = 20.0  # square points; what is smaller is a dot or a rule
 _SHRUNK, _PIXELS = 9.0, 20_000  # points: nobody sees what so many pixels show in 3 mm
 # A link opens a page, a widget is a box of a form (its value is told apart), a pop-up belongs to its comment.
 _HARMLESS = frozenset({"/Link", "/Widget", "/Popup"})
+_WEB = re.compile(r"https?://[^/]+\.[a-z]{2,}([:/?#].*)?", re.IGNORECASE)  # no file, and no bare host
 _ENCLOSING = frozenset("○◯〇□△◇◎_＿-－‐―—─=＝￣‾/／.,、。・ﾞﾟ゛゜")  # a letter is read in spite of these
 
 
@@ -175,7 +176,7 @@ class Sheet:
         }
 
     def _links(self) -> Iterator[Finding]:
-        """A link's address may differ from its words, but it must hang on something that is left to be seen."""
+        """Only a web address may differ from its words, and it must hang on something that is left to be seen."""
         links = [(one, _address(one)) for one in self.page.obj.get("/Annots", []) if one.get("/Subtype") == "/Link"]
         unread = [(one, address) for one, address in links if address and not is_read(address, folded(self.text))]
         if not unread:
@@ -186,8 +187,9 @@ class Sheet:
             box = transformed(self.painting.matrix, link["/Rect"])
             hangs = any(max(box.shared(one.box), one.box.shared(box)) >= _HALF for one in shown)
             is_blacked_out = self._visibility.black.crop(self._canvas.place(box.grown(-2))).getbbox()
-            if not hangs or is_hidden(link) or "@" in address or is_blacked_out:
-                what = "ページに表示されていないリンク先（URL・メールアドレス）が残っています"
+            is_plain = _WEB.fullmatch(str(link.A.URI)) and not has_unread_words(address, folded(self.text))
+            if not hangs or is_hidden(link) or not is_plain or "@" in address or is_blacked_out:
+                what = "ページに表示されていないリンク先（URL・メールアドレス・ファイルの場所）が残っています"
                 yield Finding(Hidden.LINK, what, self.number, box, self._seen.y1)
 
     def _annotations(self) -> Iterator[Finding]:

@@ -61,7 +61,7 @@ def _metadata(pdf: pikepdf.Pdf, read: str, publisher: str) -> list[str]:
     told = [(name, str(value)) for name, value in info.items() if name not in _UNTOLD and str(value).strip()]
     for item in pdf.objects:  # pages and images have their own
         if isinstance(item, pikepdf.Stream) and item.get("/Type") == "/Metadata":
-            told += _xmp_properties(item.read_bytes())
+            told += xmp_properties(item.read_bytes())
     told = [(name, value) for name, value in told if value.strip(" \n'()").lower() not in _PLACEHOLDERS]
     told = [one for one in told if one not in {("/Author", publisher), ("dc:creator", publisher)}]
     return sorted({name.removeprefix("/") for name, value in told if not _is_harmless_title(name, value, read)})
@@ -72,14 +72,15 @@ def _is_harmless_title(name: str, value: str, read: str) -> bool:
     return name in ("/Title", "dc:title") and (value.strip() == "about:blank" or is_read(value, read))
 
 
-def _xmp_properties(packet: bytes) -> Iterator[tuple[str, str]]:
+def xmp_properties(packet: bytes) -> Iterator[tuple[str, str]]:
     """Name and value of those that have a value and are not known to be harmless."""
     try:
-        descriptions = fromstring(packet.strip()).iterfind(f".//{_RDF}RDF/{_RDF}Description") if packet.strip() else []
+        roots = list(fromstring(packet.strip()).iter(f"{_RDF}RDF"))
     except (ParseError, ValueError):
+        roots = []
+    if packet.strip() and not roots:
         yield "XMP", ""
-        return
-    for description in descriptions:
+    for description in (one for root in roots for one in root):
         values = {one.tag: "".join(one.itertext()) + _attributes(one) for one in description} | description.attrib
         for name, value in values.items():
             space, _, local = name.rpartition("}")
@@ -104,7 +105,7 @@ def _form_values(root: pikepdf.Dictionary) -> int:
 
 def count_values(field: pikepdf.Dictionary) -> int:
     """How many values a form field and those below it hold."""
-    own = int(bool(str(field.get("/V", "")).strip()))
+    own = int(str(field.get("/V", "")).strip() not in ("", "/Off"))  # a box that is not ticked
     return own + sum(count_values(child) for child in field.get("/Kids", []))
 
 

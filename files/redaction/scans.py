@@ -16,6 +16,7 @@ from files.redaction.findings import Box
 from files.redaction.glyphs import UNKNOWN
 from files.redaction.marks import Kind, Piece, around
 from files.redaction.rasters import WRITTEN, at_least, below, busy, count, edges, narrowed, patches, solid
+from files.redaction.substitutes import replaced
 
 _DPI = 150
 _BODY = 36  # dots: a larger letter is looked at in a reduced drawing
@@ -31,7 +32,7 @@ _TALLEST = 70  # dots at 100 dpi, 18 mm: a taller dark area is a photograph
 
 
 def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
-    """Those of the unseen letters at which the page's images show writing, and no box."""
+    """Those of the unseen letters at which the page's images show writing, and no box, pattern or label."""
     canvas = Canvas(canvas.painting, canvas.sheet, _DPI)
     typed = {one: one.absent for one in canvas.painting.marks if one.kind is Kind.TEXT}
     (page,) = canvas.draw([Variant(typed)], smooth=True)
@@ -57,7 +58,7 @@ def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
             boxed.add(letter)
         elif (weaker if letter.text.isalnum() and letter.text not in _ONE_WAY else stronger) < _LEAST:
             blank.add(letter)
-    return set(letters) - boxed - set(_gaps(letters, blank))
+    return set(letters) - boxed - set(_gaps(letters, blank)) - replaced(canvas, page, letters)
 
 
 def _gaps(letters: Sequence[Piece], blank: set[Piece]) -> Iterator[Piece]:

@@ -5,6 +5,7 @@ import unicodedata
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Any
+from urllib.parse import unquote
 
 import pikepdf
 
@@ -21,6 +22,12 @@ _TEXTS = (
 _WORDS = re.compile(rb"[\x80-\xff]{4}|[)>\]]\s*T[jJ]")
 # Chromium names a glyph by the radical that shares it, and gives the letter as ActualText.
 _RADICALS = str.maketrans("⺒⺠⻁⻄⻑⻘⻝⻣⻤⻨⻩⻫⻭⻯⻲戶黑", "巳民虎西長青食骨鬼麦黄斉歯竜亀戸黒")
+# What programs and web pages call the parts of a document.
+_PARTS = re.compile(
+    r"toc|ref|hlk|ole|link|back|doc|start|heading|bookmark|chapter|(sub)*section|page|figure|table|(foot)?note|cite|top"
+    r"|main|contents?|header|footer|menu|navi?|skip|tmp|outline",
+    re.IGNORECASE,
+)
 _Numbers = dict[tuple[int, int], int]
 
 
@@ -105,6 +112,21 @@ def _number(item: Any, numbers: _Numbers) -> int:
 def is_read(text: str, read: str) -> bool:
     """Whether each of its words is; a bookmark names together what stands apart on the page."""
     return all(folded(word) in read for word in text.split())
+
+
+def has_unread_words(address: str, read: str) -> bool:
+    """Whether an address or a name spells out words beyond ASCII, escaped or not, that no page shows."""
+    words = re.findall(r"[^\0-\x7f]+", unquote(re.sub("#(?=[89A-F][0-9A-F]#)|(?<=#[89A-F][0-9A-F])#", "%", address)))
+    # What is not UTF-8 cannot be compared with the page.
+    return any(re.search("[\ud800-\udfff\ufffd]", word) or not is_read(word, read) for word in words)
+
+
+def names_something(name: str, read: str) -> bool:
+    """Whether the name of a destination says more than the pages. One word in ASCII is taken for a program's."""
+    parts = re.findall(r"(?<![A-Za-z0-9])[A-Za-z]+(?=\d*(?![A-Za-z0-9]))", name)
+    words = [word for part in parts for word in re.findall("[A-Z]{3,}|[A-Z]?[a-z]{3,}|[A-Z][a-z]{2}", part)]
+    unread = [word for word in words if not _PARTS.fullmatch(word) and word.lower() not in read.lower()]
+    return len(unread) > 1 or has_unread_words(name, read)
 
 
 def folded(text: str) -> str:

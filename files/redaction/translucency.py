@@ -10,6 +10,7 @@ import pikepdf
 from PIL import Image, ImageChops, ImageFilter
 
 from files.redaction import objects
+from files.redaction.rasters import at_least, edges
 
 _DOTS = 50  # an inch
 _CELL = 4  # dots, 2 mm: what is smaller is no box
@@ -19,6 +20,7 @@ _SHADE = 140
 _WHITE = 250
 _PICTURE = 224  # what stands for a picture: no box, and not white, on which a multiplied box would look opaque
 _READABLE = 60  # letters that are so much lighter than their ground are meant to be read
+_DETAIL = 0.45  # of the dots of a letter's square are edges: more than crossing or double rules have
 _WRITING = ("Tj", "TJ", "'", '"')
 _FILLING = "f F f* B B* b b* S s sh Do BI ID EI"
 _STRETCH = 10  # pages a process
@@ -64,10 +66,12 @@ def _has_transparency(source: Path | bytes) -> bool:
 
 
 def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.Image, opaque: Image.Image) -> bool:
-    """Whether letters show faintly through white that would hide them if it were opaque."""
+    """Whether letters or their outlines show faintly through white that would hide them if it were opaque."""
     faint = ImageChops.difference(words, ground).point(lambda value: 255 * (0 < value < 2 * _READABLE))
     hidden = ImageChops.darker(opaque_words, opaque).point(lambda value: 255 * (value >= _WHITE))
-    return ImageChops.darker(faint, hidden).getbbox() is not None
+    paths = ImageChops.darker(ImageChops.difference(ground, opaque), hidden)
+    detail = edges(paths.point(lambda value: value * (value < 2 * _READABLE)), 2).filter(ImageFilter.BoxBlur(4))
+    return bool(ImageChops.darker(faint, hidden).getbbox() or at_least(detail, 255 * _DETAIL).getbbox())
 
 
 def _may_have_box(page: pikepdf.Page) -> bool:

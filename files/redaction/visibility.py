@@ -37,6 +37,7 @@ _COARSEST = 0.45  # dots a point
 _OVERLAP = {Kind.TEXT: 0.3, Kind.OUTLINE: 0.3, Kind.STENCIL: 0.0, Kind.IMAGE: 0.0}
 # Pale shapes on white are seen; dark ones on black are not.
 _LIGHTNESS = [value * value // 255 for value in range(256)]
+_PALEST = 24  # of that lightness: a tint of 5 % is seen, one of 4 % is not
 _PLACING = frozenset({"q", "Q", "cm", "Do", "BT", "ET", "Tf", "Tm", "Td", "TD", "Tr", "Tz", "Tj", "TJ", "g", "rg"})
 
 
@@ -136,7 +137,8 @@ class Visibility:
         is_outline = layer[0].kind is Kind.OUTLINE
         if is_outline:
             self._writing.append((widened(below(alone, 128), 1), ()))
-        contours, seen = edges(alone), widened(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS)), 2)
+        contours = edges(alone)
+        seen = widened(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS), _PALEST), 2)
         if is_outline:  # a box and the letters under it may be one path
             seen = ImageChops.subtract(seen, narrowed(self.black, 4))
         hidden = ImageChops.subtract(contours, seen)

@@ -122,6 +122,7 @@ def _resources(pdf):
         ),
         ExtGState=Dictionary(
             Clear=Dictionary(ca=0, CA=0),
+            Veil=Dictionary(ca=0.85),
             Multiply=Dictionary(BM=Name.Multiply),
             Hole=mask(f"1 g 0 0 999 999 re f {BOX}"),
             Name=mask(f"1 g {NAME}"),

@@ -132,6 +132,8 @@ def test_other_ways_of_hiding_are_found():
     assert_found(
         {
             "white outlines": (f"1 g {outlined()}", Hidden.DRAWING),
+            "nearly white outlines": (f"0.96 g {outlined()}", Hidden.DRAWING),
+            "outlines under translucent white": (f"{outlined()} /Veil gs 1 g {PLACE} f", Hidden.SEE_THROUGH),
             "outlines on black": (f"{BOX} {outlined()}", Hidden.DRAWING),
             "outlines in the box's own path": (f"{outlined()[:-1]} {PLACE} {PLACE} f", Hidden.DRAWING),
             "unpainted outlines": (f"{outlined()[:-1]} n", Hidden.DRAWING),
@@ -194,6 +196,7 @@ def test_ordinary_pages_pass():
         {
             "chart": chart,
             "white arrow with a contour": f"1 g {arrow} f {arrow} S",
+            "crossing rules under translucent white": f"50 705 m 250 705 l 99 670 m 99 740 l S /Veil gs 1 g {PLACE} f",
             "text on a table": f"{TABLE} {NAME}",
             "text on a hatching": f"q /Pattern cs /Hatching scn {PLACE} f Q {NAME}",
             "bold by printing twice": f"{NAME} 1 0 0 1 0.3 0 cm {NAME}",

@@ -5,6 +5,7 @@ from datetime import date
 from typing import Any
 
 from django.db import transaction
+from django.utils import timezone
 
 from common.business_number import validate_business_number
 from history.writing import Actor, Write
@@ -62,6 +63,16 @@ class Activities(Register):
             version.department, version.responsible = before.department, before.responsible
         elif before.department.valid_to == old:
             version.department = before.department
+
+    def hand_back(self, change: Any, write: Write) -> None:
+        """The one that submitted it, unless the business has left that since."""
+        rows = change.history.filter(status=change.status).exclude(action=write.action)
+        before = rows.order_by("-history_id").first() or change
+        lasting = list(departments.lasting(change.activity_id, timezone.localdate()))
+        owner = before if before.department_id in {one.department_id for one in lasting} else lasting[0]
+        if owner.department_id != change.department_id:
+            change.refresh_from_db()
+            store(change, write, department_id=owner.department_id, responsible=owner.responsible)
 
     def realign(self, version: Any, since: date, write: Write) -> None:
         departments.realign(version.activity_id, since, write)

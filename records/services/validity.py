@@ -189,6 +189,10 @@ def require_none_of(pair: Q, record: RecordVersion, start: date, end: date | Non
     if migrated.filter(**same_record).exists():
         # Records that stood side by side in the former register may go on doing so.
         others = others.exclude(**{f"{kind.identity}__in": migrated.values(kind.identity)})
+    elif first := kind.model.objects.filter(**same_record, valid_from__isnull=False).order_by("pk").first():
+        # Nor does one that was brought in beside this record stand in its way.
+        later = migrated.filter(pk__gt=first.pk)
+        others = others.exclude(**{f"{kind.identity}__in": later.values(kind.identity)})
     if (other := others.first()) is not None:
         raise SamePairInForce(other, other.valid_from)
 

@@ -178,6 +178,7 @@ def _unregister(register: Register, version: Any, write: Write) -> None:
     if version.replaces is not None:
         store(version.replaces, write, valid_to=None)
         register.realign(version, since, write)
+        register.hand_back(version, write)
 
 
 def _start_fault(version: Any, on: date) -> str:

@@ -99,5 +99,8 @@ class Register:
     def before_new_start(self, version: Any, on: date) -> None:
         """Refuse the new first day of `version`, or prepare the version for it in memory."""
 
+    def hand_back(self, change: Any, write: Write) -> None:
+        """A change is under way again: give it to the department that goes on with it."""
+
     def realign(self, version: Any, since: date, write: Write) -> None:
         """Periods have changed from `since` on: give these days their 所管課."""

@@ -11,6 +11,7 @@ from history.bulk import create_all_as
 from history.errors import DomainError, ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role
+from records.businesses import Business
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.models import Linkage, Proposal
 from records.services import steps
@@ -198,3 +199,13 @@ def test_an_undone_migration_does_not_come_back_as_a_draft(cast):
     undo_migration(the_record(proposal), reason=REASON, actor=cast[2])
     with refused(CannotUndo, "移行"):
         undo_withdrawal(proposal, reason=REASON, actor=cast[1])
+
+
+def test_a_record_that_was_migrated_beside_another_does_not_keep_its_end_from_being_undone(cast):
+    record = the_record(proposal_in("notified", department=cast[0]))
+    end = end_record(record, title="終了", ends_on=date(2024, 3, 31), reason=REASON, token=token(), actor=SYSTEM)
+    factories.migrated(
+        department=cast[0], business=Business(None, record.activity_name), partner_name=record.partner_name
+    )
+    undo_acceptance(factories.accepted_under_the_act(end), reason=REASON, actor=SYSTEM)
+    assert the_record(record.proposal).valid_to is None

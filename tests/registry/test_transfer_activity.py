@@ -18,8 +18,10 @@ from organization.reorganizing import NewDepartment, reorganize
 from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.services.amending import revise_record
 from registry import corrections, services, statistics
+from registry.corrections import undo_activity_registration
 from registry.models import ActivityTransfer
 from registry.procedure.effects import BuiltUpon
+from registry.services import register_activity
 from registry.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
 from reports.holdings import holdings
 from tests.assessments.factories import work
@@ -240,3 +242,13 @@ def test_the_office_transfers_completes_and_undoes_from_the_page(ward, sign_in, 
     assert undo in office.get(page).text
     assert (office.get(undo).status_code, office.post(undo, {"reason": "誤り"}).status_code) == (200, 303)
     assert "業務の移管の取消し" in office.get(reverse("activity_history", args=args[:1])).text
+
+
+def test_a_change_whose_registration_is_undone_returns_to_the_department_that_submitted_it(ward):
+    transfer(ward)
+    change = submitted_change_of(ward.business.activity.versions.as_of(TODAY).get(), purpose="別の目的")
+    transfer_day = transfer(ward, AHEAD, to=ward.old).on
+    change = register_activity(change, on=transfer_day, actor=SYSTEM)
+    assert change.department == ward.old
+    change = undo_activity_registration(change, **WHY)
+    assert (change.department, change.responsible) == (ward.new, ward.new.head_title)

@@ -6,8 +6,10 @@ from django.db import models
 
 from disclosures.models.reference import ProofKind
 from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
+from history.casekeys import CaseKey, WardKeyMissing
 from history.models import TrackedModel, TrackedQuerySet
-from history.sealed import SealedField
+from history.sealed import STAND_IN, SealedField
+from history.sealed_rows import SealableCharField, SealableRow
 
 
 class RequesterIdentity(AboutRequest, TrackedModel):
@@ -43,7 +45,7 @@ class LookQuerySet(TrackedQuerySet):
         return self.filter(purpose="")
 
 
-class Look(AboutRequest, TrackedModel):
+class Look(AboutRequest, SealableRow):
     """請求者の閲覧: who read name and address, when and why; a row each time.
 
     Without a purpose: who had the pages of the request before them, with what is asked for; a row a day.
@@ -54,7 +56,7 @@ class Look(AboutRequest, TrackedModel):
         "organization.User", models.PROTECT, null=True, related_name="+", verbose_name="閲覧者"
     )  # null: the system
     looked_at = models.DateTimeField("閲覧日時")
-    purpose = models.CharField("目的", max_length=200)
+    purpose = SealableCharField("目的", max_length=200)
 
     objects = LookQuerySet.as_manager()
 
@@ -64,12 +66,30 @@ class Look(AboutRequest, TrackedModel):
         ordering = ["-looked_at", "-pk"]
 
     def __str__(self) -> str:
-        return f"{self.case.number}（{self.purpose or self.what}）"
+        return f"{self.case.number}（{self.shown_purpose or self.what}）"
+
+    @property
+    def sealing_key(self) -> CaseKey | None:
+        """A purpose is typed freely, so it ends with the request's key. Those of earlier releases are in clear."""
+        return self.case.key if self.purpose else None
+
+    @property
+    def shown_purpose(self) -> str:
+        """Who looked and when can be audited without the ward's keys, too."""
+        try:
+            return self.purpose
+        except WardKeyMissing:
+            return STAND_IN
+
+    @property
+    def trail_subject(self) -> str:
+        """Without the purpose."""
+        return f"{self.case.number}（{self.what}）"
 
     @property
     def what(self) -> str:
         """見たもの."""
-        return "氏名・住所" if self.purpose else "請求の内容"
+        return "氏名・住所" if self.sealed or self.purpose else "請求の内容"
 
 
 class SeenProof(AboutRequest, TrackedModel):

@@ -1,6 +1,5 @@
 """請求の消去: after its retention period the key is destroyed; numbers, days, outcomes and the trail stay."""
 
-import re
 from collections import Counter
 from collections.abc import Iterator
 from datetime import date
@@ -19,6 +18,7 @@ from disclosures.open_points import refusals
 from disclosures.services import names
 from disclosures.services.closing import AlreadyErased, NotFinished
 from disclosures.services.rows import locked
+from disclosures.services.spellings import Parts
 from disposal.models import DisposalItem
 from files import issued
 from files.models import KeptPaper
@@ -71,14 +71,9 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
     items = [f"{name}　{count}件" for name, count in Counter(name for name, _ in rows).items()]
     if kept := issued.discard_under(case.key, action=action, actor=actor, at=timezone.now()):
         items.append(f"発出した通知書等のPDF　{len(kept)}件")
-    pattern = names.pattern_of(case)
-    items += _forget_traces(pattern)
+    items += _forget_traces(case)
     digest = sha256("\n".join(tokens).encode()).hexdigest()
-    erasure = Erasure(case=case, texts=len(tokens), items="\n".join(items), digest=digest)
-    if left := names.left_in_clear(case, pattern):
-        erasure.remains = (
-            f"「{'」「'.join(left)}」に入力された氏名等は、暗号化されていないため、データベースと履歴に残る"
-        )
+    erasure = Erasure(case=case, texts=len(tokens), items="\n".join(items), digest=digest, remains=_remains(case))
     erasure.full_clean()
     erasure.save_as(actor, action=action)
     case.key.erase(timezone.now())
@@ -90,15 +85,29 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
     return case
 
 
-def _forget_traces(pattern: re.Pattern[str] | None) -> list[str]:
+def _remains(case: DisclosureRequest) -> str:
+    """What the erasure cannot reach. Other registers are not named: that would point at the person for good."""
+    found = []
+    if left := names.left_in_clear(case, names.pattern_of(case, Parts.ANYWHERE)):
+        found.append(
+            f"「{'」「'.join(left)}」に入力された氏名等は、暗号化されていないため、データベースと履歴に残る"
+            "（姓や名と同じ表記の語を含む）"
+        )
+    if left := names.left_in_trail(case):
+        found.append(f"請求者等の{'、'.join(left)}と一致する記載が、履歴（他の請求や台帳を含む）に暗号化されずに残る")
+    return "。".join(found)
+
+
+def _forget_traces(case: DisclosureRequest) -> list[str]:
     """Delete what belongs to no request and names somebody of this one; a line for each kind that there was.
 
-    Refusing such a search when it is saved would tell anybody who has made a request.
+    Refusing such a search when it is saved would tell anybody who has made a request. An unsent form is somebody's
+    work and expires by itself, so a family name alone does not cost it.
     """
-    is_named = partial(names.names_somebody, pattern)
+    titled = names.pattern_of(case, Parts.TITLED)
     counts = {
-        "保存した条件": saved_lists.forget_where(is_named),
-        "入力画面の一時保存": buffering.forget_where(is_named),
+        "保存した条件": saved_lists.forget_where(partial(names.names_somebody, names.pattern_of(case))),
+        "入力画面の一時保存": buffering.forget_where(partial(names.names_somebody, titled)),
     }
     return [f"{name}　{count}件" for name, count in counts.items() if count]
 

@@ -6,8 +6,8 @@ reason that goes into the trail. A new column or step is covered without a line 
 
 import re
 from collections.abc import Iterator, Mapping
-from functools import cache
-from itertools import permutations
+from functools import cache, lru_cache
+from itertools import filterfalse
 from typing import Any
 
 from django.apps import apps
@@ -15,17 +15,21 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models.signals import pre_save
 
-from disclosures.letters.naming import house_of, key_of
-from disclosures.models import AppealParty, DisclosureRequest, Look, RequesterIdentity, ThirdParty
+from disclosures.letters.naming import key_of
+from disclosures.models import AppealParty, DisclosureRequest, RequesterIdentity, ThirdParty
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
+from disclosures.services import spellings
+from disclosures.services.spellings import Parts
 from disposal.models import DisposalItem
 from history import actions
 from history.casekeys import CaseKeyErased
 from history.errors import DomainError
-from history.sealed import SealedField
+from history.links import Link
+from history.sealed import STAND_IN, SealedField
 from history.writing import current_write
 
 REASON = "reason"
+_NO_TEXT = ("", STAND_IN)
 # Texts that nobody types. A digest may well spell a name: Abe.
 GENERATED = frozenset(
     {
@@ -33,17 +37,10 @@ GENERATED = frozenset(
         "DisposalItem.kind", "DisposalItem.number", "DisposalItem.title", "DisposalItem.remains",
     }
 )  # fmt: skip
-_SHORTEST_NAME, _SHORTEST_ADDRESS = 2, 6  # characters; fewer stand in too many other words
-_MOST_PARTS = 3  # of a name that is looked for in every order
-_TITLES = (
-    f"(?:{'|'.join(map(key_of, ('さん', 'さま', '殿', '君', 'くん', 'ちゃん', '宛', 'あて')))}|様(?![式々])|氏(?!名))"
-)
-# What is entered where a name is not known, and what the refusal asks to write instead.
-_NO_NAMES = frozenset({"請求者", "本人", "代理人", "第三者", "参加人", "同上", "不明", "匿名"})
-_NAMES, _ADDRESSES = ("name", "kana", "principal_name"), ("address", "principal_address", "phone")
 _NAMED = (
-    "「{label}」に、請求者や第三者の氏名、住所、電話番号は入力しないでください。"
-    "この欄の内容は、暗号化されずに保存されます。「請求者」「第三者」などと言い換えてください。"
+    "「{label}」に、請求者や第三者の氏名（姓や名だけの場合を含む）、住所、電話番号は入力しないでください。"
+    "この欄の内容は、履歴に記録され、他の職員にも表示されます。「請求者」「第三者」などと言い換えてください。"
+    "姓や名と同じ語を別の意味で使う場合は、「○○区」「○○地域」のように語を続けるか、別の語にしてください。"
 )
 
 
@@ -80,11 +77,11 @@ def guard(sender: Any, instance: Any, **kwargs: Any) -> None:
     """Raise ValidationError, at its field, for each new text of the row that names somebody.
 
     A text that stands there already is in the trail, and hinders no later step: `left_in_clear` tells of it.
-    After the erasure a person's new text raises TextAfterErasure, and a look CaseKeyErased.
+    After the erasure a person's new text raises TextAfterErasure.
     """
     write = current_write()
-    texts = {name: text for name in clear_columns(sender) if (text := getattr(instance, name).strip())}
-    reason = write.reason if write and write.reason != actions.label(write.action) else ""
+    texts = {name: text for name in clear_columns(sender) if (text := getattr(instance, name).strip()) not in _NO_TEXT}
+    reason = write.reason if write and write.reason not in (actions.label(write.action), STAND_IN) else ""
     if write is None or not (texts or reason) or (case := _case_of(instance)) is None:
         return
     is_erased = case.key.erased_at is not None
@@ -98,7 +95,7 @@ def guard(sender: Any, instance: Any, **kwargs: Any) -> None:
     if reason and names_somebody(pattern, reason):
         labels[REASON] = "理由"
     if labels and is_erased:
-        raise CaseKeyErased if sender is Look else TextAfterErasure("」「".join(labels.values()))
+        raise TextAfterErasure("」「".join(labels.values()))
     _refuse(labels)
 
 
@@ -110,63 +107,71 @@ def refuse_names(case: DisclosureRequest, **texts: str) -> None:
         _refuse({name: labels.get(name, "この欄") for name in found})
 
 
+def refuse_in_purpose(case: DisclosureRequest, field: str, purpose: str) -> None:
+    """A look's purpose is encrypted, but an auditor reads it without a look of their own. Raises ValidationError.
+
+    A part of a name passes: many purposes are the program's, which nobody can reword.
+    """
+    if names_somebody(pattern_of(case, Parts.TITLED), purpose):
+        _refuse({field: "理由" if field == REASON else "目的"})
+
+
 def left_in_clear(case: DisclosureRequest, pattern: re.Pattern[str] | None) -> list[str]:
-    """The columns whose trail names somebody of the request: typed before the name was known, or before the guard."""
+    """The columns of the request whose trail has a text that `pattern` finds."""
     found = []
     for model in tables():
         labels = clear_columns(model) | {"history_change_reason": "操作の理由"}
         for row in model.history.filter(**_rows_of(model, case)).order_by().values(*labels, "action_label").distinct():
-            typed = {name: row[name] for name in labels if row[name] and row[name] != row["action_label"]}
+            typed = {name: row[name] for name in labels if row[name] not in (None, *_NO_TEXT, row["action_label"])}
             found += [labels[name] for name, text in typed.items() if names_somebody(pattern, text)]
     return sorted(set(found))
 
 
+def left_in_trail(case: DisclosureRequest) -> list[str]:
+    """Which of 氏名, 住所 and 電話番号 of the request's people stand whole and in clear anywhere in the trail."""
+    texts = _trail_texts(Link.objects.order_by("-sequence").values_list("digest", flat=True).first())
+    return sorted({what for person in _people(case) for what, key in spellings.whole_keys(person) if key in texts})
+
+
+@lru_cache(maxsize=1)
+def _trail_texts(last_digest: str | None) -> str:
+    """The key of each Japanese text of the trail, a line each.
+
+    Links are added at the commit, so the hundreds of erasures of a year's disposal read the trail once.
+    """
+    texts: set[str] = set()
+    for content in Link.objects.values_list("content", flat=True).iterator(2000):
+        texts.update(filterfalse(str.isascii, content.split('"')))
+    return "\n".join(key_of(text.replace("\\n", "").replace("\\r", "")) for text in texts)
+
+
 def names_somebody(pattern: re.Pattern[str] | None, text: str) -> bool:
     """Whatever its width, its kana, the forms of its kanji, and what stands between its letters."""
-    return pattern is not None and pattern.search(key_of(text)) is not None
+    return pattern is not None and pattern.search(spellings.searchable(text)) is not None
 
 
-def pattern_of(case: DisclosureRequest) -> re.Pattern[str] | None:
+def pattern_of(case: DisclosureRequest, level: Parts = Parts.WORDS) -> re.Pattern[str] | None:
     """What names the requester, the person represented, a third party or a participant, now or before a correction.
 
     None without any, and once the request is erased. One statement.
     """
     try:
-        people = [{name: case.key.decrypt(token) for name, token in row.items() if token} for row in _people(case)]
+        words = {word for person in _people(case) for word in spellings.patterns(person, level)}
     except CaseKeyErased:
         return None
-    words = {word for person in people for word in _words(person)}
     return re.compile("|".join(sorted(words))) if words else None
 
 
 def _people(case: DisclosureRequest) -> Iterator[dict[str, str]]:
-    columns = (*_NAMES, *_ADDRESSES)
+    columns = (*spellings.NAMES, *spellings.ADDRESSES)
     first, *others = (
         model.history.filter(case=case.pk)
         .order_by()
         .values_list(*(name if hasattr(model, name) else models.Value("", models.TextField()) for name in columns))
         for model in (RequesterIdentity, ThirdParty, AppealParty)
     )
-    return (dict(zip(columns, row, strict=True)) for row in first.union(*others))
-
-
-def _words(person: Mapping[str, str]) -> Iterator[str]:
-    """Keys hold letters and figures alone, and need no escaping.
-
-    A part of a name counts only before a title (「見本さん」): 「中野」 alone may be a place.
-    """
-    for name in (person.get(column, "") for column in _NAMES):
-        whole, parts = key_of(name), [key for part in re.split(r"[\s・･,，、]", name) if (key := key_of(part))]
-        if len(whole) < _SHORTEST_NAME or whole in _NO_NAMES:
-            continue
-        yield from map("".join, permutations(parts)) if len(parts) <= _MOST_PARTS else [whole]
-        if len(parts) == 1:  # where the family name ends is not known
-            parts = [part for at in range(1, len(whole)) for part in (whole[:at], whole[at:]) if len(part) > 1]
-        yield from (part + _TITLES for part in parts)
-    for address in (person.get(column, "") for column in _ADDRESSES):
-        if len(whole := key_of(address)) >= _SHORTEST_ADDRESS:
-            yield whole
-            yield from filter(None, [house_of(address)])
+    for row in first.union(*others):
+        yield {name: case.key.decrypt(token) for name, token in zip(columns, row, strict=True) if token}
 
 
 def _case_of(row: Any) -> DisclosureRequest | None:

@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.regime import Regime
 from disclosures import related_rows
 from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
+from disclosures.services import names
 from disclosures.services.rows import locked, require
 from history.errors import DomainError
 from history.writing import Actor
@@ -99,6 +100,7 @@ def note_look(case: DisclosureRequest, *, purpose: str, actor: Actor) -> None:
 def _note_look(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reason: str = "") -> None:
     look = Look(case=case, user_id=actor.pk, looked_at=timezone.now(), purpose=purpose)
     look.full_clean(exclude=["user", "case"])  # the system has no user; the case is at hand
+    names.refuse_in_purpose(case, names.REASON if reason else "purpose", purpose)
     look.save_as(actor, action=action, reason=reason)
 
 

@@ -19,13 +19,13 @@ class LookListView(ListView):
     title = "閲覧履歴"
     caption = "個人情報の閲覧履歴。新しい順。"
     keyset = True
-    only = ["looked_at", "purpose", "user__name", "case__fiscal_year", "case__serial"]
+    only = ["looked_at", "purpose", "sealed", "user__name", "case__key", "case__fiscal_year", "case__serial"]
     columns = [
         Column("閲覧日時", "looked_at", DATE, export_label="見た日時"),
         Column("閲覧者", lambda row: row.user or "システム", export_label="見た人"),
         Column("開示等請求", "case.number", "nowrap", link=link_to("view_disclosurerequest", "case_id")),
         Column("閲覧対象", "what", "nowrap", export_label="見たもの"),
-        Column("目的", "purpose"),
+        Column("目的", "shown_purpose"),
     ]
     filters = [
         SearchFilter(label="請求の番号、閲覧者、目的で検索"),
@@ -35,12 +35,14 @@ class LookListView(ListView):
 
     def get_queryset(self) -> Any:
         """Who may open the page sees every look."""
-        return Look.objects.select_related("user", "case")
+        return Look.objects.select_related("user", "case__key")
 
     def filter_q(self, rows: Any, typed: str) -> Any:
         """Those of a request where a number was typed, else of a person or a purpose."""
         if (number := read(typed)) is None:
-            return rows.filter(Q(user__name__contains=typed) | Q(purpose__contains=typed))
+            encrypted = rows.exclude(sealed="").filter(case__key__erased_at=None).only(*self.only)
+            found = [look.pk for look in encrypted.iterator() if typed in look.shown_purpose]
+            return rows.filter(Q(user__name__contains=typed) | Q(sealed="", purpose__contains=typed) | Q(pk__in=found))
         return narrowing.of_number(rows, number, "case__")
 
     def filter_what(self, rows: Any, what: str) -> Any:

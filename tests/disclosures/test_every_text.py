@@ -18,6 +18,7 @@ from disclosures.models import (
     DisclosureRequest,
     EndReminder,
     Erasure,
+    Look,
     RecipientNotice,
     RequestCorrection,
 )
@@ -93,7 +94,7 @@ def tables_of_a_request():
 
 def test_each_column_and_each_reason_is_encrypted_or_refuses_the_name(case):
     unchecked = set()
-    for model in tables_of_a_request():
+    for model in tables_of_a_request() - {Look}:  # whose purpose and reason are encrypted: test_names_in_clear
         row = model.objects.first()
         with refused(ValidationError, match="「理由」に、請求者や第三者の氏名"):
             row.save_as(SYSTEM, action="load_demo", reason=f"{NAME}の依頼")
@@ -179,9 +180,9 @@ def test_everybody_of_the_request_is_known_in_any_spelling():
     pattern = names.pattern_of(case)
     named = [
         "高橋花子", "高 橋・花\n子", "山田花子", "たかはしはなこ", "ﾀｶﾊｼ ﾊﾅｺ", "たかはしさん", "林　実",
-        "ＳＭＩＴＨ，ＪＯＨＮ", "豊玉北9-99-99", "山田宛て",
+        "ＳＭＩＴＨ，ＪＯＨＮ", "豊玉北9-99-99", "山田宛て", "高橋の様式",
     ]  # fmt: skip
-    harmless = ["高橋の様式", "山田様式", "同上", "林の実態", "練馬区長", "6練総情第12号"]
+    harmless = ["山田様式", "同上", "林の実態", "練馬区長", "6練総情第12号"]
     assert [text for text in named + harmless if names.names_somebody(pattern, text)] == named
 
 

@@ -76,7 +76,7 @@ def test_an_auditor_reads_them_with_a_reason_alone():
         unlock_requester(case, reason="　", actor=auditor)
     assert not case.looks.exists()
     assert unlock_requester(case, reason="苦情の調査のため", actor=auditor)["address"] == PERSON["address"]
-    assert case.looks.get().history.get().history_change_reason == "苦情の調査のため"
+    assert (case.looks.get().purpose, "苦情の調査" in whole_database()) == ("苦情の調査のため", False)
 
 
 def test_a_destroyed_key_leaves_number_and_days():

@@ -14,6 +14,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from common import database_encoding
 
 UNFINISHED_MOVE = "unfinished_database_move"  # the table that marks the target of operations.database_move
+REMOVED_APPS = frozenset({"import_export"})  # of earlier releases; add the label of an app that leaves INSTALLED_APPS
 
 
 def project_labels() -> set[str]:
@@ -22,12 +23,12 @@ def project_labels() -> set[str]:
 
 
 def unknown(applied: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
-    """Those of the `applied` migrations, (app, name), that this program lacks; only its own apps are looked at.
+    """Those of the `applied` migrations, (app, name), that this program lacks, be it with their whole app.
 
-    A package may drop migrations of its own.
+    An installed package may drop migrations of its own.
     """
-    own = project_labels()
-    strange = {key for key in {*applied} - _on_disk() if key[0] in own}
+    ignored = ({config.label for config in apps.get_app_configs()} - project_labels()) | REMOVED_APPS
+    strange = {key for key in {*applied} - _on_disk() if key[0] not in ignored}
     if strange:  # perhaps squashed since
         strange -= {old for new in MigrationLoader(None).disk_migrations.values() for old in new.replaces}
     return sorted(strange)

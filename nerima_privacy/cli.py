@@ -6,6 +6,7 @@ import socket
 import sys
 from collections.abc import Sequence
 
+from common import attempts
 from nerima_privacy import paths
 
 USAGE = """\
@@ -67,6 +68,8 @@ def serve(option: str = "") -> None:
 
 def manage(argv: list[str]) -> None:
     """Run a management command; `argv` as Django takes it, with the program's name first."""
+    if argv[1:2] == ["backup"] and not {"-h", "--help", "--version"} & {*argv}:
+        attempts.begin(paths.var_dir() / attempts.BACKUP)  # before settings and arguments, which may be the fault
     # What a start imports stays alive, so collecting garbage meanwhile only costs time.
     gc.disable()
     import django

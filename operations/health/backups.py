@@ -15,7 +15,7 @@ from django.core.cache import cache
 from django.db import Error, connection
 from django.utils import timezone
 
-from common import scratch
+from common import attempts, scratch
 from operations.backups import archives
 
 LEAST_SHARE, LEAST_BYTES, AMPLE_BYTES = 0.1, 2**29, 50 * 2**30
@@ -42,7 +42,7 @@ def scarce_room(folder: Path) -> int | None:
 
 @contextmanager
 def recorded(folder: Path) -> Iterator[None]:
-    """Note how the block ends, which makes a backup in `folder`. What cannot be noted shows as overdue."""
+    """Note how the block ends, which makes a backup in `folder`. What is not noted leaves the attempt's marker."""
     has_failed = True
     try:
         yield
@@ -56,9 +56,10 @@ def recorded(folder: Path) -> Iterator[None]:
             "has_failed": has_failed,
             "is_cramped": scarce_room(folder) is not None,
         }
-        with suppress(OSError), scratch.whole_file(_path()) as file:
-            file.write(json.dumps(note).encode())
         with suppress(OSError):
+            with scratch.whole_file(_path()) as file:
+                file.write(json.dumps(note).encode())
+            _marker().unlink(missing_ok=True)
             _path().chmod(0o644)  # root may have made this one by hand
         if connection.vendor == "postgresql":
             with suppress(Error):
@@ -71,6 +72,8 @@ def read() -> Backups:
     made = [archives.last_made()]
     with suppress(OSError, ValueError):
         notes.append(json.loads(_path().read_bytes()))
+    if began := attempts.abandoned_at(_marker()):
+        notes.append({"at": began, "has_failed": True, "is_cramped": False})
     shared = cache.get(_KEY) if connection.vendor == "postgresql" else None
     if shared and shared["host"] != socket.gethostname():
         notes.append(shared)
@@ -81,6 +84,10 @@ def read() -> Backups:
     last = max(notes, key=lambda note: note["at"])
     at = datetime.fromtimestamp(last["at"], UTC)
     return Backups(made_at, at if last["has_failed"] and not (made_at and made_at > at) else None, last["is_cramped"])
+
+
+def _marker() -> Path:
+    return Path(settings.LAST_BACKUP).with_name(attempts.BACKUP)
 
 
 def _path() -> Path:

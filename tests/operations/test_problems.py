@@ -3,6 +3,9 @@
 import os
 import shutil
 import socket
+import subprocess
+import sys
+import time
 from datetime import timedelta
 
 import pytest
@@ -15,6 +18,7 @@ from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
 from audits.models import TrailCheck
+from common import attempts
 from history.writing import SYSTEM
 from notices import services
 from notices.life import signs
@@ -29,6 +33,7 @@ from tests.notices.conftest import worker
 from tests.notices.test_chores import mailed
 from tests.notices.test_jobs import due_now
 from tests.organization.factories import person
+from tests.setup.test_production import run
 
 __all__ = ["worker"]
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
@@ -91,6 +96,27 @@ def test_a_backup_that_failed_is_a_problem_at_once_and_until_one_is_whole(tmp_pa
     with backups.recorded(tmp_path):
         archives.note_made()
     assert found() == {}
+
+
+@pytest.mark.sweep
+def test_a_backup_that_ends_on_its_arguments_or_settings_has_failed(tmp_path):
+    environment = os.environ | {"VAR_DIR": str(tmp_path)}
+    for option, wrong, problem in (("--to", {}, True), ("--to=age1", {"DATABASE_URL": "x"}, True), ("-h", {}, False)):
+        done = run("manage.py", "backup", str(tmp_path), option, environment=environment | wrong)
+        assert (bool(done.returncode), found()) == (problem, {"backup": "失敗"} if problem else {})
+        with backups.recorded(tmp_path):
+            archives.note_made()
+
+
+def test_a_backup_that_runs_is_no_problem_until_it_is_killed(tmp_path):
+    os.utime(tmp_path / "last-backup", (time.time() - 60,) * 2)
+    begin = "import sys, pathlib, common.attempts as a; a.begin(pathlib.Path(sys.argv[1])); print(flush=True); input()"
+    call = [sys.executable, "-c", begin, tmp_path / attempts.BACKUP]
+    with subprocess.Popen(call, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        process.stdout.readline()
+        assert found() == {}
+        process.kill()
+    assert found() == {"backup": "失敗"}
 
 
 @pytest.mark.only_on("postgresql")

@@ -8,10 +8,12 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
+from django_tasks_db.models import DBTaskResult
 
 from common import newer
 from nerima_privacy import serve
 from nerima_privacy.settings import checks
+from notices import hourly
 from tests.setup.ports import free_port
 from tests.setup.test_production import gunicorn, run
 from tests.writes import rolled_back
@@ -43,6 +45,7 @@ def test_neither_pages_nor_worker_start_on_tables_that_do_not_fit(is_production,
     applied = MigrationRecorder(connection)
     states = {
         "9999_of_a_later_version": lambda: applied.record_applied("records", "9999_of_a_later_version"),
+        "newapp.0001_initial": lambda: applied.record_applied("newapp", "0001_initial"),
         "manage migrate": lambda: applied.record_unapplied("notices", "0004_reworded_labels"),
         "move_database": lambda: connection.cursor().execute(f"CREATE TABLE {newer.UNFINISHED_MOVE} (id integer)"),
     }
@@ -55,6 +58,22 @@ def test_neither_pages_nor_worker_start_on_tables_that_do_not_fit(is_production,
             with pytest.raises(CommandError, match=f"起動できません: .*{named}") as refusal:
                 call_command("db_worker", batch=True)
             assert refusal.value.returncode == 3
+
+
+@pytest.mark.both_engines
+@pytest.mark.django_db(transaction=True)
+def test_a_running_worker_takes_no_task_after_a_migration(monkeypatch, request):
+    def migrate_meanwhile(now):
+        MigrationRecorder(connection).record_applied("newapp", "0001_initial")
+        request.addfinalizer(lambda: MigrationRecorder(connection).record_unapplied("newapp", "0001_initial"))
+        DBTaskResult.objects.create(
+            task_path="later.task", args_kwargs={"args": [], "kwargs": {}}, backend_name="default"
+        )
+
+    monkeypatch.setattr(hourly, "plan", migrate_meanwhile)
+    with pytest.raises(CommandError, match="テーブルが更新された") as refusal:
+        call_command("db_worker", batch=True, interval=0, startup_delay=False)
+    assert (refusal.value.returncode, {*DBTaskResult.objects.values_list("status", flat=True)}) == (3, {"READY"})
 
 
 @pytest.mark.sweep
@@ -70,4 +89,5 @@ def test_the_commands_of_the_two_units_end_with_one_line(tmp_path):
 
 def test_a_migration_that_a_package_has_dropped_is_nothing_to_refuse():
     MigrationRecorder(connection).record_applied("sessions", "9999_dropped")
+    MigrationRecorder(connection).record_applied("import_export", "0001_initial")  # of an earlier release
     call_command("check", databases=["default"])

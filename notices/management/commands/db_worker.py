@@ -2,12 +2,17 @@
 
 import logging
 import signal
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from django.core.management import CommandError
+from django.db.migrations.recorder import MigrationRecorder
+from django.db.models.signals import pre_save
 from django.utils import timezone
 from django_tasks_db.compat import TASKS_LOGGER
 from django_tasks_db.management.commands import db_worker
+from django_tasks_db.models import DBTaskResult
 
 from common import newer
 from history import keys
@@ -36,9 +41,26 @@ class Command(db_worker.Command):
         keys.require_fitting()
         queue.recover_chores()
         signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
-        with signs().of_worker():
+        with signs().of_worker(), _on_these_tables():
             housekeeping.tidy(timezone.now())
             if not options["batch"]:
                 nightly.plan(timezone.now())
             hourly.plan(timezone.now())
             super().handle(*args, **options)
+
+
+@contextmanager
+def _on_these_tables() -> Iterator[None]:
+    """End the worker as it claims its first task after a migration; the claim is rolled back and the task waits."""
+    applied = MigrationRecorder.Migration.objects
+    at_start = applied.count()
+
+    def check(update_fields: frozenset[str] | None, **kwargs: Any) -> None:
+        if "worker_ids" in (update_fields or ()) and applied.count() != at_start:
+            raise CommandError("テーブルが更新されたため、停止します。再起動してください。", returncode=REFUSED)
+
+    pre_save.connect(check, sender=DBTaskResult)
+    try:
+        yield
+    finally:
+        pre_save.disconnect(check, sender=DBTaskResult)

@@ -86,7 +86,7 @@ def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: in
     for item in meeting.items.filter(is_removed=True).select_related("block", "proposal"):
         if not _went_with(item, cancelled):
             continue
-        if not _can_return(item):
+        if not _can_return(item, cancelled):
             left_out.append(item)
             continue
         papers = [paper for paper in item.papers.filter(is_removed=True) if _went_with(paper, cancelled)]
@@ -117,13 +117,15 @@ def _went_with(row: Any, cancelled: Any) -> bool:
     return (last.request_id, last.history_change_reason) == (cancelled.request_id, cancelled.history_change_reason)
 
 
-def _can_return(item: AgendaItem) -> bool:
+def _can_return(item: AgendaItem, cancelled: Any) -> bool:
     if item.carried_from is not None:
         source = item.carried_from
         is_taken = source.carried_to.filter(is_removed=False).exists()
         return not is_taken and Outcome.objects.filter(item=source, is_undone=False, result=Result.CONTINUED).exists()
     kind = item.block.kind if item.block.kind in ROUTES else BlockKind.REPORT
-    return item.proposal_id is None or (
-        waiting(kind).filter(pk=item.proposal_id).exists()
-        and not standing(kind).filter(proposal=item.proposal_id).exists()
-    )
+    if item.proposal is None:
+        return True
+    # One that was withdrawn or settled before the cancellation still needs its result at this meeting.
+    is_as_then = not item.proposal.history.filter(history_date__gt=cancelled.history_date).exists()
+    fits = is_as_then or waiting(kind).filter(pk=item.proposal_id).exists()
+    return fits and not standing(kind).filter(proposal=item.proposal_id).exists()

@@ -274,6 +274,16 @@ def test_an_undone_cancellation_brings_back_what_the_cancellation_removed(ward, 
     assert (Meeting.objects.get(pk=meeting.pk).number, meeting.items.filter(is_removed=False).count()) == (9, 0)
 
 
+def test_an_undone_cancellation_also_brings_back_the_item_of_a_proposal_withdrawn_before(ward):
+    held, proposal, clerk, *_ = ward
+    meeting = meeting_of(held.term, COUNCIL_DATE + timedelta(days=30))
+    put_on_agenda(meeting, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
+    steps.withdraw_proposal(proposal, reason=REASON, actor=clerk)
+    meetings.cancel_meeting(meeting, reason=REASON, actor=SYSTEM)
+    assert undo_cancellation(meeting, reason=REASON, actor=SYSTEM) == []
+    assert (meeting.items.get().is_removed, state(proposal)) == (False, "withdrawn")
+
+
 def test_postponing_asks_the_members_again_and_tells_the_departments(ward):
     _, proposal, clerk, _, secretary = ward
     term = TermFactory()

@@ -62,8 +62,11 @@ def reopen_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
             take_back(outcome, actor=actor, action=action, reason=reason)
     headings = headings_of(meeting)
     before = meeting.history.exclude(status=MeetingStatus.CLOSED).order_by("-history_id").first()
-    has_results = Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists()
-    meeting.status = before.status if meeting.lacked_quorum and before and not has_results else MeetingStatus.OPEN
+    was_held = (
+        Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists()
+        or Minutes.objects.filter(meeting=meeting, settled_on__isnull=False).exists()
+    )
+    meeting.status = before.status if meeting.lacked_quorum and before and not was_held else MeetingStatus.OPEN
     meeting.ends_at, meeting.lacked_quorum = None, False
     save_meeting(meeting, actor, action, reason)
     update_headings(meeting, headings, actor=actor, action=action, reason=reason)
@@ -127,5 +130,5 @@ def _can_return(item: AgendaItem, cancelled: Any) -> bool:
         return True
     # One that was withdrawn or settled before the cancellation still needs its result at this meeting.
     is_as_then = not item.proposal.history.filter(history_date__gt=cancelled.history_date).exists()
-    fits = is_as_then or waiting(kind).filter(pk=item.proposal_id).exists()
+    fits = is_as_then or waiting(kind).filter(pk=item.proposal.pk).exists()
     return fits and not standing(kind).filter(proposal=item.proposal_id).exists()

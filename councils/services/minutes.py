@@ -117,6 +117,8 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minut
     """
     minutes = locked(minutes)
     rules.require(actor, "settle_minutes", minutes)
+    if minutes.meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
+        raise DomainError("開会していない会議の会議要録は、確定できません。開会した後に確定してください。")
     if (marks := marks_left(minutes)) and not reason:
         raise UnresolvedMarks(marks)
     if (count := beside_closed(minutes)) and not reason:

@@ -55,7 +55,8 @@ def notify_of_business(activity: int, text: str, *, actor: Actor) -> None:
 
 def is_renaming(version: ActivityVersion) -> bool:
     """Whether it is a change that gives its business another name."""
-    return version.replaces is not None and name_key(version.replaces.name) != name_key(version.name)
+    before: Any = version.replaces
+    return before is not None and name_key(before.name) != name_key(version.name)
 
 
 def notify_of_business_name(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:

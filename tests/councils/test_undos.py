@@ -237,6 +237,15 @@ def test_an_undone_opening_frees_the_meeting_to_be_postponed(ward):
     assert {row.came for row in meeting.attendances.all()} == {None}
 
 
+def test_no_minutes_are_settled_after_the_opening_was_undone(ward):
+    meeting = ward[0]
+    told(meeting)
+    minutes = send_minutes(begin_minutes(meeting, actor=SYSTEM), actor=SYSTEM)
+    undo_opening(meeting, reason=REASON, actor=SYSTEM)
+    with refused(DomainError, "開会していない"):
+        settle_minutes(minutes, reason=REASON, actor=SYSTEM)
+
+
 def test_an_undone_close_opens_only_what_the_close_carried_over(ward):
     meeting, proposal, clerk, _, secretary = ward
     item, done = consulted(meeting, proposal), told(meeting)

@@ -227,8 +227,8 @@ plain(outcomes.undo_outcome, "outcomes", weight=1.5)
 
 # Minutes, as far as a result depends on them
 
-plain(minutes.begin_minutes, "meetings", reason=False, when=lambda rows, one: items_of(rows, one), weight=0.5)
-plain(minutes.send_minutes, "minutes", reason=False, weight=2)
-plain(minutes.settle_minutes, "minutes", weight=2)
-plain(minutes.publish_minutes, "minutes", reason=False, weight=3)
+plain(minutes.begin_minutes, "meetings", reason=False, when=lambda rows, one: items_of(rows, one), weight=1)
+plain(minutes.send_minutes, "minutes", reason=False, weight=5)
+plain(minutes.settle_minutes, "minutes", weight=5)
+plain(minutes.publish_minutes, "minutes", reason=False, weight=5)
 plain(minutes.return_minutes, "minutes", weight=0.3)

@@ -279,7 +279,12 @@ def end_all(activity, *, actor, **values):
     return record_ends.end_activity_records(activity, records=records, actor=actor, **values)
 
 
-@step("activities", when=is_abolished, weight=2, undo=WITHDRAW)
+def leaves_records(rows, activity):
+    own = (one for one in rows.records if one.activity_id == activity.activity_id and one.in_force(rows.today))
+    return is_abolished(rows, activity) and any(is_latest(rows, one) for one in own)
+
+
+@step("activities", when=leaves_records, weight=3, undo=WITHDRAW)
 def end_activity_records(ward, activity):
     return partial(end_all, activity, **end(ward))
 

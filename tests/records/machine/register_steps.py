@@ -140,7 +140,14 @@ def publish_file_entry(ward, file):
     return partial(files.publish_file_entry, file, **values)
 
 
-@step("personal_files", when=is_published, weight=0.7)
+def is_outdated(rows, file):
+    held = [one.pk for one in rows.files if one.file_id == file.pk and one.in_force(rows.today)]
+    return held and any(
+        one.file_id == file.pk and not one.removed_on and one.version_id not in held for one in rows.entries
+    )
+
+
+@step("personal_files", when=is_outdated, weight=3)
 def correct_file_entry(ward, file):
     return partial(files.correct_file_entry, file, on=ward.today)
 

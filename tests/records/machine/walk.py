@@ -129,8 +129,7 @@ class Walk:
         before = self.ward.rows
         listed = lists.lines(before) if step.undo and self.ward.chance(UNDOS) else None
         is_allowed, told = rules.may_on(actor, step.action, step.asked(row)), self.last_notice()
-        # A service may change the objects that it is given.
-        refusal, result = self.call(step.call(self.ward, deepcopy(row) if isinstance(row, Model) else row), actor)
+        refusal, result = self.call(step.call(self.ward, row), actor)
         (self.refused if refusal else self.taken)[step.name] += 1
         if refusal:
             self.resting[step.name, in_words(row)] = len(self.log) + REST * is_allowed
@@ -146,9 +145,11 @@ class Walk:
         given = ", ".join(map(in_words, [*call.args, call.keywords]))
         self.log.append(f"{self.ward.now:%F %R} {note}{actor.name}: {call.func.__name__}({given})")
         refusal = result = None
+        # A service may change the objects that it is given.
+        own = [deepcopy(one) if isinstance(one, Model) else one for one in call.args]
         with kept_writes() as written, request_id(f"{len(self.log):032}"):
             try:
-                result = call(actor=actor)
+                result = call.func(*own, **call.keywords, actor=actor)
             except REFUSALS as error:
                 refusal = error
                 self.log[-1] += f" refused: {error}"

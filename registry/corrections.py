@@ -64,6 +64,14 @@ class Activities(Register):
         elif before.department.valid_to == old:
             version.department = before.department
 
+    def before_new_end(self, last: Any, on: date, write: Write) -> Any:
+        """A move from that day on never comes about, unless a transfer has taken other rows along already."""
+        completed = ActivityTransfer.objects.standing().filter(activity=last.activity_id).exclude(completed_on=None)
+        while last.moved and on <= last.valid_from and not completed.filter(on=last.valid_from).exists():
+            corrections.drop_move(last, write)
+            last = self.last(last)
+        return last
+
     def hand_back(self, change: Any, write: Write) -> None:
         """The one that submitted it, unless the business has left that since."""
         rows = change.history.filter(status=change.status).exclude(action=write.action)

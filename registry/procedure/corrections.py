@@ -124,6 +124,7 @@ def correct_abolition(register: Register, version: Any, write: Write, *, on: dat
     reason = abolition_reason.strip() or old_reason
     if (on, reason) == (old, old_reason):
         raise NothingCorrected
+    last = register.before_new_end(last, on, write)
     if fault := too_early(on, last.valid_from, today=timezone.localdate()):
         raise ValidationError({"on": fault})
     register.set_abolition(last, on, reason, write)

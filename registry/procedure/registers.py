@@ -99,6 +99,10 @@ class Register:
     def before_new_start(self, version: Any, on: date) -> None:
         """Refuse the new first day of `version`, or prepare the version for it in memory."""
 
+    def before_new_end(self, last: Any, on: date, write: Write) -> Any:
+        """The version that a 廃止 corrected to `on` ends."""
+        return last
+
     def hand_back(self, change: Any, write: Write) -> None:
         """A change is under way again: give it to the department that goes on with it."""
 

@@ -25,7 +25,7 @@ from organization.models.departments import successors_on, with_predecessors
 from organization.reassignment import Share, WithActivity
 from registry.corrections import ACTIVITIES
 from registry.departments import lasting, realign
-from registry.models import ActivityTransfer, ActivityVersion
+from registry.models import UNDECIDED, ActivityTransfer, ActivityVersion
 from registry.procedure.corrections import drop_move
 from registry.procedure.effects import BuiltUpon, named
 from registry.procedure.steps import store
@@ -122,7 +122,9 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
     activity, on = transfer.activity_id, transfer.on
     for move in list(lasting(activity, on).filter(moved=True, valid_from__gte=on)):
         drop_move(move, write)
-    for version in lasting(activity, on).exclude(department=transfer.source):
+    # The new department may have begun a change before the day, which no log has.
+    begun = ActivityVersion.objects.filter(activity=activity, status__in=UNDECIDED, department=transfer.target)
+    for version in [*lasting(activity, on).exclude(department=transfer.source), *begun]:
         is_retitled = version.responsible == transfer.target.head_title
         responsible = transfer.former_responsible if is_retitled else version.responsible
         store(version, write, department=transfer.source, responsible=responsible)

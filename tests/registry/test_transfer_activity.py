@@ -18,10 +18,10 @@ from organization.reorganizing import NewDepartment, reorganize
 from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.services.amending import revise_record
 from registry import corrections, services, statistics
-from registry.corrections import undo_activity_registration
+from registry.corrections import correct_activity_abolition, undo_activity_registration
 from registry.models import ActivityTransfer
 from registry.procedure.effects import BuiltUpon
-from registry.services import register_activity
+from registry.services import abolish_activity, register_activity
 from registry.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
 from reports.holdings import holdings
 from tests.assessments.factories import work
@@ -252,3 +252,19 @@ def test_a_change_whose_registration_is_undone_returns_to_the_department_that_su
     assert change.department == ward.old
     change = undo_activity_registration(change, **WHY)
     assert (change.department, change.responsible) == (ward.new, ward.new.head_title)
+
+
+def test_an_abolition_is_corrected_to_a_day_before_a_coming_transfer(ward):
+    transfer(ward, AHEAD)
+    last = abolish_activity(ward.business, on=LATER, **WHY)
+    correct_activity_abolition(last, on=SOON, **WHY)
+    assert [(name, end) for name, _, _, end in course(ward)] == [("収納課", SOON)]
+
+
+def test_a_change_that_the_new_department_has_begun_returns_with_the_undo(ward):
+    coming = transfer(ward, AHEAD)
+    change = submitted_change_of(ward.business.activity.versions.as_of(AHEAD).get(), purpose="別の目的")
+    assert change.department == ward.new
+    undo_activity_transfer(coming, **WHY)
+    change.refresh_from_db()
+    assert (change.department, change.responsible) == (ward.old, ward.business.responsible)

@@ -75,6 +75,12 @@ def an_activity_is_where_its_transfers_have_taken_it(ward, rows):
                 assert version.department_id == owners[-1], (version, day)
 
 
+def a_change_is_with_a_department_that_has_its_activity_or_will(ward, rows):
+    for change in (one for one in rows.activities if one.status in UNDECIDED and one.replaces_id):
+        lasting = [one for one in rows.course(change) if (one.valid_to or date.max) > rows.today]
+        assert change.department_id in [one.department_id for one in lasting], change.pk
+
+
 def a_record_is_in_force_as_its_sheet_and_what_followed_say(ward, rows):
     for record in rows.records:
         same = [one for one in rows.records if identity(one) == identity(record) and has_effect(one)]
@@ -211,6 +217,7 @@ INVARIANTS = [
     no_two_records_say_the_same_at_one_time,
     an_activity_or_a_file_has_no_gap_and_ends_by_its_abolition_alone,
     an_activity_is_where_its_transfers_have_taken_it,
+    a_change_is_with_a_department_that_has_its_activity_or_will,
     a_record_is_in_force_as_its_sheet_and_what_followed_say,
     the_sheets_are_where_their_proposal_is,
     a_sheet_says_how_it_was_settled,

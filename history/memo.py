@@ -95,6 +95,9 @@ def _computed(compute: Callable[[], Any], last: _Position | None) -> _Kept:
 
     with connection.execute_wrapper(note_tables):
         result = compute()
-    trails = {model.instance_type._meta.db_table: table for table, model in chain.tables().items()}
+    # A table's history grows with the same links as the table changes.
+    trails = {
+        one._meta.db_table: table for table, model in chain.tables().items() for one in (model, model.instance_type)
+    }
     position = last if read <= trails.keys() else None
     return _Kept(position, {trails.get(table, "") for table in read}, result, read)

@@ -1,5 +1,6 @@
 """会議の進行の入力らん."""
 
+from datetime import time
 from typing import Any
 
 from django import forms
@@ -10,6 +11,7 @@ from common.validators import reason_text
 from councils.agenda import Part
 from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, Result
 from councils.models.votes import FITTING
+from councils.quorum import clock_of
 
 MOST_VOTES = 999
 _CONTINUED = "継続審議（持越し）"
@@ -37,6 +39,15 @@ class ItemsForm(WardForm):
         """The items in the order of the agenda."""
         return [line.item for pk, line in self.lines.items() if pk in self.cleaned_data["items"]]
 
+    def past_time(self, name: str) -> time | None:
+        """While the meeting runs a time still to come is a slip, which would keep it from being closed."""
+        at, line = self.cleaned_data[name], next(iter(self.lines.values()), None)
+        if at and line and (now := clock_of(line.item.meeting)) and at > now:
+            raise forms.ValidationError(
+                f"現在の時刻（{now:%H:%M}）より後です。時刻を修正するか、空欄にして現在の時刻で記録してください。"
+            )
+        return at
+
 
 class BeginForm(ItemsForm):
     """審議に入る議題."""
@@ -46,6 +57,9 @@ class BeginForm(ItemsForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         # It stands beside the form of the outcome, whose boxes its labels would tick.
         super().__init__(*args, auto_id="begin_%s", **kwargs)
+
+    def clean_at(self) -> time | None:
+        return self.past_time("at")
 
 
 class SettleForm(ItemsForm):
@@ -104,6 +118,9 @@ class SettleForm(ItemsForm):
         for field in self.fields.values():
             if not isinstance(field.widget, forms.Textarea | forms.CheckboxSelectMultiple):
                 field.widget.attrs["class"] = f"in-d {field.widget.attrs.get('class', '')}".strip()
+
+    def clean_taken_at(self) -> time | None:
+        return self.past_time("taken_at")
 
     def _has_typed_vote(self) -> bool:
         """A refused form keeps every field that was filled in."""

@@ -74,7 +74,10 @@ class ClosedTooEarly(DomainError):
     """閉会のあとの審議: what was dealt with was dealt with before the close."""
 
     def __init__(self, what: str, meeting: Meeting) -> None:
-        super().__init__(f"{what}が、閉会の時刻（{meeting.ends_at:%H:%M}）より後です。")
+        super().__init__(
+            f"{what}が、閉会の時刻（{meeting.ends_at:%H:%M}）より後です。"
+            "閉会の時刻を修正するか、誤っている記録を訂正してください。"
+        )
 
 
 class ItemsOpen(DomainError):

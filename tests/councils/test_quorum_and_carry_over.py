@@ -70,6 +70,17 @@ def test_while_the_meeting_runs_a_result_has_the_time_of_the_clock(ward, monkeyp
     assert (outcome.taken_at, outcome.vote.taken_at, outcome.vote.present) == (time(10, 30), time(10, 30), 3)
 
 
+def test_while_the_meeting_runs_a_time_still_to_come_is_refused(ward, client, monkeypatch):
+    meeting, item, secretary = ward
+    set_clock(monkeypatch, 10, 30)
+    client.force_login(secretary)
+    given = {"items": item.pk, "method": "none", "result": "approved"}
+    for page, field in [("begin_items", "at"), ("run_meeting", "taken_at")]:
+        url = reverse(page, args=[meeting.pk])
+        assert "現在の時刻（10:30）より後です" in client.post(url, given | {field: "10:31"}).text
+        assert client.post(url, given | {field: "10:30"}).status_code == 303
+
+
 def test_results_entered_later_on_the_day_do_not_keep_the_meeting_from_its_true_end(ward, monkeypatch):
     meeting, item, _ = ward
     set_clock(monkeypatch, 15)
@@ -178,6 +189,7 @@ def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, clie
     assert "回答日を入力してください" in reply("")
     assert "期限後の回答" in reply("R4.3.9")
     meeting = meetings.open_meeting(meeting, actor=SYSTEM)
+    assert "期限内の回答が、定足数に足りません" in client.get(reverse("run_meeting", args=[meeting.pk])).text
     with refused(NoQuorum):
         settle(meeting, item)
     reply("R4.3.8")

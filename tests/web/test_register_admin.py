@@ -103,6 +103,7 @@ def test_a_character_without_a_shape_is_asked_about_and_the_answer_prints(rows):
 def test_an_incident_without_a_paper_says_so_and_prints_count_towards_the_limit(rows, settings):
     office, bare = signed_in(Role.OFFICE), reported()
     assert "印刷できる様式や書類がありません" in printed(office, bare).text
+    assert "印刷できる様式や書類がありません" in office.get(page(bare, "change")).text
     settings.REQUESTS_A_MINUTE = {"print": 0}
     assert (printed(office, bare).status_code, office.get(page(bare)).status_code) == (429, 200)
 

@@ -4,8 +4,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.urls import reverse
+from django.utils import timezone
 
 from file_register.kinds import UNDECIDED
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
@@ -29,13 +30,18 @@ class FilesOfAbolished(Leftovers):
     def read(self, rows: QuerySet) -> QuerySet:
         is_published = Exists(PublicEntry.objects.filter(file=OuterRef("file"), removed_on=None))
         is_being_changed = Exists(PersonalFileVersion.objects.filter(file=OuterRef("file"), status__in=UNDECIDED))
-        return super().read(rows).annotate(is_published=is_published, is_being_changed=is_being_changed)
+        trail = PersonalFileVersion.history.filter(id=OuterRef("pk")).order_by("history_id")
+        entered_at = Subquery(trail.values("history_date")[:1])
+        read = super().read(rows)
+        return read.annotate(is_published=is_published, is_being_changed=is_being_changed, entered_at=entered_at)
 
     def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
         return FileActivity.objects.filter(is_linked=True, version__in=rows).values_list("version", "activity")
 
     def leftover(self, misfit: Misfit, abolished: ActivityVersion) -> None:
         misfit.for_office, version = True, misfit.row
+        if version.is_migrated and version.entered_at and misfit.since:
+            misfit.is_inherited = misfit.since < timezone.localdate(version.entered_at)
         if version.is_being_changed:
             misfit.words += "変更が手続中です。"
         elif version.valid_to is None:

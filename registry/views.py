@@ -32,8 +32,13 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     """業務登録: the version in force on a day, its earlier versions, and what may be done next."""
     activity = rules.find(Activity.objects.all(), request.user, "view_activity", pk=pk)
     asked = as_of(request)
-    page = presenting.activity_page(request.user, activity, asked.day, timezone.localdate())
-    return render(request, "registry/activity.html", {"page": page, "as_of": asked})
+    today = timezone.localdate()
+    page = presenting.activity_page(request.user, activity, asked.day, today)
+    context = {"page": page, "as_of": asked}
+    if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
+        context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
+        context["offers"] = offers.shown(request.user, last) if context["leftovers"] else []
+    return render(request, "registry/activity.html", context)
 
 
 def activity_history(request: HttpRequest, pk: int) -> HttpResponse:

@@ -3,9 +3,11 @@
 from datetime import date
 
 from django.db import transaction
+from django.urls import reverse
 from django.utils import timezone
 
 from common import regime
+from common.wareki import format_date
 from file_register.defaults import organ_name
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import PersonalFileVersion
@@ -16,6 +18,7 @@ from history.writing import Actor, Write
 from organization import rules
 from organization.models.departments import heir_for
 from registry.procedure import steps
+from registry.procedure.registers import notify_departments
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
 REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]
@@ -120,6 +123,8 @@ def abolish_personal_file(version: PersonalFileVersion, *, on: date, reason: str
     file.abolished_on, file.abolition_reason = on, reason.strip()
     file.full_clean()
     file.save_as(actor, action="abolish_personal_file", reason=reason)
+    text = f"個人情報ファイル「{version.name}」の廃止が登録されました（廃止の日：{format_date(on)}）。"
+    notify_departments([version.department], text, reverse("view_personalfile", args=[file.pk]), actor)
     return version
 
 

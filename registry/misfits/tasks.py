@@ -78,4 +78,4 @@ def _task(misfits: Sequence[Misfit]) -> Task:
 def _summary(misfits: Sequence[Misfit]) -> Task:
     url, count = reverse("misfit_list", query={"state": "migrated"}), len(misfits)
     detail = misfits[0].title + (f"　ほか{count - 1:,}件" if count > 1 else "")
-    return Task(f"移行した記録票の確認（{count:,}件）", url, detail, ("migrated", "移行"))
+    return Task(f"移行した記録の確認（{count:,}件）", url, detail, ("migrated", "移行"))

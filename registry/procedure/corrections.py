@@ -58,7 +58,11 @@ def correct(
             if wrong := [name for name in wrong if said[name] == before[name]]:
                 copy.lock += 1
                 _say(register, copy, {name: right[name] for name in wrong}, write)
-    register.notify(version, "の誤記が訂正されました。", write.actor)
+    if "name" in right:  # other departments know it by its name
+        words = f"の誤記が訂正されました。訂正前の名称は「{before['name']}」です。"
+        register.notify(version, words, write.actor, register.concerned(version, date.max))
+    else:
+        register.notify(version, "の誤記が訂正されました。", write.actor)
     return version
 
 
@@ -83,7 +87,9 @@ def correct_day(register: Register, version: Any, write: Write, *, on: date, reg
     for move in _moves_after(version):
         store(move, write, registered_on=registered_on)
     register.realign(version, min(on, old), write)
-    register.notify(version, f"の日付が訂正されました（効力発生日：{format_date(on)}）。", write.actor)
+    is_renaming = version.replaces is not None and version.replaces.name != version.name
+    told = register.concerned(version, date.max) if is_renaming else ()  # they were told of the wrong day
+    register.notify(version, f"の日付が訂正されました（効力発生日：{format_date(on)}）。", write.actor, told)
     version.refresh_from_db()
     return version
 

@@ -72,7 +72,7 @@ class TransferActivityView(ActivityStepView):
         version = lasting(self.object.activity_id, self.today).first() or self.object
         groups = [
             Group(
-                kind.share.label,
+                f"{kind.share.label}（{len(kind.going):,}件）" if kind.going else kind.share.label,
                 *(named(map(kind.share.text, rows), SHOWN) for rows in (kind.going, kind.staying)),
             )
             for kind in services.dependents(version.activity_id, version.department, self.today)

@@ -25,10 +25,15 @@ from records.models import Partner
 from records.recipient_lists import is_listed
 from records.services import conditions, contracts, record_ends, settling, steps
 from records.states import Route, Status
-from registry.corrections import correct_activity_abolition, undo_activity_abolition
+from registry.corrections import (
+    correct_activity,
+    correct_activity_abolition,
+    correct_activity_day,
+    undo_activity_abolition,
+)
 from registry.misfits.services import MisfitChanged, dismiss_misfit, undo_dismissal
 from registry.models import Dismissal
-from registry.services import abolish_activity
+from registry.services import abolish_activity, register_activity, withdraw_activity
 from registry.transfers.services import transfer_activity
 from tests.assessments.factories import work
 from tests.audits.factories import AuditItemFactory
@@ -37,7 +42,7 @@ from tests.file_register.factories import changed_file, published, registered_fi
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records import factories as made
-from tests.registry.factories import registered_activity
+from tests.registry.factories import registered_activity, submitted_change_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import refused
@@ -139,6 +144,57 @@ def test_the_abolition_page_lists_what_will_be_left_over(ward):
     (panel,) = page.xpath("//section[@aria-labelledby='h-leftovers']")
     assert set(panel.xpath(".//a/@href")) == urls(ward.record, ward.use, ward.file, ward.work, ward.proposal)
     assert "収納のファイル（公表中）" in panel.text_content()
+
+
+@pytest.mark.parametrize("ahead", [0, 200])
+def test_the_page_of_an_abolished_activity_lists_what_is_left_and_offers_the_ends(ward, ahead):
+    client, url = browser(ward.clerk), reverse("view_activity", args=[ward.version.activity_id])
+    assert "h-leftovers" not in client.get(url).text
+    abolish(ward, timezone.localdate() + timedelta(days=ahead))
+    page = html.fromstring(client.get(url).text)
+    links = set(page.xpath("//section[@aria-labelledby='h-leftovers']//a/@href"))
+    assert links == urls(ward.record, ward.use, ward.file, ward.work, ward.proposal)
+    assert reverse("end_activity_records", args=[ward.version.pk]) in page.xpath("//a/@href")
+
+
+def test_a_migrated_file_joins_the_one_task_unless_its_activity_was_abolished_since(ward):
+    ward.file.refresh_from_db()
+    ward.file.is_migrated = True
+    ward.file.save_as(SYSTEM, action="register_personal_file")
+    version, listed = abolish(ward), f"{reverse('misfit_list')}?state=migrated"
+    assert set(tasks(ward.office)) == urls(ward.work, ward.proposal) | {listed}
+    correct_activity_abolition(version, on=timezone.localdate(), reason=REASON, actor=ward.office)
+    assert set(tasks(ward.office)) == urls(ward.work, ward.proposal, ward.file)
+
+
+def test_the_department_is_told_of_a_files_abolition(ward):
+    abolish_personal_file(ward.file, on=ABOLISHED, reason=REASON, actor=ward.office)
+    assert told(ward.clerk, "「収納のファイル」の廃止が登録されました（廃止の日：令和6年4月1日）") == 1
+
+
+def test_who_uses_an_activity_is_told_when_its_new_name_or_the_day_of_that_is_corrected(ward):
+    by = {"reason": REASON, "actor": ward.office}
+    change = register_activity(submitted_change_of(ward.version, name="徴修の業務"), on=ABOLISHED, actor=SYSTEM)
+    change = correct_activity_day(change, on=date(2024, 5, 1), **by)
+    change = correct_activity(change, values={"name": "徴収の業務"}, lock=change.lock, **by)
+    change.refresh_from_db()
+    correct_activity(change, values={"purpose": "徴収のため"}, lock=change.lock, **by)
+    assert told(ward.user, "効力発生日：令和6年5月1日") == told(ward.user, "訂正前の名称は「徴修の業務」") == 1
+    assert (told(ward.user, "誤記"), told(ward.clerk, "誤記")) == (1, 2)
+
+
+def test_a_withdrawn_change_is_not_offered_for_a_scan_as_under_way(ward):
+    client, url = browser(ward.office), reverse("view_activity", args=[ward.version.activity_id])
+    change = submitted_change_of(ward.version, purpose="徴収のため")
+    assert "写しを添付（手続中の変更）" in client.get(url).text
+    withdraw_activity(change, reason=REASON, actor=ward.office)
+    assert "手続中の変更" not in client.get(url).text
+
+
+def test_the_page_of_a_transfer_counts_records_of_the_same_name(ward):
+    in_force(OUTSOURCING, ward.department, partner_name="見本の別の事業者", **ward.named)
+    page = browser(ward.office).get(reverse("transfer_activity", args=[ward.version.pk]))
+    assert "外部委託の記録票（2件）" in page.text
 
 
 def test_the_leftovers_are_tasks_marks_and_faults_until_the_abolition_is_undone(ward):
@@ -326,7 +382,7 @@ def test_migrated_records_are_one_task_with_a_count_and_more_of_them_cost_no_mor
     migrate(1)
     record = made.the_record(migrate(2))
     assert (queries(), few[1] <= 7) == (few, True)
-    assert {url: task.title for url, task in tasks(ward.clerk).items()} == {listed: "移行した記録票の確認（3件）"}
+    assert {url: task.title for url, task in tasks(ward.clerk).items()} == {listed: "移行した記録の確認（3件）"}
     assert len(client.get(listed).context["rows"]) == 3
     assert "見本2社" in client.get(f"{listed}&export=csv-utf8").getvalue().decode()
     abolish(ward, timezone.localdate())

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
+from django.utils import timezone
 
 from common.wareki import format_date
 from file_register.models import FileActivity, PersonalFile
@@ -291,13 +292,15 @@ class UnmetConditions(Rule):
         return Proposal.objects.with_unmet_conditions().filter(status__in=[*WAITING, Status.DECIDED, Status.REPORTED])
 
     def read(self, rows: Any) -> QuerySet:
-        return super().read(rows.with_kinds())
+        had_some = Proposal.history.filter(id=OuterRef("pk")).exclude(conditions="", report_conditions="")
+        attached_at = Subquery(had_some.order_by("history_id").values("history_date")[:1])
+        return super().read(rows.with_kinds().annotate(attached_at=attached_at))
 
     def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Misfit]:
         for row in rows:
             report = remedy("条件への対応を報告", "fulfil_conditions", row)
             words = "審議会が付した条件への対応が、報告されていません。"
-            yield Misfit(self, row, words, [row.all_conditions], row.form_date, [report])
+            yield Misfit(self, row, words, [row.all_conditions], timezone.localdate(row.attached_at), [report])
 
     def audit_registers(self, row: Any) -> Iterator[str]:
         return (_AUDITED_IN[code] for code, is_there in row.kinds.items() if is_there)

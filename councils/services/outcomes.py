@@ -37,9 +37,10 @@ class NotYetHeld(DomainError):
 class NoQuorum(DomainError):
     """定足数不足: too few members were there."""
 
-    def __init__(self, present: int, needed: int) -> None:
+    def __init__(self, present: int, needed: int, *, is_written: bool = False) -> None:
+        who, what = ("期限内に回答した", "回答") if is_written else ("出席している", "出欠")
         super().__init__(
-            f"出席している委員が{present}名で、定足数{needed}名に足りません。出欠を確認してから記録してください。"
+            f"{who}委員が{present}名で、定足数{needed}名に足りません。{what}を確認してから記録してください。"
             "定足数を欠く場合は、採決なしの継続審議とするか、流会とします。"
         )
 
@@ -66,6 +67,7 @@ class ResultDoesNotFit(DomainError):
     def __init__(self, item: AgendaItem, result: str) -> None:
         super().__init__(
             f"「{item}」は{item.block.get_kind_display()}の議題のため、結果を「{Result(result).label}」にはできません。"
+            "別の結果を選択するか、この議題の選択を外してください。"
         )
 
 
@@ -95,7 +97,9 @@ class OutsideMeeting(DomainError):
 
     def __init__(self, at: time, meeting: Meeting) -> None:
         hours = "から".join(f"{one:%H:%M}" for one in (meeting.starts_at, meeting.ends_at) if one)
-        super().__init__(f"採決の時刻（{at:%H:%M}）が、会議の時間（{hours}）の外です。")
+        super().__init__(
+            f"採決の時刻（{at:%H:%M}）が、会議の時間（{hours}）の外です。採決の時刻または会議の時間を訂正してください。"
+        )
 
 
 class NoVoteOnReports(DomainError):
@@ -381,7 +385,7 @@ def _could_be_put(meeting: Meeting, typed: time | None, items: Sequence[AgendaIt
 def _require_quorum(meeting: Meeting, at: time | None, counted: int | None = None) -> None:
     present, needed = members_present(meeting, at), quorum_needed(meeting) or 0
     if (fewest := present if counted is None else min(present, counted)) < needed:
-        raise NoQuorum(fewest, needed)
+        raise NoQuorum(fewest, needed, is_written=meeting.is_written)
 
 
 def _require_within(meeting: Meeting, at: time | None) -> None:

@@ -16,7 +16,7 @@ from councils.forms.meetings import CloseMeetingForm, ExceptionForm
 from councils.forms.running import BeginForm, SettleForm, UndoForm
 from councils.models import BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
-from councils.quorum import counts_since, members_present, quorum_shown
+from councils.quorum import counts_since, members_present, out_of_the_room, quorum_shown
 from councils.sections import meeting_frame
 from councils.services import outcomes
 from councils.services.attendance import record_presence
@@ -142,7 +142,9 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
     roster = list(meeting.attendances.seated().select_related("appointment__member"))
     parts = agenda.read(meeting)
     rows = [(part, [Row(line, line.outcome) for line in part.lines]) for part in parts]
-    present = members_present(meeting, _clock() if _is_on(meeting) else None)
+    moment = _clock() if _is_on(meeting) else None
+    present, came = members_present(meeting, moment), [row for row in roster if row.came]
+    away = out_of_the_room(meeting, moment) if present < len(came) and not meeting.is_written else set()
     needed, quorum_words = quorum_shown(meeting)
     may = rules.allowed(request.user, _ACTIONS, meeting)
     settle = sent.get("settle") or _settle_form(request, meeting, bound=False)
@@ -177,6 +179,7 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
         "quorum_words": quorum_words,
         "enough": needed is None or present >= needed,
         "absent": [row.appointment.member for row in roster if row.came is False],
+        "away": [row.appointment.member for row in came if row.pk in away],
         "unrecorded": [row.appointment.member for row in roster if row.came is None and not meeting.is_written],
         "chairings": meeting.chairings.filter(is_removed=False).select_related(
             "attendance__appointment__member", "from_item"

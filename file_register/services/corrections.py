@@ -138,7 +138,10 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
     file, today = last.file, timezone.localdate()
     entry = file.public_entries.order_by("published_on", "pk").last()
     entered = file.history.filter(action="abolish_personal_file").order_by("history_id").last()
-    since = min(filter(None, (file.abolished_on, entered and timezone.localdate(entered.history_date))))
+    days = [file.abolished_on]
+    if entered:  # the day may have been corrected since the entry was struck out
+        days += [entered.abolished_on, timezone.localdate(entered.history_date)]
+    since = min(filter(None, days))
     if entry is None or entry.removed_on is None or entry.removed_on < since:
         return
     facts = duties.with_facts(PersonalFileVersion.objects.filter(pk=last.pk), today).get()

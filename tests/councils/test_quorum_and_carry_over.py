@@ -203,3 +203,13 @@ def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, clie
         assert words in page
     client.force_login(person(Role.CLERK))
     assert "1件目に賛成" not in client.get(reverse("meeting_attendance", args=[meeting.pk])).text
+
+
+def test_the_board_names_those_who_have_left(ward, client, monkeypatch):
+    meeting, item, secretary = ward
+    set_clock(monkeypatch, 11)
+    begin_items(meeting, [item], actor=SYSTEM)
+    two_leave(meeting)
+    client.force_login(secretary)
+    shown = client.get(reverse("run_meeting", args=[meeting.pk])).context
+    assert (shown["present"], len(shown["away"])) == (1, 2)

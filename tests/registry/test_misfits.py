@@ -368,6 +368,7 @@ def test_a_condition_is_a_task_until_it_is_reported_as_met(ward):
     decision = {"council_date": made.COUNCIL_DATE, "consultation_number": "5", "conditions": "年1回報告すること"}
     proposal = settling.decide_proposal(accepted, **decision, actor=SYSTEM)
     assert set(tasks(ward.clerk)) == {fault.url for fault in checked(ward, "linkages").faults} == urls(proposal)
+    assert tasks(ward.clerk)[url_of(proposal)].day == timezone.localdate()
     conditions.fulfil_conditions(proposal, met_on=timezone.localdate(), report="報告した。", actor=ward.clerk)
     assert tasks(ward.clerk) == {}
     conditions.undo_fulfilment(proposal, reason=REASON, actor=ward.clerk)

@@ -344,12 +344,16 @@ def _call_back(outcome: Outcome, actor: Actor, reason: str) -> None:
     others = item.proposal.agenda_items.filter(is_removed=False).exclude(pk=item.pk) if item.proposal else ()
     for other in others:
         is_open = not has_outcome(other)
-        if route_of(other) != route or not (is_open or other.pk > item.pk):
+        if route_of(other) != route or not (is_open or _written(other.outcome) > _written(outcome)):
             continue
         if not is_open or other.meeting.status == MeetingStatus.CLOSED:
             raise MovedOn(item)
         remove_agenda_item(other, actor=actor, reason=reason)
         tell_secretariat(other, f"は、{item.meeting}の結果が取り消されたため、次第から削除されました。", actor)
+
+
+def _written(outcome: Outcome) -> int:
+    return int(outcome.history.latest("history_id").history_id)
 
 
 def has_outcome(item: AgendaItem) -> bool:

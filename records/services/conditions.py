@@ -45,6 +45,14 @@ def set_conditions(proposal: Proposal, route: Route, text: str) -> None:
         proposal.conditions_met_on, proposal.conditions_report = None, ""
 
 
+def restore_fulfilment(proposal: Proposal) -> None:
+    """Part of a result's undo: the conditions that remain are met if they were before that result."""
+    if proposal.has_unmet_conditions:
+        same = proposal.history.filter(conditions=proposal.conditions, report_conditions=proposal.report_conditions)
+        if before := same.order_by("-history_id").first():
+            proposal.conditions_met_on, proposal.conditions_report = before.conditions_met_on, before.conditions_report
+
+
 def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
     """The conditions on this version and on those before it, each with its proposal; a query only for a 変更."""
     versions = [record]

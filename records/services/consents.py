@@ -7,6 +7,7 @@ the use back (`records.services.validity`). A change that the provider confirms 
 from datetime import date, timedelta
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 
 from common.wareki import format_date
@@ -96,7 +97,10 @@ def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
         raise NotWithdrawn
     for version in (one for one in versions if one.consent_ends_on == use.consent_ends_on):
         version.refresh_from_db()
-        version.consent_ends_on, version.consent_end_reason = None, ""
+        # An earlier withdrawal, with a later last day, holds again.
+        rows = version.history.filter(Q(consent_ends_on=None) | Q(consent_ends_on__gt=use.consent_ends_on))
+        before = rows.order_by("-history_id").first() or Use()
+        version.consent_ends_on, version.consent_end_reason = before.consent_ends_on, before.consent_end_reason
         version.lock += 1
         if version.status in SETTLED or (version.status in WAITING and version.route == Route.REPORT):
             try:

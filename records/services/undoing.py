@@ -15,7 +15,7 @@ from records import undo_signals
 from records.kinds import kind_of
 from records.models import CommentState, Precedent, Proposal, RecordVersion
 from records.services.amending import require_latest
-from records.services.conditions import set_conditions
+from records.services.conditions import restore_fulfilment, set_conditions
 from records.services.errors import AlreadyChanged, NothingToUndo, SamePairInForce
 from records.services.locks import lock_proposal
 from records.services.routes import suggested_route
@@ -65,6 +65,7 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
     routes = {Route(record.route) for record in records}
     for one in routes:
         set_conditions(proposal, one, "")
+    restore_fulfilment(proposal)
     if Route.CONSULTATION in routes:
         proposal.rejection_reason = ""
     _save(proposal, actor, action, reason)

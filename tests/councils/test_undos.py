@@ -194,6 +194,17 @@ def test_an_undone_deferral_takes_the_proposal_off_the_later_agenda_unless_that_
     assert "次第から削除されました" in last_notice(ward[4])
 
 
+def test_the_last_deferral_is_undone_even_if_its_item_is_the_older(ward):
+    held, proposal, *_ = ward
+    meeting = meeting_of(held.term, COUNCIL_DATE + timedelta(days=30))
+    item = put_on_agenda(meeting, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
+    meetings.cancel_meeting(meeting, reason=REASON, actor=SYSTEM)
+    settle(held, put_on_agenda(held, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM), Result.CONTINUED)
+    undo_cancellation(meeting, reason=REASON, actor=SYSTEM)
+    outcome = settle(meetings.open_meeting(meeting, actor=SYSTEM), item, Result.CONTINUED)
+    assert undo_outcome(outcome, reason=REASON, actor=SYSTEM).is_undone
+
+
 def test_an_item_is_not_opened_again_for_a_proposal_that_is_not_accepted(ward):
     meeting, proposal, *_ = ward
     settle(meeting, consulted(meeting, proposal))

@@ -209,3 +209,13 @@ def test_a_record_that_was_migrated_beside_another_does_not_keep_its_end_from_be
     )
     undo_acceptance(factories.accepted_under_the_act(end), reason=REASON, actor=SYSTEM)
     assert the_record(record.proposal).valid_to is None
+
+
+def test_conditions_that_were_met_are_so_again_when_the_later_ones_are_undone(cast):
+    proposal = factories.draft(department=cast[0])
+    factories.add_sheet(proposal, OUT_OF_PURPOSE)
+    report_proposal(carry_on(proposal, "accepted"), on=COUNCIL_DATE, conditions="周知すること", actor=SYSTEM)
+    fulfil_conditions(proposal, met_on=COUNCIL_DATE, report="周知済み", actor=cast[1])
+    decide_proposal(proposal, council_date=COUNCIL_DATE, consultation_number="5", conditions="条件", actor=SYSTEM)
+    undone = undo_decision(proposal, route=Route.CONSULTATION, reason=REASON, actor=cast[2])
+    assert (undone.conditions_met_on, undone.conditions_report) == (COUNCIL_DATE, "周知済み")

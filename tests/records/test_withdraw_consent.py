@@ -202,3 +202,13 @@ def test_a_change_that_outlived_the_consent_comes_back_from_its_withdrawal(ward)
     withdraw(use, people["提供課"])
     steps.withdraw_proposal(change, reason=REASON, actor=people["担当"])
     assert undoing.undo_withdrawal(change, reason=REASON, actor=people["担当"]).status == "draft"
+
+
+def test_the_undo_of_a_second_withdrawal_leaves_the_first(ward):
+    use, people = ward
+    change = made.change_of(use, continues_from="令和7年4月1日")
+    withdraw(use, people["提供課"])
+    again = the_record(made.accepted_under_the_act(change, Route.NOTIFICATION))
+    withdraw(again, people["提供課"], date(2024, 5, 1))
+    consents.undo_consent_withdrawal(again, reason=REASON, actor=people["提供課"])
+    assert periods(use) == [(date(2023, 4, 3), AFTER), (date(2025, 4, 1), None)]

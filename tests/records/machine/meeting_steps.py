@@ -116,8 +116,10 @@ def candidates(rows):
 
 @step("meetings", when=lambda rows, meeting: candidates(rows), weight=10, undo=by(agenda.remove_agenda_item, result))
 def put_on_agenda(ward, meeting):
-    any_one = [(one, kind) for one in ward.rows.proposals for kind in ROUTES]
-    proposal, kind = ward.one_of(*(ward.chance(0.9) and candidates(ward.rows)) or any_one)
+    too_late = list(agenda.asked_too_late(meeting))  # as a report, that is the final step `report_instead`
+    any_one = [(one, kind) for one in ward.rows.proposals for kind in ROUTES if one not in too_late]
+    usual = [(one, kind) for one, kind in candidates(ward.rows) if one not in too_late or kind != BlockKind.REPORT]
+    proposal, kind = ward.one_of(*(ward.chance(0.9) and usual) or any_one)
     return partial(agenda.put_on_agenda, meeting, proposal, kind=kind)
 
 

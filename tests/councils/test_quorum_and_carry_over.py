@@ -208,7 +208,7 @@ def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, clie
 def test_the_board_names_those_who_have_left(ward, client, monkeypatch):
     meeting, item, secretary = ward
     set_clock(monkeypatch, 11)
-    begin_items(meeting, [item], actor=SYSTEM)
+    begin_items(meeting, [item], at=time(10, 30), actor=SYSTEM)
     two_leave(meeting)
     client.force_login(secretary)
     shown = client.get(reverse("run_meeting", args=[meeting.pk])).context

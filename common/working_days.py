@@ -20,6 +20,11 @@ def holiday_name(day: date) -> str:
     return jpholiday.is_holiday_name(day) or ("年末年始" if _is_year_end(day) else "")
 
 
+def is_closed_for_year_end_only(day: date) -> bool:
+    """Whether `day` would be open but for 年末年始, which a 休日条例 may set otherwise."""
+    return _is_year_end(day) and day.weekday() < _SATURDAY and not jpholiday.is_holiday(day)
+
+
 def _is_year_end(day: date) -> bool:
     return (day.month, day.day) >= (12, 29) or (day.month, day.day) <= (1, 3)
 

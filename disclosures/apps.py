@@ -14,9 +14,9 @@ class DisclosuresConfig(AppConfig):
         from disclosures.demo import load_terms
         from disclosures.demo_requests import load_requests
         from disclosures.disposing import register_requests
-        from disclosures.models import TermPolicy
+        from disclosures.models import ClosedDay, TermPolicy
         from disclosures.search import register_documents
-        from disclosures.services.deadlines import recount_all
+        from disclosures.services.deadlines import recount_all, recount_rolling
         from disclosures.services.names import register_guard
         from disclosures.services.redacting import register_jobs
         from disclosures.services.reminding import remind_request_ends
@@ -30,6 +30,7 @@ class DisclosuresConfig(AppConfig):
         from records.demo import register_part
 
         rows_written.connect(recount_all, sender=TermPolicy)
+        rows_written.connect(recount_rolling, sender=ClosedDay)
         post_migrate.connect(after_migrate, sender=self)
         register_part(load_terms)
         register_part(load_requests)

@@ -28,10 +28,28 @@ class Holders:
     def _documents(self) -> list[Document]:
         return related_rows.standing(self.case, "documents")
 
+    @cached_property
+    def _disclosers(self) -> list[Department]:
+        """Who disclosed the data that a 訂正 or 利用停止 is about (法第90条第1項)."""
+        if self.case.disclosure is None or self.case.disclosed_on is None:
+            return []
+        earlier = Holders(self.case.disclosure)
+        shown = earlier.case.executions.standing().filter(executed_on=self.case.disclosed_on).select_related("outcome")
+        found = []
+        for organ in dict.fromkeys(organ for row in shown for organ in earlier.of_outcome(row.outcome)):
+            if organ is not None:
+                found += [one for one in earlier.departments() if earlier.organ_of(one) == organ] or [organ]
+        return found
+
+    def _asked(self) -> list[Department]:
+        """Whatever they have answered; where nobody was asked, who disclosed the data."""
+        return [row.department for row in self._referrals.values() if not row.is_removed] or self._disclosers
+
     def organ_of(self, department: Department) -> Department:
         """Its 実施機関. Rows of the chart that write under one name, as 区長 and 区長部局 do, count as one."""
         organ = department.lineage[-1]
-        asked = (row.department.lineage[-1] for row in self._referrals.values())
+        known = [row.department for row in self._referrals.values()] or self._disclosers
+        asked = (one.lineage[-1] for one in known)
         return next((one for one in asked if _name(one) == _name(organ)), organ)
 
     def _organs(self, departments: Iterable[Department]) -> list[Organ]:
@@ -41,11 +59,18 @@ class Holders:
     def departments(self, *, absent: bool = False) -> list[Department]:
         """Those that hold the data or have yet to answer (`absent`: that do not hold it); failing that, all asked."""
         asked = [row for row in self._referrals.values() if not row.is_removed]
-        return [row.department for row in [row for row in asked if (row.is_held is False) == absent] or asked]
+        return [row.department for row in asked if (row.is_held is False) == absent] or self._asked()
 
     def of_case(self) -> list[Organ]:
         """Who writes before a decision."""
         return self._organs(self.departments())
+
+    def of_notices(self) -> list[Organ]:
+        """Who tells of a 補正 or a longer term; after a 存否応答拒否, those who refused, whatever they hold."""
+        outcomes = related_rows.standing(self.case, "outcomes")
+        if not any(row.kind == OutcomeKind.EXISTENCE_REFUSED for row in outcomes):
+            return self.of_case()
+        return list(dict.fromkeys(organ for row in outcomes for organ in self.of_outcome(row)))
 
     def of_document(self, document: Document, chosen: Organ = None) -> list[Organ]:
         """Its holder. For one that the office entered: `chosen`, else whoever holds anything."""
@@ -55,6 +80,8 @@ class Holders:
 
     def of_outcome(self, outcome: Outcome) -> list[Organ]:
         """Who made this decision; each sends a letter of its own."""
+        if outcome.kind == OutcomeKind.EXISTENCE_REFUSED:  # who writes must not tell who holds something (法第81条)
+            return self._organs([outcome.organ] if outcome.organ else self._asked())
         if documents := self.documents(outcome):
             return list(dict.fromkeys(organ for one in documents for organ in self.of_document(one, outcome.organ)))
         return (
@@ -73,8 +100,10 @@ class Holders:
         """The documents of a decision."""
         return [one for one in self._documents if one.outcome_id == outcome.pk]
 
-    def documents_held(self, outcome: Outcome, organ: Organ) -> list[Document]:
-        """Those of them that `organ` holds."""
+    def documents_held(self, outcome: Outcome, organ: Organ, *, is_overturned: bool = False) -> list[Document]:
+        """Those of them that `organ` holds and may name: none while it refuses to say whether there are any."""
+        if outcome.kind == OutcomeKind.EXISTENCE_REFUSED and not is_overturned:
+            return []
         return [one for one in self.documents(outcome) if organ in self.of_document(one, outcome.organ)]
 
     def bodies(self) -> set[Body]:

@@ -3,7 +3,17 @@
 from administration.master_data.registry import Group, Master, register
 from disclosures.admin import excess_warning, lacking_terms
 from disclosures.forms.policies import TermPolicyForm
-from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKind, RequesterKind, TermPolicy
+from disclosures.models import (
+    ClosedDay,
+    CountingPolicy,
+    DayBand,
+    FeeSchedule,
+    Ground,
+    Phrase,
+    ProofKind,
+    RequesterKind,
+    TermPolicy,
+)
 from web.columns import Column
 
 register(
@@ -16,6 +26,20 @@ register(
         form=TermPolicyForm,
         filters=["regime"],
         initial=lacking_terms,
+    ),
+    Master(
+        "ordinance-holidays",
+        ClosedDay,
+        Group.DISCLOSURES,
+        "休日を定める条例が国の休日と異なる日です。開示等請求の期限にのみ使用します。",
+        ["name", "month", "day", "is_open"],
+    ),
+    Master(
+        "fee-schedules",
+        FeeSchedule,
+        Group.DISCLOSURES,
+        "条例などで定める開示請求の手数料、写しの費用、納付方法および減免です。",
+        ["payment", "request_fee", "sheet_cost"],
     ),
     Master(
         "requester-kinds",

@@ -52,7 +52,7 @@ OUTCOMES: Mapping[Regime, Mapping[RequestKind, Words]] = {
 SHOWING = frozenset({OutcomeKind.FULL, OutcomeKind.PARTIAL})
 # Data is corrected or no longer used, in whole or in part.
 ACCEPTING = frozenset({OutcomeKind.ACCEPTED, OutcomeKind.PARTLY_ACCEPTED})
-# What is not there, or may not even be said to be there, has no documents.
+# What is not there, or may not even be said to be there: its letter names no documents.
 WITHOUT_DOCUMENTS = frozenset({OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED})
 # Whoever does not get what was asked for is told why; of 移送, to whom.
 REASONED = frozenset(

@@ -1,6 +1,7 @@
-"""期限の計算: by when a request is decided, and why that day; nothing here asks the database or the clock.
+"""期限の計算: by when a request is decided, and why that day; nothing here asks the clock.
 
-The days come from a `TermPolicy`. What the law leaves open is decided in one place, here (docs/decisions/0018):
+The days, closed ones too, come from a `TermPolicy`.
+What the law leaves open is decided in one place, here (docs/decisions/0018):
 
 - The day of the request is not counted, unless the policy counts it (民法第140条).
 - 補正: the days after the one on which the ward asked, up to and including the one on which it was put right, are not
@@ -17,7 +18,7 @@ from datetime import date, timedelta
 
 from common.regime import Regime
 from common.wareki import format_date, month_day
-from common.working_days import rolled
+from common.working_days import is_closed, is_closed_for_year_end_only
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from disclosures.models.policies import STATUTORY_WAIT
@@ -146,6 +147,20 @@ def _count(policy: TermPolicy, facts: Facts) -> Deadline:
     return _settled(policy, last, steps)
 
 
+def open_day(policy: TermPolicy, day: date) -> date:
+    """`day`, or the next one on which the municipality is open by its 休日条例."""
+    while _is_closed(policy, day):
+        day += timedelta(days=1)
+    return day
+
+
+def _is_closed(policy: TermPolicy, day: date) -> bool:
+    if is_closed(day) and not is_closed_for_year_end_only(day):
+        return True
+    own = [row for row in policy.closed_days if row.falls_on(day)]
+    return not all(row.is_open for row in own) if own else is_closed(day)
+
+
 def execution_earliest(policy: TermPolicy, decided_on: date) -> date:
     """開示の実施ができる日 where a third party objects: at least `objection_days` lie between it and the decision.
 
@@ -157,13 +172,13 @@ def execution_earliest(policy: TermPolicy, decided_on: date) -> date:
 
 def application_deadline(policy: TermPolicy, notified_on: date) -> date | None:
     """開示の実施の申出の期限: the days after the one of the notice; None where nothing limits it."""
-    return rolled(notified_on + timedelta(days=policy.application_days)) if policy.application_days else None
+    return open_day(policy, notified_on + timedelta(days=policy.application_days)) if policy.application_days else None
 
 
 def last_after_disclosure(policy: TermPolicy, disclosed_on: date) -> date | None:
     """The last day for a 訂正 or 利用停止 that follows a disclosure; None where nothing limits it."""
     days = policy.after_disclosure_days
-    return None if days is None else rolled(disclosed_on + timedelta(days=days))
+    return None if days is None else open_day(policy, disclosed_on + timedelta(days=days))
 
 
 def require_soon_after_disclosure(policy: TermPolicy, disclosed_on: date, received_on: date) -> None:
@@ -197,7 +212,7 @@ def _stopped(policy: TermPolicy, facts: Facts, last: date, correction: Correctio
 
 
 def _moved(policy: TermPolicy, last: date) -> date:
-    return rolled(last) if policy.rolls else last
+    return open_day(policy, last) if policy.rolls else last
 
 
 def _check_corrections(policy: TermPolicy, facts: Facts, last: date) -> None:

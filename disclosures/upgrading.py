@@ -88,11 +88,13 @@ def update_reference_data() -> None:
     if not (ProofKind.objects.exists() or Ground.objects.exists()):
         return  # an empty database stays empty, so that a backup can be restored into it
     localize = current().localize
-    for model, field, old, new in _CORRECTIONS:
+    seeds = read("disclosures")
+    # Earlier releases had each phrase without the line that asks for the facts.
+    asking = [(Phrase, "text", one["text"].partition("\n")[0], one["text"]) for one in seeds["phrases"]]
+    for model, field, old, new in (*_CORRECTIONS, *asking):
         for row in model.objects.filter(**{f"{field}__in": [old, localize(old)]}):
             setattr(row, field, localize(new))
             row.save_as(SYSTEM, action=ACTION, reason=REASON)
-    seeds = read("disclosures")
     for model, name, key in ((ProofKind, "proof_kinds", "name"), (Ground, "grounds", "code")):
         ever = set(model.history.values_list(key, flat=True))  # a row that the office renamed is not added again
         for values in seeds[name][_RELEASED[name] :] if ever else ():

@@ -88,9 +88,10 @@ class ExecuteDisclosureForm(RedactionForm, CaseForm):
     executed_on = day_box("実施した日")
     sheets = _figure("写しの枚数", 99_999)
     fee = _figure("費用（円）", 9_999_999)
+    waived = _figure("減免した額（円）", 9_999_999)
     paid_on = day_box("費用の受領日", required=False)
     examined = forms.CharField(required=False, widget=forms.HiddenInput)
-    SECTIONS = (("申出が期限後のとき", ("is_late_excused",)),)
+    SECTIONS = (("申出が期限後のとき", ("is_late_excused",)), ("減免したとき（「費用」は減免後の額）", ("waived",)))
     field_order = ("method", "applied_on", "executed_on", "is_late_excused", "sheets", "fee", "paid_on", "file")
     optional_notes = {
         "file": "電子データの提供のときは必須。紙で交付するときも検査できます",

@@ -11,6 +11,7 @@ from common.wareki import format_date
 from disclosures.forms.conditional import AskingRadios, ConditionalForm
 from disclosures.forms.parts import day_box, phrases_of, text_box
 from disclosures.kinds import RequestKind
+from disclosures.letters.reasons import worded
 from disclosures.models import DisclosureRequest, OutcomeKind, Phrase, SpecialBasis, Unheard
 from disclosures.outcomes import REASONED, SHOWING, outcomes_of
 from disclosures.services.deciding import Particulars, Scope
@@ -50,7 +51,9 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
 
     kind = forms.ChoiceField(label="決定", widget=AskingRadios, choices=[])
     phrase = forms.ChoiceField(label="理由の文例", required=False, choices=[])
-    reason = text_box("理由", required=False, help_text="通知書に記載されます。")
+    reason = text_box(
+        "理由", required=False, help_text="この事案の事実を入力します。文例に続けて通知書に記載されます。"
+    )
     decided_on = day_box("決定した日")
     leaves_rest = forms.BooleanField(label="残りの部分は後日決定する", required=False)
     is_as_wished = forms.TypedChoiceField(
@@ -105,10 +108,8 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須"}
         self.optional_notes |= dict.fromkeys(("transferred_to", "conferred_on"), "移送書に記載")
         self.phrases = {str(phrase.pk): phrase for phrase in phrases_of(case)}
-        if case.kind != RequestKind.DISCLOSURE:  # these grounds are offered nowhere else
-            worded = {phrase.ground_id for phrase in self.phrases.values()}
-            for ground in grounds_of(case).exclude(pk__in=worded):
-                self.phrases[f"ground-{ground.pk}"] = Phrase(ground=ground, title=ground.words, text=ground.words)
+        for ground in grounds_of(case).exclude(pk__in={phrase.ground_id for phrase in self.phrases.values()}):
+            self.phrases[f"ground-{ground.pk}"] = Phrase(ground=ground, title=ground.words, text=ground.words)
         if self.phrases:
             rows = [(key, f"{one.ground.article}：{one.title}") for key, one in self.phrases.items()]
             self.fields["phrase"].choices = [("", "選択しない"), *rows]
@@ -142,12 +143,12 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         """The service's arguments; a phrase stands before what was typed."""
         given = self.cleaned_data
         phrase = self.phrases.get(given.get("phrase", ""))
-        reasons = [f"{phrase.text}（{phrase.ground.article}）"] if phrase else []
+        reasons = worded(phrase.text, given["reason"], phrase.ground.article) if phrase else [given["reason"]]
         return {
             "kind": OutcomeKind(given["kind"]),
             "decided_on": given["decided_on"],
             "scope": Scope(self.chosen, given["part"], given["leaves_rest"]),
-            "reason": "\n".join([*reasons, *filter(None, [given["reason"]])]),
+            "reason": "\n".join(reasons),
             "particulars": Particulars(
                 **{one.name: given[one.name] for one in fields(Particulars) if one.name in given}
             ),

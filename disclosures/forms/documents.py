@@ -12,8 +12,10 @@ from common.rows import Column, RowsFormField
 from disclosures.forms.parts import phrases_of, text_box
 from disclosures.holders import Holders
 from disclosures.kinds import RequestKind
+from disclosures.letters.reasons import worded
 from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
 from disclosures.services.documents import Found, Held, grounds_of, undecided
+from printing.prose.filling import TO_FILL
 from web.forms import CaseForm
 
 _BLANK_ROWS = 4
@@ -50,7 +52,7 @@ class DocumentsForm(CaseForm):
         words = "「文書の行」には、上の対象文書の行番号を入力します（文書が1件のときは省略可）。"
         if self.has_assembly:
             words += "議会の文書は、条文を選択せず、理由のみを入力します。"
-        return f"{words}文例を選択したときは、理由を省略できます。" if self.phrases else words
+        return f"{words}文例を選択したときは、「理由」にこの事案の事実を入力します。" if self.phrases else words
 
     @staticmethod
     def rows_of(documents: Iterable[Document]) -> dict[str, Any]:
@@ -89,11 +91,13 @@ class DocumentsForm(CaseForm):
         return found
 
     def _held(self, row: Row) -> Held:
-        """A phrase brings its ground, and its words where none were typed."""
+        """A phrase brings its ground, and its words where it asks for facts or none were typed."""
         chosen = row.get("ground", "")
         phrase = self.phrases.get(chosen)
         ground = phrase.ground if phrase else self.grounds.get(chosen)
-        reason = row["reason"] or (phrase.text if phrase else "")
+        reason = row["reason"]
+        if phrase and (TO_FILL in phrase.text or not reason):
+            reason = "".join(worded(phrase.text, reason))
         if not reason:
             raise ValidationError("「理由」を入力するか、文例を選択してください。")
         return Held(row["part"], reason, ground)

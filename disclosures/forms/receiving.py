@@ -50,7 +50,12 @@ class RequestForm(ConditionalForm):
     received_on = day_box("請求のあった日")
     intake = forms.ChoiceField(label="受付の方法", choices=Intake)
     requester_kind = forms.ModelChoiceField(
-        label="請求者の区分", queryset=RequesterKind.objects.none(), empty_label=_CHOOSE, widget=AskingSelect
+        label="請求者の区分",
+        queryset=RequesterKind.objects.none(),
+        empty_label=_CHOOSE,
+        widget=AskingSelect,
+        help_text="法の対象は、生存する個人の情報です（法第2条第1項）。遺族は死者の代理人になれません。"
+        "死者の情報が遺族自身の情報でもあるときは、「本人」として受け付けます。",
     )
     is_resident = forms.ChoiceField(
         label="住所による区分",

@@ -16,6 +16,7 @@ class AskCorrectionForm(CaseForm):
     asked_on = day_box("補正を求めた日", help_text="この日から補正された日までの日数は、決定の期間に算入しません。")
     due_on = day_box("補正の期限", required=False)
     text = forms.CharField(label="補正を求める内容", widget=area(4), validators=[reason_text])
+    optional_notes = {"due_on": "通知書を発出するときは必須"}
 
 
 class SettleCorrectionForm(CaseForm):

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from common import fiscal_year, municipality
 from common.regime import Regime
 from disclosures.holders import Holders, is_outside_the_act
-from disclosures.letters import offer
+from disclosures.letters import offer, reasons
 from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus
@@ -15,6 +15,7 @@ from organization.municipality import organ_name
 
 def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """About a draft, a sentence each."""
+    yield from reasons.doubts(letter, words)
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
     if absent := "と".join(label for label, text in _contact().items() if text not in written):
         yield f"問合せ先に、設定されている{absent}がありません。必要なときは、編集するか下書きを再作成してください。"
@@ -28,7 +29,7 @@ def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
     """The holders that have not told of a longer term that another holder has told of."""
     for kind, day in ((LetterKind.EXTENSION, case.extended_on), (LetterKind.MASS, case.mass_notified_on)):
         sent = {organ_name(one.organ) for one in letters if one.kind == kind and day and one.issued_on == day}
-        holders = [organ_name(organ) for organ in Holders(case).of_case()] if sent else []
+        holders = [organ_name(organ) for organ in Holders(case).of_notices()] if sent else []
         if len(holders) > 1:
             yield from (f"{name}の{kind.label}が未発出です。" for name in holders if name not in sent)
 

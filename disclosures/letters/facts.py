@@ -14,7 +14,9 @@ from common.wareki import format_date
 from disclosures.appeal_rules import objectors, parties_of
 from disclosures.holders import Holders, Organ, is_outside_the_act
 from disclosures.kinds import RequestKind
+from disclosures.letters.costs import cost_facts
 from disclosures.letters.places import PLACES
+from disclosures.letters.waiting import execution_day
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -23,6 +25,8 @@ from disclosures.models import (
     LetterKind,
     LetterStatus,
     Method,
+    Outcome,
+    OutcomeKind,
     PartyRole,
     Ruling,
     SpecialBasis,
@@ -31,7 +35,7 @@ from disclosures.models import (
 from disclosures.outcomes import words_of
 from disclosures.recipients import untold
 from disclosures.services.deadlines import deadline_of, policy_of, unextended_deadline_of
-from disclosures.terms import application_deadline, execution_earliest
+from disclosures.terms import application_deadline
 from organization.models import Assignment, Department, Role
 from organization.municipality import organ_name, signature
 from printing.prose.cleaning import BAR
@@ -160,7 +164,7 @@ def _decision(letter: Letter, holders: Holders) -> Facts:
     outcome, case = letter.outcome, letter.case
     if outcome is None:
         return {}
-    documents = holders.documents_held(outcome, letter.organ)
+    documents = holders.documents_held(outcome, letter.organ, is_overturned=letter.follows_ruling)
     numbers = {document.pk: number for number, document in enumerate(documents, 1)}
     withheld = list(case.withholdings.standing().filter(document__in=documents).select_related("ground"))
     withheld.sort(key=lambda row: (numbers[row.document_id], row.position, row.pk))
@@ -168,7 +172,8 @@ def _decision(letter: Letter, holders: Holders) -> Facts:
     return {
         "decided_on": format_date(outcome.decided_on),
         "part": outcome.opened("part"),
-        "reason": outcome.opened("reason") or _reasons(withheld, no_article),
+        "reason": _reason(outcome, _reasons(withheld, no_article)),
+        **cost_facts(letter, documents),
         "documents": _table(
             (numbers[row.pk], row.opened("title"), f"{row.pages}枚" if row.pages else "") for row in documents
         ),
@@ -181,6 +186,12 @@ def _decision(letter: Letter, holders: Holders) -> Facts:
         "transferred_to": outcome.transferred_to,
         "conferred_on": _day(outcome.conferred_on),
     }
+
+
+def _reason(outcome: Outcome, of_parts: str) -> str:
+    """The letter of a 不開示 has no table of parts, so their grounds follow its own reason."""
+    own = outcome.opened("reason")
+    return "\n".join(filter(None, [own, of_parts])) if outcome.kind == OutcomeKind.REFUSED else own or of_parts
 
 
 def _reasons(withheld: Iterable[Withholding], no_article: str) -> str:
@@ -224,7 +235,7 @@ def _third_party(letter: Letter) -> Facts:
         "hearing_head": _HEARING_HEADS.get(party.basis, ""),
         "hearing_reason": party.opened("basis_reason"),
         "answer_by": format_date(party.due_on),
-        "execute_on": _day(execution_earliest(policy_of(case), decided_on) if decided_on else None),
+        "execute_on": _day(execution_day(letter, decided_on)),
     }
 
 
@@ -254,7 +265,7 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
         "ruled_on": _day(appeal.ruled_on),
         "ruling": _RULINGS.get(appeal.ruling, ""),
         "ruling_reason": appeal.opened("ruling_reason"),
-        "execute_on": _day(execution_earliest(policy_of(case), appeal.ruled_on) if appeal.ruled_on else None),
+        "execute_on": _day(execution_day(letter, appeal.ruled_on)),
     }
     if letter.party is not None and letter.party.name:
         facts |= {"name": letter.party.opened("name"), "postcode": "", "address": letter.party.opened("address")}

@@ -1,20 +1,26 @@
 """What keeps a draft from being issued, each with the field of the editor in which it is mended."""
 
+import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from common.regime import Regime
 from common.wareki import format_date
 from disclosures.holders import is_outside_the_act
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import offer, waiting
+from disclosures.letters.days import ANNOUNCING, EXECUTE_ON, days_in
 from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, tells_disclosure, terms_told
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind
+from disclosures.services.deadlines import policy_of
+from disclosures.terms import open_day
 from organization.municipality import organ_name, signature
 from printing.prose.filling import is_unfilled, letters
 
 # What goes on after the request itself has ended: an appeal, and the office's own letters.
 _OUTLASTING = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN)
+_PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")
 _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
@@ -45,6 +51,7 @@ def gaps_of(letter: Letter, words: Words) -> list[Gap]:
         found.append(Gap("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください"))
     blank = unfilled(words)
     wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_wrong_offer(letter, words)]
+    wrong += [*_no_period(letter, words), *_wrong_execution_day(letter, words)]
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
 
 
@@ -71,11 +78,35 @@ def _wrong_offer(letter: Letter, words: Words) -> Iterator[Gap]:
     """No day is offered before the letter's own, or before a third party who objects has had their time."""
     first = waiting.first_day(letter) if tells_disclosure(letter) else None
     offered = "".join(one["text"] for one in words["sections"] if one["key"] == waiting.EXECUTION)
-    if first and any(day < first for day in waiting.days_in(waiting.without_unmet_wish(offered), letter.paper_day)):
+    if first and any(day < first for day in days_in(waiting.without_unmet_wish(offered), letter.paper_day)):
         problem = f"第三者が反対しているため、{format_date(first)}以後の日にしてください"
         yield Gap(f"text_{waiting.EXECUTION}", "開示の実施の日", problem)
     for problem in dict.fromkeys(offer.problems_of(offered, letter.paper_day)):
         yield Gap(f"text_{waiting.EXECUTION}", "開示を実施できる日時", problem)
+
+
+def _no_period(letter: Letter, words: Words) -> Iterator[Gap]:
+    """A 補正 is asked for 「相当の期間を定めて」 (法第77条第3項, 第91条第3項, 第99条第3項)."""
+    if letter.kind != LetterKind.CORRECTION or letter.case.regime != Regime.ACT:
+        return
+    texts = {one["key"]: one["text"] for one in words["sections"]}
+    key = "correct_by" if "correct_by" in texts else "correction"  # the office's layout may lack the section
+    text: str = texts.get(key) or ("" if key in texts else words["lead"])
+    if not (_PERIOD.search(letters(text)) or any(day > letter.paper_day for day in days_in(text, letter.paper_day))):
+        problem = "相当の期間を定め、書類の日付より後の日を記入してください"
+        yield Gap(f"text_{key}" if key in texts else "lead", "補正の期限", problem)
+
+
+def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Gap]:
+    """A third party is told a day on which the data can really be disclosed."""
+    if letter.kind not in ANNOUNCING or letter.outcome is None:
+        return
+    first = waiting.execution_day(letter, letter.appeal.ruled_on if letter.appeal else letter.outcome.decided_on)
+    for one in words["sections"]:
+        if first and one["key"] == EXECUTE_ON:
+            day = min(days_in(one["text"], letter.paper_day), default=None)
+            if day is None or day < first or open_day(policy_of(letter.case), day) != day:
+                yield Gap(f"text_{EXECUTE_ON}", one["heading"], f"{format_date(first)}以後の開庁日を記入してください")
 
 
 def why_barred(case: DisclosureRequest, kind: str) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import date
 
 from common.wareki import format_date
-from disclosures.letters.waiting import days_in
+from disclosures.letters.days import days_in
 
 # The words by which the default layout names the items.
 ITEMS = ("実施できる方法", "実施できる日", "時間", "場所", "準備に要する日数", "送付に要する費用")

@@ -19,7 +19,7 @@ _REQUEST_MAYBE = (
     "mass_reason part_by rest_by whole_by apply_by apply_article wish_open online"
 )
 _DECISION = "decided_on part reason"
-_SHOWING = f"{_DECISION} documents special special_reason wish_granted wish_refused"
+_SHOWING = f"{_DECISION} documents special special_reason wish_granted wish_refused copy_cost payment reduction"
 _HEARING = "information hearing_article hearing_head hearing_reason answer_by"
 _APPEAL = "appellant appealed filed_on attachments"
 _APPEAL_MAYBE = (

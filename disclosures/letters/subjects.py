@@ -102,7 +102,7 @@ def _writers(subject: Subject, holders: Holders) -> Sequence[Organ]:
         return holders.of_appeal(subject.appeal)
     if subject.third_party is not None and subject.third_party.document is not None:
         return holders.of_document(subject.third_party.document, subject.outcome.organ if subject.outcome else None)
-    return holders.of_outcome(subject.outcome) if subject.outcome else holders.of_case()
+    return holders.of_outcome(subject.outcome) if subject.outcome else holders.of_notices()
 
 
 def _on_the_way(case: DisclosureRequest) -> Iterator[Subject]:

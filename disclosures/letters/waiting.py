@@ -1,17 +1,16 @@
 """The wait after a third party's objection (法第86条第3項, 第107条第1項), in a letter that discloses."""
 
 import re
-import unicodedata
-from collections.abc import Iterator
-from contextlib import suppress
 from datetime import date
 
-from common.wareki import DateTextError, format_date, parse
+from common.wareki import format_date
+from disclosures.letters.days import days_in as days_in
 from disclosures.models import Letter
+from disclosures.services.deadlines import policy_of
 from disclosures.services.executing import earliest
+from disclosures.terms import execution_earliest, open_day
 
 EXECUTION = "execution"
-_DAY = re.compile(r"((?:(?:令和|R)(?:\d+|元)|\d{4})[年./-])?(\d{1,2})(?(1)[月./-]|[月/])(\d{1,2})(?!\d)")
 _UNMET_WISH = re.compile(r"ご希望（.*?）のとおり(?=には実施できません|の実施の可否)")
 
 
@@ -20,7 +19,16 @@ def first_day(letter: Letter) -> date | None:
     if letter.outcome is None:
         return None
     letter.outcome.case = letter.case
-    return earliest(letter.outcome)
+    day = earliest(letter.outcome)
+    return day and open_day(policy_of(letter.case), day)
+
+
+def execution_day(letter: Letter, decided_on: date | None) -> date | None:
+    """The day that a third party is told: the first open one after the wait, and not before the letter's own."""
+    if decided_on is None:
+        return None
+    policy = policy_of(letter.case)
+    return open_day(policy, max(execution_earliest(policy, decided_on), letter.paper_day))
 
 
 def sentence(day: date) -> str:
@@ -31,16 +39,3 @@ def sentence(day: date) -> str:
 def without_unmet_wish(text: str) -> str:
     """A wished day that the letter quotes without granting it is no day that it offers."""
     return _UNMET_WISH.sub("", text)
-
-
-def days_in(text: str, since: date) -> Iterator[date]:
-    """The days that `text` names; one without a year is the next such day from `since`."""
-    for match in _DAY.finditer(unicodedata.normalize("NFKC", text)):
-        year, month, day = match.groups()
-        with suppress(DateTextError, ValueError):
-            if year:
-                if named := parse(f"{year[:-1]}年{month}月{day}日").start:
-                    yield named
-            else:
-                found = date(since.year, int(month), int(day))
-                yield found if found >= since else found.replace(year=since.year + 1)

@@ -14,6 +14,7 @@ from disclosures.models.choices import (
 from disclosures.models.ends import EndReminder, EndStep, Erasure
 from disclosures.models.handling import Document, Outcome, Referral, RequestCorrection, Withholding
 from disclosures.models.letters import Letter, LetterKind, LetterStatus
+from disclosures.models.ordinances import ClosedDay, FeeSchedule
 from disclosures.models.people import Look, RequesterIdentity, SeenProof
 from disclosures.models.policies import TermPolicy
 from disclosures.models.reference import (
@@ -33,6 +34,7 @@ __all__ = [
     "Appeal",
     "AppealParty",
     "BandKind",
+    "ClosedDay",
     "CountedBy",
     "CountingPolicy",
     "DayBand",
@@ -42,6 +44,7 @@ __all__ = [
     "EndStep",
     "Erasure",
     "Execution",
+    "FeeSchedule",
     "Ground",
     "Intake",
     "Letter",

@@ -66,6 +66,7 @@ class Execution(AboutRequest, TrackedModel):
     executed_on = models.DateField("実施した日")
     sheets = models.PositiveIntegerField("写しの枚数", null=True, blank=True)
     fee = models.PositiveIntegerField("費用（円）", default=0)
+    waived = models.PositiveIntegerField("費用の減免額（円）", null=True, blank=True)  # `fee` is what is left
     paid_on = models.DateField("費用の受領日", null=True, blank=True)
     # The copy that was examined for what its black boxes hide, by its digest; the copy itself is not kept.
     copy_digest = models.CharField("検査した写し（SHA-256）", max_length=64, blank=True)

@@ -7,10 +7,12 @@ from django.core.exceptions import ValidationError
 from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import F, Q
+from django.utils.functional import cached_property
 
 from common.municipality import localize_lazy
 from common.regime import Regime
 from disclosures.kinds import ACT_BEGINS, KINDS, RequestKind
+from disclosures.models.ordinances import ClosedDay
 from history.errors import DomainError
 from history.models import TrackedModel, TrackedQuerySet
 
@@ -135,6 +137,11 @@ class TermPolicy(TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.get_kind_display()}（{self.get_regime_display()}）"
+
+    @cached_property
+    def closed_days(self) -> list[ClosedDay]:
+        """Those of the 休日条例, read only when a day has to be moved; none for a policy that is not stored."""
+        return list(ClosedDay.objects.all()) if self.pk else []
 
     @property
     def is_statutory_maximum(self) -> bool:

@@ -9,11 +9,35 @@ from disclosures.models.dated import Dated
 _REGIMES = [(regime.value, regime.label) for regime in KINDS]
 
 
+class Authority(models.TextChoices):
+    """代理権の種類: a 戸籍 shows no 委任, and a 委任状 no parent or guardian (令第22条第3項)."""
+
+    STATUTORY = "statutory", "法定代理"
+    MANDATE = "mandate", "任意代理（委任）"
+    EITHER = "either", "区別しない"
+
+
+_AUTHORITY_WORDS = {Authority.MANDATE: ("任意", "委任"), Authority.STATUTORY: ("法定", "戸籍", "後見", "登記事項")}
+
+
+def _authority_field() -> models.CharField:
+    said = "、".join(f"「{'」「'.join(words)}」は{kind.label}" for kind, words in _AUTHORITY_WORDS.items())
+    help_text = f"未選択のときは、名称の語句で判断します（{said}）。"
+    return models.CharField("代理権の種類", max_length=12, choices=Authority, blank=True, help_text=help_text)
+
+
+def authority_of(row: "RequesterKind | ProofKind") -> Authority:
+    """As the office has set it, else as the row's name says."""
+    named = [kind for kind, words in _AUTHORITY_WORDS.items() if any(word in row.name for word in words)]
+    return Authority(row.authority or (named[0] if len(named) == 1 else Authority.EITHER))
+
+
 class RequesterKind(Dated):
     """請求者の区分: 本人, 法定代理人, 任意代理人 (法第76条); a representative proves the authority too."""
 
     name = models.CharField("名称", max_length=80, unique=True)
     is_representative = models.BooleanField("代理人", default=False, help_text="本人の氏名と、代理権の確認が必要です。")
+    authority = _authority_field()
 
     class Meta(Dated.Meta):
         verbose_name = "請求者の区分"
@@ -38,6 +62,7 @@ class ProofKind(Dated):
     proves = models.CharField("確認できること", max_length=12, choices=Proves)
     # 戸籍謄本, 委任状, 住民票の写し: made within so many days before the request (令第22条); null: no such limit.
     fresh_days = models.PositiveSmallIntegerField("作成からの日数", null=True, blank=True)
+    authority = _authority_field()
 
     class Meta(Dated.Meta):
         verbose_name = "確認書類の種類"

@@ -127,6 +127,11 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     transferred_from = models.CharField("移送元", max_length=100, blank=True)
     transferred_on = models.DateField("移送を受けた日", null=True, blank=True)
     authority_lost_on = models.DateField("代理人の資格喪失の届出があった日", null=True, blank=True)
+    # 法第89条第2項: the fee of the request itself, before its 減免. Null: nobody has recorded one.
+    request_fee = models.PositiveIntegerField("手数料（円）", null=True, blank=True)
+    fee_waived = models.PositiveIntegerField("手数料の減免額（円）", null=True, blank=True)
+    waiver_reason = SealedField("減免の理由", blank=True, longest=MAX_REASON)
+    fee_paid_on = models.DateField("手数料の受領日", null=True, blank=True)
     extended_on = models.DateField("延長を通知した日", null=True, blank=True)
     # Null: all the days that the policy allows.
     extension_days = models.PositiveSmallIntegerField("延長する日数", null=True, blank=True)
@@ -201,6 +206,11 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
             return ShownState("ended", "消去済")
         status = RequestStatus(getattr(self, "state", self.status))
         return ShownState(_LOOKS[status], status.label)
+
+    @property
+    def fee_owed(self) -> int:
+        """What is still to be paid of the request's fee."""
+        return 0 if self.fee_paid_on else (self.request_fee or 0) - (self.fee_waived or 0)
 
     @property
     def regime(self) -> Regime:

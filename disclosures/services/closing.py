@@ -68,6 +68,8 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
         for one in awaited_executions(case)
         if one.apply_by and one.is_due(on)
     ]
+    if case.fee_owed:
+        found.append("未受領の手数料があります")
     if case.letters.filter(status=LetterStatus.DRAFT).exists():
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
     return list(dict.fromkeys(found))

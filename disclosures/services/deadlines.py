@@ -53,6 +53,11 @@ def recount_all(sender: Any, rows: Sequence[TermPolicy], **kwargs: Any) -> None:
             save_recounted(case, write.actor if write else SYSTEM, "edit_reference", f"{policy}の変更")
 
 
+def recount_rolling(sender: Any, **kwargs: Any) -> None:
+    """The same for a closed day of the municipality, under the policies whose last day moves off such days."""
+    recount_all(sender, list(TermPolicy.objects.filter(rolls=True)))
+
+
 def recount(case: DisclosureRequest) -> None:
     """Put the next end into the row, which the caller saves. Raises NoTermPolicy, WrongTerm.
 

@@ -13,13 +13,14 @@ from common.wareki import format_date
 from disclosures import related_rows
 from disclosures.holders import Holders, Organ
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, SpecialBasis, Unheard
-from disclosures.outcomes import ACCEPTING, REASONED, SHOWING, WITHOUT_DOCUMENTS, outcomes_of
+from disclosures.outcomes import ACCEPTING, REASONED, SHOWING, outcomes_of
 from disclosures.services.deadlines import save_recounted
 from disclosures.services.documents import PARTIAL_NEEDS_PARTS, undecided, withholds
 from disclosures.services.entries import enter, take_back, write
 from disclosures.services.people import unproven
 from disclosures.services.referring import spare_departments
 from disclosures.services.rows import locked, locked_row, require_day
+from disclosures.services.transfers import require_conferred
 from disclosures.special_rules import EXCHANGE_RECORD_NOTE, is_barred
 from history.errors import DomainError
 from history.writing import Actor
@@ -117,7 +118,8 @@ def decide_request(
     documents = _concerned(case, scope)
     _check_documents(kind, documents)
     given = particulars or Particulars()
-    _check_holder(case, documents, given.organ)
+    if kind != OutcomeKind.EXISTENCE_REFUSED:  # which is the same whoever holds something
+        _check_holder(case, documents, given.organ)
     _check_basis(case, kind, documents, reason, given)
     _check_hearings(case, kind, documents, decided_on)
     _check_transfer(case, kind, decided_on, given)
@@ -159,6 +161,7 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
         raise NothingToNotify
     _refuse_used(outcome, executions="実施の記録")
     require_day(outcome.case, "通知した日", notified_on, on)
+    require_conferred(outcome)
     outcome.notified_on = notified_on
     outcome.full_clean()
     return outcome.save_as(actor, action="notify_outcome")
@@ -311,7 +314,7 @@ def _concerned(case: DisclosureRequest, scope: Scope) -> list[Document]:
 def _check_documents(kind: OutcomeKind, documents: Sequence[Document]) -> None:
     """What is withheld has to fit the result. Raises ValidationError."""
     withheld = withholds(documents)
-    if kind in WITHOUT_DOCUMENTS and documents:
+    if kind == OutcomeKind.ABSENT and documents:
         raise ValidationError({"kind": "対象の文書があります。対象の部分を入力するか、対象文書を削除してください。"})
     if kind == OutcomeKind.FULL and withheld:
         raise ValidationError({"kind": "開示しない部分のある文書は、全部開示にできません。"})

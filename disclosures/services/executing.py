@@ -10,6 +10,7 @@ from django.db import transaction
 from common.wareki import format_date
 from disclosures.appeal_rules import discloses_more, holds_back, parties_of, rulings_on
 from disclosures.copies import FitCopy
+from disclosures.letters.days import announced_days
 from disclosures.models import AppealParty, Execution, LetterKind, LetterStatus, Method, Outcome
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
@@ -20,7 +21,7 @@ from disclosures.terms import application_deadline, execution_earliest
 from history.errors import DomainError
 from history.writing import Actor
 
-EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "paid_on")
+EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "waived", "paid_on")
 # What leaves the house as a file is examined first. A copy on paper hides nothing, and need not come from a file.
 EXAMINED = frozenset({Method.ONLINE})
 
@@ -134,7 +135,7 @@ def _check_objectors(outcome: Outcome, executed_on: date) -> None:
 
 
 def _require_wait(outcome: Outcome, since: date, executed_on: date, article: str) -> None:
-    first = execution_earliest(policy_of(outcome.case), since)
+    first = max([execution_earliest(policy_of(outcome.case), since), *announced_days(outcome, since, executed_on)])
     if executed_on < first:
         raise NotExecutable(f"第三者が反対しているため、実施は{format_date(first, 'weekday')}からです（{article}）。")
 

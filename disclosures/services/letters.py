@@ -29,6 +29,7 @@ from disclosures.services.deciding import notify_outcome
 from disclosures.services.people import look_at_requester, note_look
 from disclosures.services.rows import WrongDay, locked, require_day
 from disclosures.services.third_parties import is_told, tell_third_party
+from disclosures.services.transfers import require_transferred
 from files import issued
 from history.errors import DomainError
 from history.writing import Actor
@@ -318,6 +319,7 @@ def _check_day(letter: Letter) -> None:
     """The day of a letter fits what it tells of. Raises NothingToTell, OtherDay, ValidationError."""
     if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
         raise NothingToTell
+    require_transferred(letter)
     if letter.kind == LetterKind.TRANSFER:
         _require_after_decision(letter)
     elif letter.follows_ruling:

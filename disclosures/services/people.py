@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.regime import Regime
 from disclosures import related_rows
 from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
+from disclosures.models.reference import Authority, authority_of
 from disclosures.services import names
 from disclosures.services.rows import locked, require
 from history.errors import DomainError
@@ -18,6 +19,10 @@ from history.writing import Actor
 from organization.models import User
 
 PERSON = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address")
+_AUTHORITY_PAPERS = {
+    Authority.MANDATE: "委任による代理権（委任状など）",
+    Authority.STATUTORY: "法定代理人の資格（戸籍謄本など）",
+}
 
 
 class Proof(NamedTuple):
@@ -118,7 +123,8 @@ def unproven(case: DisclosureRequest) -> list[str]:
     """
     if case.transferred_on is not None:
         return []
-    papers = {(row.kind.proves, row.kind.fresh_days) for row in related_rows.standing(case, "proofs")}
+    kinds = [row.kind for row in related_rows.standing(case, "proofs")]
+    papers = {(kind.proves, kind.fresh_days) for kind in kinds}
     seen = {proves for proves, _ in papers}
     # A proof of identity that must be recent is the set of 令第22条第2項: a copy with a 住民票の写し.
     if any(proves == Proves.IDENTITY and fresh_days is not None for proves, fresh_days in papers):
@@ -128,7 +134,16 @@ def unproven(case: DisclosureRequest) -> list[str]:
         needed.append(Proves.RESIDENCE)
     if case.requester_kind.is_representative:
         needed.append(Proves.AUTHORITY)
-    return [str(one.label) for one in needed if one not in seen]
+    return [str(one.label) for one in needed if one not in seen] + _other_authority(case, kinds)
+
+
+def _other_authority(case: DisclosureRequest, kinds: Sequence[ProofKind]) -> list[str]:
+    """What is missing where every paper shows another authority than the representative claims."""
+    claimed = authority_of(case.requester_kind)
+    shown = {authority_of(kind) for kind in kinds if kind.proves == Proves.AUTHORITY}
+    if not case.requester_kind.is_representative or not shown or shown & {claimed, Authority.EITHER}:
+        return []
+    return [_AUTHORITY_PAPERS[claimed]] if claimed in _AUTHORITY_PAPERS else []
 
 
 def write_person(case: DisclosureRequest, person: Mapping[str, str], actor: Actor, action: str) -> None:

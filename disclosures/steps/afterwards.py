@@ -99,7 +99,10 @@ def _execute(progress: Progress, title: str, awaited: Sequence[AwaitedExecution]
 
 
 def fees(progress: Progress) -> Iterator[Step]:
-    """What is still to be paid for copies."""
+    """What is still to be paid, for the request and for copies."""
+    if owed := progress.case.fee_owed:
+        button = progress.button("受領を登録", "record_request_fee")
+        yield Step("手数料の受領", optional=progress.is_open, note=f"{owed:,}円", button=button)
     if not progress.has_outcome_or_appeal:
         return
     for row in progress.case.executions.standing().filter(fee__gt=0, paid_on=None):

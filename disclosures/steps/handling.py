@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 from disclosures.kinds import RequestKind
-from disclosures.models import LetterKind, OutcomeKind, Referral
+from disclosures.models import LetterKind, OutcomeKind, Referral, RequestStatus
 from disclosures.outcomes import words_of
 from disclosures.services.deciding import waits
 from disclosures.services.documents import PARTIAL_NEEDS_PARTS
@@ -111,12 +111,16 @@ def third_parties(progress: Progress) -> Iterator[Step]:
 
 
 def longer_term(progress: Progress) -> Iterator[Step]:
-    """The written notice of an extension or of 期限の特例."""
-    case, is_awaited = progress.case, progress.is_open and not progress.outcomes
-    if case.extended_on is not None:
-        yield from _letters(progress, "期限の延長の通知", LetterKind.EXTENSION, case.extended_on, is_awaited)
-    if case.mass_notified_on is not None:
-        yield from _letters(progress, "期限の特例の通知", LetterKind.MASS, case.mass_notified_on, is_awaited)
+    """The written notice of an extension or of 期限の特例. Once a decision is told, it no longer leads the work."""
+    case = progress.case
+    is_owed = case.status in (RequestStatus.OPEN, RequestStatus.DECIDED) and case.authority_lost_on is None
+    is_overtaken = any(row.notified_on for row in progress.outcomes)
+    for title, kind, day in (
+        ("期限の延長の通知", LetterKind.EXTENSION, case.extended_on),
+        ("期限の特例の通知", LetterKind.MASS, case.mass_notified_on),
+    ):
+        for step in _letters(progress, title, kind, day, is_owed) if day else ():
+            yield replace(step, optional=is_overtaken and not step.done)
 
 
 def decision(progress: Progress) -> Iterator[Step]:

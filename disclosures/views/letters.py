@@ -12,13 +12,14 @@ from django.views.decorators.http import require_GET
 from disclosures.forms.letters import DraftLetterForm, IssueLetterForm, LetterForm
 from disclosures.holders import is_outside_the_act
 from disclosures.letters import cautions
-from disclosures.letters.drafting import Words
+from disclosures.letters.drafting import Words, tells_disclosure
 from disclosures.letters.gaps import Gap, gaps_of, why_barred, why_outdated
 from disclosures.letters.naming import Telling
 from disclosures.letters.subjects import ABOUT, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from disclosures.services import letters as services
 from disclosures.services.deadlines import deadline_of
+from disclosures.services.fees import schedule_on
 from disclosures.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.sheets.letters import ADDRESS, LETTER
 from disclosures.sheets.request_form import OTHER_FORMS, blank_forms
@@ -105,6 +106,8 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
         notes.append(ASSEMBLY_NOTE)
     elif letter.kind in (LetterKind.EXTENSION, LetterKind.MASS):
         notes += deadline_of(letter.case).notes
+    elif tells_disclosure(letter) and schedule_on(letter.paper_day) is None:
+        notes.append("写しの費用の額と納付方法は、マスタ管理の「手数料と費用」に登録すると、下書きに入ります。")
     if words["issuer"] == organ_name(letter.organ):
         notes.append("発出者に長の氏名がありません。マスタ管理の「実施機関の長」に登録すると、下書きに入ります。")
     return {

@@ -10,6 +10,7 @@ from disclosures.holders import Holders
 from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.services.deadlines import policy_of
 from disclosures.services.erasing import erasable_from
+from disclosures.services.fees import scheduled_fee
 from disclosures.services.representation import may_lose_authority
 from disclosures.terms import last_after_disclosure
 from organization import rules
@@ -23,6 +24,8 @@ def receipt_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, An
         "subject": case.opened("subject") if reads else "",
         "information": case.opened("information") if reads else "",
         "special_notes": special_rules.notes(case, Holders(case).bodies()) if decides else [],
+        "has_fee": case.request_fee is not None or (case.closed_on is None and scheduled_fee(case) > 0),
+        "waiver_reason": case.opened("waiver_reason") if reads else "",
         "may_lose_authority": may_lose_authority(case),
         "proofs": case.proofs.standing().select_related("kind"),
         "late_after": _late_after(case),

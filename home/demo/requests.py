@@ -13,6 +13,7 @@ from disclosures.demo_samples import KEPT_YEARS, Sample, write_people, write_sam
 from disclosures.kinds import RequestKind
 from disclosures.models import (
     DisclosureRequest,
+    FeeSchedule,
     Ground,
     Intake,
     Method,
@@ -53,7 +54,9 @@ def finish_old_requests(scenario: Scenario) -> None:
 
 
 def load_finished_requests(scenario: Scenario) -> None:
-    """Spread over last year, and over this year up to the open ones."""
+    """Spread over last year, and over this year up to the open ones; and sample costs of their copies."""
+    payment = f"{MARK}写しの交付の際に窓口で納付してください。送付の場合は、納付書をお送りします。"
+    FeeSchedule(sheet_cost=10, payment=payment, source_note=SAMPLE).save_as(SYSTEM, action="load_demo")
     outcomes = spread([(kind, count) for kind, count in scenario.data["requests_a_year"]])
     for year in (scenario.last_year, scenario.year):
         plan = []

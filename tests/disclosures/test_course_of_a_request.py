@@ -9,6 +9,7 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, rule, run_state_machine_as_test
 
+from disclosures.holders import Holders
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from disclosures.services.deciding import notify_outcome, remove_outcome, withdraw_request
 from disclosures.services.documents import Found
@@ -144,7 +145,10 @@ class Course(RuleBasedStateMachine):
         for document in case.documents.standing().exclude(outcome=None).select_related("outcome"):
             withheld = document.withholdings.standing().exists()
             assert not (withheld and document.outcome.kind == OutcomeKind.FULL)
-            assert document.outcome.kind not in {OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED}
+            assert document.outcome.kind != OutcomeKind.ABSENT
+            if document.outcome.kind == OutcomeKind.EXISTENCE_REFUSED:
+                holders = Holders(case)
+                assert not any(holders.documents_held(document.outcome, one) for one in holders.of_case())
 
 
 @pytest.mark.django_db

@@ -345,7 +345,7 @@ def test_after_a_ruling_against_a_third_party_two_weeks_and_a_notice_come_again(
     for after, words in ((14, "10月16日"), (15, "第三者に通知していません")):
         with pytest.raises(NotExecutable, match=words):
             executed(outcome, on=day + after * DAY)
-    assert text(issued(drafted(case, LetterKind.RULING_TOLD, day)), "execute_on") == "令和6年10月16日以後"
+    assert text(issued(drafted(case, LetterKind.RULING_TOLD, day)), "execute_on") == "令和6年10月16日"
     assert executed(outcome, on=day + 15 * DAY).pk
 
 

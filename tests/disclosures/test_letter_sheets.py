@@ -170,7 +170,12 @@ def test_each_layout_is_drafted_from_with_every_place_filled(letters):
 def test_why_a_request_is_refused_is_offered_from_the_articles_about_its_kind():
     office = signed_in(Role.OFFICE)
     cases = [
-        ("disclosure", {f"法第78条第1項第{number}号" for number in (1, 2, 3, 6, 7)}),
+        (
+            "disclosure",
+            {f"法第78条第1項第{number}号" for number in (1, 2, 3, 6, 7)}
+            | {f"法第78条第1項第{n}号{sub}" for n, subs in ((3, "イロ"), (7, "イロハニホヘト")) for sub in subs}
+            | {"法第2条第1項、第76条第1項"},
+        ),
         ("correction", {"法第92条", "法第90条第1項", "法第90条第1項ただし書", "法第90条第3項"}),
         (
             "suspension",
@@ -233,7 +238,8 @@ def test_the_address_stands_in_the_window_of_an_envelope(letters):
 
 def test_a_representative_reads_of_whom_the_letter_speaks_but_the_envelope_does_not_say_it():
     kind = requester_kind("法定代理人（未成年者）")
-    proofs = [Proof(proof_kind(), RECEIVED_ON), Proof(proof_kind(Proves.AUTHORITY), RECEIVED_ON, RECEIVED_ON)]
+    register = proof_kind(Proves.AUTHORITY, name="戸籍謄本")
+    proofs = [Proof(proof_kind(), RECEIVED_ON), Proof(register, RECEIVED_ON, RECEIVED_ON)]
     given = {"values": {"requester_kind": kind}, "person": {"principal_name": "見本　一郎"}, "proofs": proofs}
     letter = drafted(decided(OutcomeKind.FULL, asked(**given)).case)
     assert fold("（本人：見本　一郎）") in shown(letter)

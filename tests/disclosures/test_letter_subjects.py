@@ -81,7 +81,7 @@ def test_who_objects_is_told_of_the_decision_that_shows_their_document_and_of_no
     assert told == [(first, about_first), (first, about_all), (last, about_all)]
     letter = drafted(case, LetterKind.THIRD_PARTY_TOLD)
     facts = [text(letter, key) for key in ("information", "decided_on", "execute_on")]
-    assert facts == ["甲の記録", "令和6年6月13日", "令和6年6月28日以後"]
+    assert facts == ["甲の記録", "令和6年6月13日", "令和6年6月28日"]
 
 
 def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carried_out(office, case):

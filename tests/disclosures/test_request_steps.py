@@ -80,7 +80,7 @@ def test_before_the_decision_each_step_names_what_it_waits_for():
     assert next_step(received(values={"intake": Intake.POST})) == "本人確認"
     case = received()
     assert next_step(case) == "所管課への照会"
-    row = ask_request_correction(case, text="年度", asked_on=ON, due_on=None, **BY)
+    row = ask_request_correction(case, text="年度", asked_on=ON, due_on=ON + 14 * DAY, **BY)
     assert (next_step(case), note(case, "決定")) == ("補正の求め", "補正が完了していません。")
     assert send(case, ON + DAY).paper_day == ON
     assert next_step(case) == "補正"

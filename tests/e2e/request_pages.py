@@ -25,7 +25,7 @@ def requests():
     office, auditor = "kokai-tanto", "kansa"
     of_a_running_one = [
         "view_disclosurerequest", "edit_request", "look_at_requester", "ask_request_correction", "extend_request",
-        "notify_mass", "close_request",
+        "notify_mass", "close_request", "record_request_fee",
     ]  # fmt: skip
     of_the_correction = ["settle_request_correction", "take_back_request_correction"]
     return [

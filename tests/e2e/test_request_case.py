@@ -49,7 +49,7 @@ def refer(page):
     expect(page.get_by_role("link", name="（回答待ち）")).to_have_count(2)
 
 
-def answer(page, title, is_held, ground="　文例：他の個人の氏名など", reason=""):
+def answer(page, title, is_held, ground="　文例：他の個人の氏名など", reason="相談に同席した親族の氏名です。"):
     """From a department's home to its answer; it learns whose records they are only by asking."""
     page.goto("/")
     page.get_by_role("link", name=title, exact=True).click()
@@ -66,8 +66,7 @@ def answer(page, title, is_held, ground="　文例：他の個人の氏名など
         page.get_by_role("textbox", name="枚数").first.fill("3")
         page.get_by_role("textbox", name="開示しない部分").first.fill(WITHHELD)
         page.get_by_role("combobox", name="条文・文例").first.select_option(label=ground)
-        if reason:  # a 文例 brings its own
-            page.get_by_role("textbox", name="理由").first.fill(reason)
+        page.get_by_role("textbox", name="理由").first.fill(reason)
     press(page, "回答")
     expect(page.get_by_text("回答済").first).to_be_visible()
 

@@ -1,0 +1,40 @@
+"""The days that the text of a letter names."""
+
+import json
+import re
+import unicodedata
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import date
+
+from common.wareki import DateTextError, parse
+from disclosures.models import LetterKind, LetterStatus, Outcome
+
+EXECUTE_ON = "execute_on"
+# They tell a third party on which day the data is disclosed (法第86条第3項, 第107条第1項).
+ANNOUNCING = (LetterKind.THIRD_PARTY_TOLD, LetterKind.RULING_TOLD)
+_DAY = re.compile(r"((?:(?:令和|R)(?:\d+|元)|\d{4})[年./-])?(\d{1,2})(?(1)[月./-]|[月/])(\d{1,2})(?!\d)")
+
+
+def days_in(text: str, since: date) -> Iterator[date]:
+    """The days that `text` names; one without a year is the next such day from `since`."""
+    for match in _DAY.finditer(unicodedata.normalize("NFKC", text)):
+        year, month, day = match.groups()
+        with suppress(DateTextError, ValueError):
+            if year:
+                if named := parse(f"{year[:-1]}年{month}月{day}日").start:
+                    yield named
+            else:
+                found = date(since.year, int(month), int(day))
+                yield found if found >= since else found.replace(year=since.year + 1)
+
+
+def announced_days(outcome: Outcome, since: date, until: date) -> Iterator[date]:
+    """The days of execution that third parties were told in this period; they may rely on them."""
+    sent = outcome.letters.filter(kind__in=ANNOUNCING, status=LetterStatus.ISSUED, paper_day__range=(since, until))
+    for letter in sent.exclude(third_party__is_removed=True).exclude(appeal__is_removed=True):
+        letter.case = outcome.case
+        text = "".join(
+            one["text"] for one in json.loads(letter.opened("words"))["sections"] if one["key"] == EXECUTE_ON
+        )
+        yield min(days_in(text, letter.paper_day), default=since)

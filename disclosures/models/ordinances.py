@@ -1,0 +1,65 @@
+"""What a municipality's own ordinances add to the handling of requests: its closed days and its fees."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import models
+
+from disclosures.models.dated import Dated, in_force
+
+_LEAP_YEAR = 2024
+
+
+class ClosedDay(Dated):
+    """条例の休日: a day of each year on which the 休日条例 differs from the national calendar (地方自治法第4条の2)."""
+
+    name = models.CharField("名称", max_length=80)
+    month = models.PositiveSmallIntegerField("月")
+    day = models.PositiveSmallIntegerField("日")
+    is_open = models.BooleanField(
+        "休日としない", default=False, help_text="12月29日から1月3日までのうち、条例が休日としていない日に選択します。"
+    )
+
+    class Meta(Dated.Meta):
+        verbose_name = "条例の休日"
+        verbose_name_plural = "条例の休日"
+
+    def __str__(self) -> str:
+        return f"{self.name}（{self.month}月{self.day}日）"
+
+    def falls_on(self, day: date) -> bool:
+        """Whether the row speaks of `day`."""
+        return (self.month, self.day) == (day.month, day.day) and in_force(self, day)
+
+    def clean(self) -> None:
+        """A day of the calendar; only one at the turn of the year can be opened (ValidationError)."""
+        if self.month is None or self.day is None:
+            return
+        try:
+            date(_LEAP_YEAR, self.month, self.day)
+        except (ValueError, OverflowError):
+            raise ValidationError({"day": "暦にない月日です。月と日を確認してください。"}) from None
+        if self.is_open and (1, 3) < (self.month, self.day) < (12, 29):
+            raise ValidationError({"is_open": "選択できるのは、12月29日から1月3日までの日です。"})
+
+
+class FeeSchedule(Dated):
+    """手数料と費用 of a disclosure (法第89条第2項). Of several rows in force the last one to begin holds."""
+
+    request_fee = models.PositiveIntegerField(
+        "開示請求の手数料（円）", default=0, help_text="1件当たりの額です。無料のときは0にします。"
+    )
+    sheet_cost = models.PositiveIntegerField("写し1枚の費用（円）")
+    other_costs = models.CharField(
+        "その他の写しの費用", max_length=200, blank=True, help_text="カラー、光ディスクなど。通知書に記載されます。"
+    )
+    payment = models.CharField("納付方法", max_length=200, help_text="通知書に記載されます。")
+    reduction = models.CharField("減免の要件と手続", max_length=200, blank=True, help_text="通知書に記載されます。")
+
+    class Meta(Dated.Meta):
+        verbose_name = "手数料と費用"
+        verbose_name_plural = "手数料と費用"
+        ordering = [models.F("valid_from").asc(nulls_first=True), "pk"]
+
+    def __str__(self) -> str:
+        return f"手数料{self.request_fee:,}円、写し1枚{self.sheet_cost:,}円"

@@ -1,0 +1,39 @@
+"""The order of a 移送: the 協議, the 移送書, and then the notice to the requester (法第85条第1項, 第96条第1項)."""
+
+from django.core.exceptions import ValidationError
+from django.db.models import Q, QuerySet
+
+from common.wareki import format_date
+from disclosures.models import Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
+
+
+def require_conferred(outcome: Outcome) -> None:
+    """Raise ValidationError for an untold 移送 whose 協議 neither the decision nor a 移送書 records."""
+    if _is_untold_transfer(outcome) and outcome.conferred_on is None and not _sent(outcome).exists():
+        raise ValidationError(
+            "移送先との協議の記録がないため、移送を通知できません。"
+            "協議をした日を記入した移送書を発出するか、決定を取り消して協議をした日を入力してください。"
+        )
+
+
+def require_transferred(notice: Letter) -> None:
+    """Raise ValidationError for a 移送通知書 that would go out before its writer's 移送書."""
+    outcome = notice.outcome
+    if notice.kind != LetterKind.DECISION or outcome is None or not _is_untold_transfer(outcome):
+        return
+    first = _sent(outcome).filter(Q(organ=notice.organ) | Q(organ=None)).first()
+    if first is None:
+        raise ValidationError(
+            "移送書が未発出です。移送先と協議の上、先に移送書を発出してください。"
+            "別に作成した移送書で移送したときは、先に「通知日のみ登録」をしてください。"
+        )
+    if notice.paper_day < first.paper_day:
+        raise ValidationError(f"書類の日付が、移送書の日付（{format_date(first.paper_day)}）より前です。")
+
+
+def _is_untold_transfer(outcome: Outcome) -> bool:
+    return outcome.kind == OutcomeKind.TRANSFERRED and outcome.notified_on is None
+
+
+def _sent(outcome: Outcome) -> QuerySet[Letter]:
+    return Letter.objects.filter(outcome=outcome, kind=LetterKind.TRANSFER, status=LetterStatus.ISSUED)

@@ -18,6 +18,7 @@ from incidents.models import (
     Counted,
     Means,
     NoticeExemption,
+    Publication,
     SecondaryDamage,
     StatementKind,
     Strand,
@@ -37,6 +38,13 @@ _DAMAGE = {
     SecondaryDamage.HAPPENED.value: "二次被害が発生しています。",
     SecondaryDamage.FEARED.value: "二次被害が発生するおそれがあります。",
     SecondaryDamage.NONE.value: "現時点で、二次被害は確認されていません。",
+}
+# What a press release says of the facts that it must tell and that the case still lacks.
+PENDING = {**dict.fromkeys(("persons", "data_items", "cause"), UNKNOWN_YET), "after": "再発防止策は、検討中です。"}
+_UNPUBLISHED = {
+    Publication.AT_ONCE.value: "未公表（速やかに公表する予定）",
+    Publication.BATCH.value: "未公表（他の事故とまとめて公表する予定）",
+    Publication.WITHHELD.value: "公表しない",
 }
 # What earlier releases drafted, and today's words for the same facts.
 _REWORDED = {  # released
@@ -69,6 +77,8 @@ def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
         is_item = spec["style"] != "head" and (spec.get("number", True) or spec["key"] in DETAILS)
         if not text and kind == StatementKind.PROMPT and is_item and spec["heading"]:
             text = UNKNOWN_YET
+        if not text and kind == StatementKind.PRESS_RELEASE:
+            text = PENDING.get(spec["key"], "")
         found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
     return found
 
@@ -81,6 +91,7 @@ def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Word
     for spec in wording["sections"]:
         drafted = _DRAFTS.get(spec["key"])
         said = [drafted(facts, spec, wording) if drafted else "" for facts in all_facts]
+        said = [words or PENDING.get(spec["key"], "") for words in said]
         if spec["key"] in _ONCE:
             parts = list(dict.fromkeys(said))
         else:
@@ -109,6 +120,12 @@ def _in_todays_words(key: str, text: str) -> str:
         text = re.sub(r"\A(\S+)　.*", r"\1", text)
     for old, new in _REWORDED.items():
         text = text.replace(old, new)
+    if key == "after":  # earlier releases left out what is pending, with the label of its incident
+        text = re.sub(rf"(?:事案.*\n)?{PENDING[key]}\n?", "", text).strip()
+    if key == "publication":  # earlier reports began with the way that was decided
+        first, _, rest = text.partition("\n")
+        ways = {str(way.label): _UNPUBLISHED[way] for way in Publication}
+        text = (rest or ways[first]) if first in ways else text
     return text
 
 
@@ -258,9 +275,12 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 
 def _publication(facts: Facts, spec: Spec, wording: Wording) -> str:
-    incident = facts.incident
-    day = incident.published_on.told()
-    return "\n".join(filter(None, [incident.get_publication_display(), f"{day}公表" if day else ""]))
+    """What was published by the day of the paper; a decision alone is an intention."""
+    published = facts.incident.published_on
+    lines = [f"{format_date(day, 'weekday')}プレスリリースにより公表" for day in facts.released_on]
+    if published.start and published.start <= facts.day and published.start not in facts.released_on:
+        lines.append(f"{published.told()}公表")
+    return "\n".join(lines) or _UNPUBLISHED.get(facts.incident.publication, "")
 
 
 _DRAFTS: dict[str, Callable[[Facts, Spec, Wording], str]] = {

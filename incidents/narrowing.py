@@ -14,7 +14,7 @@ from django.utils import timezone
 from common import fiscal_year
 from common.leaks import Law
 from common.wareki import format_date
-from incidents.duties.standing import owing
+from incidents.duties.standing import may_owe, owing
 from incidents.models import ActorKind, IncidentDepartment, IncidentStatus, Statement
 from incidents.search import KIND
 from incidents.sharing import LONGEST
@@ -115,7 +115,7 @@ def _to_do(rows: QuerySet, text: str) -> QuerySet:
     """The cases that the first page of today counts."""
     if text == TO_FINISH:
         return rows.unfinished()
-    owed = owing(list(rows.unfinished()), timezone.localdate())
+    owed = owing(list(may_owe(rows)), timezone.localdate())
     return rows.filter(pk__in=[incident.pk for incident, _ in owed])
 
 

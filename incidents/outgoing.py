@@ -97,7 +97,7 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
     }
     notices = [row.issued_on for row in before if row.kind == StatementKind.NOTICE and row.issued_on]
     if notices and not facts.told(Audience.PERSONS):
-        found["person_response"] = f"{format_date(notices[0])}　本人に文書で通知"
+        found["person_response"] = "\n".join(f"{format_date(day)}　本人に文書で通知" for day in dict.fromkeys(notices))
     reports = earlier or [row for row in before if row.kind in LEAK_REPORTS]
     for section in reports[-1].sections.filter(key__in=_CARRIED, is_removed=False) if reports else ():
         if (not found[section.key] or TO_FILL in found[section.key]) and section.text != UNKNOWN_YET:

@@ -7,7 +7,8 @@ from datetime import date
 from common.leaks import Head
 from common.wareki import BLANK, PartialDate
 from incidents.duties import found_heads
-from incidents.models import Audience, Counted, Incident, Strand, Telling, TimelineEvent
+from incidents.joint_releases import statements_about
+from incidents.models import Audience, Counted, Incident, StatementKind, Strand, Telling, TimelineEvent
 from incidents.printed_rows import Entry, in_order
 
 
@@ -23,6 +24,7 @@ class Facts:
     tellings: Sequence[Telling]
     departments: Sequence[str]
     heads: Sequence[Head]
+    released_on: Sequence[date]  # the days of its press releases
     # Of the paper that is drafted: the law of a report, and `incidents.outgoing.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
@@ -39,7 +41,7 @@ class Facts:
 
 
 def facts_of(incident: Incident, day: date) -> Facts:
-    """The facts of a case for a paper of `day`, in six statements; what was yet to come on that day is not in it.
+    """The facts of a case for a paper of `day`, in seven statements; what was yet to come on that day is not in it.
 
     The paper itself is no fact of it: who is told by it is left out (the press at all, the council on that day).
     """
@@ -48,6 +50,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
     figures: dict[str, list[str]] = {counted: [] for counted in Counted.values}
     for one in incident.quantities.filter(is_removed=False):
         figures[one.counted].append(str(one))
+    releases = statements_about(incident).as_of(day).filter(kind=StatementKind.PRESS_RELEASE)
     return Facts(
         incident=incident,
         day=day,
@@ -57,6 +60,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
         departments=[share.department.full_name if share.department else share.name for share in shares],
         heads=found_heads(incident),
+        released_on=sorted({row.issued_on for row in releases if row.issued_on}),
     )
 
 

@@ -65,6 +65,7 @@ class Progress:
             self._notice(),
             self._publication(),
             *self._reports(StatementKind.FINAL),
+            *self._follow_ups(),
             self._closing(),
         ]
 
@@ -222,6 +223,11 @@ class Progress:
             note += "原因と再発防止策の入力が必要です。"
         return replace(self._to_send(title, note, deadline.kind, deadline.law), due=deadline.last)
 
+    def _follow_ups(self) -> Iterator[Step]:
+        for one in self.duties.follow_ups:
+            title = _REPORT.format(f"続報（{one.law.label}）")
+            yield self._to_send(title, f"{one.words}について、報告していません。", one.kind, one.law)
+
     def _guideline_report(self) -> Iterator[Step]:
         if (report := self.duties.guideline_report) is None:
             return
@@ -234,15 +240,17 @@ class Progress:
 
     def _notice(self) -> Step:
         notice, title = self.duties.notice, "本人への通知"
-        if notice.issued_on:
-            return self._sent(title, notice.issued_on, [StatementKind.NOTICE])
+        if notice.issued_on and not notice.is_open:
+            sent = self._sent(title, notice.issued_on, [StatementKind.NOTICE])
+            left = f"。{notice.remainder}{notice.exemption}" if notice.gap.words else ""
+            return replace(sent, note=sent.note + left)
         if not notice.articles:
             is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed
             return self._guideline_notice(title) if is_left_to_us else self._undecided(title)
         links = self._links("通知しない場合", "exempt_notice")
         if not notice.is_open:
             return Step(title, unneeded=True, note=notice.exemption, links=links)
-        note = f"{'、'.join(notice.unexcused)}。状況に応じて速やかに通知します。"
+        note = f"{notice.remainder}{'、'.join(notice.unexcused)}。状況に応じて速やかに通知します。"
         note += "この通知は、不開示情報を理由に省略できません。" if notice.exemption else ""
         return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
 
@@ -258,7 +266,7 @@ class Progress:
 
     def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
         links = []
-        for row in self._papers(StatementStatus.ISSUED, kinds, law)[:1]:
+        for row in self._papers(StatementStatus.ISSUED, kinds, law)[-1:]:
             pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
             links = [Link(f"発出した{_PAPERS[StatementKind(row.kind)]}", row.get_absolute_url()), Link("PDF出力", pdf)]
         return Step(title, done=True, note=f"{month_day(day)}発出", links=links)
@@ -266,6 +274,9 @@ class Progress:
     def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
         if "draft_statement" not in self.may:
             return Step(title, note=f"{note}{self._waiting}")
+        if kind == StatementKind.FINAL and self.duties.undecided:
+            note += "確報は、全ての号を判定した後に発出できます。"
+            return Step(title, note=note, button=self._button("報告義務を判定", "answer_duties"))
         if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
             url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
             return Step(
@@ -310,6 +321,10 @@ class Progress:
     def _closing(self) -> Step:
         incident, title = self.incident, "終了"
         if self._is_closed:
+            # A case that came closed from a table was never judged here.
+            if self.duties.open_points and any(question.answer for question in self.duties.questions):
+                note = f"終了していますが、つぎの対応が必要です：{'、'.join(self.duties.open_points)}"
+                return Step("対応の再開", note=note, button=self._button("対応中に戻す", "reopen_incident"))
             return Step(title, done=True)
         facts = lacking.for_closing(incident, self.duties)
         note = f"{'、'.join(facts.values())}の入力が必要です。" if facts else ""

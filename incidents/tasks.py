@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse_lazy
 
-from incidents.duties.standing import Duties, owing
+from incidents.duties.standing import Duties, may_owe, owing
 from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus
 from incidents.narrowing import TO_FINISH, TO_REPORT
 from organization.models import Role
@@ -30,12 +30,12 @@ class ReportsOwed(TaskSource):
     """Incidents in which a report, a judgement or a notice is owed."""
 
     code, title, order = "incident_clocks", "報告の期限がある事故", 10
-    actions, roles = ("answer_duties",), [Role.OFFICE]
+    actions, roles = ("answer_duties", "reopen_incident"), [Role.OFFICE]
     counted_in, list_url = "incident_list", reverse_lazy("incident_list", query={"todo": TO_REPORT})
     day_label, button = "期限", "対応"
     calendar = Calendar("incidents", "事故の報告", 10)
     related, is_computed = ["department__parent"], True
-    queryset = Incident.objects.unfinished()
+    queryset = may_owe(Incident.objects.all())
 
     def read(self, rows: QuerySet) -> list[Owing]:
         """First those whose day of knowing is not exact: more of their time may have run than it seems."""
@@ -71,7 +71,9 @@ def _owed_words(duties: Duties) -> list[str]:
     if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
         words.append(reports)
     words += ["特定個人情報の漏えい等報告"] if duties.lacks_guideline_report else []
-    return words + (["本人への通知"] if duties.notice.is_open else [])
+    words += ["続報"] if duties.follow_ups else []
+    left = duties.notice.gap.words
+    return words + ([f"本人への通知{left and f'（{left}）'}"] if duties.notice.is_open else [])
 
 
 @register

@@ -11,7 +11,7 @@ from common.municipality import localize_lazy
 from common.wareki import BLANK, PartialDate, Precision, format_date
 from incidents.duties.facts import Suggestion, suggest
 from incidents.duties.scope import Scope, read_scope
-from incidents.models import DutyReply, Incident, LeakPolicy, Quantity
+from incidents.models import ActorKind, DutyReply, Incident, LeakPolicy, Quantity
 
 # In plain words, as the page asks.
 QUESTIONS = {
@@ -31,23 +31,45 @@ QUESTIONS = {
 }
 
 _OFFICE_KNEW = localize_lazy("情報公開課が知った日")
-_WHY = localize_lazy("区または委託先などが最初に事態を知った日から起算します。")
+_WHY = localize_lazy("区が最初に事態を知った日から起算します。")
 
 
 class Knowing(NamedTuple):
     """知った日: the first day of every count (None: nothing to count from), in words, and how far it is known.
 
     `is_exact`: known to the day. `latest`: the last day that it can have been; None where nothing tells.
+    `advice`: of a contractor's case, about the day on which the contractor knew.
     """
 
     day: date | None
     words: str
     is_exact: bool
     latest: date | None
+    advice: str = ""
 
 
 def knowing(incident: Incident) -> Knowing:
-    """知った日 of a case: the earliest recorded day on which anybody of the ward or of its contractors noticed or knew.
+    """知った日 of a case. A contractor's counts from the day on which the ward was told (番号法ガイドライン 別添2 3F).
+
+    While that day is not recorded, it counts from the contractor's own, which is early but never late.
+    """
+    first = _first_knowing(incident)
+    if incident.actor == ActorKind.WARD or not incident.noticed_on:
+        return first
+    who, noticed = ActorKind(incident.actor).label, incident.noticed_on
+    label, told = next(((label, day) for label, day in _recorded(incident)[1:] if day), ("", BLANK))
+    if told.start is None or told.precision != Precision.DAY or _is_overtaken(label, told.start, incident.filed_on):
+        advice = f"{who}から連絡を受けた日を「所管課が知った日」に入力すると、報告期限はその日から起算します。"
+        return first._replace(advice=advice)
+    day = format_date(told.start, "weekday")
+    advice = f"発覚日は{noticed.told()}ですが、報告期限は{who}から連絡を受けた{day}から起算します。"
+    advice += "できるだけ早く報告してください。"
+    words = f"{label}（1日目）は{day}です。{_WHY}"
+    return Knowing(told.start, words, True, told.start, "" if noticed.start == told.start else advice)
+
+
+def _first_knowing(incident: Incident) -> Knowing:
+    """The earliest recorded day on which anybody noticed or knew.
 
     Of a month the earliest day that it can have been; where nobody wrote one down, the day by which the report proves
     it. A count that starts too early warns too early; one that starts too late lets a day pass.

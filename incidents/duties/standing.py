@@ -5,14 +5,18 @@ The facts themselves are those recorded now.
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
+
+from django.db.models import Q, QuerySet
 
 from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
 from common.wareki import format_date
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
+from incidents.duties.coverage import Coverage, Gap, coverage_of, growth, notice_gap, report_gap
 from incidents.duties.facts import suggest
+from incidents.duties.past_facts import PastFacts
 from incidents.duties.scope import Scope, scope_of
 from incidents.duties.severity import Severity, severity_of
 from incidents.holders import holders_of
@@ -26,16 +30,20 @@ from incidents.models import (
     Quantity,
     Statement,
     StatementKind,
+    StatementStatus,
 )
+from incidents.models.statements import DUTY_PAPERS, disposed_incidents
 
 _FIRST_LAW = min(head.first for head in HEADS)
+Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their issue
 
 
 @dataclass(frozen=True)
 class PersonsNotice:
     """本人への通知: owed under `articles` (none: not owed); when it went out, or why and by what it is replaced.
 
-    `unexcused`: those of `articles` that the exemption does not reach.
+    `unexcused`: those of `articles` that the exemption does not reach. `gap`: what the notices so far leave out.
+    `is_exemption_outgrown`: an exemption was decided for fewer persons, and no longer counts.
     """
 
     articles: Sequence[str]
@@ -43,11 +51,28 @@ class PersonsNotice:
     exemption: str
     measure: str
     unexcused: Sequence[str]
+    gap: Gap
+    is_exemption_outgrown: bool = False
 
     @property
     def is_open(self) -> bool:
-        """Owed, and neither issued nor exempted."""
-        return bool(self.unexcused) and self.issued_on is None
+        """Owed, and neither issued for all the present facts nor exempted."""
+        return bool(self.unexcused) and (self.issued_on is None or bool(self.gap.words))
+
+    @property
+    def remainder(self) -> str:
+        """Why it is owed again, in sentences."""
+        again = "通知しないと判断した後に、本人の数が増えました。" if self.is_exemption_outgrown else ""
+        return again + (f"{self.gap.words}について、通知していません。" if self.gap.words else "")
+
+
+@dataclass(frozen=True)
+class FollowUp:
+    """続報: what the Commission has not been told, after the report that had met the duty."""
+
+    law: Law
+    kind: StatementKind
+    words: str
 
 
 @dataclass(frozen=True)
@@ -73,6 +98,7 @@ class Duties:
     guideline_report: GuidelineReport | None
     severity: Severity | None
     warnings: Sequence[str]
+    follow_ups: Sequence[FollowUp]
 
     @property
     def is_known(self) -> bool:
@@ -108,6 +134,11 @@ class Duties:
     def unsettled(self) -> list[Question]:
         """What is not answered, or still being looked into."""
         return [question for question in self.questions if not question.is_settled]
+
+    @property
+    def undecided(self) -> list[Head]:
+        """The heads that keep a 確報 from going out: unsettled, or answered for other facts."""
+        return [question.head for question in self.questions if not question.is_settled or question.is_overtaken]
 
     @property
     def is_free(self) -> bool:
@@ -172,14 +203,24 @@ class Duties:
         found += [deadline.title for deadline in self.running]
         if self.lacks_guideline_report:
             found.append(f"特定個人情報の漏えい等報告（{GUIDELINE}）")
+        found += [f"続報（{one.law.label}）：{one.words}" for one in self.follow_ups]
         if self.notice.is_open:
-            found.append(f"本人への通知、または通知しない場合とその措置（{'、'.join(self.notice.unexcused)}）")
+            left = f"：{self.notice.gap.words}" if self.notice.gap.words else ""
+            found.append(f"本人への通知、または通知しない場合とその措置（{'、'.join(self.notice.unexcused)}）{left}")
         return found
 
 
 def duties_of(incident: Incident, day: date) -> Duties:
     """報告義務 of one case on `day`."""
     return duties_of_all([incident], day)[0]
+
+
+def may_owe(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
+    """Those under way, and the closed ones whose facts can have outgrown what was done about them."""
+    papers = Statement.objects.filter(status=StatementStatus.ISSUED, kind__in=DUTY_PAPERS).values("incident")
+    was_handled = Q(pk__in=papers) | (Q(has_my_number=True) & ~Q(closed_under=""))
+    closed = Q(status=IncidentStatus.CLOSED) & was_handled & ~Q(pk__in=disposed_incidents().values("document"))
+    return incidents.filter(Q(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN]) | closed)
 
 
 def owing(incidents: Sequence[Incident], day: date) -> list[tuple[Incident, Duties]]:
@@ -189,19 +230,21 @@ def owing(incidents: Sequence[Incident], day: date) -> list[tuple[Incident, Duti
 
 
 def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
-    """報告義務 of each case on `day`, in five queries for all; one more where a notice was excused later."""
+    """報告義務 of each case on `day`, in five queries for all; more only for exemptions and for older papers."""
     numbers = [incident.pk for incident in incidents]
     answers, excused = _answers(numbers, day), _excused(incidents, day)
     policies = list(LeakPolicy.objects.all())
     figures = _by_case(Quantity.objects.filter(incident__in=numbers, is_removed=False))
-    issued = _by_case(Statement.objects.filter(incident__in=numbers).as_of(day))
+    # A paper counts as sent when it is issued.
+    papers = list(Statement.objects.filter(incident__in=numbers).as_of(day).order_by("issued_on", "pk"))
+    issued, past = _by_case(papers), PastFacts(papers, [number for number, (ground, _) in excused.items() if ground])
     holders = holders_of(numbers)
     found = []
     for incident in incidents:
         answered = answers.get(incident.pk, {})
         scope = scope_of(incident, holders[incident.pk], is_answered=bool(answered))
         read = Asked(figures.get(incident.pk, []), answered, policies, scope)
-        found.append(_judged(incident, read, excused[incident.pk], issued.get(incident.pk, []), day))
+        found.append(_judged(incident, read, excused[incident.pk], issued.get(incident.pk, []), past, day))
     return found
 
 
@@ -234,7 +277,9 @@ def _excused(incidents: Sequence[Incident], day: date) -> dict[int, tuple[str, s
     return found
 
 
-def _judged(incident: Incident, read: Asked, excuse: tuple[str, str], issued: Sequence[Statement], day: date) -> Duties:
+def _judged(
+    incident: Incident, read: Asked, excuse: tuple[str, str], issued: Sequence[Statement], past: PastFacts, day: date
+) -> Duties:
     known, scope = knowing(incident), read.scope
     laws: list[LawPart] = []
     running: list[Deadline] = []
@@ -251,18 +296,35 @@ def _judged(incident: Incident, read: Asked, excuse: tuple[str, str], issued: Se
     ]
     report = _guideline_report(incident, laws, issued)
     replies = {code: answer.reply for code, answer in read.answers.items()}
+    now = coverage_of(incident, read.quantities, [head.code for part in laws for head in part.found])
+    covered = [(paper, past.of_paper(paper)) for paper in issued if paper.kind in DUTY_PAPERS]
+    owed = [part.law for part in laws if part.found]
+    is_outgrown = bool(excuse[0] and growth(past.of_exemption(incident.pk).counts, now.counts))
+    notice = _notice(owed, covered, now, *(("", "") if is_outgrown else excuse), is_legacy=scope.is_legacy)
     return Duties(
         day=day,
         knowing=known,
         laws=laws,
         deadlines=running,
-        notice=_notice([part.law for part in laws if part.found], issued, *excuse, is_legacy=scope.is_legacy),
+        notice=replace(notice, is_exemption_outgrown=is_outgrown),
         strays=strays,
         scope=scope,
         guideline_report=None if scope.is_legacy else report,
         severity=severity_of(incident, read.quantities, replies),
         warnings=_warnings(incident, laws, is_report_waived=scope.is_legacy and report is not None),
+        follow_ups=_follow_ups(owed, covered, now, by_guideline=report is not None and not scope.is_legacy),
     )
+
+
+def _follow_ups(laws: Sequence[Law], covered: Covered, now: Coverage, *, by_guideline: bool) -> list[FollowUp]:
+    """What changes after a 速報 is told by the 確報; under no head there is none, and any report is the last."""
+    found = []
+    for law in [*laws, *([Law.MY_NUMBER] if by_guideline else [])]:
+        last = [pair for pair in covered if pair[0].law == law]
+        last = [pair for pair in last if pair[0].kind == StatementKind.FINAL or law not in laws]
+        if last and (words := report_gap(last[-1][1], now, law)):
+            found.append(FollowUp(law, StatementKind(last[-1][0].kind), words))
+    return found
 
 
 def _guideline_report(
@@ -288,10 +350,11 @@ def _warnings(incident: Incident, laws: Sequence[LawPart], *, is_report_waived: 
 
 
 def _notice(
-    laws: Sequence[Law], issued: Sequence[Statement], ground: str, measure: str, *, is_legacy: bool
+    laws: Sequence[Law], covered: Covered, now: Coverage, ground: str, measure: str, *, is_legacy: bool
 ) -> PersonsNotice:
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
-    days = [statement.issued_on for statement in issued if statement.kind == StatementKind.NOTICE]
+    days = [paper.issued_on for paper, _ in covered if paper.kind == StatementKind.NOTICE]
+    notices = [named for paper, named in covered if paper.kind == StatementKind.NOTICE]
     excuses_all = ground == NoticeExemption.DIFFICULT or is_legacy
     return PersonsNotice(
         articles=[NOTICE_ARTICLES[law] for law in laws],
@@ -299,4 +362,5 @@ def _notice(
         exemption=str(NoticeExemption(ground).label) if ground else "",
         measure=measure,
         unexcused=[NOTICE_ARTICLES[law] for law in laws if not (ground and (excuses_all or law == Law.ACT))],
+        gap=notice_gap(notices, now, laws) if notices else Gap(),
     )

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from common.municipality import localize_lazy
 from common.validators import reason_text
-from common.wareki import PartialDate, Precision
+from common.wareki import PartialDate, Precision, format_date
 from incidents import figures, sharing
 from incidents.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
 from incidents.models import Counted, Incident
@@ -30,7 +30,7 @@ class ReportIncidentForm(IncidentForm):
         (
             "詳細（判明している場合に入力）",
             (
-                "department_knew_on", "handled", "channel", "recipient", "recovery", "secondary_damage",
+                "handled", "channel", "recipient", "recovery", "secondary_damage",
                 "secondary_damage_note", "identifiability", "is_encrypted", "loss_record_kept", "cause_code", "cause",
                 "cause_certainty", "actor_note", "partner", "activity", "outsourcing", "provision", "personal_file",
             ),
@@ -39,7 +39,12 @@ class ReportIncidentForm(IncidentForm):
 
     department = forms.ModelChoiceField(label="報告する課", queryset=Department.objects.none(), empty_label=None)
     token = forms.UUIDField(widget=forms.HiddenInput)
-    field_order = ("title", "department", "kind", "occurred_on", "noticed_on", "summary", "quantities", "data_items")
+    # Tells this page from a program written for a release in which 発覚日 could be left out.
+    asks_noticed_on = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
+    field_order = (
+        "title", "department", "kind", "occurred_on", "noticed_on", "actor", "department_knew_on", "summary",
+        "quantities", "data_items",
+    )  # fmt: skip
 
     def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -52,6 +57,8 @@ class ReportIncidentForm(IncidentForm):
             self.fields["department"].empty_label = "選択してください"
         self.fields["department"].label_from_instance = lambda department: department.full_name
         self.fields["token"].initial = uuid.uuid4
+        self.fields["noticed_on"].initial = format_date(timezone.localdate())
+        self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

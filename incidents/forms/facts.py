@@ -110,9 +110,11 @@ class IncidentForm(CaseForm):
     )
     noticed_on = day_box(
         "発覚日",
-        help_text=localize_lazy("区または委託先などが最初に事態を知った日。報告期限の起算日です。"),
+        help_text=localize_lazy("区または委託先などが最初に事態を知った日。区直営の事故では、報告期限の起算日です。"),
     )
-    department_knew_on = day_box("所管課が知った日", help_text="発覚日が空欄の場合は、この日から起算します。")
+    department_knew_on = day_box(
+        "所管課が知った日", help_text="委託先などの事故では、連絡を受けた日。報告期限は、この日から起算します。"
+    )
     summary = forms.CharField(
         label="内容",
         widget=area(5),

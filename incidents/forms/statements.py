@@ -12,8 +12,10 @@ from common.formfields import WholeDateField
 from common.validators import long_text, reason_text
 from common.wareki import format_date
 from incidents.ditto import is_ditto
+from incidents.drafting import PENDING
 from incidents.duties import owed_laws
 from incidents.duties.facts import persons_of
+from incidents.duties.standing import duties_of
 from incidents.forms.tellings import MOST_PERSONS
 from incidents.issuing import UNHEADED, is_named_gap, missing_parts
 from incidents.joint_releases import candidates
@@ -181,7 +183,7 @@ class CompleteStatementForm(CaseForm):
         for section in sections:
             if _has_labelled_blanks(section):
                 self._ask_blanks(section, actor)
-            elif f"text_{section.key}" in self.needed or section.text == UNKNOWN_YET:
+            elif f"text_{section.key}" in self.needed or section.text in PENDING.values():
                 self._ask(section, is_fact=section.key in facts)
             if section.key == "discovered" and "text_discovered" in self.fields:
                 first.add(self._ask_day_of_discovery(section))
@@ -322,6 +324,7 @@ class IssueForm(CaseForm):
         )
         if not is_report:
             counted = persons_of(statement.incident.quantities.filter(is_removed=False))
+            left = duties_of(statement.incident, timezone.localdate()).notice.gap.persons
             means = [(one.value, one.label) for one in (Means.LETTER, Means.MAIL, Means.VISIT, Means.OTHER)]
             self.fields["means"] = forms.ChoiceField(label="通知方法", choices=means, required=False)
             self.fields["persons"] = forms.IntegerField(
@@ -329,7 +332,8 @@ class IssueForm(CaseForm):
                 required=False,
                 min_value=1,
                 max_value=MOST_PERSONS,
-                initial=counted.least if counted and counted.least == counted.most else None,
+                initial=(left or counted.least) if counted and counted.least == counted.most else None,
+                help_text="この文書を送る人数です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
             )
 
     @classmethod

@@ -36,6 +36,7 @@ class StatementKind(models.TextChoices):
 
 
 LEAK_REPORTS = (StatementKind.PROMPT, StatementKind.FINAL)
+DUTY_PAPERS = (*LEAK_REPORTS, StatementKind.NOTICE)
 
 
 class StatementStatus(models.TextChoices):
@@ -91,6 +92,8 @@ class Statement(CountedSaves, SealableRow, FrozenOnceIssued):
     seal = models.CharField("公印", max_length=8, choices=SEALS, blank=True)
     receipt_number = models.CharField("受付番号", max_length=40, blank=True, editable=False)
     issued_on = models.DateField("発出日", null=True, blank=True)
+    # incidents.duties.coverage.Coverage; null: the facts at the moment of its issue, as the trail has them.
+    coverage = models.JSONField("通知・報告の範囲", null=True, blank=True, editable=False)
     # The sheet as it went out.
     file = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発出した書類"

@@ -222,11 +222,11 @@ def _count_unknown_date(incident: Incident) -> None:
 
 def _check(incident: Incident, on: date) -> None:
     """Raise ValidationError for what the table refuses, and for days after `on`: nobody knows them yet."""
-    incident.full_clean()
     days = [(name, getattr(incident, name)) for name in EDITABLE if name.endswith("_on")]
     if coming := {name: day for name, day in days if occurrence.is_after(day, on)}:
         today = format_date(on)
         raise ValidationError({name: f"{day.text}は、本日（{today}）より後です。" for name, day in coming.items()})
+    incident.full_clean()
 
 
 def _require_same_figures(incident: Incident, figures: Sequence[Figure], handled: Sequence[Figure]) -> None:

@@ -10,6 +10,7 @@ from common.wareki import PartialDate, format_date
 from history.errors import DomainError
 from incidents import drafting, issuing, joint_releases, outgoing
 from incidents.duties import owed_laws
+from incidents.duties.standing import duties_of
 from incidents.models import (
     LEAK_REPORTS,
     Incident,
@@ -34,6 +35,16 @@ class NotOwed(DomainError):
 
     def __init__(self) -> None:
         super().__init__("この法律の報告対象に該当する号がありません。先に報告義務を判定してください。")
+
+
+class HeadsUndecided(DomainError):
+    """判定前の確報: it states which heads apply."""
+
+    def __init__(self, articles: Sequence[str]) -> None:
+        super().__init__(
+            f"判定が済んでいない号があるため、確報は発出できません：{'、'.join(articles)}。"
+            "先に「報告義務を判定」で、該当か非該当かを登録してください。"
+        )
 
 
 class Incomplete(DomainError):
@@ -183,6 +194,12 @@ def require_owed(incident: Incident, kind: str, law: str) -> None:
     """Raise NotOwed for a report under a law that asks for none."""
     if kind in LEAK_REPORTS and law not in owed_laws(incident):
         raise NotOwed
+
+
+def undecided_heads(statement: Statement, on: date) -> HeadsUndecided | None:
+    """The refusal of a 確報 that cannot go out yet."""
+    heads = duties_of(statement.incident, on).undecided if statement.kind == StatementKind.FINAL else []
+    return HeadsUndecided([head.article for head in heads]) if heads else None
 
 
 def require_known(incident: Incident, paper_day: date) -> None:

@@ -1,6 +1,7 @@
 """事故の書類: drafted from the facts, edited, drafted anew, issued or dropped; what was issued never changes again."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import asdict
 from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -28,6 +29,7 @@ from incidents.models import (
     StatementSection,
     StatementStatus,
 )
+from incidents.models.statements import DUTY_PAPERS
 from incidents.notice_keys import give_key
 from incidents.services.receipts import receipt_number_of
 from incidents.services.statement_checks import (
@@ -46,8 +48,10 @@ from incidents.services.statement_checks import (
     require_same_sections,
     section_of,
     sections_to_edit,
+    undecided_heads,
     wording_of,
 )
+from incidents.services.statement_coverage import named_by
 from incidents.services.tellings import edit_tellings
 from incidents.sheets.statements import code_of
 from incidents.statement_facts import facts_of
@@ -236,7 +240,7 @@ def issue_statement(
     `facts_checked`: somebody has seen that facts changed since it was drafted. `records_telling`: the recipient of a
     速報, 確報 or 本人通知 was told on that day; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
     WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
-    MissingGlyphs.
+    HeadsUndecided, MissingGlyphs.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
@@ -251,8 +255,12 @@ def issue_statement(
     if row.paper_day > issued_on:
         raise WrongPaperDay(f"発出日（{format_date(issued_on)}）まで")
     require_fit(row)
-    if not facts_checked and (behind := behind_the_facts(row)):
+    if refusal := undecided_heads(row, on):
+        raise refusal
+    if (behind := behind_the_facts(row)) and not facts_checked:
         raise FactsChanged(behind)
+    if row.kind in DUTY_PAPERS:
+        row.coverage = asdict(named_by(row, behind, persons))
     row.status, row.issued_on = StatementStatus.ISSUED, issued_on
     with imprint.using(author=organ_name(outgoing.sender(row))):
         pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)

@@ -25,6 +25,7 @@ from incidents.services.statement_checks import (
     has_letterhead,
     missing_parts,
     sections_to_edit,
+    undecided_heads,
     with_same_number,
 )
 from incidents.sheets.statements import code_of
@@ -174,7 +175,8 @@ class CompleteStatementView(StatementView, ServiceFormView):
     template_name = "incidents/complete_statement.html"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"statement": self.object, "fragment": sheet_html(code_of(self.object), self.object)}
+        fragment, behind = sheet_html(code_of(self.object), self.object), behind_the_facts(self.object)
+        return {"statement": self.object, "fragment": fragment, "behind": behind}
 
     def succeed(self, result: Statement) -> HttpResponse:
         if missing := missing_parts(result):
@@ -218,6 +220,8 @@ class IssueStatementView(StatementView, ServiceFormView):
             "may": {"edit_statement"},
             "is_leak_report": statement.kind in LEAK_REPORTS,
             "twin": with_same_number(statement),
+            "behind": behind_the_facts(statement),
+            "undecided": str(undecided_heads(statement, self.today) or ""),
         }
 
 

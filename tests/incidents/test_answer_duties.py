@@ -91,7 +91,7 @@ def test_the_count_begins_with_the_first_day_on_which_anybody_of_the_ward_notice
 def test_the_page_says_from_which_day_it_counts_and_why(office):
     incident = known("R6.5.2", noticed_on="R6.5.2", department_knew_on="", office_knew_on="R6.5.18")
     page = office.get(tab_url(incident, "duties")).content.decode()
-    assert "発覚日（1日目）は令和6年5月2日（木）です。区または委託先などが最初に事態を知った" in page
+    assert "発覚日（1日目）は令和6年5月2日（木）です。区が最初に事態を知った" in page
 
 
 def test_a_report_with_the_required_boxes_alone_is_counted_from_its_own_day_until_a_day_is_written(office):

@@ -57,7 +57,7 @@ def figures(incident, counted):
 def test_the_report_asks_for_little_and_folds_the_rest_away():
     form = signed_in(Role.CLERK).get(reverse("report_incident")).context["form"]
     needed = [field.name for field in form.first_fields if field.field.required]
-    assert needed == ["title", "department", "kind", "occurred_on", "summary", "actor"]
+    assert needed == ["title", "department", "kind", "occurred_on", "noticed_on", "actor", "summary"]
     assert not any(section.is_open for section in form.sections)
     shown = [field.name for field in form.first_fields] + [one.name for part in form.sections for one in part.fields]
     assert sorted(shown) == sorted(field.name for field in form.visible_fields())

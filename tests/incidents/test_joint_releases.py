@@ -68,7 +68,7 @@ def test_a_draft_follows_the_facts_of_every_incident(cases):
     given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": TODAY, "token": uuid.uuid4()}
     release = services.draft_statement(first, others=[second], actor=SYSTEM, **given)
     edited(second, summary="名簿は見つかった。")
-    assert [section.key for section in behind_the_facts(release)] == ["overview"]
+    assert [section.key for section in behind_the_facts(release)] == ["overview", "persons"]
     cancel_incident(second, reason="事故ではなかった", actor=SYSTEM)
     with pytest.raises(NotJoinable, match="「名簿の紛失」は「取消」"):
         issued(release)

@@ -33,6 +33,7 @@ from tests.incidents.test_statements import (
     edited,
     event,
     issued,
+    judged,
     page,
     texts,
 )
@@ -172,7 +173,7 @@ def test_the_issuer_follows_the_day_to_the_next_head(incident):
 
 
 def test_issuing_shows_the_finished_page_and_is_refused_with_links_while_a_part_is_missing(office, incident):
-    statement = complete(drafted(incident, kind=FINAL, law="act"))
+    statement = complete(drafted(judged(incident), kind=FINAL, law="act"))
     edit, issue = page("edit_statement", statement), page("issue_statement", statement)
     whole = boxes(office, statement)
     assert office.post(edit, whole | {"number": "", "text_finder": "調査中"}).status_code == 303

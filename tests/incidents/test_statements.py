@@ -15,6 +15,7 @@ from files.services import content_of
 from history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
 from history.once import AlreadySent
 from history.writing import SYSTEM
+from incidents.duties.standing import duties_of
 from incidents.figures import parse
 from incidents.issuing import LEAK_ITEMS
 from incidents.models import (
@@ -61,6 +62,17 @@ def case(department=None, **values):
     incident = accept_incident(reported(department, figures="101名分", **given), actor=SYSTEM)
     answer = DutyAnswer(incident=incident, head="rule43-4", reply=DutyReply.YES, answered_on=KNOWN)
     answer.save_as(SYSTEM, action="edit_incident")
+    return incident
+
+
+def judged(incident):
+    """With every other head answered 「非該当」, as a 確報 requires."""
+    for question in duties_of(incident, TODAY).unsettled:
+        answer = DutyAnswer(
+            incident=incident, head=question.head.code, reply="no", reason="確認済み", answered_on=KNOWN
+        )
+        answer.suggested = question.suggestion.reply
+        answer.save_as(SYSTEM, action="answer_duties")
     return incident
 
 
@@ -279,6 +291,7 @@ def test_pages_ask_the_same_for_many_papers_as_for_few(incident):
 
 
 def test_the_first_report_that_goes_out_is_the_day_of_reporting_to_the_outside(incident):
+    judged(incident)
     for kind, day in ((StatementKind.FINAL, 14), (StatementKind.PROMPT, 12), (StatementKind.FINAL, 13)):
         issued(complete(drafted(incident, kind, law="act")), on=date(2024, 5, day))
     assert Incident.objects.get().reported_on.start == date(2024, 5, 12)
@@ -448,7 +461,9 @@ class TestADraftForTheCouncil:
 
 
 class TestAFinalReport:
-    _draft, final = shared(lambda: complete(drafted(Incident.objects.get(), StatementKind.FINAL, "act")), scope="class")
+    _draft, final = shared(
+        lambda: complete(drafted(judged(Incident.objects.get()), StatementKind.FINAL, "act")), scope="class"
+    )
 
     def test_a_final_report_with_an_open_item_is_refused(self, final):
         for text in NO_ANSWERS:

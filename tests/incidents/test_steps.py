@@ -81,7 +81,7 @@ def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown(offi
     sent(incident, StatementKind.PROMPT, today, law="act")
     sent(incident, StatementKind.NOTICE, today)
     assert press(office, incident, "「直ちに公表」に決定").status_code == 303
-    assert (step(office, incident).button.label, listed(office, incident)["公表"].due) == ("確報を作成", today)
+    assert (step(office, incident).button.label, listed(office, incident)["公表"].due) == ("報告義務を判定", today)
     sent(incident, StatementKind.FINAL, today, law="act")
     url = step(office, incident).button.url
     assert incident.summary in office.get(url).content.decode()

@@ -1,0 +1,121 @@
+"""What a notice or a report covers, and which of the present facts lie beyond it."""
+
+import re
+import unicodedata
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from common.leaks import BY_CODE, Law
+from incidents.models import Counted
+from incidents.models.quantities import PERSONS
+
+_SEPARATORS = re.compile(r"[、,・/;。()\s]+|および|及び|ならびに|並びに")
+_MY_NUMBER = re.compile("個人番号|マイナンバー")
+
+
+@dataclass(frozen=True)
+class Coverage:
+    """The facts of a case at one moment, or those of them that a paper named; stored as `Statement.coverage`.
+
+    `counts`: what was affected, by unit. `heads`: codes. `recipients`: of a notice that went to some persons only.
+    """
+
+    counts: Mapping[str, int] = field(default_factory=dict)
+    items: Sequence[str] = ()
+    has_my_number: bool | None = None
+    has_special_care: bool | None = None
+    heads: Sequence[str] = ()
+    recipients: int | None = None
+
+    @property
+    def laws(self) -> set[Law]:
+        """Those of its heads."""
+        return {BY_CODE[code].law for code in self.heads}
+
+
+@dataclass(frozen=True)
+class Gap:
+    """What is not covered, in words; `persons`: how many are still to be told, where that is known."""
+
+    words: str = ""
+    persons: int | None = None
+
+
+def coverage_of(incident: Any, quantities: Iterable[Any], heads: Iterable[str]) -> Coverage:
+    """Of an incident and its quantities, or of their history rows."""
+    affected = [row for row in quantities if row.counted == Counted.AFFECTED and not row.is_removed]
+    items = items_in(incident.data_items)
+    return Coverage(counts_of(affected), items, incident.has_my_number, incident.has_special_care, list(heads))
+
+
+def items_in(text: str) -> list[str]:
+    """「氏名、住所および税額等」 one by one."""
+    parts = _SEPARATORS.split(unicodedata.normalize("NFKC", text))
+    return list(dict.fromkeys(filter(None, (re.sub("(?:等|など)$", "", part) for part in parts))))
+
+
+def counts_of(figures: Iterable[Any]) -> dict[str, int]:
+    """The known figures, summed by unit."""
+    counts: dict[str, int] = {}
+    for figure in figures:
+        if figure.value:
+            unit = f"{figure.unit}（延べ）" if figure.is_gross else figure.unit
+            counts[unit] = counts.get(unit, 0) + figure.value
+    return counts
+
+
+def growth(before: Mapping[str, int], now: Mapping[str, int]) -> dict[str, int]:
+    """By unit, how many more there are. A unit that is added beside a known one only counts the same people anew."""
+    shared = [unit for unit in now if unit in before]
+    if not shared:
+        return {unit: value for unit, value in now.items() if value > max(before.values(), default=0)}
+    return {unit: now[unit] - before[unit] for unit in shared if now[unit] > before[unit]}
+
+
+def report_gap(last: Coverage, now: Coverage, law: Law) -> str:
+    """What the last report under `law` did not tell the Commission; "" where it told all."""
+    heads = [BY_CODE[code].article for code in now.heads if code not in last.heads and BY_CODE[code].law == law]
+    more = _in_words(growth(last.counts, now.counts))
+    return "、".join(filter(None, [more and f"増加した{more}", _items_in_words(last, now), *heads]))
+
+
+def notice_gap(notices: Sequence[Coverage], now: Coverage, laws: Collection[Law]) -> Gap:
+    """Who has not been told of all the present items under all of `laws`."""
+    complete = [notice for notice in notices if not _unnamed(notice, now, laws)]
+    if not complete:
+        return Gap(_unnamed(notices[-1], now, laws))
+    told: dict[str, int] = {}
+    for notice in complete:
+        reached = dict(notice.counts)
+        if notice.recipients:
+            total = told.get(PERSONS, 0) + notice.recipients
+            reached[PERSONS] = min(total, reached.get(PERSONS, total))
+        told |= {unit: max(value, told.get(unit, 0)) for unit, value in reached.items()}
+    left = growth(told, now.counts)
+    return Gap(f"残りの{_in_words(left)}", left.get(PERSONS)) if left else Gap()
+
+
+def _unnamed(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
+    """A notice that went out before any head was judged cites no law, and stands for all that bind its data."""
+    uncited = [f"{law.label}の対象であること" for law in laws if notice.laws and law not in notice.laws]
+    return "、".join(filter(None, [_items_in_words(notice, now), *uncited]))
+
+
+def _items_in_words(before: Coverage, now: Coverage) -> str:
+    # 住所 that became 現住所 is reworded, not added. A case that listed no items left them to the paper's own text.
+    replaced = [item for item in before.items if item not in now.items]
+    added = [
+        item
+        for item in (now.items if before.items else ())
+        if item not in before.items and not any(old in item or item in old for old in replaced)
+    ]
+    if now.has_my_number and not before.has_my_number and not any(map(_MY_NUMBER.search, [*before.items, *added])):
+        added.append("個人番号")
+    if now.has_special_care and before.has_special_care is False:
+        added.append("要配慮個人情報")
+    return f"追加された項目（{'、'.join(added)}）" if added else ""
+
+
+def _in_words(counts: Mapping[str, int]) -> str:
+    return "、".join(f"{value:,}{unit}" for unit, value in counts.items())

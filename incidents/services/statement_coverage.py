@@ -1,0 +1,54 @@
+"""What a notice or a report covers when it is issued."""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from dataclasses import replace
+
+from common.leaks import NOTICE_ARTICLES
+from incidents import citing, figures
+from incidents.duties import found_heads
+from incidents.duties.coverage import Coverage, counts_of, coverage_of, items_in
+from incidents.duties.facts import persons_of
+from incidents.models import Counted, Statement, StatementKind, StatementSection
+
+
+def named_by(statement: Statement, behind: Sequence[StatementSection], recipients: int | None) -> Coverage:
+    """The present facts; of a section that is `behind` them, only what its text names."""
+    incident, stale = statement.incident, {section.key: section for section in behind}
+    quantities = list(incident.quantities.filter(is_removed=False))
+
+    def names(key: str, words: str) -> bool:
+        return key not in stale or _plain(words) in _plain(stale[key].text)
+
+    heads = [
+        head.code
+        for head in found_heads(incident)
+        if names("heads", head.words) and names("basis", _basis(statement, NOTICE_ARTICLES[head.law]))
+    ]
+    named = coverage_of(incident, quantities, heads)
+    if not all(names("data_items", item) for item in named.items):
+        items = [*items_in(stale["data_items"].drafted), *(item for item in named.items if names("data_items", item))]
+        named = replace(named, items=list(dict.fromkeys(items)), has_my_number=None)
+    if "persons" in stale:
+        typed = set(map(int, re.findall(r"[0-9]{1,12}", _plain(stale["persons"].text))))
+        if not all(row.value in typed for row in quantities if row.value and row.counted == Counted.AFFECTED):
+            named = replace(named, counts=_counts_in(stale["persons"].drafted))
+    counted = persons_of(quantities)
+    is_partial = statement.kind == StatementKind.NOTICE and recipients and not (counted and recipients >= counted.least)
+    return replace(named, recipients=recipients) if is_partial else named
+
+
+def _basis(statement: Statement, article: str) -> str:
+    return citing.in_full(article) if statement.kind == StatementKind.NOTICE else ""
+
+
+def _plain(text: str) -> str:
+    return unicodedata.normalize("NFKC", text).replace(",", "")
+
+
+def _counts_in(drafted: str) -> dict[str, int]:
+    try:
+        return counts_of(figures.parse(drafted.partition("\n（取扱数")[0]))
+    except ValueError:  # 調査中
+        return {}

@@ -1,0 +1,202 @@
+"""Duties follow the present facts: a paper covers the persons, items and laws that it named."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from common.wareki import format_date
+from history.writing import SYSTEM
+from incidents import drafting
+from incidents.duties.coverage import Coverage, items_in, notice_gap
+from incidents.duties.standing import duties_of
+from incidents.figures import parse
+from incidents.models import Counted, Incident, Publication, Statement, StatementKind
+from incidents.services import statement_checks as checks
+from incidents.services.duties import exempt_notice
+from incidents.services.reporting import StillOpen, close_incident
+from incidents.services.rows import count
+from incidents.steps import tab_url
+from organization.models import Role
+from tests.home.test_incident_waiting import groups
+from tests.incidents.factories import IncidentKindFactory, answered, edited, known, sent
+from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_statements import KNOWN, TODAY, complete, drafted, issued, page, texts
+from tests.incidents.test_statements import edited as reworded
+from tests.incidents.test_steps import CLEAR, listed, step
+from tests.organization.factories import DepartmentFactory, person
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import refused
+
+pytestmark = pytest.mark.django_db
+
+PROMPT, FINAL, NOTICE = StatementKind.PROMPT, StatementKind.FINAL, StatementKind.NOTICE
+
+
+def _office_with_layouts():
+    seed_layouts(SYSTEM)
+    return signed_in(Role.OFFICE)
+
+
+_rows, office = shared(_office_with_layouts)
+
+
+def leak(figures="300名分", day=KNOWN, **values):
+    given = CLEAR | {"cause": "確認不足", "data_items": "氏名、住所"} | values
+    return answered(known(day.isoformat(), figures=figures, **given), day, rule43_4="yes")
+
+
+def with_all_papers(incident, day=KNOWN):
+    """As an earlier release left them: without a record of what they cover."""
+    for kind, law in ((PROMPT, "act"), (FINAL, "act"), (NOTICE, "")):
+        sent(incident, kind, day, law=law)
+    return incident
+
+
+def changed(incident, figures, **values):
+    return edited(Incident.objects.get(pk=incident.pk), figures, **values)
+
+
+def duties(incident):
+    return duties_of(Incident.objects.get(pk=incident.pk), TODAY)
+
+
+@pytest.mark.parametrize(
+    ("day", "before", "after", "left"),
+    [(KNOWN, "300名分", "8,000名分", "7,700名分"), (date(2025, 12, 26), "3,000名分", "48,213名分", "45,213名分")],
+)
+def test_a_count_that_grows_is_notified_and_reported_again_before_closing(office, day, before, after, left):
+    incident = with_all_papers(leak(before, day), day)
+    assert duties(incident).open_points == []
+    incident = changed(incident, after)
+    with refused(StillOpen, match=f"続報.*増加した{left}.*本人への通知.*残りの{left}"):
+        close_incident(incident, on=TODAY, actor=SYSTEM)
+    assert not any(one.is_late for one in duties(incident).deadlines)
+    assert (step(office, incident).button.label, left in step(office, incident).note) == ("通知文を作成", True)
+    assert f"残りの{left}" in office.get(tab_url(incident, "duties")).text
+    sent(incident, NOTICE, TODAY)
+    assert step(office, incident).button.label == "確報を作成"
+    sent(incident, FINAL, TODAY, law="act")
+    assert duties(incident).open_points == []
+
+
+def test_a_notice_covers_those_it_is_sent_to_and_the_next_is_offered_for_the_rest(office):
+    incident = leak()
+    issued(complete(drafted(incident, NOTICE)), persons=200)
+    assert duties(incident).notice.gap.persons == 100
+    url = page("issue_statement", complete(drafted(changed(incident, "8,000名分"), NOTICE)))
+    given = boxes(office, url)
+    assert str(given["persons"]) == "7800"
+    assert office.post(url, given).status_code == 303
+    assert not duties(incident).notice.is_open
+
+
+def test_a_closed_case_that_was_outgrown_is_a_task_and_has_a_step(office):
+    incident, officer = close_incident(with_all_papers(leak()), on=TODAY, actor=SYSTEM), person(Role.OFFICE)
+    assert groups(officer, TODAY) == []
+    count(incident, parse("8,000名分"), Counted.AFFECTED, SYSTEM, "edit_incident")
+    (group,) = groups(officer, TODAY)
+    assert "本人への通知（残りの7,700名分）" in group.rows[0].detail
+    assert list(office.get(group.url).context["rows"]) == [incident]
+    assert step(office, incident).button.url == reverse("reopen_incident", args=[incident.pk])
+
+
+def test_a_my_number_that_is_added_is_owed_to_everybody_under_its_own_law():
+    incident = changed(with_all_papers(leak()), "300名分", has_my_number=True)
+    found = duties(answered(incident, TODAY, rule43_4="yes", mynumber_4="yes"))
+    assert found.notice.is_open
+    assert all(words in found.notice.gap.words for words in ("個人番号", "番号法"))
+    assert [(one.law, one.words) for one in found.follow_ups] == [("act", "追加された項目（個人番号）")]
+    assert {one.law for one in found.running} == {"mynumber"}
+
+
+@pytest.mark.parametrize(
+    ("counts", "items", "words"),
+    [
+        ({"名分": 250}, "住所・氏名等", ""),
+        ({"名分": 300, "世帯": 120}, "氏名および現住所", ""),
+        ({"名分": 301}, "氏名", "残りの1名分"),
+        ({"世帯": 900}, "氏名", "残りの900世帯"),
+        ({"名分": 300}, "氏名、住所、家族の氏名、口座番号", "追加された項目（家族の氏名、口座番号）"),
+    ],
+)
+def test_only_more_persons_or_items_leave_a_gap(counts, items, words):
+    notice = Coverage({"名分": 300}, ["氏名", "住所"])
+    assert notice_gap([notice], Coverage(counts, items_in(items)), []).words == words
+
+
+def test_an_exemption_holds_for_the_count_that_it_was_decided_for():
+    def exempted(incident):
+        given = {"exemption": "difficult", "measure": "公表", "lock": incident.lock}
+        return exempt_notice(incident, on=TODAY, actor=SYSTEM, **given)
+
+    incident = changed(exempted(leak()), "8,000名分")
+    assert duties(incident).notice.is_open
+    assert not duties(exempted(incident)).notice.is_open
+
+
+@pytest.mark.parametrize(("typed", "left"), [("300名分", ["増加した7,700名分"]), ("８，０００人", [])])
+def test_a_draft_behind_the_facts_says_so_and_covers_only_what_it_names(office, typed, left):
+    final = complete(drafted(leak(), FINAL, "act"))
+    changed(final.incident, "8,000名分")
+    for name in ("complete_statement", "issue_statement"):
+        assert "事案の内容が変わりました" in office.get(page(name, final)).text
+    issued(reworded(final, persons=typed), facts_checked=True)
+    assert [one.words for one in duties(final.incident).follow_ups] == left
+
+
+def test_a_final_report_waits_for_every_head(office):
+    incident = answered(leak(), KNOWN, rule43_4="yes", rule43_3="unknown")
+    final = complete(drafted(incident, FINAL, "act"))
+    with refused(checks.HeadsUndecided, match="規則第43条第3号"):
+        issued(final)
+    assert "確報は発出できません" in office.get(page("issue_statement", final)).text
+    assert listed(office, incident)["個人情報保護委員会への確報"].button.label == "報告義務を判定"
+
+
+@pytest.mark.parametrize(
+    ("actor", "noticed", "told", "prompt", "final"),
+    [
+        ("contractor", "2026-11-02", "2026-11-20", date(2026, 11, 21), date(2027, 1, 18)),
+        ("subcontractor", "2025-02-10", "2025-03-05", date(2025, 3, 9), date(2025, 5, 7)),
+    ],
+)
+def test_a_contractors_case_counts_from_the_day_the_municipality_was_told(office, actor, noticed, told, prompt, final):
+    incident = known(told, occurred_on=noticed, noticed_on=noticed, actor=actor, is_wrongful=True)
+    sent(answered(incident, prompt, rule43_3="yes"), PROMPT, prompt, law="act")
+    first, second = duties(incident).deadlines
+    assert (first.is_late, second.last) == (False, final)
+    assert f"発覚日は{format_date(date.fromisoformat(noticed))}" in office.get(incident.get_absolute_url()).text
+    untold = duties(changed(incident, "2名分", department_knew_on="")).knowing
+    assert (untold.day.isoformat(), "連絡を受けた日を" in untold.advice) == (noticed, True)
+
+
+def test_the_report_offers_today_as_the_day_of_discovery_and_requires_one():
+    department, url = DepartmentFactory(), reverse("report_incident")
+    clerk = signed_in(Role.CLERK, department)
+    given = boxes(clerk, url)
+    assert given["noticed_on"] == format_date(timezone.localdate())
+    given |= {"title": "紛失", "kind": IncidentKindFactory().pk, "occurred_on": "R6.5.1", "summary": "名簿を紛失"}
+    given |= {"department": department.pk, "noticed_on": ""}
+    assert list(clerk.post(url, given).context["form"].errors) == ["noticed_on"]
+    del given["asks_noticed_on"]  # as a program of an earlier release sends it
+    assert clerk.post(url, given).status_code == 303
+
+
+def test_a_report_tells_the_day_of_the_press_release_and_no_decision_as_a_fact():
+    incident = leak()
+    incident.publication = Publication.AT_ONCE
+    sent(incident.save_as(SYSTEM, action="decide_publication"), StatementKind.PRESS_RELEASE, date(2024, 5, 14))
+    before, after = (texts(drafted(incident, FINAL, "act", date(2024, 5, day)))["publication"] for day in (13, 14))
+    assert (before, after) == ("未公表（速やかに公表する予定）", "令和6年5月14日（火）プレスリリースにより公表")
+    assert drafting.says_the_same("publication", "直ちに公表", before)
+    assert not drafting.says_the_same("publication", "直ちに公表", after)
+
+
+def test_a_press_release_has_the_count_items_cause_measures_apology_and_contact():
+    told = texts(drafted(leak(cause=""), StatementKind.PRESS_RELEASE))
+    assert [told[key] for key in ("persons", "data_items", "cause")] == ["300名分", "氏名、住所", "調査中"]
+    assert ("検討中" in told["after"], "お詫び" in told["apology"], "電話" in told["contact"]) == (True, True, True)
+    assert checks.behind_the_facts(Statement.objects.get()) == []

@@ -10,7 +10,7 @@ from common.leaks import BY_CODE, Law
 from incidents.models import Counted
 from incidents.models.quantities import PERSONS
 
-_SEPARATORS = re.compile(r"[、,・/;。()\s]+|および|及び|ならびに|並びに")
+_SEPARATORS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
 _MY_NUMBER = re.compile("個人番号|マイナンバー")
 
 

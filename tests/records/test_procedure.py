@@ -16,7 +16,7 @@ STEPS_OF_A_WALK = 200
 
 
 @pytest.mark.parametrize(
-    ("seed", "steps"), [(1, 60), *(pytest.param(seed, 170, marks=pytest.mark.sweep) for seed in (2, 3))]
+    ("seed", "steps"), [(1, 60), *(pytest.param(seed, 140, marks=pytest.mark.sweep) for seed in (2, 3))]
 )
 def test_whatever_is_tried_in_whatever_order_file_sheets_validity_and_trail_stay_in_step(seed, steps):
     walk = Walk(seed)

@@ -7,7 +7,7 @@ from django.db import transaction
 
 from councils.candidates import ROUTES
 from councils.models import BlockKind, Method, Result
-from councils.models.votes import FITTING
+from councils.models.votes import FITTING, NO_DECISION
 from councils.services import (
     agenda,
     attendance,
@@ -210,13 +210,14 @@ def settle(item, result, **values):
     return partial(outcomes.settle_items, item.meeting, [item], **values)
 
 
-@step(
-    "items",
-    when=is_open_item,
-    asked=meeting_of,
-    weight=8,
-    undo=by(outcomes.undo_outcome, lambda item, written: written[0]),
-)
+def undo_result(item, written):
+    """One that repeats what was entered on the proposal's page is one fact with that, and its undo takes both."""
+    (outcome,) = written
+    repeats = item.proposal_id and not outcome.moved_file and outcome.result not in NO_DECISION
+    return None if repeats else partial(outcomes.undo_outcome, outcome, reason=REASON)
+
+
+@step("items", when=is_open_item, asked=meeting_of, weight=8, undo=undo_result)
 def record_outcome(ward, item):
     is_gone = item.proposal_id and ward.rows.proposal[item.proposal_id].status == Status.WITHDRAWN
     usual = [one for one in FITTING[item.block.kind] if (one == Result.WITHDRAWN) == bool(is_gone)]

@@ -16,7 +16,7 @@ class Step:
     call     (ward, row): the service with all its arguments but the actor
     when     (rows, row): whether it makes sense there, beyond what the permission table says; others are tried too
     asked    (row): what the permission table is asked about
-    undo     (row, result): the call that leads back to the lists as they were
+    undo     (row, result): the call that leads back to the lists as they were, or None
     weight   how often it is chosen; the steps forward weigh 4 or more
     """
 

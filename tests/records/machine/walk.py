@@ -136,8 +136,8 @@ class Walk:
             return
         assert is_allowed, "the permission table does not allow it"
         self.check(before)
-        if listed is not None and lists.lines(self.ward.rows) != listed:
-            self.the_reverse_leads_back(step.undo(row, result), listed, told)
+        if listed is not None and lists.lines(self.ward.rows) != listed and (reverse := step.undo(row, result)):
+            self.the_reverse_leads_back(reverse, listed, told)
 
     def call(self, call, actor, *, note=""):
         """(refusal, result), as in a request of its own. Only a refusal for people may stop it, and writes nothing."""

@@ -126,7 +126,10 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
     begun = ActivityVersion.objects.filter(activity=activity, status__in=UNDECIDED, department=transfer.target)
     for version in [*lasting(activity, on).exclude(department=transfer.source), *begun]:
         is_retitled = version.responsible == transfer.target.head_title
-        responsible = transfer.former_responsible if is_retitled else version.responsible
+        # One that begins after the day may have named another 責任者 than the version before the transfer.
+        own = version.history.filter(department=transfer.source).order_by("-history_id").first()
+        former = own.responsible if own else transfer.former_responsible
+        responsible = former if is_retitled else version.responsible
         store(version, write, department=transfer.source, responsible=responsible)
     realign(activity, on, write)
     _notify(transfer, "の{source}から{target}への移管（{day}）は、取り消されました。", actor)

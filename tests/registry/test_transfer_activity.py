@@ -268,3 +268,10 @@ def test_a_change_that_the_new_department_has_begun_returns_with_the_undo(ward):
     undo_activity_transfer(coming, **WHY)
     change.refresh_from_db()
     assert (change.department, change.responsible) == (ward.old, ward.business.responsible)
+
+
+def test_a_later_version_gets_its_own_responsible_back(ward):
+    register_activity(submitted_change_of(ward.business, responsible="担当課長"), on=LATER, actor=SYSTEM)
+    before = course(ward)
+    undo_activity_transfer(transfer(ward, AHEAD), **WHY)
+    assert course(ward) == before

@@ -1,14 +1,19 @@
 """What an appeal requires: when a 諮問 is needed, who is owed which notice, and the wait of 法第107条."""
 
+from collections.abc import Collection
 from datetime import date
 
+from django.core.exceptions import ValidationError
 from django.db.models import Exists, F, OuterRef, Q
 
 from common.regime import Regime
+from disclosures.holders import Organ
 from disclosures.kinds import RequestKind
 from disclosures.models import (
     Appeal,
     AppealParty,
+    DisclosureRequest,
+    EventKind,
     Execution,
     Letter,
     LetterKind,
@@ -22,15 +27,22 @@ from disclosures.models import (
 from disclosures.outcomes import SHOWING, WITHOUT_DOCUMENTS
 
 CONSULTATION_TOLD, RULING_TOLD, DISCLOSURE_TOLD = "consultation_told_on", "ruling_told_on", "disclosure_told_on"
+ORDER_TOLD, DEFENCE_TOLD = "order_told_on", "defence_told_on"
+CONCLUSION_TOLD, CHANGE_TOLD = "conclusion_told_on", "change_told_on"
 NOTICES = {
+    ORDER_TOLD: "補正命令書の送付",
+    DEFENCE_TOLD: "弁明書の送付",
+    CONCLUSION_TOLD: "審理手続の終結の通知",
+    CHANGE_TOLD: "決定の取消しまたは変更の通知",
     CONSULTATION_TOLD: "諮問をした旨の通知",
     RULING_TOLD: "裁決書の送付",
     DISCLOSURE_TOLD: "裁決により開示する旨の通知",
 }
 IN_THE_PROCEEDINGS = (PartyRole.APPELLANT, PartyRole.PARTICIPANT)
-_UPHELD = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
+UPHOLDING = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
+FULL_GRANT_ONLY = "審査会の答申を経ずに認容したときは、請求の全部に応じる決定に限られます（法第105条第1項）。"
 _NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
-_WON = Q(ruling__in=_UPHELD, is_by_third_party=False, outcome__isnull=False)
+_WON = Q(ruling__in=UPHOLDING, is_by_third_party=False, outcome__isnull=False)
 NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on"))
 
 
@@ -53,11 +65,14 @@ def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bo
     return ""
 
 
+def overturns(appeal: Appeal) -> bool:
+    """Whether the ruling revokes or changes a decision, so that another has to follow."""
+    return appeal.ruling in UPHOLDING and appeal.outcome is not None and appeal.outcome.kind != OutcomeKind.TRANSFERRED
+
+
 def is_won(appeal: Appeal) -> bool:
-    """Whether the ruling overturns a decision, or a part of it, for the requester."""
-    if appeal.ruling not in _UPHELD or appeal.is_by_third_party:
-        return False
-    return appeal.outcome is not None and appeal.outcome.kind != OutcomeKind.TRANSFERRED
+    """Whether it does so for the requester."""
+    return overturns(appeal) and not appeal.is_by_third_party
 
 
 def discloses_more(appeal: Appeal) -> bool:
@@ -66,9 +81,19 @@ def discloses_more(appeal: Appeal) -> bool:
 
 
 def results_after(appeal: Appeal) -> list[OutcomeKind]:
-    """What the requester may be told after winning. Data that was never examined may still be refused."""
-    if appeal.outcome is None or not is_won(appeal):
+    """What the requester may be told after the ruling: the decision that was entered, else any that is allowed."""
+    return [OutcomeKind(appeal.new_kind)] if appeal.new_kind else results_allowed(appeal)
+
+
+def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
+    """What may be decided after the ruling. Data that was never examined may still be refused."""
+    if appeal.outcome is None or not overturns(appeal):
         return []
+    if appeal.is_by_third_party:  # one that was revoked for its procedure may come out as before
+        whole = [OutcomeKind.REFUSED, OutcomeKind.PARTIAL, OutcomeKind.FULL]
+        return whole if appeal.ruling == Ruling.UPHELD else [OutcomeKind.PARTIAL]
+    if appeal.ruling == Ruling.UPHELD and appeal.reported_on is None:
+        return [OutcomeKind.FULL if appeal.case.kind == RequestKind.DISCLOSURE else OutcomeKind.ACCEPTED]
     is_unexamined = OutcomeKind(appeal.outcome.kind) in {*WITHOUT_DOCUMENTS, OutcomeKind.DISMISSED}
     if appeal.case.kind != RequestKind.DISCLOSURE:
         return [OutcomeKind.ACCEPTED, OutcomeKind.DECLINED] if is_unexamined else [OutcomeKind.ACCEPTED]
@@ -81,11 +106,11 @@ def corrects() -> Q:
     told = Letter.objects.filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
     accepted = Exists(told.filter(layout_code__endswith=f"-{OutcomeKind.ACCEPTED}"))
     is_examined = Q(outcome__kind__in=(OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED))
-    return _WON & Q(case__kind=RequestKind.CORRECTION) & (is_examined | Q(accepted))
+    return _WON & Q(case__kind=RequestKind.CORRECTION) & (is_examined | Q(accepted) | Q(new_kind=OutcomeKind.ACCEPTED))
 
 
 def not_carried_out() -> Q:
-    """The appeals that were won and that neither a new notice nor an execution has followed.
+    """The appeals that overturned a decision and that no new notice has followed, nor an execution of what was won.
 
     A request that was closed after the ruling stays as it is.
     """
@@ -94,7 +119,28 @@ def not_carried_out() -> Q:
     same_day = Q(executed_on=OuterRef("ruled_on")) & ~Q(outcome__kind__in=SHOWING)
     since = Q(executed_on__gt=OuterRef("ruled_on")) | same_day
     shown = Execution.objects.standing().filter(since, outcome=OuterRef("outcome"))
-    return _WON & ~Q(outcome__kind=OutcomeKind.TRANSFERRED) & NOT_CLOSED_SINCE & ~Q(Exists(told)) & ~Q(Exists(shown))
+    overturned = Q(ruling__in=UPHOLDING, outcome__isnull=False) & ~Q(outcome__kind=OutcomeKind.TRANSFERRED)
+    untold = ~Q(Exists(told)) & Q(new_notified_on=None)
+    return overturned & NOT_CLOSED_SINCE & untold & (Q(is_by_third_party=True) | ~Q(Exists(shown)))
+
+
+def unserved() -> Q:
+    """The parties who are owed the 裁決書, or word of what it changed. A request closed since stays as it is."""
+    ruled = Q(appeal__is_removed=False, appeal__ruled_on__isnull=False) & ~Q(appeal__ruling=Ruling.WITHDRAWN)
+    is_open = Q(case__closed_on=None) | Q(case__closed_on__lt=F("appeal__ruled_on"))
+    changed = Q(appeal__ruling__in=UPHOLDING, appeal__outcome__kind__in=SHOWING) & is_open
+    served = Q(role__in=IN_THE_PROCEEDINGS) | (Q(role=PartyRole.REQUESTER, appeal__ruling__in=UPHOLDING) & is_open)
+    told = Q(role=PartyRole.OBJECTOR, third_party__told_on__isnull=False, change_told_on=None)
+    return ruled & ((served & Q(ruling_told_on=None)) | (changed & told))
+
+
+def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organs: Collection[Organ]) -> None:
+    """A 不作為 that was upheld without the 審査会 binds the decision of its 実施機関. Raises ValidationError."""
+    if kind in (OutcomeKind.FULL, OutcomeKind.ACCEPTED):
+        return
+    rows = case.appeals.standing().filter(outcome=None, ruling=Ruling.UPHELD, reported_on=None)
+    if any(one.organ is None or one.organ in organs for one in rows.filter(ruled_on__lte=decided_on)):
+        raise ValidationError({"kind": FULL_GRANT_ONLY})
 
 
 def holds_back(party: AppealParty) -> bool:
@@ -109,15 +155,35 @@ def holds_back(party: AppealParty) -> bool:
 
 def owed(party: AppealParty) -> dict[str, date]:
     """The notices that this party is owed, sent or not: the field of each, with the first day on which it can go."""
-    appeal, found = party.appeal, {}
+    appeal, found = party.appeal, _owed_in_the_hearing(party)
     if appeal.consulted_on is not None and appeal.case.regime == Regime.ACT:
         found[CONSULTATION_TOLD] = appeal.consulted_on
     if appeal.ruled_on is not None and appeal.ruling != Ruling.WITHDRAWN:
-        if party.role in IN_THE_PROCEEDINGS:
+        # 行政不服審査法第51条第1項, 第52条第4項
+        if party.role in IN_THE_PROCEEDINGS or (party.role == PartyRole.REQUESTER and overturns(appeal)):
             found[RULING_TOLD] = appeal.ruled_on
+        elif overturns(appeal) and _was_told_of_the_decision(party):
+            found[CHANGE_TOLD] = appeal.ruled_on
         if holds_back(party):
             found[DISCLOSURE_TOLD] = appeal.ruled_on
     return found
+
+
+def _was_told_of_the_decision(party: AppealParty) -> bool:
+    outcome, heard = party.appeal.outcome, party.third_party
+    return outcome is not None and outcome.kind in SHOWING and heard is not None and heard.told_on is not None
+
+
+def _owed_in_the_hearing(party: AppealParty) -> dict[str, date]:
+    """After the ruling it is too late for them, so only those that were sent stay."""
+    appeal = party.appeal
+    if party.role not in IN_THE_PROCEEDINGS or appeal.case.regime != Regime.ACT:
+        return {}
+    since = party.joined_on or appeal.filed_on
+    found = {DEFENCE_TOLD: since, CONCLUSION_TOLD: party.defence_told_on or since}
+    if party.role == PartyRole.APPELLANT and (order := appeal.events.standing().filter(kind=EventKind.ORDER).last()):
+        found = {ORDER_TOLD: order.happened_on} | found
+    return {name: day for name, day in found.items() if appeal.ruled_on is None or getattr(party, name)}
 
 
 def parties_of(appeal: Appeal) -> list[AppealParty]:

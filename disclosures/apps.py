@@ -11,6 +11,7 @@ class DisclosuresConfig(AppConfig):
         from django.db.models.signals import post_migrate
         from django.utils import timezone
 
+        from disclosures.appeals.reports import register_reports
         from disclosures.demo import load_terms
         from disclosures.demo_requests import load_requests
         from disclosures.disposing import register_requests
@@ -41,4 +42,5 @@ class DisclosuresConfig(AppConfig):
         register_requests()
         housekeeping.register(lambda now: remind_request_ends(timezone.localdate(now)), "開示等請求の期限の通知")
         register_letters()
+        register_reports()
         register_request_form()

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
-from disclosures.appeal_rules import IN_THE_PROCEEDINGS, NOT_CLOSED_SINCE, corrects, not_carried_out
+from disclosures.appeal_rules import NOT_CLOSED_SINCE, corrects, not_carried_out, unserved
 from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
     Appeal,
@@ -75,11 +75,7 @@ POINTS: Sequence[OpenPoint] = (
         Q(received_on__lt=ACT_BEGINS),
     ),
     OpenPoint("appeal", "審査請求の裁決", "裁決のない審査請求があります", Appeal, Q(ruled_on=None)),
-    OpenPoint(
-        "ruling_notice", "裁決書の送付", "裁決書を送付していない関係人がいます", AppealParty,
-        Q(appeal__is_removed=False, appeal__ruled_on__isnull=False, role__in=IN_THE_PROCEEDINGS, ruling_told_on=None)
-        & ~Q(appeal__ruling=Ruling.WITHDRAWN),
-    ),
+    OpenPoint("ruling_notice", "裁決書の送付", "裁決書を送付していない関係人がいます", AppealParty, unserved()),
     OpenPoint(
         "granted", "裁決に基づく決定",
         "認容の裁決に基づく決定を通知していません",

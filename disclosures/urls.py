@@ -120,7 +120,13 @@ urlpatterns += in_menu(
     path("<int:pk>/parties/<int:row>/remove/", appeals.RemoveParticipantView.as_view(), name="remove_participant"),
     path("<int:pk>/appeals/<int:row>/consult/", appeals.ConsultAppealView.as_view(), name="consult_appeal"),
     path("<int:pk>/appeals/<int:row>/report/", appeals.ReportAppealView.as_view(), name="report_appeal"),
+    path("<int:pk>/appeals/<int:row>/report.pdf", appeals.download_appeal_report, name="download_appeal_report"),
     path("<int:pk>/appeals/<int:row>/rule/", appeals.RuleAppealView.as_view(), name="rule_appeal"),
+    path("<int:pk>/appeals/<int:row>/events/new/", appeals.RecordAppealEventView.as_view(), name="record_appeal_event"),
+    path(
+        "<int:pk>/appeal-events/<int:row>/remove/", appeals.RemoveAppealEventView.as_view(), name="remove_appeal_event"
+    ),
+    path("<int:pk>/appeals/<int:row>/decide/", appeals.RedecideView.as_view(), name="redecide_appeal"),
     path("<int:pk>/appeals/<int:row>/remove/", appeals.RemoveAppealView.as_view(), name="remove_appeal"),
     path("<int:pk>/recipients/new/", afterwards.ListRecipientsView.as_view(), name="list_recipients"),
     path("<int:pk>/recipients/<int:row>/tell/", afterwards.TellRecipientView.as_view(), name="tell_recipient"),

@@ -6,12 +6,26 @@ from typing import Any, cast
 from django import forms
 from django.utils import timezone
 
-from disclosures.appeal_rules import NOTICES, owed
+from disclosures.appeal_rules import NOTICES, owed, results_allowed
+from disclosures.appeals.decisions import Part, documents_of, in_force, parts_after, parts_before
+from disclosures.appeals.reports import check_report
+from disclosures.forms.documents import DocumentsForm
 from disclosures.forms.parts import day_box, text_box
 from disclosures.holders import Holders, Organ
-from disclosures.models import Appeal, AppealParty, DisclosureRequest, Outcome, Ruling
-from disclosures.outcomes import SHOWING
+from disclosures.models import (
+    Appeal,
+    AppealParty,
+    DisclosureRequest,
+    Document,
+    EventKind,
+    Finding,
+    Outcome,
+    OutcomeKind,
+    Ruling,
+)
+from disclosures.outcomes import SHOWING, outcomes_of
 from disclosures.services.appeal_parties import Person
+from files.errors import FileRefused
 from organization.municipality import organ_name
 from web.forms import CaseForm
 
@@ -82,7 +96,7 @@ class FileAppealForm(PersonForm, FileInactionAppealForm):
 
     def __init__(self, *args: Any, about: Outcome, **kwargs: Any) -> None:
         super().__init__(*args, about=about, **kwargs)
-        if about.kind in SHOWING:
+        if about.kind in SHOWING or in_force(about).discloses:
             self.offer_persons(about.case)
         else:
             del self.fields["who"], self.fields["name"], self.fields["address"]
@@ -130,12 +144,19 @@ class RuleAppealForm(CaseForm):
     grants_all = forms.BooleanField(
         label="請求の全部に応じる（全部開示、訂正または利用停止）こととする", required=False
     )
+    finding = forms.ChoiceField(
+        label="不作為についての宣言", required=False, choices=[("", "選択してください"), *Finding.choices]
+    )
     reason = text_box("理由", 5, required=False, help_text="裁決書に記載されます。")
+    departure_reason = text_box("答申と異なる理由", required=False)
+    optional_notes = {"finding": "認容するときに選択", "departure_reason": "答申の結論と異なるときは必須"}
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if appeal.outcome_id is not None:
-            del self.fields["grants_all"]
+            del self.fields["grants_all"], self.fields["finding"]
+        if appeal.reported_on is None:
+            del self.fields["departure_reason"]
 
 
 class NotifyPartyForm(CaseForm):
@@ -149,3 +170,112 @@ class NotifyPartyForm(CaseForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return {"days": {name: day for name, day in self.cleaned_data.items() if day}}
+
+
+class AppealEventForm(CaseForm):
+    """審理の経過の登録."""
+
+    kind = forms.ChoiceField(label="手続", choices=EventKind, widget=forms.RadioSelect)
+    happened_on = day_box("手続の日", initial=timezone.localdate)
+    due_on = day_box("期限", required=False)
+    note = text_box("内容", required=False, help_text="補正を命ずる事項は、補正命令書に記載されます。")
+    optional_notes = {"due_on": "補正命令と提出期限の設定では必須", "note": "補正命令では必須"}
+
+
+class ReportAppealForm(CaseForm):
+    """審査会の答申."""
+
+    reported_on = day_box("答申のあった日", initial=timezone.localdate)
+    number = forms.CharField(label="答申番号", max_length=20, required=False)
+    conclusion = forms.ChoiceField(
+        label="答申の結論",
+        required=False,
+        choices=[("", "選択してください"), *(one for one in Ruling.choices if one[0] != Ruling.WITHDRAWN)],
+    )
+    summary = text_box("答申の要旨", required=False)
+    pdf = forms.FileField(label="答申書（PDF）", required=False, help_text="暗号化して保管します。")
+
+    def clean_pdf(self) -> bytes:
+        """Its content; without a file, the one that is kept stays."""
+        if not (upload := self.cleaned_data["pdf"]):
+            return b""
+        content: bytes = upload.read()
+        try:
+            check_report(upload.name, content)
+        except FileRefused as refusal:
+            raise forms.ValidationError(str(refusal)) from None
+        return content
+
+    @staticmethod
+    def of(appeal: Appeal) -> dict[str, Any]:
+        """What is registered, for a correction."""
+        return {
+            "reported_on": appeal.reported_on or timezone.localdate(),
+            "number": appeal.report_number,
+            "conclusion": appeal.report_conclusion,
+            "summary": appeal.opened("report_summary"),
+        }
+
+
+class RedecideForm(DocumentsForm):
+    """裁決に基づく決定. The documents are those of the first decision; only what is withheld of them is edited."""
+
+    decided_on = day_box("決定した日")
+    reason = text_box("理由", required=False)
+    notified_on = day_box("通知した日", required=False)
+    optional_notes = DocumentsForm.optional_notes | {
+        "reason": "請求に応じないときは必須",
+        "notified_on": "通知書を別に作成したときのみ",
+    }
+
+    def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
+        super().__init__(*args, case=appeal.case, **kwargs)
+        results, self.documents = results_allowed(appeal), documents_of(appeal)
+        choices = [(one.value, outcomes_of(appeal.case)[one]) for one in results]
+        self.fields["kind"] = forms.ChoiceField(label="決定", widget=forms.RadioSelect, choices=choices)
+        del self.fields["lock"], self.fields["documents"]
+        if OutcomeKind.PARTIAL not in results:
+            self.fields.pop("withheld", None)
+        else:
+            titles = "、".join(f"{number}　{one.opened('title')}" for number, one in enumerate(self.documents, 1))
+            numbers = f"「文書の行」には、つぎの番号を入力します：{titles}" if titles else ""
+            self.fields["withheld"].help_text = f"新たに開示する部分は、その行を空欄にします。{numbers}"
+        self.order_fields(["kind", "decided_on", "withheld", "reason", "notified_on"])
+
+    @staticmethod
+    def of(appeal: Appeal) -> dict[str, Any]:
+        """The decision as it was entered; at first, what the overturned one withheld."""
+        numbers: dict[Any, str] = {one: str(number) for number, one in enumerate(documents_of(appeal), 1)}
+        return {
+            "kind": appeal.new_kind,
+            "decided_on": appeal.new_decided_on or timezone.localdate(),
+            "reason": appeal.opened("new_reason"),
+            "notified_on": appeal.new_notified_on,
+            "withheld": [
+                {
+                    "document": numbers.get(one.document, ""),
+                    "part": one.part,
+                    "ground": str(one.ground.pk) if one.ground else "",
+                    "reason": one.reason,
+                }
+                for one in (parts_after(appeal) if appeal.new_kind else parts_before(appeal))
+            ],
+        }
+
+    def clean(self) -> dict[str, Any]:
+        """`parts`: the rows as the service takes them."""
+        given = self.cleaned_data
+        documents: list[Document | None] = [*self.documents] if self.documents else [None]
+        found = self._found([{"title": "", "pages": ""}] * len(documents), given.get("withheld", []))
+        given["parts"] = [
+            Part(document, held.part, held.ground, held.reason)
+            for document, one in zip(documents, found, strict=True)
+            for held in one.withheld
+        ]
+        return given
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        names = ("kind", "decided_on", "reason", "notified_on")
+        return {name: given[name] for name in names} | {"withheld": given["parts"]}

@@ -13,6 +13,7 @@ from typing import Any
 from django.utils import timezone
 
 from common.regime import Regime
+from disclosures.appeals import papers
 from disclosures.holders import Holders, is_outside_the_act
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import waiting
@@ -43,7 +44,7 @@ _PLACE = re.compile(r"\{(\w+)\}")
 _REPRESENTATIVE = re.compile(r"(?<=を代表する者は、)[^。]+(?=です。)")
 _ASSEMBLY_RULE = f"議会の条例{TO_FILL}"
 # These rest on no article of either regime, so they have today's layout for every request.
-_OF_ANY_REGIME = (LetterKind.RULING, LetterKind.OWN)
+_OF_ANY_REGIME = (LetterKind.RULING, LetterKind.CHANGE_TOLD, LetterKind.OWN)
 SHARED_TEXTS = {
     "appeal": "共通の文（教示）",
     "execution": "共通の文（開示の実施）",
@@ -117,6 +118,8 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     words = _compose(layout, shared, facts, has_appeal=owes_advice(letter))
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}付けの裁決に基づき、{words['lead']}"
+        words["decision"] = papers.drafted_from(letter)
+        papers.add_changes(letter, words["sections"])
     if tells_disclosure(letter) and (first := waiting.first_day(letter)):
         for section in words["sections"]:
             if section["key"] == waiting.EXECUTION:

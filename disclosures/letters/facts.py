@@ -12,6 +12,8 @@ from common import municipality
 from common.regime import Body, Regime
 from common.wareki import format_date
 from disclosures.appeal_rules import objectors, parties_of
+from disclosures.appeals import papers
+from disclosures.appeals.decisions import documents_of, parts_after
 from disclosures.holders import Holders, Organ, is_outside_the_act
 from disclosures.kinds import RequestKind
 from disclosures.letters.places import PLACES
@@ -19,6 +21,7 @@ from disclosures.models import (
     Appeal,
     AppealParty,
     DisclosureRequest,
+    EventKind,
     Letter,
     LetterKind,
     LetterStatus,
@@ -67,7 +70,7 @@ def facts_of(letter: Letter, person: Mapping[str, str]) -> Facts:
         **_recipient(letter),
         **_third_party(letter),
         **_appeal(letter, person, holders),
-        **(_OVERTURNED if letter.follows_ruling else {}),
+        **(_OVERTURNED | _new_decision(letter) if letter.follows_ruling else {}),
     }
 
 
@@ -183,6 +186,18 @@ def _decision(letter: Letter, holders: Holders) -> Facts:
     }
 
 
+def _new_decision(letter: Letter) -> Facts:
+    """What the decision after a ruling withholds and why; nothing where it was not entered."""
+    appeal, no_article = letter.appeal, TO_FILL if is_outside_the_act(letter.case, letter.organ) else ""
+    numbers = {document: number for number, document in enumerate(documents_of(appeal), 1)}
+    rows = [
+        (numbers.get(one.document, 1), one.part, one.ground.article if one.ground else no_article, one.reason)
+        for one in parts_after(appeal)
+    ]
+    reasons = dict.fromkeys(f"{article}　{reason}".strip() for _, _, article, reason in rows)
+    return {"withheld": _table(rows), "reason": appeal.opened("new_reason") or "\n".join(reasons)}
+
+
 def _reasons(withheld: Iterable[Withholding], no_article: str) -> str:
     """Each ground with its reason, once."""
     said = (f"{_article(row) or no_article}　{row.opened('reason')}".strip() for row in withheld)
@@ -256,6 +271,7 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
         "ruling_reason": appeal.opened("ruling_reason"),
         "execute_on": _day(execution_earliest(policy_of(case), appeal.ruled_on) if appeal.ruled_on else None),
     }
+    facts |= papers.facts_of(letter, appeal, person)
     if letter.party is not None and letter.party.name:
         facts |= {"name": letter.party.opened("name"), "postcode": "", "address": letter.party.opened("address")}
     return facts
@@ -282,10 +298,15 @@ def _appealed(letter: Letter) -> str:
 
 
 def _attachments(appeal: Appeal) -> str:
-    papers = ["審査請求書", f"{appeal.case.get_kind_display()}書"]
-    papers += ["決定通知書"] if appeal.outcome_id else []
-    papers += ["反対意見書"] if objectors(appeal) else []
-    return "\n".join(f"・{paper}の写し" for paper in papers)
+    names = ["審査請求書", f"{appeal.case.get_kind_display()}書"]
+    names += ["決定通知書"] if appeal.outcome_id else []
+    names += ["反対意見書"] if objectors(appeal) else []
+    names += ["弁明書"] if appeal.parties.standing().exclude(defence_told_on=None).exists() else []
+    received = set(appeal.events.standing().values_list("kind", flat=True))
+    names += [
+        name for kind, name in ((EventKind.REBUTTAL, "反論書"), (EventKind.OPINION, "意見書")) if kind in received
+    ]
+    return "\n".join(f"・{name}の写し" for name in names)
 
 
 def _day(day: date | None) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from common.wareki import format_date
+from disclosures.appeals import papers
 from disclosures.holders import is_outside_the_act
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import offer, waiting
@@ -15,6 +16,7 @@ from printing.prose.filling import is_unfilled, letters
 
 # What goes on after the request itself has ended: an appeal, and the office's own letters.
 _OUTLASTING = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN)
+_OF_THE_HEARING = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, LetterKind.CHANGE_TOLD)
 _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
@@ -45,6 +47,7 @@ def gaps_of(letter: Letter, words: Words) -> list[Gap]:
         found.append(Gap("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください"))
     blank = unfilled(words)
     wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_wrong_offer(letter, words)]
+    wrong += [Gap(*fault) for fault in papers.faults(letter, words)]
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
 
 
@@ -80,7 +83,7 @@ def _wrong_offer(letter: Letter, words: Words) -> Iterator[Gap]:
 
 def why_barred(case: DisclosureRequest, kind: str) -> str:
     """A sentence where no letter of this kind can go out, whatever it says and whichever day it bears; else empty."""
-    if case.authority_lost_on is None or kind in _OUTLASTING:
+    if case.authority_lost_on is None or kind in (*_OUTLASTING, *_OF_THE_HEARING):
         return ""
     return (
         f"{format_date(case.authority_lost_on)}に代理人の資格喪失の届出があり、"
@@ -95,6 +98,8 @@ def why_outdated(letter: Letter, words: Words) -> str:
     writers = [subject.organ for subject in subjects_of(letter.case) if subject.is_told_by(letter)]
     if letter.layout_code and writers and letter.organ not in writers:
         return "下書きの作成後に、情報を保有する実施機関が変わりました。"
+    if writers and words.get("decision", "") != papers.drafted_from(letter):
+        return "下書きの作成後に、裁決に基づく決定の内容が変わりました。"
     if writers and words.get("terms", terms_told(letter)) != terms_told(letter):
         return "下書きの作成後に、決定の期限が変わりました。"
     return ""

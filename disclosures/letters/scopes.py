@@ -24,7 +24,8 @@ _HEARING = "information hearing_article hearing_head hearing_reason answer_by"
 _APPEAL = "appellant appealed filed_on attachments"
 _APPEAL_MAYBE = (
     f"{_SHOWING} withheld participants appealed_information claim grounds consulted_on consultation_number "
-    "reported_on ruled_on ruling ruling_reason execute_on"
+    "reported_on ruled_on ruling ruling_reason execute_on report_number report_conclusion departure_reason "
+    "data_subject order order_by rebut_by inaction_plan"
 )
 _TRANSFER = ("decided_on", "part reason transferred_to conferred_on")
 # By layout, what it fills besides those of the request: always, and where the case has it.
@@ -48,6 +49,8 @@ _SCOPES = {
     "consultation-told": (_APPEAL, f"{_APPEAL_MAYBE} {_HEARING}"),
     "ruling": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
     "ruling-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
+    **dict.fromkeys(("order", "defence", "conclusion"), (_APPEAL, f"{_APPEAL_MAYBE} {_HEARING}")),
+    "change-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
     "texts": ("", _SHOWING),
 }
 _OWN = ("", "recipient")

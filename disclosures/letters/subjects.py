@@ -34,6 +34,10 @@ PARTY_LETTERS = {
     LetterKind.CONSULTATION_TOLD: appeal_rules.CONSULTATION_TOLD,
     LetterKind.RULING: appeal_rules.RULING_TOLD,
     LetterKind.RULING_TOLD: appeal_rules.DISCLOSURE_TOLD,
+    LetterKind.ORDER: appeal_rules.ORDER_TOLD,
+    LetterKind.DEFENCE: appeal_rules.DEFENCE_TOLD,
+    LetterKind.CONCLUSION: appeal_rules.CONCLUSION_TOLD,
+    LetterKind.CHANGE_TOLD: appeal_rules.CHANGE_TOLD,
 }
 
 
@@ -138,8 +142,9 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
         yield Subject(LetterKind.CONSULTATION, words, outcome=appeal.outcome, appeal=appeal)
         for place, party in enumerate(appeal_rules.parties_of(appeal), 1):
             to = f"{number}件目、関係人{place}：{party.get_role_display()}"
+            owed = appeal_rules.owed(party)
             for kind, day in PARTY_LETTERS.items():
-                if day in appeal_rules.owed(party):
+                if day in owed:
                     yield Subject(kind, to, outcome=appeal.outcome, appeal=appeal, party=party)
         for result in appeal_rules.results_after(appeal):
             words = f"{number}件目の審査請求の裁決に基づく決定：{outcomes_of(case)[result]}"

@@ -1,7 +1,9 @@
 """開示等請求の表."""
 
 from disclosures.models.afterwards import Appeal, AppealParty, Execution, RecipientNotice, ThirdParty
+from disclosures.models.appeals import AppealEvent, EventKind, NewWithholding
 from disclosures.models.choices import (
+    Finding,
     Intake,
     Method,
     OutcomeKind,
@@ -31,6 +33,7 @@ from disclosures.models.requests import DisclosureRequest, Requester
 
 __all__ = [
     "Appeal",
+    "AppealEvent",
     "AppealParty",
     "BandKind",
     "CountedBy",
@@ -41,7 +44,9 @@ __all__ = [
     "EndReminder",
     "EndStep",
     "Erasure",
+    "EventKind",
     "Execution",
+    "Finding",
     "Ground",
     "Intake",
     "Letter",
@@ -49,6 +54,7 @@ __all__ = [
     "LetterStatus",
     "Look",
     "Method",
+    "NewWithholding",
     "Outcome",
     "OutcomeKind",
     "PartyRole",

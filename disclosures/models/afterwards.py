@@ -4,7 +4,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from common.validators import MAX_REASON, reason_text
-from disclosures.models.choices import Method, PartyRole, Ruling, SpecialBasis
+from disclosures.models.choices import Finding, Method, OutcomeKind, PartyRole, Ruling, SpecialBasis
 from disclosures.models.handling import Document, Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
 from history.models import TrackedModel
@@ -101,9 +101,22 @@ class Appeal(AboutRequest, TrackedModel):
     consulted_on = models.DateField("審査会に諮問した日", null=True, blank=True)
     consultation_number = models.CharField("諮問番号", max_length=20, blank=True)
     reported_on = models.DateField("答申のあった日", null=True, blank=True)
+    report_number = models.CharField("答申番号", max_length=20, blank=True, default="")
+    report_conclusion = models.CharField("答申の結論", max_length=16, choices=Ruling, blank=True, default="")
+    report_summary = SealedField("答申の要旨", blank=True, default="", longest=MAX_REASON)
+    report_file = models.ForeignKey(
+        "files.StoredFile", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="答申書"
+    )
     ruled_on = models.DateField("裁決した日", null=True, blank=True)
     ruling = models.CharField("裁決", max_length=16, choices=Ruling, blank=True)
     ruling_reason = SealedField("裁決の理由", blank=True, longest=MAX_REASON)
+    departure_reason = SealedField("答申と異なる理由", blank=True, default="", longest=MAX_REASON)
+    inaction_finding = models.CharField("不作為についての宣言", max_length=8, choices=Finding, blank=True, default="")
+    # The decision after the ruling. Read it through disclosures.appeals.decisions: a letter alone may tell it too.
+    new_kind = models.CharField("裁決に基づく決定", max_length=20, choices=OutcomeKind, blank=True, default="")
+    new_decided_on = models.DateField("裁決に基づく決定をした日", null=True, blank=True)
+    new_notified_on = models.DateField("裁決に基づく決定を別の書面で通知した日", null=True, blank=True)
+    new_reason = SealedField("裁決に基づく決定の理由", blank=True, default="", longest=MAX_REASON)
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = StandingQuerySet.as_manager()
@@ -149,6 +162,10 @@ class AppealParty(AboutRequest, TrackedModel):
     address = SealedField("住所または所在地", blank=True, longest=400)
     joined_on = models.DateField("参加した日", null=True, blank=True)
     opposes = models.BooleanField("開示に反対", default=False)
+    order_told_on = models.DateField("補正命令書を送付した日", null=True, blank=True)
+    defence_told_on = models.DateField("弁明書を送付した日", null=True, blank=True)
+    conclusion_told_on = models.DateField("審理手続の終結を通知した日", null=True, blank=True)
+    change_told_on = models.DateField("決定の取消しまたは変更を通知した日", null=True, blank=True)
     consultation_told_on = models.DateField("諮問をした旨を通知した日", null=True, blank=True)
     ruling_told_on = models.DateField("裁決書を送付した日", null=True, blank=True)
     disclosure_told_on = models.DateField("裁決により開示する旨を通知した日", null=True, blank=True)

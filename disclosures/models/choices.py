@@ -55,6 +55,13 @@ class Ruling(models.TextChoices):
     WITHDRAWN = "withdrawn", "取下げ"
 
 
+class Finding(models.TextChoices):
+    """What a ruling declares of a 不作為 (行政不服審査法第49条第3項)."""
+
+    ILLEGAL = "illegal", "違法"
+    UNJUST = "unjust", "不当"
+
+
 class SpecialBasis(models.TextChoices):
     """Grounds for disclosing what would be withheld; a third party must be heard first (法第86条第2項)."""
 

@@ -27,6 +27,10 @@ class LetterKind(models.TextChoices):
     CONSULTATION_TOLD = "consultation-told", "諮問をした旨の通知書"
     RULING = "ruling", "裁決書"
     RULING_TOLD = "ruling-told", "裁決により開示する旨の通知書"
+    ORDER = "order", "補正命令書"
+    DEFENCE = "defence", "弁明書"
+    CONCLUSION = "conclusion", "審理手続の終結の通知書"
+    CHANGE_TOLD = "change-told", "決定の取消し等の通知書"
     OWN = "own", "その他の通知書"
 
 

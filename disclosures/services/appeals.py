@@ -6,10 +6,11 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
-from disclosures.appeal_rules import parties_of, why_consultation_is_needed
+from disclosures.appeal_rules import UPHOLDING, parties_of, why_consultation_is_needed
+from disclosures.appeals.decisions import in_force
+from disclosures.appeals.reports import keep_report
 from disclosures.holders import Holders, Organ
 from disclosures.models import Appeal, DisclosureRequest, Outcome, OutcomeKind, PartyRole, RequestStatus, Ruling
-from disclosures.outcomes import SHOWING
 from disclosures.services.appeal_parties import Person, add_party, list_parties
 from disclosures.services.entries import write
 from disclosures.services.rows import locked, locked_row, require_day
@@ -44,7 +45,7 @@ def file_appeal(
     if filed_on < outcome.decided_on:
         raise ValidationError({"filed_on": "審査請求のあった日が、決定した日より前です。"})
     appellant = appellant or Person()
-    if not appellant.is_requester and outcome.kind not in SHOWING:
+    if not appellant.is_requester and not in_force(outcome, filed_on).discloses:
         raise ValidationError({"who": "第三者の審査請求は、開示する決定について登録します。"})
     appeal = Appeal(case=outcome.case, outcome=outcome, filed_on=filed_on, organ=organ)
     return _file(appeal, appellant, {"claim": claim, "grounds": grounds}, actor, "file_appeal")
@@ -92,7 +93,7 @@ def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor
 @transaction.atomic
 def consult_appeal(appeal: Appeal, *, consulted_on: date, number: str, on: date, actor: Actor) -> Appeal:
     """審査会への諮問 with its number. Raises OutOfTurn, WrongDay, ValidationError."""
-    row = _running(appeal, actor, "consult_appeal")
+    row = running(appeal, actor, "consult_appeal")
     if row.reported_on is not None:
         raise OutOfTurn("答申の後は、諮問を修正できません。")
     require_day(row.case, "諮問した日", consulted_on, on)
@@ -100,13 +101,28 @@ def consult_appeal(appeal: Appeal, *, consulted_on: date, number: str, on: date,
 
 
 @transaction.atomic
-def report_appeal(appeal: Appeal, *, reported_on: date, on: date, actor: Actor) -> Appeal:
-    """審査会の答申. Raises OutOfTurn, WrongDay, ValidationError."""
-    row = _running(appeal, actor, "report_appeal")
+def report_appeal(
+    appeal: Appeal,
+    *,
+    reported_on: date,
+    on: date,
+    actor: Actor,
+    number: str = "",
+    conclusion: str = "",
+    summary: str = "",
+    pdf: bytes = b"",
+) -> Appeal:
+    """審査会の答申; `conclusion`: the Ruling that it advises; `pdf`: the 答申書, checked before.
+
+    Raises OutOfTurn, WrongDay, ValidationError.
+    """
+    row = running(appeal, actor, "report_appeal")
     if row.consulted_on is None:
         raise OutOfTurn("諮問した日が未登録です。先に諮問を登録してください。")
     require_day(row.case, "答申のあった日", reported_on, on)
-    return write(row, actor, "report_appeal", {"reported_on": reported_on}, {})
+    values = {"reported_on": reported_on, "report_number": number, "report_conclusion": conclusion}
+    write(row, actor, "report_appeal", values, {"report_summary": summary})
+    return write(row, actor, "report_appeal", {"report_file": keep_report(row, pdf, actor)}, {}) if pdf else row
 
 
 @transaction.atomic
@@ -119,21 +135,32 @@ def rule_appeal(
     actor: Actor,
     reason: str = "",
     grants_all: bool = False,
+    finding: str = "",
+    departure_reason: str = "",
 ) -> Appeal:
     """裁決, after the 答申 where one is needed; `grants_all`: a ruling on 不作為 grants the whole request.
 
     Raises OutOfTurn, WrongDay, ValidationError.
     """
-    row = _running(appeal, actor, "rule_appeal")
+    row = running(appeal, actor, "rule_appeal")
     if row.reported_on is None and (why := why_consultation_is_needed(row, ruling, grants_all=grants_all)):
         raise OutOfTurn(f"審査会の答申が未登録です。{why}")
     require_day(row.case, "裁決した日", ruled_on, on)
     if row.reported_on is not None and ruled_on < row.reported_on:
         raise ValidationError({"ruled_on": "裁決した日が、答申のあった日より前です。"})
-    return write(row, actor, "rule_appeal", {"ruled_on": ruled_on, "ruling": ruling}, {"ruling_reason": reason})
+    if finding and (row.outcome_id is not None or ruling not in UPHOLDING):
+        raise ValidationError(
+            {"finding": "違法または不当の別は、不作為についての審査請求を認容するときのみ選択します。"}
+        )
+    if row.report_conclusion not in ("", ruling) and ruling != Ruling.WITHDRAWN and not departure_reason.strip():
+        advised = row.get_report_conclusion_display()
+        message = f"答申の結論（{advised}）と異なる理由を入力してください（行政不服審査法第50条第1項）。"
+        raise ValidationError({"departure_reason": message})
+    values = {"ruled_on": ruled_on, "ruling": ruling, "inaction_finding": finding}
+    return write(row, actor, "rule_appeal", values, {"ruling_reason": reason, "departure_reason": departure_reason})
 
 
-def _running(appeal: Appeal, actor: Actor, action: str) -> Appeal:
+def running(appeal: Appeal, actor: Actor, action: str) -> Appeal:
     """The complaint under lock, while nothing is ruled. Raises OutOfTurn."""
     row = locked_row(appeal, actor, action)
     if row.ruled_on is not None:

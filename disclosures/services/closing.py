@@ -8,8 +8,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.letters.drafting import tells_disclosure
-from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind, RequestStatus
+from disclosures import related_rows
+from disclosures.appeals.decisions import in_force
+from disclosures.models import DisclosureRequest, LetterStatus, Outcome, OutcomeKind, RequestStatus
 from disclosures.open_points import refusals
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
@@ -77,15 +78,16 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
     """The disclosures that were notified and not carried out, those after a ruling last."""
     if case.authority_lost_on is not None:
         return []
-    executions = case.executions.standing()
-    shown = case.outcomes.standing().filter(kind__in=SHOWING, notified_on__isnull=False)
-    told = [(outcome, outcome.notified_on, False) for outcome in shown.exclude(executions__in=executions)]
-    anew = case.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal__is_removed=False)
-    for letter in filter(tells_disclosure, anew):
-        if not executions.filter(outcome=letter.outcome_id, executed_on__gte=letter.paper_day).exists():
-            told.append((letter.outcome, letter.paper_day, True))
+    told, executed = [], list(case.executions.standing().values_list("outcome", "executed_on"))
+    for outcome in related_rows.standing(case, "outcomes"):
+        if (decision := in_force(outcome)).discloses:
+            is_anew = decision.appeal is not None and decision.told_on is not None
+            day = decision.told_on if is_anew else outcome.notified_on if outcome.kind in SHOWING else None
+            if day and not any(pk == outcome.pk and (on >= day or not is_anew) for pk, on in executed):
+                told.append((outcome, day, is_anew))
     if not told:
         return []
+    told.sort(key=lambda one: one[2])
     policy = policy_of(case)
     return [AwaitedExecution(outcome, application_deadline(policy, day), is_anew) for outcome, day, is_anew in told]
 

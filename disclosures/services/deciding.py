@@ -11,6 +11,7 @@ from django.db.models import Q
 
 from common.wareki import format_date
 from disclosures import related_rows
+from disclosures.appeal_rules import check_full_grant
 from disclosures.holders import Holders, Organ
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, SpecialBasis, Unheard
 from disclosures.outcomes import ACCEPTING, REASONED, SHOWING, WITHOUT_DOCUMENTS, outcomes_of
@@ -120,6 +121,8 @@ def decide_request(
     _check_holder(case, documents, given.organ)
     _check_basis(case, kind, documents, reason, given)
     _check_hearings(case, kind, documents, decided_on)
+    deciders = [organ for one in documents for organ in Holders(case).of_document(one, given.organ)]
+    check_full_grant(case, kind, decided_on, deciders or [given.organ])
     _check_transfer(case, kind, decided_on, given)
     values = {"kind": kind, "decided_on": decided_on} | {one.name: getattr(given, one.name) for one in fields(given)}
     outcome = _record(case, values, scope, documents, reason, actor, "decide_request")

@@ -8,9 +8,10 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeal_rules import discloses_more, holds_back, parties_of, rulings_on
+from disclosures.appeal_rules import holds_back, parties_of, rulings_on
+from disclosures.appeals.decisions import Decision, in_force
 from disclosures.copies import FitCopy
-from disclosures.models import AppealParty, Execution, LetterKind, LetterStatus, Method, Outcome
+from disclosures.models import AppealParty, Execution, Method, Outcome, Ruling
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
 from disclosures.services.entries import enter, write
@@ -77,6 +78,8 @@ def earliest(outcome: Outcome) -> date | None:
     days = [party.appeal.ruled_on for party in _overruled(outcome)]
     if opponents(outcome):
         days.append(outcome.decided_on)
+    if again := _disclosed_again_on(in_force(outcome)):
+        days.append(again)
     return execution_earliest(policy_of(outcome.case), max(days)) if days else None
 
 
@@ -96,17 +99,27 @@ def _overruled(outcome: Outcome) -> list[AppealParty]:
     return [party for appeal in rulings_on(outcome) for party in parties_of(appeal) if holds_back(party)]
 
 
-def _granted_on(outcome: Outcome) -> date | None:
-    """The day of the last ruling that discloses more than the decision did."""
-    return max((appeal.ruled_on for appeal in rulings_on(outcome) if discloses_more(appeal)), default=None)
+def _disclosed_again_on(decision: Decision) -> date | None:
+    """The day of a new disclosure after a third party had the first one revoked; they get their two weeks again."""
+    appeal = decision.appeal
+    is_revoked = appeal is not None and appeal.is_by_third_party and appeal.ruling == Ruling.UPHELD
+    return decision.decided_on if is_revoked and decision.kind in SHOWING else None
 
 
 def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     lost_on = outcome.case.authority_lost_on
     if lost_on is not None and executed_on >= lost_on:
         raise NotExecutable("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
-    if outcome.kind not in SHOWING and executed_on < (_granted_on(outcome) or date.max):
+    decision = in_force(outcome, executed_on)
+    if decision.is_suspended:
+        raise NotExecutable(
+            "この開示決定は、裁決により取り消され、または変更されたため、実施できません（行政不服審査法第52条第1項）。"
+            "先に、裁決に基づく決定をして通知してください。"
+        )
+    if not decision.discloses:
         raise NotExecutable("開示しない決定には、実施はありません。")
+    if again := _disclosed_again_on(decision):
+        _require_wait(outcome, again, executed_on, "法第86条第3項")
     if outcome.notified_on is None:
         raise NotExecutable("決定を通知した日が未登録です。通知の後に実施してください。")
     require_day(outcome.case, "実施した日", executed_on, on)
@@ -144,8 +157,8 @@ def _check_application(outcome: Outcome, applied_on: date | None, executed_on: d
         return
     if applied_on > executed_on:
         raise ValidationError({"applied_on": "申出のあった日が、実施した日より後です。"})
-    anew = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal__is_removed=False).last()
-    told_on = anew.paper_day if anew else _granted_on(outcome) or outcome.notified_on
+    decision = in_force(outcome, executed_on)
+    told_on = decision.told_on or (decision.appeal.ruled_on if decision.appeal else outcome.notified_on)
     last = application_deadline(policy_of(outcome.case), told_on)
     if last is not None and applied_on > last and not is_late_excused:
         raise LateApplication(last)

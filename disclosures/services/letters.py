@@ -15,6 +15,8 @@ from django.db.models import QuerySet
 
 from common import municipality
 from common.wareki import format_date
+from disclosures.appeal_rules import FULL_GRANT_ONLY, results_after
+from disclosures.appeals.decisions import in_force
 from disclosures.holders import Holders, Organ
 from disclosures.letters import carrying, drafting
 from disclosures.letters.drafting import Words
@@ -323,6 +325,8 @@ def _check_day(letter: Letter) -> None:
     elif letter.follows_ruling:
         _require_after_ruling(letter)
         _require_day_of_first(letter)
+    elif letter.kind == LetterKind.DECISION and letter.outcome.notified_on and _is_revoked(letter.outcome):
+        raise ValidationError("この決定は、裁決により取り消され、または変更されています。下書きは取りやめてください。")
     elif _shared_writers(letter):
         _require_after_decision(letter)
         _require_day_of_first(letter)
@@ -395,9 +399,22 @@ def _require_day_of_first(letter: Letter) -> None:
         raise ValidationError(f"この決定は、{told}付けで発出済みです。再度発出するときは、同じ日付にしてください。")
 
 
+def _is_revoked(outcome: Outcome) -> bool:
+    appeal = in_force(outcome).appeal
+    return appeal is not None and appeal.is_by_third_party
+
+
 def _require_after_ruling(letter: Letter) -> None:
-    if letter.paper_day < letter.appeal.ruled_on:
-        raise ValidationError(f"書類の日付が、裁決した日（{format_date(letter.appeal.ruled_on)}）より前です。")
+    appeal = letter.appeal
+    if letter.layout_code not in map(drafting.decision_code, results_after(appeal)):
+        why = "" if appeal.reported_on else FULL_GRANT_ONLY
+        raise ValidationError(f"この通知書は、裁決に基づく決定と異なります。{why}下書きは取りやめてください。")
+    if letter.paper_day < appeal.ruled_on:
+        raise ValidationError(f"書類の日付が、裁決した日（{format_date(appeal.ruled_on)}）より前です。")
+    if letter.paper_day < (appeal.new_decided_on or date.min):
+        raise ValidationError(f"書類の日付が、決定した日（{format_date(appeal.new_decided_on)}）より前です。")
+    if appeal.new_notified_on not in (None, letter.paper_day):
+        raise OtherDay(appeal.new_notified_on)
 
 
 def _require_after_decision(letter: Letter) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from disclosures.appeals.decisions import in_force
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind
@@ -60,6 +61,7 @@ def execution(progress: Progress) -> Iterator[Step]:
         return
     shown = [row for row in progress.outcomes if row.kind in SHOWING and case.authority_lost_on is None]
     awaited = [one for one in progress.awaited if not one.follows_ruling]
+    shown = [row for row in shown if in_force(row).discloses]
     if awaited and not progress.is_closed:
         yield _execute(progress, title, awaited)
     elif (progress.is_open and not shown) or (not progress.is_closed and any(not row.notified_on for row in shown)):

@@ -3,12 +3,17 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from disclosures.appeal_rules import NOTICES, is_won, not_carried_out
+from disclosures.appeal_rules import NOTICES, not_carried_out, overturns
+from disclosures.appeals.decisions import notice_of, result_words
+from disclosures.appeals.proceedings import lateness, pending
+from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS
 from disclosures.models import Appeal, LetterKind, LetterStatus, Ruling
-from disclosures.steps.progress import TO_EDITOR, Progress, day_text
+from disclosures.steps.progress import Progress, day_text
 from web.steps import Step
+
+_NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)
 
 
 def appeals(progress: Progress) -> Iterator[Step]:
@@ -22,14 +27,23 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     yield Step(
         "審査請求の受付" if appeal.outcome_id else "不作為についての審査請求の受付",
         done=True,
-        note=day_text(appeal.filed_on),
+        note=f"{day_text(appeal.filed_on)}　{lateness(appeal)}".strip(),
         links=[] if appeal.ruled_on else progress.links("参加人を追加", "join_appeal", appeal.pk),
     )
+    yield from _notices(progress, appeal, LetterKind.ORDER, LetterKind.DEFENCE)
+    waits = [] if appeal.ruled_on else pending(appeal, progress.today)
+    if not appeal.ruled_on:
+        note = "".join(waits) or "補正命令、反論書、意見書または口頭意見陳述があるときに登録します。"
+        button = progress.button("経過を登録", "record_appeal_event", appeal.pk)
+        yield Step("審理の経過", optional=True, note=note, button=button)
     if appeal.consulted_on or not appeal.ruled_on:
         yield from _consultation(progress, appeal)
+    # The Act fixes no order between the 終結 and the 諮問, so it leads only once the ruling is next.
+    for step in _notices(progress, appeal, LetterKind.CONCLUSION):
+        yield step if step.done else replace(step, optional=not appeal.reported_on, note="".join(waits) or step.note)
     if appeal.ruled_on:
         yield Step(f"裁決（{appeal.get_ruling_display()}）", done=True, note=day_text(appeal.ruled_on))
-        yield from _notices(progress, appeal, LetterKind.RULING, LetterKind.RULING_TOLD)
+        yield from _notices(progress, appeal, LetterKind.RULING, LetterKind.RULING_TOLD, LetterKind.CHANGE_TOLD)
         yield from _new_decision(progress, appeal)
     elif appeal.reported_on:
         yield Step("裁決", button=progress.button("裁決を入力", "rule_appeal", appeal.pk))
@@ -66,7 +80,7 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
                 f"{NOTICES[field]}（{party.get_role_display()}）",
                 subject,
                 told_on=getattr(party, field),
-                paper="裁決書" if kind == LetterKind.RULING else "通知書",
+                paper=str(kind.label) if kind in _NAMED else "通知書",
                 links=progress.links("通知日のみ登録", "notify_party", party.pk),
             )
             if step.done or not (appeal.ruling == Ruling.WITHDRAWN or why_barred(progress.case, kind)):
@@ -74,16 +88,23 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
 
 
 def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:
-    """Where the ruling allows several results, the office chooses one when it drafts the letter."""
-    if not is_won(appeal):
+    """Where the ruling allows several results, or parts may be withheld, the decision is entered before its letter."""
+    if appeal.outcome is None or not overturns(appeal):
         return
     title, subjects = "裁決に基づく決定の通知", progress.subjects(LetterKind.DECISION, appeal=appeal)
     is_barred = why_barred(progress.case, LetterKind.DECISION)
     is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
     status = LetterStatus.DRAFT if is_owed else LetterStatus.ISSUED
     begun = [one for one in subjects if progress.letter(one, status)]
-    if is_owed and not begun and len(subjects) > 1:
-        button = progress.button("通知書を作成", "draft_letter", then=TO_EDITOR)
-        yield Step(title, note="決定の内容を選択して作成します。", button=button)
+    if appeal.new_decided_on:
+        links = [] if notice_of(appeal) else progress.links("決定を修正", "redecide_appeal", appeal.pk)
+        words = result_words(appeal.outcome, appeal.new_kind)
+        yield Step(f"裁決に基づく決定（{words}）", done=True, note=day_text(appeal.new_decided_on), links=links)
+    is_to_enter = not appeal.new_kind and (len(subjects) > 1 or progress.case.kind == RequestKind.DISCLOSURE)
+    if is_owed and not begun and is_to_enter:
+        yield Step("裁決に基づく決定", button=progress.button("決定を入力", "redecide_appeal", appeal.pk))
+        yield Step(title, note="決定の内容から通知書を作成します。")
+    elif appeal.new_notified_on and not begun:
+        yield Step(title, done=True, note=day_text(appeal.new_notified_on))
     else:
         yield from (progress.letter_step(title, one) for one in begun or (subjects if is_owed else []))

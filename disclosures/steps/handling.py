@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 
+from disclosures.appeals.decisions import in_force
 from disclosures.kinds import RequestKind
 from disclosures.models import LetterKind, OutcomeKind, Referral
 from disclosures.outcomes import words_of
@@ -124,7 +125,10 @@ def decision(progress: Progress) -> Iterator[Step]:
     case = progress.case
     for row in progress.outcomes:
         title = "取下げ" if row.kind == OutcomeKind.WITHDRAWN else f"決定（{words_of(row)}）"
-        yield Step(title, done=True, note=day_text(row.decided_on))
+        now = in_force(row)
+        yield Step(
+            title, done=True, note=day_text(row.decided_on) + (f"　現在の決定：{now.words}" if now.appeal else "")
+        )
     if not progress.is_open:
         return
     title = "残りの部分の決定" if progress.outcomes else "決定"

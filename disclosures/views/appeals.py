@@ -2,17 +2,32 @@
 
 from dataclasses import dataclass
 from datetime import date
+from typing import Any, cast
 
-from disclosures.appeal_rules import NOTICES, holds_back, owed, parties_of
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils import timezone
+from django.views.decorators.http import require_GET
+
+from common.views import download
+from disclosures.appeal_rules import NOTICES, holds_back, overturns, owed, parties_of
+from disclosures.appeals import services
+from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
+from disclosures.appeals.proceedings import lateness, omissions, pending
+from disclosures.appeals.reports import read_report
 from disclosures.forms import appeals as forms
 from disclosures.forms.parts import RemovalForm
-from disclosures.models import Appeal, AppealParty, DisclosureRequest
+from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, Ruling
 from disclosures.services import appeal_parties, appeals
 from disclosures.services.deadlines import policy_of
 from disclosures.terms import execution_earliest
-from disclosures.views.answering import RequestFormView
+from disclosures.views.answering import RequestFormView, find_request
+from disclosures.views.guarding import confidential
 from disclosures.views.reading import opened
-from disclosures.views.rows import DayFormView, RemovalView, RowFormView
+from disclosures.views.rows import RemovalView, RowFormView
+from organization.models import User
+from web.refusals import refusals_as_message
 
 
 @dataclass(frozen=True)
@@ -25,6 +40,17 @@ class ShownParty:
 
 
 @dataclass(frozen=True)
+class ShownDecision:
+    """The decision after a ruling; the texts for whoever reads."""
+
+    words: str
+    is_editable: bool
+    withheld: list[Part]
+    newly_shown: list[str]
+    newly_withheld: list[str]
+
+
+@dataclass(frozen=True)
 class ShownAppeal:
     """An appeal as the page shows it; `earliest`: the first day of an execution after its ruling (法第107条)."""
 
@@ -32,6 +58,10 @@ class ShownAppeal:
     claim: str
     parties: list[ShownParty]
     earliest: date | None
+    warnings: list[str]
+    events: list[tuple[AppealEvent, str]]
+    summary: str
+    decision: ShownDecision | None
 
 
 def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
@@ -43,8 +73,20 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
         if row.ruled_on and any(map(holds_back, parties)):
             earliest = execution_earliest(policy_of(case), row.ruled_on)
         shown = [_party(party, reads=reads) for party in parties]
-        found.append(ShownAppeal(row, opened(row, "claim", reads=reads), shown, earliest))
+        warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
+        events = [(one, opened(one, "note", reads=reads)) for one in case.appeal_events.standing().filter(appeal=row)]
+        claim, summary = (opened(row, name, reads=reads) for name in ("claim", "report_summary"))
+        found.append(ShownAppeal(row, claim, shown, earliest, warnings, events, summary, _decision(row, reads=reads)))
     return found
+
+
+def _decision(appeal: Appeal, *, reads: bool) -> ShownDecision | None:
+    if appeal.outcome is None or not overturns(appeal):
+        return None
+    words = result_words(appeal.outcome, kind) if (kind := new_kind_of(appeal)) else "未了"
+    shown, withheld = changes(appeal) if reads else ([], [])
+    parts = parts_after(appeal) if reads else []
+    return ShownDecision(words, not services.why_not_redecidable(appeal), parts, shown, withheld)
 
 
 def _party(party: AppealParty, *, reads: bool) -> ShownParty:
@@ -58,6 +100,13 @@ class FileAppealView(RowFormView):
     service = appeals.file_appeal
     heading = "審査請求の受付"
     rows = "outcomes"
+
+    def perform(self, form: Any) -> Any:
+        """A late appeal is received all the same: only a ruling dismisses it."""
+        appeal = super().perform(form)
+        if late := lateness(appeal):
+            messages.warning(self.request, late)
+        return appeal
 
 
 class FileInactionAppealView(RequestFormView):
@@ -100,11 +149,47 @@ class ConsultAppealView(RowFormView):
     rows = "appeals"
 
 
-class ReportAppealView(DayFormView):
+class RecordAppealEventView(RowFormView):
+    form_class = forms.AppealEventForm
+    service = services.record_appeal_event
+    heading = "審理の経過の登録"
+    rows = "appeals"
+
+
+class RemoveAppealEventView(RemovalView):
+    heading = "審理の経過の取消し"
+    rows = "appeal_events"
+
+
+class RedecideView(RowFormView):
+    form_class = forms.RedecideForm
+    form_takes = {"appeal": "object"}
+    service = services.redecide_appeal
+    heading = "裁決に基づく決定"
+    template_name = "disclosures/appeal_form.html"
+    rows = "appeals"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"warnings": list(filter(None, [services.why_not_redecidable(self.object)])), "is_wide": True}
+
+
+class ReportAppealView(RowFormView):
+    form_class = forms.ReportAppealForm
     service = appeals.report_appeal
     heading = "審査会の答申"
     rows = "appeals"
-    day_field = ("reported_on", "答申のあった日")
+
+
+@confidential
+@require_GET
+def download_appeal_report(request: HttpRequest, pk: int, row: int) -> HttpResponse:
+    """答申書のダウンロード. An uploaded PDF is saved, never shown in the browser."""
+    case = find_request(request, "download_appeal_report", pk)
+    appeal: Any = get_object_or_404(case.appeals.standing().exclude(report_file=None), pk=row)
+    with refusals_as_message(request):
+        content = read_report(appeal, appeal.report_file, actor=cast(User, request.user))
+        return download(content, f"{case.number}の答申書.pdf", "application/pdf")
+    return redirect(case)
 
 
 class RuleAppealView(RowFormView):
@@ -112,7 +197,19 @@ class RuleAppealView(RowFormView):
     form_takes = {"appeal": "object"}
     service = appeals.rule_appeal
     heading = "裁決"
+    template_name = "disclosures/appeal_form.html"
     rows = "appeals"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"warnings": [*filter(None, [lateness(self.object)]), *omissions(self.object, self.today)]}
+
+    def perform(self, form: Any) -> Any:
+        """A warning only: the hearing may have been held on paper, and a 却下 needs none."""
+        omitted = omissions(self.object, form.cleaned_data["ruled_on"])
+        appeal = super().perform(form)
+        if omitted and appeal.ruling not in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
+            messages.warning(self.request, f"審理手続の記録が不足したまま、裁決を登録しました。{''.join(omitted)}")
+        return appeal
 
 
 class RemoveAppealView(RemovalView):

@@ -12,9 +12,9 @@ from django.db.models import Count, Q
 from django.http import HttpRequest
 from django.utils import timezone
 
-from disclosures.appeal_rules import discloses_more
+from disclosures.appeals.decisions import Decision, in_force
 from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, ThirdParty
-from disclosures.outcomes import SHOWING, words_of
+from disclosures.outcomes import words_of
 from disclosures.recipients import corrected_on
 from disclosures.services.deadlines import deadline_of, policy_of
 from disclosures.services.third_parties import concerns, is_told
@@ -29,7 +29,8 @@ COURSE_ACTIONS = [
     "ask_third_party", "answer_third_party", "tell_third_party", "remove_third_party", "execute_disclosure", "pay_fee",
     "remove_execution", "file_appeal", "consult_appeal", "report_appeal", "rule_appeal", "remove_appeal",
     "list_recipients", "tell_recipient", "remove_recipient", "file_inaction_appeal", "join_appeal",
-    "remove_participant", "notify_party",
+    "remove_participant", "notify_party", "record_appeal_event", "remove_appeal_event", "redecide_appeal",
+    "download_appeal_report",
 ]  # fmt: skip
 
 
@@ -44,7 +45,7 @@ class ShownOutcome:
     days: int
     is_late: bool
     documents: list[int]
-    is_granted_on_appeal: bool = False
+    in_force: Decision
 
     @property
     def is_told(self) -> bool:
@@ -54,8 +55,7 @@ class ShownOutcome:
     @property
     def is_shown(self) -> bool:
         """Whether an execution follows."""
-        discloses = self.row.kind in SHOWING or self.is_granted_on_appeal
-        return discloses and self.row.notified_on is not None and self.row.case.authority_lost_on is None
+        return self.in_force.discloses and self.row.notified_on is not None and self.row.case.authority_lost_on is None
 
     @property
     def may_be_appealed(self) -> bool:
@@ -86,8 +86,7 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
     reads = rules.may(request.user, "decide_request")
     documents = documents_shown(case, case.documents.standing(), reads=reads)
     appeals = appeals_shown(case, reads=reads)
-    granted = {one.row.outcome_id for one in appeals if discloses_more(one.row)}
-    outcomes = _outcomes(case, documents, granted, reads=reads)
+    outcomes = _outcomes(case, documents, reads=reads)
     third_parties = _third_parties(case, outcomes, reads=reads)
     correction = corrected_on(case)
     return {
@@ -107,9 +106,7 @@ def kept_outcomes_panel(request: HttpRequest, case: DisclosureRequest) -> dict[s
     return {"outcomes": [(row, words_of(row)) for row in case.outcomes.standing()]}
 
 
-def _outcomes(
-    case: DisclosureRequest, documents: Iterable[Any], granted: set[int], *, reads: bool
-) -> list[ShownOutcome]:
+def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool) -> list[ShownOutcome]:
     numbers: dict[int, list[int]] = {}
     for one in documents:
         if one.outcome is not None:
@@ -125,7 +122,7 @@ def _outcomes(
             days=(row.decided_on - case.received_on).days,
             is_late=_is_late(row, ends.part_by if row == first else None, ends.day),
             documents=numbers.get(row.pk, []),
-            is_granted_on_appeal=row.pk in granted,
+            in_force=in_force(row),
         )
         for row in rows
     ]

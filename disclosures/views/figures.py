@@ -11,6 +11,7 @@ from django.views.decorators.http import require_GET
 from common import charts, exporting, fiscal_year
 from common.exporting import Column
 from common.year_input import requested_year
+from disclosures.appeals.figures import results_after_appeal
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest
 from disclosures.statistics.behind import REQUESTS
@@ -60,7 +61,7 @@ def request_figures(request: HttpRequest) -> HttpResponse:
             export = exporting.of("開示等請求の状況", COLUMNS, [*_exported(shown), *_exported_breakdowns(details)], day)
             return exporting.answer(request, export, DisclosureRequest.objects.in_fiscal_year(year))
         context |= {"figures": now, "tables": shown, "compares": year - 1 in found, "checks": checks(now)}
-        context |= {"breakdowns": details, "year_error": year_error}
+        context |= {"breakdowns": details, "year_error": year_error, "rulings": results_after_appeal(year)}
         context |= {"lead": lead(now), "remark": remark(now), "of_what": rate_words(year), **_years(by_year, year)}
     return render(request, "disclosures/request_figures.html", context)
 

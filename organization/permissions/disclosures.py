@@ -99,9 +99,13 @@ DISCLOSURES |= {
     "notify_party": Rule("審査請求の関係人への通知", _AFTERWARDS, only=EDITS),
     "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS, only=EDITS),
     "report_appeal": Rule("審査請求の答申", _AFTERWARDS, only=EDITS),
+    "download_appeal_report": Rule("答申書のダウンロード", _office()),
     "rule_appeal": Rule(
         "審査請求の裁決", _AFTERWARDS, final="裁決のみの修正はできません。誤りは、審査請求を取り消して登録し直します。"
     ),
+    "record_appeal_event": Rule("審理の経過の登録", _AFTERWARDS, reverse="remove_appeal_event"),
+    "remove_appeal_event": Rule("審理の経過の取消し", _AFTERWARDS, needs_reason=True, reverse="record_appeal_event"),
+    "redecide_appeal": Rule("裁決に基づく決定", _AFTERWARDS, only=EDITS),
     "remove_appeal": Rule("審査請求の取消し", _AFTERWARDS, needs_reason=True, final=finals.REMOVED),
     "list_recipients": Rule("訂正した情報の提供先の登録", _AFTERWARDS, reverse="remove_recipient"),
     "tell_recipient": Rule("訂正した情報の提供先への通知", _AFTERWARDS, only=EDITS),

@@ -2,11 +2,15 @@
 
 import uuid
 from datetime import date, timedelta
+from io import BytesIO
+
+import pikepdf
 
 from disclosures.kinds import RequestKind
 from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
 from disclosures.models import (
     Appeal,
+    AppealEvent,
     Document,
     LetterKind,
     Outcome,
@@ -46,6 +50,7 @@ DECISIONS = {
         "stop_provision": ["declined"],
     },
 }
+OF_THE_HEARING = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, LetterKind.CHANGE_TOLD)
 
 
 def row(model, case, sealed=None, **values):
@@ -136,6 +141,14 @@ def corrected(*recipients):
     return case
 
 
+def blank_pdf():
+    """A PDF of one page, as a 答申書."""
+    pdf, content = pikepdf.new(), BytesIO()
+    pdf.add_blank_page()
+    pdf.save(content)
+    return content.getvalue()
+
+
 def own_layout():
     """A letter that the office has added, as the pattern says it."""
     layout = SheetLayout.objects.get(code="letter-own")
@@ -189,6 +202,22 @@ def album():
         for kind, outcomes in kinds.items()
         for outcome in outcomes
     ]
-    others = [drafted(on_the_way(kind), kind) for kind in LetterKind if kind != LetterKind.DECISION]
+    kinds = [kind for kind in LetterKind if kind not in (LetterKind.DECISION, *OF_THE_HEARING)]
+    others = [drafted(on_the_way(kind), kind) for kind in kinds]
     old = drafted(on_the_way(LetterKind.CONSULTATION, ORDINANCE), LetterKind.CONSULTATION)
-    return [*decisions, *others, old, drafted(corrected("見本市長"), LetterKind.OWN)]
+    return [*decisions, *others, old, drafted(corrected("見本市長"), LetterKind.OWN), *_of_the_hearing()]
+
+
+def _of_the_hearing():
+    case = on_the_way(LetterKind.THIRD_PARTY_TOLD)
+    day, third = case.received_on + timedelta(days=22), case.third_parties.get()
+    appeal = row(Appeal, case, outcome=case.outcomes.get(), filed_on=day)
+    add_party(appeal, PartyRole.APPELLANT, Person(), SYSTEM, "load_demo")
+    add_party(appeal, PartyRole.OBJECTOR, Person(third), SYSTEM, "load_demo")
+    order = {"note": "審査請求の理由を記載してください。（見本）"}
+    row(AppealEvent, case, order, appeal=appeal, kind="order", happened_on=day, due_on=day + timedelta(days=14))
+    letters = [drafted(case, kind) for kind in OF_THE_HEARING if kind != LetterKind.CHANGE_TOLD]
+    third.told_on, appeal.ruled_on, appeal.ruling = day, day, "partly_upheld"
+    for one in (third, appeal):
+        one.save_as(SYSTEM, action="load_demo")
+    return [*letters, drafted(case, LetterKind.CHANGE_TOLD)]

@@ -9,7 +9,9 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, rule, run_state_machine_as_test
 
-from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
+from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus, Ruling
+from disclosures.services import appeals
+from disclosures.services.appeal_parties import Person
 from disclosures.services.deciding import notify_outcome, remove_outcome, withdraw_request
 from disclosures.services.documents import Found
 from disclosures.services.referring import remove_referral, return_referral
@@ -116,6 +118,23 @@ class Course(RuleBasedStateMachine):
         self.attempt(lambda: heard(self.case, opposes=opposes))
         if outcome := self.row("outcomes", which):
             self.attempt(lambda: executed(outcome, executed_on=day))
+
+    @rule(which=WHICH, ruling=st.sampled_from(list(Ruling)), name=st.sampled_from(["", "不服法人"]))
+    def an_appeal_is_ruled_upon_and_nothing_revoked_is_shown(self, which, ruling, name):
+        if not (outcome := self.row("outcomes", which)):
+            return
+        by = {"on": ON, "actor": self.people["office"]}
+
+        def appeal():
+            row = appeals.file_appeal(outcome, filed_on=ON, claim="", appellant=Person(name=name), **by)
+            appeals.consult_appeal(row, consulted_on=ON, number="1", **by)
+            appeals.report_appeal(row, reported_on=ON, **by)
+            appeals.rule_appeal(row, ruled_on=ON, ruling=ruling, **by)
+
+        self.attempt(appeal)
+        if outcome.appeals.filter(is_by_third_party=True, ruling__in=["upheld", "partly_upheld"]).exists():
+            with pytest.raises(DomainError):
+                executed(outcome, on=ON + timedelta(days=60))
 
     def the_state_follows_from_the_results(self, case):
         kinds = {row.kind for row in case.outcomes.standing()}

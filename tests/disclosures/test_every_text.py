@@ -14,11 +14,13 @@ from lxml import html
 
 from disclosures import urls
 from disclosures.models import (
+    AppealEvent,
     AppealParty,
     DisclosureRequest,
     EndReminder,
     Erasure,
     Look,
+    NewWithholding,
     RecipientNotice,
     RequestCorrection,
 )
@@ -72,6 +74,8 @@ def a_full_request():
     row_of(case, RecipientNotice, name="東京都")
     row_of(case, EndReminder, ends_on=ON, step="over", told_on=ON)
     row_of(case, AppealParty, {"name": "参加　四郎"}, appeal=found.appeal, role="participant", joined_on=ON)
+    row_of(case, AppealEvent, {"note": "反論"}, appeal=found.appeal, kind="rebuttal", happened_on=ON)
+    row_of(case, NewWithholding, {"part": "氏名", "reason": "理由"}, appeal=found.appeal)
     letters.drafted(again(case), outcome=found.refused)
     row_of(case, Erasure, texts=0, digest="0")
     disposal = Disposal(fiscal_year=2030, department=department, drawn_up_on=ON).save_as(SYSTEM, action="load_demo")

@@ -67,7 +67,7 @@ def by_agent():
 
 def test_no_step_leads_to_a_new_decision_after_a_ruling_once_authority_is_lost():
     case = won(notified(by_agent())).case
-    assert next_step(case, LATER) == "裁決に基づく決定の通知"
+    assert next_step(case, LATER) == "裁決に基づく決定"
     report_authority_loss(case, reported_on=LATER, on=LATER, actor=SYSTEM)
     assert next_step(case, LATER) == "終了"
 

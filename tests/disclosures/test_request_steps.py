@@ -157,10 +157,10 @@ def test_a_transfer_goes_to_the_other_body_first():
 def test_an_appeal_is_led_to_its_ruling():
     outcome = notified(kind=OutcomeKind.ABSENT, reason="作成していないため")
     case, appeal = outcome.case, appeals.file_appeal(outcome, filed_on=ON, claim="開示を求める", **BY)
-    assert [send(case).kind, send(case).kind] == [LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD]
+    assert [send(case).kind for _ in range(3)] == ["defence", "consultation", "consultation-told"]
     assert next_step(case) == "審査会の答申"
     appeals.report_appeal(appeal, reported_on=ON, **BY)
-    assert next_step(case) == "裁決"
+    assert (send(case).kind, next_step(case)) == (LetterKind.CONCLUSION, "裁決")
     appeals.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.REJECTED, **BY)
     assert (send(case).kind, next_step(case)) == (LetterKind.RULING, "終了")
 

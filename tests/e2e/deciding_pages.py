@@ -1,9 +1,10 @@
 """開示等請求の照会から審査請求までのページ: requests in each state in which somebody works on them."""
 
+from disclosures.appeals.services import record_appeal_event
 from disclosures.models import OutcomeKind
 from disclosures.recipients import Recipient
 from disclosures.services.appeal_parties import Person, join_appeal
-from disclosures.services.appeals import consult_appeal, file_appeal
+from disclosures.services.appeals import consult_appeal, file_appeal, rule_appeal
 from disclosures.services.documents import Found
 from disclosures.services.recipients import list_recipients
 from history.writing import SYSTEM
@@ -62,12 +63,24 @@ def _carried_out():
     appeal = file_appeal(refused, filed_on=ON, claim="開示を求める。", on=ON, actor=SYSTEM)
     consult_appeal(appeal, consulted_on=ON, number="第1号", on=ON, actor=SYSTEM)
     joined = join_appeal(appeal, person=Person(third), joined_on=ON, opposes=False, on=ON, actor=SYSTEM)
+    event = record_appeal_event(appeal, kind="rebuttal", happened_on=ON, on=ON, actor=SYSTEM)
+    won = file_appeal(refused, filed_on=ON, claim="全部の開示を求める。", on=ON, actor=SYSTEM)
+    rule_appeal(won, ruled_on=ON, ruling="upheld", on=ON, actor=SYSTEM)
     rows = {
+        event: ("remove_appeal_event",),
+        won: ("redecide_appeal",),
         joined: ("notify_party", "remove_participant"),
         outcome: ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"),
         third: ("tell_third_party", "remove_third_party"),
         execution: ("pay_fee", "remove_execution"),
-        appeal: ("consult_appeal", "report_appeal", "rule_appeal", "remove_appeal", "join_appeal"),
+        appeal: (
+            "consult_appeal",
+            "report_appeal",
+            "rule_appeal",
+            "remove_appeal",
+            "join_appeal",
+            "record_appeal_event",
+        ),
     }
     return [
         Page("view_disclosurerequest", "kokai-tanto", [case.pk]),

@@ -1,0 +1,174 @@
+"""The decision in force: the first one, as the rulings on it and the decisions after them have left it.
+
+It is computed, never stored. A ruling binds from its day (行政不服審査法第52条第1項).
+"""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+
+from disclosures import related_rows
+from disclosures.appeal_rules import discloses_more, overturns
+from disclosures.holders import Holders
+from disclosures.models import Appeal, Document, Ground, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
+from disclosures.outcomes import SHOWING, outcomes_of
+
+
+class Part(NamedTuple):
+    """A withheld part, decrypted."""
+
+    document: Document | None
+    part: str
+    ground: Ground | None
+    reason: str
+
+
+@dataclass(frozen=True)
+class Decision:
+    """`appeal`: the one whose ruling changed it last. `kind` is empty until the decision after that ruling is made."""
+
+    outcome: Outcome
+    kind: str
+    decided_on: date | None
+    told_on: date | None
+    appeal: Appeal | None = None
+
+    @property
+    def is_suspended(self) -> bool:
+        """Whether a third party has won, and the requester has not been told what holds instead."""
+        return self.appeal is not None and self.appeal.is_by_third_party and self.told_on is None
+
+    @property
+    def discloses(self) -> bool:
+        """Whether something may be shown. What a ruling grants the requester need not wait for the new decision."""
+        if self.is_suspended:
+            return False
+        if self.appeal is None or self.kind:
+            return self.kind in SHOWING
+        return discloses_more(self.appeal)
+
+    @property
+    def words(self) -> str:
+        """「部分開示」, or that the new decision is still owed."""
+        return result_words(self.outcome, self.kind) if self.kind else "裁決により取消しまたは変更（新たな決定は未了）"
+
+
+def result_words(outcome: Outcome, kind: str) -> str:
+    """A result in the words of the request's regime."""
+    return outcomes_of(outcome.case).get(OutcomeKind(kind), str(OutcomeKind(kind).label))
+
+
+def in_force(outcome: Outcome, on: date = date.max) -> Decision:
+    """The decision that holds on a day; without one, now."""
+    decision = Decision(outcome, outcome.kind, outcome.decided_on, outcome.notified_on)
+    # Each 実施機関 of a shared decision has a ruling of its own, which leaves the others' documents as they are.
+    latest: dict[int | None, Decision] = {}
+    for appeal in _rulings(outcome):
+        if appeal.ruled_on and appeal.ruled_on <= on:
+            before, after = latest.get(appeal.organ_id, decision), _after(outcome, appeal, on)
+            # The requester's win does not lift a third party's; only a notified decision does.
+            latest[appeal.organ_id] = before if before.is_suspended and after.told_on is None else after
+    if not latest:
+        return decision
+    if suspended := next((one for one in latest.values() if one.is_suspended), None):
+        return suspended
+    last = max(latest.values(), key=lambda one: (one.appeal and one.appeal.ruled_on) or date.min)
+    kinds = {one.kind for one in latest.values()}
+    if None not in latest and len(latest) < len(Holders(outcome.case).of_outcome(outcome)):
+        kinds.add(outcome.kind)
+    if last.kind and len(kinds) > 1 and kinds & SHOWING:
+        return Decision(outcome, OutcomeKind.PARTIAL, last.decided_on, last.told_on, last.appeal)
+    return last
+
+
+def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
+    """The decision that follows one ruling: as it was entered, else as its issued letter tells it."""
+    letter = notice_of(appeal)
+    told_on = letter.paper_day if letter else appeal.new_notified_on
+    kind = new_kind_of(appeal)
+    decided_on = appeal.new_decided_on or told_on
+    if decided_on is None or on < decided_on:
+        return Decision(outcome, "", None, None, appeal)
+    return Decision(outcome, kind, decided_on, told_on if told_on and told_on <= on else None, appeal)
+
+
+def new_kind_of(appeal: Appeal) -> str:
+    """The result after its ruling; empty while there is none."""
+    if appeal.new_kind or (letter := notice_of(appeal)) is None:
+        return str(appeal.new_kind)
+    return str(letter.layout_code).rpartition("-")[2]
+
+
+def notice_of(appeal: Appeal) -> Letter | None:
+    """The last letter that went out about the decision after this ruling."""
+    letters = [one for one in related_rows.every(appeal.case, "letters") if one.appeal_id == appeal.pk]
+    sent = [one for one in letters if one.kind == LetterKind.DECISION and one.status == LetterStatus.ISSUED]
+    return sent[-1] if sent else None
+
+
+def documents_of(appeal: Appeal) -> list[Document]:
+    """Those that its ruling is about, numbered as in the letter of its 審査庁."""
+    if appeal.outcome is None:
+        return []
+    holders = Holders(appeal.case)
+    return holders.documents_held(appeal.outcome, holders.of_appeal(appeal)[0])
+
+
+def parts_before(appeal: Appeal) -> list[Part]:
+    """What was withheld when this appeal was ruled upon."""
+    if earlier := _earlier(appeal):
+        return parts_after(earlier)
+    documents = documents_of(appeal)
+    rows = related_rows.standing(appeal.case, "withholdings")
+    return [
+        Part(document, row.opened("part"), row.ground, row.opened("reason"))
+        for document in documents
+        for row in rows
+        if row.document_id == document.pk
+    ]
+
+
+def parts_after(appeal: Appeal) -> list[Part]:
+    """What the entered decision after its ruling withholds."""
+    rows = appeal.case.new_withholdings.standing().filter(appeal=appeal).select_related("document", "ground")
+    return [Part(row.document, row.opened("part"), row.ground, row.opened("reason")) for row in rows]
+
+
+def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
+    """What the entered decision newly discloses and what it newly withholds, a line each."""
+    if appeal.outcome is None or not appeal.new_kind:
+        return [], []
+    earlier = _earlier(appeal)
+    showed, shows = (earlier.new_kind if earlier else appeal.outcome.kind) in SHOWING, appeal.new_kind in SHOWING
+    documents = documents_of(appeal)
+    titles = {one.pk: one.opened("title") for one in documents}
+    old, new = (
+        [f"{titles[one.document.pk]}：{one.part}" if one.document else one.part for one in parts]
+        for parts in (parts_before(appeal), parts_after(appeal))
+    )
+    if showed == shows:
+        differences = [one for one in old if one not in new], [one for one in new if one not in old]
+        return differences if shows else ([], [])
+    if showed:
+        return [], list(titles.values())
+    partly = {one.document for one in parts_after(appeal)}
+    return [titles[one.pk] + ("（開示しない部分を除く。）" if one in partly else "") for one in documents], []
+
+
+def _rulings(outcome: Outcome) -> list[Appeal]:
+    """Those that overturned it, in their order."""
+    rows = [one for one in related_rows.standing(outcome.case, "appeals") if one.outcome_id == outcome.pk]
+    return sorted(filter(overturns, rows), key=lambda one: (one.ruled_on, one.pk))
+
+
+def _earlier(appeal: Appeal) -> Appeal | None:
+    """The last appeal before this one after which the same 実施機関 entered a new decision."""
+    found = None
+    if appeal.outcome is not None:
+        appeal.outcome.case = appeal.case
+        for one in _rulings(appeal.outcome):
+            if one.pk == appeal.pk:
+                break
+            if one.new_kind and one.organ_id == appeal.organ_id:
+                found = one
+    return found

@@ -1,0 +1,94 @@
+"""What an appeal adds to its letters: their facts, and what the law refuses in a 裁決書."""
+
+import json
+from collections.abc import Iterator, Mapping
+from hashlib import sha256
+from typing import Any
+
+from common.wareki import format_date
+from disclosures.appeal_rules import UPHOLDING
+from disclosures.appeals.decisions import changes, parts_after
+from disclosures.appeals.proceedings import last_of
+from disclosures.models import Appeal, EventKind, Letter, LetterKind, LetterStatus
+from printing.prose.filling import TO_FILL, letters
+
+_MAIN = "ruling"
+
+
+def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[str, str]:
+    """The placeholders of the hearing, of the 答申 and of the 本人, whom a third party must not learn."""
+    events = list(appeal.case.appeal_events.standing().filter(appeal=appeal))
+    order, period = last_of(events, EventKind.ORDER), last_of(events, EventKind.PERIOD)
+    facts = {
+        "data_subject": "" if letter.is_to_third_party else person.get("principal_name") or person.get("name", ""),
+        "order": order.opened("note") if order else "",
+        "order_by": format_date(order.due_on) if order and order.due_on else "",
+        "rebut_by": format_date(period.due_on) if period and period.due_on else "",
+        "report_number": appeal.report_number,
+        "report_conclusion": appeal.get_report_conclusion_display(),
+        "departure_reason": appeal.opened("departure_reason"),
+        # 行政不服審査法第29条第3項第2号
+        "inaction_plan": "" if appeal.outcome_id else f"時期　{TO_FILL}\n内容　{TO_FILL}\n理由　{TO_FILL}",
+    }
+    if main := _served_main_text(letter):
+        facts[_MAIN] = main
+    elif _upholds_inaction(appeal):
+        finding = appeal.get_inaction_finding_display() or "違法または不当"
+        rest = "" if appeal.ruling == UPHOLDING[0] else f"{TO_FILL}\nその余の審査請求を棄却する。"
+        facts[_MAIN] = f"本件審査請求に係る不作為は、{finding}である。{rest}"
+    return facts
+
+
+def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
+    """Put what the decision after a ruling changes behind the documents and their withheld parts."""
+    if letter.appeal is None:
+        return
+    place = max((at for at, one in enumerate(sections, 1) if one["key"] in ("documents", "withheld")), default=0)
+    headings = {"newly_shown": "新たに開示する部分", "newly_withheld": "新たに開示しないこととする部分"}
+    for (key, heading), lines in zip(headings.items(), changes(letter.appeal), strict=True):
+        if lines:
+            text = "\n".join(f"・{line}" for line in lines)
+            plain = {"columns": [], "is_numbered": True, "is_required": False}
+            sections.insert(place, {"key": key, "heading": heading, "text": text, **plain})
+            place += 1
+
+
+def drafted_from(letter: Letter) -> str:
+    """A digest of the entered decision that the letter tells, to see whether that was corrected since."""
+    appeal = letter.appeal
+    if appeal is None or not letter.follows_ruling or not appeal.new_kind:
+        return ""
+    appeal.case = letter.case
+    rows = [(one.document and one.document.pk, one.part, str(one.ground), one.reason) for one in parts_after(appeal)]
+    return sha256(json.dumps([appeal.new_kind, appeal.opened("new_reason"), rows]).encode()).hexdigest()[:16]
+
+
+def faults(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
+    """Of a 裁決書: the editor's field, its label, and the problem."""
+    if letter.kind != LetterKind.RULING or letter.appeal is None:
+        return
+    if not letters(words["seal"]) or "省略" in words["seal"]:
+        yield "seal", "公印", "裁決書には記名押印が必要です（行政不服審査法第50条第1項）。「公印を押す」にしてください"
+    if (main := _main_text(words)) is None:
+        return
+    if (served := _served_main_text(letter)) and letters(served) != letters(main):
+        yield f"text_{_MAIN}", "主文", f"発出済みの謄本と同じ主文にしてください（{served}）"
+    elif _upholds_inaction(letter.appeal) and "違法" not in main and "不当" not in main:
+        yield f"text_{_MAIN}", "主文", "不作為が違法または不当である旨を記入してください（行政不服審査法第49条第3項）"
+
+
+def _upholds_inaction(appeal: Appeal) -> bool:
+    return appeal.outcome_id is None and appeal.ruling in UPHOLDING
+
+
+def _main_text(words: Mapping[str, Any]) -> str | None:
+    return next((str(one["text"]) for one in words["sections"] if one["key"] == _MAIN), None)
+
+
+def _served_main_text(letter: Letter) -> str:
+    """The 主文 that another party has been served: every 謄本 is of one 裁決."""
+    if letter.kind != LetterKind.RULING:
+        return ""
+    sent = letter.case.letters.filter(kind=letter.kind, appeal=letter.appeal, status=LetterStatus.ISSUED)
+    other = sent.exclude(party=letter.party).last()
+    return (_main_text(json.loads(other.opened("words"))) or "") if other else ""

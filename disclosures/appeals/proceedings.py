@@ -1,0 +1,82 @@
+"""What is doubtful about an appeal's course: a late filing, and a hearing that is not complete."""
+
+from calendar import monthrange
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from common.wareki import format_date
+from common.working_days import rolled
+from disclosures.appeal_rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, owed, parties_of
+from disclosures.appeals.decisions import in_force
+from disclosures.models import Appeal, AppealEvent, EventKind
+
+_DAY = timedelta(days=1)
+_ARTICLES = {DEFENCE_TOLD: "第29条第5項", CONCLUSION_TOLD: "第41条第3項"}
+
+
+def term_end(day: date, months: int) -> date:
+    """The last day of a term of months that begins on the day after `day`, moved past closed days."""
+    first = day + _DAY
+    year, month = divmod(first.year * 12 + first.month - 1 + months, 12)
+    length = monthrange(year, month + 1)[1]
+    return rolled(date(year, month + 1, length) if first.day > length else date(year, month + 1, first.day) - _DAY)
+
+
+def lateness(appeal: Appeal) -> str:
+    """A sentence where it was filed after the terms of 行政不服審査法第18条; 不作為 has none."""
+    if appeal.outcome is None:
+        return ""
+    appeal.outcome.case = appeal.case
+    decision = in_force(appeal.outcome, appeal.filed_on)
+    told_on = decision.told_on
+    if appeal.is_by_third_party:
+        heard = next((party.third_party for party in parties_of(appeal)[:1]), None)
+        told_on = heard.told_on if heard and decision.appeal is None else None
+    for since, months, words in (
+        (decision.decided_on, 12, "決定の日の翌日から1年"),
+        (told_on, 3, "決定を通知した日の翌日から3か月"),
+    ):
+        if since is not None and appeal.filed_on > (last := term_end(since, months)):
+            return (
+                f"{words}（{format_date(last)}まで）を経過した審査請求です。決定を知った日、送付に要した日数および"
+                "正当な理由の有無を確認し、期間を経過しているときは却下の裁決をします（行政不服審査法第18条、第45条第1項）。"
+            )
+    return ""
+
+
+def last_of(events: Sequence[AppealEvent], *kinds: EventKind) -> AppealEvent | None:
+    """The latest event of these kinds."""
+    return next((one for one in reversed(events) if one.kind in kinds), None)
+
+
+def pending(appeal: Appeal, on: date) -> list[str]:
+    """What the hearing still waits for on a day, a sentence each."""
+    events, found = list(appeal.events.standing()), []
+
+    def is_last(asked: Sequence[EventKind], *settled: EventKind) -> AppealEvent | None:
+        last = last_of(events, *asked, *settled)
+        return last if last and last.kind in asked else None
+
+    papers = (EventKind.REBUTTAL, EventKind.OPINION)
+    if (order := is_last([EventKind.ORDER], EventKind.CORRECTED)) and order.due_on:
+        found.append(f"補正命令（期限は{format_date(order.due_on)}）に対する補正が未登録です。")
+    if (period := is_last([EventKind.PERIOD], EventKind.REBUTTAL)) and period.due_on and on <= period.due_on:
+        found.append(f"反論書の提出期限（{format_date(period.due_on)}）が経過していません。")
+    if is_last(papers, EventKind.FORWARDED) and appeal.parties.standing().exclude(joined_on=None).exists():
+        found.append("反論書または意見書を、他の関係人に送付していません（行政不服審査法第30条第3項）。")
+    if is_last([EventKind.ORAL_ASKED], EventKind.ORAL_HELD, EventKind.ORAL_DROPPED):
+        found.append("申立てのあった口頭意見陳述を実施していません（行政不服審査法第31条第1項）。")
+    return found
+
+
+def omissions(appeal: Appeal, on: date) -> list[str]:
+    """What a ruling on the merits would pass over, a sentence each; for an appeal that is not ruled upon."""
+    unsent = {name for party in parties_of(appeal) for name in owed(party) if getattr(party, name) is None}
+    sentences = [
+        f"「{NOTICES[name]}」が未了です（行政不服審査法{article}）。"
+        for name, article in _ARTICLES.items()
+        if name in unsent
+    ]
+    if DEFENCE_TOLD in unsent:
+        sentences.insert(1, "反論書を提出する機会を与えていません（行政不服審査法第30条）。")
+    return sentences + pending(appeal, on)

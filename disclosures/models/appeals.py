@@ -1,0 +1,78 @@
+"""Rows of an appeal: the events of its hearing, and what the decision after its ruling withholds."""
+
+from typing import Any, ClassVar
+
+from django.db import models
+
+from common.validators import MAX_REASON
+from disclosures.models.afterwards import Appeal
+from disclosures.models.handling import Document
+from disclosures.models.reference import Ground
+from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
+from history.models import TrackedModel
+from history.sealed import SealedField
+
+
+class EventKind(models.TextChoices):
+    """行政不服審査法第23条, 第30条, 第31条."""
+
+    ORDER = "order", "補正命令"
+    CORRECTED = "corrected", "補正書の受領"
+    PERIOD = "period", "反論書・意見書の提出期限の設定"
+    REBUTTAL = "rebuttal", "反論書の受領"
+    OPINION = "opinion", "意見書の受領"
+    FORWARDED = "forwarded", "反論書・意見書の他の関係人への送付"
+    ORAL_ASKED = "oral_asked", "口頭意見陳述の申立て"
+    ORAL_HELD = "oral_held", "口頭意見陳述の実施"
+    ORAL_DROPPED = "oral_dropped", "口頭意見陳述の取下げまたは不実施"
+
+
+class AppealEvent(AboutRequest, TrackedModel):
+    """審理の経過: something that was ordered, received or held between the filing and the ruling."""
+
+    case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="appeal_events", verbose_name="開示等請求")
+    appeal = models.ForeignKey(Appeal, models.PROTECT, related_name="events", verbose_name="審査請求")
+    kind = models.CharField("手続", max_length=12, choices=EventKind)
+    happened_on = models.DateField("手続の日")
+    due_on = models.DateField("期限", null=True, blank=True)
+    note = SealedField("内容", blank=True, longest=MAX_REASON)
+    is_removed = models.BooleanField("取消し", default=False)
+
+    objects: ClassVar[Any] = StandingQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "審理の経過"
+        verbose_name_plural = "審理の経過"
+        ordering = ["happened_on", "pk"]
+
+    def __str__(self) -> str:
+        return f"{self.case.number}の{self.get_kind_display()}"
+
+
+class NewWithholding(AboutRequest, TrackedModel):
+    """裁決後の不開示部分. The first decision keeps its own rows, since its letter and the statistics rest on them."""
+
+    case = models.ForeignKey(
+        DisclosureRequest, models.PROTECT, related_name="new_withholdings", verbose_name="開示等請求"
+    )
+    appeal = models.ForeignKey(Appeal, models.PROTECT, related_name="withholdings", verbose_name="審査請求")
+    # Null: the first decision had no documents.
+    document = models.ForeignKey(
+        Document, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="対象文書"
+    )
+    part = SealedField("開示しない部分", longest=MAX_REASON)
+    ground = models.ForeignKey(
+        Ground, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="不開示の理由（条文）"
+    )
+    reason = SealedField("理由", longest=MAX_REASON)
+    is_removed = models.BooleanField("取消し", default=False)
+
+    objects: ClassVar[Any] = StandingQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "裁決後の不開示部分"
+        verbose_name_plural = "裁決後の不開示部分"
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.case.number}の裁決後の不開示部分"

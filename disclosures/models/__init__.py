@@ -1,7 +1,9 @@
 """開示等請求の表."""
 
 from disclosures.models.afterwards import Appeal, AppealParty, Execution, RecipientNotice, ThirdParty
+from disclosures.models.appeals import AppealEvent, EventKind, NewWithholding
 from disclosures.models.choices import (
+    Finding,
     Intake,
     Method,
     OutcomeKind,
@@ -32,6 +34,7 @@ from disclosures.models.requests import DisclosureRequest, Requester
 
 __all__ = [
     "Appeal",
+    "AppealEvent",
     "AppealParty",
     "BandKind",
     "ClosedDay",
@@ -43,8 +46,10 @@ __all__ = [
     "EndReminder",
     "EndStep",
     "Erasure",
+    "EventKind",
     "Execution",
     "FeeSchedule",
+    "Finding",
     "Ground",
     "Intake",
     "Letter",
@@ -52,6 +57,7 @@ __all__ = [
     "LetterStatus",
     "Look",
     "Method",
+    "NewWithholding",
     "Outcome",
     "OutcomeKind",
     "PartyRole",

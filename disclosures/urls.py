@@ -122,7 +122,7 @@ urlpatterns += in_menu(
     path("<int:pk>/parties/<int:row>/remove/", appeals.RemoveParticipantView.as_view(), name="remove_participant"),
     path("<int:pk>/appeals/<int:row>/consult/", appeals.ConsultAppealView.as_view(), name="consult_appeal"),
     path("<int:pk>/appeals/<int:row>/report/", appeals.ReportAppealView.as_view(), name="report_appeal"),
-    path("<int:pk>/appeals/<int:row>/report.pdf", appeals.download_appeal_report, name="download_appeal_report"),
+    path("<int:pk>/appeals/<int:row>/report.pdf", appeals.appeal_report_pdf, name="appeal_report_pdf"),
     path("<int:pk>/appeals/<int:row>/rule/", appeals.RuleAppealView.as_view(), name="rule_appeal"),
     path("<int:pk>/appeals/<int:row>/events/new/", appeals.RecordAppealEventView.as_view(), name="record_appeal_event"),
     path(

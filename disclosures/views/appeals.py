@@ -182,9 +182,9 @@ class ReportAppealView(RowFormView):
 
 @confidential
 @require_GET
-def download_appeal_report(request: HttpRequest, pk: int, row: int) -> HttpResponse:
+def appeal_report_pdf(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     """答申書のダウンロード. An uploaded PDF is saved, never shown in the browser."""
-    case = find_request(request, "download_appeal_report", pk)
+    case = find_request(request, "appeal_report_pdf", pk)
     appeal: Any = get_object_or_404(case.appeals.standing().exclude(report_file=None), pk=row)
     with refusals_as_message(request):
         content = read_report(appeal, appeal.report_file, actor=cast(User, request.user))

@@ -99,7 +99,7 @@ DISCLOSURES |= {
     "notify_party": Rule("審査請求の関係人への通知", _AFTERWARDS, only=EDITS),
     "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS, only=EDITS),
     "report_appeal": Rule("審査請求の答申", _AFTERWARDS, only=EDITS),
-    "download_appeal_report": Rule("答申書のダウンロード", _office()),
+    "appeal_report_pdf": Rule("答申書のダウンロード", _office()),
     "rule_appeal": Rule(
         "審査請求の裁決", _AFTERWARDS, final="裁決のみの修正はできません。誤りは、審査請求を取り消して登録し直します。"
     ),

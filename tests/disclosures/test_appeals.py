@@ -148,7 +148,7 @@ def test_the_report_is_kept_encrypted_and_each_reading_is_noted(case, office):
         assert office.post(url, {"reported_on": ON, "pdf": SimpleUploadedFile("a.pdf", content)}).status_code == status
     assert office.post(url, {"reported_on": ON, "number": "答申第1号"}).status_code == 303
     assert b"%PDF" not in raw_content(case.appeals.get().report_file)
-    download = reverse("download_appeal_report", args=[case.pk, appeal.pk])
+    download = reverse("appeal_report_pdf", args=[case.pk, appeal.pk])
     assert download in tab(office, case, "course")
     looks = Look.objects.count()
     assert (office.get(download).content, Look.objects.count()) == (pdf, looks + 1)

@@ -113,7 +113,7 @@ EXCUSED = {
     "link_activity": "answers a POST and leads to the file",
     "submit_papers": "answers a POST and leads to the file",
     "print_paper": "a PDF",
-    "download_appeal_report": "a PDF",
+    "appeal_report_pdf": "a PDF",
     "answer_check": "answers a POST and leads to the checks",
     "take_back_answer": "answers a POST and leads to the checks",
     "print_checklist": "a PDF",

@@ -139,7 +139,7 @@ def test_cannot_have_been_in_force(ward):
 def test_page_withdraws_it(ward):
     version = ward.versions["draft"]
     client, url = ward.client("担当"), reverse("withdraw_activity", args=[version.pk])
-    assert "取り消せません" in client.get(url).content.decode()
+    assert "取り消せません" not in client.get(url).content.decode()
     assert client.post(url, {"reason": REASON}).status_code == 303
     version.refresh_from_db()
     assert version.status == "withdrawn"

@@ -236,7 +236,7 @@ def minutes():
     stored = published.imported_from
     enacted, drafted = Amendment.objects.get(), an_amendment()
     spoken = published.utterances.first()
-    owed, other = FollowUp.objects.all()[:2]
+    owed, other = FollowUp.objects.filter(status="open")[:2]
     answered = answer_followup(other, answer="検討しました。", lock=other.lock, actor=SYSTEM)
     term = a_meeting().term
     held = sitting(term=term)

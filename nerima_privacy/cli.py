@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from common import attempts
 from nerima_privacy import paths
+from nerima_privacy.paths import version
 
 USAGE = """\
 使い方:
@@ -17,7 +18,14 @@ USAGE = """\
   {0}manage コマンド …    管理コマンドを実行します（一覧は manage help）
   {0}backup フォルダー --to age1…
   {0}restore ファイル --identity 秘密鍵のファイル
+  {0}manage doctor        導入状態を診断します
+  {0}manage upgrade       バックアップの後、データをこの版に更新します
   nerima-privacy --version
+
+サーバーの準備（root で実行します。詳しくは、それぞれの --help）:
+  nerima-privacy new-env ホスト名 …       新しい鍵の入った、環境変数のファイルを作成します
+  nerima-privacy system-files …           この場所に合わせた systemd と nginx の設定を出力します
+  nerima-privacy as-service コマンド …    管理コマンドを、サービスの利用者と環境変数で実行します
 
 データの保存先: {1}（VAR_DIR で変更）"""
 WRONG_CALL = 2
@@ -34,23 +42,17 @@ def main(arguments: Sequence[str] | None = None) -> None:
             manage([f"{paths.COMMAND_PREFIX}manage", *rest])
         case ["backup" | "restore" as command, *rest]:
             manage([paths.NAME, command, *rest])
-        case ["--version"]:
+        case ["new-env" | "system-files" | "as-service", *_] as call:
+            from nerima_privacy import server_commands
+
+            server_commands.run(call)
+        case ["--version"] | ["serve", "--version"]:
             print(paths.NAME, version())
         case ["-h" | "--help"] | ["serve", "-h" | "--help"]:
             print(_usage())
         case _:
             print(_usage(), file=sys.stderr)
             sys.exit(WRONG_CALL)
-
-
-def version() -> str:
-    """The version that pyproject.toml gives."""
-    import tomllib
-    from importlib import metadata
-
-    if paths.IS_INSTALLED:
-        return metadata.version(paths.NAME)
-    return tomllib.loads((paths.BASE_DIR / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]
 
 
 def serve(option: str = "") -> None:
@@ -68,6 +70,9 @@ def serve(option: str = "") -> None:
 
 def manage(argv: list[str]) -> None:
     """Run a management command; `argv` as Django takes it, with the program's name first."""
+    if argv[1:] == ["version"] or "--version" in argv[1:3]:  # Django would print its own
+        print(paths.NAME, version())
+        return
     if argv[1:2] == ["backup"] and not {"-h", "--help", "--version"} & {*argv}:
         attempts.begin(paths.var_dir() / attempts.BACKUP)  # before settings and arguments, which may be the fault
     # What a start imports stays alive, so collecting garbage meanwhile only costs time.

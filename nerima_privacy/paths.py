@@ -1,6 +1,7 @@
 """Where the program's own files and its data are, in a checkout and in an installed package."""
 
 import os
+import tomllib
 from pathlib import Path
 
 NAME = "nerima-privacy"
@@ -11,6 +12,15 @@ IS_INSTALLED = (_PACKAGE / "data").is_dir()
 BASE_DIR = _PACKAGE / "data" if IS_INSTALLED else _PACKAGE.parent
 # What messages put before `manage`, `serve` or `restore`.
 COMMAND_PREFIX = f"{NAME} " if IS_INSTALLED else "bin/"
+
+
+def version() -> str:
+    """The release's number, as pyproject.toml gives it."""
+    if IS_INSTALLED:
+        from importlib import metadata
+
+        return metadata.version(NAME)
+    return tomllib.loads((BASE_DIR / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]
 
 
 def default_var_dir() -> Path:

@@ -40,7 +40,8 @@ def waiting(*, again: bool = False) -> QuerySet[User]:
 def needs_approval(actor: Actor) -> bool:
     """Whether another administrator can sign in to approve; one who was just imported waits for a password too."""
     others = access_changes.approvers(actor)
-    return any(settings.OIDC_SERVER or other.last_login or other.has_usable_password() for other in others)
+    has_directory = settings.OIDC_SERVER or settings.LDAP_SERVER
+    return any(has_directory or other.last_login or other.has_usable_password() for other in others)
 
 
 def new_password() -> str:

@@ -1,17 +1,21 @@
 """The settings ACCOUNT_ADAPTER and MFA_ADAPTER: how django-allauth, which checks the second factor, behaves here."""
 
+from time import time
 from typing import Any
 
 from allauth.account.adapter import DefaultAccountAdapter
+from allauth.account.authentication import get_authentication_records
 from allauth.mfa.adapter import DefaultMFAAdapter
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
+from django.urls import reverse
 
 from common.templatetags.ui import moment_text
 from history import casekeys
 from organization.models import User
 from signin import keeping, services, visits
+from signin.ldap.backend import came_from_directory
 
 LATER = "入力の誤りが続いたため、受付を一時停止しています。15分ほど待ってから、やり直してください。"
 FRESH = 10 * 60  # seconds after signing in within which nobody is asked for the password once more
@@ -33,7 +37,17 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def is_reauthentication_required(self, *, app: str, **kwargs: Any) -> bool:
         """The password again before a second factor changes, unless it was typed just now."""
+        if came_from_directory(self.request):  # django-allauth would honour a stored password only
+            records = get_authentication_records(self.request, self.request.user)
+            if any(one.get("reauthenticated") and time() - one["at"] < FRESH for one in records):
+                return False
         return visits.seconds_since_sign_in(self.request) > FRESH
+
+    def get_reauthentication_methods(self, user: Any) -> list[dict[str, Any]]:
+        """Who came from the directory has a password to be asked for, though none is stored here."""
+        if came_from_directory(self.request):
+            return [{"id": "reauthenticate", "description": "パスワード", "url": reverse("account_reauthenticate")}]
+        return super().get_reauthentication_methods(user)
 
     def login(self, request: HttpRequest, user: User) -> None:
         """Also say when this account was used last: somebody else's use shows."""

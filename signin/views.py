@@ -22,6 +22,7 @@ from organization.forms import LoginForm, PasswordForm
 from organization.models import User
 from signin import buffering, keeping, presenting, services
 from signin.forms import RestoreForm
+from signin.ldap.backend import LDAP_BACKEND, came_from_directory
 
 
 class LoginView(auth.LoginView):
@@ -32,7 +33,7 @@ class LoginView(auth.LoginView):
 
     def form_valid(self, form: LoginForm) -> HttpResponse:
         """The password is right; one that the administrator chose is good for this page and no more."""
-        if form.get_user().has_first_password:
+        if form.get_user().has_first_password and form.get_user().backend != LDAP_BACKEND:
             self.request.session[services.LACKS_OWN] = True
         return perform_login(self.request, form.get_user(), redirect_url=self.get_success_url())
 
@@ -54,7 +55,10 @@ class ChangePasswordView(auth.RedirectURLMixin, auth.PasswordChangeView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         """Also whether nothing else is open."""
-        return super().get_context_data(**kwargs) | {"is_first": services.lacks_own_password(self.request)}
+        return super().get_context_data(**kwargs) | {
+            "is_first": services.lacks_own_password(self.request),
+            "is_from_directory": came_from_directory(self.request),
+        }
 
     def form_valid(self, form: PasswordForm) -> HttpResponse:
         """Everything is open now."""

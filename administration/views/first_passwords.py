@@ -68,6 +68,6 @@ class IssueFirstPasswordsView(ServiceFormView):
             "count": len(names),
             "names": names[:_NAMED],
             "needs_approval": needs_approval(self.user),
-            "has_directory": bool(settings.OIDC_SERVER),
+            "has_directory": bool(settings.OIDC_SERVER or settings.LDAP_SERVER),
             "lifetime": LIFETIME_WORDS,
         }

@@ -12,6 +12,7 @@ BASE_DIR = paths.BASE_DIR
 VAR_DIR = paths.var_dir()
 IS_INSTALLED = paths.IS_INSTALLED
 COMMAND_PREFIX = paths.COMMAND_PREFIX
+RELEASE = paths.version()
 
 INSTALLED_APPS = [
     "django.contrib.auth",
@@ -196,6 +197,7 @@ HISTORY_PUBLIC_KEYS = env.words("HISTORY_PUBLIC_KEYS")
 # How long the chain of the trail was when it was last found whole (history.anchors).
 HISTORY_ANCHOR = VAR_DIR / "history-anchor.txt"
 LAST_BACKUP = VAR_DIR / "last-backup"  # its time of change says when
+BACKUP_KEY = env.text("BACKUP_KEY", "")  # the public key of age; the units pass it to `backup`
 WATCH_OPERATION = True  # an overdue backup and the like are tasks and notices (operations.health.problems)
 # Who may read what the server counts (operations.health.counting): addresses of the machines that watch it.
 METRICS_HOSTS = env.words("METRICS_HOSTS")
@@ -233,6 +235,16 @@ SOCIALACCOUNT_PROVIDERS = {
         else [],
     }
 }
+
+# Active Directory, or another LDAP directory: it checks the passwords of the accounts that it has too.
+LDAP_SERVER = env.words("LDAP_SERVER")
+LDAP_BASE_DN = env.text("LDAP_BASE_DN", "")
+LDAP_BIND_DN = env.text("LDAP_BIND_DN", "")
+LDAP_BIND_PASSWORD = env.text("LDAP_BIND_PASSWORD", "")
+LDAP_USERNAME_ATTRIBUTE = env.text("LDAP_USERNAME_ATTRIBUTE", "sAMAccountName")
+LDAP_CA_FILE = env.text("LDAP_CA_FILE", "")
+if LDAP_SERVER:
+    AUTHENTICATION_BACKENDS.insert(1, "signin.ldap.backend.LdapBackend")  # behind the lockout
 
 LANGUAGE_CODE = "ja"
 TIME_ZONE = "Asia/Tokyo"

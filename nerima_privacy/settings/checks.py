@@ -21,6 +21,7 @@ from django.core.exceptions import ImproperlyConfigured
 
 from history import signing
 from nerima_privacy.paths import COMMAND_PREFIX
+from signin.ldap.directory import setting_faults
 
 MANAGE = f"{COMMAND_PREFIX}manage"
 NO_SECRET_KEY = "unset"  # noqa: S105  what stands in for a secret that was not given
@@ -51,6 +52,7 @@ def settings_refusals() -> Iterator[tuple[str, str]]:
             "allowed_hosts",
             "ALLOWED_HOSTS にこのサーバーのホスト名を設定してください（* は使えません）。",
         )
+    yield from (("ldap", fault) for fault in setting_faults())
     if not settings.DATABASE_IS_CHOSEN:
         yield "database", "DATABASE_URL（PostgreSQL）、または SQLite を置く VAR_DIR を設定してください。"
 

@@ -1,1 +1,1 @@
-"""控え: the whole ward in one encrypted file, and back (docs/backups.md)."""
+"""控え: the whole ward in one encrypted file, and back (docs/guide.md)."""

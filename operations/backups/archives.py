@@ -19,7 +19,6 @@ import tarfile
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from datetime import UTC, datetime
-from importlib import metadata
 from pathlib import Path
 
 from django.conf import settings
@@ -94,6 +93,7 @@ def _pack(scratch: Path, at: datetime) -> list[str]:
     about = {
         "format": FORMAT,
         "made_at": at.isoformat(),
+        "version": settings.RELEASE,
         "program": _program(),
         "migrations": sorted(MigrationRecorder(connection).applied_migrations()),
         "engine": connection.vendor,
@@ -136,15 +136,16 @@ def _add_contents(archive: tarfile.TarFile) -> list[str]:
 
 def _program() -> str:
     """This version as bin/bundle names its archive, whether it came from one or is a copy of the repository."""
+    name = f"nerima-privacy-{settings.RELEASE}"
     if settings.IS_INSTALLED:
-        return f"nerima-privacy-{metadata.version('nerima-privacy')}"
+        return name
     with suppress(FileNotFoundError):
         return (settings.BASE_DIR / "VERSION").read_text(encoding="utf-8").strip()
     # Who serves need not own the program: git would not read it for them.
     git = ["git", "-c", "safe.directory=*", "-C", str(settings.BASE_DIR)]
     with suppress(ToolFailed):
-        return databases.run([*git, "log", "-1", "--format=nerima-privacy-%cd-%h", "--date=format:%Y%m%d"]).strip()
-    return "不明"
+        return databases.run([*git, "log", "-1", f"--format={name}-%cd-%h", "--date=format:%Y%m%d"]).strip()
+    return name
 
 
 def note_made() -> None:

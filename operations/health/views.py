@@ -55,6 +55,7 @@ def system_state(request: HttpRequest) -> HttpResponse:
         "problems": problems.problems(timezone.now()),
         "remarks": problems.remarks(),
         "parts": parts(),
+        "release": settings.RELEASE,
         "figures": figures.read(),
         "may_see_queue": rules.may(request.user, "work_queue"),
     }

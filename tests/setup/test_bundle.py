@@ -3,8 +3,8 @@
 import os
 import shutil
 import subprocess
-import sys
 import zipfile
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
@@ -19,16 +19,6 @@ ABOUT = {
     "WHEEL": "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
     "RECORD": "",
 }
-PROJECT = """
-[project]
-name = "ward"
-version = "1"
-requires-python = ">=3.11"
-dependencies = ["greeting"]
-[tool.uv]
-no-index = true
-find-links = ["{parts}"]
-"""
 
 
 @pytest.fixture
@@ -45,17 +35,18 @@ def parts(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def project(tmp_path: Path, parts: Path) -> Path:
-    """A committed project that needs that part, and a package of the system for its tests."""
+    """Committed and never set up. An extra needs that part; another one, and the tests, a package of the system."""
     folder = tmp_path / "project"
     shutil.copytree(settings.BASE_DIR / "bin", folder / "bin")
-    (folder / "bin/system-packages.txt").write_text("# For the tests alone.\nno-such-package\n")
-    (folder / "pyproject.toml").write_text(PROJECT.format(parts=parts))
-    (folder / "requirements.txt").touch()
+    packages = "postgresql: no-such-server\n# For the tests alone.\nno-such-package\n"
+    (folder / "bin/system-packages.txt").write_text(packages)
+    (folder / "pyproject.toml").write_text('version = "1.2.3"\n')
+    (folder / "requirements-serve.txt").write_text("# no part\n")
+    digest = sha256(next(parts.iterdir()).read_bytes()).hexdigest()
+    (folder / "requirements-polite.txt").write_text(f"greeting==1.0 --hash=sha256:{digest}\n")
     git = ["git", "-c", "user.name=ward", "-c", "user.email=ward@example.jp"]
     for call in (["init", "--quiet"], ["add", "."], ["commit", "--quiet", "--message=ward"]):
         subprocess.run([*git, *call], cwd=folder, check=True)
-    (folder / "var").mkdir()
-    (folder / "var/venv").symlink_to(sys.prefix)
     return folder
 
 
@@ -65,12 +56,13 @@ def test_a_host_without_any_network_is_set_up_from_the_archive_alone(project, pa
         assert done.returncode == 0, done.stderr
         return done.stdout.strip()
 
-    archive = run(project / "bin/bundle", tmp_path, PIP_NO_INDEX="1", PIP_FIND_LINKS=str(parts))
+    archive = run(project / "bin/bundle", tmp_path, "--with", "polite", PIP_NO_INDEX="1", PIP_FIND_LINKS=str(parts))
     shutil.rmtree(parts)
     run("sha256sum", "--check", f"{archive}.sha256")
     run("tar", "-xf", archive)
     host = Path(archive.removesuffix(".tar.gz"))
     assert (host / "VERSION").read_text().strip() == host.name
+    assert host.name.startswith("nerima-privacy-1.2.3-")
     run(*NO_NETWORK, "bin/setup", folder=host)
     (tmp_path / "ward").symlink_to(host)  # what is served from then on
     run(tmp_path / "ward/bin/setup", "--check")

@@ -79,6 +79,11 @@ def test_it_tells_its_version(command):
     assert result(command("--version")) == (0, f"nerima-privacy {version}\n")
 
 
+def test_it_prints_its_units_for_its_own_place(command, site_packages):
+    status, unit = result(command("system-files", "nerima-privacy-backup.service"))
+    assert (status, f"WorkingDirectory={site_packages}/nerima_privacy/data\n" in unit) == (0, True)
+
+
 def test_a_wrong_call_shows_the_usage_and_the_data_folder(command):
     status, output = result(command("serve", "--new", XDG_DATA_HOME="/srv/data"))
     assert status == 2

@@ -118,6 +118,15 @@ def test_the_pins_for_serving_are_those_of_the_tests_without_their_tools():
     assert not {"pytest", "playwright", "mypy", "ruff", "moto"} & dict(serving).keys()
 
 
+def test_an_extra_is_needed_only_when_asked_for_and_from_then_on(ready):
+    packages = ready / "bin/system-packages.txt"
+    packages.write_text(f"polite: bash\n{packages.read_text()}")
+    assert run(ready, "--serve", "--with", "polite").returncode == 0
+    packages.write_text(f"polite: no-such-part\nrude: no-such-other\n{packages.read_text()}")
+    assert run(ready, "--serve", "--check").stderr.split()[1:] == ["no-such-part"]
+    assert run(ready, "--serve", "--with", "unknown").returncode == 2
+
+
 def test_checking_changes_nothing(project):
     assert run(project, "--check").returncode == 1
     assert not (project / "var").exists()

@@ -7,7 +7,8 @@ import subprocess
 import pytest
 from django.conf import settings
 
-NEW, EARLIER = "nerima-privacy-DAY-COMMIT", "nerima-privacy-EARLIER"
+NEW, EARLIER = "nerima-privacy-NEW", "nerima-privacy-EARLIER"
+UPGRADE, BACK = f"ln -sfnT {NEW}", f"ln -sfnT {EARLIER}"
 
 
 def script(path, text):
@@ -25,14 +26,17 @@ def host(tmp_path):
     pack = f"tar -czf {NEW}.tar.gz {NEW} && sha256sum {NEW}.tar.gz >{NEW}.tar.gz.sha256"
     subprocess.run(pack, shell=True, cwd=tmp_path, check=True)
     (tmp_path / "srv/nerima-privacy").symlink_to(EARLIER)
-    script(tmp_path / "path/systemctl", f"cat {tmp_path}/srv/nerima-privacy/VERSION >{tmp_path}/started")
+    script(
+        tmp_path / "path/systemctl", f'[ "$1" = stop ] || cat {tmp_path}/srv/nerima-privacy/VERSION >{tmp_path}/started'
+    )
+    script(tmp_path / "path/nerima-privacy", 'exit "${UPGRADE_STATUS:-0}"')
     return tmp_path
 
 
-def run(host, page, **variables):
-    """The page's block of commands that sets the link: whether it succeeded, and the release that was started."""
-    blocks = re.findall(r"(?:^    .*\n)+", (settings.BASE_DIR / "docs" / page).read_text(), re.MULTILINE)
-    (block,) = (one for one in blocks if " ln " in one)
+def run(host, link, **variables):
+    """The guide's chain of commands that sets the link: whether it succeeded, and the release that was started."""
+    blocks = re.findall(r"(?:^    .*\n)+", (settings.BASE_DIR / "docs/guide.md").read_text(), re.MULTILINE)
+    (block,) = (one for one in blocks if f"{link} /srv/nerima-privacy &&" in one)
     (host / "started").write_text("")
     environment = os.environ | {"PATH": f"{host}/path:{os.environ['PATH']}"} | variables
     call = ["bash", "-c", block.replace("/srv", f"{host}/srv")]
@@ -41,24 +45,28 @@ def run(host, page, **variables):
 
 
 def test_the_upgrade_starts_the_new_program_and_the_way_back_the_earlier_one(host):
-    assert run(host, "install.md") == (True, NEW)
-    assert run(host, "backups.md") == (True, EARLIER)
+    assert run(host, UPGRADE) == (True, NEW)
+    assert run(host, BACK) == (True, EARLIER)
 
 
 def test_a_real_folder_in_the_place_of_the_link_stops_both_until_it_is_moved(host):
     place = host / "srv/nerima-privacy"
     place.unlink()
     script(place / "bin/setup", "")
-    assert run(host, "install.md") == run(host, "backups.md") == (False, "")
+    assert run(host, UPGRADE) == run(host, BACK) == (False, "")
     assert [path.name for path in place.iterdir()] == ["bin"]
     place.rename(host / "srv/moved")
-    assert run(host, "install.md") == (True, NEW)
+    assert run(host, UPGRADE) == (True, NEW)
 
 
 def test_a_failed_step_switches_and_restarts_nothing(host):
-    assert run(host, "install.md", SETUP_STATUS="1") == (False, "")
+    assert run(host, UPGRADE, SETUP_STATUS="1") == (False, "")
     (host / f"{NEW}.tar.gz.sha256").write_text(f"{'0' * 64}  {NEW}.tar.gz\n")
-    assert run(host, "install.md") == (False, "")
+    assert run(host, UPGRADE) == (False, "")
     assert (host / "srv/nerima-privacy").resolve().name == EARLIER
     (host / "srv" / EARLIER).rename(host / "srv/gone")
-    assert run(host, "backups.md") == (False, "")
+    assert run(host, BACK) == (False, "")
+
+
+def test_a_failed_upgrade_of_the_data_starts_nothing(host):
+    assert run(host, UPGRADE, UPGRADE_STATUS="1") == (False, "")

@@ -1,4 +1,4 @@
-"""控えを作る: database and stored files in one encrypted file (docs/backups.md)."""
+"""控えを作る: database and stored files in one encrypted file (docs/guide.md)."""
 
 from argparse import ArgumentParser
 from pathlib import Path

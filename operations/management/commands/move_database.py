@@ -1,4 +1,4 @@
-"""データベースの移行 (docs/backups.md): from SQLite to PostgreSQL."""
+"""データベースの移行 (docs/guide.md): from SQLite to PostgreSQL."""
 
 from argparse import ArgumentParser
 from typing import Any

@@ -1,4 +1,4 @@
-"""控えを戻す: into an empty place, brought up to date, and proved (docs/backups.md)."""
+"""控えを戻す: into an empty place, brought up to date, and proved (docs/guide.md)."""
 
 import tempfile
 from argparse import ArgumentParser

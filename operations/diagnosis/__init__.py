@@ -1,0 +1,1 @@
+"""`manage doctor`: what is wrong with an installation, and the way out."""

@@ -1,0 +1,86 @@
+"""Checks of the other machines that the settings name: the proxy, the mail server and the directory."""
+
+import ssl
+from collections.abc import Iterator
+from contextlib import closing
+from http import HTTPStatus
+from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.core import mail
+from django.urls import reverse
+
+from operations.diagnosis.findings import Finding, first_line, warning
+from operations.diagnosis.machine import is_production
+from signin.ldap import directory
+
+TIMEOUT = 10  # seconds
+_LOOP = "プロキシが X-Forwarded-Proto を送り、PROXY_SSL_HEADER がその名前になっているか確認してください。"
+_STATUSES = {
+    HTTPStatus.MOVED_PERMANENTLY: f"転送が繰り返されます。{_LOOP}",
+    HTTPStatus.BAD_REQUEST: "プロキシが Host を渡し、ALLOWED_HOSTS にその名前があるか確認してください。",
+}
+
+
+def check_proxy() -> Iterator[Finding]:
+    """The headers, by the settings and by a request for the sign-in page as a browser makes it."""
+    if not is_production():
+        return
+    if settings.SECURE_SSL_REDIRECT and not settings.SECURE_PROXY_SSL_HEADER:
+        yield Finding("PROXY_SSL_HEADER が未設定のため、転送が繰り返されます。X-Forwarded-Proto を設定してください。")
+    if not settings.ALLAUTH_TRUSTED_PROXY_COUNT:
+        yield warning("PROXIES が 0 のため、全員がプロキシのアドレスで記録されます。プロキシの台数を設定してください。")
+    if settings.SITE_ADDRESS:
+        yield from _sign_in_page(settings.SITE_ADDRESS)
+    else:
+        yield warning(
+            "SITE_ADDRESS が未設定のため、接続の確認とメールのリンクがありません。https://… を設定してください。"
+        )
+
+
+def _sign_in_page(address: str) -> Iterator[Finding]:
+    url = urlsplit(address)
+    try:
+        with closing(
+            (HTTPSConnection if url.scheme == "https" else HTTPConnection)(url.netloc, timeout=TIMEOUT)
+        ) as site:
+            site.request("GET", reverse("login"))
+            status = site.getresponse().status
+    except ssl.SSLCertVerificationError as error:
+        yield warning(
+            f"{address} の証明書を確認できません（{error.verify_message}）。名前、期限、認証局を確認してください。"
+        )
+    except (OSError, HTTPException) as error:
+        yield warning(
+            f"{address} に、ここから接続できません（{first_line(error)}）。nginx と名前解決を確認してください。"
+        )
+    else:
+        if status != HTTPStatus.OK:
+            remedy = _STATUSES.get(status, "サービスが起動しているか、プロキシの転送先が正しいか確認してください。")
+            yield Finding(f"{address} の応答が {status} です。{remedy}")
+
+
+def check_mail() -> Iterator[Finding]:
+    """Connect and sign in; nothing is sent."""
+    if not settings.EMAIL_HOST:
+        yield warning("EMAIL_HOST が未設定のため、メールでは通知しません。必要なら、メールサーバーを設定してください。")
+        return
+    try:
+        with mail.get_connection():
+            pass
+    except OSError as error:  # SMTP's errors are of this class
+        remedy = "EMAIL_HOST、EMAIL_PORT、EMAIL_USE_TLS と、利用者名およびパスワードを確認してください。"
+        yield Finding(f"メールサーバーに接続できません（{first_line(error)}）。{remedy}")
+    if settings.DEFAULT_FROM_EMAIL.endswith("@localhost"):
+        yield warning("差出人が未設定のため、メールが拒否されることがあります。MAIL_FROM を設定してください。")
+
+
+def check_directory() -> Iterator[Finding]:
+    """Connect with the application's own account."""
+    if settings.LDAP_SERVER and not directory.setting_faults():
+        try:
+            directory.find("doctor")
+        except directory.Unavailable as error:
+            remedy = "LDAP_SERVER、LDAP_CA_FILE、LDAP_BASE_DN、LDAP_BIND_DN とそのパスワードを確認してください。"
+            yield Finding(f"ディレクトリーに接続できません（{error}）。{remedy}")

@@ -1,0 +1,79 @@
+"""版の更新 (docs/guide.md): run by the new program, while the service is stopped."""
+
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.core.management.base import BaseCommand, CommandError
+from django.db import DatabaseError
+from django.utils import timezone
+
+from history.anchors import Anchor
+from history.errors import DomainError
+from operations import upgrade
+from operations.backups import archives
+from operations.diagnosis import report
+from operations.diagnosis.machine import is_production
+from operations.stopping import tidy_on_term
+
+UNCHANGED = "データは変更していません。"
+
+
+class Command(BaseCommand):
+    """Exit codes: 0 upgraded and verified, 1 refused or failed, 2 wrong call."""
+
+    help = "事前の確認とバックアップの後、データをこの版に更新し、履歴を検証します。サービスを停止して実行します。"
+    requires_system_checks = []  # its own checks come first, and say more
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """Where the backup goes, and for whom."""
+        parser.add_argument("--folder", type=Path, help="バックアップの保存先（初期値: 毎晩のバックアップと同じ）")
+        parser.add_argument("--to", action="append", metavar="KEY", help="age の公開鍵（初期値: BACKUP_KEY）")
+        parser.add_argument("--check", action="store_true", help="確認だけを行う（稼働中にも実行できます）")
+        parser.add_argument("--rehearse", action="store_true", help="先に、バックアップの複製で更新を試す")
+
+    @tidy_on_term()
+    def handle(self, *args: Any, folder: Path | None, to: list[str] | None, **options: Any) -> None:
+        """Say each step as it begins, and the way back however it ends."""
+        recipients = to or list(filter(None, [settings.BACKUP_KEY]))
+        if not recipients and is_production():
+            raise CommandError("バックアップの公開鍵（age1…）を、BACKUP_KEY か --to で指定してください。", returncode=2)
+        if folder and not folder.is_dir():
+            raise CommandError(f"フォルダー {folder} がありません。先に作成してください。", returncode=2)
+        self._check(may_run=options["check"])
+        if options["check"]:
+            self._say(f"版 {settings.RELEASE} に更新できます。{UNCHANGED}")
+            return
+        now = timezone.localtime()
+        try:
+            keys = recipients or [upgrade.own_recipient()]
+            backup = archives.write(folder or upgrade.usual_folder(), keys, now, rehearse=options["rehearse"])
+        except (DatabaseError, DomainError, OSError) as refusal:
+            raise CommandError(f"更新前のバックアップに失敗しました。{UNCHANGED}{refusal}") from refusal
+        self._say(f"更新前のバックアップ：{backup}")
+        try:
+            self._upgrade(Anchor.now(now))
+        finally:
+            self._say(upgrade.way_back(backup, has_own_key=not recipients))
+
+    def _check(self, *, may_run: bool) -> None:
+        results = list(report.results(one for one in report.BEFORE_UPGRADE if not (may_run and one.code == "stopped")))
+        self._say("\n".join(map(str, results)))
+        if any(result.state == "error" for result in results):
+            raise CommandError(f"「異常」を解消してから、もう一度実行してください。{UNCHANGED}")
+
+    def _upgrade(self, before: Anchor) -> None:
+        for name, work in upgrade.steps(before):
+            self._say(f"{name}…")
+            try:
+                work()
+            except (CommandError, DatabaseError, DomainError, OSError) as error:
+                raise CommandError(
+                    f"{name}に失敗しました（{error}）。原因を解消して再実行するか、今回のバックアップで戻してください。"
+                ) from error
+        self._say(f"版 {settings.RELEASE} に更新しました。履歴に異常はありません。サービスを起動してください。")
+
+    def _say(self, text: str) -> None:
+        self.stdout.write(text)
+        self.stdout.flush()  # a long step follows

@@ -1,0 +1,90 @@
+"""版の更新: the backup before it, its steps, and the way back."""
+
+import os
+import shlex
+import tempfile
+from collections.abc import Callable, Iterator
+from functools import partial
+from io import StringIO
+from pathlib import Path
+
+from django.conf import settings
+from django.core.management import CommandError, call_command
+from django.db import connection
+
+from common import database_encoding
+from history.anchors import Anchor
+from operations.backups import databases
+
+
+def usual_folder() -> Path:
+    """That of the nightly backups where there is one, else a folder beside the data."""
+    nightly = Path("/var/backups") / Path(settings.VAR_DIR).name
+    folder = nightly if os.access(nightly, os.W_OK) else Path(settings.VAR_DIR) / "backups"
+    folder.mkdir(mode=0o700, exist_ok=True)
+    return folder
+
+
+def own_identity() -> Path:
+    """The private key of an upgrade's backups on one's own machine, where the other keys are files too."""
+    return Path(settings.VAR_DIR).absolute() / "backup-key"
+
+
+def own_recipient() -> str:
+    """The public key of `own_identity`, which is made on first use. Raises ToolFailed."""
+    if not own_identity().exists():
+        databases.run(["age-keygen", "--output", str(own_identity())])
+    return databases.run(["age-keygen", "-y", str(own_identity())]).strip()
+
+
+def steps(before: Anchor) -> Iterator[tuple[str, Callable[[], object]]]:
+    """The name and the work of each; all may be done twice. The trail must still reach `before`."""
+    quietly = partial(partial, call_command, stdout=StringIO())
+    yield "データベースの表の更新", quietly("migrate", interactive=False)
+    yield "様式の更新", quietly("seed_layouts")
+    yield "検索用の索引の再作成", quietly("rebuild_search")
+    yield "変更履歴の索引の更新", quietly("index_changes")
+    yield "静的ファイルの配置", quietly("collectstatic", interactive=False)
+    yield "履歴の検証", partial(_verify, before)
+
+
+def _verify(anchor: Anchor) -> None:
+    said = StringIO()
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
+        file.write(anchor.signed)
+        file.flush()
+        try:
+            call_command("verify_history", anchor=Path(file.name), stdout=said)
+        except SystemExit:
+            total = said.getvalue().splitlines()[-1]
+            raise CommandError(
+                f"{total}。内容は {settings.COMMAND_PREFIX}manage verify_history で確認できます"
+            ) from None
+
+
+def way_back(backup: Path, *, has_own_key: bool) -> str:
+    """What to do, with the paths of this installation."""
+    data = Path(settings.VAR_DIR).absolute()
+    aside = data.with_name(f"{data.name}-failed")
+
+    def moved(path: Path) -> str:
+        return shlex.quote(str(aside / path.relative_to(data) if path.is_relative_to(data) else path))
+
+    here, there = shlex.quote(str(data)), shlex.quote(str(aside))
+    lines = [
+        "サービスを停止し、以前の版のプログラムに戻します。",
+        f"mv -T {here} {there} && mkdir -m 700 {here} && chown --reference {there} {here}",
+    ]
+    if settings.KEY_FILES:
+        lines.append(f"cp -p {there}/*-key {here}")
+    if connection.vendor == "postgresql":
+        owner = connection.settings_dict["USER"] or "利用者"
+        lines.append(f"{database_encoding.CREATE} --owner {owner} 新しい名前 を実行し、DATABASE_URL に指定します。")
+    elif not (file := Path(connection.settings_dict["NAME"]).absolute()).is_relative_to(data):
+        lines.append(f"mv {shlex.quote(str(file))}* {there}")
+    if settings.FILES_BUCKET:
+        lines.append("空のバケットを作成し、FILES_BUCKET に指定します。")
+    identity = moved(own_identity()) if has_own_key else "秘密鍵のファイル"
+    lines.append(f"{settings.COMMAND_PREFIX}restore {moved(backup.absolute())} --identity {identity}")
+    numbered = "".join(f"\n  {number}. {line}" for number, line in enumerate(lines, 1))
+    return f"以前の版に戻す方法（更新後の入力は失われます。サーバーでの手順は docs/guide.md）：{numbered}"

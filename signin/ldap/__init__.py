@@ -1,0 +1,1 @@
+"""Signing in with the password of Active Directory or another LDAP directory (docs/guide.md)."""

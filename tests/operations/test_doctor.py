@@ -1,0 +1,121 @@
+"""`manage doctor`, the files of deploy/ for this installation, and the file of variables."""
+
+import json
+import socket
+import subprocess
+import sys
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from io import StringIO
+from pathlib import Path
+from threading import Thread
+
+import pytest
+from django.conf import settings as configured
+from django.core.management import call_command
+from django.db import connection
+
+from nerima_privacy import cli
+from operations.deployment import system_files, variables
+from operations.deployment.system_files import NGINX, SystemFiles
+from operations.diagnosis import connections, database, machine
+
+FILES = SystemFiles(configured.BASE_DIR, is_installed=False)
+KEY = "age1" + "q" * 58
+
+
+def messages(findings):
+    return "".join(one.message for one in findings)
+
+
+@pytest.mark.parametrize(
+    "call", [["--version"], ["manage", "--version"], ["manage", "version"], ["backup", "--version"]]
+)
+def test_every_command_tells_the_release(call, capsys):
+    cli.main(call)
+    assert capsys.readouterr().out == f"nerima-privacy {configured.RELEASE}\n"
+
+
+def test_the_changelog_begins_with_this_release():
+    text = (configured.BASE_DIR / "CHANGELOG.md").read_text()
+    assert text.split("\n## ")[1].split()[0] == configured.RELEASE
+
+
+@pytest.mark.django_db
+def test_each_fault_is_named_with_its_way_out_and_the_other_checks_go_on(settings, monkeypatch, tmp_path):
+    settings.VAR_DIR, settings.EMAIL_HOST = tmp_path, "127.0.0.1"
+    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    monkeypatch.setattr(system_files, "SYSTEM_CONFIGURATION", tmp_path)
+    monkeypatch.setattr(machine.shutil, "which", lambda name: None if name == "age" else name)
+    said = StringIO()
+    with socket.socket() as closed, pytest.raises(SystemExit, match="1"):
+        closed.bind(("127.0.0.1", 0))
+        settings.EMAIL_PORT = closed.getsockname()[1]
+        call_command("doctor", format="json", stdout=said)
+    checks = {one["code"]: (one["state"], "".join(one["messages"])) for one in json.loads(said.getvalue())["checks"]}
+    assert {code for code, (state, _) in checks.items() if state == "error"} == {"packages", "operation", "mail"}
+    assert "apt-get install age" in checks["packages"][1]
+    assert "db_worker" in checks["operation"][1]
+    assert "EMAIL_PORT" in checks["mail"][1]
+
+
+@pytest.mark.django_db
+@pytest.mark.only_on("postgresql")
+def test_roles_with_too_many_and_too_few_rights_are_named():
+    assert "スーパーユーザー" in messages(database.check_roles())
+    with connection.cursor() as cursor:
+        cursor.execute("CREATE ROLE doctors_patient; SET LOCAL ROLE doctors_patient")
+        assert "読み書きできない" in messages(database.check_roles())
+        cursor.execute("RESET ROLE; GRANT pg_read_all_data, pg_write_all_data TO doctors_patient")
+        cursor.execute("SET LOCAL ROLE doctors_patient")
+        assert messages(database.check_roles()) == ""
+        assert "表の所有者" in messages(database.check_roles(will_migrate=True))
+
+
+@pytest.mark.parametrize(("status", "named"), [(301, "X-Forwarded-Proto"), (400, "ALLOWED_HOSTS"), (502, "起動")])
+def test_the_proxys_answer_tells_which_header_is_missing(status, named, settings):
+    class Proxy(BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_error(status)
+
+    settings.REFUSE_UNSAFE_START, settings.ALLAUTH_TRUSTED_PROXY_COUNT = True, 1
+    with HTTPServer(("127.0.0.1", 0), Proxy) as proxy:
+        settings.SITE_ADDRESS = f"http://127.0.0.1:{proxy.server_port}"
+        Thread(target=proxy.handle_request).start()
+        assert named in messages(connections.check_proxy())
+
+
+def test_an_installed_file_is_outdated_by_what_it_lacks_and_not_by_what_the_site_sets(tmp_path):
+    (tmp_path / "nginx/conf.d").mkdir(parents=True)
+    (tmp_path / "systemd/system").mkdir(parents=True)
+    cli.main(["system-files", "--units-into", str(tmp_path / "systemd/system")])
+    site = tmp_path / "nginx/conf.d/nerima-privacy.conf"
+    site.write_text(FILES.text(NGINX, "hogo.example.jp").replace(":8000", ":8001") + "server { listen 8080; }")
+    assert list(FILES.outdated(tmp_path)) == []
+    site.write_text(site.read_text().replace("proxy_set_header Host $host;", "", 1))
+    unit = tmp_path / "systemd/system/nerima-privacy-worker.service"
+    unit.write_text(unit.read_text().replace("KillMode=mixed", ""))
+    found = [(path, lacking) for path, _, lacking in FILES.outdated(tmp_path)]
+    assert found == [(unit, ["KillMode=mixed"]), (site, ["proxy_set_header Host $host;"])]
+
+
+def test_the_units_of_a_package_call_its_own_python():
+    package = SystemFiles(configured.BASE_DIR, is_installed=True)
+    assert f"ExecStart={sys.executable} -m nerima_privacy serve --production" in package.text("nerima-privacy.service")
+    assert f"ExecStart={Path(sys.prefix)}/bin/gunicorn " in package.text("nerima-privacy-web.service")
+    assert f"WorkingDirectory={configured.BASE_DIR}\n" in package.text("nerima-privacy-backup.service")
+
+
+def test_new_variables_are_private_never_written_over_and_read_alike_by_a_shell(tmp_path):
+    path = tmp_path / "ward.env"
+    call = ["new-env", "hogo.example.jp", "--backup-key", KEY, "--output", str(path)]
+    cli.main(call)
+    first = variables.read(path)
+    with pytest.raises(SystemExit, match="上書きしません"):
+        cli.main(call)
+    assert path.stat().st_mode & 0o777 == 0o600
+    with path.open("a") as file:
+        file.write("LDAP_BIND_DN='CN=a b,DC=jp'\n")
+    shell = subprocess.check_output(["sh", "-c", f"set -a; . {path}; env"], text=True).splitlines()
+    assert variables.read(path) == first | {"LDAP_BIND_DN": "CN=a b,DC=jp"}
+    assert {f"{name}={value}" for name, value in variables.read(path).items()} <= set(shell)
+    assert first["SECRET_KEY"] not in variables.new_text("a", backup_key=KEY, database="sqlite")

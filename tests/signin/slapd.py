@@ -1,0 +1,66 @@
+"""Debian's slapd on loopback, with the attributes of Active Directory that the application reads."""
+
+import socket
+import subprocess
+from contextlib import contextmanager
+
+from tests.setup.ports import free_port
+from tests.waiting import eventually
+
+BASE = "dc=example,dc=jp"
+READER, READERS_PASSWORD = f"cn=reader,{BASE}", "yomu-dake"
+PASSWORD = "庁内の-kagi"
+CONFIGURATION = """
+include /etc/ldap/schema/core.schema
+attributetype (1.2.840.113556.1.4.221 NAME 'sAMAccountName' EQUALITY caseIgnoreMatch
+  SUBSTR caseIgnoreSubstringsMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.15)
+attributetype (1.2.840.113556.1.4.8 NAME 'userAccountControl' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27)
+objectclass (1.2.840.113556.1.5.9 NAME 'user' MUST cn MAY (sAMAccountName $ userAccountControl $ userPassword))
+modulepath /usr/lib/ldap
+moduleload back_mdb
+allow bind_anon_dn
+TLSCertificateFile {folder}/server.pem
+TLSCertificateKeyFile {folder}/server.key
+database mdb
+suffix "{base}"
+directory {folder}
+security tls=1
+"""  # bind_anon_dn: as Active Directory, it accepts a name without a password
+
+
+def certificate(folder, name):
+    """A self-signed one for 127.0.0.1."""
+    key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", folder / f"{name}.key"]
+    subject = ["-subj", f"/CN={name}", "-addext", "subjectAltName=IP:127.0.0.1"]
+    subprocess.run(["openssl", "req", "-x509", *key, *subject, "-out", folder / f"{name}.pem"], capture_output=True)
+    return str(folder / f"{name}.pem")
+
+
+def listens(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+@contextmanager
+def served(folder, accounts):
+    """Its ldaps:// and ldap:// URLs and its certificate. `accounts`: the userAccountControl of each name."""
+    trusted = certificate(folder, "server")
+    (folder / "slapd.conf").write_text(CONFIGURATION.format(folder=folder, base=BASE))
+    entries = [
+        f"dn: {BASE}\nobjectClass: dcObject\nobjectClass: organization\no: example\n",
+        f"dn: {READER}\nobjectClass: user\nuserPassword: {READERS_PASSWORD}\n",
+        *(
+            f"dn: cn=見本 {name},{BASE}\nobjectClass: user\nsAMAccountName: {name}\n"
+            f"userAccountControl: {flags}\nuserPassword: {PASSWORD}\n"
+            for name, flags in accounts.items()
+        ),
+    ]
+    subprocess.run(["/usr/sbin/slapadd", "-f", folder / "slapd.conf"], input="\n".join(entries).encode(), check=True)
+    secure, plain = free_port(), free_port()
+    urls = f"ldaps://127.0.0.1:{secure}", f"ldap://127.0.0.1:{plain}"
+    with subprocess.Popen(["/usr/sbin/slapd", "-d", "0", "-f", folder / "slapd.conf", "-h", " ".join(urls)]) as slapd:
+        try:
+            eventually(lambda: listens(secure))
+            yield *urls, trusted
+        finally:
+            slapd.terminate()

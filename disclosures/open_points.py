@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
-from disclosures.appeal_rules import NOT_CLOSED_SINCE, corrects, not_carried_out, unserved
+from disclosures.appeals.rules import NOT_CLOSED_SINCE, corrects, not_carried_out, unserved
 from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
     Appeal,

@@ -6,7 +6,7 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, Q
 
-from disclosures.appeal_rules import NOT_CLOSED_SINCE, corrects
+from disclosures.appeals.rules import NOT_CLOSED_SINCE, corrects
 from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, DisclosureRequest
 from disclosures.outcomes import ACCEPTING

@@ -11,10 +11,10 @@ from django.db import DEFAULT_DB_ALIAS, transaction
 
 from common import newer
 from common.municipality import current
+from disclosures.appeals.services.parties import list_parties
 from disclosures.demo import read
 from disclosures.kinds import ACT_BEGINS
 from disclosures.models import Appeal, Ground, Phrase, ProofKind, TermPolicy
-from disclosures.services.appeal_parties import list_parties
 from history.keys import WrongKeys
 from history.writing import SYSTEM
 

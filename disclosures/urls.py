@@ -2,9 +2,9 @@
 
 from django.urls import path
 
+from disclosures.appeals import views as appeals
 from disclosures.views import (
     afterwards,
-    appeals,
     case,
     closing,
     deciding,

@@ -8,7 +8,7 @@ from datetime import date
 from typing import NamedTuple
 
 from disclosures import related_rows
-from disclosures.appeal_rules import discloses_more, overturns
+from disclosures.appeals.rules import discloses_more, overturns
 from disclosures.holders import Holders
 from disclosures.models import Appeal, Document, Ground, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
 from disclosures.outcomes import SHOWING, outcomes_of

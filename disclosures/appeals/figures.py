@@ -3,8 +3,8 @@
 from collections import Counter
 
 from common import fiscal_year
-from disclosures.appeal_rules import overturns
 from disclosures.appeals.decisions import new_kind_of, result_words
+from disclosures.appeals.rules import overturns
 from disclosures.models import Appeal
 
 

@@ -6,9 +6,9 @@ from hashlib import sha256
 from typing import Any
 
 from common.wareki import format_date
-from disclosures.appeal_rules import UPHOLDING
 from disclosures.appeals.decisions import changes, parts_after
 from disclosures.appeals.proceedings import last_of
+from disclosures.appeals.rules import UPHOLDING
 from disclosures.models import Appeal, EventKind, Letter, LetterKind, LetterStatus
 from printing.prose.filling import TO_FILL, letters
 

@@ -6,8 +6,8 @@ from datetime import date, timedelta
 
 from common.wareki import format_date
 from common.working_days import rolled
-from disclosures.appeal_rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, owed, parties_of
 from disclosures.appeals.decisions import in_force
+from disclosures.appeals.rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, owed, parties_of
 from disclosures.models import Appeal, AppealEvent, EventKind
 
 _DAY = timedelta(days=1)

@@ -11,9 +11,9 @@ from django.db.models import Q
 from common import municipality
 from common.regime import Body, Regime
 from common.wareki import format_date
-from disclosures.appeal_rules import objectors, parties_of
 from disclosures.appeals import papers
 from disclosures.appeals.decisions import documents_of, parts_after
+from disclosures.appeals.rules import objectors, parties_of
 from disclosures.holders import Holders, Organ, is_outside_the_act
 from disclosures.kinds import RequestKind
 from disclosures.letters.costs import cost_facts

@@ -8,7 +8,8 @@ from django.utils import timezone
 
 from common.regime import Regime
 from common.wareki import format_date
-from disclosures import appeal_rules, related_rows
+from disclosures import related_rows
+from disclosures.appeals import rules as appeal_rules
 from disclosures.holders import Holders, Organ
 from disclosures.letters.drafting import OWN, RECIPIENT, decision_code
 from disclosures.models import (

@@ -1,119 +1,21 @@
-"""The parties to an appeal: 参加人, and the notices that each party is owed (法第105条第2項, 第107条第1項)."""
+"""The released path of `disclosures.appeals.services.parties`."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import date
+from disclosures.appeals.services.parties import (
+    NotAParticipant,
+    Person,
+    add_party,
+    join_appeal,
+    list_parties,
+    notify_party,
+    remove_participant,
+)
 
-from django.core.exceptions import ValidationError
-from django.db import transaction
-
-from common.wareki import format_date
-from disclosures.appeal_rules import NOTICES, objectors, owed, parties_of
-from disclosures.models import Appeal, AppealParty, PartyRole, ThirdParty
-from disclosures.services.entries import write
-from disclosures.services.rows import locked_row, require_day
-from history.errors import DomainError
-from history.writing import Actor
-
-
-class NotAParticipant(DomainError):
-    """Only a 参加人 can be revoked, and only before the ruling."""
-
-    def __init__(self) -> None:
-        super().__init__("取り消せるのは、裁決の前の参加人だけです。")
-
-
-@dataclass(frozen=True)
-class Person:
-    """A third party who was heard, or someone by name; with neither, the requester."""
-
-    third_party: ThirdParty | None = None
-    name: str = ""
-    address: str = ""
-
-    @property
-    def is_requester(self) -> bool:
-        """Whether this is the person who made the request."""
-        return self.third_party is None and not self.name.strip()
-
-    def matches(self, party: AppealParty) -> bool:
-        """Whether `party` is this person."""
-        return party.third_party == self.third_party and party.opened("name") == self.name.strip()
-
-
-def add_party(appeal: Appeal, role: PartyRole, person: Person, actor: Actor, action: str) -> AppealParty:
-    """The person's row in an appeal whose request is locked; a new one, in `role`, where there is none."""
-    if there := next(filter(person.matches, parties_of(appeal)), None):
-        return there
-    values = {"appeal": appeal, "role": role, "third_party": person.third_party}
-    texts = {"name": person.name, "address": person.address}
-    party: AppealParty = write(AppealParty(case=appeal.case), actor, action, values, texts)
-    return party
-
-
-def list_parties(appeal: Appeal, actor: Actor, action: str) -> None:
-    """Keep a row for the requester and for each third party who objects, as 法第105条第2項 names them."""
-    add_party(appeal, PartyRole.REQUESTER if appeal.is_by_third_party else PartyRole.APPELLANT, Person(), actor, action)
-    objecting = objectors(appeal)
-    for third_party in objecting:
-        add_party(appeal, PartyRole.OBJECTOR, Person(third_party), actor, action)
-    for party in appeal.parties.standing().filter(role=PartyRole.OBJECTOR, consultation_told_on=None):
-        if party.third_party not in objecting:
-            party.is_removed = True
-            party.save_as(actor, action=action)
-
-
-@transaction.atomic
-def join_appeal(
-    appeal: Appeal, *, person: Person, joined_on: date, opposes: bool, on: date, actor: Actor
-) -> AppealParty:
-    """参加人の登録; `opposes`: they have said that they oppose the disclosure. Raises WrongDay, ValidationError."""
-    appeal = locked_row(appeal, actor, "join_appeal")
-    if appeal.ruled_on is not None:
-        raise ValidationError("裁決済みの審査請求には、参加人を追加できません。")
-    require_day(appeal.case, "参加した日", joined_on, on)
-    if joined_on < appeal.filed_on:
-        raise ValidationError({"joined_on": "参加した日が、審査請求のあった日より前です。"})
-    if opposes and person.is_requester:
-        raise ValidationError({"opposes": "開示に反対できるのは、請求者以外の参加人だけです。"})
-    list_parties(appeal, actor, "join_appeal")
-    party = add_party(appeal, PartyRole.PARTICIPANT, person, actor, "join_appeal")
-    if party.role == PartyRole.APPELLANT:
-        raise ValidationError({"who": "審査請求人は、参加人になれません。"})
-    has_objected = person.third_party is not None and bool(person.third_party.opposes)
-    values = {"role": PartyRole.PARTICIPANT, "joined_on": joined_on, "opposes": opposes or has_objected}
-    write(party, actor, "join_appeal", values, {})
-    return party
-
-
-@transaction.atomic
-def remove_participant(party: AppealParty, *, reason: str, actor: Actor) -> AppealParty:
-    """参加人の取消し; a requester or an objector is still owed the notice of a 諮問. Raises NotAParticipant."""
-    party = locked_row(party, actor, "remove_participant")
-    appeal = party.appeal
-    appeal.case = party.case
-    if party.role != PartyRole.PARTICIPANT or appeal.ruled_on is not None:
-        raise NotAParticipant
-    if party.is_requester or party.third_party in objectors(appeal):
-        party.role = PartyRole.REQUESTER if party.is_requester else PartyRole.OBJECTOR
-        party.joined_on, party.opposes = None, False
-    else:
-        party.is_removed = True
-    return party.save_as(actor, action="remove_participant", reason=reason)
-
-
-@transaction.atomic
-def notify_party(party: AppealParty, *, days: Mapping[str, date], on: date, actor: Actor) -> AppealParty:
-    """関係人への通知: when each notice went out, by its field (NOTICES). Raises WrongDay, ValidationError."""
-    party = locked_row(party, actor, "notify_party")
-    due = {} if party.appeal.is_removed else owed(party)
-    if not days:
-        raise ValidationError("通知した日を入力してください。" if due else "この関係人に必要な通知はありません。")
-    for name, day in days.items():
-        if name not in due:
-            raise ValidationError(f"この関係人への「{NOTICES[name]}」はありません。")
-        require_day(party.case, "通知した日", day, on)
-        if day < due[name]:
-            raise ValidationError(f"「{NOTICES[name]}」の日は、{format_date(due[name])}以後の日にしてください。")
-    write(party, actor, "notify_party", days, {})
-    return party
+__all__ = [
+    "NotAParticipant",
+    "Person",
+    "add_party",
+    "join_appeal",
+    "list_parties",
+    "notify_party",
+    "remove_participant",
+]

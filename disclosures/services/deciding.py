@@ -11,7 +11,7 @@ from django.db.models import Q
 
 from common.wareki import format_date
 from disclosures import related_rows
-from disclosures.appeal_rules import check_full_grant
+from disclosures.appeals.rules import check_full_grant
 from disclosures.holders import Holders, Organ
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, SpecialBasis, Unheard
 from disclosures.outcomes import ACCEPTING, REASONED, SHOWING, outcomes_of

@@ -8,8 +8,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeal_rules import holds_back, parties_of, rulings_on
 from disclosures.appeals.decisions import Decision, in_force
+from disclosures.appeals.rules import holds_back, parties_of, rulings_on
 from disclosures.copies import FitCopy
 from disclosures.letters.days import announced_days
 from disclosures.models import AppealParty, Execution, Method, Outcome, Ruling

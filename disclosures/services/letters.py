@@ -15,8 +15,10 @@ from django.db.models import QuerySet
 
 from common import municipality
 from common.wareki import format_date
-from disclosures.appeal_rules import FULL_GRANT_ONLY, results_after
 from disclosures.appeals.decisions import in_force
+from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
+from disclosures.appeals.services.course import consult_appeal
+from disclosures.appeals.services.parties import notify_party
 from disclosures.holders import Holders, Organ
 from disclosures.letters import carrying, drafting
 from disclosures.letters.drafting import Words
@@ -25,8 +27,6 @@ from disclosures.letters.gaps import gaps_of, unfilled, why_barred, why_outdated
 from disclosures.letters.naming import Telling, telling
 from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, Subject, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
-from disclosures.services.appeal_parties import notify_party
-from disclosures.services.appeals import consult_appeal
 from disclosures.services.deciding import notify_outcome
 from disclosures.services.people import look_at_requester, note_look
 from disclosures.services.rows import WrongDay, locked, require_day

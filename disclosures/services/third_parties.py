@@ -5,9 +5,9 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from disclosures.appeals.services.parties import list_parties
 from disclosures.models import DisclosureRequest, Document, Outcome, ThirdParty
 from disclosures.outcomes import SHOWING
-from disclosures.services.appeal_parties import list_parties
 from disclosures.services.entries import enter, write
 from disclosures.services.rows import locked, locked_row, require_day
 from history.errors import DomainError

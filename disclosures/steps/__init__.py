@@ -3,8 +3,9 @@
 from collections.abc import Collection
 from datetime import date
 
+from disclosures.appeals import steps as appeals
 from disclosures.models import DisclosureRequest
-from disclosures.steps import afterwards, appeals, handling
+from disclosures.steps import afterwards, handling
 from disclosures.steps.progress import Progress
 from web.steps import Step
 

@@ -13,13 +13,13 @@ from django.http import HttpRequest
 from django.utils import timezone
 
 from disclosures.appeals.decisions import Decision, in_force
+from disclosures.appeals.views import appeals_shown
 from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, ThirdParty
 from disclosures.outcomes import words_of
 from disclosures.recipients import corrected_on
 from disclosures.services.deadlines import deadline_of, policy_of
 from disclosures.services.third_parties import concerns, is_told
 from disclosures.terms import execution_earliest
-from disclosures.views.appeals import appeals_shown
 from disclosures.views.reading import documents_shown, opened
 from organization import rules
 

@@ -6,6 +6,7 @@ from io import BytesIO
 
 import pikepdf
 
+from disclosures.appeals.services.parties import Person, add_party
 from disclosures.kinds import RequestKind
 from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
 from disclosures.models import (
@@ -22,7 +23,6 @@ from disclosures.models import (
     ThirdParty,
     Withholding,
 )
-from disclosures.services.appeal_parties import Person, add_party
 from disclosures.services.deadlines import recount
 from disclosures.services.letters import HEAD, draft_letter, edit_letter, issue_letter, words_of
 from disclosures.services.receiving import receive_request

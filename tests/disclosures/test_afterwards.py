@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
+from disclosures.appeals.services.course import OutOfTurn, consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.copies import FitCopy
 from disclosures.models import OutcomeKind, Ruling
 from disclosures.recipients import Recipient, recipients_of
-from disclosures.services.appeals import OutOfTurn, consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.services.entries import remove_row
 from disclosures.services.executing import LateApplication, NotExecutable, pay_fee
 from disclosures.services.recipients import NothingCorrected, list_recipients, tell_recipient

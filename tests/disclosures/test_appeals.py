@@ -8,16 +8,16 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from lxml import html
 
-from disclosures.appeal_rules import results_after
 from disclosures.appeals.decisions import Part, in_force
 from disclosures.appeals.figures import results_after_appeal
 from disclosures.appeals.proceedings import lateness, omissions, term_end
-from disclosures.appeals.services import record_appeal_event, redecide_appeal
+from disclosures.appeals.rules import results_after
+from disclosures.appeals.services.hearing import record_appeal_event, redecide_appeal
+from disclosures.appeals.services.parties import Person, notify_party
 from disclosures.letters.gaps import gaps_of
 from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, Ruling
 from disclosures.open_points import refusals
 from disclosures.services import appeals, letters
-from disclosures.services.appeal_parties import Person, notify_party
 from disclosures.services.closing import awaited_executions
 from disclosures.services.documents import Found
 from disclosures.services.executing import NotExecutable

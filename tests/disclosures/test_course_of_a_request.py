@@ -9,10 +9,10 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, rule, run_state_machine_as_test
 
+from disclosures.appeals.services.parties import Person
 from disclosures.holders import Holders
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus, Ruling
 from disclosures.services import appeals
-from disclosures.services.appeal_parties import Person
 from disclosures.services.deciding import notify_outcome, remove_outcome, withdraw_request
 from disclosures.services.documents import Found
 from disclosures.services.referring import remove_referral, return_referral

@@ -7,10 +7,10 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from common.regime import Regime
+from disclosures.appeals.services.course import file_appeal
 from disclosures.kinds import RequestKind
 from disclosures.models import Intake, Outcome, OutcomeKind, RequestCorrection, RequestStatus, TermPolicy
 from disclosures.outcomes import OUTCOMES, outcomes_of, words_of
-from disclosures.services.appeals import file_appeal
 from disclosures.services.deciding import (
     NothingToNotify,
     NotYetDecidable,

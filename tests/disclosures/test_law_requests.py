@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
 
+from disclosures.appeals.services.parties import Person, join_appeal, notify_party, remove_participant
 from disclosures.kinds import RequestKind
 from disclosures.letters import cautions, drafting
 from disclosures.letters.gaps import gaps_of
@@ -17,7 +18,6 @@ from disclosures.letters.subjects import subjects_of
 from disclosures.models import Intake, LetterKind, LetterStatus, OutcomeKind, Proves, Ruling
 from disclosures.open_points import refusals
 from disclosures.services import appeals, letters
-from disclosures.services.appeal_parties import Person, join_appeal, notify_party, remove_participant
 from disclosures.services.closing import NotFinished, close_request
 from disclosures.services.deciding import NotYetDecidable, Particulars
 from disclosures.services.documents import Found, Held

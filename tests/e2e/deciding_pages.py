@@ -1,10 +1,10 @@
 """開示等請求の照会から審査請求までのページ: requests in each state in which somebody works on them."""
 
-from disclosures.appeals.services import record_appeal_event
+from disclosures.appeals.services.course import consult_appeal, file_appeal, rule_appeal
+from disclosures.appeals.services.hearing import record_appeal_event
+from disclosures.appeals.services.parties import Person, join_appeal
 from disclosures.models import OutcomeKind
 from disclosures.recipients import Recipient
-from disclosures.services.appeal_parties import Person, join_appeal
-from disclosures.services.appeals import consult_appeal, file_appeal, rule_appeal
 from disclosures.services.documents import Found
 from disclosures.services.recipients import list_recipients
 from history.writing import SYSTEM

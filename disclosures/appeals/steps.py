@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from disclosures.appeal_rules import NOTICES, not_carried_out, overturns
 from disclosures.appeals.decisions import notice_of, result_words
 from disclosures.appeals.proceedings import lateness, pending
+from disclosures.appeals.rules import NOTICES, not_carried_out, overturns
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS

@@ -7,13 +7,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeal_rules import FULL_GRANT_ONLY, results_allowed
 from disclosures.appeals.decisions import Part, documents_of, notice_of, parts_after, parts_before
 from disclosures.appeals.proceedings import last_of
+from disclosures.appeals.rules import FULL_GRANT_ONLY, results_allowed
+from disclosures.appeals.services.course import OutOfTurn, running
 from disclosures.holders import Holders, is_outside_the_act
 from disclosures.models import Appeal, AppealEvent, EventKind, NewWithholding, OutcomeKind, Ruling
 from disclosures.outcomes import REASONED
-from disclosures.services.appeals import OutOfTurn, running
 from disclosures.services.documents import NoSuchGround, grounds_of
 from disclosures.services.entries import enter, write
 from disclosures.services.rows import locked_row, require_day

@@ -11,15 +11,14 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common.views import download
-from disclosures.appeal_rules import NOTICES, holds_back, overturns, owed, parties_of
-from disclosures.appeals import services
+from disclosures.appeals import forms
 from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
 from disclosures.appeals.proceedings import lateness, omissions, pending
 from disclosures.appeals.reports import read_report
-from disclosures.forms import appeals as forms
+from disclosures.appeals.rules import NOTICES, holds_back, overturns, owed, parties_of
+from disclosures.appeals.services import course, hearing, parties
 from disclosures.forms.parts import RemovalForm
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, Ruling
-from disclosures.services import appeal_parties, appeals
 from disclosures.services.deadlines import policy_of
 from disclosures.terms import execution_earliest
 from disclosures.views.answering import RequestFormView, find_request
@@ -68,11 +67,11 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
     """The standing appeals; texts and names for whoever `reads`."""
     found = []
     for row in case.appeals.standing().select_related("outcome", "organ"):
-        parties = parties_of(row)
+        theirs = parties_of(row)
         earliest = None
-        if row.ruled_on and any(map(holds_back, parties)):
+        if row.ruled_on and any(map(holds_back, theirs)):
             earliest = execution_earliest(policy_of(case), row.ruled_on)
-        shown = [_party(party, reads=reads) for party in parties]
+        shown = [_party(party, reads=reads) for party in theirs]
         warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
         events = [(one, opened(one, "note", reads=reads)) for one in case.appeal_events.standing().filter(appeal=row)]
         claim, summary = (opened(row, name, reads=reads) for name in ("claim", "report_summary"))
@@ -86,7 +85,7 @@ def _decision(appeal: Appeal, *, reads: bool) -> ShownDecision | None:
     words = result_words(appeal.outcome, kind) if (kind := new_kind_of(appeal)) else "未了"
     shown, withheld = changes(appeal) if reads else ([], [])
     parts = parts_after(appeal) if reads else []
-    return ShownDecision(words, not services.why_not_redecidable(appeal), parts, shown, withheld)
+    return ShownDecision(words, not hearing.why_not_redecidable(appeal), parts, shown, withheld)
 
 
 def _party(party: AppealParty, *, reads: bool) -> ShownParty:
@@ -97,7 +96,7 @@ def _party(party: AppealParty, *, reads: bool) -> ShownParty:
 class FileAppealView(RowFormView):
     form_class = forms.FileAppealForm
     form_takes = {"about": "object"}
-    service = appeals.file_appeal
+    service = course.file_appeal
     heading = "審査請求の受付"
     rows = "outcomes"
 
@@ -112,7 +111,7 @@ class FileAppealView(RowFormView):
 class FileInactionAppealView(RequestFormView):
     form_class = forms.FileInactionAppealForm
     form_takes = {"about": "object"}
-    service = appeals.file_inaction_appeal
+    service = course.file_inaction_appeal
     heading = "不作為についての審査請求の受付"
     explanation = "決定をしないことについての審査請求です（行政不服審査法第3条）。決定の期限は止まりません。"
 
@@ -120,14 +119,14 @@ class FileInactionAppealView(RequestFormView):
 class JoinAppealView(RowFormView):
     form_class = forms.JoinAppealForm
     form_takes = {"case": "object.case", "on": "today"}
-    service = appeal_parties.join_appeal
+    service = parties.join_appeal
     heading = "参加人の登録"
     rows = "appeals"
 
 
 class RemoveParticipantView(RowFormView):
     form_class = RemovalForm
-    service = appeal_parties.remove_participant
+    service = parties.remove_participant
     heading = "参加人の取消し"
     submit_label = "取消しを確定"
     rows = "appeal_parties"
@@ -136,7 +135,7 @@ class RemoveParticipantView(RowFormView):
 class NotifyPartyView(RowFormView):
     form_class = forms.NotifyPartyForm
     form_takes = {"party": "object"}
-    service = appeal_parties.notify_party
+    service = parties.notify_party
     heading = "審査請求の関係人への通知"
     explanation = "「通知書等」から発出したときは、その日が自動で登録されます。"
     rows = "appeal_parties"
@@ -144,14 +143,14 @@ class NotifyPartyView(RowFormView):
 
 class ConsultAppealView(RowFormView):
     form_class = forms.ConsultAppealForm
-    service = appeals.consult_appeal
+    service = course.consult_appeal
     heading = "審査会への諮問"
     rows = "appeals"
 
 
 class RecordAppealEventView(RowFormView):
     form_class = forms.AppealEventForm
-    service = services.record_appeal_event
+    service = hearing.record_appeal_event
     heading = "審理の経過の登録"
     rows = "appeals"
 
@@ -164,18 +163,18 @@ class RemoveAppealEventView(RemovalView):
 class RedecideView(RowFormView):
     form_class = forms.RedecideForm
     form_takes = {"appeal": "object"}
-    service = services.redecide_appeal
+    service = hearing.redecide_appeal
     heading = "裁決に基づく決定"
     template_name = "disclosures/appeal_form.html"
     rows = "appeals"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"warnings": list(filter(None, [services.why_not_redecidable(self.object)])), "is_wide": True}
+        return {"warnings": list(filter(None, [hearing.why_not_redecidable(self.object)])), "is_wide": True}
 
 
 class ReportAppealView(RowFormView):
     form_class = forms.ReportAppealForm
-    service = appeals.report_appeal
+    service = course.report_appeal
     heading = "審査会の答申"
     rows = "appeals"
 
@@ -195,7 +194,7 @@ def appeal_report_pdf(request: HttpRequest, pk: int, row: int) -> HttpResponse:
 class RuleAppealView(RowFormView):
     form_class = forms.RuleAppealForm
     form_takes = {"appeal": "object"}
-    service = appeals.rule_appeal
+    service = course.rule_appeal
     heading = "裁決"
     template_name = "disclosures/appeal_form.html"
     rows = "appeals"

@@ -6,9 +6,10 @@ from typing import Any, cast
 from django import forms
 from django.utils import timezone
 
-from disclosures.appeal_rules import NOTICES, owed, results_allowed
 from disclosures.appeals.decisions import Part, documents_of, in_force, parts_after, parts_before
 from disclosures.appeals.reports import check_report
+from disclosures.appeals.rules import NOTICES, owed, results_allowed
+from disclosures.appeals.services.parties import Person
 from disclosures.forms.documents import DocumentsForm
 from disclosures.forms.parts import day_box, text_box
 from disclosures.holders import Holders, Organ
@@ -24,7 +25,6 @@ from disclosures.models import (
     Ruling,
 )
 from disclosures.outcomes import SHOWING, outcomes_of
-from disclosures.services.appeal_parties import Person
 from files.errors import FileRefused
 from organization.municipality import organ_name
 from web.forms import CaseForm

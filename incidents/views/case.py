@@ -20,6 +20,7 @@ from incidents.links import linked
 from incidents.models import Incident, IncidentStatus, Statement
 from incidents.publishing import policy_on
 from incidents.services import reporting as services
+from incidents.services import reversals
 from incidents.steps import Progress, tab_url
 from incidents.views.answering import INCIDENTS, IncidentFormView, find_incident
 from incidents.views.characters import characters_panel
@@ -39,7 +40,8 @@ from web.forms import ReasonForm
 _ACTIONS = [
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
-    "draft_statement", "decide_publication", "publish_incident",
+    "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",
+    "undo_incident_cancellation",
 ]  # fmt: skip
 _TABS = {
     "steps": "対応状況",
@@ -165,3 +167,19 @@ class CancelIncidentView(IncidentFormView):
     service = services.cancel_incident
     heading = "事故の取消し"
     submit_label = "取消し"
+
+
+class UndoAcceptanceView(IncidentFormView):
+    form_class = ReasonForm
+    service = reversals.undo_incident_acceptance
+    heading = "受付の取消し"
+    explanation = "受付待ちに戻り、所管課が事案を編集できるようになります。受付番号は変わりません。"
+    submit_label = "受付待ちに戻す"
+
+
+class UndoCancellationView(IncidentFormView):
+    form_class = ReasonForm
+    service = reversals.undo_incident_cancellation
+    heading = "取り消した事故の復元"
+    explanation = "取り消す前の状態に戻ります。公表済みの事故は、再び公開されます。報告期限は、当初の日から起算します。"
+    submit_label = "復元"

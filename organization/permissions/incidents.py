@@ -7,6 +7,7 @@ from organization.roles import Role
 REPORTED = "reported"
 OPEN = "open"
 CLOSED = "closed"
+CANCELLED = "cancelled"
 
 _SEE_ALL = {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}
 _SEE = {Role.CLERK: own(), Role.HEAD: own(), **_SEE_ALL}
@@ -44,9 +45,8 @@ INCIDENTS: dict[str, Rule] = {
     "edit_measures": Rule("再発防止策の登録", _ALSO_CLOSED, only=EDITS),
     "edit_measure": Rule("再発防止策の編集", _ALSO_CLOSED, only=EDITS),
     "remove_measure": Rule("再発防止策の取消し", _ALSO_CLOSED, only=EDITS),
-    "accept_incident": Rule(
-        "事故の受付", _office(REPORTED), final="受付前には戻せません。事故でなかった場合は、事故を取り消します。"
-    ),
+    "accept_incident": Rule("事故の受付", _office(REPORTED), reverse="undo_incident_acceptance"),
+    "undo_incident_acceptance": Rule("事故の受付の取消し", _office(OPEN), needs_reason=True, reverse="accept_incident"),
     "answer_duties": Rule(
         "報告義務の判定", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}, only=EDITS
     ),
@@ -64,7 +64,12 @@ INCIDENTS: dict[str, Rule] = {
     "decide_publication": Rule("事故の公表方法の決定", _office(OPEN, CLOSED), only=EDITS),
     "publish_incident": Rule("事故の公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
     "publish_batch": Rule("事故の一括公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
-    "cancel_incident": Rule("事故の取消し", _office(REPORTED, OPEN), needs_reason=True, final=finals.REMOVED),
+    "cancel_incident": Rule(
+        "事故の取消し", _office(REPORTED, OPEN), needs_reason=True, reverse="undo_incident_cancellation"
+    ),
+    "undo_incident_cancellation": Rule(
+        "取り消した事故の復元", _office(CANCELLED), needs_reason=True, reverse="cancel_incident"
+    ),
     "draft_statement": Rule("書類の作成", _office(OPEN), reverse="drop_statement"),
     "view_statement": Rule("書類の閲覧", _SEE),
     "print_statement": Rule("書類の印刷", _SEE),

@@ -22,7 +22,7 @@ from incidents.chronicle_reading import read
 from incidents.models import Incident, Statement, TimelineEvent
 from incidents.services.measures import edit_measures
 from incidents.services.publishing import decide_publication
-from incidents.services.reporting import accept_incident
+from incidents.services.reporting import accept_incident, cancel_incident
 from incidents.services.spread_answers import answer_spread
 from incidents.services.spreading import close_spread
 from incidents.services.statements import draft_statement
@@ -141,6 +141,7 @@ def incidents():
         lock=waits.lock, on=timezone.localdate(), actor=SYSTEM,
     )  # fmt: skip
     opened, draft = a_draft()
+    cancelled = cancel_incident(reported(opened.department), reason="重複して報告したため（見本）", actor=SYSTEM)
     told = Statement.objects.filter(kind="press-release", status="issued").get()
     return [
         Page("incident_list", "kokai-tanto"),
@@ -173,6 +174,8 @@ def incidents():
         Page("edit_measures", "suishin-tanto", [incident.pk]),
         Page("edit_measure", "kokai-tanto", [incident.pk, measure.pk]),
         Page("reopen_incident", "kokai-tanto", [closed.pk]),
+        Page("undo_incident_acceptance", "kokai-tanto", [owed.pk]),
+        Page("undo_incident_cancellation", "kokai-tanto", [cancelled.pk]),
         Page("incident_list", "kokai-tanto", query="?year=2021&department=教育指導課"),
         Page("incident_figures", "kokai-tanto", query="?year=2021"),
         Page("incident_figures", "suishin-tanto"),

@@ -64,7 +64,7 @@ def test_a_one_click_button_says_that_its_step_is_final():
         button = Button("実行", reverse(action, args=[1]) + "?then=1", post=post)
         return drawn('{% steps listed "手順" %}', listed=[Step("手順", button=button)])
 
-    assert f"この操作は取り消せません。{RULES['accept_incident'].final}" in step("accept_incident")
+    assert f"この操作は取り消せません。{RULES['close_inquiry'].final}" in step("close_inquiry")
     assert "取り消せません" not in step("close_incident") + step("publish_incident", post=False)
 
 

@@ -18,7 +18,7 @@ class IncidentsConfig(AppConfig):
         from incidents.shares import register_shares
         from incidents.sheets.statements import register_statements
         from incidents.sheets.yearly_table import register_yearly_table
-        from incidents.statement_files import register_statement_files
+        from incidents.statements.files import register_statement_files
         from records.demo import register_part
 
         for part in (load_incidents, load_publication, load_statements):

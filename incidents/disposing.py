@@ -8,9 +8,9 @@ from django.utils import timezone
 
 from disposal import kinds
 from disposal.kinds import Finished, Holding
-from incidents import notice_keys
 from incidents.models import Incident, IncidentStatus, Statement, Telling
 from incidents.models.statements import DISPOSAL_KIND
+from incidents.statements import notice_keys
 
 
 def register_incidents() -> None:

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from incidents.statements import views as statements
 from incidents.views import (
     case,
     counts,
@@ -13,7 +14,6 @@ from incidents.views import (
     similar,
     spread_answers,
     spreading,
-    statements,
     tellings,
     timeline,
     years,

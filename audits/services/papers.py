@@ -17,8 +17,8 @@ from history.anchors import Anchor
 from history.errors import DomainError, ReasonRequired
 from history.once import sent_before
 from history.writing import Actor, SystemActor
-from incidents.services.statement_checks import Unfilled, WrongIssueDay, WrongPaperDay
 from incidents.staff_names import require_no_staff_names
+from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
 from organization import rules
 from printing import output, sheets
 from printing.prose.filling import is_unfilled

@@ -99,7 +99,7 @@ class Statement(CountedSaves, SealableRow, FrozenOnceIssued):
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発出した書類"
     )
     drop_reason = SealableTextField("取りやめた理由", blank=True, validators=[reason_text])
-    # Of a 本人への通知 (incidents.notice_keys).
+    # Of a 本人への通知 (incidents.statements.notice_keys).
     key = models.ForeignKey(
         CaseKey, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="鍵"
     )

@@ -8,7 +8,6 @@ from django.db import transaction
 from common.wareki import PartialDate, format_date
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
-from incidents.joint_releases import statements_about
 from incidents.models import Incident, Publication, StatementKind, StatementStatus
 from incidents.publishing import (
     PUBLISHING,
@@ -23,6 +22,7 @@ from incidents.publishing import (
     waiting,
 )
 from incidents.staff_names import require_no_staff_names
+from incidents.statements.joint_releases import statements_about
 from organization import rules
 
 

@@ -4,10 +4,10 @@ from django.db import transaction
 
 from history.errors import DomainError
 from history.writing import Actor
-from incidents.joint_releases import statements_about
 from incidents.models import Incident, IncidentStatus
 from incidents.models.statements import disposed_incidents
 from incidents.services.rows import locked
+from incidents.statements.joint_releases import statements_about
 
 
 class NotUndoable(DomainError):

@@ -1,252 +1,55 @@
-"""書類の検査: whether a sheet about an incident is owed, of what day it is, and what keeps it from going out."""
+"""The released names of `incidents.statements.checks`."""
 
-import unicodedata
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
-from datetime import date
-
-from common import fiscal_year
-from common.wareki import PartialDate, format_date
-from history.errors import DomainError
-from incidents import drafting, issuing, joint_releases, outgoing
-from incidents.duties import owed_laws
-from incidents.duties.standing import duties_of
-from incidents.models import (
-    LEAK_REPORTS,
-    Incident,
-    IncidentStatus,
-    Publication,
-    Statement,
-    StatementKind,
-    StatementSection,
-    StatementStatus,
+from incidents.statements.checks import (
+    FactsChanged,
+    Incomplete,
+    NotJoinable,
+    NotOwed,
+    OtherLayout,
+    PartsMissing,
+    Unfilled,
+    WrongIssueDay,
+    WrongPaperDay,
+    behind_the_facts,
+    drafted_from,
+    drafted_now,
+    has_letterhead,
+    known_day,
+    missing_parts,
+    require_fit,
+    require_joinable,
+    require_known,
+    require_owed,
+    require_same_sections,
+    section_of,
+    sections_to_edit,
+    with_same_number,
+    wording_of,
 )
-from incidents.sheets.statements import code_of
-from incidents.staff_names import require_no_staff_names
-from incidents.statement_facts import Facts, facts_of
-from organization.municipality import organ_name
-from printing import sheets
-from printing.models import SheetLayout
-from printing.prose.filling import TO_FILL
 
-
-class NotOwed(DomainError):
-    """義務のない報告: no head of this law was found."""
-
-    def __init__(self) -> None:
-        super().__init__("この法律の報告対象に該当する号がありません。先に報告義務を判定してください。")
-
-
-class HeadsUndecided(DomainError):
-    """判定前の確報: it states which heads apply."""
-
-    def __init__(self, articles: Sequence[str]) -> None:
-        super().__init__(
-            f"判定が済んでいない号があるため、確報は発出できません：{'、'.join(articles)}。"
-            "先に「報告義務を判定」で、該当か非該当かを登録してください。"
-        )
-
-
-class Incomplete(DomainError):
-    """答えのない項目: what the law asks for is not in the sheet."""
-
-    def __init__(self, headings: Sequence[str], kind: str) -> None:
-        words = "不明な場合は「不明（理由：…）」" if kind == StatementKind.FINAL else "不明な場合は「調査中」"
-        super().__init__(
-            f"つぎの項目に回答がないため、発出できません：{'、'.join(headings)}。{words}と入力してください。"
-        )
-
-
-class Unfilled(DomainError):
-    """記入もれ: words that were to be filled in."""
-
-    def __init__(self, headings: Sequence[str]) -> None:
-        super().__init__(f"「{TO_FILL}」が残っています：{'、'.join(headings)}")
-
-
-class PartsMissing(DomainError):
-    """A part of the letterhead, or a section that the layout has gained since the paper was drafted."""
-
-    def __init__(self, labels: Sequence[str]) -> None:
-        super().__init__(f"つぎの項目がないため、発出できません：{'、'.join(labels)}。「編集」で入力してください。")
-
-
-class WrongIssueDay(DomainError):
-    """発出日の誤り: before the case was known, or still to come."""
-
-    def __init__(self, known: PartialDate, on: date) -> None:
-        first = f"発覚日（{known.text}）から" if known else ""
-        super().__init__(f"発出日は、{first}本日（{format_date(on)}）までの日にしてください。")
-
-
-class FactsChanged(DomainError):
-    """事案の内容と異なる項目: the facts were changed after the sheet was drafted from them."""
-
-    def __init__(self, sections: Sequence[StatementSection]) -> None:
-        super().__init__(
-            f"下書きの作成後に、事案の内容が変わった項目があります：{'、'.join(map(str, sections))}。"
-            "本文を確認して「事案の変更を確認した」にチェックを入れるか、再作成してください。"
-        )
-
-
-class WrongPaperDay(DomainError):
-    """書類の日付の誤り: before the case was known, or after the sheet went out."""
-
-    def __init__(self, why: str) -> None:
-        super().__init__(f"書類の日付は、{why}の日にしてください。")
-
-
-class OtherLayout(DomainError):
-    """様式のちがう日付: the layout of that day has other sections."""
-
-    def __init__(self, day: date) -> None:
-        super().__init__(
-            f"{format_date(day)}の書類は、項目の異なる様式になります。この日付の書類は、新規に作成してください。"
-        )
-
-
-class NotJoinable(DomainError):
-    """併せて発表できない事故."""
-
-
-def require_joinable(kind: str, others: Sequence[Incident]) -> None:
-    """Raise NotJoinable unless one statement of `kind` may tell of these incidents beside its own."""
-    if others and kind != StatementKind.PRESS_RELEASE:
-        raise NotJoinable("複数の事故をまとめられる書類は、プレスリリースだけです。")
-    if len(others) >= joint_releases.MOST:
-        raise NotJoinable(f"1つのプレスリリースにまとめられる事故は、{joint_releases.MOST}件までです。")
-    for other in others:
-        is_withheld = other.publication == Publication.WITHHELD
-        if is_withheld or other.status not in (IncidentStatus.OPEN, IncidentStatus.CLOSED):
-            state = other.get_publication_display() if is_withheld else other.get_status_display()
-            raise NotJoinable(
-                f"「{other}」は「{state}」のため、併せて発表できません。この事故を除いて、書類を作成してください。"
-            )
-
-
-def require_fit(statement: Statement) -> None:
-    """Raise what keeps the sheet from going out: Incomplete, Unfilled, PartsMissing, NamesStaff."""
-    sections = [row for row in statement.sections.all() if not row.is_removed]
-    if missing := issuing.gaps(statement.kind, sections):
-        raise Incomplete(missing, statement.kind)
-    if left := issuing.unfilled(sections):
-        raise Unfilled(left)
-    if parts := missing_parts(statement):
-        raise PartsMissing([part.label for part in parts])
-    # The head who signs is named, and the Commission asks for the name of its contact.
-    is_signed = has_letterhead(statement) and statement.issuer == outgoing.signer(statement)
-    places = [("件名", statement.title), ("発出者", "" if is_signed else statement.issuer)]
-    told = [row for row in sections if row.key != "contact" or statement.kind not in LEAK_REPORTS]
-    require_no_staff_names(places + [(f"「{row}」", f"{row.heading}\n{row.text}") for row in told])
-
-
-def missing_parts(statement: Statement) -> list[issuing.Missing]:
-    """What keeps a draft from being issued, each with its field."""
-    return issuing.missing_parts(statement, sections_to_edit(statement), has_letterhead=has_letterhead(statement))
-
-
-def with_same_number(statement: Statement) -> Statement | None:
-    """An issued paper of the same 実施機関 and fiscal year with the same 文書番号; it does not bar issuing."""
-    if not (number := _plain(statement.number)):
-        return None
-    year = fiscal_year.of(statement.paper_day)
-    days = (fiscal_year.first_day(year), fiscal_year.last_day(year))
-    sent = Statement.objects.filter(status=StatementStatus.ISSUED, paper_day__range=days).exclude(pk=statement.pk)
-    same = (row for row in sent if _plain(row.number) == number)
-    return next((row for row in same if _organ(row) == _organ(statement)), None)
-
-
-def _plain(number: str) -> str:
-    return "".join(unicodedata.normalize("NFKC", number).split())
-
-
-def _organ(statement: Statement) -> str:
-    return organ_name(outgoing.sender(statement))
-
-
-def has_letterhead(statement: Statement) -> bool:
-    """Whether its layout has 文書番号, issuer and seal."""
-    return bool(wording_of(statement).get("letterhead"))
-
-
-def sections_to_edit(statement: Statement) -> list[StatementSection]:
-    """The sections of a draft and, unsaved and each after its predecessor, those that its layout has gained since."""
-    stored = list(statement.sections.all())
-    rows = [row for row in stored if not row.is_removed]
-    if {spec["key"] for spec in wording_of(statement)["sections"]} <= {row.key for row in stored}:
-        return rows
-    place = 0
-    for one in drafted_now(statement):
-        if all(row.key != one.key for row in stored):
-            rows.insert(place, section_of(statement, one))
-        place = next((at + 1 for at, row in enumerate(rows) if row.key == one.key), place)
-    return rows
-
-
-def section_of(statement: Statement, one: drafting.Drafted) -> StatementSection:
-    """Unsaved."""
-    return StatementSection(
-        statement=statement, key=one.key, heading=one.heading, style=one.style, text=one.text, drafted=one.text
-    )
-
-
-def require_owed(incident: Incident, kind: str, law: str) -> None:
-    """Raise NotOwed for a report under a law that asks for none."""
-    if kind in LEAK_REPORTS and law not in owed_laws(incident):
-        raise NotOwed
-
-
-def undecided_heads(statement: Statement, on: date) -> HeadsUndecided | None:
-    """The refusal of a 確報 that cannot go out yet."""
-    heads = duties_of(statement.incident, on).undecided if statement.kind == StatementKind.FINAL else []
-    return HeadsUndecided([head.article for head in heads]) if heads else None
-
-
-def require_known(incident: Incident, paper_day: date) -> None:
-    """Raise WrongPaperDay for a day on which nobody knew of the case yet."""
-    known = known_day(incident)
-    if known.start and paper_day < known.start:
-        raise WrongPaperDay(f"発覚日（{known.text}）から")
-
-
-def require_same_sections(statement: Statement, day: date) -> None:
-    """Raise OtherLayout where a sheet of `day` has other sections."""
-    moved = Statement(incident=statement.incident, kind=statement.kind, law=statement.law, paper_day=day)
-    keys, others = ([spec["key"] for spec in wording_of(one)["sections"]] for one in (statement, moved))
-    if keys != others:
-        raise OtherLayout(day)
-
-
-def drafted_now(statement: Statement) -> list[drafting.Drafted]:
-    """What the facts give now, in the layout of the paper's day."""
-    facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
-    return drafted_from(facts, statement, wording_of(statement))
-
-
-def drafted_from(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[drafting.Drafted]:
-    """The sections that `facts`, one for each of its incidents, give the statement."""
-    if wording.get("letterhead"):
-        facts = [replace(one, details=outgoing.details_of(statement, one)) for one in facts]
-    return drafting.draft_jointly(facts, statement.kind, statement.law, wording)
-
-
-def behind_the_facts(statement: Statement) -> list[StatementSection]:
-    """The sections whose facts have changed since they were drafted, each with `now`; none of a sheet from paper."""
-    sections = [row for row in statement.sections.all() if not row.is_removed]
-    if statement.status == StatementStatus.DROPPED or not any(row.drafted for row in sections):
-        return []
-    now = {one.key: one.text for one in drafted_now(statement)}
-    for row in sections:
-        row.now = now.get(row.key, row.drafted)
-    return [row for row in sections if not drafting.says_the_same(row.key, row.drafted, row.now)]
-
-
-def known_day(incident: Incident) -> PartialDate:
-    """知った日: the first of the days on which the case was known that is at hand."""
-    return incident.first_known_on or incident.occurred_on
-
-
-def wording_of(statement: Statement) -> Mapping:
-    """The wording of the layout of the paper's day. Raises NoLayout."""
-    layout: SheetLayout = sheets.layout_for(sheets.get(code_of(statement)), statement, today=statement.paper_day)
-    return layout.wording
+__all__ = [
+    "FactsChanged",
+    "Incomplete",
+    "NotJoinable",
+    "NotOwed",
+    "OtherLayout",
+    "PartsMissing",
+    "Unfilled",
+    "WrongIssueDay",
+    "WrongPaperDay",
+    "behind_the_facts",
+    "drafted_from",
+    "drafted_now",
+    "has_letterhead",
+    "known_day",
+    "missing_parts",
+    "require_fit",
+    "require_joinable",
+    "require_known",
+    "require_owed",
+    "require_same_sections",
+    "section_of",
+    "sections_to_edit",
+    "with_same_number",
+    "wording_of",
+]

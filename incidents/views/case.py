@@ -15,12 +15,13 @@ from history import changes
 from incidents import lacking
 from incidents.duties.standing import duties_of
 from incidents.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
-from incidents.joint_releases import readable
 from incidents.links import linked
 from incidents.models import Incident, IncidentStatus, Statement
 from incidents.publishing import policy_on
 from incidents.services import reporting as services
 from incidents.services import reversals
+from incidents.statements.joint_releases import readable
+from incidents.statements.views import statements_panel
 from incidents.steps import Progress, tab_url
 from incidents.views.answering import INCIDENTS, IncidentFormView, find_incident
 from incidents.views.characters import characters_panel
@@ -29,7 +30,6 @@ from incidents.views.measures import measures_panel
 from incidents.views.publication import publication_panel
 from incidents.views.similar import similar_panel
 from incidents.views.spreading import spreads_panel
-from incidents.views.statements import statements_panel
 from incidents.views.tellings import tellings_panel
 from incidents.views.timeline import timeline_panel
 from organization import rules

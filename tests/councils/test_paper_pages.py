@@ -23,7 +23,7 @@ from councils.services.papers import add_paper, attach
 from files.models import StoredFile
 from files.services import content_of, store
 from history.writing import SYSTEM
-from incidents.statement_files import STATEMENT
+from incidents.statements.files import STATEMENT
 from notices import jobs
 from notices.models import Job
 from organization.models import Role

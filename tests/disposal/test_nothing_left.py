@@ -23,8 +23,8 @@ from history import verifying
 from history.links import Link
 from history.writing import SYSTEM
 from incidents.models import Statement, StatementKind
-from incidents.notice_keys import IncidentDisposed
-from incidents.services import statements
+from incidents.statements import services as statements
+from incidents.statements.notice_keys import IncidentDisposed
 from organization.models import Role, SavedList
 from records.services.documents import add_retention
 from signin import buffering

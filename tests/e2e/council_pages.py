@@ -25,9 +25,9 @@ from incidents.services.publishing import decide_publication
 from incidents.services.reporting import accept_incident, cancel_incident
 from incidents.services.spread_answers import answer_spread
 from incidents.services.spreading import close_spread
-from incidents.services.statements import draft_statement
 from incidents.services.tellings import edit_tellings
 from incidents.services.timeline import edit_timeline
+from incidents.statements.services import draft_statement
 from organization.models import Department
 from records.services.conditions import fulfil_conditions
 from records.services.settling import decide_proposal

@@ -20,7 +20,7 @@ from incidents.models.statements import DUTY_PAPERS
 from incidents.services import reporting, reversals, statements
 from incidents.services.duties import answer_duties, exempt_notice
 from incidents.services.publishing import decide_publication
-from incidents.services.statement_checks import behind_the_facts
+from incidents.statements.checks import behind_the_facts
 from organization.models import Role
 from tests.incidents.factories import edited, reported
 from tests.incidents.pages import signed_in

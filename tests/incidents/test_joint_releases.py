@@ -8,10 +8,10 @@ from django.utils import timezone
 
 from history.writing import SYSTEM
 from incidents.models import Publication, Statement, StatementKind
-from incidents.services import statements as services
 from incidents.services.publishing import PressReleaseIsOut, decide_publication
 from incidents.services.reporting import cancel_incident
-from incidents.services.statement_checks import NotJoinable, behind_the_facts
+from incidents.statements import services
+from incidents.statements.checks import NotJoinable, behind_the_facts
 from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import edited, known

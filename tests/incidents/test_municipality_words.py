@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from incidents.models import StatementKind
-from incidents.services.statements import draft_statement
+from incidents.statements.services import draft_statement
 from organization.models import Role
 from organization.services import name_ward
 from tests.incidents.factories import known

@@ -11,12 +11,10 @@ from django.utils.html import strip_tags
 from common import municipality
 from files.services import content_of
 from history.writing import SYSTEM
-from incidents import drafting
 from incidents.duties import found_heads
 from incidents.models import StatementKind
-from incidents.services import statement_checks as checks
-from incidents.services import statements as services
 from incidents.sheets.statements import code_of
+from incidents.statements import checks, composition, services
 from organization.models import OrganHead, Role, Ward
 from organization.services import name_ward
 from printing import output, sheets
@@ -141,9 +139,9 @@ def test_papers_cite_by_official_titles_and_one_with_the_short_names_is_not_behi
     assert "番号の利用等に関する法律第29条の4第2項に基づく" in notice["basis"]
     assert_in_order(fold(report["heads"]), "報告等に関する規則第2条第2号", "同規則第2条第4号")
     short = "\n".join(f"{head.article}（{head.words}）" for head in found_heads(incident))
-    assert drafting.says_the_same("heads", short, report["heads"])
-    assert not drafting.says_the_same("heads", short.split("\n")[0], report["heads"])
-    assert drafting.says_the_same("lead", "番号法第29条の4第1項に基づき、つぎのとおり報告します。", report["lead"])
+    assert composition.says_the_same("heads", short, report["heads"])
+    assert not composition.says_the_same("heads", short.split("\n")[0], report["heads"])
+    assert composition.says_the_same("lead", "番号法第29条の4第1項に基づき、つぎのとおり報告します。", report["lead"])
 
 
 def test_the_contact_of_a_report_never_stands_on_a_page_alone():

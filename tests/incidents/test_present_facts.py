@@ -8,15 +8,14 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from history.writing import SYSTEM
-from incidents import drafting
 from incidents.duties.coverage import Coverage, items_in, notice_gap
 from incidents.duties.standing import duties_of
 from incidents.figures import parse
 from incidents.models import Counted, Incident, Publication, Statement, StatementKind
-from incidents.services import statement_checks as checks
 from incidents.services.duties import exempt_notice
 from incidents.services.reporting import StillOpen, close_incident
 from incidents.services.rows import count
+from incidents.statements import checks, composition
 from incidents.steps import tab_url
 from organization.models import Role
 from tests.home.test_incident_waiting import groups
@@ -191,8 +190,8 @@ def test_a_report_tells_the_day_of_the_press_release_and_no_decision_as_a_fact()
     sent(incident.save_as(SYSTEM, action="decide_publication"), StatementKind.PRESS_RELEASE, date(2024, 5, 14))
     before, after = (texts(drafted(incident, FINAL, "act", date(2024, 5, day)))["publication"] for day in (13, 14))
     assert (before, after) == ("未公表（速やかに公表する予定）", "令和6年5月14日（火）プレスリリースにより公表")
-    assert drafting.says_the_same("publication", "直ちに公表", before)
-    assert not drafting.says_the_same("publication", "直ちに公表", after)
+    assert composition.says_the_same("publication", "直ちに公表", before)
+    assert not composition.says_the_same("publication", "直ちに公表", after)
 
 
 def test_a_press_release_has_the_count_items_cause_measures_apology_and_contact():

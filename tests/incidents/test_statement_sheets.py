@@ -11,10 +11,10 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.comparing import compare
 from incidents.models import Incident, Statement
-from incidents.services.statements import drafted_now
-from incidents.statement_facts import facts_of
+from incidents.statements.comparison import compare
+from incidents.statements.facts import facts_of
+from incidents.statements.services import drafted_now
 from incidents.steps import tab_url
 from organization.models import User
 from printing import output, sheets

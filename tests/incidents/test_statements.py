@@ -17,7 +17,6 @@ from history.once import AlreadySent
 from history.writing import SYSTEM
 from incidents.duties.standing import duties_of
 from incidents.figures import parse
-from incidents.issuing import LEAK_ITEMS
 from incidents.models import (
     Counted,
     DutyAnswer,
@@ -31,12 +30,12 @@ from incidents.models import (
     StatementStatus,
     TimelineEvent,
 )
-from incidents.services import statement_checks as checks
-from incidents.services import statements as services
 from incidents.services.reporting import accept_incident
 from incidents.services.rows import count
-from incidents.services.statements import Words
 from incidents.staff_names import NamesStaff
+from incidents.statements import checks, services
+from incidents.statements.completeness import LEAK_ITEMS
+from incidents.statements.services import Words
 from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted

@@ -13,7 +13,7 @@ from common.tables.writing import csv_bytes
 from exchange import registers
 from exchange.exports import whole
 from history.writing import SYSTEM
-from incidents.services.statements import draft_statement, drop_statement
+from incidents.statements.services import draft_statement, drop_statement
 from organization.models import Role
 from records.kinds import KINDS
 from tests.councils.minutes import FIRST, published_minutes

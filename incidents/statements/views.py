@@ -12,14 +12,10 @@ from django.views.decorators.http import require_GET
 
 from common.views import go_to
 from history.casekeys import CaseKeyErased
-from incidents import issuing, outgoing
-from incidents.comparing import compare, told_figures
-from incidents.forms.statements import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
-from incidents.joint_releases import incidents_of, readable
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementStatus
-from incidents.services import statements as services
-from incidents.services.completing import complete_statement
-from incidents.services.statement_checks import (
+from incidents.sheets.statements import code_of
+from incidents.statements import completeness, form_items, services
+from incidents.statements.checks import (
     NotJoinable,
     behind_the_facts,
     has_letterhead,
@@ -28,7 +24,10 @@ from incidents.services.statement_checks import (
     undecided_heads,
     with_same_number,
 )
-from incidents.sheets.statements import code_of
+from incidents.statements.comparison import compare, told_figures
+from incidents.statements.completion import complete_statement
+from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
+from incidents.statements.joint_releases import incidents_of, readable
 from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from organization import rules
 from organization.municipality import organ_name
@@ -55,9 +54,9 @@ def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any
     }
 
 
-def _lacking(draft: Statement) -> list[issuing.Missing]:
+def _lacking(draft: Statement) -> list[completeness.Missing]:
     """Without a query for its layout: a draft with a letterhead has a seal."""
-    return issuing.missing_parts(draft, list(draft.sections.all()), has_letterhead=bool(draft.seal))
+    return completeness.missing_parts(draft, list(draft.sections.all()), has_letterhead=bool(draft.seal))
 
 
 class DraftStatementView(IncidentFormView):
@@ -127,7 +126,7 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """The paper as a Word file."""
     statement = _find(request, "export_statement", pk, number)
-    author = organ_name(outgoing.sender(statement))
+    author = organ_name(form_items.sender(statement))
     return sheet_word(code_of(statement), statement, statement.get_kind_display(), author=author)
 
 

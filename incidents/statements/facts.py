@@ -7,9 +7,9 @@ from datetime import date
 from common.leaks import Head
 from common.wareki import BLANK, PartialDate
 from incidents.duties import found_heads
-from incidents.joint_releases import statements_about
 from incidents.models import Audience, Counted, Incident, StatementKind, Strand, Telling, TimelineEvent
 from incidents.printed_rows import Entry, in_order
+from incidents.statements.joint_releases import statements_about
 
 
 @dataclass(frozen=True)
@@ -25,7 +25,7 @@ class Facts:
     departments: Sequence[str]
     heads: Sequence[Head]
     released_on: Sequence[date]  # the days of its press releases
-    # Of the paper that is drafted: the law of a report, and `incidents.outgoing.details_of`.
+    # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
 

@@ -12,13 +12,10 @@ from common.formfields import WholeDateField
 from common.validators import long_text, reason_text
 from common.wareki import format_date
 from incidents.ditto import is_ditto
-from incidents.drafting import PENDING
 from incidents.duties import owed_laws
 from incidents.duties.facts import persons_of
 from incidents.duties.standing import duties_of
 from incidents.forms.tellings import MOST_PERSONS
-from incidents.issuing import UNHEADED, is_named_gap, missing_parts
-from incidents.joint_releases import candidates
 from incidents.models import (
     LEAK_REPORTS,
     Incident,
@@ -29,10 +26,13 @@ from incidents.models import (
     StatementSection,
     Style,
 )
-from incidents.outgoing import UNKNOWN_YET
-from incidents.services.completing import unknown_facts
-from incidents.services.statement_checks import has_letterhead, sections_to_edit
-from incidents.services.statements import RECIPIENTS, Words
+from incidents.statements.checks import has_letterhead, sections_to_edit
+from incidents.statements.completeness import UNHEADED, is_named_gap, missing_parts
+from incidents.statements.completion import unknown_facts
+from incidents.statements.composition import PENDING
+from incidents.statements.form_items import UNKNOWN_YET
+from incidents.statements.joint_releases import candidates
+from incidents.statements.services import RECIPIENTS, Words
 from organization.models import User
 from printing.letterhead import NO_SEAL, SEALS
 from printing.prose.cleaning import clean

@@ -23,7 +23,7 @@ from incidents.models import (
     StatementKind,
     Strand,
 )
-from incidents.statement_facts import Facts
+from incidents.statements.facts import Facts
 from organization.models import Department
 from organization.municipality import organ_name, signature
 from printing import letterhead

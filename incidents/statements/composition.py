@@ -24,9 +24,9 @@ from incidents.models import (
     Strand,
     Telling,
 )
-from incidents.outgoing import FACILITY, LAW, UNKNOWN_YET
 from incidents.printed_rows import Entry
-from incidents.statement_facts import Facts
+from incidents.statements.facts import Facts
+from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET
 from printing.prose.cleaning import BAR
 from printing.prose.filling import TO_FILL
 

@@ -9,9 +9,9 @@ import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from incidents.drafting import DETAILS
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, Style
-from incidents.outgoing import UNKNOWN_YET
+from incidents.statements.composition import DETAILS
+from incidents.statements.form_items import UNKNOWN_YET
 from printing import letterhead
 from printing.prose.filling import TO_FILL, is_unfilled, letters
 

@@ -64,7 +64,8 @@ def missing_parts(statement: Statement, sections: Sequence[StatementSection], *,
         if row.is_removed or field in empty:
             continue
         if row.pk is None:
-            found.append(Missing(label, "様式に追加された項目です。確認して保存してください", field))
+            if statement.kind != StatementKind.PRESS_RELEASE:  # no law asks for its items: it goes out as drafted
+                found.append(Missing(label, "様式に追加された項目です。確認して保存してください", field))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
             found.append(Missing(label, "内容の入力が必要です", field))
         elif is_unfilled(row.text):

@@ -73,6 +73,11 @@ def growth(before: Mapping[str, int], now: Mapping[str, int]) -> dict[str, int]:
     return {unit: now[unit] - before[unit] for unit in shared if now[unit] > before[unit]}
 
 
+def has_grown(before: Coverage, now: Coverage) -> bool:
+    """Whether there are more persons or items."""
+    return bool(growth(before.counts, now.counts) or _items_in_words(before, now))
+
+
 def report_gap(last: Coverage, now: Coverage, law: Law) -> str:
     """What the last report under `law` did not tell the Commission; "" where it told all."""
     heads = [BY_CODE[code].article for code in now.heads if code not in last.heads and BY_CODE[code].law == law]

@@ -14,7 +14,7 @@ from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, 
 from common.wareki import format_date
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
-from incidents.duties.coverage import Coverage, Gap, coverage_of, growth, notice_gap, report_gap
+from incidents.duties.coverage import Coverage, Gap, coverage_of, has_grown, notice_gap, report_gap
 from incidents.duties.facts import suggest
 from incidents.duties.past_facts import PastFacts
 from incidents.duties.scope import Scope, scope_of
@@ -43,7 +43,7 @@ class PersonsNotice:
     """本人への通知: owed under `articles` (none: not owed); when it went out, or why and by what it is replaced.
 
     `unexcused`: those of `articles` that the exemption does not reach. `gap`: what the notices so far leave out.
-    `is_exemption_outgrown`: an exemption was decided for fewer persons, and no longer counts.
+    `is_exemption_outgrown`: an exemption was decided for fewer persons or items, and no longer counts.
     """
 
     articles: Sequence[str]
@@ -62,7 +62,7 @@ class PersonsNotice:
     @property
     def remainder(self) -> str:
         """Why it is owed again, in sentences."""
-        again = "通知しないと判断した後に、本人の数が増えました。" if self.is_exemption_outgrown else ""
+        again = "通知しないと判断した後に、本人の数または項目が増えました。" if self.is_exemption_outgrown else ""
         return again + (f"{self.gap.words}について、通知していません。" if self.gap.words else "")
 
 
@@ -299,7 +299,7 @@ def _judged(
     now = coverage_of(incident, read.quantities, [head.code for part in laws for head in part.found])
     covered = [(paper, past.of_paper(paper)) for paper in issued if paper.kind in DUTY_PAPERS]
     owed = [part.law for part in laws if part.found]
-    is_outgrown = bool(excuse[0] and growth(past.of_exemption(incident.pk).counts, now.counts))
+    is_outgrown = bool(excuse[0] and has_grown(past.of_exemption(incident.pk), now))
     notice = _notice(owed, covered, now, *(("", "") if is_outgrown else excuse), is_legacy=scope.is_legacy)
     return Duties(
         day=day,

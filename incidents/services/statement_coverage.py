@@ -30,6 +30,9 @@ def named_by(statement: Statement, behind: Sequence[StatementSection], recipient
     if not all(names("data_items", item) for item in named.items):
         items = [*items_in(stale["data_items"].drafted), *(item for item in named.items if names("data_items", item))]
         named = replace(named, items=list(dict.fromkeys(items)), has_my_number=None)
+    if not named.items:  # 「調査中」 covers none of those that are found later
+        written = statement.sections.filter(key="data_items", is_removed=False).first()
+        named = replace(named, items=items_in(written.text) if written else [])
     if "persons" in stale:
         typed = set(map(int, re.findall(r"[0-9]{1,12}", _plain(stale["persons"].text))))
         if not all(row.value in typed for row in quantities if row.value and row.counted == Counted.AFFECTED):

@@ -54,7 +54,7 @@ class Course:
         self.count, self.items = self.random.choice(COUNTS[:2]), ITEMS[:1]
         facts = CLEAR | {"occurred_on": "R6.5.9", "noticed_on": "R6.5.10", "data_items": ITEMS[0]}
         self.pk = reported(figures=f"{self.count}名分", **facts).pk
-        self.notices, self.exempted_for, self.frozen = [], 0, {}
+        self.notices, self.exempted_for, self.frozen = [], (0, 0), {}
 
     @property
     def case(self):
@@ -122,7 +122,7 @@ class Course:
     def exempt(self):
         case, ground = self.case, self.random.choice(["", "difficult", "not_disclosable"])
         exempt_notice(case, exemption=ground, measure="公表", lock=case.lock, **BY)
-        self.exempted_for = self.count
+        self.exempted_for = (self.count, len(self.items))
 
     def move(self):
         undos = [reporting.reopen_incident, reversals.undo_incident_acceptance, reversals.undo_incident_cancellation]
@@ -193,7 +193,8 @@ class Course:
             reports = papers.filter(law=law, kind=StatementKind.FINAL) if by_head[law] else papers.filter(law=law)
             assert any(self.is_told_in(texts(one)) for one in reports), (law, self.log)
         excuses = case.notice_exemption == "difficult" or (case.notice_exemption and not by_head["mynumber"])
-        if any(by_head.values()) and not (excuses and self.exempted_for >= self.count):
+        is_excused = excuses and self.exempted_for[0] >= self.count and self.exempted_for[1] >= len(self.items)
+        if any(by_head.values()) and not is_excused:
             told = sum(persons for items, persons in self.notices if all(one in items for one in self.items))
             assert told >= self.count, self.log
 

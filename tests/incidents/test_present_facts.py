@@ -19,6 +19,7 @@ from incidents.services.reporting import StillOpen, close_incident
 from incidents.services.rows import count
 from incidents.steps import tab_url
 from organization.models import Role
+from printing.models import SheetLayout
 from tests.home.test_incident_waiting import groups
 from tests.incidents.factories import IncidentKindFactory, answered, edited, known, sent
 from tests.incidents.pages import boxes, signed_in
@@ -135,6 +136,13 @@ def test_an_exemption_holds_for_the_count_that_it_was_decided_for():
     incident = changed(exempted(leak()), "8,000名分")
     assert duties(incident).notice.is_open
     assert not duties(exempted(incident)).notice.is_open
+    assert duties(changed(incident, "8,000名分", data_items="氏名、住所、口座番号")).notice.is_open
+
+
+def test_a_notice_that_left_the_items_open_is_owed_again_once_they_are_known():
+    notice = issued(reworded(complete(drafted(leak(data_items=""), NOTICE)), data_items="調査中"))
+    assert not duties(notice.incident).notice.is_open
+    assert duties(changed(notice.incident, "300名分", data_items="氏名")).notice.gap.words == "追加された項目（氏名）"
 
 
 @pytest.mark.parametrize(("typed", "left"), [("300名分", ["増加した7,700名分"]), ("８，０００人", [])])
@@ -200,3 +208,14 @@ def test_a_press_release_has_the_count_items_cause_measures_apology_and_contact(
     assert [told[key] for key in ("persons", "data_items", "cause")] == ["300名分", "氏名、住所", "調査中"]
     assert ("検討中" in told["after"], "お詫び" in told["apology"], "電話" in told["contact"]) == (True, True, True)
     assert checks.behind_the_facts(Statement.objects.get()) == []
+
+
+def test_a_press_release_that_was_drafted_without_those_sections_goes_out_as_it_is():
+    layout = SheetLayout.objects.as_of(KNOWN).get(code=StatementKind.PRESS_RELEASE)
+    sections = layout.wording["sections"]
+    layout.wording["sections"] = [one for one in sections if one["key"] not in ("persons", "apology")]
+    layout.save_as(SYSTEM, action="load_demo")
+    release = complete(drafted(leak(), StatementKind.PRESS_RELEASE))
+    layout.wording["sections"] = sections
+    layout.save_as(SYSTEM, action="load_demo")
+    assert "apology" not in texts(issued(release))

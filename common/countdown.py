@@ -1,5 +1,6 @@
 """The days left until a deadline, as every page, list and notification words them."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Self
@@ -20,10 +21,10 @@ class Countdown:
     closed_to: date | None = None
 
     @classmethod
-    def to(cls, deadline: date, today: date) -> Self:
+    def to(cls, deadline: date, today: date, closed: Callable[[date], bool] = is_closed) -> Self:
         """Counted to the last day on which anybody can work. The deadline itself stays: only after it is it overdue."""
         last = deadline
-        while last >= today and is_closed(last):
+        while last >= today and closed(last):
             last -= timedelta(days=1)
         if deadline <= today or last == deadline:
             return cls((deadline - today).days)

@@ -1,14 +1,18 @@
 """What waits of 開示等請求. A request is named by its number alone."""
 
 from collections.abc import Iterator
+from datetime import date
+from functools import cached_property
 from typing import Any
 
 from django.db.models import F, QuerySet
 from django.urls import reverse_lazy
 
+from common.countdown import Countdown
 from disclosures import related_rows
 from disclosures.models import DisclosureRequest, Referral, RequestStatus
 from disclosures.narrowing import KEPT_ENOUGH
+from disclosures.office_days import OfficeDays
 from disclosures.steps import steps_of
 from disclosures.terms import STATUTORY_MAXIMUM
 from organization import rules
@@ -17,8 +21,17 @@ from web.steps import awaited, current
 from web.tasks import Calendar, Due, Place, Task, TaskSource, register
 
 
+class OnOfficeDays(TaskSource):
+    @cached_property
+    def office_days(self) -> OfficeDays:
+        return OfficeDays()
+
+    def countdown(self, deadline: date) -> Countdown:
+        return self.office_days.countdown(deadline, self.day)
+
+
 @register
-class RequestsToDecide(TaskSource):
+class RequestsToDecide(OnOfficeDays):
     code, title, order = "requests", "処理中の開示等請求", 20
     actions = ("decide_request",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": RequestStatus.OPEN})
@@ -72,7 +85,7 @@ class RequestsToErase(TaskSource):
 
 
 @register
-class ReferralsToAnswer(TaskSource):
+class ReferralsToAnswer(OnOfficeDays):
     code, title, order = "referrals", "回答待ちの開示等請求の照会", 40
     actions = ("answer_referral",)
     counted_in, list_url = "referral_list", reverse_lazy("referral_list")

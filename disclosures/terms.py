@@ -18,10 +18,10 @@ from datetime import date, timedelta
 
 from common.regime import Regime
 from common.wareki import format_date, month_day
-from common.working_days import is_closed, is_closed_for_year_end_only
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from disclosures.models.policies import STATUTORY_WAIT
+from disclosures.office_days import OfficeDays
 from history.errors import DomainError
 
 STATUTORY_MAXIMUM = "法の上限"
@@ -149,16 +149,7 @@ def _count(policy: TermPolicy, facts: Facts) -> Deadline:
 
 def open_day(policy: TermPolicy, day: date) -> date:
     """`day`, or the next one on which the municipality is open by its 休日条例."""
-    while _is_closed(policy, day):
-        day += timedelta(days=1)
-    return day
-
-
-def _is_closed(policy: TermPolicy, day: date) -> bool:
-    if is_closed(day) and not is_closed_for_year_end_only(day):
-        return True
-    own = [row for row in policy.closed_days if row.falls_on(day)]
-    return not all(row.is_open for row in own) if own else is_closed(day)
+    return OfficeDays(policy.closed_days).open_day(day)
 
 
 def execution_earliest(policy: TermPolicy, decided_on: date) -> date:

@@ -95,14 +95,19 @@ def words_column(label: str, words: Callable[[Any], list[str]]) -> Column:
     return Column(label, lambda row: " ".join(words(row)), html=html)
 
 
-def days_left_column(label: str, deadline: Callable[[Any], date | None], today: date) -> Column:
+def days_left_column(
+    label: str,
+    deadline: Callable[[Any], date | None],
+    today: date,
+    count: Callable[[date, date], Countdown] = Countdown.to,
+) -> Column:
     """「あと5日」 or 「3日超過」; empty where nothing is due."""
 
     def text(row: Any) -> str:
-        return str(Countdown.to(day, today)) if (day := deadline(row)) else ""
+        return str(count(day, today)) if (day := deadline(row)) else ""
 
     def html(row: Any) -> SafeString:
-        return render_to_string("ui/_due.html", due(day, today)) if (day := deadline(row)) else SafeString()
+        return render_to_string("ui/_due.html", due(count(day, today))) if (day := deadline(row)) else SafeString()
 
     return Column(label, text, "nowrap", html=html)
 

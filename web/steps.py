@@ -1,6 +1,6 @@
 """The steps of a case (手順). An app lists them from its services' rules; `{% steps %}` draws them."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
@@ -32,6 +32,7 @@ class Step:
     unneeded  this case does not need it
     optional  it may be taken, but never holds up the steps after it
     is_event  it takes place on the day `due`, also if that is a closed day
+    count     counts the days left, where the national closed days do not hold
     """
 
     title: str
@@ -43,6 +44,7 @@ class Step:
     button: Button | None = None
     due: date | None = None
     is_event: bool = False
+    count: Callable[[date, date], Countdown] = field(default=Countdown.to, compare=False)
 
     @property
     def is_open(self) -> bool:
@@ -53,7 +55,7 @@ class Step:
         """The days left, while it is open."""
         if self.due is None or not self.is_open:
             return None
-        return Countdown((self.due - today).days) if self.is_event else Countdown.to(self.due, today)
+        return Countdown((self.due - today).days) if self.is_event else self.count(self.due, today)
 
 
 def current(steps: Iterable[Step]) -> Step | None:

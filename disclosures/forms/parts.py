@@ -8,8 +8,8 @@ from django import forms
 from common.formfields import WholeDateField
 from common.validators import reason_text
 from common.wareki import format_date
-from common.working_days import is_closed, rolled
 from disclosures.models import DisclosureRequest, Phrase
+from disclosures.office_days import OfficeDays
 from disclosures.services.documents import grounds_of
 from web.forms import ECHO, CaseForm, area
 
@@ -26,11 +26,12 @@ def text_box(label: str, rows: int = 3, **given: Any) -> forms.CharField:
 
 def suggest_due(field: forms.Field, days: int, *, on: date, decide_by: date | None) -> None:
     """Default a reply's due date to `days` from now, but leave half the time to the decision for the decision."""
-    day = rolled(on + timedelta(days=days))
+    office = OfficeDays()
+    day = office.open_day(on + timedelta(days=days))
     if decide_by is not None:
         field.help_text = f"決定の期限は{format_date(decide_by, 'weekday')}です。"
         day = max(on, min(day, on + (decide_by - on) // 2))
-        while day > on and is_closed(day):
+        while day > on and office.is_closed(day):
             day -= timedelta(days=1)
     field.initial = day
 

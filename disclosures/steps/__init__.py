@@ -1,10 +1,12 @@
 """The steps of a request (対応の手順), from the predicates that its services enforce."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import date
 
 from disclosures.appeals import steps as appeals
 from disclosures.models import DisclosureRequest
+from disclosures.office_days import OfficeDays
 from disclosures.steps import afterwards, handling
 from disclosures.steps.progress import Progress
 from web.steps import Step
@@ -15,7 +17,7 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date) -> list
     progress = Progress(case, may, today)
     recipients = list(afterwards.recipients(progress))
     is_ruled = any(appeal.ruled_on for appeal in progress.appeals)
-    return [
+    steps = [
         *handling.receipt(progress),
         *handling.corrections(progress),
         *handling.longer_term(progress),
@@ -31,3 +33,5 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date) -> list
         *(recipients if is_ruled else []),
         *afterwards.closing(progress),
     ]
+    count = OfficeDays().countdown
+    return [replace(step, count=count) if step.due else step for step in steps]

@@ -14,6 +14,7 @@ from disclosures import narrowing
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Referral, RequestStatus
 from disclosures.numbers import read
+from disclosures.office_days import OfficeDays
 from disclosures.open_points import WAITS, with_waits
 from disclosures.statistics.behind import Figure, requests_behind
 from disclosures.terms import STATUTORY_MAXIMUM
@@ -66,7 +67,7 @@ class RequestListView(ListView):
             replace(state_column(css="nowrap"), export_value=_released_state),
             Column("未了の事項", lambda row: WAITS.get(row.waits_for, ""), "nowrap", export_label="待っていること"),
             Column("決定の期限", "due_on", "nowrap"),
-            days_left_column("残り", self.running_until, self.day),
+            days_left_column("残り", self.running_until, self.day, OfficeDays().countdown),
             Column("期限の根拠", lambda row: STATUTORY_MAXIMUM if row.is_statutory_maximum else "", "nowrap"),
         ]
 

@@ -9,6 +9,7 @@ from django.utils import timezone
 from common.countdown import Countdown
 from disclosures.forms.terms import AskCorrectionForm, ExtendForm, MassForm, SettleCorrectionForm
 from disclosures.models import DisclosureRequest, RequestStatus
+from disclosures.office_days import OfficeDays
 from disclosures.services import corrections, extending
 from disclosures.services.deadlines import deadline_of, policy_of
 from disclosures.terms import WrongExtensionDays
@@ -20,12 +21,13 @@ from web.forms import ReasonForm
 
 def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """決定の期限 with why it is that day, and the days left of each end while nothing is decided."""
-    deadline = deadline_of(case)
+    policy = policy_of(case)
+    deadline = deadline_of(case, policy)
     today = timezone.localdate()
     runs = case.status == RequestStatus.OPEN
 
     def left(day: date | None) -> Countdown | None:
-        return Countdown.to(day, today) if runs and day else None
+        return OfficeDays(policy.closed_days).countdown(day, today) if runs and day else None
 
     return {"deadline": deadline, "days_left": left(deadline.day), "part_left": left(deadline.part_by)}
 

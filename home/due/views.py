@@ -13,7 +13,7 @@ from django.views.decorators.http import require_GET
 from common import months
 from common.views import download
 from common.wareki import format_date
-from common.working_days import is_closed
+from disclosures.office_days import OfficeDays
 from home.due.feed import calendar_file
 from web.filters import select_box
 from web.tasks import Calendar, Due
@@ -35,10 +35,13 @@ def due_calendar(request: HttpRequest) -> HttpResponse:
         by_day[due.day].append(due)
     late = [due for due in found if due.is_late(today)]
     shown, more = _shortened(late, get)
-    day = _day(get.get("day", ""))
+    day, office = _day(get.get("day", "")), OfficeDays()
     context = {
         "month": months.words(first),
-        "weeks": [[_box(one, first, today, by_day.get(one, []), get) for one in week] for week in months.weeks(first)],
+        "weeks": [
+            [_box(one, first, today, by_day.get(one, []), get) | {"is_closed": office.is_closed(one)} for one in week]
+            for week in months.weeks(first)
+        ],
         "previous": _address(get, month=months.before(first)),
         "this_month": _address(get, month=None),
         "next": _address(get, month=months.after(first)),
@@ -103,7 +106,6 @@ def _box(day: date, first: date, today: date, found: list[Due], asked: QueryDict
         "is_today": day == today,
         "is_late": any(due.is_late(today) for due in found),
         "is_other": day.month != first.month,
-        "is_closed": is_closed(day),
     }
 
 

@@ -156,6 +156,10 @@ class TaskSource:
         """The line of one item."""
         return self.line(row)
 
+    def countdown(self, deadline: date) -> Countdown:
+        """The days left of a line."""
+        return Countdown.to(deadline, self.day)
+
     def note(self, items: list[Any]) -> str:
         """What holds for those items together."""
         return ""
@@ -181,7 +185,7 @@ class TaskSource:
         """The declared task of `row`, but for `fields`."""
         day = fields.setdefault("day", self.day_of(row))
         late = "　期限を過ぎています" if day and day < self.day else ""
-        fields.setdefault("countdown", Countdown.to(day, self.day) if day and self.counts_down else None)
+        fields.setdefault("countdown", self.countdown(day) if day and self.counts_down else None)
         fields.setdefault("detail", self.detail.format(row=row, late=late))
         if "state" not in fields:
             fields["state"] = getattr(row, "shown_state", None) or (row.status, row.get_status_display())

@@ -6,6 +6,7 @@ from django.utils.functional import cached_property
 
 from common.regime import Body, Regime
 from disclosures import related_rows
+from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, DisclosureRequest, Document, Outcome, OutcomeKind, Referral
 from organization.models import Department
 
@@ -66,10 +67,13 @@ class Holders:
         return self._organs(self.departments())
 
     def of_notices(self) -> list[Organ]:
-        """Who tells of a 補正 or a longer term; after a 存否応答拒否, those who refused, whatever they hold."""
+        """Who tells of a 補正 or a longer term: all who were asked, or who have refused to say whether data exists.
+
+        Any disclosure may end in a 存否応答拒否, so who writes before must not tell who holds something (法第81条).
+        """
         outcomes = related_rows.standing(self.case, "outcomes")
         if not any(row.kind == OutcomeKind.EXISTENCE_REFUSED for row in outcomes):
-            return self.of_case()
+            return self._organs(self._asked()) if self.case.kind == RequestKind.DISCLOSURE else self.of_case()
         return list(dict.fromkeys(organ for row in outcomes for organ in self.of_outcome(row)))
 
     def of_document(self, document: Document, chosen: Organ = None) -> list[Organ]:

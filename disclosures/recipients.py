@@ -6,11 +6,13 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, Q
 
-from disclosures.appeals.rules import NOT_CLOSED_SINCE, corrects
+from disclosures import related_rows
+from disclosures.appeals.decisions import decision_after
+from disclosures.appeals.rules import NOT_CLOSED_SINCE, corrects, is_won
+from disclosures.holders import Holders
 from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, DisclosureRequest
 from disclosures.outcomes import ACCEPTING
-from organization.models import Department
 from records.models import Linkage, LinkageVersion, Provision, ProvisionVersion
 from registry.impact_subjects import of_departments
 
@@ -41,8 +43,10 @@ def corrected_on(case: DisclosureRequest) -> date | None:
     """The day of the last decision or ruling to correct; None where nothing is corrected."""
     if case.kind != RequestKind.CORRECTION:
         return None
-    decided = case.outcomes.standing().filter(kind__in=ACCEPTING).values_list("decided_on", flat=True)
-    ruled = case.appeals.standing().filter(corrects()).values_list("ruled_on", flat=True)
+    decided = [one.decided_on for one in related_rows.standing(case, "outcomes") if one.kind in ACCEPTING]
+    # Not the last decision alone: what an earlier one has corrected stays corrected.
+    won = filter(is_won, related_rows.standing(case, "appeals"))
+    ruled = [one.ruled_on for one in won if one.ruled_on and decision_after(one).corrects]
     return max([*decided, *ruled], default=None)
 
 
@@ -57,8 +61,9 @@ def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:
 
     Those that stand on the request already are left out.
     """
-    holding = case.referrals.standing().filter(is_held=True)
-    departments = list(Department.objects.filter(pk__in=holding.values("department")))
+    referrals = related_rows.standing(case, "referrals")
+    # Where nobody was asked, those who disclosed the data hold it.
+    departments = [row.department for row in referrals if row.is_held] if referrals else Holders(case).departments()
     if not departments:
         return []
     concerned = of_departments(departments, day)

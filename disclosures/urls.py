@@ -124,6 +124,7 @@ urlpatterns += in_menu(
     path("<int:pk>/appeals/<int:row>/report/", appeals.ReportAppealView.as_view(), name="report_appeal"),
     path("<int:pk>/appeals/<int:row>/report.pdf", appeals.appeal_report_pdf, name="appeal_report_pdf"),
     path("<int:pk>/appeals/<int:row>/rule/", appeals.RuleAppealView.as_view(), name="rule_appeal"),
+    path("<int:pk>/appeals/<int:row>/rule/undo/", appeals.UndoRulingView.as_view(), name="undo_appeal_ruling"),
     path("<int:pk>/appeals/<int:row>/events/new/", appeals.RecordAppealEventView.as_view(), name="record_appeal_event"),
     path(
         "<int:pk>/appeal-events/<int:row>/remove/", appeals.RemoveAppealEventView.as_view(), name="remove_appeal_event"

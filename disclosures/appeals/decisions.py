@@ -3,15 +3,15 @@
 It is computed, never stored. A ruling binds from its day (行政不服審査法第52条第1項).
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from disclosures import related_rows
 from disclosures.appeals.rules import discloses_more, overturns
 from disclosures.holders import Holders
 from disclosures.models import Appeal, Document, Ground, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
-from disclosures.outcomes import SHOWING, outcomes_of
+from disclosures.outcomes import ACCEPTING, SHOWING, outcomes_of
 
 
 class Part(NamedTuple):
@@ -48,6 +48,12 @@ class Decision:
         return discloses_more(self.appeal)
 
     @property
+    def corrects(self) -> bool:
+        """Whether it grants a 訂正 or 利用停止, as it must after a ruling against a refusal on the merits."""
+        is_examined = self.outcome.kind in (OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED)
+        return self.kind in ACCEPTING if self.kind else is_examined
+
+    @property
     def words(self) -> str:
         """「部分開示」, or that the new decision is still owed."""
         return result_words(self.outcome, self.kind) if self.kind else "裁決により取消しまたは変更（新たな決定は未了）"
@@ -76,9 +82,24 @@ def in_force(outcome: Outcome, on: date = date.max) -> Decision:
     kinds = {one.kind for one in latest.values()}
     if None not in latest and len(latest) < len(Holders(outcome.case).of_outcome(outcome)):
         kinds.add(outcome.kind)
-    if last.kind and len(kinds) > 1 and kinds & SHOWING:
-        return Decision(outcome, OutcomeKind.PARTIAL, last.decided_on, last.told_on, last.appeal)
+    if last.kind and len(kinds) > 1 and kinds & {*SHOWING, *ACCEPTING}:
+        return replace(last, kind=OutcomeKind.PARTIAL if kinds & SHOWING else OutcomeKind.PARTLY_ACCEPTED)
     return last
+
+
+def decision_after(appeal: Appeal) -> Decision:
+    """What follows the ruling of an appeal that overturned a decision."""
+    return _after(cast(Outcome, appeal.outcome), appeal, date.max)
+
+
+def redecision_appealed(appeal: Appeal) -> Decision | None:
+    """The decision after an earlier ruling, where this appeal is against that and not against the first one."""
+    if (outcome := appeal.outcome) is None:
+        return None
+    outcome.case = appeal.case
+    earlier = [one for one in _rulings(outcome) if one.pk < appeal.pk and one.organ_id == appeal.organ_id]
+    made = [decision for one in earlier if (decision := _after(outcome, one, appeal.filed_on)).kind]
+    return made[-1] if made else None
 
 
 def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:

@@ -7,8 +7,9 @@ from django import forms
 from django.utils import timezone
 
 from disclosures.appeals.decisions import Part, documents_of, in_force, parts_after, parts_before
+from disclosures.appeals.notices import owed
 from disclosures.appeals.reports import check_report
-from disclosures.appeals.rules import NOTICES, owed, results_allowed
+from disclosures.appeals.rules import NOTICES, results_allowed
 from disclosures.appeals.services.parties import Person
 from disclosures.forms.documents import DocumentsForm
 from disclosures.forms.parts import day_box, text_box
@@ -70,17 +71,18 @@ class FileInactionAppealForm(CaseForm):
     """不作為についての審査請求の受付."""
 
     filed_on = day_box("審査請求のあった日", initial=timezone.localdate)
-    organ = forms.ChoiceField(label="審査庁", help_text="情報を保有する実施機関が複数あります。")
+    organ = forms.ChoiceField(label="審査庁", help_text="審査請求書の宛先の実施機関を選択します。")
     claim = text_box("審査請求の趣旨", required=False)
     grounds = text_box("審査請求の理由", required=False)
 
     def __init__(self, *args: Any, about: DisclosureRequest | Outcome, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        organs = Holders(about.case).of_outcome(about) if isinstance(about, Outcome) else Holders(about).of_case()
+        organs = Holders(about.case).of_outcome(about) if isinstance(about, Outcome) else Holders(about).of_notices()
         self.organs: dict[str, Organ] = {str(organ.pk): organ for organ in organs if organ}
         if len(self.organs) > 1:
             named = [(key, organ_name(organ)) for key, organ in self.organs.items()]
             cast(forms.ChoiceField, self.fields["organ"]).choices = [("", "選択してください"), *named]
+            self.fields["organ"].required = isinstance(about, Outcome) or len(Holders(about).of_case()) > 1
         else:
             del self.fields["organ"]
 

@@ -8,11 +8,13 @@ from typing import Any
 from common.wareki import format_date
 from disclosures.appeals.decisions import changes, parts_after
 from disclosures.appeals.proceedings import last_of
-from disclosures.appeals.rules import UPHOLDING
+from disclosures.appeals.rules import UPHOLDING, parties_of
 from disclosures.models import Appeal, EventKind, Letter, LetterKind, LetterStatus
 from printing.prose.filling import TO_FILL, letters
 
 _MAIN = "ruling"
+# What the 審査庁 has written of the 裁決 itself (行政不服審査法第50条第1項), by the keys of the sections.
+_BODY = (_MAIN, "outline", "claim", "defence", "reason", "departure")
 
 
 def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[str, str]:
@@ -30,9 +32,7 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
         # 行政不服審査法第29条第3項第2号
         "inaction_plan": "" if appeal.outcome_id else f"時期　{TO_FILL}\n内容　{TO_FILL}\n理由　{TO_FILL}",
     }
-    if main := _served_main_text(letter):
-        facts[_MAIN] = main
-    elif _upholds_inaction(appeal):
+    if _upholds_inaction(appeal):
         finding = appeal.get_inaction_finding_display() or "違法または不当"
         rest = "" if appeal.ruling == UPHOLDING[0] else f"{TO_FILL}\nその余の審査請求を棄却する。"
         facts[_MAIN] = f"本件審査請求に係る不作為は、{finding}である。{rest}"
@@ -53,6 +53,25 @@ def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
             place += 1
 
 
+def copy_served(letter: Letter, sections: list[dict[str, Any]]) -> None:
+    """Every 謄本 is of one 裁決, so a further one starts from the words that another party was served."""
+    served = _served(letter)
+    for one in sections:
+        if one["key"] in _BODY:
+            one["text"] = served.get(one["key"], one["text"])
+
+
+def doubts(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
+    """Who a third party is may be the very thing that is withheld from the reader."""
+    if letter.party is None or letter.appeal is None:
+        return
+    letter.appeal.case = letter.case
+    written = letters("".join(one["text"] for one in words["sections"]))
+    others = [one for one in parties_of(letter.appeal) if one != letter.party and not one.is_requester]
+    if any(letters((one.third_party or one).opened("name")) in written for one in others):
+        yield "宛先以外の第三者の氏名または名称が記載されています。不開示情報に当たるときは、記載を修正してください。"
+
+
 def drafted_from(letter: Letter) -> str:
     """A digest of the entered decision that the letter tells, to see whether that was corrected since."""
     appeal = letter.appeal
@@ -69,9 +88,9 @@ def faults(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str,
         return
     if not letters(words["seal"]) or "省略" in words["seal"]:
         yield "seal", "公印", "裁決書には記名押印が必要です（行政不服審査法第50条第1項）。「公印を押す」にしてください"
-    if (main := _main_text(words)) is None:
+    if (main := _texts(words).get(_MAIN)) is None:
         return
-    if (served := _served_main_text(letter)) and letters(served) != letters(main):
+    if (served := _served(letter).get(_MAIN)) and letters(served) != letters(main):
         yield f"text_{_MAIN}", "主文", f"発出済みの謄本と同じ主文にしてください（{served}）"
     elif _upholds_inaction(letter.appeal) and "違法" not in main and "不当" not in main:
         yield f"text_{_MAIN}", "主文", "不作為が違法または不当である旨を記入してください（行政不服審査法第49条第3項）"
@@ -81,14 +100,14 @@ def _upholds_inaction(appeal: Appeal) -> bool:
     return appeal.outcome_id is None and appeal.ruling in UPHOLDING
 
 
-def _main_text(words: Mapping[str, Any]) -> str | None:
-    return next((str(one["text"]) for one in words["sections"] if one["key"] == _MAIN), None)
+def _texts(words: Mapping[str, Any]) -> dict[str, str]:
+    return {one["key"]: one["text"] for one in words["sections"]}
 
 
-def _served_main_text(letter: Letter) -> str:
-    """The 主文 that another party has been served: every 謄本 is of one 裁決."""
+def _served(letter: Letter) -> dict[str, str]:
+    """The texts of the last 謄本 that went to another party."""
     if letter.kind != LetterKind.RULING:
-        return ""
+        return {}
     sent = letter.case.letters.filter(kind=letter.kind, appeal=letter.appeal, status=LetterStatus.ISSUED)
     other = sent.exclude(party=letter.party).last()
-    return (_main_text(json.loads(other.opened("words"))) or "") if other else ""
+    return _texts(json.loads(other.opened("words"))) if other else {}

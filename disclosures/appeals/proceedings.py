@@ -5,10 +5,11 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from common.wareki import format_date
-from common.working_days import rolled
 from disclosures.appeals.decisions import in_force
-from disclosures.appeals.rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, owed, parties_of
+from disclosures.appeals.notices import owed
+from disclosures.appeals.rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, parties_of
 from disclosures.models import Appeal, AppealEvent, EventKind
+from disclosures.office_days import OfficeDays
 
 _DAY = timedelta(days=1)
 _ARTICLES = {DEFENCE_TOLD: "第29条第5項", CONCLUSION_TOLD: "第41条第3項"}
@@ -19,7 +20,8 @@ def term_end(day: date, months: int) -> date:
     first = day + _DAY
     year, month = divmod(first.year * 12 + first.month - 1 + months, 12)
     length = monthrange(year, month + 1)[1]
-    return rolled(date(year, month + 1, length) if first.day > length else date(year, month + 1, first.day) - _DAY)
+    last = date(year, month + 1, length) if first.day > length else date(year, month + 1, first.day) - _DAY
+    return OfficeDays().open_day(last)
 
 
 def lateness(appeal: Appeal) -> str:
@@ -36,7 +38,12 @@ def lateness(appeal: Appeal) -> str:
         (decision.decided_on, 12, "決定の日の翌日から1年"),
         (told_on, 3, "決定を通知した日の翌日から3か月"),
     ):
-        if since is not None and appeal.filed_on > (last := term_end(since, months)):
+        # No month is shorter, so an appeal in good time costs no query.
+        if (
+            since
+            and since + 28 * months * _DAY < appeal.filed_on
+            and appeal.filed_on > (last := term_end(since, months))
+        ):
             return (
                 f"{words}（{format_date(last)}まで）を経過した審査請求です。決定を知った日、送付に要した日数および"
                 "正当な理由の有無を確認し、期間を経過しているときは却下の裁決をします（行政不服審査法第18条、第45条第1項）。"
@@ -47,6 +54,13 @@ def lateness(appeal: Appeal) -> str:
 def last_of(events: Sequence[AppealEvent], *kinds: EventKind) -> AppealEvent | None:
     """The latest event of these kinds."""
     return next((one for one in reversed(events) if one.kind in kinds), None)
+
+
+def last_day_of_hearing(appeal: Appeal) -> date:
+    """Of its events and the papers that were sent in it; failing those, of the filing."""
+    sent = appeal.parties.standing().values_list("order_told_on", DEFENCE_TOLD, CONCLUSION_TOLD)
+    days = [*appeal.events.standing().values_list("happened_on", flat=True), *(day for row in sent for day in row)]
+    return max(filter(None, days), default=appeal.filed_on)
 
 
 def pending(appeal: Appeal, on: date) -> list[str]:

@@ -1,4 +1,4 @@
-"""What an appeal requires: when a 諮問 is needed, who is owed which notice, and the wait of 法第107条."""
+"""What an appeal requires: when a 諮問 is needed, what may be decided after the ruling, and what is still open."""
 
 from collections.abc import Collection
 from datetime import date
@@ -6,14 +6,12 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db.models import Exists, F, OuterRef, Q
 
-from common.regime import Regime
 from disclosures.holders import Organ
 from disclosures.kinds import RequestKind
 from disclosures.models import (
     Appeal,
     AppealParty,
     DisclosureRequest,
-    EventKind,
     Execution,
     Letter,
     LetterKind,
@@ -41,7 +39,6 @@ NOTICES = {
 IN_THE_PROCEEDINGS = (PartyRole.APPELLANT, PartyRole.PARTICIPANT)
 UPHOLDING = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
 FULL_GRANT_ONLY = "審査会の答申を経ずに認容したときは、請求の全部に応じる決定に限られます（法第105条第1項）。"
-_NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
 _WON = Q(ruling__in=UPHOLDING, is_by_third_party=False, outcome__isnull=False)
 NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on"))
 
@@ -102,7 +99,7 @@ def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
 
 
 def corrects() -> Q:
-    """The appeals whose ruling leads to a 訂正; after a 却下 only the new decision says so (`results_after`)."""
+    """`Decision.corrects` as a condition on appeals, for the lists of requests."""
     told = Letter.objects.filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
     accepted = Exists(told.filter(layout_code__endswith=f"-{OutcomeKind.ACCEPTED}"))
     is_examined = Q(outcome__kind__in=(OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED))
@@ -141,49 +138,6 @@ def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organ
     rows = case.appeals.standing().filter(outcome=None, ruling=Ruling.UPHELD, reported_on=None)
     if any(one.organ is None or one.organ in organs for one in rows.filter(ruled_on__lte=decided_on)):
         raise ValidationError({"kind": FULL_GRANT_ONLY})
-
-
-def holds_back(party: AppealParty) -> bool:
-    """法第107条第1項: whether the ruling discloses against this third party, who gets two weeks and a notice again."""
-    appeal = party.appeal
-    if party.is_requester or appeal.case.kind != RequestKind.DISCLOSURE or appeal.case.regime != Regime.ACT:
-        return False
-    if party.role == PartyRole.APPELLANT:
-        return appeal.ruling in _NOT_UPHELD
-    return party.role == PartyRole.PARTICIPANT and party.opposes and discloses_more(appeal)
-
-
-def owed(party: AppealParty) -> dict[str, date]:
-    """The notices that this party is owed, sent or not: the field of each, with the first day on which it can go."""
-    appeal, found = party.appeal, _owed_in_the_hearing(party)
-    if appeal.consulted_on is not None and appeal.case.regime == Regime.ACT:
-        found[CONSULTATION_TOLD] = appeal.consulted_on
-    if appeal.ruled_on is not None and appeal.ruling != Ruling.WITHDRAWN:
-        # 行政不服審査法第51条第1項, 第52条第4項
-        if party.role in IN_THE_PROCEEDINGS or (party.role == PartyRole.REQUESTER and overturns(appeal)):
-            found[RULING_TOLD] = appeal.ruled_on
-        elif overturns(appeal) and _was_told_of_the_decision(party):
-            found[CHANGE_TOLD] = appeal.ruled_on
-        if holds_back(party):
-            found[DISCLOSURE_TOLD] = appeal.ruled_on
-    return found
-
-
-def _was_told_of_the_decision(party: AppealParty) -> bool:
-    outcome, heard = party.appeal.outcome, party.third_party
-    return outcome is not None and outcome.kind in SHOWING and heard is not None and heard.told_on is not None
-
-
-def _owed_in_the_hearing(party: AppealParty) -> dict[str, date]:
-    """After the ruling it is too late for them, so only those that were sent stay."""
-    appeal = party.appeal
-    if party.role not in IN_THE_PROCEEDINGS or appeal.case.regime != Regime.ACT:
-        return {}
-    since = party.joined_on or appeal.filed_on
-    found = {DEFENCE_TOLD: since, CONCLUSION_TOLD: party.defence_told_on or since}
-    if party.role == PartyRole.APPELLANT and (order := appeal.events.standing().filter(kind=EventKind.ORDER).last()):
-        found = {ORDER_TOLD: order.happened_on} | found
-    return {name: day for name, day in found.items() if appeal.ruled_on is None or getattr(party, name)}
 
 
 def parties_of(appeal: Appeal) -> list[AppealParty]:

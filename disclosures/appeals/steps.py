@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from disclosures.appeals.decisions import notice_of, result_words
+from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import lateness, pending
 from disclosures.appeals.rules import NOTICES, not_carried_out, overturns
 from disclosures.kinds import RequestKind
@@ -43,8 +44,12 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         yield step if step.done else replace(step, optional=not appeal.reported_on, note="".join(waits) or step.note)
     if appeal.ruled_on:
         yield Step(f"裁決（{appeal.get_ruling_display()}）", done=True, note=day_text(appeal.ruled_on))
-        yield from _notices(progress, appeal, LetterKind.RULING, LetterKind.RULING_TOLD, LetterKind.CHANGE_TOLD)
-        yield from _new_decision(progress, appeal)
+        yield from _notices(progress, appeal, LetterKind.RULING, LetterKind.CHANGE_TOLD)
+        told = list(_notices(progress, appeal, LetterKind.RULING_TOLD))
+        decision = list(_new_decision(progress, appeal))
+        # A third party is told at once, so before the requester's letter is.
+        made = [step for step in decision if step.done]
+        yield from (*made, *told, *(step for step in decision if not step.done))
     elif appeal.reported_on:
         yield Step("裁決", button=progress.button("裁決を入力", "rule_appeal", appeal.pk))
     else:
@@ -76,10 +81,12 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
         for subject in progress.subjects(kind, appeal=appeal):
             if (party := subject.party) is None:
                 continue
+            is_unsent_order = kind == LetterKind.ORDER and party.order_told_on is None  # an earlier one may be out
             step = progress.letter_step(
                 f"{NOTICES[field]}（{party.get_role_display()}）",
                 subject,
                 told_on=getattr(party, field),
+                paper_day=owed(party)[field] if is_unsent_order else None,
                 paper=str(kind.label) if kind in _NAMED else "通知書",
                 links=progress.links("通知日のみ登録", "notify_party", party.pk),
             )

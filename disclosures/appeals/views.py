@@ -13,10 +13,11 @@ from django.views.decorators.http import require_GET
 from common.views import download
 from disclosures.appeals import forms
 from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
+from disclosures.appeals.notices import owed, wait_of
 from disclosures.appeals.proceedings import lateness, omissions, pending
 from disclosures.appeals.reports import read_report
-from disclosures.appeals.rules import NOTICES, holds_back, overturns, owed, parties_of
-from disclosures.appeals.services import course, hearing, parties
+from disclosures.appeals.rules import NOTICES, overturns, parties_of
+from disclosures.appeals.services import course, hearing, parties, reversals
 from disclosures.forms.parts import RemovalForm
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, Ruling
 from disclosures.services.deadlines import policy_of
@@ -51,12 +52,12 @@ class ShownDecision:
 
 @dataclass(frozen=True)
 class ShownAppeal:
-    """An appeal as the page shows it; `earliest`: the first day of an execution after its ruling (法第107条)."""
+    """An appeal as the page shows it; `earliest`: the first day of an execution after its ruling, and why."""
 
     row: Appeal
     claim: str
     parties: list[ShownParty]
-    earliest: date | None
+    earliest: tuple[date, str] | None
     warnings: list[str]
     events: list[tuple[AppealEvent, str]]
     summary: str
@@ -68,9 +69,8 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
     found = []
     for row in case.appeals.standing().select_related("outcome", "organ"):
         theirs = parties_of(row)
-        earliest = None
-        if row.ruled_on and any(map(holds_back, theirs)):
-            earliest = execution_earliest(policy_of(case), row.ruled_on)
+        wait = max(filter(None, map(wait_of, theirs)), default=None)
+        earliest = (execution_earliest(policy_of(case), wait.since), wait.article) if wait else None
         shown = [_party(party, reads=reads) for party in theirs]
         warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
         events = [(one, opened(one, "note", reads=reads)) for one in case.appeal_events.standing().filter(appeal=row)]
@@ -209,6 +209,15 @@ class RuleAppealView(RowFormView):
         if omitted and appeal.ruling not in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
             messages.warning(self.request, f"審理手続の記録が不足したまま、裁決を登録しました。{''.join(omitted)}")
         return appeal
+
+
+class UndoRulingView(RowFormView):
+    form_class = RemovalForm
+    service = reversals.undo_appeal_ruling
+    heading = "裁決の登録の取消し"
+    explanation = "誤って登録した裁決を取り消します。裁決の後に登録した通知日と決定、およびその下書きも取り消されます。"
+    submit_label = "取消しを確定"
+    rows = "appeals"
 
 
 class RemoveAppealView(RemovalView):

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from common import fiscal_year, municipality
 from common.regime import Regime
+from disclosures.appeals import papers
 from disclosures.holders import Holders, is_outside_the_act
 from disclosures.letters import offer, reasons
 from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
@@ -16,6 +17,7 @@ from organization.municipality import organ_name
 def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """About a draft, a sentence each."""
     yield from reasons.doubts(letter, words)
+    yield from papers.doubts(letter, words)
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
     if absent := "と".join(label for label, text in _contact().items() if text not in written):
         yield f"問合せ先に、設定されている{absent}がありません。必要なときは、編集するか下書きを再作成してください。"

@@ -116,6 +116,7 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     if _is_partly_accepted(letter):
         facts["act"] = f"一部{facts['act']}"
     words = _compose(layout, shared, facts, has_appeal=owes_advice(letter))
+    papers.copy_served(letter, words["sections"])
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}付けの裁決に基づき、{words['lead']}"
         words["decision"] = papers.drafted_from(letter)

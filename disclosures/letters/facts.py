@@ -12,13 +12,13 @@ from common import municipality
 from common.regime import Body, Regime
 from common.wareki import format_date
 from disclosures.appeals import papers
-from disclosures.appeals.decisions import documents_of, parts_after
+from disclosures.appeals.decisions import documents_of, notice_of, parts_after, redecision_appealed
 from disclosures.appeals.rules import objectors, parties_of
 from disclosures.holders import Holders, Organ, is_outside_the_act
 from disclosures.kinds import RequestKind
 from disclosures.letters.costs import cost_facts
 from disclosures.letters.places import PLACES
-from disclosures.letters.waiting import execution_day
+from disclosures.letters.waiting import execution_day, waits_since
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -28,7 +28,6 @@ from disclosures.models import (
     LetterKind,
     LetterStatus,
     Method,
-    Outcome,
     OutcomeKind,
     PartyRole,
     Ruling,
@@ -74,7 +73,7 @@ def facts_of(letter: Letter, person: Mapping[str, str]) -> Facts:
         **_recipient(letter),
         **_third_party(letter),
         **_appeal(letter, person, holders),
-        **(_OVERTURNED | _new_decision(letter) if letter.follows_ruling else {}),
+        **_after_ruling(letter),
     }
 
 
@@ -172,18 +171,19 @@ def _decision(letter: Letter, holders: Holders) -> Facts:
     withheld = list(case.withholdings.standing().filter(document__in=documents).select_related("ground"))
     withheld.sort(key=lambda row: (numbers[row.document_id], row.position, row.pk))
     no_article = TO_FILL if is_outside_the_act(case, letter.organ) else ""
+    rows = [
+        (numbers[row.document_id], row.opened("part"), _article(row) or no_article, row.opened("reason"))
+        for row in withheld
+    ]
     return {
         "decided_on": format_date(outcome.decided_on),
         "part": outcome.opened("part"),
-        "reason": _reason(outcome, _reasons(withheld, no_article)),
+        "reason": _reason(letter, outcome.kind, outcome.opened("reason"), rows),
         **cost_facts(letter, documents),
         "documents": _table(
             (numbers[row.pk], row.opened("title"), f"{row.pages}枚" if row.pages else "") for row in documents
         ),
-        "withheld": _table(
-            (numbers[row.document_id], row.opened("part"), _article(row) or no_article, row.opened("reason"))
-            for row in withheld
-        ),
+        "withheld": _table(rows),
         "special": outcome.get_basis_display(),
         "special_reason": outcome.opened("reason") if outcome.basis else "",
         "transferred_to": outcome.transferred_to,
@@ -191,28 +191,39 @@ def _decision(letter: Letter, holders: Holders) -> Facts:
     }
 
 
-def _reason(outcome: Outcome, of_parts: str) -> str:
-    """The letter of a 不開示 has no table of parts, so their grounds follow its own reason."""
-    own = outcome.opened("reason")
-    return "\n".join(filter(None, [own, of_parts])) if outcome.kind == OutcomeKind.REFUSED else own or of_parts
+def _reason(letter: Letter, kind: str, own: str, rows: Iterable[tuple[int, str, str, str]]) -> str:
+    """The letter of a 不開示 and the papers of an appeal have no table of parts, so the grounds follow the reason.
+
+    A 弁明書 says what was decided (行政不服審査法第29条第3項), so there each part is named; but not to a third party.
+    """
+    names_parts = letter.appeal is not None and not (letter.follows_ruling or letter.is_to_third_party)
+    said = (f"{f'「{part}」　' if names_parts else ''}{article}　{reason}".strip() for _, part, article, reason in rows)
+    of_parts = "\n".join(dict.fromkeys(said))
+    return "\n".join(filter(None, [own, of_parts])) if names_parts or kind == OutcomeKind.REFUSED else own or of_parts
 
 
-def _new_decision(letter: Letter) -> Facts:
-    """What the decision after a ruling withholds and why; nothing where it was not entered."""
-    appeal, no_article = letter.appeal, TO_FILL if is_outside_the_act(letter.case, letter.organ) else ""
+def _after_ruling(letter: Letter) -> Facts:
+    """What takes the place of the first decision's facts: in the notices of a new one, and in an appeal against it."""
+    if letter.appeal is None:
+        return {}
+    if letter.follows_ruling:
+        return _OVERTURNED | _new_decision(letter, letter.appeal)
+    if letter.kind == LetterKind.RULING_TOLD and letter.layout_code.endswith(LetterKind.THIRD_PARTY_TOLD):
+        return _OVERTURNED | {"decided_on": _day(waits_since(letter))}
+    if (decision := redecision_appealed(letter.appeal)) and decision.appeal:
+        return _OVERTURNED | _new_decision(letter, decision.appeal) | {"decided_on": _day(decision.decided_on)}
+    return {}
+
+
+def _new_decision(letter: Letter, appeal: Appeal) -> Facts:
+    """What the decision after its ruling withholds and why; nothing where it was not entered."""
+    no_article = TO_FILL if is_outside_the_act(letter.case, letter.organ) else ""
     numbers = {document: number for number, document in enumerate(documents_of(appeal), 1)}
     rows = [
         (numbers.get(one.document, 1), one.part, one.ground.article if one.ground else no_article, one.reason)
         for one in parts_after(appeal)
     ]
-    reasons = dict.fromkeys(f"{article}　{reason}".strip() for _, _, article, reason in rows)
-    return {"withheld": _table(rows), "reason": appeal.opened("new_reason") or "\n".join(reasons)}
-
-
-def _reasons(withheld: Iterable[Withholding], no_article: str) -> str:
-    """Each ground with its reason, once."""
-    said = (f"{_article(row) or no_article}　{row.opened('reason')}".strip() for row in withheld)
-    return "\n".join(dict.fromkeys(said))
+    return {"withheld": _table(rows), "reason": _reason(letter, appeal.new_kind, appeal.opened("new_reason"), rows)}
 
 
 def _article(row: Withholding) -> str:
@@ -280,7 +291,7 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
         "ruled_on": _day(appeal.ruled_on),
         "ruling": _RULINGS.get(appeal.ruling, ""),
         "ruling_reason": appeal.opened("ruling_reason"),
-        "execute_on": _day(execution_day(letter, appeal.ruled_on)),
+        "execute_on": _day(execution_day(letter, waits_since(letter))),
     }
     facts |= papers.facts_of(letter, appeal, person)
     if letter.party is not None and letter.party.name:
@@ -303,9 +314,11 @@ def _appealed(letter: Letter) -> str:
         return f"{request}に係る不作為"
     sent = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal=None)
     notice = sent.filter(Q(organ=letter.organ) | Q(organ=None)).last()
+    result, decided_on = words_of(outcome), outcome.decided_on
+    if (decision := redecision_appealed(letter.appeal)) and decision.appeal:
+        notice, result, decided_on = notice_of(decision.appeal), decision.words, decision.decided_on
     told = f"（{format_date(notice.paper_day)}付け{notice.number}で通知）" if notice else ""
-    result = words_of(outcome)
-    return f"{request}に対する{format_date(outcome.decided_on)}付けの「{result}」の決定{told}"
+    return f"{request}に対する{format_date(decided_on)}付けの「{result}」の決定{told}"
 
 
 def _attachments(appeal: Appeal) -> str:

@@ -23,6 +23,7 @@ from printing.prose.filling import is_unfilled, letters
 _OUTLASTING = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN)
 _PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")
 _OF_THE_HEARING = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, LetterKind.CHANGE_TOLD)
+_WITH_PERIOD = {LetterKind.CORRECTION: ("correct_by", "correction"), LetterKind.ORDER: ("order_by", "order")}
 _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
@@ -89,11 +90,12 @@ def _wrong_offer(letter: Letter, words: Words) -> Iterator[Gap]:
 
 
 def _no_period(letter: Letter, words: Words) -> Iterator[Gap]:
-    """A 補正 is asked for 「相当の期間を定めて」 (法第77条第3項, 第91条第3項, 第99条第3項)."""
-    if letter.kind != LetterKind.CORRECTION or letter.case.regime != Regime.ACT:
+    """A 補正 is asked for 「相当の期間を定めて」 (法第77条第3項, 第91条第3項, 第99条第3項; 行政不服審査法第23条)."""
+    if letter.kind not in _WITH_PERIOD or letter.case.regime != Regime.ACT:
         return
     texts = {one["key"]: one["text"] for one in words["sections"]}
-    key = "correct_by" if "correct_by" in texts else "correction"  # the office's layout may lack the section
+    own, other = _WITH_PERIOD[LetterKind(letter.kind)]
+    key = own if own in texts else other  # the office's layout may lack the section
     text: str = texts.get(key) or ("" if key in texts else words["lead"])
     if not (_PERIOD.search(letters(text)) or any(day > letter.paper_day for day in days_in(text, letter.paper_day))):
         problem = "相当の期間を定め、書類の日付より後の日を記入してください"
@@ -104,7 +106,7 @@ def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Gap]:
     """A third party is told a day on which the data can really be disclosed."""
     if letter.kind not in ANNOUNCING or letter.outcome is None:
         return
-    first = waiting.execution_day(letter, letter.appeal.ruled_on if letter.appeal else letter.outcome.decided_on)
+    first = waiting.execution_day(letter, waiting.waits_since(letter))
     for one in words["sections"]:
         if first and one["key"] == EXECUTE_ON:
             day = min(days_in(one["text"], letter.paper_day), default=None)

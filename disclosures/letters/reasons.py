@@ -62,6 +62,8 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
     if parts := "」「".join(cells[1] for cells in rows if len(cells) > 2 and says_nothing(cells[-1])):
         yield f"「{parts}」を開示しない理由が、{_ASK_FOR_FACTS}"
     result = next((kind for kind in _REFUSING if code_of(letter) == decision_code(kind)), None)
+    if not letter.follows_ruling and letter.outcome and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED:
+        result = OutcomeKind.PARTLY_ACCEPTED
     if result is None:
         return
     reason = unicodedata.normalize("NFKC", texts.get("reason", ""))

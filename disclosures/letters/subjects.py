@@ -9,9 +9,10 @@ from django.utils import timezone
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures import related_rows
+from disclosures.appeals import notices
 from disclosures.appeals import rules as appeal_rules
 from disclosures.holders import Holders, Organ
-from disclosures.letters.drafting import OWN, RECIPIENT, decision_code
+from disclosures.letters.drafting import FAMILY, OWN, RECIPIENT, decision_code
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -143,14 +144,21 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
         yield Subject(LetterKind.CONSULTATION, words, outcome=appeal.outcome, appeal=appeal)
         for place, party in enumerate(appeal_rules.parties_of(appeal), 1):
             to = f"{number}件目、関係人{place}：{party.get_role_display()}"
-            owed = appeal_rules.owed(party)
+            owed = notices.owed(party)
             for kind, day in PARTY_LETTERS.items():
                 if day in owed:
-                    yield Subject(kind, to, outcome=appeal.outcome, appeal=appeal, party=party)
+                    code = _layout_for(kind, party)
+                    yield Subject(kind, to, outcome=appeal.outcome, appeal=appeal, party=party, layout_code=code)
         for result in appeal_rules.results_after(appeal):
             words = f"{number}件目の審査請求の裁決に基づく決定：{outcomes_of(case)[result]}"
             code = decision_code(result)
             yield Subject(LetterKind.DECISION, words, outcome=appeal.outcome, appeal=appeal, layout_code=code)
+
+
+def _layout_for(kind: LetterKind, party: AppealParty) -> str:
+    """A new decision to disclose is told to a third party as a first one is (法第86条第3項)."""
+    wait = notices.wait_of(party) if kind == LetterKind.RULING_TOLD else None
+    return f"{FAMILY}{LetterKind.THIRD_PARTY_TOLD}" if wait and wait.follows_decision else ""
 
 
 def _corrected(case: DisclosureRequest) -> Iterator[Subject]:

@@ -4,6 +4,7 @@ import re
 from datetime import date
 
 from common.wareki import format_date
+from disclosures.appeals.notices import wait_of
 from disclosures.letters.days import days_in as days_in
 from disclosures.models import Letter
 from disclosures.services.deadlines import policy_of
@@ -21,6 +22,14 @@ def first_day(letter: Letter) -> date | None:
     letter.outcome.case = letter.case
     day = earliest(letter.outcome)
     return day and open_day(policy_of(letter.case), day)
+
+
+def waits_since(letter: Letter) -> date | None:
+    """The day of the decision or ruling after which the third party who gets this letter has two weeks."""
+    if letter.appeal is None:
+        return letter.outcome.decided_on if letter.outcome else None
+    wait = wait_of(letter.party) if letter.party else None
+    return wait.since if wait else letter.appeal.ruled_on
 
 
 def execution_day(letter: Letter, decided_on: date | None) -> date | None:

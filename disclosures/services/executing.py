@@ -8,12 +8,12 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.decisions import Decision, in_force
-from disclosures.appeals.rules import holds_back, parties_of, rulings_on
+from disclosures.appeals.decisions import in_force
+from disclosures.appeals.notices import Wait, wait_of
+from disclosures.appeals.rules import parties_of, rulings_on
 from disclosures.copies import FitCopy
 from disclosures.letters.days import announced_days
-from disclosures.models import AppealParty, Execution, Method, Outcome, Ruling
-from disclosures.outcomes import SHOWING
+from disclosures.models import AppealParty, Execution, Method, Outcome
 from disclosures.services.deadlines import policy_of
 from disclosures.services.entries import enter, write
 from disclosures.services.rows import locked_row, require_day
@@ -76,11 +76,9 @@ def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> E
 
 def earliest(outcome: Outcome) -> date | None:
     """実施できる最初の日 where a third party objects (法第86条第3項, 第107条第1項); None where nobody does."""
-    days = [party.appeal.ruled_on for party in _overruled(outcome)]
+    days = [wait.since for _, wait in _overruled(outcome)]
     if opponents(outcome):
         days.append(outcome.decided_on)
-    if again := _disclosed_again_on(in_force(outcome)):
-        days.append(again)
     return execution_earliest(policy_of(outcome.case), max(days)) if days else None
 
 
@@ -95,16 +93,10 @@ def why_not_executable(outcome: Outcome, on: date) -> str:
     return ""
 
 
-def _overruled(outcome: Outcome) -> list[AppealParty]:
-    """The third parties against whom a ruling on this decision discloses."""
-    return [party for appeal in rulings_on(outcome) for party in parties_of(appeal) if holds_back(party)]
-
-
-def _disclosed_again_on(decision: Decision) -> date | None:
-    """The day of a new disclosure after a third party had the first one revoked; they get their two weeks again."""
-    appeal = decision.appeal
-    is_revoked = appeal is not None and appeal.is_by_third_party and appeal.ruling == Ruling.UPHELD
-    return decision.decided_on if is_revoked and decision.kind in SHOWING else None
+def _overruled(outcome: Outcome) -> list[tuple[AppealParty, Wait]]:
+    """The third parties against whom a ruling on this decision discloses, or the decision after it."""
+    parties = [party for appeal in rulings_on(outcome) for party in parties_of(appeal)]
+    return [(party, wait) for party in parties if (wait := wait_of(party))]
 
 
 def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
@@ -119,19 +111,17 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
         )
     if not decision.discloses:
         raise NotExecutable("開示しない決定には、実施はありません。")
-    if again := _disclosed_again_on(decision):
-        _require_wait(outcome, again, executed_on, "法第86条第3項")
     if outcome.notified_on is None:
         raise NotExecutable("決定を通知した日が未登録です。通知の後に実施してください。")
     require_day(outcome.case, "実施した日", executed_on, on)
     if executed_on < outcome.notified_on:
         raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
     _check_objectors(outcome, executed_on)
-    for party in _overruled(outcome):
-        if party.appeal.ruled_on <= executed_on:
-            _require_wait(outcome, party.appeal.ruled_on, executed_on, "法第107条第1項")
-            if party.disclosure_told_on is None or party.disclosure_told_on > executed_on:
-                raise NotExecutable("裁決により開示する旨を、第三者に通知していません（法第107条第1項）。")
+    for party, wait in _overruled(outcome):
+        if wait.since <= executed_on:
+            _require_wait(outcome, wait.since, executed_on, wait.article)
+            if not wait.since <= (party.disclosure_told_on or date.max) <= executed_on:
+                raise NotExecutable(f"裁決により開示する旨を、第三者に通知していません（{wait.article}）。")
 
 
 def _check_objectors(outcome: Outcome, executed_on: date) -> None:

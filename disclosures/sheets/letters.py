@@ -24,6 +24,7 @@ from printing.prose.setting import pieces
 from printing.sheets import Sheet, register
 
 LETTER, ADDRESS = SHEET, "address-page"
+_COPY = "copy"  # that a 裁決書 is a 謄本 stands beside the seal that attests it
 _PART_LABELS = {
     "appeal": "教示", "execution": "開示の実施", "application": "開示の実施の申出", "contact": "問合せ先",
     "assembly_rule": "議会の通知書の根拠（条例の名称と条項）",
@@ -68,8 +69,9 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         **words,
         "code": layout["code"],
         "head": head,
+        "attestation": "".join(one["text"] for one in sections if one["key"] == _COPY),
         "to_lines": [line for line in words.get("to_address", "").splitlines() if line],
-        "sections": _sections(sections),
+        "sections": _sections(one for one in sections if one["key"] != _COPY),
     }
 
 

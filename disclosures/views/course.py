@@ -30,6 +30,7 @@ COURSE_ACTIONS = [
     "remove_execution", "file_appeal", "consult_appeal", "report_appeal", "rule_appeal", "remove_appeal",
     "list_recipients", "tell_recipient", "remove_recipient", "file_inaction_appeal", "join_appeal",
     "remove_participant", "notify_party", "record_appeal_event", "remove_appeal_event", "redecide_appeal",
+    "undo_appeal_ruling",
     "appeal_report_pdf",
 ]  # fmt: skip
 

@@ -55,13 +55,14 @@ def request_figures(request: HttpRequest) -> HttpResponse:
     if year in found:
         now = found[year]
         shown = tables(now, found.get(year - 1))
-        details = breakdowns(year)
+        details, rulings = breakdowns(year), results_after_appeal(year)
         if exporting.asked(request) and not year_error:
             day = min(timezone.localdate(), fiscal_year.last_day(year))
-            export = exporting.of("開示等請求の状況", COLUMNS, [*_exported(shown), *_exported_breakdowns(details)], day)
+            rows = [*_exported(shown), *_exported_breakdowns(details), *_exported_rulings(rulings)]
+            export = exporting.of("開示等請求の状況", COLUMNS, rows, day)
             return exporting.answer(request, export, DisclosureRequest.objects.in_fiscal_year(year))
         context |= {"figures": now, "tables": shown, "compares": year - 1 in found, "checks": checks(now)}
-        context |= {"breakdowns": details, "year_error": year_error, "rulings": results_after_appeal(year)}
+        context |= {"breakdowns": details, "year_error": year_error, "rulings": rulings}
         context |= {"lead": lead(now), "remark": remark(now), "of_what": rate_words(year), **_years(by_year, year)}
     return render(request, "disclosures/request_figures.html", context)
 
@@ -101,3 +102,9 @@ def _exported_breakdowns(details: list[Breakdown]) -> Iterator[Exported]:
                 kind = kind_words(RequestKind(measure.kind)) if measure.kind else ""
                 counted = measure.group if measure.code == REQUESTS else measure.label
                 yield Exported(table.heading, kind, line.label, f"{counted} ({measure.unit})", cell)
+
+
+def _exported_rulings(rulings: list[tuple[str, str, str, int]]) -> Iterator[Exported]:
+    for first, ruling, result, count in rulings:
+        label = f"当初の決定：{first}／裁決：{ruling}／裁決後の決定：{result}"
+        yield Exported("裁決の状況", "", label, "件数 (件)", Cell(count))

@@ -100,9 +100,8 @@ DISCLOSURES |= {
     "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS, only=EDITS),
     "report_appeal": Rule("審査請求の答申", _AFTERWARDS, only=EDITS),
     "appeal_report_pdf": Rule("答申書のダウンロード", _office()),
-    "rule_appeal": Rule(
-        "審査請求の裁決", _AFTERWARDS, final="裁決のみの修正はできません。誤りは、審査請求を取り消して登録し直します。"
-    ),
+    "rule_appeal": Rule("審査請求の裁決", _AFTERWARDS, reverse="undo_appeal_ruling"),
+    "undo_appeal_ruling": Rule("裁決の登録の取消し", _AFTERWARDS, needs_reason=True, reverse="rule_appeal"),
     "record_appeal_event": Rule("審理の経過の登録", _AFTERWARDS, reverse="remove_appeal_event"),
     "remove_appeal_event": Rule("審理の経過の取消し", _AFTERWARDS, needs_reason=True, reverse="record_appeal_event"),
     "redecide_appeal": Rule("裁決に基づく決定", _AFTERWARDS, only=EDITS),

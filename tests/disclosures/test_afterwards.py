@@ -183,6 +183,14 @@ def test_who_is_given_the_data_of_a_department_that_holds_it_is_proposed_once(to
     assert [one.linkage for one in recipients_of(case, linked.valid_from)] == [linked.linkage]
 
 
+def test_without_a_referral_the_recipients_are_those_of_who_disclosed_the_data(case, to_correct):
+    linked = the_record(linkage())
+    answered(*asked(case, linked.proposal.department))
+    executed(notified(case))
+    later = received(ON, kind=to_correct.kind, values={"disclosure": case, "disclosed_on": ON})
+    assert [one.linkage for one in recipients_of(later, linked.valid_from)] == [linked.linkage]
+
+
 def test_nobody_is_proposed_while_no_department_holds_the_data(to_correct):
     assert recipients_of(to_correct, ON) == []
 

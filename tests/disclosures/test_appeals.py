@@ -8,20 +8,25 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from lxml import html
 
+from common.wareki import format_date
 from disclosures.appeals.decisions import Part, in_force
 from disclosures.appeals.figures import results_after_appeal
+from disclosures.appeals.papers import doubts
 from disclosures.appeals.proceedings import lateness, omissions, term_end
 from disclosures.appeals.rules import results_after
 from disclosures.appeals.services.hearing import record_appeal_event, redecide_appeal
 from disclosures.appeals.services.parties import Person, notify_party
+from disclosures.appeals.services.reversals import undo_appeal_ruling
 from disclosures.letters.gaps import gaps_of
 from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, Ruling
 from disclosures.open_points import refusals
+from disclosures.recipients import corrected_on
 from disclosures.services import appeals, letters
 from disclosures.services.closing import awaited_executions
 from disclosures.services.documents import Found
 from disclosures.services.executing import NotExecutable
 from disclosures.services.third_parties import tell_third_party
+from disclosures.steps import steps_of
 from files.services import raw_content
 from history.writing import SYSTEM
 from organization.models import Role
@@ -29,7 +34,7 @@ from tests.disclosures.factories import PERSON, ground, received
 from tests.disclosures.letters import LATER, blank_pdf, drafted, edited, issued, text, ward
 from tests.disclosures.pages import tab
 from tests.disclosures.standing import again
-from tests.disclosures.steps import ON, decided, documented, executed, heard, name_withheld, notified
+from tests.disclosures.steps import ON, correction, decided, documented, executed, heard, name_withheld, notified
 from tests.disclosures.test_law_requests import page, ruled
 from tests.incidents.pages import signed_in
 from tests.wards import shared
@@ -63,8 +68,8 @@ def filed(outcome, day=ON, **given):
     return appeals.file_appeal(outcome, filed_on=day, claim="決定の取消しを求める。", **given, **BY)
 
 
-def refusal_appealed(case):
-    return filed(notified(case, kind=OutcomeKind.ABSENT, reason="作成していないため。"))
+def refusal_appealed(case, day=ON):
+    return filed(notified(case, kind=OutcomeKind.ABSENT, reason="作成していないため。"), day)
 
 
 def revoked(case, day, ruling=Ruling.UPHELD):
@@ -90,8 +95,9 @@ def test_a_term_of_months_ends_by_the_calendar_on_an_open_day(day, months, last)
     assert term_end(day, months) == last
 
 
-def test_a_late_appeal_is_received_and_flagged(case, office):
-    outcome, last = notified(case), term_end(ON, 3)
+@pytest.mark.parametrize("day", [ON, date(2024, 8, 30)])
+def test_a_late_appeal_is_received_and_flagged(case, office, day):
+    outcome, last = notified(case, day), term_end(day, 3)
     assert lateness(filed(outcome, last)) == ""
     url = reverse("file_appeal", args=[case.pk, outcome.pk])
     assert "3か月" in landing(office, url, {"filed_on": last + DAY})
@@ -100,41 +106,44 @@ def test_a_late_appeal_is_received_and_flagged(case, office):
     assert "1年" in lateness(late)
 
 
-def test_the_hearing_has_its_papers_and_a_ruling_without_them_is_warned_of(case, office):
-    appeal = refusal_appealed(case)
+@DAYS
+def test_the_hearing_has_its_papers_and_a_ruling_without_them_is_warned_of(case, office, day):
+    appeal = refusal_appealed(case, day)
     rule = reverse("rule_appeal", args=[case.pk, appeal.pk])
     assert all(words in office.get(rule).text for words in ("弁明書の送付", "反論書", "終結の通知"))
     record = reverse("record_appeal_event", args=[case.pk, appeal.pk])
-    order = {"kind": "order", "happened_on": ON, "due_on": ON + 14 * DAY, "note": "理由の記載"}
-    for wrong in ({"due_on": ""}, {"note": ""}, {"kind": "corrected", "due_on": ""}, {"happened_on": ON - DAY}):
+    order = {"kind": "order", "happened_on": day, "due_on": day + 14 * DAY, "note": "理由の記載"}
+    for wrong in ({"due_on": ""}, {"note": ""}, {"kind": "corrected", "due_on": ""}, {"happened_on": day - DAY}):
         assert office.post(record, order | wrong).status_code == 422
     assert office.post(record, order).status_code == 303
-    assert "理由の記載" in page(issued(drafted(case, LetterKind.ORDER)))
-    record_appeal_event(appeal, kind=EventKind.PERIOD, happened_on=ON, due_on=date(2024, 8, 1), **BY)
-    record_appeal_event(appeal, kind=EventKind.ORAL_ASKED, happened_on=ON, **BY)
-    defence = page(issued(drafted(case, LetterKind.DEFENCE)))
-    assert all(words in defence for words in ("作成していないため。", "令和6年8月1日までに"))
-    assert "終結した" in page(issued(drafted(case, LetterKind.CONCLUSION)))
-    assert [one[:4] for one in omissions(appeal, ON)] == ["補正命令", "反論書の", "申立ての"]
+    assert "理由の記載" in page(issued(drafted(case, LetterKind.ORDER, day)))
+    record_appeal_event(appeal, kind=EventKind.PERIOD, happened_on=day, due_on=date(2024, 12, 20), **BY)
+    record_appeal_event(appeal, kind=EventKind.ORAL_ASKED, happened_on=day, **BY)
+    defence = page(issued(drafted(case, LetterKind.DEFENCE, day)))
+    assert all(words in defence for words in ("作成していないため。", "令和6年12月20日までに"))
+    assert "終結した" in page(issued(drafted(case, LetterKind.CONCLUSION, day)))
+    assert [one[:4] for one in omissions(appeal, day)] == ["補正命令", "反論書の", "申立ての"]
     for kind in (EventKind.CORRECTED, EventKind.REBUTTAL, EventKind.ORAL_HELD):
-        record_appeal_event(appeal, kind=kind, happened_on=ON, **BY)
-    assert omissions(appeal, ON) == []
+        record_appeal_event(appeal, kind=kind, happened_on=day, **BY)
+    assert omissions(appeal, day) == []
     assert "口頭意見陳述の実施" in tab(office, case, "course")
-    consultation = page(drafted(case, LetterKind.CONSULTATION))
+    consultation = page(drafted(case, LetterKind.CONSULTATION, day))
     assert all(words in consultation for words in ("以下「法」", "保有個人情報の本人", "弁明書の写し", "反論書の写し"))
 
 
-def test_a_ruling_says_why_it_departs_from_the_report_and_is_sealed(case, office):
-    appeal = refusal_appealed(case)
-    notify_party(appeal.parties.get(), days={"defence_told_on": ON}, **BY)
-    appeals.consult_appeal(appeal, consulted_on=ON, number="1", **BY)
-    appeals.report_appeal(appeal, reported_on=ON, conclusion=Ruling.UPHELD, **BY)
-    url, typed = reverse("rule_appeal", args=[case.pk, appeal.pk]), {"ruled_on": ON, "ruling": "rejected"}
+@DAYS
+def test_a_ruling_says_why_it_departs_from_the_report_and_is_sealed(case, office, day):
+    appeal = refusal_appealed(case, day)
+    notify_party(appeal.parties.get(), days={"defence_told_on": day}, **BY)
+    appeals.consult_appeal(appeal, consulted_on=day, number="1", **BY)
+    appeals.report_appeal(appeal, reported_on=day, conclusion=Ruling.UPHELD, **BY)
+    url, typed = reverse("rule_appeal", args=[case.pk, appeal.pk]), {"ruled_on": day, "ruling": "rejected"}
     assert office.post(url, typed).status_code == 422
     answer = landing(office, url, typed | {"departure_reason": "再調査のため。"})
     assert ("「審理手続の終結の通知」が未了" in answer, "「弁明書の送付」が未了" in answer) == (True, False)
-    letter = edited(drafted(case, LetterKind.RULING))
+    letter = edited(drafted(case, LetterKind.RULING, day))
     assert all(words in page(letter) for words in ("謄本", "再調査のため。", "「法」とは"))
+    assert page(letter).index("謄本") < page(letter).index("<h1")
     assert text(letter, "data_subject") == PERSON["name"]
     given = {"number": "1", "paper_day": letter.paper_day, "texts": {}, "lock": letter.lock, "actor": SYSTEM}
     with pytest.raises(letters.Incomplete, match="公印"):
@@ -161,27 +170,30 @@ def test_the_requesters_win_does_not_lift_a_third_partys(case):
         executed(outcome, on=ON + 30 * DAY)
 
 
-def test_without_the_board_only_a_full_grant_follows(case):
-    appeal = appeals.rule_appeal(refusal_appealed(case), ruled_on=ON, ruling=Ruling.UPHELD, **BY)
+@DAYS
+def test_without_the_board_only_a_full_grant_follows(case, day):
+    appeal = appeals.rule_appeal(refusal_appealed(case, day), ruled_on=day, ruling=Ruling.UPHELD, **BY)
     assert results_after(appeal) == [OutcomeKind.FULL]
     with refused(ValidationError, match="全部に応じる"):
-        redecide_appeal(appeal, kind=OutcomeKind.REFUSED, decided_on=ON, reason="理由", **BY)
-    letter = drafted(case, appeal=appeal)
+        redecide_appeal(appeal, kind=OutcomeKind.REFUSED, decided_on=day, reason="理由", **BY)
+    letter = drafted(case, paper_day=day, appeal=appeal)
     letter.layout_code = "letter-decision-partial"
     with pytest.raises(ValidationError, match="全部に応じる"):
         issued(letter.save_as(SYSTEM, action="load_demo"))
 
 
-@pytest.mark.parametrize(("finding", "words"), [("unjust", "不作為は、不当である"), ("", "違法または不当")])
-def test_an_upheld_inaction_is_declared_and_binds_the_decision(case, finding, words):
-    appeal = appeals.file_inaction_appeal(case, filed_on=ON, claim="", **BY)
-    appeals.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.UPHELD, grants_all=True, finding=finding, **BY)
-    letter = drafted(case, LetterKind.RULING)
+@pytest.mark.parametrize(
+    ("day", "finding", "words"), [(ON, "unjust", "不作為は、不当である"), (date(2024, 12, 27), "", "違法または不当")]
+)
+def test_an_upheld_inaction_is_declared_and_binds_the_decision(case, day, finding, words):
+    appeal = appeals.file_inaction_appeal(case, filed_on=day, claim="", **BY)
+    appeals.rule_appeal(appeal, ruled_on=day, ruling=Ruling.UPHELD, grants_all=True, finding=finding, **BY)
+    letter = drafted(case, LetterKind.RULING, day)
     assert words in text(letter, "ruling")
     letter = edited(letter, ruling="認容する。")
     assert [gap.label for gap in gaps_of(letter, letters.words_of(letter))] == ["主文"]
     with refused(ValidationError, match="全部に応じる"):
-        decided(case, OutcomeKind.ABSENT, reason="理由")
+        decided(case, OutcomeKind.ABSENT, reason="理由", decided_on=day, on=day)
 
 
 @DAYS
@@ -192,9 +204,13 @@ def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, offi
     assert awaited_executions(again(case)) == []
     assert reverse("execute_disclosure", args=[case.pk, outcome.pk]) not in tab(office, case, "course")
     appellant, requester, objector = appeal.parties.order_by("pk")
-    first = issued(edited(drafted(case, LetterKind.RULING, day, party=appellant), ruling="原処分を取り消す。"))
+    served = {"ruling": "原処分を取り消す。", "reason": "法人の利益を害する。"}
+    first = issued(edited(drafted(case, LetterKind.RULING, day, party=appellant), **served))
     assert PERSON["name"] not in page(first)
-    assert text(issued(drafted(case, LetterKind.RULING, day, party=requester)), "ruling") == "原処分を取り消す。"
+    second = drafted(case, LetterKind.RULING, day, party=requester)
+    assert {key: text(second, key) for key in served} == served
+    assert [bool(list(doubts(one, letters.words_of(one)))) for one in (first, second)] == [False, True]
+    issued(second)
     assert "裁決書を送付していない関係人がいます" in refusals(case)
     issued(drafted(case, LetterKind.CHANGE_TOLD, day, party=objector))
     assert refusals(case)[1:] == ["認容の裁決に基づく決定を通知していません"]
@@ -215,6 +231,12 @@ def test_a_third_party_has_two_weeks_before_what_is_disclosed_again(case, day):
     with refused(NotExecutable, match="第三者が反対"):
         executed(outcome, on=day + 14 * DAY)
     assert [one.follows_ruling for one in awaited_executions(again(case))] == [True]
+    appellant, _, objector = appeal.parties.order_by("pk")
+    letter = issued(drafted(case, LetterKind.RULING_TOLD, day, party=appellant))
+    assert (text(letter, "decided_on"), "第86条第3項の規定" in page(letter)) == (format_date(day), True)
+    with refused(NotExecutable, match="第三者に通知していません（法第86条第3項）"):
+        executed(outcome, on=day + 20 * DAY)
+    notify_party(objector, days={"disclosure_told_on": day}, **BY)
     assert executed(outcome, on=day + 20 * DAY).pk
 
 
@@ -243,3 +265,65 @@ def test_the_new_decision_starts_from_the_old_parts_and_shows_what_is_newly_disc
         redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON + DAY, withheld=parts, **BY)
     assert (in_force(again(case).outcomes.get()).appeal, case.withholdings.standing().count()) == (appeal, 2)
     assert "裁決後の決定" in office.get(reverse("request_figures"), {"year": 2024}).text
+    file = office.get(reverse("request_figures"), {"year": 2024, "export": "csv-utf8"}).getvalue().decode()
+    assert "裁決の状況,,当初の決定：部分開示／裁決：一部認容／裁決後の決定：部分開示,件数 (件),1," in file.replace(
+        '"', ""
+    )
+    defence = drafted(case, LetterKind.DEFENCE, appeal=filed(outcome, ON + 30 * DAY))
+    assert f"{format_date(ON + DAY)}付けの「部分開示」" in text(defence, "decision")
+    assert text(defence, "reason") == "「同席者の姓」　法第78条第1項第2号　他の個人の情報であるため。"
+
+
+def test_an_objector_who_did_not_join_is_told_of_a_new_decision_to_disclose(case):
+    heard(case)
+    outcome = notified(documented(again(case), Found("相談票")), kind=OutcomeKind.REFUSED, reason="理由")
+    appeal = ruled(filed(outcome), Ruling.UPHELD, ON)
+    redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=ON + 7 * DAY, notified_on=ON + 7 * DAY, **BY)
+    for after, words in ((21, "第三者が反対"), (22, "第三者に通知していません")):
+        with refused(NotExecutable, match=words):
+            executed(outcome, on=ON + after * DAY)
+    assert "裁決により開示する旨の通知（反対意見書を提出した第三者）" in open_steps(case)
+
+
+def open_steps(case):
+    return [one.title for one in steps_of(again(case), {"draft_letter"}, LATER) if one.is_open]
+
+
+def test_each_order_to_correct_sets_a_period_and_is_sent_and_no_ruling_is_dated_before_it(case):
+    appeal = refusal_appealed(case)
+    for day in (ON, ON + 20 * DAY):
+        record_appeal_event(appeal, kind=EventKind.ORDER, happened_on=day, due_on=day + 7 * DAY, note="理由", **BY)
+        assert "補正命令書の送付（審査請求人）" in open_steps(case)
+        letter = drafted(case, LetterKind.ORDER, day + 7 * DAY)
+        with pytest.raises(letters.Incomplete, match="補正の期限"):
+            issued(letter)
+        issued(edited(letter, paper_day=day))
+    with refused(ValidationError, match="審理手続の最後の日"):
+        appeals.rule_appeal(appeal, ruled_on=ON + DAY, ruling=Ruling.INADMISSIBLE, **BY)
+
+
+def test_a_mistaken_ruling_is_undone_with_what_followed_until_a_paper_has_gone_out(case, office):
+    outcome, appeal = revoked(case, ON)
+    notify_party(appeal.parties.first(), days={"ruling_told_on": ON}, **BY)
+    parts = [Part(outcome.documents.get(), "取引先", ground(), "法人の利益を害するため。")]
+    redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON, withheld=parts, **BY)
+    drafted(case, LetterKind.RULING)
+    url = reverse("undo_appeal_ruling", args=[case.pk, appeal.pk])
+    assert url in tab(office, case, "course")
+    assert office.post(url, {"reason": "棄却の誤り"}).status_code == 303
+    assert (in_force(again(case).outcomes.get()).appeal, case.letters.get().status) == (None, "dropped")
+    assert (case.new_withholdings.standing().count(), appeal.parties.first().ruling_told_on) == (0, None)
+    appeals.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.REJECTED, **BY)
+    issued(drafted(case, LetterKind.RULING))
+    with refused(appeals.OutOfTurn, match="発出済みの書類"):
+        undo_appeal_ruling(appeal, reason="誤り", actor=SYSTEM)
+
+
+@pytest.mark.parametrize("result", [OutcomeKind.ACCEPTED, OutcomeKind.DECLINED])
+def test_recipients_are_told_where_the_decision_after_the_ruling_corrects(result):
+    outcome = notified(correction(), kind=OutcomeKind.DISMISSED, reason="理由")
+    appeal = ruled(filed(outcome), Ruling.UPHELD, ON)
+    assert corrected_on(outcome.case) is None
+    redecide_appeal(appeal, kind=result, decided_on=ON, reason="理由", **BY)
+    is_owed = any("提供先" in one for one in refusals(outcome.case))
+    assert [corrected_on(outcome.case) == ON, is_owed] == [result == OutcomeKind.ACCEPTED] * 2

@@ -9,7 +9,9 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, rule, run_state_machine_as_test
 
+from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.appeals.services.parties import Person
+from disclosures.appeals.services.reversals import undo_appeal_ruling
 from disclosures.holders import Holders
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus, Ruling
 from disclosures.services import appeals
@@ -24,6 +26,7 @@ from tests.organization.factories import DepartmentFactory, person
 
 DAYS = st.sampled_from([ON - timedelta(days=30), ON - timedelta(days=1), ON])
 KINDS = st.sampled_from(list(OutcomeKind))
+AFTER_RULING = st.sampled_from(["", "undo", OutcomeKind.REFUSED, OutcomeKind.FULL])
 WHICH = st.integers(0, 2)
 ACTORS = st.sampled_from(["office", "office", "office", "clerk", "auditor"])
 
@@ -120,8 +123,8 @@ class Course(RuleBasedStateMachine):
         if outcome := self.row("outcomes", which):
             self.attempt(lambda: executed(outcome, executed_on=day))
 
-    @rule(which=WHICH, ruling=st.sampled_from(list(Ruling)), name=st.sampled_from(["", "不服法人"]))
-    def an_appeal_is_ruled_upon_and_nothing_revoked_is_shown(self, which, ruling, name):
+    @rule(which=WHICH, ruling=st.sampled_from(list(Ruling)), name=st.sampled_from(["", "不服法人"]), then=AFTER_RULING)
+    def an_appeal_is_ruled_upon_and_nothing_revoked_is_shown(self, which, ruling, name, then):
         if not (outcome := self.row("outcomes", which)):
             return
         by = {"on": ON, "actor": self.people["office"]}
@@ -133,7 +136,14 @@ class Course(RuleBasedStateMachine):
             appeals.rule_appeal(row, ruled_on=ON, ruling=ruling, **by)
 
         self.attempt(appeal)
-        if outcome.appeals.filter(is_by_third_party=True, ruling__in=["upheld", "partly_upheld"]).exists():
+        if (last := outcome.appeals.last()) and then == "undo":
+            self.attempt(lambda: undo_appeal_ruling(last, reason="誤り", actor=by["actor"]))
+        elif last and then:
+            self.attempt(lambda: redecide_appeal(last, kind=then, decided_on=ON, notified_on=ON, reason="理由", **by))
+        is_withheld = False
+        for row in outcome.appeals.filter(ruling__in=["upheld", "partly_upheld"]):
+            is_withheld = row.new_kind == OutcomeKind.REFUSED if row.new_kind else row.is_by_third_party
+        if is_withheld:
             with pytest.raises(DomainError):
                 executed(outcome, on=ON + timedelta(days=60))
 

@@ -5,14 +5,17 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
 from common.working_days import rolled
+from disclosures.appeals.proceedings import term_end
 from disclosures.demo import read
 from disclosures.holders import Holders
 from disclosures.kinds import RequestKind
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.reasons import says_nothing, worded
 from disclosures.models import ClosedDay, FeeSchedule, LetterKind, OutcomeKind, Phrase, Proves
+from disclosures.office_days import OfficeDays
 from disclosures.services import letters
 from disclosures.services.closing import unfinished
 from disclosures.services.corrections import ask_request_correction
@@ -109,9 +112,10 @@ def test_a_refusal_to_say_whether_data_exists_reads_the_same_whoever_holds_any(r
     for answers in (([], []), ([], found), (found, []), (found, found)):
         with rolled_back(str(answers)):
             case = held(rows["case"], *zip((tax, school), answers, strict=True))
+            before = Holders(case).of_notices()
             decided(case, OutcomeKind.EXISTENCE_REFUSED, reason="通報の有無が分かるため（法第78条第1項第2号）。")
             drafts = decision_letters(case)
-            assert Holders(case).of_notices() == [one.organ for one in drafts]
+            assert before == Holders(case).of_notices() == [one.organ for one in drafts]
             said.append([letters.words_of(one) for one in drafts])
             assert (again(case).status, warnings(drafts[0])) == ("decided", "")
             assert ("件名" in warnings(edited(drafts[0], reason="通報の記録について"))) == any(answers)
@@ -238,6 +242,21 @@ def test_the_days_of_a_holiday_ordinance_move_the_terms_of_requests_only(rows):
     }
     assert {last: application_deadline(policy_of(rows["case"]), last - 30 * DAY) for last in moved} == moved
     assert (rolled(date(2025, 7, 3)), rolled(date(2025, 12, 29))) == (date(2025, 7, 3), date(2026, 1, 5))
+    assert term_end(date(2025, 4, 3), 3) == date(2025, 7, 4)
     for wrong in ({"month": 2, "day": 30}, {"month": 5, "day": 3, "is_open": True}):
         with pytest.raises(ValidationError):
             reference(ClosedDay, name="誤り", **wrong)
+
+
+def test_the_days_left_and_the_calendar_count_with_the_days_of_the_ordinance(rows):
+    today, office = timezone.localdate(), rows["office"]
+    due_on = rolled(today + 20 * DAY)
+    case = received(due_on - 30 * DAY)
+    reference(ClosedDay, name="市民の日", month=due_on.month, day=due_on.day)
+    left = OfficeDays().countdown(case.due_on, today)
+    assert left.until < due_on
+    assert [one.countdown(today) for one in steps_of(case, set(), today) if one.due] == [left]
+    for url in (case.get_absolute_url(), reverse("request_list"), "/"):
+        assert left.note in office.get(url).text, url
+    weeks = office.get(reverse("due_calendar"), {"month": f"{due_on:%Y-%m}"}).context["weeks"]
+    assert [one["is_closed"] for week in weeks for one in week if one["day"] == due_on] == [True]

@@ -68,7 +68,7 @@ def _carried_out():
     rule_appeal(won, ruled_on=ON, ruling="upheld", on=ON, actor=SYSTEM)
     rows = {
         event: ("remove_appeal_event",),
-        won: ("redecide_appeal",),
+        won: ("redecide_appeal", "undo_appeal_ruling"),
         joined: ("notify_party", "remove_participant"),
         outcome: ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"),
         third: ("tell_third_party", "remove_third_party"),

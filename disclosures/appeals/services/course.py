@@ -6,7 +6,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
+from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
+from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.appeals.reports import keep_report
 from disclosures.appeals.rules import UPHOLDING, parties_of, why_consultation_is_needed
 from disclosures.appeals.services.parties import Person, add_party, list_parties
@@ -76,7 +78,8 @@ def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor
     """Save a new appeal with its parties; the same one by the same person again gives the first one back."""
     case, holders = appeal.case, Holders(appeal.case)
     organs = holders.of_outcome(appeal.outcome) if appeal.outcome else holders.of_case()
-    if appeal.organ not in organs and (appeal.organ is not None or len(organs) > 1):
+    known = organs if appeal.outcome else holders.of_notices()
+    if appeal.organ not in known and (appeal.organ is not None or len(organs) > 1):
         raise ValidationError({"organ": "どの実施機関に対する審査請求かを選択してください。"})
     appeal.is_by_third_party = not appellant.is_requester
     same = {name: getattr(appeal, name) for name in ("outcome", "filed_on", "organ", "is_by_third_party")}
@@ -148,6 +151,10 @@ def rule_appeal(
     require_day(row.case, "裁決した日", ruled_on, on)
     if row.reported_on is not None and ruled_on < row.reported_on:
         raise ValidationError({"ruled_on": "裁決した日が、答申のあった日より前です。"})
+    if ruled_on < (heard_until := last_day_of_hearing(row)):
+        raise ValidationError(
+            {"ruled_on": f"裁決した日が、審理手続の最後の日（{format_date(heard_until)}）より前です。"}
+        )
     if finding and (row.outcome_id is not None or ruling not in UPHOLDING):
         raise ValidationError(
             {"finding": "違法または不当の別は、不作為についての審査請求を認容するときのみ選択します。"}

@@ -55,6 +55,9 @@ def record_appeal_event(
         raise ValidationError({"kind": f"この日以前の「{first}」がありません。先に登録してください。"})
     values = {"appeal": appeal, "kind": kind, "happened_on": happened_on, "due_on": due_on}
     event: AppealEvent = enter(AppealEvent(case=appeal.case), actor, "record_appeal_event", values, {"note": note})[0]
+    if kind == EventKind.ORDER:  # a second order is sent too
+        for party in appeal.case.appeal_parties.standing().filter(appeal=appeal, order_told_on__lt=happened_on):
+            write(party, actor, "record_appeal_event", {"order_told_on": None}, {})
     return event
 
 

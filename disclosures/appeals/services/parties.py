@@ -8,7 +8,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.rules import NOTICES, objectors, owed, parties_of
+from disclosures.appeals.notices import owed
+from disclosures.appeals.rules import NOTICES, objectors, parties_of
 from disclosures.models import Appeal, AppealParty, PartyRole, ThirdParty
 from disclosures.services.entries import write
 from disclosures.services.rows import locked_row, require_day

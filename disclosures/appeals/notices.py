@@ -1,0 +1,86 @@
+"""Which notices each party of an appeal is owed, and from when a third party's two weeks run."""
+
+from datetime import date
+from typing import NamedTuple
+
+from common.regime import Regime
+from disclosures.appeals.decisions import decision_after
+from disclosures.appeals.rules import (
+    CHANGE_TOLD,
+    CONCLUSION_TOLD,
+    CONSULTATION_TOLD,
+    DEFENCE_TOLD,
+    DISCLOSURE_TOLD,
+    IN_THE_PROCEEDINGS,
+    ORDER_TOLD,
+    RULING_TOLD,
+    discloses_more,
+    overturns,
+)
+from disclosures.kinds import RequestKind
+from disclosures.models import AppealParty, EventKind, PartyRole, Ruling
+from disclosures.outcomes import SHOWING
+
+_NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
+
+
+class Wait(NamedTuple):
+    """A third party's two weeks and notice: after a ruling against them, or after a new decision to disclose."""
+
+    since: date
+    follows_decision: bool = False
+
+    @property
+    def article(self) -> str:
+        """What it rests on."""
+        return "法第86条第3項" if self.follows_decision else "法第107条第1項"
+
+
+def wait_of(party: AppealParty) -> Wait | None:
+    """None where nothing is disclosed against this party."""
+    appeal, case = party.appeal, party.appeal.case
+    if party.is_requester or not appeal.ruled_on or (case.kind, case.regime) != (RequestKind.DISCLOSURE, Regime.ACT):
+        return None
+    is_appellant = party.role == PartyRole.APPELLANT
+    if appeal.ruling in _NOT_UPHELD if is_appellant else party.opposes and discloses_more(appeal):
+        return Wait(appeal.ruled_on)
+    objects = is_appellant or party.opposes or party.role == PartyRole.OBJECTOR
+    # What is left of a disclosure that a third party had narrowed was announced before.
+    if objects and overturns(appeal) and (appeal.ruling == Ruling.UPHELD or discloses_more(appeal)):
+        decision = decision_after(appeal)
+        if decision.decided_on and decision.kind in SHOWING:
+            return Wait(decision.decided_on, follows_decision=True)
+    return None
+
+
+def owed(party: AppealParty) -> dict[str, date]:
+    """The notices that this party is owed, sent or not: the field of each, with the first day on which it can go."""
+    appeal, found = party.appeal, _owed_in_the_hearing(party)
+    if appeal.consulted_on is not None and appeal.case.regime == Regime.ACT:
+        found[CONSULTATION_TOLD] = appeal.consulted_on
+    if appeal.ruled_on is not None and appeal.ruling != Ruling.WITHDRAWN:
+        # 行政不服審査法第51条第1項, 第52条第4項
+        if party.role in IN_THE_PROCEEDINGS or (party.role == PartyRole.REQUESTER and overturns(appeal)):
+            found[RULING_TOLD] = appeal.ruled_on
+        elif overturns(appeal) and _was_told_of_the_decision(party):
+            found[CHANGE_TOLD] = appeal.ruled_on
+        if wait := wait_of(party):
+            found[DISCLOSURE_TOLD] = wait.since
+    return found
+
+
+def _was_told_of_the_decision(party: AppealParty) -> bool:
+    outcome, heard = party.appeal.outcome, party.third_party
+    return outcome is not None and outcome.kind in SHOWING and heard is not None and heard.told_on is not None
+
+
+def _owed_in_the_hearing(party: AppealParty) -> dict[str, date]:
+    """After the ruling it is too late for them, so only those that were sent stay."""
+    appeal = party.appeal
+    if party.role not in IN_THE_PROCEEDINGS or appeal.case.regime != Regime.ACT:
+        return {}
+    since = party.joined_on or appeal.filed_on
+    found = {DEFENCE_TOLD: since, CONCLUSION_TOLD: party.defence_told_on or since}
+    if party.role == PartyRole.APPELLANT and (order := appeal.events.standing().filter(kind=EventKind.ORDER).last()):
+        found = {ORDER_TOLD: order.happened_on} | found
+    return {name: day for name, day in found.items() if appeal.ruled_on is None or getattr(party, name)}

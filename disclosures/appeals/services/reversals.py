@@ -1,0 +1,57 @@
+"""Undoing a ruling that was registered by mistake."""
+
+from datetime import date
+
+from django.db import transaction
+from django.db.models import Q
+
+from disclosures.appeals.rules import overturns, parties_of
+from disclosures.appeals.services.course import OutOfTurn
+from disclosures.models import Appeal, LetterKind, LetterStatus
+from disclosures.services.entries import take_back
+from disclosures.services.letters import drop_letter
+from disclosures.services.rows import locked_row
+from history.writing import Actor
+
+_ACTION = "undo_appeal_ruling"
+_LETTERS = (LetterKind.RULING, LetterKind.RULING_TOLD, LetterKind.CHANGE_TOLD, LetterKind.DECISION)
+
+
+@transaction.atomic
+def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
+    """裁決の登録の取消し, with the days, the decision and the drafts after it. Raises OutOfTurn, ReasonRequired."""
+    appeal = locked_row(appeal, actor, _ACTION)
+    if appeal.ruled_on is None:
+        raise OutOfTurn("この審査請求には、登録された裁決がありません。")
+    if what := _resting_on(appeal, appeal.ruled_on):
+        raise OutOfTurn(f"この裁決に基づく{what}があるため、取り消せません。")
+    appeal.ruled_on = appeal.new_decided_on = appeal.new_notified_on = None
+    appeal.ruling = appeal.inaction_finding = appeal.new_kind = ""
+    appeal.seal(ruling_reason="", departure_reason="", new_reason="")
+    appeal.full_clean()
+    appeal.save_as(actor, action=_ACTION, reason=reason)
+    for row in appeal.case.new_withholdings.standing().filter(appeal=appeal):
+        take_back(row, actor, _ACTION, reason)
+    for party in parties_of(appeal):
+        if party.ruling_told_on or party.change_told_on or party.disclosure_told_on:
+            party.ruling_told_on = party.change_told_on = party.disclosure_told_on = None
+            party.save_as(actor, action=_ACTION, reason=reason)
+    for letter in appeal.case.letters.filter(appeal=appeal, kind__in=_LETTERS, status=LetterStatus.DRAFT):
+        drop_letter(letter, actor=actor)
+    return appeal
+
+
+def _resting_on(appeal: Appeal, ruled_on: date) -> str:
+    """What others have got or done because of the ruling, in words; else empty."""
+    case, is_changed = appeal.case, overturns(appeal)
+    if case.letters.filter(appeal=appeal, kind__in=_LETTERS, status=LetterStatus.ISSUED).exists():
+        return "発出済みの書類"
+    since = Q(outcome=appeal.outcome_id, executed_on__gte=ruled_on)
+    if (is_changed or appeal.is_by_third_party) and case.executions.standing().filter(since).exists():
+        return "開示の実施の登録"
+    if is_changed and case.recipient_notices.standing().filter(notified_on__gte=ruled_on).exists():
+        return "提供先への通知の登録"
+    later = case.appeals.standing().filter(outcome=appeal.outcome_id, pk__gt=appeal.pk)
+    if appeal.new_decided_on and later.filter(filed_on__gte=appeal.new_decided_on).exists():
+        return "決定についての審査請求"
+    return ""

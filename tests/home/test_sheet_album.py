@@ -8,8 +8,10 @@ from django.conf import settings
 from django.utils import timezone
 from PIL import Image
 
+from organization.models import Department
 from printing import output, sheets
 from tests.disclosures import letters
+from tests.incidents import test_statements as statements
 from tests.printing.papers import poppler
 from tests.wards import copy_ward
 
@@ -29,10 +31,23 @@ ROWS = {
     ("nerima", "outsourcing-record"): (0, 2),
     ("nerima", "linkage-record"): (0, 3),
     ("nerima", "incident-report"): range(3),
-    ("nerima", "letter"): range(31),
+    ("nerima", "letter"): range(35),
     ("shinjuku", "paper"): range(4),
     ("shinjuku", "checklist"): range(3),
 }
+
+
+def draft_papers_of_a_leak():
+    """The demo ward has no incident under the Act."""
+    facts = {
+        "title": "通知の誤送付（見本）",
+        "cause": "封入時の確認不足",
+        "data_items": "氏名、住所",
+        "channel": "post",
+    }
+    incident = statements.case(Department.objects.get(name="健康推進課"), **facts)
+    statements.drafted(incident, "incident-notice")
+    statements.drafted(incident, "leak-report-prompt", "act")
 
 
 def printed(sheet, row, folder):
@@ -54,13 +69,14 @@ def test_every_sheet_of_a_demo_ward_stays_within_its_paper_and_has_its_picture_i
     copy_ward(ward)
     if ward == "nerima":
         letters.album()
+        draft_papers_of_a_leak()
     album = Path(os.environ.get("PICTURES", tmp_path)) / "sheets"
     album.mkdir(parents=True, exist_ok=True)
     told, shown = PAGE.read_text(), []
     for sheet in sheets.all_sheets():
         if sheet.code in BOUND:
             continue
-        rows = list(sheet.queryset().order_by("pk")[:31])
+        rows = list(sheet.queryset().order_by("pk")[:35])
         for place in ROWS.get((ward, sheet.code), range(min(1, len(rows)))):
             folder = tmp_path / f"{sheet.code}-{place}"
             folder.mkdir()

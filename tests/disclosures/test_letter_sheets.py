@@ -84,10 +84,11 @@ def said(letter):
         words["to_name"],
         words["issuer"],
         words["seal"],
+        *(one["text"] for one in words["sections"] if one["key"] == "copy"),
         words["title"],
         words["lead"],
     ]
-    for section in filter(lambda one: one["text"], words["sections"]):
+    for section in filter(lambda one: one["text"] and one["key"] != "copy", words["sections"]):
         number += section["is_numbered"]
         heading = f"{number}{section['heading']}" if section["is_numbered"] else section["heading"]
         texts += [heading, *section["columns"], section["text"].replace("｜", "")]

@@ -203,9 +203,9 @@ class Course:
         return persons >= self.count and all(one in said["data_items"] for one in self.items)
 
 
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(1, 4))])
+@pytest.mark.parametrize("seed", [3, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in (1, 2, 4))])
 def test_no_order_of_steps_closes_an_incident_with_a_duty_uncovered(office, seed):
     course = Course(seed, office)
-    for _ in range(40 if seed else 16):
+    for _ in range(40):
         course.wander()
     course.finish()

@@ -12,12 +12,14 @@ class AuditsConfig(AppConfig):
         from audits.demo import load_audits
         from audits.disposing import register_audits
         from audits.keeping import register_purposes
+        from audits.paper_kind import AuditPapers
         from audits.search import register_documents
         from audits.services import trail_checks
         from audits.shares import register_shares
         from audits.sheets import register_paper
         from audits.trail.indexing import complete
         from audits.upgrading import after_migrate
+        from dispatches import kinds
         from notices import housekeeping, jobs, nightly
         from records.demo import register_part
 
@@ -27,6 +29,7 @@ class AuditsConfig(AppConfig):
         register_documents()
         register_shares()
         register_paper()
+        kinds.register(AuditPapers())
         register_audits()
         post_migrate.connect(after_migrate, sender=self)
         jobs.register(trail_checks.KIND, trail_checks.work, name="履歴の検証", repeatable=True)

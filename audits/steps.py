@@ -11,6 +11,8 @@ from audits.models import Audit, AuditFinding, Auditor, AuditPaper, AuditStatus,
 from audits.services.results import Gaps, gaps_of, require_independent_team
 from common.municipality import localize
 from common.wareki import format_date
+from dispatches.models import Status
+from dispatches.steps import UNDER_WAY, paper_step
 from organization import rules
 from organization.models import User
 from web.steps import Button, Link, Step
@@ -126,7 +128,13 @@ class Progress:
     def _paper(self) -> Step:
         """One paper tells of all audits of the year, so it holds up none of them."""
         title, audit = "審議会への報告資料（年度ごと）", self.audit
-        paper = AuditPaper.objects.standing().filter(fiscal_year=audit.fiscal_year).order_by("pk").last()
+        rows = AuditPaper.objects.standing().with_dispatch().filter(fiscal_year=audit.fiscal_year).order_by("pk")
+        papers = [one for one in rows if one.stage != Status.CANCELLED]
+        paper = papers[-1] if papers else None
+        if paper is not None and paper.stage in UNDER_WAY:
+            url = reverse("issue_audit_paper", args=[paper.pk])
+            shown = {"paper": "資料", "url": paper.get_absolute_url(), "issue_url": url}
+            return paper_step(Step(title, optional=True), paper.stage, paper.dispatch_key, **shown)
         if paper is not None and paper.status == PaperStatus.ISSUED:
             return Step(title, done=True, links=[Link(f"{audit.year_label}の資料", paper.get_absolute_url())])
         if not self.is_settled:

@@ -18,6 +18,7 @@ class CouncilsConfig(AppConfig):
         from councils.member_table import register_members
         from councils.mentions import register_mentions
         from councils.packet import register_packet
+        from councils.paper_kinds import Convocations, PublishedMinutes
         from councils.services.bodies import follow_renaming
         from councils.services.proposal_sync import connect_signals
         from councils.shares import register_shares
@@ -27,6 +28,7 @@ class CouncilsConfig(AppConfig):
         from councils.sheets.meeting_paper import register_meeting_paper
         from councils.sheets.minutes import register_minutes
         from councils.upgrading import after_migrate
+        from dispatches import kinds
         from organization.renaming import ward_renamed
         from records.demo import register_part
         from records.services.routes import register_meetings
@@ -34,6 +36,7 @@ class CouncilsConfig(AppConfig):
         register_agenda()
         register_amendment()
         register_convocation()
+        kinds.register(Convocations(), PublishedMinutes())
         register_meeting_paper()
         register_minutes()
         register_packet()

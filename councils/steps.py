@@ -16,9 +16,13 @@ from councils.models.votes import NO_DECISION
 from councils.packet_contents import OUTDATED, is_outdated
 from councils.quorum import members_present
 from councils.readiness import Remark, distribution_obstacles, unnumbered
+from councils.services import convening
 from councils.services.carry_overs import carried_over
 from councils.services.meetings import can_open_on
+from councils.services.minutes import PAPER_KIND as MINUTES_KIND
 from councils.services.minutes import needs_reason, publication_refusal
+from dispatches.models import Dispatch, Mode, Status, approval_mode
+from dispatches.steps import UNDER_WAY, paper_step
 from notices.models import JobState
 from organization import rules
 from organization.models import User
@@ -86,6 +90,12 @@ class MeetingSteps:
 
     def _convocation(self) -> Step:
         title, meeting, notice = "開催通知の発出", self.meeting, self.notice
+        dispatch = None if self.has_opened else Dispatch.objects.of(convening.PAPER_KIND, meeting.pk).first()
+        if dispatch and dispatch.stage in UNDER_WAY:
+            return self._under_way(title, dispatch, "開催通知", "convene_meeting")
+        if dispatch and dispatch.status == Status.CANCELLED:
+            button = self._button("convene_meeting", "開催通知を再発出")
+            return Step(title, note="発出した通知は、取り消されています。", button=button)
         if meeting.convened_on:
             links = [Link("PDF", reverse("download_file", args=[notice.file_id]))] if notice and notice.file_id else []
             if notice and notice.is_outdated and not self.has_opened:
@@ -97,6 +107,11 @@ class MeetingSteps:
             return Step(title, unneeded=True, note="このシステムからは発出していません。")
         note = "日時、場所および議題を委員に通知します。"
         return Step(title, note=note, button=self._button("convene_meeting", "開催通知を作成"))
+
+    def _under_way(self, title: str, dispatch: Dispatch, paper: str, action: str, verb: str = "発出") -> Step:
+        url = dispatch.paper_kind.issue_url(dispatch)
+        shown = {"paper": paper, "url": url, "issue_url": url if action in self.may else ""}
+        return paper_step(Step(title), dispatch.stage, dispatch.pk, verb=verb, **shown)
 
     def _packet(self) -> Step:
         made = self.meeting.distributions.filter(paper=None).first()
@@ -232,4 +247,8 @@ class MeetingSteps:
         if refusal is not None:
             return Step(title, note=str(refusal))
         button = self._button("publish_minutes", "公開", reverse("publish_minutes", args=[minutes.pk]), post=True)
+        if approval_mode() != Mode.NONE:
+            if (dispatch := Dispatch.objects.of(MINUTES_KIND, minutes.pk).first()) and dispatch.stage in UNDER_WAY:
+                return self._under_way(title, dispatch, "会議要録", "publish_minutes", "公開")
+            button = self._button("publish_minutes", "確認して公開", reverse("confirm_publication", args=[minutes.pk]))
         return Step(title, note="公開すると、誰でも閲覧できます。" if button else _BY_SECRETARIAT, button=button)

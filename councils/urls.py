@@ -19,6 +19,7 @@ from councils.views import (
     running,
     undos,
 )
+from councils.views.publication import ConfirmPublicationView
 from web.menu import in_menu
 
 urlpatterns = [
@@ -83,6 +84,7 @@ urlpatterns = [
         path("minutes/<int:pk>/send/", minutes.SendMinutesView.as_view(), name="send_minutes"),
         path("minutes/<int:pk>/settle/", minutes.SettleMinutesView.as_view(), name="settle_minutes"),
         path("minutes/<int:pk>/publish/", minutes.PublishMinutesView.as_view(), name="publish_minutes"),
+        path("minutes/<int:pk>/publication/", ConfirmPublicationView.as_view(), name="confirm_publication"),
         path("minutes/<int:pk>/return/", minutes.ReturnMinutesView.as_view(), name="return_minutes"),
         path("minutes/<int:pk>/correct/", minutes_corrections.CorrectMinutesView.as_view(), name="correct_minutes"),
         path(

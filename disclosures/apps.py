@@ -15,6 +15,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.demo import load_terms
         from disclosures.demo_requests import load_requests
         from disclosures.disposing import register_requests
+        from disclosures.letters.paper_kind import LETTERS
         from disclosures.models import ClosedDay, TermPolicy
         from disclosures.search import register_documents
         from disclosures.services.deadlines import recount_all, recount_rolling
@@ -26,6 +27,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.sheets.letters import register_letters
         from disclosures.sheets.request_form import register_request_form
         from disclosures.upgrading import after_migrate
+        from dispatches import kinds
         from history.signals import rows_written
         from notices import housekeeping
         from records.demo import register_part
@@ -43,5 +45,6 @@ class DisclosuresConfig(AppConfig):
         register_requests()
         housekeeping.register(lambda now: remind_request_ends(timezone.localdate(now)), "開示等請求の期限の通知")
         register_letters()
+        kinds.register(LETTERS)
         register_reports()
         register_request_form()

@@ -46,4 +46,6 @@ def standing(case: DisclosureRequest, name: str) -> list[Any]:
 
 
 def _joined(rows: Any, name: str) -> Any:
+    if name == "letters":
+        return rows.with_dispatch()
     return rows.select_related(*RELATIONS[name]) if RELATIONS[name] else rows

@@ -9,6 +9,7 @@ class HomeConfig(AppConfig):
     verbose_name = "ホーム"
 
     def ready(self) -> None:
+        from dispatches.services.upgrade import register_issued
         from files import private, storage
         from files.services import discard_old_files
         from history.signals import rows_written
@@ -18,6 +19,7 @@ class HomeConfig(AppConfig):
         from notices import housekeeping
         from organization.models import Ward
         from printing import caching
+        from records.demo import register_part
         from signin import services
 
         housekeeping.register(
@@ -30,5 +32,6 @@ class HomeConfig(AppConfig):
         rows_written.connect(follow_ward, sender=Ward)
         # The signal is sent only for applications with models.
         post_migrate.connect(follow_release, sender=apps.get_app_config("printing"))
+        register_part(lambda ward: register_issued())  # after the parts of all apps, which write papers as issued
         issued_sheets.register()
         sheet_samples.register()

@@ -13,6 +13,7 @@ from common.regime import Regime
 from councils.models import Appointment, Body, BodyRule
 from disclosures.kinds import KINDS
 from disclosures.models import RequesterKind, TermPolicy
+from dispatches.models import ApprovalPolicy
 from file_register.models import FilePolicy, PersonalFileVersion
 from incidents.models import IncidentKind, LeakPolicy, PublicationPolicy
 from organization import first_passwords, rules
@@ -115,6 +116,12 @@ STEPS = [
         "public", "公表の方針", "一般に公表する範囲を設定します。設定するまで、業務登録は公表されません。",
         "公表の方針を登録",
         PublicPolicy.objects.all, _MASTER, ("public-policies",), _REFERENCE,
+    ),
+    Step(
+        "approval", "決裁の方法",
+        "通知書や報告を発出する前の決裁を、このシステムで行うか、記録だけにするかを選択します。",
+        "決裁の方法を選択",
+        lambda: ApprovalPolicy.objects.exclude(mode=""), _MASTER, ("approval-policy",), _REFERENCE,
     ),
 ]  # fmt: skip
 # Not every municipality needs these, so the dashboard does not ask for them.

@@ -8,6 +8,7 @@ class IncidentsConfig(AppConfig):
     verbose_name = "事故"
 
     def ready(self) -> None:
+        from dispatches import kinds
         from incidents.demo import load_incidents
         from incidents.demo_publication import load_publication
         from incidents.demo_statements import load_statements
@@ -19,6 +20,7 @@ class IncidentsConfig(AppConfig):
         from incidents.sheets.statements import register_statements
         from incidents.sheets.yearly_table import register_yearly_table
         from incidents.statements.files import register_statement_files
+        from incidents.statements.paper_kind import STATEMENTS
         from records.demo import register_part
 
         for part in (load_incidents, load_publication, load_statements):
@@ -28,6 +30,7 @@ class IncidentsConfig(AppConfig):
         register_statement_files()
         register_shares()
         register_statements()
+        kinds.register(STATEMENTS)
         register_yearly_table()
         register_resource()
         register_incidents()

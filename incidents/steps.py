@@ -11,6 +11,7 @@ from common.leaks import OUTSIDE_68, Head, Law
 from common.municipality import localize
 from common.regime import Body
 from common.wareki import format_date, month_day
+from dispatches.steps import UNDER_WAY, paper_step
 from incidents import lacking, publishing
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties
@@ -266,12 +267,17 @@ class Progress:
 
     def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
         links = []
-        for row in self._papers(StatementStatus.ISSUED, kinds, law)[-1:]:
+        for row in [row for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on][-1:]:
             pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
             links = [Link(f"発出した{_PAPERS[StatementKind(row.kind)]}", row.get_absolute_url()), Link("PDF出力", pdf)]
-        return Step(title, done=True, note=f"{month_day(day)}発出", links=links)
+        return Step(title, done=True, note=f"{month_day(day)}送付", links=links)
 
     def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
+        begun = [row for row in self.statements if (row.kind, row.law) == (kind, law) and row.stage in UNDER_WAY]
+        for row in begun[-1:]:
+            issue = reverse("issue_statement", args=[row.incident_id, row.pk]) if "draft_statement" in self.may else ""
+            shown = {"paper": _PAPERS[kind], "url": row.get_absolute_url(), "issue_url": issue}
+            return paper_step(Step(title, note=note), row.stage, row.dispatch_key, **shown)
         if "draft_statement" not in self.may:
             return Step(title, note=f"{note}{self._waiting}")
         if kind == StatementKind.FINAL and self.duties.undecided:

@@ -16,6 +16,7 @@ urlpatterns = [
     path("reports/", include("reports.urls")),
     path("audits/", include("audits.urls")),
     path("disposal/", include("disposal.urls")),
+    path("dispatches/", include("dispatches.urls")),
     path("public/", include("public.urls")),
     # Without a prefix each of their routes is tried, so they come after those that one comparison passes over.
     path("", include("records.urls")),

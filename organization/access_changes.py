@@ -23,7 +23,7 @@ from organization.models import AccessChange, AccessChangeKind, AccessChangeStat
 
 READING_ROLES = frozenset(
     role for action in ("view_disclosurerequest", "view_incident") for role in rules.RULES[action].grants
-) - {Role.SYSTEM}
+) & (set(Role) - {Role.SYSTEM})
 # An administrator approves the requests of the others.
 WATCHED_ROLES = READING_ROLES | {Role.ADMIN}
 ASSIGNMENT_COLUMNS = ("id", "user_id", "department_id", "role", "valid_from", "valid_to", "stands_in_for_id")

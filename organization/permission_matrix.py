@@ -6,13 +6,15 @@ from django.apps import apps
 
 from organization.permissions import PARTS, PUBLIC_PAGES
 from organization.permissions.grants import ANY, Rule, Scope
-from organization.roles import Role
+from organization.roles import Post, Role
 
 HEAD = """# 権限表 / Who may do what
 
 Written by `bin/manage permission_matrix` from `organization/permissions/`, the one table that pages, lists, buttons,
 downloads and commands ask ([decisions/0003](decisions/0003-permission-table.md)).
 The code is also the page's URL name and the word of the trail. Roles are held for a department and a period (担当).
+公開長 is not assigned: the 課長 of a department in which somebody has the role 公開 has it in addition,
+and so has a stand-in.
 
 | 記号 | 対象 | on which rows |
 |---|---|---|
@@ -31,6 +33,7 @@ SHORT = {
     Role.CLERK: "担当",
     Role.HEAD: "課長",
     Role.OFFICE: "公開",
+    Post.OFFICE_HEAD: "公開長",
     Role.IT: "情報",
     Role.SECRETARIAT: "審議",
     Role.AUDITOR: "監査",
@@ -67,7 +70,7 @@ def _way_back(rule: Rule) -> str:
     return rule.only.value if rule.only else ""
 
 
-def _mark(rule: Rule, role: Role) -> str:
+def _mark(rule: Rule, role: Role | Post) -> str:
     return MARKS.get(rule.grants[role].scope, "△") if role in rule.grants else ""
 
 

@@ -20,3 +20,9 @@ class Role(models.TextChoices):
 
 # Those that a person can hold, under the municipality's own names for its offices.
 STAFF_ROLE_CHOICES = [(role.value, localize_lazy(role.label)) for role in Role if role != Role.SYSTEM]
+
+
+class Post(models.TextChoices):
+    """What nobody is assigned, and follows from the assignments of others (`User.assignments_today`)."""
+
+    OFFICE_HEAD = "office_head", "情報公開課長"  # who heads a department in which somebody has Role.OFFICE

@@ -37,6 +37,8 @@ __all__ = [
     "require_action",
 ]
 
+_DESKS = {Scope.COUNCIL_PAPERS: "council", Scope.AUDIT_PAPERS: "audit"}  # dispatches.kinds
+
 
 class NotPermitted(DomainError):
     """権限なし: the role, the department or the present state refuses the action."""
@@ -78,13 +80,13 @@ def reach(user: User) -> Hashable:
 
 def may_on_all(user: User, action: str) -> bool:
     """Whether `permitted` would leave every row."""
-    grants = [RULES[action].grants[Role(charge.role)] for charge in charges(user, action)]
+    grants = [RULES[action].grants[charge.role] for charge in charges(user, action)]
     return any(grant.scope is Scope.WARD and grant.states is ANY for grant in grants)
 
 
 def may_in_state(user: User, action: str, state: str) -> bool:
     """Whether `permitted` would leave every row that is in `state`; no query."""
-    grants = [RULES[action].grants[Role(charge.role)] for charge in charges(user, action)]
+    grants = [RULES[action].grants[charge.role] for charge in charges(user, action)]
     return any(grant.scope is Scope.WARD and (grant.states is ANY or state in grant.states) for grant in grants)
 
 
@@ -151,10 +153,11 @@ def _fitting(actor: User, action: str, able: list[Assignment], row: Model) -> li
     manager = type(row)._default_manager
     same_row = manager.filter(pk=OuterRef("pk"))
     asked = {
-        f"charge_{charge.pk}": Exists(same_row.filter(_union(actor, action, [charge], type(row)))) for charge in able
+        f"charge_{place}": Exists(same_row.filter(_union(actor, action, [charge], type(row))))
+        for place, charge in enumerate(able)
     }
     answers = manager.filter(pk=row.pk).values(**asked).first() or {}
-    return [charge for charge in able if answers.get(f"charge_{charge.pk}")]
+    return [charge for place, charge in enumerate(able) if answers.get(f"charge_{place}")]
 
 
 def _union(actor: Actor, action: str, able: list[Assignment], model: type[Model], *, in_any_state: bool = False) -> Q:
@@ -164,7 +167,7 @@ def _union(actor: Actor, action: str, able: list[Assignment], model: type[Model]
     """
     by_grant: dict[Grant, list[Assignment]] = {}
     for charge in able:
-        grant = RULES[action].grants[Role(charge.role)]
+        grant = RULES[action].grants[charge.role]
         by_grant.setdefault(replace(grant, states=ANY) if in_any_state else grant, []).append(charge)
     condition = Q(pk__in=[])
     for grant, held in by_grant.items():
@@ -175,6 +178,8 @@ def _union(actor: Actor, action: str, able: list[Assignment], model: type[Model]
 def _condition(grant: Grant, actor: Actor, departments: set[int], model: type[Model]) -> Q:
     path = getattr(model, "STATUS_PATH", "status")  # of what belongs to a file, the file's state
     states = Q() if grant.states is ANY else Q(**{f"{path}__in": grant.states})
+    if grant.scope in _DESKS:
+        return model.of_desk(_DESKS[grant.scope]) & states
     rows = model.belonging_to(actor) if grant.scope is Scope.MINE else _scope(grant.scope, departments, model)
     if grant.besides:
         return (rows & states) | _condition(grant.besides, actor, departments, model)

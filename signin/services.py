@@ -14,6 +14,7 @@ from history import casekeys
 from history.writing import Actor
 from organization import access_changes, rules
 from organization.models import AccessChange, AccessChangeKind, User
+from organization.roles import Post, Role
 from signin.buffering import KEPT_FOR
 from signin.models import FormBuffer, SecondFactorRule, Session, SharedNote
 from signin.sessions import SessionStore, row_key
@@ -38,7 +39,8 @@ def note_second_factor(request: HttpRequest, user: User) -> None:
 
     Asked with each sign-in, and with each page only while it is lacking: a new rule holds from the next sign-in on.
     """
-    asked = SecondFactorRule.objects.as_of(timezone.localdate()).filter(role__in=user.roles_today).exists()
+    roles = {Role.OFFICE if role == Post.OFFICE_HEAD else role for role in user.roles_today}  # reads what it does
+    asked = SecondFactorRule.objects.as_of(timezone.localdate()).filter(role__in=roles).exists()
     if asked and not Authenticator.objects.filter(user=user, type__in=FACTORS).exists():
         request.session[LACKS] = True
     else:

@@ -88,6 +88,7 @@ PAGES = {
     "survey_list": Page("状況調査", "調査"),
     "survey_sheet_list": Page("状況調査票", "調査票"),
     "matter_list": Page("個人情報保護委員会対応", "委員会"),
+    "dispatch_list": Page("発出簿", "発出簿"),
     "change_list": Page("変更履歴", "履歴"),
     "trail_check_list": Page("履歴の検証", "検証"),
     "look_list": Page("閲覧履歴", "閲覧"),
@@ -116,6 +117,7 @@ _COUNCIL = ("meeting_list", "followup_list", "precedent_list", "criterion_list",
 _REQUESTS = ("request_list", "referral_list", "request_figures", "check_redaction")
 _CHECKS = ("assessed_work_list", "audit_list", "finding_list", "training_list", "disposal_list")
 _ANSWERS = ("referral_list", "survey_sheet_list", "spread_answer_list", "audit_list", "finding_list", "disposal_list")
+_REPORTS = ("annual_report", "survey_list", "survey_sheet_list", "matter_list", "dispatch_list")
 _TRAIL = ("change_list", "trail_check_list", "look_list", "access_change_list")
 _PEOPLE = ("department_list", "people_list", "access_change_list")
 _SETTINGS = (*_PEOPLE, "layout_list", "import_list", "system_state", "job_list", "trail_check_list", "first_steps")
@@ -138,7 +140,7 @@ _OF_THE_WARD: Menu = [
         "点検・報告",
         [
             Entry("shield", _CHECKS, "評価・監査", "監査"),
-            Entry("chart", ("annual_report", "survey_list", "survey_sheet_list", "matter_list"), "運用状況", "運用"),
+            Entry("chart", _REPORTS, "運用状況", "運用"),
             Entry("history", _TRAIL, "変更履歴", "履歴", needs="change_list"),
         ],
     ),

@@ -1,42 +1,22 @@
 """監査の資料: what the council is told of the audits of a year (domain §6.7)."""
 
-from datetime import date
-from typing import Self
-
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
 from common import fiscal_year
 from common.validators import long_text, reason_text
+from dispatches.papers import Dispatched, PaperQuerySet
+from dispatches.papers import PaperStatus as PaperStatus
 from files.models import StoredFile
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
-from history.models import TrackedQuerySet
 
 
-class PaperStatus(models.TextChoices):
-    """監査の資料の状態."""
-
-    DRAFT = "draft", "下書き"
-    ISSUED = "issued", "発出済"
-    DROPPED = "dropped", "取りやめ"
-
-
-class AuditPaperQuerySet(TrackedQuerySet):
-    """Reads of the papers."""
-
-    def standing(self) -> Self:
-        """取りやめていないもの."""
-        return self.exclude(status=PaperStatus.DROPPED)
-
-    def as_of(self, day: date) -> Self:
-        """基準日: what had gone out by `day`."""
-        return self.filter(status=PaperStatus.ISSUED, issued_on__lte=day)
-
-
-class AuditPaper(CountedSaves, FrozenOnceIssued):
+class AuditPaper(Dispatched, CountedSaves, FrozenOnceIssued):
     """監査の資料: drafted from the audits of a year, edited, then issued; from then on it never changes."""
+
+    PAPER_KIND = "audit-paper"
 
     fiscal_year = models.PositiveSmallIntegerField("年度")
     status = models.CharField("状態", max_length=8, choices=PaperStatus, default=PaperStatus.DRAFT)
@@ -60,7 +40,7 @@ class AuditPaper(CountedSaves, FrozenOnceIssued):
     # 履歴の検証用ハッシュ値, while it is issued: the line at the foot of the PDF that goes out.
     anchor = ""
 
-    objects = AuditPaperQuerySet.as_manager()
+    objects = PaperQuerySet.as_manager()
 
     class Meta:
         verbose_name = "監査の資料"

@@ -1,7 +1,7 @@
 """監査の資料: drafted from the audits of a year, edited, issued or dropped; what was issued never changes again."""
 
 from datetime import date
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from django.db import IntegrityError, transaction
 from django.utils import timezone
@@ -12,9 +12,12 @@ from audits.models import Audit, AuditItem, AuditPaper, PaperStatus
 from audits.sheets import CODE
 from common import fiscal_year as years
 from common.wareki import BLANK, format_date
+from dispatches import errors
+from dispatches.services import approvals, issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import services as files
 from history.anchors import Anchor
-from history.errors import DomainError, ReasonRequired
+from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor, SystemActor
 from incidents.staff_names import require_no_staff_names
@@ -31,11 +34,11 @@ class NothingAudited(DomainError):
         super().__init__(f"{years.label(year)}には、監査の計画がありません。")
 
 
-class PaperIsOut(DomainError):
-    """発出または取りやめのあと: such a paper stays as it is."""
+class PaperIsOut(errors.NoLongerDraft):
+    """Under its released name and parameter."""
 
     def __init__(self, paper: AuditPaper) -> None:
-        super().__init__(f"この資料は「{paper.get_status_display()}」です。この操作は下書きの場合に限り行えます。")
+        super().__init__(paper)
 
 
 @transaction.atomic
@@ -83,16 +86,24 @@ def edit_audit_paper(
     row.title, row.issuer, row.paper_day = title, issuer, paper_day
     row.overview, row.results = overview, results
     row.full_clean()
+    approvals.void(row.PAPER_KIND, row, actor=actor, action="edit_audit_paper")
     return row.save_as(actor, action="edit_audit_paper")
 
 
 @transaction.atomic
 def issue_audit_paper(
-    paper: AuditPaper, *, issued_on: date, lock: int, on: date, actor: Actor, allow_missing: bool = False
+    paper: AuditPaper,
+    *,
+    issued_on: date,
+    lock: int,
+    on: date,
+    actor: Actor,
+    allow_missing: bool = False,
+    particulars: Particulars = NO_PARTICULARS,
 ) -> AuditPaper:
     """監査の資料の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
-    Raises PaperIsOut, StaleEdit, WrongIssueDay, WrongPaperDay, Unfilled, NamesStaff, MissingGlyphs.
+    Raises PaperIsOut, StaleEdit, WrongIssueDay, WrongPaperDay, Unfilled, NamesStaff, NotApproved, MissingGlyphs.
     """
     row = _locked(paper, actor, "issue_audit_paper")
     row.check_lock(lock)
@@ -100,26 +111,41 @@ def issue_audit_paper(
         raise WrongIssueDay(BLANK, on)
     if row.paper_day > issued_on:
         raise WrongPaperDay(f"発出した日（{format_date(issued_on)}）まで")
+    _require_fit(row)
+    with issues.issue(row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars):
+        row.status, row.issued_on = PaperStatus.ISSUED, issued_on
+        row.anchor = Anchor.now(timezone.now()).printed
+        pdf = output.print_rows(sheets.get(CODE), [row], today=on, allow_missing=allow_missing)
+        row.file = files.store(f"{row.year_label}　{row.title}.pdf", pdf, actor=actor, purpose=PAPER)
+        row.full_clean()
+        return row.save_as(actor, action="issue_audit_paper")
+
+
+def require_ready(paper: AuditPaper, actor: Actor) -> None:
+    """Raise as `issue_audit_paper` would on the day that the paper bears."""
+    _require_fit(_locked(paper, actor, "issue_audit_paper"))
+
+
+def _require_fit(row: AuditPaper) -> None:
     if left := unfilled(row):
         raise Unfilled(left)
     require_no_staff_names(_texts(row).items())
-    row.status, row.issued_on = PaperStatus.ISSUED, issued_on
-    row.anchor = Anchor.now(timezone.now()).printed
-    pdf = output.print_rows(sheets.get(CODE), [row], today=on, allow_missing=allow_missing)
-    row.file = files.store(f"{row.year_label}　{row.title}.pdf", pdf, actor=actor, purpose=PAPER)
-    row.full_clean()
-    return row.save_as(actor, action="issue_audit_paper")
 
 
 @transaction.atomic
 def drop_audit_paper(paper: AuditPaper, *, reason: str, actor: Actor) -> AuditPaper:
     """監査の資料の取りやめ: it stays with its reason. Raises PaperIsOut, ReasonRequired."""
-    row = _locked(paper, actor, "drop_audit_paper")
-    if not reason.strip():
-        raise ReasonRequired(rules.RULES["drop_audit_paper"].label)
-    row.status, row.drop_reason = PaperStatus.DROPPED, reason
-    row.full_clean()
-    return row.save_as(actor, action="drop_audit_paper", reason=reason)
+    return issues.drop(_locked(paper, actor, "drop_audit_paper"), actor=actor, action="drop_audit_paper", reason=reason)
+
+
+def draft_correction(old: AuditPaper, sentence: str, on: date, actor: Actor) -> AuditPaper:
+    """For `correct_dispatch`: a paper of today with the words of `old`."""
+    rules.require_action(actor, "draft_audit_paper")
+    kept = {name: getattr(old, name) for name in ("fiscal_year", "issuer", "results")}
+    title, overview = f"{old.title.removesuffix('（訂正）')[:196]}（訂正）", f"{sentence}\n{old.overview}"
+    paper = AuditPaper(**kept, title=title, overview=overview, paper_day=on, token=uuid4())
+    paper.full_clean()
+    return paper.save_as(actor, action="draft_audit_paper")
 
 
 def unfilled(paper: AuditPaper) -> list[str]:
@@ -140,7 +166,6 @@ def _issuer(actor: Actor) -> str:
 
 def _locked(paper: AuditPaper, actor: Actor, action: str) -> AuditPaper:
     row = AuditPaper.objects.select_for_update().get(pk=paper.pk)
-    if row.status != PaperStatus.DRAFT:
-        raise PaperIsOut(row)
+    issues.require_draft(row, PaperIsOut)
     rules.require(actor, action, row)
     return row

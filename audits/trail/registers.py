@@ -39,6 +39,7 @@ REGISTERS = {
     "councils": Register("審議会", ("councils",)),
     "requests": Register("開示等請求", ("disclosures",)),
     "incidents": Register("事故", ("incidents",)),
+    "dispatches": Register("決裁・発出", ("dispatches",)),
     "assessments": Register("特定個人情報保護評価", ("assessments",)),
     "audits": Register("監査", ("audits",)),
     "trainings": Register("研修", ("audits.training", "audits.trainingkind")),

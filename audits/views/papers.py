@@ -12,6 +12,7 @@ from audits.services import papers as services
 from audits.sheets import CODE
 from audits.views.base import LIST_PAGE
 from common.views import go_to
+from dispatches.views.mixins import IssueMixin
 from organization import rules
 from web.editing import ServiceFormView
 from web.forms import ReasonForm
@@ -64,7 +65,9 @@ class EditAuditPaperView(PaperFormView):
     heading = "監査の資料の編集"
 
 
-class IssueAuditPaperView(PaperFormView):
+class IssueAuditPaperView(IssueMixin, PaperFormView):
+    paper_kind = AuditPaper.PAPER_KIND
+    template_name = "dispatches/issue_form.html"
     form_class = IssuePaperForm
     service = services.issue_audit_paper
     heading = "監査の資料の発出"

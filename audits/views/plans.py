@@ -91,7 +91,7 @@ class AuditListView(ListView):
         return {"title": f"{self.label}の監査はありません"} | link
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        papers = rules.permitted(AuditPaper.objects.standing(), self.user, "view_auditpaper")
+        papers = rules.permitted(AuditPaper.objects.standing().with_dispatch(), self.user, "view_auditpaper")
         may = {action for action in ("draft_audit_paper", "view_auditpaper") if rules.may(self.user, action)}
         return {"year": self.year, "label": self.label, "papers": papers.filter(fiscal_year=self.year), "may": may}
 

@@ -12,6 +12,9 @@ from common import fiscal_year
 from councils.keeping import CONVOCATION
 from councils.models import Body, Convocation, Meeting, MeetingStatus
 from councils.sheets.convocation import CODE, notice_values
+from dispatches.models import IN_FORCE, Dispatch
+from dispatches.services import issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import services as files
 from history.errors import DomainError
 from history.writing import Actor
@@ -21,6 +24,8 @@ from printing import output, sheets
 from printing.errors import NoLayout
 from printing.models import SheetLayout
 from printing.prose.filling import is_unfilled
+
+PAPER_KIND = "convocation"
 
 
 class TooLateToReply(DomainError):
@@ -41,37 +46,51 @@ def convene_meeting(
     document_number: str = "",
     issuer: str = "",
     has_seal: bool = False,
+    particulars: Particulars = NO_PARTICULARS,
 ) -> Meeting:
     """会議の招集: the 開催通知 of today is kept as the PDF that goes out; a second one replaces the first.
 
     Without a `document_number` it gets the body's next one, without an `issuer` the municipality's head sends it.
-    Raises TooLateToReply, MissingGlyphs, ValidationError for a blank left to fill.
+    Raises TooLateToReply, NotApproved, MissingGlyphs, ValidationError for a blank left to fill.
     """
     meeting = Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
     rules.require(actor, "convene_meeting", meeting)
     Body.objects.select_for_update().get(pk=meeting.body_id)  # two notices at once get two numbers
     today = timezone.localdate()
-    notice = _notice(
-        meeting, today, text=text, reply_by=reply_by, document_number=document_number, issuer=issuer, has_seal=has_seal
-    )
-    meeting.status, meeting.convened_on = MeetingStatus.CONVENED, today
-    meeting.full_clean()
-    meeting.save_as(actor, action="convene_meeting")
-    notice.save_as(actor, action="convene_meeting")
-    pdf = output.print_rows(sheets.get(CODE), [meeting], today=today, allow_missing=allow_missing)
-    notice.file = files.store(f"{meeting}開催通知.pdf", pdf, actor=actor, purpose=CONVOCATION)
-    notice.save_as(actor, action="convene_meeting")
+    fields = {"text": text, "document_number": document_number, "issuer": issuer, "has_seal": has_seal}
+    notice = _notice(meeting, today, reply_by=reply_by, **fields)
+    given = {"particulars": particulars, "options": fields | {"reply_by": reply_by and str(reply_by)}}
+    with issues.issue(PAPER_KIND, meeting, issued_on=today, on=today, actor=actor, **given):
+        meeting.status, meeting.convened_on = MeetingStatus.CONVENED, today
+        meeting.full_clean()
+        meeting.save_as(actor, action="convene_meeting")
+        notice.save_as(actor, action="convene_meeting")
+        meeting.replacement = replacement(meeting)
+        pdf = output.print_rows(sheets.get(CODE), [meeting], today=today, allow_missing=allow_missing)
+        notice.file = files.store(f"{meeting}開催通知.pdf", pdf, actor=actor, purpose=CONVOCATION)
+        notice.save_as(actor, action="convene_meeting")
+        meeting.issued_on = today  # for the register (councils.paper_kinds)
     return meeting
 
 
 def preview_convocation(meeting: Meeting, **fields: Any) -> SafeString:
     """The notice as `convene_meeting` would send it today; refuses as that does, and writes nothing."""
-    today, sheet = timezone.localdate(), sheets.get(CODE)
-    values = notice_values(_notice(meeting, today, **fields), meeting, today)
-    layout = SheetLayout.objects.as_of(today).filter(code=CODE).first()
+    today = timezone.localdate()
+    return render_notice(notice_values(_notice(meeting, today, **fields), meeting, today, replacement(meeting)), today)
+
+
+def render_notice(values: Any, today: date) -> SafeString:
+    """In today's layout. Raises NoLayout."""
+    sheet, layout = sheets.get(CODE), SheetLayout.objects.as_of(today).filter(code=CODE).first()
     if layout is None:
         raise NoLayout(sheet.title, today)
     return sheets.render_fragment(sheet, values, layout)
+
+
+def replacement(meeting: Meeting) -> str:
+    """The sentence with which a new notice names the one in force; empty for the first."""
+    earlier = Dispatch.objects.of(PAPER_KIND, meeting.pk).filter(status__in=IN_FORCE).first()
+    return f"この通知は、{earlier.citation}の通知に代わるものです。" if earlier else ""
 
 
 def _notice(meeting: Meeting, today: date, **fields: Any) -> Convocation:

@@ -1,6 +1,7 @@
 """会議要録を作る: begun from what is known of the meeting, its headings, and the way to publication."""
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any
 
 from django.db import IntegrityError, transaction
@@ -20,10 +21,14 @@ from councils.models import (
 )
 from councils.models.minutes import HEADINGS
 from councils.sheets.minutes import CODE
+from dispatches.services import approvals, issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from organization import rules
+
+PAPER_KIND = "minutes"
 
 
 class NothingSaid(DomainError):
@@ -131,8 +136,8 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minut
 
 
 @transaction.atomic
-def publish_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
-    """確定 → 公開: from now on everybody can read it. Raises ClosedMeeting, MeetingNotOverError.
+def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: Particulars = NO_PARTICULARS) -> Minutes:
+    """確定 → 公開: from now on everybody can read it. Raises ClosedMeeting, MeetingNotOverError, NotApproved.
 
     Minutes that were taken down and changed are marked with the day of the correction, without a note.
     """
@@ -140,14 +145,23 @@ def publish_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
     rules.require(actor, "publish_minutes", minutes)
     if minutes.is_being_corrected:
         raise DomainError("訂正には説明が必要です。会議要録のページの「訂正を公開」から公開してください。")
-    return publish(minutes, "", "publish_minutes", actor)
+    return publish(minutes, "", "publish_minutes", actor, particulars)
 
 
-def publish(minutes: Minutes, note: str, action: str, actor: Actor) -> Minutes:
+def publish(
+    minutes: Minutes, note: str, action: str, actor: Actor, particulars: Particulars = NO_PARTICULARS
+) -> Minutes:
     """For a service that has locked them. Minutes that were public before keep their first day."""
     if refusal := publication_refusal(minutes.meeting):
         raise refusal
-    minutes.published_on = today = timezone.localdate()
+    today = timezone.localdate()
+    given = {"particulars": particulars, "options": {"note": note}, "action": action}
+    with issues.issue(PAPER_KIND, minutes, issued_on=today, on=today, actor=actor, **given):
+        return _publish(minutes, note, action, actor, today)
+
+
+def _publish(minutes: Minutes, note: str, action: str, actor: Actor, today: date) -> Minutes:
+    minutes.published_on = today
     if correction := editions.pending_correction(minutes):
         minutes.published_on = editions.day_of(correction, "published_on")
         if editions.changes(correction):
@@ -167,6 +181,7 @@ def return_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     if minutes.status == MinutesStatus.PUBLISHED:
         return take_down(minutes, reason, "return_minutes", actor)
     minutes.settled_on, minutes.return_reason = None, reason
+    approvals.void(PAPER_KIND, minutes, actor=actor, action="edit_minutes")
     notifications.answer_review(minutes, "差し戻されました。", actor)
     return _move(minutes, MinutesStatus.DRAFT, "return_minutes", actor, reason)
 

@@ -5,8 +5,10 @@ from django.db import transaction
 
 from councils import editions, notifications
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus
-from councils.services.minutes import begin_correction, locked, publish, take_down
+from councils.services.minutes import PAPER_KIND, begin_correction, locked, publish, take_down
 from councils.sheets.minutes import CODE
+from dispatches.services import approvals
+from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from history.errors import DomainError
 from history.writing import Actor
@@ -25,7 +27,9 @@ def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
 
 
 @transaction.atomic
-def republish_minutes(minutes: Minutes, *, note: str, actor: Actor) -> Minutes:
+def republish_minutes(
+    minutes: Minutes, *, note: str, actor: Actor, particulars: Particulars = NO_PARTICULARS
+) -> Minutes:
     """The settled correction replaces what was published, with today's date and `note`, which everybody reads."""
     minutes = locked(minutes)
     rules.require(actor, "republish_minutes", minutes)
@@ -33,7 +37,7 @@ def republish_minutes(minutes: Minutes, *, note: str, actor: Actor) -> Minutes:
         raise DomainError(
             "公開した内容から変更がないため、訂正として公開できません。会議要録のページに戻ってください。"
         )
-    return publish(minutes, _note(note), "republish_minutes", actor)
+    return publish(minutes, _note(note), "republish_minutes", actor, particulars)
 
 
 @transaction.atomic
@@ -55,6 +59,7 @@ def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -
     correction.status = CorrectionStatus.ABANDONED
     _save(correction, actor, action, reason)
     notifications.cancel_review(minutes, actor)
+    approvals.void(PAPER_KIND, minutes, actor=actor, action="edit_minutes")
     vars(minutes).update(before["headings"], return_reason=before["return_reason"], lock=minutes.lock + 1)
     minutes.status, minutes.settled_on = MinutesStatus.PUBLISHED, editions.day_of(correction, "settled_on")
     minutes.full_clean()

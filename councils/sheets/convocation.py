@@ -26,11 +26,16 @@ _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 def values(meeting: Meeting) -> Mapping[str, Any]:
     """meeting, body, office, convened (its day), day, starts, place, reply_by, text, and parts as the 次第 has them."""
     notice = Convocation.objects.filter(meeting=meeting).first() or Convocation(meeting=meeting)
-    return notice_values(notice, meeting, meeting.convened_on)
+    return notice_values(notice, meeting, meeting.convened_on, getattr(meeting, "replacement", ""))
 
 
-def notice_values(notice: Convocation, meeting: Meeting, sent_on: date | None) -> Mapping[str, Any]:
-    """The same for a notice that need not be saved. One that was not sent yet is dated today."""
+def notice_values(
+    notice: Convocation, meeting: Meeting, sent_on: date | None, replacement: str = ""
+) -> Mapping[str, Any]:
+    """The same for a notice that need not be saved. One that was not sent yet is dated today.
+
+    `replacement` names the notice that it replaces; `convene_meeting` leaves it on the meeting that it prints.
+    """
     day = sent_on or timezone.localdate()
     head = letterhead(
         number=notice.document_number,
@@ -50,7 +55,7 @@ def notice_values(notice: Convocation, meeting: Meeting, sent_on: date | None) -
         "starts": agenda.clock(meeting.starts_at),
         "place": meeting.place,
         "reply_by": format_date(notice.reply_by, "weekday") if notice.reply_by else "",
-        "text": notice.text,
+        "text": "\n".join(filter(None, [replacement, notice.text])),
         "parts": agenda.values(meeting)["parts"],
     } | (_written_values(meeting) if meeting.is_written else {})
 

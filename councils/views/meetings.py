@@ -2,6 +2,7 @@
 
 import hashlib
 from contextlib import suppress
+from datetime import date
 from typing import Any
 
 from django.contrib import messages
@@ -39,7 +40,7 @@ from councils.readiness import UNDER_WAY, remarks
 from councils.sections import meeting_frame
 from councils.services import meetings as services
 from councils.services.attendance import record_all_present
-from councils.services.convening import TooLateToReply, convene_meeting, preview_convocation
+from councils.services.convening import PAPER_KIND, TooLateToReply, convene_meeting, preview_convocation
 from councils.services.minutes import begin_minutes
 from councils.sheets.convocation import CODE
 from councils.steps import ACTIONS, MeetingSteps
@@ -49,6 +50,7 @@ from councils.views.steps import (
     MeetingFormView,
     find_meeting,
 )
+from dispatches.views.mixins import SUBMIT, IssueMixin
 from history.errors import DomainError
 from organization import rules
 from organization.municipality import renewed_signature, signature
@@ -174,7 +176,8 @@ class EditMeetingView(MeetingFormView):
     )
 
 
-class ConveneMeetingView(MeetingFormView):
+class ConveneMeetingView(IssueMixin, MeetingFormView):
+    paper_kind, printed_fields = PAPER_KIND, ("document_number", "issuer", "has_seal", "reply_by", "text")
     form_class = ConveneForm
     form_takes = {"is_written": "object.is_written"}
     service = convene_meeting
@@ -200,7 +203,10 @@ class ConveneMeetingView(MeetingFormView):
             if "preview" not in self.request.POST:
                 if seen == preview["previewed"]:
                     return super().form_valid(form)
-                messages.warning(self.request, "未発出です。変更後の印刷プレビューを確認してから、発出してください。")
+                step = "決裁を依頼" if SUBMIT in self.request.POST else "発出"
+                messages.warning(
+                    self.request, f"未発出です。変更後の印刷プレビューを確認してから、{step}してください。"
+                )
             return render(self.request, self.template_name, self.get_context_data(form=form, **preview))
         return self.form_invalid(form)
 
@@ -208,11 +214,14 @@ class ConveneMeetingView(MeetingFormView):
         context = super().page_context(form) | {"unset": unset_contact()}
         if not form.is_bound:
             with suppress(DomainError, ValidationError):  # named once the form is sent
-                context |= self._preview({"document_number": "", **self.get_initial()})
+                context |= self._preview({"document_number": "", **form.initial})
         return context
 
     def _preview(self, given: dict[str, Any]) -> dict[str, str]:
-        fragment = preview_convocation(self.object, **{name: given[name] for name in given if name != "allow_missing"})
+        fields = {name: given[name] for name in self.printed_fields if name in given}
+        if isinstance(fields.get("reply_by"), str):  # as it was submitted for approval
+            fields["reply_by"] = date.fromisoformat(fields["reply_by"])
+        fragment = preview_convocation(self.object, **fields)
         return {"fragment": fragment, "previewed": hashlib.sha256(fragment.encode()).hexdigest()}
 
 

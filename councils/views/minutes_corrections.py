@@ -7,7 +7,9 @@ from django.shortcuts import get_object_or_404
 from councils import editions
 from councils.forms.minutes_corrections import EditNoteForm, NoteForm
 from councils.services import minutes_corrections as services
+from councils.services.minutes import PAPER_KIND
 from councils.views.minutes import MinutesFormView
+from dispatches.views.mixins import IssueMixin
 from web.forms import ReasonForm
 
 
@@ -23,7 +25,8 @@ class CorrectMinutesView(MinutesFormView):
     success_message = "訂正を開始しました。"
 
 
-class RepublishMinutesView(MinutesFormView):
+class RepublishMinutesView(IssueMixin, MinutesFormView):
+    paper_kind, printed_fields = PAPER_KIND, ("note",)
     form_class = NoteForm
     service = services.republish_minutes
     template_name = "councils/republish_minutes.html"

@@ -12,6 +12,7 @@ from disclosures.appeals.rules import discloses_more, overturns
 from disclosures.holders import Holders
 from disclosures.models import Appeal, Document, Ground, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
 from disclosures.outcomes import ACCEPTING, SHOWING, outcomes_of
+from dispatches.models import Status
 
 
 class Part(NamedTuple):
@@ -104,10 +105,10 @@ def redecision_appealed(appeal: Appeal) -> Decision | None:
 
 def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
     """The decision that follows one ruling: as it was entered, else as its issued letter tells it."""
-    letter = notice_of(appeal)
-    told_on = letter.paper_day if letter else appeal.new_notified_on
+    letters = _notices_of(appeal)
+    told_on = min((one.sent_on for one in letters if one.sent_on), default=appeal.new_notified_on)
     kind = new_kind_of(appeal)
-    decided_on = appeal.new_decided_on or told_on
+    decided_on = appeal.new_decided_on or (letters[0].paper_day if letters else told_on)
     if decided_on is None or on < decided_on:
         return Decision(outcome, "", None, None, appeal)
     return Decision(outcome, kind, decided_on, told_on if told_on and told_on <= on else None, appeal)
@@ -121,10 +122,14 @@ def new_kind_of(appeal: Appeal) -> str:
 
 
 def notice_of(appeal: Appeal) -> Letter | None:
-    """The last letter that went out about the decision after this ruling."""
+    """The last letter that was issued about the decision after this ruling, and not cancelled."""
+    return next(reversed(_notices_of(appeal)), None)
+
+
+def _notices_of(appeal: Appeal) -> list[Letter]:
     letters = [one for one in related_rows.every(appeal.case, "letters") if one.appeal_id == appeal.pk]
-    sent = [one for one in letters if one.kind == LetterKind.DECISION and one.status == LetterStatus.ISSUED]
-    return sent[-1] if sent else None
+    issued = [one for one in letters if one.kind == LetterKind.DECISION and one.status == LetterStatus.ISSUED]
+    return [one for one in issued if one.stage != Status.CANCELLED]
 
 
 def documents_of(appeal: Appeal) -> list[Document]:

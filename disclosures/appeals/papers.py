@@ -9,7 +9,7 @@ from common.wareki import format_date
 from disclosures.appeals.decisions import changes, parts_after
 from disclosures.appeals.proceedings import last_of
 from disclosures.appeals.rules import UPHOLDING, parties_of
-from disclosures.models import Appeal, EventKind, Letter, LetterKind, LetterStatus
+from disclosures.models import Appeal, EventKind, Letter, LetterKind
 from printing.prose.filling import TO_FILL, letters
 
 _MAIN = "ruling"
@@ -108,6 +108,6 @@ def _served(letter: Letter) -> dict[str, str]:
     """The texts of the last 謄本 that went to another party."""
     if letter.kind != LetterKind.RULING:
         return {}
-    sent = letter.case.letters.filter(kind=letter.kind, appeal=letter.appeal, status=LetterStatus.ISSUED)
+    sent = letter.case.letters.issued().filter(kind=letter.kind, appeal=letter.appeal)
     other = sent.exclude(party=letter.party).last()
     return _texts(json.loads(other.opened("words"))) if other else {}

@@ -15,7 +15,6 @@ from disclosures.models import (
     Execution,
     Letter,
     LetterKind,
-    LetterStatus,
     Outcome,
     OutcomeKind,
     PartyRole,
@@ -100,7 +99,7 @@ def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
 
 def corrects() -> Q:
     """`Decision.corrects` as a condition on appeals, for the lists of requests."""
-    told = Letter.objects.filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
+    told = Letter.objects.issued().filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION)
     accepted = Exists(told.filter(layout_code__endswith=f"-{OutcomeKind.ACCEPTED}"))
     is_examined = Q(outcome__kind__in=(OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED))
     return _WON & Q(case__kind=RequestKind.CORRECTION) & (is_examined | Q(accepted) | Q(new_kind=OutcomeKind.ACCEPTED))
@@ -111,7 +110,7 @@ def not_carried_out() -> Q:
 
     A request that was closed after the ruling stays as it is.
     """
-    told = Letter.objects.filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
+    told = Letter.objects.sent().filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION)
     # On the day of the ruling itself, an execution may still be that of the first decision.
     same_day = Q(executed_on=OuterRef("ruled_on")) & ~Q(outcome__kind__in=SHOWING)
     since = Q(executed_on__gt=OuterRef("ruled_on")) | same_day

@@ -102,7 +102,7 @@ def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     is_barred = why_barred(progress.case, LetterKind.DECISION)
     is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
     status = LetterStatus.DRAFT if is_owed else LetterStatus.ISSUED
-    begun = [one for one in subjects if progress.letter(one, status)]
+    begun = [one for one in subjects if progress.letter(one, status) or progress.letter(one, LetterStatus.ISSUED)]
     if appeal.new_decided_on:
         links = [] if notice_of(appeal) else progress.links("決定を修正", "redecide_appeal", appeal.pk)
         words = result_words(appeal.outcome, appeal.new_kind)

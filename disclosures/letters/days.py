@@ -8,7 +8,7 @@ from contextlib import suppress
 from datetime import date
 
 from common.wareki import DateTextError, parse
-from disclosures.models import LetterKind, LetterStatus, Outcome
+from disclosures.models import LetterKind, Outcome
 
 EXECUTE_ON = "execute_on"
 # They tell a third party on which day the data is disclosed (法第86条第3項, 第107条第1項).
@@ -31,7 +31,7 @@ def days_in(text: str, since: date) -> Iterator[date]:
 
 def announced_days(outcome: Outcome, since: date, until: date) -> Iterator[date]:
     """The days of execution that third parties were told in this period; they may rely on them."""
-    sent = outcome.letters.filter(kind__in=ANNOUNCING, status=LetterStatus.ISSUED, paper_day__range=(since, until))
+    sent = outcome.letters.issued().filter(kind__in=ANNOUNCING, paper_day__range=(since, until))
     for letter in sent.exclude(third_party__is_removed=True).exclude(appeal__is_removed=True):
         letter.case = outcome.case
         text = "".join(

@@ -26,7 +26,6 @@ from disclosures.models import (
     EventKind,
     Letter,
     LetterKind,
-    LetterStatus,
     Method,
     OutcomeKind,
     PartyRole,
@@ -312,7 +311,7 @@ def _appealed(letter: Letter) -> str:
     request = f"{format_date(case.received_on)}付けの{_DATA[case.regime]}の{case.get_kind_display()}"
     if outcome is None:
         return f"{request}に係る不作為"
-    sent = outcome.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED, appeal=None)
+    sent = outcome.letters.issued().filter(kind=LetterKind.DECISION, appeal=None)
     notice = sent.filter(Q(organ=letter.organ) | Q(organ=None)).last()
     result, decided_on = words_of(outcome), outcome.decided_on
     if (decision := redecision_appealed(letter.appeal)) and decision.appeal:

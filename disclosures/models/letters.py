@@ -7,6 +7,7 @@ from django.urls import reverse
 from disclosures.models.afterwards import Appeal, AppealParty, ThirdParty
 from disclosures.models.handling import Outcome, RequestCorrection
 from disclosures.models.requests import AboutRequest, DisclosureRequest
+from dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.sealed import SealedField
@@ -34,16 +35,13 @@ class LetterKind(models.TextChoices):
     OWN = "own", "その他の通知書"
 
 
-class LetterStatus(models.TextChoices):
-    """通知書等の状態."""
-
-    DRAFT = "draft", "下書き"
-    ISSUED = "issued", "発出済"
-    DROPPED = "dropped", "取りやめ"
+LetterStatus = PaperStatus
 
 
-class Letter(CountedSaves, AboutRequest, FrozenOnceIssued):
+class Letter(Dispatched, CountedSaves, AboutRequest, FrozenOnceIssued):
     """通知書等: one sheet about a request; `words` are the texts of its sections, which nothing changes once issued."""
+
+    PAPER_KIND = "letter"
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="letters", verbose_name="開示等請求")
     kind = models.CharField("種類", max_length=20, choices=LetterKind)
@@ -76,6 +74,8 @@ class Letter(CountedSaves, AboutRequest, FrozenOnceIssued):
     words = SealedField("文面", longest=60_000)
     issued_on = models.DateField("発出した日", null=True, blank=True, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
+
+    objects = PaperQuerySet.as_manager()
 
     class Meta:
         verbose_name = "通知書等"

@@ -73,6 +73,8 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
         found.append("未受領の手数料があります")
     if case.letters.filter(status=LetterStatus.DRAFT).exists():
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
+    if case.letters.unsent().exists():
+        found.append("送付を登録していない通知書等があります（送付を登録するか、書類を取り消してください）")
     return list(dict.fromkeys(found))
 
 

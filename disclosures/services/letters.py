@@ -26,12 +26,18 @@ from disclosures.letters.facts import apply_by
 from disclosures.letters.gaps import gaps_of, unfilled, why_barred, why_outdated
 from disclosures.letters.naming import Telling, telling
 from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, Subject, subjects_of
-from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind, RequestStatus
 from disclosures.services.deciding import notify_outcome
+from disclosures.services.entries import write
 from disclosures.services.people import look_at_requester, note_look
 from disclosures.services.rows import WrongDay, locked, require_day
 from disclosures.services.third_parties import is_told, tell_third_party
 from disclosures.services.transfers import require_transferred
+from dispatches import errors
+from dispatches.models import Dispatch
+from dispatches.services import approvals, issues
+from dispatches.services.afterwards import correction_sentence, note_correction
+from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from history.errors import DomainError
 from history.writing import Actor
@@ -49,11 +55,11 @@ class NothingToTell(DomainError):
         super().__init__("この通知書の基になる決定などが、登録されていないか、取り消されています。")
 
 
-class NoLongerDraft(DomainError):
-    """発出または取りやめのあと: such a letter stays as it is."""
+class NoLongerDraft(errors.NoLongerDraft):
+    """Under its released name and parameter."""
 
     def __init__(self, letter: Letter) -> None:
-        super().__init__(f"この通知書は「{letter.get_status_display()}」です。この操作は、下書きの場合のみ可能です。")
+        super().__init__(letter)
 
 
 class Incomplete(DomainError):
@@ -135,16 +141,47 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
     if not subjects:
         raise NothingToTell
     subject = next((one for one in subjects if one.organ == old.organ), subjects[0])
-    old.status = LetterStatus.DROPPED
-    old.save_as(actor, action="redraft_letter")
+    replaced = _replaced_by(old)
+    issues.drop(old, actor=actor, action="redraft_letter")
     if (there := _standing_draft(old.case, subject)) is not None:
         return there
     new, words = _new_letter(old.case, subject, old.paper_day, actor)
     carrying.carry_over(words_of(old), words)
+    if replaced is not None and replaced.citation not in words["lead"]:
+        words["lead"] = f"{correction_sentence(replaced)}\n{words['lead']}"
     new.number = old.number
     _seal(new, words)
     new.full_clean()
-    return new.save_as(actor, action="redraft_letter")
+    new.save_as(actor, action="redraft_letter")
+    if replaced is not None:
+        note_correction(Letter.PAPER_KIND, new, replaced, actor)
+    return new
+
+
+def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Letter:
+    """For `correct_dispatch`: a letter of today with what was typed into `old`, and the periods that ran from it."""
+    case = locked(old.case, actor, "draft_letter")
+    subject = next((one for one in subjects_of(case) if one.is_told_by(old) and one.organ == old.organ), None)
+    if subject is None:
+        raise NothingToTell
+    if _standing_draft(case, subject) is not None:
+        raise DomainError("同じ通知書の下書きがあります。その下書きを取りやめてから、訂正の書類を作成してください。")
+    new, words = _new_letter(case, subject, old.paper_day, actor)
+    typed = words_of(old)
+    if earlier := Dispatch.objects.of(Letter.PAPER_KIND, old.pk).exclude(replaces=None).first():
+        typed["lead"] = typed["lead"].replace(correction_sentence(earlier.replaces), "").strip()
+    carrying.carry_over(typed, words)
+    if words["issuer"] == signature(new.organ, old.paper_day):
+        words["issuer"] = signature(new.organ, on)
+    new.paper_day, words["lead"] = on, f"{sentence}\n{words['lead']}"
+    _seal(new, words)
+    new.full_clean()
+    return new.save_as(actor, action="draft_letter")
+
+
+def _replaced_by(letter: Letter) -> Dispatch | None:
+    own = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).exclude(replaces=None).first()
+    return own.replaces if own else None
 
 
 def _new_letter(case: DisclosureRequest, subject: Subject, paper_day: date, actor: Actor) -> tuple[Letter, Words]:
@@ -196,42 +233,56 @@ def edit_letter(
     drafting.layout_of(row)  # a day without a layout could not be printed
     _seal(row, words)
     row.full_clean()
+    approvals.void(Letter.PAPER_KIND, row, actor=actor, action="edit_letter")
     return row.save_as(actor, action="edit_letter")
 
 
 @transaction.atomic
-def issue_letter(letter: Letter, *, lock: int, on: date, actor: Actor, harmless: str = "") -> Letter:
-    """通知書等の発出 on the day that the paper bears; `on` is today. What it tells counts as told from that day.
+def issue_letter(
+    letter: Letter, *, lock: int, on: date, actor: Actor, harmless: str = "", particulars: Particulars = NO_PARTICULARS
+) -> Letter:
+    """通知書等の発出 on the day that the paper bears; `on` is today. What it tells counts as told once it is sent.
 
     `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
-    AuthorityLost, StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, TellsWhoAsks, ValidationError, and what the
-    told step raises.
+    AuthorityLost, StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, TellsWhoAsks, NotApproved, ValidationError, and
+    what the told step raises.
     """
     row = _draft(letter, actor, "issue_letter")
     _refuse_barred(row.case, row.kind)
     row.check_lock(lock)
+    is_sent_as_dated = not particulars.sends_later and particulars.sent_on in (None, row.paper_day)
+    _require_fit(row, on)
+    reason = _checked(row, harmless, actor)
+    _require_tellable(row, on, actor, tries_step=not is_sent_as_dated)
+    with issues.issue(Letter.PAPER_KIND, row, issued_on=row.paper_day, on=on, actor=actor, particulars=particulars):
+        row.status, row.issued_on = LetterStatus.ISSUED, row.paper_day
+        row.full_clean()
+        row.save_as(actor, action="issue_letter", reason=reason)
+    issued.keep(SHEET, row, actor=actor, key=row.case.key)
+    return row
+
+
+def require_ready(letter: Letter, on: date, actor: Actor) -> None:
+    """Raise as `issue_letter` would on the day that the letter bears, which may be yet to come."""
+    row, day = _draft(letter, actor, "issue_letter"), max(on, letter.paper_day)
+    _refuse_barred(row.case, row.kind)
+    _require_fit(row, day)
+    _require_tellable(row, day, actor, tries_step=True)
+
+
+def _require_fit(row: Letter, on: date) -> None:
     require_day(row.case, "書類の日付", row.paper_day, on)
     words = words_of(row)
     if why := why_outdated(row, words):
         raise Outdated(why)
     if missing := gaps_of(row, words):
         raise Incomplete(list(dict.fromkeys(gap.label for gap in missing)))
-    reason = _checked(row, harmless, actor)
-    _settle_day(row, on, actor)
-    row.status, row.issued_on = LetterStatus.ISSUED, row.paper_day
-    row.full_clean()
-    row.save_as(actor, action="issue_letter", reason=reason)
-    issued.keep(SHEET, row, actor=actor, key=row.case.key)
-    return row
 
 
 @transaction.atomic
 def drop_letter(letter: Letter, *, actor: Actor) -> Letter:
     """通知書等の取りやめ: the draft stays, marked so. Raises NoLongerDraft."""
-    row = _draft(letter, actor, "drop_letter")
-    row.status = LetterStatus.DROPPED
-    row.full_clean()
-    return row.save_as(actor, action="drop_letter")
+    return issues.drop(_draft(letter, actor, "drop_letter"), actor=actor, action="drop_letter")
 
 
 def open_letter(letter: Letter, *, purpose: str, actor: Actor) -> Words:
@@ -287,8 +338,7 @@ def _draft(letter: Letter, actor: Actor, action: str) -> Letter:
     """The draft as it stands, its request under lock."""
     case = locked(letter.case, actor, action)
     row = Letter.objects.select_related(*ABOUT, "organ").get(pk=letter.pk, case=case)
-    if row.status != LetterStatus.DRAFT:
-        raise NoLongerDraft(row)
+    issues.require_draft(row, NoLongerDraft)
     row.case = case
     return row
 
@@ -322,13 +372,15 @@ def _check_day(letter: Letter) -> None:
     if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
         raise NothingToTell
     require_transferred(letter)
+    is_correction = _replaced_by(letter) is not None  # it bears its own day; the periods run from the first letter
     if letter.kind == LetterKind.TRANSFER:
         _require_after_decision(letter)
     elif letter.follows_ruling:
-        _require_after_ruling(letter)
-        _require_day_of_first(letter)
+        _require_after_ruling(letter, is_correction=is_correction)
     elif letter.kind == LetterKind.DECISION and letter.outcome.notified_on and _is_revoked(letter.outcome):
         raise ValidationError("この決定は、裁決により取り消され、または変更されています。下書きは取りやめてください。")
+    elif is_correction:
+        return
     elif _shared_writers(letter):
         _require_after_decision(letter)
         _require_day_of_first(letter)
@@ -350,52 +402,107 @@ def _registered_day(letter: Letter) -> Any:
     return None if is_of_earlier_decision else getattr(row, name)
 
 
-def _settle_day(letter: Letter, on: date, actor: Actor) -> None:
-    """What the letter tells counts as told on its day: as it is registered, else the step itself is taken.
+def _sets_day(letter: Letter) -> bool:
+    """Whether the request learns from this letter's sending when something was told; other days are entered before."""
+    is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
+    return is_first_notice or letter.kind in (LetterKind.THIRD_PARTY_TOLD, LetterKind.CONSULTATION, *PARTY_LETTERS)
 
-    So a letter is refused whatever the page of that step refuses.
-    """
+
+def _require_tellable(letter: Letter, on: date, actor: Actor, *, tries_step: bool) -> None:
+    """`tries_step`: refuse also what the page of the told step would refuse about the letter's own day."""
     _check_day(letter)
-    if letter.kind in (LetterKind.OWN, LetterKind.TRANSFER) or letter.follows_ruling:
+    if letter.kind in (LetterKind.EXTENSION, LetterKind.MASS) and _registered_day(letter) is None:
+        raise NothingToTell
+    if tries_step and _sets_day(letter) and _registered_day(letter) is None:
+        with transaction.atomic():
+            _take_step(letter, letter.paper_day, on, actor)
+            transaction.set_rollback(True)
+
+
+def follow_sending(letter: Letter, before: date | None, now: date | None, on: date, actor: Actor) -> None:
+    """The letter counted as sent on `before`, and does on `now`: so does what it tells, unless a person entered that.
+
+    Raises NothingToTell, ValidationError, and what the told step raises.
+    """
+    if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
+        if before is None:
+            raise NothingToTell
         return
-    if writers := _shared_writers(letter):
-        _settle_shared_decision(letter, writers, on, actor)
-    elif _registered_day(letter) is None:
-        _settle_step(letter, on, actor)
+    if before is None:
+        _refuse_barred(letter.case, letter.kind)
+    if not (_sets_day(letter) or letter.follows_ruling):
+        return
+    was, day = _told_days(letter, before, now)
+    registered = was if letter.follows_ruling else _registered_day(letter)
+    if day == registered or registered not in (None, was):
+        return
+    if registered is not None:
+        _require_unused(letter, registered, day)
+    if letter.follows_ruling:  # disclosures.appeals.decisions reads the letters themselves
+        return
+    row, name = _told(letter)
+    if registered is None and day is not None:
+        _take_step(letter, day, on, actor)
+    else:
+        write(row, actor, "record_sending", {name: day}, {})
 
 
-def _settle_step(letter: Letter, on: date, actor: Actor) -> None:
+def _told_days(letter: Letter, *own: date | None) -> list[date | None]:
+    """When it counts as told, for each day of this letter's sending: when each writer's first letter had left."""
+    same = {"kind": letter.kind, **{name: getattr(letter, name) for name in ABOUT}}
+    others = letter.case.letters.sent().with_dispatch().filter(**same).exclude(pk=letter.pk).select_related("organ")
+    if letter.kind == LetterKind.ORDER and _replaced_by(letter) is None:  # an earlier letter told an earlier order
+        others = others.filter(paper_day__gte=letter.paper_day)
+    sent, found = [(one.organ, one.sent_on) for one in others], []
+    writers = [] if letter.follows_ruling else _shared_writers(letter)
+    for day in own:
+        days = [*sent, (letter.organ, day)] if day else sent
+        firsts = [min((one for organ, one in days if organ == writer), default=None) for writer in writers]
+        firsts = firsts or [min((one for _, one in days), default=None)]
+        found.append(None if None in firsts else max(firsts))
+    return found
+
+
+def _require_unused(letter: Letter, was: date, day: date | None) -> None:
+    """Raise ValidationError where a later step rests on the day `was`, and cannot on `day`."""
+    later: list[tuple[str, date | None]] = []
+    if letter.kind == LetterKind.DECISION:
+        later += [("開示の実施", one.executed_on) for one in letter.outcome.executions.standing()]
+        appeals = letter.outcome.appeals.standing().filter(is_by_third_party=False).exclude(pk=letter.appeal_id or 0)
+        later += [("審査請求", one.filed_on) for one in appeals]
+    elif letter.kind == LetterKind.CONSULTATION:
+        later.append(("答申", letter.appeal.reported_on))
+    for label, when in later:
+        if when and was <= when < (day or date.max):
+            raise ValidationError(
+                f"この通知の後の{label}（{format_date(when)}）が登録されています。"
+                f"送付日をその日までの日にするか、先に{label}の登録を取り消してください。"
+            )
+    if day is None and letter.case.status == RequestStatus.CLOSED:
+        raise ValidationError("終了した請求の通知です。先に請求の終了を取り消してください。")
+
+
+def _take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
     row, name = _told(letter)
     if letter.kind == LetterKind.THIRD_PARTY_TOLD:
-        tell_third_party(row, told_on=letter.paper_day, on=on, actor=actor, outcome=letter.outcome)
+        tell_third_party(row, told_on=day, on=on, actor=actor, outcome=letter.outcome)
     elif letter.kind == LetterKind.DECISION:
-        notify_outcome(row, notified_on=letter.paper_day, on=on, actor=actor)
+        notify_outcome(row, notified_on=day, on=on, actor=actor)
     elif letter.kind == LetterKind.CONSULTATION:
-        number = row.consultation_number
-        consult_appeal(row, consulted_on=letter.paper_day, number=number, on=on, actor=actor)
-    elif letter.kind in PARTY_LETTERS:
-        notify_party(row, days={name: letter.paper_day}, on=on, actor=actor)
-    else:  # an extension that was taken back
-        raise NothingToTell
+        consult_appeal(row, consulted_on=day, number=row.consultation_number, on=on, actor=actor)
+    else:
+        notify_party(row, days={name: day}, on=on, actor=actor)
 
 
-def _settle_shared_decision(letter: Letter, writers: Sequence[Organ], on: date, actor: Actor) -> None:
-    """A decision of several 実施機関 counts as told when the last of their letters has gone out."""
-    outcome = letter.outcome
-    days = {one.organ: one.paper_day for one in (*_sent(letter).select_related("organ"), letter)}
-    if outcome.notified_on is None and set(writers) <= set(days):
-        notify_outcome(outcome, notified_on=max(days.values()), on=on, actor=actor)
-
-
-def _sent(letter: Letter) -> QuerySet[Letter]:
+def _issued(letter: Letter) -> QuerySet[Letter]:
     """The issued notices of the same decision, whoever wrote them."""
     same = {"kind": letter.kind, "outcome": letter.outcome, "appeal": letter.appeal}
-    return Letter.objects.filter(status=LetterStatus.ISSUED, **same)
+    return Letter.objects.issued().filter(**same)
 
 
 def _require_day_of_first(letter: Letter) -> None:
     """The periods of an appeal and of a 申出 run from a notice, so its writer repeats it under no other day."""
-    first = _sent(letter).filter(organ=letter.organ).first()
+    first = _issued(letter).filter(organ=letter.organ).first()
     if first is not None and first.paper_day != letter.paper_day:
         told = format_date(first.paper_day)
         raise ValidationError(f"この決定は、{told}付けで発出済みです。再度発出するときは、同じ日付にしてください。")
@@ -406,7 +513,7 @@ def _is_revoked(outcome: Outcome) -> bool:
     return appeal is not None and appeal.is_by_third_party
 
 
-def _require_after_ruling(letter: Letter) -> None:
+def _require_after_ruling(letter: Letter, *, is_correction: bool) -> None:
     appeal = letter.appeal
     if letter.layout_code not in map(drafting.decision_code, results_after(appeal)):
         why = "" if appeal.reported_on else FULL_GRANT_ONLY
@@ -415,8 +522,11 @@ def _require_after_ruling(letter: Letter) -> None:
         raise ValidationError(f"書類の日付が、裁決した日（{format_date(appeal.ruled_on)}）より前です。")
     if letter.paper_day < (appeal.new_decided_on or date.min):
         raise ValidationError(f"書類の日付が、決定した日（{format_date(appeal.new_decided_on)}）より前です。")
+    if is_correction:
+        return
     if appeal.new_notified_on not in (None, letter.paper_day):
         raise OtherDay(appeal.new_notified_on)
+    _require_day_of_first(letter)
 
 
 def _require_after_decision(letter: Letter) -> None:

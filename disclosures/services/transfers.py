@@ -4,7 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db.models import Q, QuerySet
 
 from common.wareki import format_date
-from disclosures.models import Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
+from disclosures.models import Letter, LetterKind, Outcome, OutcomeKind
 
 
 def require_conferred(outcome: Outcome) -> None:
@@ -24,7 +24,7 @@ def require_transferred(notice: Letter) -> None:
     first = _sent(outcome).filter(Q(organ=notice.organ) | Q(organ=None)).first()
     if first is None:
         raise ValidationError(
-            "移送書が未発出です。移送先と協議の上、先に移送書を発出してください。"
+            "移送書が未発出または未送付です。移送先と協議の上、先に移送書を発出して送付してください。"
             "別に作成した移送書で移送したときは、先に「通知日のみ登録」をしてください。"
         )
     if notice.paper_day < first.paper_day:
@@ -36,4 +36,4 @@ def _is_untold_transfer(outcome: Outcome) -> bool:
 
 
 def _sent(outcome: Outcome) -> QuerySet[Letter]:
-    return Letter.objects.filter(outcome=outcome, kind=LetterKind.TRANSFER, status=LetterStatus.ISSUED)
+    return Letter.objects.sent().filter(outcome=outcome, kind=LetterKind.TRANSFER)

@@ -11,7 +11,7 @@ from common import municipality
 from common.wareki import format_date
 from disclosures.holders import Holders
 from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
-from disclosures.models import DisclosureRequest, LetterKind, LetterStatus
+from disclosures.models import DisclosureRequest, LetterKind
 from disclosures.services.people import look_at_requester
 from history.writing import SYSTEM, Actor
 from organization.municipality import organ_name
@@ -67,7 +67,7 @@ def _earlier_disclosure(case: DisclosureRequest) -> str:
     """The request under which the data was disclosed, with the letters that decided it."""
     if case.disclosure is None:
         return ""
-    sent = case.disclosure.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
+    sent = case.disclosure.letters.issued().filter(kind=LetterKind.DECISION)
     notices = [f"開示決定通知書　{format_date(one.paper_day)}付け{one.number}" for one in sent]
     return _lines(f"開示請求の受付番号　{case.disclosure.number}", *notices)
 

@@ -14,6 +14,7 @@ from disclosures.services.erasing import erasable_from
 from disclosures.services.executing import why_not_executable
 from disclosures.services.third_parties import is_told
 from disclosures.steps.progress import Progress, day_text
+from dispatches.models import Status
 from web.steps import Link, Step
 
 
@@ -160,5 +161,5 @@ def _erasure(progress: Progress, note: str) -> Step:
 
 
 def _drafts(progress: Progress) -> list[Link]:
-    drafts = [one for one in progress.letters if one.status == LetterStatus.DRAFT]
+    drafts = [one for one in progress.letters if one.status == LetterStatus.DRAFT or one.stage == Status.ISSUED]
     return [link for one in drafts for link in progress.links(one.get_kind_display(), "view_letter", one.pk)]

@@ -13,6 +13,8 @@ from disclosures import related_rows
 from disclosures.letters.subjects import Subject, course_subjects
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from disclosures.services.closing import AwaitedExecution, awaited_executions
+from dispatches.models import Status
+from dispatches.steps import UNDER_WAY, paper_step
 from organization.municipality import organ_name
 from web.steps import Button, Link, Step
 
@@ -34,7 +36,7 @@ class Progress:
         self.is_closed = case.status == RequestStatus.CLOSED
         self.outcomes, self.appeals = self.rows("outcomes"), self.rows("appeals")
         self.letters: list[Letter] = [
-            one for one in related_rows.every(case, "letters") if one.status != LetterStatus.DROPPED
+            one for one in related_rows.every(case, "letters") if one.stage not in (Status.DROPPED, Status.CANCELLED)
         ]
         # Until then nothing can be disclosed, paid for or corrected, and no query needs to ask.
         self.has_outcome_or_appeal = bool(self.outcomes or self.appeals)
@@ -63,10 +65,13 @@ class Progress:
 
     def letter(self, subject: Subject, status: LetterStatus) -> Letter | None:
         """The latest letter about `subject` in that state."""
+        return next(reversed(self._letters(subject, status)), None)
+
+    def _letters(self, subject: Subject, status: LetterStatus) -> list[Letter]:
         found = [one for one in self.letters if one.status == status and subject.is_told_by(one)]
         if subject.is_one_of_several:
             found = [one for one in found if one.organ_id == (subject.organ and subject.organ.pk)]
-        return found[-1] if found else None
+        return found
 
     def letter_step(
         self,
@@ -79,16 +84,22 @@ class Progress:
         note: str = "",
         links: Sequence[Link] = (),
     ) -> Step:
-        """Done once the letter is issued or `told_on` is registered. `paper_day`: the day that it must bear."""
+        """Done once the letter is sent or `told_on` is registered. `paper_day`: the day that it must bear."""
         title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
-        sent = self.letter(subject, LetterStatus.ISSUED)
-        if sent is not None and paper_day in (None, sent.paper_day):
-            shown = self.links(f"{paper}を表示", "view_letter", sent.pk)
-            return Step(title, done=True, note=f"{day_text(sent.paper_day)}発出", links=shown)
+        issued = self._letters(subject, LetterStatus.ISSUED)
+        if not any(paper_day in (None, one.paper_day) for one in issued):  # a correction bears a later day
+            issued = []
+        if sent := [one.sent_on for one in issued if one.sent_on]:
+            shown = self.links(f"{paper}を表示", "view_letter", issued[-1].pk)
+            return Step(title, done=True, note=f"{day_text(min(sent))}送付", links=shown)
+        if issued and issued[-1].stage in UNDER_WAY:
+            return self._under_way(Step(title), issued[-1], paper)
         if told_on is not None:
             return Step(title, done=True, note=day_text(told_on))
         step = Step(title, note=note, links=links)
         if draft := self.letter(subject, LetterStatus.DRAFT):
+            if draft.stage in UNDER_WAY:
+                return self._under_way(Step(title), draft, paper)
             action, then = ("issue_letter", "") if draft.number else ("edit_letter", TO_ISSUE)
             button = self.button(f"{paper}を確認して発出", action, draft.pk, then=then)
             return replace(step, note="下書きを作成済みです。", button=button)
@@ -97,6 +108,12 @@ class Progress:
         fields = {"about": subject.key, "paper_day": (paper_day or self.today).isoformat()}
         url = self._url("draft_letter", then=TO_EDITOR)
         return replace(step, button=Button(f"{paper}を作成", url, post=True, fields=fields))
+
+    def _under_way(self, step: Step, letter: Letter, paper: str) -> Step:
+        url = self._url("issue_letter", letter.pk) if "issue_letter" in self.may else ""
+        return paper_step(
+            step, letter.stage, letter.dispatch_key, paper=paper, url=letter.get_absolute_url(), issue_url=url
+        )
 
     def _url(self, action: str, *rows: int, then: str = "") -> str:
         url = reverse(action, args=[self.case.pk, *rows])

@@ -1,5 +1,6 @@
 """通知書等のページ: drafted, read, edited, issued, printed; and their panel on the page of the request."""
 
+from datetime import date
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -15,6 +16,7 @@ from disclosures.letters import cautions
 from disclosures.letters.drafting import Words, tells_disclosure
 from disclosures.letters.gaps import Gap, gaps_of, why_barred, why_outdated
 from disclosures.letters.naming import Telling
+from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.subjects import ABOUT, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from disclosures.services import letters as services
@@ -27,9 +29,11 @@ from disclosures.special_rules import ASSEMBLY_NOTE
 from disclosures.steps.progress import TO_EDITOR, TO_ISSUE
 from disclosures.views.answering import RequestFormView, admit, find_request
 from disclosures.views.guarding import ConfidentialMixin, confidential
+from dispatches.models import Mode, approval_mode
+from dispatches.views.mixins import SUBMIT, IssueMixin, SubmitMixin
 from organization import rules
 from organization.municipality import organ_name
-from printing import glyphs, output, pdf, sheets
+from printing import glyphs, output, pdf
 from printing.answering import answer_pdf
 from printing.letterhead import unset_contact
 from web.editing import ActionView
@@ -42,7 +46,10 @@ _ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
 def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """通知書等: each by its kind, its day and its state; what it says is on a page of its own."""
     may = rules.allowed(request.user, ["view_letter", "draft_letter", "print_request_form"], case)
-    letters = list(case.letters.select_related("organ").order_by("paper_day", "pk"))
+    letters = list(case.letters.with_dispatch().select_related("organ").order_by("paper_day", "pk"))
+    marks = LETTERS.marks([letter.pk for letter in letters])
+    for letter in letters:
+        letter.mark = marks.get(letter.pk, "")
     is_running = "draft_letter" in may and case.status != RequestStatus.CLOSED
     return {
         "letters": letters,
@@ -84,6 +91,7 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     context = {
         "case": letter.case,
         "letter": letter,
+        "mark": LETTERS.marks([letter.pk]).get(letter.pk, ""),
         "fragment": sheet_html(LETTER, letter),
         "may": rules.allowed(request.user, _ACTIONS, letter.case) if is_draft else set(),
         "enclosure": OTHER_FORMS.get(enclosure_of(letter), ""),
@@ -93,7 +101,10 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 
 
 def _gaps(letter: Letter, words: Words) -> list[Gap]:
-    why = services.why_wrong_day(letter, timezone.localdate())
+    """A letter may be approved ahead of the day that it bears."""
+    today = timezone.localdate()
+    is_ahead = letter.paper_day > today and approval_mode() == Mode.IN_APPLICATION
+    why = services.why_wrong_day(letter, letter.paper_day if is_ahead else today)
     return [*gaps_of(letter, words), *([Gap("paper_day", "書類の日付", why)] if why else [])]
 
 
@@ -178,7 +189,8 @@ class LetterFormView(RequestFormView):
         return self.object.case
 
 
-class EditLetterView(LetterFormView):
+class EditLetterView(SubmitMixin, LetterFormView):
+    paper_kind = Letter.PAPER_KIND
     form_class = LetterForm
     service = services.edit_letter
     heading = "通知書等の編集"
@@ -205,7 +217,8 @@ class EditLetterView(LetterFormView):
         return super().get_form_kwargs() | {"words": words, "to_fill": needed}
 
 
-class IssueLetterView(LetterFormView):
+class IssueLetterView(IssueMixin, LetterFormView):
+    paper_kind = Letter.PAPER_KIND
     form_class = IssueLetterForm
     service = services.issue_letter
     heading = "通知書等の発出"
@@ -218,14 +231,15 @@ class IssueLetterView(LetterFormView):
         """The words, and those that may tell a third party who asks; reading them is one look."""
         return services.check_letter(self.object, purpose="発出", actor=self.user)
 
+    def sending_day(self) -> date:
+        return self.today
+
     def form_options(self) -> dict[str, Any]:
         return {"asks": self.object.is_to_third_party and bool(self.checked[1])}
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        letter, sheet = self.object, sheets.get(LETTER)
-        letter.opened_words, telling = self.checked
-        finished = {**sheet.values(letter), "mark": ""}
-        fragment = sheets.render_fragment(sheet, finished, sheets.layout_for(sheet, letter, today=self.today))
+        letter, (_, telling) = self.object, self.checked
+        fragment = LETTERS.page(letter, {})
         context = _before_issuing(letter, letter.opened_words, telling)
         if "notes" in context and (missing := glyphs.blocking(glyphs.missing(fragment))):
             names = "、".join(one.name for one in missing)
@@ -233,7 +247,8 @@ class IssueLetterView(LetterFormView):
         return context | {"fragment": fragment}
 
     def get_back_url(self) -> str:
-        return self.object.get_absolute_url()
+        """After 決裁依頼 there may be other steps to take."""
+        return (self.subject if SUBMIT in self.request.POST else self.object).get_absolute_url()
 
 
 class RedraftLetterView(ConfidentialMixin, ActionView):
@@ -258,7 +273,7 @@ class DropLetterView(ConfidentialMixin, ActionView):
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
     case = find_request(request, action, pk)
-    rows = Letter.objects.select_related(*ABOUT, "organ")
+    rows = Letter.objects.with_dispatch().select_related(*ABOUT, "organ")
     letter = get_object_or_404(rows, pk=number, case=case)
     letter.case = case
     return letter

@@ -13,6 +13,8 @@ from django_tasks import task
 
 from audits.models import TrailCheck
 from audits.services.trail_checks import check_trail
+from dispatches.models import ApprovalPolicy, Mode
+from dispatches.services.upgrade import register_issued
 from files import issued
 from history.writing import SYSTEM, request_id
 from home.demo import assessments, audits, council, incidents, proposals, registers, reports, requests, surveys
@@ -32,6 +34,7 @@ def load_demo(ward: str, *, in_background: bool = False) -> None:
     with transaction.atomic(), issued.printed_later() if in_background else nullcontext():
         load_ward(ward)
         if not _fixture(ward).exists():
+            _ask_for_approvals()
             return
         load_samples(ward, today)
         if in_background:
@@ -63,6 +66,8 @@ def load_samples(ward: str, today: date) -> None:
         surveys.load_open_survey(scenario)
         requests.load_open_requests(scenario)
         incidents.load_open_incidents(scenario)
+        register_issued()
+        _ask_for_approvals()
 
 
 @task()
@@ -76,6 +81,10 @@ def finish(ward: str, loaded_on: str) -> None:
         reports.issue_last_report(scenario)
         if not TrailCheck.objects.exists():
             check_trail(in_full=True, actor=SYSTEM, begun_at=timezone.now())
+
+
+def _ask_for_approvals() -> None:
+    ApprovalPolicy(mode=Mode.IN_APPLICATION).save_as(SYSTEM, action="load_demo")
 
 
 def _give_address(scenario: Scenario) -> None:

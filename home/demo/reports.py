@@ -1,16 +1,25 @@
 """Sample 運用状況: carried-over totals for the years that no sample fills, and last year's report, issued."""
 
-from django.db import transaction
+from datetime import date
 
+from django.db import transaction
+from django.utils import timezone
+
+from dispatches.models import Mode, approval_mode
+from dispatches.services.approvals import approve_dispatch, approvers, submit_paper
 from history.writing import SYSTEM
 from home.demo.registers import FIRST_YEAR
 from home.demo.scenario import Scenario
 from incidents.models import YearlyTable
 from incidents.services.yearly_tables import edit_yearly_table
+from notices.models import Notice
+from notices.services import read_notice
+from organization.charge_holders import holders
 from organization.demo import SAMPLE
+from organization.models import Role
 from registry.demo import MARK
 from reports.models import AnnualReport
-from reports.services.annual import issue_annual_report
+from reports.services.annual import PAPER_KIND, issue_annual_report
 from reports.services.moving_in import record_carried_over
 
 ISSUED_AFTER = 61  # days into the next fiscal year
@@ -40,4 +49,15 @@ def issue_last_report(scenario: Scenario) -> None:
     if not YearlyTable.objects.filter(fiscal_year=year).exists():
         edit_yearly_table(year, breaks="", note=NOTE, issued_on=day, reason="", lock=0, on=day, actor=SYSTEM)
     if YearlyTable.objects.of_year(year).issued_on and not AnnualReport.objects.filter(fiscal_year=year).exists():
+        _approve(year, day, scenario.today)
         issue_annual_report(year, issued_on=day, remark=NOTE, lock=0, on=day, actor=SYSTEM)
+
+
+def _approve(year: int, day: date, today: date) -> None:
+    if approval_mode() != Mode.IN_APPLICATION:
+        return
+    report, officer = AnnualReport.objects.of_year(year), holders([Role.OFFICE], today)[0]
+    dispatch = submit_paper(PAPER_KIND, report, options={"remark": NOTE}, on=day, actor=officer)
+    approve_dispatch(dispatch, on=day, actor=approvers(dispatch, report, today)[0])
+    for notice in Notice.objects.filter(read_at=None, text__endswith=dispatch.title):
+        read_notice(notice, actor=notice.user, at=timezone.now())

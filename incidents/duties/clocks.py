@@ -88,16 +88,16 @@ class Deadline:
 def deadlines(
     clock: Clock, known_on: date, issued: Iterable[Statement], day: date, *, final_is_both: bool = True
 ) -> list[Deadline]:
-    """速報 and 確報 of `clock` as they stand on `day`; `issued`: what had gone out about the case by then.
+    """速報 and 確報 of `clock` as they stand on `day`; `issued`: what had been sent about the case by then.
 
     A 確報 that is the first report is the 速報 too: 「１回の報告で速報と確報を兼ねることができる」 (番号法ガイドライン
     別添2 3E※1, and 通則編 in the same words).
     """
     sent: dict[StatementKind, date] = {}
     for statement in issued:
-        if statement.law == clock.law and statement.issued_on:
+        if statement.law == clock.law and (sent_on := statement.sent_on):
             kind = StatementKind(statement.kind)
-            sent[kind] = min(sent.get(kind, statement.issued_on), statement.issued_on)
+            sent[kind] = min(sent.get(kind, sent_on), sent_on)
     first, last = clock.prompt_by
     rule = f"{PROMPT_DAYS[0]}〜{PROMPT_DAYS[1]}日が目安"
     prompt, final = StatementKind.PROMPT, StatementKind.FINAL

@@ -12,6 +12,7 @@ from django.db.models import Q, QuerySet
 
 from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
 from common.wareki import format_date
+from dispatches.models import Status
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
 from incidents.duties.coverage import Coverage, Gap, coverage_of, has_grown, notice_gap, report_gap
@@ -35,7 +36,7 @@ from incidents.models import (
 from incidents.models.statements import DUTY_PAPERS, disposed_incidents
 
 _FIRST_LAW = min(head.first for head in HEADS)
-Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their issue
+Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their sending
 
 
 @dataclass(frozen=True)
@@ -235,8 +236,7 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
     answers, excused = _answers(numbers, day), _excused(incidents, day)
     policies = list(LeakPolicy.objects.all())
     figures = _by_case(Quantity.objects.filter(incident__in=numbers, is_removed=False))
-    # A paper counts as sent when it is issued.
-    papers = list(Statement.objects.filter(incident__in=numbers).as_of(day).order_by("issued_on", "pk"))
+    papers = list(Statement.objects.filter(incident__in=numbers).as_of(day))
     issued, past = _by_case(papers), PastFacts(papers, [number for number, (ground, _) in excused.items() if ground])
     holders = holders_of(numbers)
     found = []
@@ -332,7 +332,7 @@ def _guideline_report(
 ) -> GuidelineReport | None:
     if not is_my_number_leak(incident) or not any(part.law == Law.MY_NUMBER and not part.found for part in laws):
         return None
-    days = [row.issued_on for row in issued if row.law == Law.MY_NUMBER and row.issued_on]
+    days = [row.sent_on for row in issued if row.law == Law.MY_NUMBER and row.sent_on]
     return GuidelineReport(min(days, default=None))
 
 
@@ -353,8 +353,10 @@ def _notice(
     laws: Sequence[Law], covered: Covered, now: Coverage, ground: str, measure: str, *, is_legacy: bool
 ) -> PersonsNotice:
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
-    days = [paper.issued_on for paper, _ in covered if paper.kind == StatementKind.NOTICE]
-    notices = [named for paper, named in covered if paper.kind == StatementKind.NOTICE]
+    days = [paper.sent_on for paper, _ in covered if paper.kind == StatementKind.NOTICE]
+    # A correction goes to the same persons, who must not be counted twice.
+    counted = [(paper, named) for paper, named in covered if not (named.recipients and paper.stage == Status.REPLACED)]
+    notices = [named for paper, named in counted if paper.kind == StatementKind.NOTICE]
     excuses_all = ground == NoticeExemption.DIFFICULT or is_legacy
     return PersonsNotice(
         articles=[NOTICE_ARTICLES[law] for law in laws],

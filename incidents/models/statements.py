@@ -11,6 +11,7 @@ from django.urls import reverse
 from common import fiscal_year
 from common.leaks import Law
 from common.validators import long_text, reason_text
+from dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
 from disposal.models import DisposalItem, ItemStatus
 from files.models import StoredFile
 from history.casekeys import CaseKey
@@ -39,12 +40,7 @@ LEAK_REPORTS = (StatementKind.PROMPT, StatementKind.FINAL)
 DUTY_PAPERS = (*LEAK_REPORTS, StatementKind.NOTICE)
 
 
-class StatementStatus(models.TextChoices):
-    """書類の状態."""
-
-    DRAFT = "draft", "下書き"
-    ISSUED = "issued", "発出済"
-    DROPPED = "dropped", "取りやめ"
+StatementStatus = PaperStatus
 
 
 def disposed_incidents() -> models.QuerySet:
@@ -52,38 +48,32 @@ def disposed_incidents() -> models.QuerySet:
     return DisposalItem.objects.filter(kind=DISPOSAL_KIND, status=ItemStatus.DISPOSED).order_by()
 
 
-class StatementQuerySet(TrackedQuerySet):
+class StatementQuerySet(PaperQuerySet):
     """Reads of the sheets of cases."""
-
-    def standing(self) -> Self:
-        """取りやめていないもの."""
-        return self.exclude(status=StatementStatus.DROPPED)
 
     def with_disposal(self) -> Self:
         """`is_destroyed`: whether it is a 本人への通知 after the 廃棄 of its incident, encrypted or not."""
         destroyed = Q(kind=StatementKind.NOTICE, incident__in=disposed_incidents().values("document"))
         return self.annotate(is_destroyed=models.ExpressionWrapper(destroyed, models.BooleanField()))
 
-    def as_of(self, day: date) -> Self:
-        """基準日: what had gone out by `day`."""
-        return self.filter(status=StatementStatus.ISSUED, issued_on__lte=day)
-
     def leak_reports_in(self, year: int, law: str = "") -> Self:
         """漏えい等報告 that went to the Commission in a fiscal year, under one law or any."""
         last = fiscal_year.last_day(year)
-        found = self.as_of(last).filter(kind__in=LEAK_REPORTS, issued_on__gte=fiscal_year.first_day(year))
+        found = self.as_of(last).filter(kind__in=LEAK_REPORTS, sending_day__gte=fiscal_year.first_day(year))
         return found.filter(law=law) if law else found
 
 
-class Statement(CountedSaves, SealableRow, FrozenOnceIssued):
+class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     """事故の書類: drafted from the facts, edited, then issued; what was issued is never changed again."""
+
+    PAPER_KIND = "statement"
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="statements", verbose_name="事故")
     kind = models.CharField("種類", max_length=20, choices=StatementKind)
     # Of a leak report: to which law's; both may be owed.
     law = models.CharField("法律", max_length=8, choices=Law, blank=True)
     status = models.CharField("状態", max_length=8, choices=StatementStatus, default=StatementStatus.DRAFT)
-    # The day on the paper, which chooses its layout; issued_on is the day on which it really went out.
+    # The day on the paper, which chooses its layout; its Dispatch has the day on which it was sent.
     paper_day = models.DateField("書類の日付")
     title = SealableCharField("件名", max_length=200)
     issuer = SealableCharField("発出者", max_length=200, blank=True, help_text="連名は「／」で区切ります。")

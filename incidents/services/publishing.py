@@ -8,7 +8,7 @@ from django.db import transaction
 from common.wareki import PartialDate, format_date
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
-from incidents.models import Incident, Publication, StatementKind, StatementStatus
+from incidents.models import Incident, Publication, StatementKind
 from incidents.publishing import (
     PUBLISHING,
     Period,
@@ -206,7 +206,7 @@ def is_published(incident: Incident) -> bool:
 
 
 def _check_way(incident: Incident, way: str, ground: str, on: date) -> None:
-    releases = statements_about(incident).filter(kind=StatementKind.PRESS_RELEASE, status=StatementStatus.ISSUED)
+    releases = statements_about(incident).issued().filter(kind=StatementKind.PRESS_RELEASE)
     if way == Publication.WITHHELD and (release := releases.order_by("issued_on").first()):
         raise PressReleaseIsOut(release.issued_on)
     policy = policy_on(on)

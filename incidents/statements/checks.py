@@ -1,12 +1,11 @@
 """書類の検査: whether a sheet about an incident is owed, of what day it is, and what keeps it from going out."""
 
-import unicodedata
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from common import fiscal_year
 from common.wareki import PartialDate, format_date
+from dispatches import kinds, register
 from history.errors import DomainError
 from incidents.duties import owed_laws
 from incidents.duties.standing import duties_of
@@ -24,7 +23,6 @@ from incidents.sheets.statements import code_of
 from incidents.staff_names import require_no_staff_names
 from incidents.statements import completeness, composition, form_items, joint_releases
 from incidents.statements.facts import Facts, facts_of
-from organization.municipality import organ_name
 from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
@@ -146,22 +144,10 @@ def missing_parts(statement: Statement) -> list[completeness.Missing]:
 
 
 def with_same_number(statement: Statement) -> Statement | None:
-    """An issued paper of the same 実施機関 and fiscal year with the same 文書番号; it does not bar issuing."""
-    if not (number := _plain(statement.number)):
-        return None
-    year = fiscal_year.of(statement.paper_day)
-    days = (fiscal_year.first_day(year), fiscal_year.last_day(year))
-    sent = Statement.objects.filter(status=StatementStatus.ISSUED, paper_day__range=days).exclude(pk=statement.pk)
-    same = (row for row in sent if _plain(row.number) == number)
-    return next((row for row in same if _organ(row) == _organ(statement)), None)
-
-
-def _plain(number: str) -> str:
-    return "".join(unicodedata.normalize("NFKC", number).split())
-
-
-def _organ(statement: Statement) -> str:
-    return organ_name(form_items.sender(statement))
+    """Of the register's paper with the same 文書番号, the statement if it is one; it does not bar issuing."""
+    twin = register.with_same_number(kinds.get(Statement.PAPER_KIND), statement, {})
+    is_other = twin is not None and twin.kind == Statement.PAPER_KIND and twin.row != statement.pk
+    return Statement.objects.get(pk=twin.row) if is_other else None
 
 
 def has_letterhead(statement: Statement) -> bool:

@@ -60,7 +60,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
         departments=[share.department.full_name if share.department else share.name for share in shares],
         heads=found_heads(incident),
-        released_on=sorted({row.issued_on for row in releases if row.issued_on}),
+        released_on=sorted({row.sent_on for row in releases if row.sent_on}),
     )
 
 

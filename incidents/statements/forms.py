@@ -19,7 +19,6 @@ from incidents.forms.tellings import MOST_PERSONS
 from incidents.models import (
     LEAK_REPORTS,
     Incident,
-    Means,
     SecondaryDamage,
     Statement,
     StatementKind,
@@ -32,7 +31,8 @@ from incidents.statements.completion import unknown_facts
 from incidents.statements.composition import PENDING
 from incidents.statements.form_items import UNKNOWN_YET
 from incidents.statements.joint_releases import candidates
-from incidents.statements.services import RECIPIENTS, Words
+from incidents.statements.paper_kind import RECIPIENTS
+from incidents.statements.services import Words
 from organization.models import User
 from printing.letterhead import NO_SEAL, SEALS
 from printing.prose.cleaning import clean
@@ -317,16 +317,14 @@ class IssueForm(CaseForm):
     def _ask_about_telling(self, statement: Statement) -> None:
         is_report = statement.kind in LEAK_REPORTS
         self.fields["records_telling"] = forms.BooleanField(
-            label="個人情報保護委員会への報告を記録する" if is_report else "本人への通知を記録する",
+            label="「報告・通知先」にも記録する",
             required=False,
             initial=True,
-            help_text="発出日の日付で「報告・通知先」に記録します。別の日に行う場合は、チェックを外してください。",
+            help_text="送付を登録したときに、送付日の日付で記録します。",
         )
         if not is_report:
             counted = persons_of(statement.incident.quantities.filter(is_removed=False))
             left = duties_of(statement.incident, timezone.localdate()).notice.gap.persons
-            means = [(one.value, one.label) for one in (Means.LETTER, Means.MAIL, Means.VISIT, Means.OTHER)]
-            self.fields["means"] = forms.ChoiceField(label="通知方法", choices=means, required=False)
             self.fields["persons"] = forms.IntegerField(
                 label="通知した人数",
                 required=False,

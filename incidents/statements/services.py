@@ -1,27 +1,29 @@
 """事故の書類: drafted from the facts, edited, drafted anew, issued or dropped; what was issued never changes again."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import date
-from typing import Any, NamedTuple
-from uuid import UUID
+from typing import NamedTuple
+from uuid import UUID, uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
 from common import municipality
-from common.wareki import PartialDate, format_date
+from common.wareki import format_date
+from dispatches import errors
+from dispatches.services import approvals, issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from files import services as files
-from history.errors import DomainError, ReasonRequired
+from history.errors import DomainError
 from history.once import AlreadySent, sent_before
 from history.writing import Actor
 from incidents.models import (
     LEAK_REPORTS,
-    Audience,
     Incident,
+    IncidentStatus,
     JointIncident,
-    Means,
     Statement,
     StatementKind,
     StatementSection,
@@ -29,7 +31,6 @@ from incidents.models import (
 )
 from incidents.models.statements import DUTY_PAPERS
 from incidents.services.receipts import receipt_number_of
-from incidents.services.tellings import edit_tellings
 from incidents.sheets.statements import code_of
 from incidents.statements import composition, form_items
 from incidents.statements.checks import (
@@ -61,13 +62,6 @@ from organization.municipality import organ_name
 from printing import imprint, output, sheets
 from printing.letterhead import NO_SEAL
 
-_COMMISSION = {"audience": Audience.STATE, "name": "個人情報保護委員会", "means": Means.FORM}
-# Whom a kind of paper tells, as values of a Telling.
-RECIPIENTS: Mapping[str, dict[str, Any]] = {
-    **dict.fromkeys(LEAK_REPORTS, _COMMISSION),
-    StatementKind.NOTICE: {"audience": Audience.PERSONS, "means": Means.LETTER},
-}
-
 
 class Words(NamedTuple):
     """節の見出しと本文, as edited."""
@@ -76,11 +70,11 @@ class Words(NamedTuple):
     text: str
 
 
-class NoLongerDraft(DomainError):
-    """発出または取りやめのあと: such a sheet stays as it is."""
+class NoLongerDraft(errors.NoLongerDraft):
+    """Under its released name and parameter."""
 
     def __init__(self, statement: Statement) -> None:
-        super().__init__(f"この書類は「{statement.get_status_display()}」です。この操作は下書きに限ります。")
+        super().__init__(statement)
 
 
 class NoSuchSection(DomainError):
@@ -194,6 +188,7 @@ def edit_statement(
         row.receipt_number = receipt_number_of(row.incident, actor, "edit_statement")
     row.full_clean()
     row.save_as(actor, action="edit_statement")
+    approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
     for place, section in enumerate(sections_to_edit(row)):
         stored = (section.heading, section.text)
         given = words.get(section.key, stored)
@@ -217,6 +212,7 @@ def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statemen
         raise NoSuchSection
     row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
     row.save_as(actor, action="redraft_section")
+    approvals.void(Statement.PAPER_KIND, row, actor=actor, action="redraft_section")
     section.text = section.drafted = now.text
     _check_section(section)
     section.save_as(actor, action="redraft_section")
@@ -236,16 +232,46 @@ def issue_statement(
     records_telling: bool = False,
     means: str = "",
     persons: int | None = None,
+    particulars: Particulars = NO_PARTICULARS,
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
     `facts_checked`: somebody has seen that facts changed since it was drafted. `records_telling`: the recipient of a
-    速報, 確報 or 本人通知 was told on that day; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
+    速報, 確報 or 本人通知 is listed once it is sent; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
     WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
-    HeadsUndecided, MissingGlyphs.
+    HeadsUndecided, NotApproved, MissingGlyphs.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
+    _require_fit(row, issued_on, on)
+    if (behind := behind_the_facts(row)) and not facts_checked:
+        raise FactsChanged(behind)
+    if row.kind in DUTY_PAPERS:
+        row.coverage = asdict(named_by(row, behind, persons))
+    particulars = replace(particulars, way=particulars.way or means)
+    with issues.issue(
+        row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
+    ) as dispatch:
+        dispatch.options = {"records_telling": records_telling, "persons": persons}
+        row.status, row.issued_on = StatementStatus.ISSUED, issued_on
+        with imprint.using(author=organ_name(form_items.sender(row))):
+            pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
+        if row.key is None:
+            row.file = files.store(f"{row.get_kind_display()}　{row.title}.pdf", pdf, actor=actor, purpose=STATEMENT)
+        else:
+            row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
+        row.full_clean()
+        row.save_as(actor, action="issue_statement")
+    return row
+
+
+def require_ready(statement: Statement, on: date, actor: Actor) -> None:
+    """Raise as `issue_statement` would today, or on the later day that the paper bears."""
+    day = max(on, statement.paper_day)
+    _require_fit(_locked(statement, actor, "issue_statement"), day, day)
+
+
+def _require_fit(row: Statement, issued_on: date, on: date) -> None:
     known = known_day(row.incident)
     if issued_on > on or (known.start and issued_on < known.start):
         raise WrongIssueDay(known, on)
@@ -259,48 +285,34 @@ def issue_statement(
     require_fit(row)
     if refusal := undecided_heads(row, on):
         raise refusal
-    if (behind := behind_the_facts(row)) and not facts_checked:
-        raise FactsChanged(behind)
-    if row.kind in DUTY_PAPERS:
-        row.coverage = asdict(named_by(row, behind, persons))
-    row.status, row.issued_on = StatementStatus.ISSUED, issued_on
-    with imprint.using(author=organ_name(form_items.sender(row))):
-        pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
-    if row.key is None:
-        row.file = files.store(f"{row.get_kind_display()}　{row.title}.pdf", pdf, actor=actor, purpose=STATEMENT)
-    else:
-        row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
-    row.full_clean()
-    if row.kind in LEAK_REPORTS:
-        _note_report(row.incident, issued_on, actor)
-    if records_telling and row.kind in RECIPIENTS:
-        told = RECIPIENTS[row.kind] | {"told_on": PartialDate.of(issued_on), "persons": persons}
-        number = "" if row.key else row.number  # the note is in clear
-        told |= {"means": means or told["means"], "note": f"{row.get_kind_display()}　{number}".strip()}
-        edit_tellings(row.incident, values=told, on=on, actor=actor)
-    return row.save_as(actor, action="issue_statement")
 
 
 @transaction.atomic
 def drop_statement(statement: Statement, *, reason: str, actor: Actor) -> Statement:
     """書類の取りやめ: it stays with its reason. Raises NoLongerDraft, ReasonRequired."""
-    row = _locked(statement, actor, "drop_statement")
-    if not reason.strip():
-        raise ReasonRequired(rules.RULES["drop_statement"].label)
-    row.status, row.drop_reason = StatementStatus.DROPPED, reason
+    return issues.drop(_locked(statement, actor, "drop_statement"), actor=actor, action="drop_statement", reason=reason)
+
+
+def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> Statement:
+    """For `correct_dispatch`: a paper of today with the words of `old`. Raises DomainError, OtherLayout."""
+    if old.incident.status != IncidentStatus.OPEN:
+        raise DomainError("対応中ではない事故の書類は、訂正できません。終了した事故は、先に対応中に戻してください。")
+    rules.require(actor, "draft_statement", old.incident)
+    require_same_sections(old, on)
+    kept = {name: getattr(old, name) for name in ("incident", "kind", "law", "issuer", "seal", "receipt_number")}
+    row = Statement(**kept, title=f"{old.title.removesuffix('（訂正）')[:196]}（訂正）", paper_day=on, token=uuid4())
+    if old.issuer == form_items.signer(old):
+        row.issuer = form_items.signer(row)
+    give_key(row)
     row.full_clean()
-    return row.save_as(actor, action="drop_statement", reason=reason)
-
-
-def _note_report(incident: Incident, day: date, actor: Actor) -> None:
-    """区の外へ報告した日: the first day on which a 漏えい等報告 went out, where none before it is written down."""
-    incident = Incident.objects.select_for_update().get(pk=incident.pk)
-    if incident.reported_on.start is not None and incident.reported_on.start <= day:
-        return
-    incident.check_lock(incident.lock)  # whoever has the case open sees that it changed
-    incident.reported_on = PartialDate.of(day)
-    incident.full_clean()
-    incident.save_as(actor, action="issue_statement")
+    row.save_as(actor, action="draft_statement")
+    for other in incidents_of(old)[1:]:
+        JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
+    first = StatementSection(key="replaces", text=sentence)
+    for place, one in enumerate([first, *old.sections.filter(is_removed=False).exclude(key=first.key)]):
+        words = {name: getattr(one, name) for name in ("key", "heading", "style", "text", "drafted")}
+        StatementSection(statement=row, position=place, **words).save_as(actor, action="draft_statement")
+    return row
 
 
 def _check_section(section: StatementSection) -> None:
@@ -314,7 +326,6 @@ def _locked(statement: Statement, actor: Actor, action: str) -> Statement:
     """The draft, held until the end of the transaction, with its case."""
     row = Statement.objects.select_for_update(of=("self",)).select_related("incident").get(pk=statement.pk)
     rules.require(actor, action, row.incident)
-    if row.status != StatementStatus.DRAFT:
-        raise NoLongerDraft(row)
+    issues.require_draft(row, NoLongerDraft)
     give_key(row)  # a draft of an earlier release is encrypted from now on
     return row

@@ -11,8 +11,9 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
+from dispatches.views.mixins import SUBMIT, IssueMixin, SubmitMixin
 from history.casekeys import CaseKeyErased
-from incidents.models import LEAK_REPORTS, Incident, Statement, StatementStatus
+from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
 from incidents.sheets.statements import code_of
 from incidents.statements import completeness, form_items, services
 from incidents.statements.checks import (
@@ -22,16 +23,15 @@ from incidents.statements.checks import (
     missing_parts,
     sections_to_edit,
     undecided_heads,
-    with_same_number,
 )
 from incidents.statements.comparison import compare, told_figures
 from incidents.statements.completion import complete_statement
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
 from incidents.statements.joint_releases import incidents_of, readable
+from incidents.statements.paper_kind import CANCELLED, STATEMENTS
 from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from organization import rules
 from organization.municipality import organ_name
-from printing import sheets
 from web.editing import ActionView, ServiceFormView, ServiceView
 from web.forms import ReasonForm
 from web.sheets import sheet_html, sheet_pdf
@@ -49,6 +49,7 @@ def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any
     drafts = {row.pk for row in kept if row.status == StatementStatus.DRAFT}
     return {
         "statements": [(row, _lacking(row) if row.pk in drafts else []) for row in rows],
+        "statements_mark": CANCELLED if incident.status == IncidentStatus.CANCELLED else "",
         "may_compare": len(issued) > 1,
         "told_figures": told_figures(incident.counts, issued) if issued else [],
     }
@@ -105,7 +106,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
         "missing": missing_parts(statement) if is_draft else [],
         "is_leak_report": statement.kind in LEAK_REPORTS,
-        "twin": with_same_number(statement) if is_draft and rules.may(request.user, "issue_statement") else None,
+        "mark": CANCELLED if statement.incident.status == IncidentStatus.CANCELLED else "",
         "behind": behind_the_facts(statement) if visible == incidents else [],
     }
     return render(request, "incidents/statement.html", context)
@@ -165,23 +166,26 @@ class EditStatementView(StatementView, ServiceFormView):
         return {"sections": sections_to_edit(self.object), "has_letterhead": has_letterhead(self.object)}
 
 
-class CompleteStatementView(StatementView, ServiceFormView):
+class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
+    paper_kind = Statement.PAPER_KIND
     form_class = CompleteStatementForm
     form_takes = {"statement": "object", "actor": "user"}
     service = complete_statement
     heading = "必要事項の入力"
     submit_label = "保存して確認"
+    success_message = ""
     template_name = "incidents/complete_statement.html"
 
     def page_context(self, form: Any) -> dict[str, Any]:
         fragment, behind = sheet_html(code_of(self.object), self.object), behind_the_facts(self.object)
         return {"statement": self.object, "fragment": fragment, "behind": behind}
 
-    def succeed(self, result: Statement) -> HttpResponse:
+    def get_next_url(self, result: Statement) -> str:
         if missing := missing_parts(result):
             parts = "、".join(f"{part.label}（{part.why}）" for part in missing)
             messages.warning(self.request, f"保存しました。発出するには、つぎの項目の入力が必要です：{parts}")
-        return go_to(self.request, _next_page(result))
+        is_submitted = SUBMIT in self.request.POST and not missing and result.kind != StatementKind.PROMPT
+        return result.incident.get_absolute_url() if is_submitted else _next_page(result)
 
 
 class RedraftSectionView(StatementView, ActionView):
@@ -192,7 +196,8 @@ class RedraftSectionView(StatementView, ActionView):
         return self.call_service(key=self.request.POST.get("key", ""))
 
 
-class IssueStatementView(StatementView, ServiceFormView):
+class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
+    paper_kind = Statement.PAPER_KIND
     form_class = IssueForm
     service = services.issue_statement
     heading = "書類の発出"
@@ -210,15 +215,13 @@ class IssueStatementView(StatementView, ServiceFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         """The page as it will go out, without the mark of a draft."""
-        statement, sheet = self.object, sheets.get(code_of(self.object))
-        layout = sheets.layout_for(sheet, statement, today=self.today)
+        statement = self.object
         return {
             "statement": statement,
-            "fragment": sheets.render_fragment(sheet, {**sheet.values(statement), "mark": ""}, layout),
+            "fragment": STATEMENTS.page(statement, {}),
             "missing": missing_parts(statement) if statement.status == StatementStatus.DRAFT else [],
             "may": {"edit_statement"},
             "is_leak_report": statement.kind in LEAK_REPORTS,
-            "twin": with_same_number(statement),
             "behind": behind_the_facts(statement),
             "undecided": str(undecided_heads(statement, self.today) or ""),
         }
@@ -252,7 +255,7 @@ def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Statement:
     incident = find_incident(request, action, pk)
-    rows = readable(incident, request.user).select_related("file", "key").prefetch_related("sections")
+    rows = readable(incident, request.user).with_dispatch().select_related("file", "key").prefetch_related("sections")
     statement = get_object_or_404(rows, pk=number)
     if statement.is_destroyed:
         raise CaseKeyErased

@@ -72,7 +72,10 @@ def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
     tabs = {key: label for key, label in _TABS.items() if key != "spreads" or rules.may(request.user, "view_spread")}
     tab = request.GET.get("tab") or ("duties" if "as_of" in request.GET else "steps")
     tab = tab if tab in tabs else "steps"
-    papers, may = list(readable(incident, request.user)), rules.allowed(request.user, _ACTIONS, incident)
+    papers, may = (
+        list(readable(incident, request.user).with_dispatch()),
+        rules.allowed(request.user, _ACTIONS, incident),
+    )
     if papers:
         tabs["statements"] += f" {len(papers)}"
     occurred = incident.occurred_on

@@ -44,6 +44,7 @@ INSTALLED_APPS = [
     "file_register",
     "records",
     "disposal",
+    "dispatches",
     "incidents",
     "disclosures",
     "assessments",

@@ -1,6 +1,7 @@
 """利用者: who signs in, and with which charge in which department on which days."""
 
 from collections.abc import Iterable
+from copy import copy
 from datetime import date
 from functools import cached_property, lru_cache
 from typing import Any, Self
@@ -18,7 +19,7 @@ from organization.models.departments import Department, Succession, each_with_pr
 from organization.models.handovers import HandOver, with_forerunners
 from organization.models.municipality import facts_from, facts_subquery
 from organization.permissions import RULES
-from organization.roles import STAFF_ROLE_CHOICES, Role
+from organization.roles import STAFF_ROLE_CHOICES, Post, Role
 
 
 class MailTiming(models.TextChoices):
@@ -93,7 +94,8 @@ class User(AbstractBaseUser, TrackedWrites):
     def assignments_today(self) -> list["Assignment"]:
         """The charges of today, asked once for each request; none for who was made inactive.
 
-        The municipality's facts come along, so that no page needs a query for its words.
+        The municipality's facts come along, so that no page needs a query for its words. Whoever heads the office, or
+        stands in for its head, has that charge a second time, unsaved, as Post.OFFICE_HEAD.
         """
         if self.pk is None or not self.is_active:
             return []
@@ -102,7 +104,7 @@ class User(AbstractBaseUser, TrackedWrites):
             charge.user = self
         if found:
             municipality.remember(facts_from(found[0].facts))
-        return found
+        return found + [_as_office_head(one) for one in found if one.role == Role.HEAD and one.is_of_office]
 
     @cached_property
     def _reach_today(self) -> dict[int, set[int]]:
@@ -220,8 +222,14 @@ class Assignment(TrackedModel):
     @property
     def title(self) -> str:
         """役割, with 「…の代理」 when the person stands in for somebody."""
-        label = municipality.localize(Role(self.role).label)
+        label = municipality.localize((Post if self.role in Post.values else Role)(self.role).label)
         return f"{label}（{self.stands_in_for.name}の代理）" if self.stands_in_for else label
+
+
+def _as_office_head(charge: Assignment) -> Assignment:
+    derived = copy(charge)
+    derived.role = Post.OFFICE_HEAD
+    return derived
 
 
 @lru_cache(maxsize=2)
@@ -229,8 +237,14 @@ def _charges_on(day: date) -> AssignmentQuerySet:
     """Never evaluated itself, like the `queryset` of a generic view: each request filters a copy."""
     took_over = Succession.objects.filter(after=OuterRef("department"), on__lte=day)
     handed_over = HandOver.objects.filter(after=OuterRef("user"), on__lte=day)
+    office = Assignment.objects.as_of(day).filter(
+        department=OuterRef("department"), role=Role.OFFICE, stands_in_for=None
+    )
     charges = Assignment.objects.as_of(day).annotate(
-        department_took_over=Exists(took_over), user_took_over=Exists(handed_over), facts=facts_subquery()
+        is_of_office=Exists(office),
+        department_took_over=Exists(took_over),
+        user_took_over=Exists(handed_over),
+        facts=facts_subquery(),
     )
     # Unordered: to compile an ORDER BY, Django compares it with every column and subquery.
     return charges.select_related("department__parent", "stands_in_for").order_by()

@@ -4,6 +4,7 @@ from organization.permissions.assessments import ASSESSMENTS
 from organization.permissions.audits import AUDITS
 from organization.permissions.councils import COUNCILS
 from organization.permissions.disclosures import DISCLOSURES
+from organization.permissions.dispatches import DISPATCHES, with_office_head
 from organization.permissions.disposal import DISPOSALS
 from organization.permissions.exchange import EXCHANGE
 from organization.permissions.grants import ANY, Grant, Rule, Scope
@@ -29,6 +30,7 @@ PARTS: dict[str, dict[str, Rule]] = {
     "councils": COUNCILS,
     "incidents": INCIDENTS,
     "disclosures": DISCLOSURES,
+    "dispatches": DISPATCHES,
     "assessments": ASSESSMENTS,
     "disposal": DISPOSALS,
     "reports": REPORTS,
@@ -38,4 +40,5 @@ PARTS: dict[str, dict[str, Rule]] = {
     "organization": ORGANIZATION | REFERENCE,
     "exchange": EXCHANGE,
 }
+PARTS = {app: {action: with_office_head(action, rule) for action, rule in part.items()} for app, part in PARTS.items()}
 RULES: dict[str, Rule] = {action: rule for part in PARTS.values() for action, rule in part.items()}

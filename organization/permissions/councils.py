@@ -142,6 +142,7 @@ MINUTES = {
     "send_minutes": Rule("会議要録の確認依頼", keepers(DRAFT), reverse="return_minutes"),
     "settle_minutes": Rule("会議要録の確定", keepers(CHECKING), reverse="return_minutes"),
     "publish_minutes": Rule("会議要録の公開", keepers(SETTLED), reverse="unpublish_minutes"),
+    "confirm_publication": Rule("会議要録の公開の確認", keepers(SETTLED), reverse="unpublish_minutes"),
     "return_minutes": Rule(
         "会議要録の差戻し", keepers(CHECKING, SETTLED, PUBLISHED), needs_reason=True, reverse="send_minutes"
     ),

@@ -1,7 +1,9 @@
 """権限表の部品: scopes, grants and lines, of which the table is made."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum
+from typing import Any
 
 from organization.roles import Role
 
@@ -20,6 +22,8 @@ class Scope(Enum):
     SUPPLEMENT = "受理後に追加した資料"
     REQUESTED = "自課が提出を依頼されている資料"
     DEFERRED = "継続審議となった案件"
+    COUNCIL_PAPERS = "審議会の書類"
+    AUDIT_PAPERS = "監査の資料"
 
 
 ANY: frozenset[str] | None = None
@@ -57,7 +61,7 @@ class Rule:
     """
 
     label: str
-    grants: dict[Role, Grant] = field(default_factory=dict)
+    grants: Mapping[Any, Grant] = field(default_factory=dict)  # by Role or Post
     needs_reason: bool = False
     reverse: str = ""
     final: str = ""

@@ -10,6 +10,8 @@ from django.utils import timezone
 from common import fiscal_year
 from common.validators import MAX_TEXT
 from common.wareki import format_date
+from dispatches.services import approvals, issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from history.anchors import Anchor
 from history.errors import DomainError
@@ -20,6 +22,8 @@ from reports.annual import data_of
 from reports.facts import Facts, facts_of
 from reports.models import AnnualReport, ReportStatus
 from reports.texts import BLOCKS, unknown_places
+
+PAPER_KIND = "annual-report"
 
 
 class AlreadyIssued(DomainError):
@@ -62,6 +66,7 @@ def edit_annual_report(year: int, *, texts: Mapping[str, str], lock: int, actor:
         raise ValidationError(faults)
     report.texts = {key: text for key, text in given.items() if text != usual[key]}
     report.full_clean()
+    approvals.void(PAPER_KIND, report, actor=actor, action="edit_annual_report")
     return report.save_as(actor, action="edit_annual_report")
 
 
@@ -82,7 +87,16 @@ def _faults(texts: Mapping[str, str]) -> dict[str, str]:
 
 
 @transaction.atomic
-def issue_annual_report(year: int, *, issued_on: date, remark: str, lock: int, on: date, actor: Actor) -> AnnualReport:
+def issue_annual_report(
+    year: int,
+    *,
+    issued_on: date,
+    remark: str,
+    lock: int,
+    on: date,
+    actor: Actor,
+    particulars: Particulars = NO_PARTICULARS,
+) -> AnnualReport:
     """運用状況の発行: frozen with its figures, its words and the wording of the day, and kept as PDF; `on` is today.
 
     Raises AlreadyIssued, StaleEdit, TableNotIssued, DoesNotAddUp, and ValidationError for a day before the year's end
@@ -101,12 +115,23 @@ def issue_annual_report(year: int, *, issued_on: date, remark: str, lock: int, o
     _require_ready(facts, checks.checks(facts, told), report.remark)
     layouts = sheets.wording_of(report)
     anchor = Anchor.now(timezone.now()).printed
-    report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
-    report.status, report.issued_on = ReportStatus.ISSUED, issued_on
-    report.full_clean()
-    report.save_as(actor, action="issue_annual_report", reason=report.remark)
+    given = {"particulars": particulars, "options": {"remark": report.remark}}
+    with issues.issue(PAPER_KIND, report, issued_on=issued_on, on=on, actor=actor, **given):
+        report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
+        report.status, report.issued_on = ReportStatus.ISSUED, issued_on
+        report.full_clean()
+        report.save_as(actor, action="issue_annual_report", reason=report.remark)
     issued.keep(sheets.CODE, report, actor=actor)
     return report
+
+
+def require_ready(year: int, remark: str, on: date, actor: Actor) -> None:
+    """Raise as `issue_annual_report` would today."""
+    rules.require_action(actor, "issue_annual_report")
+    report, facts = _locked(year), facts_of(year)
+    if not is_over_by(year, on):
+        raise DomainError("年度が終了していないため、決裁は依頼できません。")
+    _require_ready(facts, checks.checks(facts, sheets.as_it_stands(report, facts)), _typed(remark))
 
 
 def is_over_by(year: int, day: date) -> bool:

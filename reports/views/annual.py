@@ -12,6 +12,7 @@ from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
+from dispatches.views.mixins import IssueMixin
 from incidents.models import IncidentKind
 from organization import rules
 from printing import catalog, output
@@ -155,7 +156,8 @@ class EditAnnualReportView(ReportFormView):
         return {**texts, "lock": self.object.lock}
 
 
-class IssueAnnualReportView(ReportFormView):
+class IssueAnnualReportView(IssueMixin, ReportFormView):
+    paper_kind, printed_fields = services.PAPER_KIND, ("remark",)
     form_class = IssueReportForm
     service = services.issue_annual_report
     heading = "運用状況の発行"

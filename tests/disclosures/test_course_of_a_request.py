@@ -13,22 +13,47 @@ from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.appeals.services.parties import Person
 from disclosures.appeals.services.reversals import undo_appeal_ruling
 from disclosures.holders import Holders
-from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus, Ruling
+from disclosures.letters.subjects import course_subjects
+from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, RequestStatus, Ruling
 from disclosures.services import appeals
 from disclosures.services.deciding import notify_outcome, remove_outcome, withdraw_request
 from disclosures.services.documents import Found
+from disclosures.services.letters import draft_letter, issue_letter, redraft_letter, words_of
 from disclosures.services.referring import remove_referral, return_referral
+from dispatches.services import afterwards, approvals
+from dispatches.services.issues import Particulars
 from history.errors import DomainError
+from history.writing import SYSTEM
 from organization.models import Role
+from tests.disclosures import letters
 from tests.disclosures.factories import received
 from tests.disclosures.steps import ON, answered, asked, decided, documented, executed, heard, name_withheld
+from tests.dispatches import desk as papers
 from tests.organization.factories import DepartmentFactory, person
+from tests.seeds import seed_layouts
 
 DAYS = st.sampled_from([ON - timedelta(days=30), ON - timedelta(days=1), ON])
 KINDS = st.sampled_from(list(OutcomeKind))
 AFTER_RULING = st.sampled_from(["", "undo", OutcomeKind.REFUSED, OutcomeKind.FULL])
 WHICH = st.integers(0, 2)
 ACTORS = st.sampled_from(["office", "office", "office", "clerk", "auditor"])
+
+BEFORE_ISSUE = st.sampled_from(
+    [
+        "submit approve",
+        "submit approve",
+        "",
+        "submit",
+        "submit approve edit",
+        "submit approve give_back",
+        "submit edit approve",
+    ]
+)
+AFTER_ISSUE = st.lists(st.sampled_from(["edit", "redraft", "send", "revoke", "correct", "cancel"]), max_size=2)
+
+
+def said(letter):
+    return letter.number, letter.paper_day, str(words_of(letter))
 
 
 class Course(RuleBasedStateMachine):
@@ -38,6 +63,7 @@ class Course(RuleBasedStateMachine):
         super().__init__()
         self.pk, self.departments, self.people = pk, departments, people
         self.before = transaction.savepoint()
+        self.approved, self.frozen = {}, {}
 
     def teardown(self):
         """Each example starts from the request as it was received."""
@@ -59,6 +85,7 @@ class Course(RuleBasedStateMachine):
         self.nothing_hangs_on_what_was_taken_back(case)
         self.days_are_in_order(case)
         self.what_is_withheld_fits_the_result(case)
+        self.issued_letters_were_approved_and_stay(case)
 
     def row(self, rows, which):
         standing = list(getattr(self.case, rows).standing())
@@ -147,6 +174,45 @@ class Course(RuleBasedStateMachine):
             with pytest.raises(DomainError):
                 executed(outcome, on=ON + timedelta(days=60))
 
+    @rule(before=BEFORE_ISSUE, later=st.booleans(), after=AFTER_ISSUE)
+    def a_letter_goes_its_way(self, before, later, after):
+        if not self.row("outcomes", 0):
+            self.attempt(lambda: decided(self.case, OutcomeKind.EXISTENCE_REFUSED, reason="理由"))
+        for subject in [one for one in course_subjects(self.case) if one.kind == LetterKind.DECISION][-1:]:
+            self.attempt(lambda key=subject.key: draft_letter(self.case, about=key, paper_day=ON, actor=SYSTEM))
+        if letter := self.case.letters.filter(status=LetterStatus.DRAFT).last():
+            for move in ["edit", *before.split(), "issue_later" if later else "issue", *after]:
+                self.attempt(lambda move=move: self.move_letter(self.case.letters.get(pk=letter.pk), move))
+
+    def move_letter(self, letter, move):
+        desk, dispatch = self.people["desk"], papers.dispatch_of(letter)
+        by, why = {"on": ON, "actor": desk.clerk}, {"reason": "誤りのため"}
+        own = {
+            "edit": lambda: letters.edited(letter, number=f"6総第{letter.pk}-{letter.lock}号"),
+            "redraft": lambda: redraft_letter(letter, actor=desk.clerk),
+            "submit": lambda: papers.submitted(letter, desk, ON),
+            "issue": lambda: issue_letter(letter, lock=letter.lock, **by),
+            "issue_later": lambda: issue_letter(letter, lock=letter.lock, particulars=Particulars(True), **by),
+        }
+        of_dispatch = {
+            "approve": lambda: approvals.approve_dispatch(dispatch, on=ON, actor=desk.head),
+            "give_back": lambda: approvals.return_dispatch(dispatch, actor=desk.head, **why),
+            "send": lambda: afterwards.record_sending(dispatch, sent_on=ON, way="letter", **by),
+            "revoke": lambda: afterwards.revoke_sending(dispatch, **why, **by),
+            "correct": lambda: afterwards.correct_dispatch(dispatch, **by),
+            "cancel": lambda: afterwards.cancel_dispatch(dispatch, **why, **by),
+        }
+        if move in own or dispatch is not None:
+            (own | of_dispatch)[move]()
+            if move in ("approve", "give_back"):
+                self.approved[letter.pk] = said(letter) if move == "approve" else None
+
+    def issued_letters_were_approved_and_stay(self, case):
+        now = {one.pk: said(one) for one in case.letters.filter(status=LetterStatus.ISSUED)}
+        assert now == {pk: self.approved.get(pk) for pk in now}
+        assert self.frozen.items() <= now.items()
+        self.frozen = now
+
     def the_state_follows_from_the_results(self, case):
         kinds = {row.kind for row in case.outcomes.standing()}
         left = case.documents.standing().filter(outcome=None).exists()
@@ -185,8 +251,12 @@ class Course(RuleBasedStateMachine):
 def test_no_order_of_steps_tears_a_request_apart(examples):
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
     departments = [DepartmentFactory(name=name) for name in ("健康推進課", "収納課")]
+    seed_layouts(SYSTEM)
+    papers.choose()
+    desk = papers.office()
     people = {
-        "office": person(Role.OFFICE),
+        "desk": desk,
+        "office": desk.clerk,
         "clerk": person(Role.CLERK, departments[0]),
         "auditor": person(Role.AUDITOR),
     }

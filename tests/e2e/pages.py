@@ -52,6 +52,7 @@ from tests.e2e import (
     audit_pages,
     council_pages,
     deciding_pages,
+    dispatch_pages,
     disposal_pages,
     letter_pages,
     report_pages,
@@ -82,6 +83,9 @@ EXCUSED = {
     "metrics": "counts for machines",
     "adopt_layout": "answers a POST and leads to the list",
     "end_own_letter": "answers a POST and leads to the list",
+    "submit_dispatch": "answers a POST and leads to the paper",
+    "withdraw_dispatch": "answers a POST and leads to the paper",
+    "correct_dispatch": "answers a POST and leads to the new draft",
     "logout": "answers a POST and leads to the sign-in page",
     "account_login": "login under the name by which django-allauth leads there",
     "mfa_authenticate": "open only between the password and the first page: test_second_factor.py",
@@ -702,4 +706,5 @@ PARTS = [
     audit_pages.trainings,
     audit_pages.changes,
     disposal_pages.disposals,
+    dispatch_pages.dispatches,
 ]

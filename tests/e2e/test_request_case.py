@@ -86,7 +86,7 @@ def decide_and_notify(page):
         box.fill(value)
     press(page, "保存して確認")
     press(page, "発出")
-    expect(page.locator(".head .chip")).to_have_text("発出済")
+    expect(page.locator(".head .chip")).to_have_text(["発出済", "送付済"])
 
 
 def hand_out(page):

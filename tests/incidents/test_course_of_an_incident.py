@@ -12,6 +12,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import resolve
 
+from dispatches.errors import NotApproved
+from dispatches.models import Approval
 from history.errors import DomainError
 from history.writing import SYSTEM
 from incidents.duties.standing import duties_of
@@ -21,9 +23,8 @@ from incidents.services import reporting, reversals, statements
 from incidents.services.duties import answer_duties, exempt_notice
 from incidents.services.publishing import decide_publication
 from incidents.statements.checks import behind_the_facts
-from organization.models import Role
+from tests.dispatches import desk as papers
 from tests.incidents.factories import edited, reported
-from tests.incidents.pages import signed_in
 from tests.incidents.test_statements import TODAY, complete, drafted, issued, texts
 from tests.incidents.test_steps import CLEAR, step
 from tests.seeds import seed_layouts
@@ -40,7 +41,10 @@ REASON = {"reason": "誤りのため", "actor": SYSTEM}
 
 def _office_with_layouts():
     seed_layouts(SYSTEM)
-    return signed_in(Role.OFFICE)
+    papers.choose()
+    desk = papers.office()
+    desk.browser = papers.browser(desk.clerk)
+    return desk
 
 
 _rows, office = shared(_office_with_layouts)
@@ -50,7 +54,8 @@ class Course:
     """One incident, and a seed that chooses what happens to it."""
 
     def __init__(self, seed, office):
-        self.random, self.office, self.log = random.Random(seed), office, []
+        self.random, self.office, self.log = random.Random(seed), office.browser, []
+        self.desk, self.haste, self.approved = office, random.Random(seed), {}
         self.count, self.items = self.random.choice(COUNTS[:2]), ITEMS[:1]
         facts = CLEAR | {"occurred_on": "R6.5.9", "noticed_on": "R6.5.10", "data_items": ITEMS[0]}
         self.pk = reported(figures=f"{self.count}名分", **facts).pk
@@ -77,6 +82,7 @@ class Course:
                 self.log[-1] += f" refused: {error}"
         assert not (refusal and kept), self.log
         self.issued_papers_stay()
+        self.issued_papers_were_approved()
         if self.case.status == IncidentStatus.CLOSED:
             self.every_duty_is_covered()
         return refusal
@@ -110,9 +116,23 @@ class Course:
     def send(self, paper, persons=None, **given):
         persons = persons if paper.kind == StatementKind.NOTICE else None
         with transaction.atomic():  # the typing is no part of the step that may be refused
-            issued(complete(paper), TODAY, persons=persons, **given)
+            issued(self.approve(complete(paper)), TODAY, persons=persons, **given)
         if paper.kind == StatementKind.NOTICE:
             self.notices.append((texts(paper)["data_items"], persons or self.count))
+
+    def approve(self, paper):
+        """In haste a 速報 goes first; any other paper is edited after its approval, and tried."""
+        is_hasty = self.haste.random() < 0.5
+        if is_hasty and paper.kind == StatementKind.PROMPT:
+            return paper
+        if is_hasty:
+            papers.approved(paper, self.desk)
+            paper = complete(paper)
+            with pytest.raises(NotApproved):
+                issued(paper, TODAY, facts_checked=True)
+        papers.approved(paper, self.desk)
+        self.approved[paper.pk] = texts(paper)
+        return paper
 
     def tamper(self):
         if paper := self.paper(StatementStatus.ISSUED):
@@ -181,6 +201,11 @@ class Course:
         }
         assert {pk: now.get(pk) for pk in self.frozen} == self.frozen, self.log
         self.frozen = now
+
+    def issued_papers_were_approved(self):
+        for one in self.case.statements.filter(status=StatementStatus.ISSUED):
+            went_first = one.kind == StatementKind.PROMPT and papers.dispatch_of(one).approval == Approval.REQUESTED
+            assert went_first or self.approved.get(one.pk) == texts(one), self.log
 
     def every_duty_is_covered(self):
         case, is_many = self.case, self.count > 100

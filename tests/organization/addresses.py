@@ -38,6 +38,7 @@ STANDS_ON = {
     "impact/file/#": "file_register.PersonalFile",
     "impact/partner/#": "records.LinkageVersion",
     "imports/#": "exchange.ImportRun",
+    "dispatches/#": "dispatches.Dispatch",
     "disposal/#": "disposal.Disposal",
     "disposal/items/#": "disposal.DisposalItem",
     "files/#": "files.StoredFile",

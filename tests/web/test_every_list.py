@@ -58,6 +58,7 @@ ELSEWHERE = {
     "tests/councils/test_precedents.py": {"precedent_list"},
     "tests/disclosures/test_deciding_pages.py": {"referral_list"},
     "tests/disclosures/test_request_list.py": {"request_list"},
+    "tests/dispatches/test_register.py": {"dispatch_list"},
     "tests/disposal/test_disposal.py": {"disposal_list"},
     "tests/exchange/test_import_register.py": {"import_list"},
     "tests/home/test_statements.py": {

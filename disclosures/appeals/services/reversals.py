@@ -44,7 +44,7 @@ def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
 def _resting_on(appeal: Appeal, ruled_on: date) -> str:
     """What others have got or done because of the ruling, in words; else empty."""
     case, is_changed = appeal.case, overturns(appeal)
-    if case.letters.filter(appeal=appeal, kind__in=_LETTERS, status=LetterStatus.ISSUED).exists():
+    if case.letters.issued().filter(appeal=appeal, kind__in=_LETTERS).exists():
         return "発出済みの書類"
     since = Q(outcome=appeal.outcome_id, executed_on__gte=ruled_on)
     if (is_changed or appeal.is_by_third_party) and case.executions.standing().filter(since).exists():

@@ -1,0 +1,45 @@
+"""Audit papers as outgoing papers. 監査 approves them, never a department that they tell of."""
+
+from datetime import date
+from typing import Any
+
+from audits.independence import is_own_audit
+from audits.models import Audit, AuditPaper
+from audits.services import papers as services
+from audits.sheets import CODE
+from common import municipality
+from dispatches.kinds import AUDIT, Description, Options, PaperKind, finished_page
+from dispatches.models import Way
+from history.writing import Actor
+from organization.models import User
+from organization.municipality import organ_name
+
+
+class AuditPapers(PaperKind):
+    code, label, model, desk = AuditPaper.PAPER_KIND, "監査の資料", AuditPaper, AUDIT
+    action, route, read_action = "issue_audit_paper", "view_auditpaper", "view_auditpaper"
+    ways = (Way.MEETING, Way.LETTER, Way.MAIL, Way.OTHER)
+    can_be_corrected = True
+
+    def describe(self, row: Any, options: Options) -> Description:
+        return Description(f"{row.year_label}　{row.title}", organ_name(), row.paper_day)
+
+    def page(self, row: Any, options: Options) -> str:
+        return finished_page(CODE, row, row.paper_day)
+
+    def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
+        services.require_ready(row, actor)
+
+    def why_not_approver(self, row: Any, approver: User | str, on: date) -> str:
+        audited = {
+            audit.department for audit in Audit.objects.in_fiscal_year(row.fiscal_year).select_related("department")
+        }
+        if isinstance(approver, str):
+            names = [municipality.current().office, *(name for one in audited for name in (one.name, one.head_title))]
+            is_concerned = any(name and name in approver for name in names)
+        else:
+            is_concerned = any(is_own_audit(approver, one, on) for one in audited)
+        return "監査の資料は、監査対象の課に属さない監査の担当者が決裁します。" if is_concerned else ""
+
+    def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
+        return services.draft_correction(row, sentence, on, actor)

@@ -1,0 +1,78 @@
+"""Letters as outgoing papers: what `dispatches` asks about their approval and sending."""
+
+from collections.abc import Collection, Iterable
+from datetime import date
+from typing import Any
+
+from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Value, When
+
+from disclosures.letters import cautions
+from disclosures.letters.subjects import ABOUT
+from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind, Ruling
+from disclosures.services import letters as services
+from disclosures.services.people import note_look
+from dispatches.kinds import Description, Options, PaperKind, finished_page
+from dispatches.models import Dispatch, Way
+from history.writing import Actor
+from organization.municipality import organ_name
+
+
+def _taken_back(kind: LetterKind, day: str) -> Q:
+    """Or registered again since."""
+    return Q(kind=kind) & (Q((f"case__{day}", None)) | Q((f"case__{day}__gt", F("paper_day"))))
+
+
+class Letters(PaperKind):
+    code, label, model = Letter.PAPER_KIND, "通知書等", Letter
+    action, route, read_action = "issue_letter", "view_letter", "view_letter"
+    ways = (Way.LETTER, Way.VISIT, Way.MAIL, Way.OTHER)
+    can_be_corrected = True
+
+    def get(self, key: int) -> Any:
+        return Letter.objects.select_related("case__key", "organ", *ABOUT).get(pk=key)
+
+    def lock(self, key: int) -> Any:
+        DisclosureRequest.objects.select_for_update().get(pk__in=Letter.objects.filter(pk=key).values("case"))
+        return self.get(key)
+
+    def describe(self, row: Any, options: Options) -> Description:
+        return Description(str(row), organ_name(row.organ), row.paper_day, row.number, row.case_id, row.case.key)
+
+    def page(self, row: Any, options: Options) -> str:
+        row.opened_words = services.words_of(row)
+        return finished_page(services.SHEET, row, row.paper_day)
+
+    def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
+        services.require_ready(row, on, actor)
+
+    def note_look(self, row: Any, actor: Actor) -> None:
+        note_look(row.case, purpose=f"{row.get_kind_display()}の決裁", actor=actor)
+
+    def cautions(self, row: Any) -> Iterable[str]:
+        return cautions.warnings_of(row, services.words_of(row))
+
+    def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
+        services.follow_sending(row, before, dispatch.counts_from, on, actor)
+
+    def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
+        return services.draft_correction(row, sentence, on, actor)
+
+    def marks(self, keys: Collection[int]) -> dict[int, str]:
+        won = Appeal.objects.standing().filter(ruling__in=(Ruling.UPHELD, Ruling.PARTLY_UPHELD))
+        won = won.filter(Q(organ=None) | Q(organ=OuterRef("organ")))  # each 実施機関 hears the appeal against itself
+        overturned = Q(Exists(won.filter(outcome=OuterRef("outcome"))), kind=LetterKind.DECISION, appeal=None)
+        extensions = _taken_back(LetterKind.EXTENSION, "extended_on") | _taken_back(LetterKind.MASS, "mass_notified_on")
+        mark = Case(
+            When(outcome__is_removed=True, then=Value("決定取消済")),
+            *(When(Q((f"{name}__is_removed", True)), then=Value("手続取消済")) for name in ABOUT[1:]),
+            When(extensions, then=Value("延長取消済")),
+            When(overturned, then=Value("裁決で取消し・変更")),
+            default=Value(""),
+        )
+        return {pk: words for pk, words in Letter.objects.filter(pk__in=keys).values_list("pk", mark) if words}
+
+    def issued_rows(self) -> QuerySet:
+        return super().issued_rows().select_related("case__key", "organ")
+
+
+LETTERS = Letters()

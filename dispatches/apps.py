@@ -1,0 +1,17 @@
+from django.apps import AppConfig
+
+
+class DispatchesConfig(AppConfig):
+    """決裁と発出: what letters, reports and notices of all apps have in common."""
+
+    name = "dispatches"
+    verbose_name = "決裁・発出"
+
+    def ready(self) -> None:
+        from django.db.models.signals import post_migrate
+
+        from dispatches.services import upgrade
+        from history import actions
+
+        actions.register(upgrade.ACTION, "発出簿への登載")
+        post_migrate.connect(upgrade.after_migrate, sender=self)

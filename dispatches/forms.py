@@ -1,0 +1,84 @@
+"""The fields of approvals and sendings."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from django import forms
+
+from common.formfields import WholeDateField
+from common.validators import reason_text
+from dispatches.models import Dispatch, Way
+from dispatches.services.issues import Particulars
+from web.forms import ECHO, StepForm, area
+
+LATER = "later"
+
+
+def _day(label: str, **options: Any) -> WholeDateField:
+    return WholeDateField(label=label, widget=forms.TextInput(attrs=ECHO), **options)
+
+
+def _way(ways: Sequence[str], **options: Any) -> forms.ChoiceField:
+    return forms.ChoiceField(label="送付の方法", choices=[(way, Way(way).label) for way in ways], **options)
+
+
+def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.Field]:
+    """Of a decision that was made elsewhere."""
+    approver = forms.CharField(label="決裁者", max_length=100, required=required, help_text="職名を入力します。")
+    return {"approved_on": _day("決裁日", required=required, help_text=help_text), "approver": approver}
+
+
+def sending_fields(ways: Sequence[str], day: date | None) -> dict[str, forms.Field]:
+    """For a page of issue. None is required: a released POST has none of them. Without `day`, the day of issue."""
+    choices = [("now", "送付も登録する"), (LATER, "送付は後で登録する")]
+    later = "送付を登録するまで、通知・報告は済んだものとして扱いません。"
+    return {
+        "sending": forms.ChoiceField(
+            label="送付", choices=choices, initial="now", required=False, widget=forms.RadioSelect, help_text=later
+        ),
+        "sent_on": _day("送付日", required=False, initial=day, help_text="" if day else "空欄の場合は、発出日です。"),
+        "means": _way(ways, required=False, initial=ways[0]),
+    }
+
+
+def take_particulars(given: dict[str, Any]) -> Particulars:
+    """Remove those fields from a form's cleaned data."""
+    return Particulars(
+        sends_later=given.pop("sending", "") == LATER,
+        sent_on=given.pop("sent_on", None),
+        way=given.pop("means", ""),
+        approved_on=given.pop("approved_on", None),
+        approver=given.pop("approver", ""),
+    )
+
+
+class DecisionForm(StepForm):
+    """決裁 and 差戻し share one page."""
+
+    reason = forms.CharField(label="コメント", required=False, widget=area(4), validators=[reason_text])
+    seen = forms.CharField(required=False, widget=forms.HiddenInput)
+    optional_notes = {"reason": "差戻しの場合は必須"}
+
+
+class SendingForm(StepForm):
+    """送付の登録."""
+
+    sent_on = _day("送付日")
+
+    def __init__(self, *args: Any, ways: Sequence[str], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["way"] = _way(ways)
+
+
+class RecordApprovalForm(StepForm):
+    """決裁の記録."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields |= approval_fields(required=True)
+
+    @staticmethod
+    def of(dispatch: Dispatch) -> dict[str, Any]:
+        """What was recorded."""
+        return {"approved_on": dispatch.approved_on, "approver": dispatch.recorded_approver}

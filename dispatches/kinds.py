@@ -1,0 +1,146 @@
+"""What an app tells this package about one kind of outgoing paper. It registers its kinds in `AppConfig.ready`."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from django.db.models import QuerySet
+from django.urls import reverse
+
+from history.casekeys import CaseKey
+from history.writing import Actor
+from organization.models import User
+from printing import sheets
+
+if TYPE_CHECKING:
+    from dispatches.models import Dispatch
+
+OFFICE, COUNCIL, AUDIT = "office", "council", "audit"
+Options = Mapping[str, Any]  # what is typed on the page of issue and printed on the paper, as JSON
+
+
+@dataclass(frozen=True)
+class Description:
+    """A paper as the register lists it. `title` names no person; with a `key`, typed texts are encrypted."""
+
+    title: str
+    organ: str
+    day: date
+    number: str = ""
+    case: int | None = None
+    key: CaseKey | None = None
+    is_number_private: bool = False
+
+
+class PaperKind:
+    """One kind of paper.
+
+    action       the rule and the route of its issue; `route` is that of its own page
+    read_action  who may open that page
+    ways         how it is sent, the usual way first; none for what is published, and not in the register
+    """
+
+    code: str
+    label: str
+    model: Any
+    action: str
+    route: str
+    read_action: str
+    desk = OFFICE
+    ways: Sequence[str] = ()
+    can_be_corrected = False
+
+    def key_of(self, row: Any) -> int:
+        """What `Dispatch.row` holds."""
+        return int(row.pk)
+
+    def get(self, key: int) -> Any:
+        """The paper."""
+        return self.model.objects.get(pk=key)
+
+    def lock(self, key: int) -> Any:
+        """The paper, under the lock that its own services take."""
+        return self.model.objects.select_for_update().get(pk=key)
+
+    def url(self, dispatch: "Dispatch", route: str = "") -> str:
+        """Of its own page, or of `route`."""
+        return reverse(route or self.route, args=[*filter(None, [dispatch.case]), dispatch.row])
+
+    def issue_url(self, dispatch: "Dispatch") -> str:
+        """Where it is issued."""
+        return self.url(dispatch, self.action)
+
+    def describe(self, row: Any, options: Options) -> Description:
+        """For the register."""
+        raise NotImplementedError
+
+    def page(self, row: Any, options: Options) -> str:
+        """The finished page as HTML. An approval holds as long as this stays the same."""
+        raise NotImplementedError
+
+    def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
+        """Raise what would keep `actor` from issuing it, the approval apart."""
+        raise NotImplementedError
+
+    def note_look(self, row: Any, actor: Actor) -> None:
+        """Log that its approver reads it, where it names a person."""
+
+    def cautions(self, row: Any) -> Iterable[str]:
+        """What its approver should know, a sentence each."""
+        return ()
+
+    def drafters(self, row: Any) -> set[int]:
+        """The users who have written it."""
+        return set(self.model.history.filter(id=row.pk).values_list("history_user_id", flat=True))
+
+    def why_not_approver(self, row: Any, approver: User | str, on: date) -> str:
+        """A sentence where this user, or whom this typed text names, must not approve it."""
+        return ""
+
+    def may_go_first(self, row: Any) -> bool:
+        """Whether it may be approved after its issue."""
+        return False
+
+    def ways_of(self, row: Any) -> Sequence[str]:
+        """`ways`, where they depend on the paper."""
+        return self.ways
+
+    def follow_sending(self, row: Any, dispatch: "Dispatch", before: date | None, on: date, actor: Actor) -> None:
+        """Bring its case in line with `dispatch.counts_from`, which was `before`; raise where it cannot be."""
+
+    def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
+        """A new draft with the words of `row`, beginning with `sentence`."""
+        raise NotImplementedError
+
+    def marks(self, keys: Collection[int]) -> dict[int, str]:
+        """Of these papers, those whose ground was cancelled, each with the words that say so. One query."""
+        return {}
+
+    def issued_rows(self) -> QuerySet:
+        """All that have gone out, each with its `issued_on`."""
+        return self.model.objects.filter(status="issued")
+
+
+def finished_page(code: str, row: Any, day: date) -> str:
+    """The sheet `code` of a row, without the mark of a draft."""
+    sheet = sheets.get(code)
+    return sheets.render_fragment(sheet, {**sheet.values(row), "mark": ""}, sheets.layout_for(sheet, row, today=day))
+
+
+_KINDS: dict[str, PaperKind] = {}
+
+
+def register(*kinds: PaperKind) -> None:
+    """Make them known by their codes, which are stored."""
+    _KINDS.update({kind.code: kind for kind in kinds})
+
+
+def get(code: str) -> PaperKind:
+    """Raises KeyError."""
+    return _KINDS[code]
+
+
+def every() -> list[PaperKind]:
+    """In the order of their apps."""
+    return list(_KINDS.values())

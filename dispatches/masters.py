@@ -1,0 +1,17 @@
+"""The setting of approval."""
+
+from administration.master_data.registry import Group, Master, register
+from dispatches.models import ApprovalPolicy
+from web.columns import Column
+
+register(
+    Master(
+        "approval-policy",
+        ApprovalPolicy,
+        Group.ORGANIZATION,
+        "書類を発出する前の決裁を、このシステムで行うか、記録だけにするかの設定です。",
+        [Column("決裁の方法", str)],
+        note="このシステムで決裁するには、起案する課の課長（監査の資料は監査）の利用者が必要です。",
+        is_single=True,
+    ),
+)

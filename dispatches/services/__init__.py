@@ -1,0 +1,1 @@
+"""Every write of an approval, an issue or a sending."""

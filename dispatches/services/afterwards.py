@@ -1,0 +1,120 @@
+"""After the issue: the sending, its correction, and the correction or cancellation of the paper itself."""
+
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.wareki import format_date
+from dispatches import kinds
+from dispatches.errors import OtherStage
+from dispatches.models import Dispatch, Status
+from dispatches.services.approvals import require_sent_after_approval
+from dispatches.services.rows import describe, locked, of_draft, save
+from history.errors import ReasonRequired
+from history.writing import Actor
+from organization import rules
+
+
+def mark_sent(dispatch: Dispatch, day: date, way: str, on: date) -> None:
+    """Unsaved. Raises ValidationError."""
+    first = dispatch.issued_on or day
+    if not first <= day <= on:
+        words = f"送付日は、発出日（{format_date(first)}）から本日（{format_date(on)}）までの日にしてください。"
+        raise ValidationError({"sent_on": words})
+    dispatch.sent_on, dispatch.way = day, way
+    if dispatch.status == Status.ISSUED:
+        dispatch.status = Status.SENT
+
+
+@transaction.atomic
+def record_sending(dispatch: Dispatch, *, sent_on: date, way: str, on: date, actor: Actor) -> Dispatch:
+    """送付の登録, or its correction: what the paper tells counts as told on that day.
+
+    Raises OtherStage, ValidationError, and what its case refuses.
+    """
+    dispatch, row = locked(dispatch, actor, "record_sending")
+    if dispatch.counts_from is None:
+        _require_in_force(dispatch)
+    before = dispatch.sent_on
+    mark_sent(dispatch, sent_on, way, on)
+    require_sent_after_approval(dispatch, row, "sent_on")
+    return _follow(save(dispatch, actor, "record_sending"), row, before, on, actor)
+
+
+@transaction.atomic
+def revoke_sending(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -> Dispatch:
+    """送付の登録の取消し: it had not left. Raises OtherStage, ReasonRequired, and what its case refuses."""
+    dispatch, row = _with_reason(dispatch, reason, actor, "revoke_sending")
+    if (before := dispatch.sent_on) is None:
+        raise OtherStage("この書類の送付は、登録されていません。")
+    dispatch.status, dispatch.sent_on, dispatch.way = Status.ISSUED, None, ""
+    return _follow(save(dispatch, actor, "revoke_sending", reason), row, before, on, actor)
+
+
+@transaction.atomic
+def cancel_dispatch(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -> Dispatch:
+    """取消し: paper and PDF stay, and tell nothing any more; a paper that it replaced holds again.
+
+    Raises OtherStage, ReasonRequired, and what its case refuses.
+    """
+    dispatch, row = _with_reason(dispatch, reason, actor, "cancel_dispatch")
+    dispatch.status, dispatch.cancelled_on = Status.CANCELLED, on
+    save(dispatch, actor, "cancel_dispatch", reason)
+    if (old := dispatch.replaces) is not None and old.status == Status.REPLACED and old.row != dispatch.row:
+        old.status = Status.SENT if old.sent_on else Status.ISSUED
+        save(old, actor, "correct_dispatch")
+    return _follow(dispatch, row, dispatch.sent_on, on, actor) if dispatch.sent_on else dispatch
+
+
+@transaction.atomic
+def correct_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Any:
+    """訂正: the draft of a new paper that names this one, and replaces it once issued; two clicks make one.
+
+    Raises OtherStage, and as the drafting of its kind.
+    """
+    dispatch, row = locked(dispatch, actor, "correct_dispatch")
+    kind = dispatch.paper_kind
+    _require_in_force(dispatch)
+    if not kind.can_be_corrected:
+        raise OtherStage(f"{kind.label}は、再発出により改めてください。")
+    if begun := dispatch.corrections.filter(status=Status.DRAFT).first():
+        return kind.get(begun.row)
+    new = kind.draft_correction(row, correction_sentence(dispatch), on, actor)
+    note_correction(kind.code, new, dispatch, actor)
+    return new
+
+
+def correction_sentence(replaced: Dispatch) -> str:
+    """With which a correction begins."""
+    return f"{replaced.citation}の書面に誤りがありましたので、この書面のとおり訂正します。"
+
+
+def note_correction(kind: str, draft: Any, replaced: Dispatch, actor: Actor) -> None:
+    """Tie a new draft to the paper that it is to replace."""
+    dispatch = of_draft(kinds.get(kind), draft)
+    describe(dispatch, draft, {})
+    dispatch.replaces = replaced
+    save(dispatch, actor, "correct_dispatch")
+
+
+def _with_reason(dispatch: Dispatch, reason: str, actor: Actor, action: str) -> tuple[Dispatch, Any]:
+    dispatch, row = locked(dispatch, actor, action)
+    _require_in_force(dispatch)
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES[action].label)
+    dispatch.reason = reason.strip()
+    return dispatch, row
+
+
+def _require_in_force(dispatch: Dispatch) -> None:
+    if not dispatch.paper_kind.ways:
+        raise OtherStage(f"{dispatch.paper_kind.label}は、この操作の対象ではありません。")
+    if not dispatch.is_in_force:
+        raise OtherStage(f"この書類は「{dispatch.get_status_display()}」のため、この操作はできません。")
+
+
+def _follow(dispatch: Dispatch, row: Any, before: date | None, on: date, actor: Actor) -> Dispatch:
+    dispatch.paper_kind.follow_sending(row, dispatch, before, on, actor)
+    return dispatch

@@ -1,0 +1,300 @@
+"""決裁: asked for, given, returned, withdrawn, voided by an edit, or recorded as made elsewhere."""
+
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+from hashlib import sha256
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.urls import reverse
+from django.utils.html import strip_tags
+
+from common.wareki import format_date
+from dispatches import kinds
+from dispatches.errors import NotApprover, OtherStage
+from dispatches.kinds import Options, PaperKind
+from dispatches.models import Approval, Dispatch, Mode, Status, approval_mode
+from dispatches.services.rows import describe, locked, of_draft, save
+from history.errors import DomainError, ReasonRequired
+from history.writing import Actor
+from notices.services import tell
+from organization import rules
+from organization.charge_holders import holders
+from organization.models import Assignment, Department, Role, User
+from organization.municipality import organ_name
+from printing.prose.filling import letters
+
+CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
+_DRAFTER = "起案者は、自分が作成または編集した書類を決裁できません。"
+
+
+def digest_of(dispatch: Dispatch, page: str) -> str:
+    """Under the case's key where there is one: a plain digest would let a guess at a name be checked."""
+    return dispatch.key.digest(page.encode()) if dispatch.key else sha256(page.encode()).hexdigest()
+
+
+@dataclass
+class Standing:
+    """Where the approval of a draft stands, if it were issued with `options`."""
+
+    kind: PaperKind
+    row: Any
+    dispatch: Dispatch
+    mode: Mode
+    options: Options
+
+    @classmethod
+    def of(cls, kind: PaperKind, row: Any, options: Options | None = None) -> "Standing":
+        """Without `options`, with those that were submitted."""
+        dispatch = of_draft(kind, row)
+        return cls(kind, row, dispatch, approval_mode(), dispatch.options if options is None else options)
+
+    @cached_property
+    def is_void(self) -> bool:
+        """Whether the finished page is no longer the one that was submitted."""
+        dispatch = self.dispatch
+        return bool(dispatch.digest) and dispatch.digest != digest_of(dispatch, self.kind.page(self.row, self.options))
+
+    @property
+    def approval(self) -> str:
+        """That which holds."""
+        return "" if self.is_void else self.dispatch.approval
+
+    @property
+    def is_approved(self) -> bool:
+        """In the application."""
+        return self.approval == Approval.APPROVED
+
+    @property
+    def is_missing(self) -> bool:
+        """Whether the setting asks for an approval that it does not have."""
+        return self.mode != Mode.NONE and not self.is_approved
+
+    @property
+    def may_submit(self) -> bool:
+        """Whether the next step is to ask for it."""
+        return self.mode == Mode.IN_APPLICATION and self.approval in ("", Approval.RETURNED)
+
+    @cached_property
+    def may_record(self) -> bool:
+        """Another 実施機関 has a head of its own, who need not be a user."""
+        if not self.is_missing or self.mode == Mode.RECORDED:
+            return self.is_missing
+        return self.kind.describe(self.row, self.options).organ != organ_name()
+
+    @property
+    def may_go_first(self) -> bool:
+        """Never against its approver's word."""
+        return self.is_missing and self.kind.may_go_first(self.row) and self.approval != Approval.RETURNED
+
+    @property
+    def may_issue(self) -> bool:
+        """Whether the page of issue can end in one."""
+        return not self.is_missing or self.may_record or self.may_go_first
+
+
+@transaction.atomic
+def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options | None = None) -> Dispatch:
+    """決裁依頼 of the finished page; asking twice asks once. Raises OtherStage, NotApprover, and as its issue would."""
+    rules.require_action(actor, "submit_dispatch")
+    paper_kind, options = kinds.get(kind), options or {}
+    row = paper_kind.lock(paper_kind.key_of(row))
+    paper_kind.require_ready(row, options, on, actor)
+    standing = Standing.of(paper_kind, row, options)
+    if standing.mode != Mode.IN_APPLICATION:
+        raise OtherStage("このシステムで決裁する設定ではないため、決裁依頼は不要です。")
+    if not standing.may_submit:
+        return standing.dispatch
+    dispatch, page = standing.dispatch, paper_kind.page(row, options)
+    require_citation(dispatch, page)
+    describe(dispatch, row, options)
+    dispatch.options, dispatch.digest = dict(options), digest_of(dispatch, page)
+    mark_requested(dispatch, on, actor)
+    if not approvers(dispatch, row, on):
+        whose = (
+            "監査の担当者（監査対象の課の職員を除く）"
+            if paper_kind.desk == kinds.AUDIT
+            else f"{dispatch.department}の課長"
+        )
+        raise NotApprover(
+            f"決裁できる利用者がいません。起案者以外の{whose}またはその代理を登録するよう、管理者に依頼してください。"
+        )
+    notify_approvers(save(dispatch, actor, "submit_dispatch"), row, on)
+    return dispatch
+
+
+@transaction.atomic
+def submit_dispatch(dispatch: Dispatch, *, on: date, actor: User) -> Dispatch:
+    """Ask again for the approval of a 速報 that went first and was returned. Raises OtherStage."""
+    dispatch, row = locked(dispatch, actor, "submit_dispatch")
+    if not (dispatch.is_in_force and dispatch.approval == Approval.RETURNED):
+        raise OtherStage("発出後に差し戻された書類ではありません。書類のページで、現在の状態を確認してください。")
+    mark_requested(dispatch, on, actor)
+    notify_approvers(save(dispatch, actor, "submit_dispatch"), row, on)
+    return dispatch
+
+
+def mark_requested(dispatch: Dispatch, on: date, actor: Actor) -> None:
+    """Unsaved."""
+    reset(dispatch, keeps_digest=True)
+    dispatch.approval, dispatch.requested_by_id = Approval.REQUESTED, actor.pk
+    dispatch.department = department_of(dispatch, on, actor)
+
+
+def department_of(dispatch: Dispatch, on: date, actor: Actor) -> Department | None:
+    """The issuing department: in which `actor` has the role that issues it; for a program, the office."""
+    charges = rules.charges(actor, dispatch.paper_kind.action) or Assignment.objects.as_of(on).filter(role=Role.OFFICE)
+    return next((charge.department for charge in charges), None)
+
+
+def approvers(dispatch: Dispatch, row: Any, on: date) -> list[User]:
+    """The head of the issuing department and the stand-ins, or the auditors; none who may not approve this paper."""
+    if dispatch.paper_kind.desk == kinds.AUDIT:
+        people = holders([Role.AUDITOR], on)
+    else:
+        people = holders([Role.HEAD], on, dispatch.department) if dispatch.department else []
+    return [user for user in people if not why_not_approver(dispatch, row, user, on)]
+
+
+def notify_approvers(dispatch: Dispatch, row: Any, on: date) -> None:
+    """Each gets a notice that leads to the finished page."""
+    for user in approvers(dispatch, row, on):
+        tell(user, f"決裁の依頼があります：{dispatch.title[:150]}", reverse("approve_dispatch", args=[dispatch.pk]))
+
+
+def why_not_approver(dispatch: Dispatch, row: Any, user: User, on: date) -> str:
+    """A sentence for the drafter and whom the paper concerns; else empty."""
+    kind = dispatch.paper_kind
+    if user.pk == dispatch.requested_by_id or user.pk in kind.drafters(row):
+        return _DRAFTER
+    return kind.why_not_approver(row, user, on)
+
+
+def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
+    """A sentence where nobody can approve it now; else empty."""
+    if dispatch.approval != Approval.REQUESTED or not (dispatch.status == Status.DRAFT or dispatch.is_in_force):
+        return "この書類は、決裁待ちではありません。決裁が済んでいるか、依頼の後に編集または取下げがありました。"
+    if dispatch.status == Status.DRAFT and dispatch.digest != digest_of(dispatch, page):
+        return f"{CHANGED}差し戻して、改めて依頼を受けてください。"
+    return ""
+
+
+@transaction.atomic
+def approve_dispatch(
+    dispatch: Dispatch, *, on: date, actor: User, seen: str | None = None, comment: str = ""
+) -> Dispatch:
+    """決裁; `seen`: the digest of the page that the approver read. Raises NotApprover, OtherStage."""
+    dispatch, row = locked(dispatch, actor, "approve_dispatch")
+    if why := why_not_approver(dispatch, row, actor, on):
+        raise NotApprover(why)
+    page = dispatch.paper_kind.page(row, dispatch.options)
+    if why := why_not_approvable(dispatch, row, page):
+        raise OtherStage(why)
+    if seen not in (None, digest_of(dispatch, page)):
+        raise OtherStage(
+            "このページを開いた後に、書類の内容が変わりました。表示されている内容を、改めて確認してください。"
+        )
+    who = actor.acting_as("approve_dispatch")
+    dispatch.approval, dispatch.approved_on, dispatch.comment = Approval.APPROVED, on, comment.strip()
+    dispatch.approved_by = f"{who.name}　{who.role}"[:300]
+    save(dispatch, actor, "approve_dispatch")
+    is_draft = dispatch.status == Status.DRAFT
+    _tell_drafter(dispatch, "決裁されました", dispatch.paper_kind.issue_url(dispatch) if is_draft else "")
+    return dispatch
+
+
+@transaction.atomic
+def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch:
+    """差戻し, also of an approved paper until it is issued. Raises ReasonRequired, OtherStage."""
+    dispatch, _ = locked(dispatch, actor, "return_dispatch")
+    waits = dispatch.approval == Approval.REQUESTED and (dispatch.status == Status.DRAFT or dispatch.is_in_force)
+    if not (waits or dispatch.stage == Approval.APPROVED):
+        raise OtherStage("この書類は、決裁待ちではないため、差し戻せません。")
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES["return_dispatch"].label)
+    reset(dispatch, keeps_digest=True)
+    dispatch.approval, dispatch.comment = Approval.RETURNED, reason.strip()
+    save(dispatch, actor, "return_dispatch", reason)
+    _tell_drafter(dispatch, "差し戻されました")
+    return dispatch
+
+
+def _tell_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
+    if dispatch.requested_by is not None:
+        tell(dispatch.requested_by, f"{words}：{dispatch.title[:150]}", url or dispatch.get_absolute_url())
+
+
+@transaction.atomic
+def withdraw_dispatch(dispatch: Dispatch, *, actor: Actor) -> Dispatch:
+    """決裁依頼の取下げ: the paper is a mere draft again. Raises OtherStage."""
+    dispatch, _ = locked(dispatch, actor, "withdraw_dispatch")
+    if dispatch.status != Status.DRAFT:
+        raise OtherStage("下書きではないため、決裁依頼は取り下げられません。")
+    reset(dispatch)
+    return save(dispatch, actor, "withdraw_dispatch")
+
+
+def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
+    """For a service that edits a draft under its lock: what was asked for or approved no longer holds."""
+    dispatch = of_draft(kinds.get(kind), row)
+    if dispatch.approval:
+        reset(dispatch)
+        save(dispatch, actor, action)
+
+
+def reset(dispatch: Dispatch, *, keeps_digest: bool = False) -> None:
+    """Unsaved; the trail keeps what was."""
+    dispatch.approval = dispatch.approved_by = dispatch.recorded_approver = dispatch.comment = ""
+    dispatch.approved_on, dispatch.digest = None, dispatch.digest if keeps_digest else ""
+
+
+@transaction.atomic
+def record_approval(dispatch: Dispatch, *, approved_on: date, approver: str, on: date, actor: Actor) -> Dispatch:
+    """Of a 速報 that went first; or a recorded approval is corrected. Raises OtherStage, ValidationError."""
+    dispatch, row = locked(dispatch, actor, "record_approval")
+    if dispatch.approval not in (Approval.OWED, Approval.RECORDED):
+        raise OtherStage("この書類には、記録する決裁がありません。")
+    mark_recorded(dispatch, row, approved_on, approver, on, actor)
+    require_sent_after_approval(dispatch, row, "approved_on")
+    return save(dispatch, actor, "record_approval")
+
+
+def mark_recorded(dispatch: Dispatch, row: Any, day: date | None, approver: str, on: date, actor: Actor) -> None:
+    """Unsaved. Raises ValidationError."""
+    faults, kind = {}, dispatch.paper_kind
+    if day is None:
+        faults["approved_on"] = "決裁を受けた日を入力してください。決裁の前には、発出できません。"
+    elif day > on:
+        faults["approved_on"] = f"決裁日は、本日（{format_date(on)}）までの日にしてください。"
+    drafters = User.objects.filter(pk__in={actor.pk, *kind.drafters(row)} - {None}).values_list("name", flat=True)
+    if not letters(approver):
+        faults["approver"] = "決裁者の職名を入力してください。"
+    elif letters(approver) in map(letters, drafters):
+        faults["approver"] = _DRAFTER
+    elif why := kind.why_not_approver(row, approver, on):
+        faults["approver"] = why
+    if faults:
+        raise ValidationError(faults)
+    reset(dispatch)
+    dispatch.approval, dispatch.approved_on, dispatch.recorded_approver = Approval.RECORDED, day, approver.strip()
+
+
+def require_sent_after_approval(dispatch: Dispatch, row: Any, field: str) -> None:
+    """Raise ValidationError, at `field`, where the days say that it left without its approval."""
+    sent, approved = dispatch.sent_on, dispatch.approved_on
+    if sent and approved and sent < approved and not dispatch.paper_kind.may_go_first(row):
+        label = "送付日" if dispatch.paper_kind.ways else "発行・公開の日"
+        words = (
+            f"{label}（{format_date(sent)}）が、決裁日（{format_date(approved)}）より前です。日付を確認してください。"
+        )
+        raise ValidationError({field: words})
+
+
+def require_citation(dispatch: Dispatch, page: str) -> None:
+    """Raise DomainError for a correction whose text no longer names the paper that it replaces."""
+    if dispatch.replaces is not None and letters(dispatch.replaces.citation) not in letters(strip_tags(page)):
+        raise DomainError(
+            f"訂正の書類には、訂正する書類を示す「{dispatch.replaces.citation}」の記載が必要です。編集して記入してください。"
+        )

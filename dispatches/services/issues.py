@@ -1,0 +1,123 @@
+"""The end of a draft: its issue, with the approval and the sending that go with it, or its dropping."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from dispatches import kinds
+from dispatches.errors import NoLongerDraft, NotApproved
+from dispatches.kinds import Options
+from dispatches.models import IN_FORCE, Approval, Dispatch, Mode, Status
+from dispatches.papers import PaperStatus
+from dispatches.services import approvals
+from dispatches.services.afterwards import mark_sent
+from dispatches.services.approvals import Standing
+from dispatches.services.rows import describe, of_draft, save
+from history.errors import ReasonRequired
+from history.writing import Actor
+from organization import rules
+
+
+@dataclass(frozen=True)
+class Particulars:
+    """What an issue notes beside the paper. Without any, the paper counts as sent on its day of issue."""
+
+    sends_later: bool = False
+    sent_on: date | None = None
+    way: str = ""
+    approved_on: date | None = None
+    approver: str = ""
+
+
+NO_PARTICULARS = Particulars()
+_WHY_NOT: dict[str, str] = {
+    "": "決裁を受けていないため、この操作はできません。先に「決裁依頼」をしてください。",
+    Approval.REQUESTED: "決裁待ちのため、この操作はできません。決裁されると、お知らせが届きます。",
+    Approval.RETURNED: "差し戻されているため、この操作はできません。修正して、改めて「決裁依頼」をしてください。",
+}
+
+
+def require_draft(row: Any, refusal: type[NoLongerDraft] = NoLongerDraft) -> None:
+    """Raises `refusal`."""
+    if row.status != PaperStatus.DRAFT:
+        raise refusal(row)
+
+
+@contextmanager
+def issue(
+    kind: str,
+    row: Any,
+    *,
+    issued_on: date,
+    on: date,
+    actor: Actor,
+    particulars: Particulars = NO_PARTICULARS,
+    options: Options | None = None,
+    action: str = "",
+) -> Iterator[Dispatch]:
+    """Around the lines with which a service, in its transaction, writes its locked `row` as issued.
+
+    Before them the approval is checked; after them the paper enters the register, and its sending takes effect.
+    Raises NotApproved, ValidationError, and as the kind's `follow_sending`.
+    """
+    standing = Standing.of(kinds.get(kind), row, options or {})
+    paper_kind, dispatch = standing.kind, standing.dispatch
+    action, was_requested = action or paper_kind.action, standing.approval == Approval.REQUESTED
+    if dispatch.replaces_id is not None:
+        approvals.require_citation(dispatch, paper_kind.page(row, standing.options))
+    _settle_approval(standing, particulars, on, actor)
+    dispatch.status, dispatch.issued_on, dispatch.options = Status.ISSUED, issued_on, dict(standing.options)
+    if not particulars.sends_later:
+        mark_sent(dispatch, particulars.sent_on or issued_on, particulars.way, on)
+        if particulars.sent_on or particulars.way or particulars.approved_on:
+            approvals.require_sent_after_approval(dispatch, row, "sent_on")
+    yield dispatch
+    if not (paper_kind.ways or dispatch.pk or dispatch.approval):
+        return
+    describe(dispatch, row, standing.options)
+    dispatch.department = dispatch.department or approvals.department_of(dispatch, on, actor)
+    dispatch.replaces = dispatch.replaces or Dispatch.objects.of(kind, dispatch.row).filter(status__in=IN_FORCE).first()
+    if (old := dispatch.replaces) is not None and old.is_in_force:
+        old.status = Status.REPLACED
+        save(old, actor, action)
+    save(dispatch, actor, action)
+    if dispatch.sent_on:
+        paper_kind.follow_sending(row, dispatch, None, on, actor)
+    if dispatch.approval == Approval.REQUESTED and not was_requested:
+        approvals.notify_approvers(dispatch, row, on)
+
+
+def _settle_approval(standing: Standing, given: Particulars, on: date, actor: Actor) -> None:
+    dispatch, is_recorded = standing.dispatch, bool(given.approved_on or given.approver.strip())
+    if standing.is_approved:
+        return
+    if standing.mode == Mode.NONE:
+        approvals.reset(dispatch)
+    elif standing.may_record and (is_recorded or (standing.mode == Mode.RECORDED and not standing.may_go_first)):
+        approvals.mark_recorded(dispatch, standing.row, given.approved_on, given.approver, on, actor)
+    elif not standing.may_go_first:
+        void = f"{approvals.CHANGED}改めて「決裁依頼」をしてください。"
+        raise NotApproved(void if standing.is_void else _WHY_NOT[standing.approval])
+    elif standing.mode == Mode.RECORDED:
+        approvals.reset(dispatch)
+        dispatch.approval = Approval.OWED
+    else:
+        approvals.mark_requested(dispatch, on, actor)
+
+
+def drop(row: Any, *, actor: Actor, action: str, reason: str = "") -> Any:
+    """取りやめ of a locked draft: it stays, marked so, and waits for nobody. Raises NoLongerDraft, ReasonRequired."""
+    require_draft(row)
+    if rules.RULES[action].needs_reason:
+        if not reason.strip():
+            raise ReasonRequired(rules.RULES[action].label)
+        row.drop_reason = reason
+    row.status = PaperStatus.DROPPED
+    row.full_clean()
+    if (dispatch := of_draft(kinds.get(row.PAPER_KIND), row)).pk:
+        approvals.reset(dispatch)
+        dispatch.status = Status.DROPPED
+        save(dispatch, actor, action)
+    return row.save_as(actor, action=action, reason=reason)

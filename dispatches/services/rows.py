@@ -1,0 +1,37 @@
+"""A paper and its Dispatch under lock, as every step begins."""
+
+from typing import Any
+
+from dispatches.kinds import Options, PaperKind
+from dispatches.models import Dispatch, Status
+from history.writing import Actor
+from organization import rules
+
+
+def locked(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any]:
+    """Both as they stand; the paper is locked first, as by its own services. Raises NotPermitted."""
+    row = dispatch.paper_kind.lock(dispatch.row)
+    dispatch = Dispatch.objects.select_for_update().get(pk=dispatch.pk)
+    rules.require(actor, action, dispatch)
+    return dispatch, row
+
+
+def of_draft(kind: PaperKind, row: Any) -> Dispatch:
+    """That of a paper which is yet to go out; unsaved where nothing was noted about it."""
+    key = kind.key_of(row)
+    found: Dispatch | None = Dispatch.objects.of(kind.code, key).filter(status=Status.DRAFT).first()
+    return found or Dispatch(kind=kind.code, row=key)
+
+
+def describe(dispatch: Dispatch, row: Any, options: Options) -> None:
+    """Take over what the paper says of itself now."""
+    about = dispatch.paper_kind.describe(row, options)
+    dispatch.title, dispatch.organ, dispatch.paper_day = about.title[:300], about.organ, about.day
+    dispatch.case, dispatch.key = about.case, about.key
+    dispatch.number, dispatch.private_number = ("", about.number) if about.is_number_private else (about.number, "")
+
+
+def save(dispatch: Dispatch, actor: Actor, action: str, reason: str = "") -> Dispatch:
+    """Raises ValidationError."""
+    dispatch.clean_fields()
+    return dispatch.save_as(actor, action=action, reason=reason)

@@ -1,0 +1,79 @@
+"""How far a paper has come, for the pages of its own app. Load with `{% load dispatches %}`."""
+
+from typing import Any
+
+from django import template
+from django.utils.html import format_html_join
+from django.utils.safestring import SafeString
+
+from common.templatetags.ui import chip
+from dispatches import kinds
+from dispatches.models import Approval, Dispatch, Mode, Status, approval_mode
+from dispatches.register import with_same_number
+from dispatches.services.approvals import Standing
+from organization import rules
+
+register = template.Library()
+
+_ISSUED = ("発出済", "ok", "check")
+_CHIPS: dict[str, list[tuple[str, str, str]]] = {
+    Status.DRAFT: [("下書き", "wait", "pen")],
+    Status.DROPPED: [("取りやめ", "", "dash")],
+    Approval.REQUESTED: [("決裁待ち", "wait", "clock")],
+    Approval.RETURNED: [("差戻し", "err", "back")],
+    Approval.APPROVED: [("決裁済", "ok", "check")],
+    Status.ISSUED: [_ISSUED, ("未送付", "warn", "clock")],
+    Status.SENT: [_ISSUED, ("送付済", "ok", "check")],
+    Status.REPLACED: [("訂正済", "", "dash")],
+    Status.CANCELLED: [("取消し", "err", "x")],
+}
+_ACTIONS = [
+    "view_dispatch", "approve_dispatch", "submit_dispatch", "withdraw_dispatch", "record_approval", "record_sending",
+    "revoke_sending", "correct_dispatch", "cancel_dispatch",
+]  # fmt: skip
+
+
+@register.simple_tag
+def stage_chips(stage: str, mark: str = "", is_short: bool = False) -> SafeString:
+    """`{% stage_chips letter.stage letter.mark %}`; `mark`: that its ground was cancelled."""
+    looks = _CHIPS[stage][-1:] if is_short else _CHIPS[stage]
+    looks = [*looks, (mark, "err", "alert")] if mark else looks
+    return format_html_join(" ", "{}", ((chip(*look),) for look in looks))
+
+
+@register.inclusion_tag("dispatches/_panel.html", takes_context=True)
+def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
+    """`{% dispatch_panel "letter" letter %}`: its approval and sending, and what may follow; nothing before either."""
+    kind, user = kinds.get(code), context["user"]
+    if not rules.may(user, "view_dispatch"):
+        return {}
+    rows = Dispatch.objects.of(code, kind.key_of(row)).exclude(status=Status.DROPPED).select_related("key")
+    shown: list[Any] = [one for one in rows[:2] if one.approval or one.replaces_id or one.status != Status.DRAFT]
+    shown = shown if shown and shown[0].status == Status.DRAFT else shown[:1]  # a notice holds until the next is issued
+    for one in shown:
+        one.may = rules.allowed(user, _ACTIONS, one)
+        one.is_void = one.status == Status.DRAFT and Standing(kind, row, one, approval_mode(), one.options).is_void
+        one.correction = one.corrections.exclude(status__in=(Status.DROPPED, Status.CANCELLED)).first()
+    shown = [one for one in shown if "view_dispatch" in one.may]
+    return {"dispatches": shown, "kind": kind, "user": user, "csrf_token": context.get("csrf_token")}
+
+
+@register.inclusion_tag("dispatches/_twin.html", takes_context=True)
+def number_warning(context: Any, code: str, row: Any) -> dict[str, Any]:
+    """`{% number_warning "letter" letter %}`: that a draft's 文書番号 is in use, for whoever may issue it."""
+    kind = kinds.get(code)
+    is_asked = row.status == Status.DRAFT and rules.may(context["user"], kind.action)
+    return {"twin": with_same_number(kind, row, {}) if is_asked else None, "user": context["user"]}
+
+
+@register.simple_tag
+def needs_approval() -> bool:
+    """`{% needs_approval as asked %}`: whether the setting asks for any."""
+    return approval_mode() != Mode.NONE
+
+
+@register.filter
+def title_for(dispatch: Dispatch, user: Any) -> str:
+    """Its title; of a paper about a case only the kind, for who does not see the cases."""
+    kind = dispatch.paper_kind
+    return dispatch.title if rules.may(user, "view_request_outcome") or kind.desk != kinds.OFFICE else kind.label

@@ -1,0 +1,1 @@
+"""The pages of approvals, sendings and the register, and the mixins of the papers' own pages."""

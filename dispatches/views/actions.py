@@ -1,0 +1,140 @@
+"""The pages of one Dispatch: the approver's, and those after the issue."""
+
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+from django.utils.decorators import method_decorator
+from django.utils.functional import cached_property
+from django.utils.safestring import SafeString
+from django.views.decorators.cache import cache_control
+from django.views.decorators.debug import sensitive_post_parameters
+
+from dispatches.forms import DecisionForm, RecordApprovalForm, SendingForm
+from dispatches.models import Approval, Dispatch, Status
+from dispatches.register import marks_of, with_same_number
+from dispatches.services import afterwards, approvals
+from history.errors import ReasonRequired
+from organization import rules
+from web.editing import ActionView, ServiceFormView
+from web.forms import ReasonForm
+
+DISPATCHES = Dispatch.objects.select_related("key", "requested_by", "replaces__key")
+
+
+@method_decorator([cache_control(private=True, no_store=True), sensitive_post_parameters()], name="dispatch")
+class DispatchFormView(ServiceFormView):
+    queryset = DISPATCHES
+    explanation = "{object}"
+
+    @cached_property
+    def paper(self) -> Any:
+        return self.object.paper_kind.get(self.object.row)
+
+
+class ApproveDispatchView(DispatchFormView):
+    form_class = DecisionForm
+    service = approvals.approve_dispatch
+    heading = "書類の決裁"
+    success_message = "決裁しました：{object}"
+    template_name = "dispatches/approve_dispatch.html"
+    context_object_name = "dispatch"
+
+    def get_back_url(self) -> str:
+        return reverse("home")
+
+    def get_next_url(self, result: Any) -> Any:
+        """The next paper that waits, so that each costs its approver one page."""
+        waiting = rules.permitted(Dispatch.objects.to_approve(), self.user, "approve_dispatch")
+        following = waiting.exclude(requested_by=self.user).order_by("pk").first()
+        return reverse("approve_dispatch", args=[following.pk]) if following else "home"
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(seen=form.cleaned_data["seen"] or None, comment=form.cleaned_data["reason"])
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        dispatch, kind, row = self.object, self.object.paper_kind, self.paper
+        kind.note_look(row, self.user)
+        page, is_draft = kind.page(row, dispatch.options), dispatch.status == Status.DRAFT
+        refusal = approvals.why_not_approvable(dispatch, row, page)
+        return {
+            "fragment": SafeString(page),
+            "seen": approvals.digest_of(dispatch, page),
+            "refusal": refusal or approvals.why_not_approver(dispatch, row, self.user, self.today),
+            "may_return": dispatch.approval == Approval.REQUESTED or dispatch.stage == Approval.APPROVED,
+            "mark": marks_of([dispatch]).get(dispatch.pk),
+            "cautions": list(kind.cautions(row)) if is_draft else [],
+            "twin": with_same_number(kind, row, dispatch.options) if is_draft else None,
+        }
+
+
+class ReturnDispatchView(ApproveDispatchView):
+    service = approvals.return_dispatch  # type: ignore[assignment]
+    success_message = "差し戻しました：{object}"
+
+    def perform(self, form: Any) -> Any:
+        try:
+            return self.call_service(reason=form.cleaned_data["reason"])
+        except ReasonRequired:
+            raise ValidationError({"reason": "差し戻すときは、修正する点をコメントに入力してください。"}) from None
+
+
+class SubmitDispatchView(ActionView):
+    queryset = DISPATCHES
+    service = approvals.submit_dispatch
+    success_message = "改めて決裁を依頼しました。"
+
+
+class WithdrawDispatchView(ActionView):
+    queryset = DISPATCHES
+    service = approvals.withdraw_dispatch
+    success_message = "決裁依頼を取り下げました。"
+
+
+class RecordApprovalView(DispatchFormView):
+    form_class = RecordApprovalForm
+    service = approvals.record_approval
+    heading = "決裁の記録"
+
+
+class RecordSendingView(DispatchFormView):
+    form_class = SendingForm
+    service = afterwards.record_sending
+    heading = "送付の登録"
+    submit_label = "登録"
+    explanation = "{object}　送付日から、通知・報告が済んだものとして扱います。"
+    success_message = "送付を登録しました。"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"sent_on": self.object.sent_on or self.today, "way": self.object.way}
+
+    def form_options(self) -> dict[str, Any]:
+        ways = [*self.object.paper_kind.ways_of(self.paper), self.object.way]
+        return {"ways": list(dict.fromkeys(filter(None, ways)))}
+
+
+class RevokeSendingView(DispatchFormView):
+    form_class = ReasonForm
+    service = afterwards.revoke_sending
+    heading = "送付の登録の取消し"
+    submit_label = "未送付に戻す"
+    explanation = "{object}　送付していない書類を、未送付に戻します。日付や方法の誤りは、「送付を修正」で訂正します。"
+
+
+class CancelDispatchView(DispatchFormView):
+    form_class = ReasonForm
+    service = afterwards.cancel_dispatch
+    heading = "発出した書類の取消し"
+    submit_label = "取消し"
+    is_destructive = True
+    explanation = (
+        "{object}　この書類による通知・報告は、済んでいないものとして扱います。"
+        "決定そのものは取り消されず、相手にも通知されません。記載の誤りは、「訂正の書類を作成」で改めます。"
+    )
+
+
+class CorrectDispatchView(ActionView):
+    queryset = DISPATCHES
+    service = afterwards.correct_dispatch
+    success_message = "訂正の書類の下書きを作成しました。誤りのある箇所を編集してください。"
+    opens_result = True

@@ -1,0 +1,130 @@
+"""What the papers' own pages of issue and editors mix in."""
+
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.utils.functional import cached_property
+
+from common.views import go_to
+from dispatches import kinds
+from dispatches.forms import approval_fields, sending_fields, take_particulars
+from dispatches.kinds import Options
+from dispatches.models import Dispatch, Mode, approval_mode
+from dispatches.register import with_same_number
+from dispatches.services.approvals import Standing, submit_paper
+from dispatches.services.issues import NO_PARTICULARS
+from web.editing import ServiceFormView
+from web.refusals import refusals_as_message, refusals_in
+
+SUBMIT = "submit_for_approval"  # the name of the button 決裁依頼
+_SUBMITTED = "決裁を依頼しました。決裁されると、お知らせが届きます。"
+
+
+class IssueMixin(ServiceFormView):
+    """Adds the approval and the sending to a form whose service takes `particulars`.
+
+    Its template extends dispatches/issue_form.html, or includes what that does.
+
+    printed_fields  those of the form whose values the paper prints; they are submitted and approved with it
+    """
+
+    paper_kind: str
+    printed_fields: tuple[str, ...] = ()
+    particulars = NO_PARTICULARS
+    typed_options: Options | None = None
+
+    @cached_property
+    def standing(self) -> Standing:
+        """With what was typed, once the form is valid."""
+        return Standing.of(kinds.get(self.paper_kind), self.object, self.typed_options)
+
+    @cached_property
+    def twin(self) -> Dispatch | None:
+        """An issued paper with the same number."""
+        standing = self.standing
+        is_draft = getattr(self.object, "issued_on", None) is None
+        return with_same_number(standing.kind, self.object, standing.options) if is_draft else None
+
+    def sending_day(self) -> date | None:
+        """What 送付日 offers; None where the form asks for the day of issue."""
+        return None
+
+    def get_form(self, form_class: Any = None) -> Any:
+        form, standing = super().get_form(form_class), self.standing
+        form.initial = {**form.initial, **standing.dispatch.options}
+        if standing.may_record:
+            form.fields |= approval_fields(required=False, help_text=self._approval_help())
+            is_needed = standing.mode == Mode.RECORDED and not standing.may_go_first
+            form.needed = form.needed | {"approved_on", "approver"} if is_needed else form.needed
+        if (ways := standing.kind.ways_of(self.object)) and (standing.may_issue or "sending" in form.data):
+            form.fields |= sending_fields(ways, self.sending_day())
+            form.needed = form.needed | {"sending", "means"}
+        return form
+
+    def _approval_help(self) -> str:
+        if self.standing.mode == Mode.IN_APPLICATION:
+            return "この実施機関で決裁を受けた場合に入力します。"
+        return "決裁の前に発出する場合は、空欄にして後で記録します。" if self.standing.may_go_first else ""
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        form = self.get_form()
+        if not form.is_valid():
+            return self.form_invalid(form)
+        self.particulars = take_particulars(form.cleaned_data)
+        if self.printed_fields:
+            given = {name: form.cleaned_data[name] for name in self.printed_fields if name in form.fields}
+            self.typed_options = {name: str(one) if isinstance(one, date) else one for name, one in given.items()}
+            del self.standing
+        return self.form_valid(form)
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        data = self.request.POST
+        if SUBMIT in data:
+            with refusals_in(form):
+                if "lock" in form.cleaned_data:
+                    self.object.check_lock(form.cleaned_data["lock"])
+                submit_paper(self.paper_kind, self.object, options=self.typed_options, on=self.today, actor=self.user)
+                messages.success(self.request, _SUBMITTED)
+                return go_to(self.request, self.get_back_url())
+            return self.form_invalid(form)
+        # A released POST has no `sending`, and is not asked.
+        if "sending" in data and "number_checked" not in data and self._question_number(form):
+            form.add_error("number_checked", "文書番号を改めるか、同じ番号でよいことを確認してください。")
+            return self.form_invalid(form)
+        return super().form_valid(form)
+
+    def _question_number(self, form: Any) -> bool:
+        if self.twin is not None and self.standing.may_issue:
+            form.fields["number_checked"] = forms.BooleanField(label="同じ文書番号で発出する")
+        return "number_checked" in form.fields
+
+    def call_service(self, **arguments: Any) -> Any:
+        return super().call_service(particulars=self.particulars, **arguments)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        context = super().get_context_data(**kwargs)
+        self._question_number(context["form"])
+        return context | {"standing": self.standing, "twin": self.twin}
+
+
+class SubmitMixin(ServiceFormView):
+    """For an editor that leads on to the page of issue: one button saves the draft and asks for its approval.
+
+    Its template includes dispatches/_save_buttons.html.
+    """
+
+    paper_kind: str
+
+    def succeed(self, result: Any) -> HttpResponse:
+        response = super().succeed(result)
+        if SUBMIT in self.request.POST:
+            with refusals_as_message(self.request):
+                submit_paper(self.paper_kind, result, on=self.today, actor=self.user)
+                messages.success(self.request, _SUBMITTED)
+        return response
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(**kwargs) | {"asks_approval": approval_mode() == Mode.IN_APPLICATION}

@@ -1,0 +1,109 @@
+"""An incident's papers as outgoing papers: what `dispatches` asks, and what their sending means for the case."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from django.db.models import Min, QuerySet
+
+from common.wareki import BLANK, PartialDate
+from dispatches.kinds import Description, Options, PaperKind, finished_page
+from dispatches.models import Dispatch, Way
+from history.writing import Actor
+from incidents.models import LEAK_REPORTS, Audience, Incident, IncidentStatus, Means, Statement, StatementKind, Telling
+from incidents.sheets.statements import code_of
+from incidents.statements import form_items, services
+from incidents.statements.checks import behind_the_facts
+from organization.municipality import organ_name
+
+_COMMISSION = {"audience": Audience.STATE, "name": "個人情報保護委員会", "means": Means.FORM}
+# Whom a kind of paper tells, as values of a Telling.
+RECIPIENTS: Mapping[str, dict[str, Any]] = {
+    **dict.fromkeys(LEAK_REPORTS, _COMMISSION),
+    StatementKind.NOTICE: {"audience": Audience.PERSONS, "means": Means.LETTER},
+}
+_WAYS: Mapping[str, Sequence[str]] = {
+    **dict.fromkeys(LEAK_REPORTS, (Way.FORM, Way.MAIL, Way.LETTER, Way.OTHER)),
+    StatementKind.PRESS_RELEASE: (Way.WEB, Way.MAIL, Way.VISIT, Way.OTHER),
+    StatementKind.COUNCIL_REPORT: (Way.MEETING, Way.LETTER, Way.MAIL, Way.OTHER),
+}
+CANCELLED = "事故取消済"
+
+
+class Statements(PaperKind):
+    code, label, model = Statement.PAPER_KIND, "事故の書類", Statement
+    action, route, read_action = "issue_statement", "view_statement", "view_statement"
+    ways = (Way.LETTER, Way.MAIL, Way.VISIT, Way.OTHER)
+    can_be_corrected = True
+
+    def describe(self, row: Any, options: Options) -> Description:
+        title, organ = f"{row.get_kind_display()}　{row.incident.title}", organ_name(form_items.sender(row))
+        return Description(title, organ, row.paper_day, row.number, row.incident_id, row.key, bool(row.key_id))
+
+    def page(self, row: Any, options: Options) -> str:
+        return finished_page(code_of(row), row, row.paper_day)
+
+    def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
+        services.require_ready(row, on, actor)
+
+    def cautions(self, row: Any) -> Iterator[str]:
+        if behind := behind_the_facts(row):
+            yield f"下書きの作成後に、事案の内容が変わった項目があります：{'、'.join(map(str, behind))}"
+
+    def may_go_first(self, row: Any) -> bool:
+        return bool(row.kind == StatementKind.PROMPT)
+
+    def ways_of(self, row: Any) -> Sequence[str]:
+        return _WAYS.get(row.kind, self.ways)
+
+    def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
+        incident = Incident.objects.select_for_update().get(pk=row.incident_id)
+        action = self.action if before is None and dispatch.sent_on == dispatch.issued_on else "record_sending"
+        if row.kind in LEAK_REPORTS:
+            _note_first_report(incident, before, actor, action)
+        if row.kind in RECIPIENTS and dispatch.options.get("records_telling"):
+            _note_telling(row, dispatch, actor, action)
+
+    def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
+        return services.draft_correction(row, sentence, on, actor)
+
+    def marks(self, keys: Collection[int]) -> dict[int, str]:
+        cancelled = Statement.objects.filter(pk__in=keys, incident__status=IncidentStatus.CANCELLED)
+        return dict.fromkeys(cancelled.values_list("pk", flat=True), CANCELLED)
+
+    def issued_rows(self) -> QuerySet:
+        return super().issued_rows().select_related("incident", "key")
+
+
+def _note_first_report(incident: Any, before: date | None, actor: Actor, action: str) -> None:
+    """区の外へ報告した日: when the first report was sent, unless a person has entered an earlier day."""
+    sent = incident.statements.sent().with_dispatch().filter(kind__in=LEAK_REPORTS)
+    first, noted = sent.aggregate(day=Min("sending_day"))["day"], incident.reported_on.start
+    if first == noted or (noted is not None and noted != before and noted < (first or date.max)):
+        return
+    incident.check_lock(incident.lock)  # whoever has the case open sees that it changed
+    incident.reported_on = PartialDate.of(first) if first else BLANK
+    incident.full_clean()
+    incident.save_as(actor, action=action)
+
+
+def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> None:
+    """Its line among 報告・通知先 has the day and way of its sending, and goes with it."""
+    telling: Any = Telling.objects.in_use().filter(pk=dispatch.options.get("telling") or 0).first()
+    if (day := dispatch.counts_from) is None:
+        if telling is not None:
+            telling.is_removed = True
+            telling.save_as(actor, action="remove_telling", reason="書類の送付の取消し")
+        return
+    note = f"{row.get_kind_display()}　{dispatch.number}".strip()  # in clear, so without a notice's number
+    given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
+    telling = telling or Telling(**given, **RECIPIENTS[row.kind])
+    telling.told_on, telling.means = PartialDate.of(day), dispatch.way or telling.means
+    telling.full_clean()
+    telling.save_as(actor, action="edit_tellings")
+    if dispatch.options.get("telling") != telling.pk:
+        dispatch.options = {**dispatch.options, "telling": telling.pk}
+        dispatch.save_as(actor, action=action)
+
+
+STATEMENTS = Statements()

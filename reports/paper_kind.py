@@ -1,0 +1,42 @@
+"""The annual report as an outgoing paper. It is known by its year, because it has no row until it is first saved."""
+
+from datetime import date
+from typing import Any
+
+from django.urls import reverse
+from django.utils import timezone
+
+from dispatches.kinds import Description, Options, PaperKind
+from dispatches.models import Dispatch
+from history.writing import Actor
+from organization.municipality import organ_name
+from reports import sheets
+from reports.models import AnnualReport
+from reports.services import annual
+
+
+class AnnualReports(PaperKind):
+    code, label, model = annual.PAPER_KIND, "運用状況", AnnualReport
+    action, route, read_action = "issue_annual_report", "annual_report", "annual_report"
+
+    def key_of(self, row: Any) -> int:
+        return int(row.fiscal_year)
+
+    def get(self, key: int) -> Any:
+        return AnnualReport.objects.of_year(key)
+
+    def lock(self, key: int) -> Any:
+        return AnnualReport.objects.select_for_update().of_year(key)
+
+    def url(self, dispatch: Dispatch, route: str = "") -> str:
+        return reverse(route, args=[dispatch.row]) if route else reverse(self.route, query={"year": dispatch.row})
+
+    def describe(self, row: Any, options: Options) -> Description:
+        return Description(str(row), organ_name(), row.issued_on or timezone.localdate())
+
+    def page(self, row: Any, options: Options) -> str:
+        note = options.get("remark", "").strip().replace("\r\n", "\n")
+        return sheets.fragment(row, {**sheets.values(row), "note": note})
+
+    def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
+        annual.require_ready(row.fiscal_year, options.get("remark", ""), on, actor)

@@ -1,0 +1,51 @@
+"""The people around an outgoing paper, and the municipality's setting."""
+
+from types import SimpleNamespace
+
+from django.test import Client
+from django.utils import timezone
+
+from dispatches.models import ApprovalPolicy, Dispatch, Mode
+from dispatches.services.approvals import approve_dispatch, submit_paper
+from history.writing import SYSTEM
+from organization.models import Department, Role
+from tests.home import dashboards
+from tests.organization.factories import DepartmentFactory, person
+
+TODAY = timezone.localdate()
+
+
+def choose(mode=Mode.IN_APPLICATION):
+    policy = ApprovalPolicy.objects.first() or ApprovalPolicy()
+    policy.mode = mode
+    policy.save_as(SYSTEM, action="edit_reference")
+
+
+def office():
+    """The office's clerk and its head."""
+    department = Department.objects.filter(name="情報公開課").first() or DepartmentFactory(name="情報公開課")
+    clerk, head = person(Role.OFFICE, department), person(Role.HEAD, department)
+    return SimpleNamespace(department=department, clerk=clerk, head=head)
+
+
+def submitted(paper, desk, on=TODAY):
+    return submit_paper(paper.PAPER_KIND, paper, on=on, actor=desk.clerk)
+
+
+def approved(paper, desk, on=TODAY):
+    return approve_dispatch(submitted(paper, desk, on), on=on, actor=desk.head)
+
+
+def dispatch_of(paper):
+    return Dispatch.objects.of(paper.PAPER_KIND, paper.pk).first()
+
+
+def browser(user):
+    client = Client()
+    client.force_login(user)
+    return client
+
+
+def groups(user):
+    """The user's tasks, by their code."""
+    return {group.code: group for group in dashboards.groups(user)}

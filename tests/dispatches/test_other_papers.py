@@ -1,0 +1,177 @@
+"""What differs among the kinds of papers."""
+
+from datetime import timedelta
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from councils.services.convening import convene_meeting
+from councils.services.minutes import publish_minutes
+from dispatches.errors import NotApproved, NotApprover
+from dispatches.models import Dispatch, Mode
+from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending
+from dispatches.services.approvals import (
+    approve_dispatch,
+    record_approval,
+    return_dispatch,
+    submit_dispatch,
+    submit_paper,
+)
+from dispatches.services.issues import Particulars
+from files.services import content_of
+from history.writing import SYSTEM
+from incidents.duties.standing import duties_of
+from incidents.models import Incident, Statement, StatementKind
+from organization.models import Role
+from organization.rules import NotPermitted
+from reports.models import AnnualReport
+from reports.services.annual import issue_annual_report
+from tests.audits import test_audit_papers as audit_papers
+from tests.audits.factories import AuditItemFactory, planned
+from tests.audits.factories import settled as settled_audit
+from tests.councils.factories import TermFactory, meeting_of
+from tests.councils.sittings import sitting
+from tests.disclosures.factories import received
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
+from tests.incidents.pages import boxes
+from tests.incidents.test_statements import KNOWN, complete, drafted, issued
+from tests.incidents.test_steps import step
+from tests.organization.factories import DepartmentFactory, person
+from tests.printing.papers import fold, text_of
+from tests.public.test_minutes import settled
+from tests.reports.factories import table_issued
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+BY = {"on": TODAY, "actor": SYSTEM}
+
+
+def _desk():
+    seed_layouts(SYSTEM)
+    choose()
+    desk = office()
+    desk.prompt = complete(drafted(kind=StatementKind.PROMPT, law="act"))
+    return desk
+
+
+_rows, desk = shared(_desk)
+
+
+def test_a_prompt_report_may_go_first_and_is_approved_afterwards(desk):
+    notice = complete(drafted(desk.prompt.incident, StatementKind.NOTICE))
+    with refused(NotApproved):
+        issued(notice)
+    with rolled_back():
+        return_dispatch(submitted(desk.prompt, desk), reason="件数を確認", actor=desk.head)
+        with refused(NotApproved, "差し戻"):
+            issued(desk.prompt)
+    dispatch = dispatch_of(issued(desk.prompt))
+    assert "事後決裁" in groups(desk.head)["papers_to_approve"].rows[0].detail
+    submit_dispatch(return_dispatch(dispatch, reason="続報で補うこと", actor=desk.head), on=TODAY, actor=desk.clerk)
+    assert approve_dispatch(dispatch, on=TODAY, actor=desk.head).sent_on == KNOWN
+
+
+def test_where_approvals_are_recorded_that_of_a_prompt_report_stays_a_task(desk):
+    choose(Mode.RECORDED)
+    dispatch = dispatch_of(issued(desk.prompt))
+    assert groups(desk.clerk)["papers_to_send"].rows[0].button == "決裁を記録"
+    with refused(ValidationError, "起案者"):
+        record_approval(dispatch, approved_on=TODAY, approver=desk.clerk.name, on=TODAY, actor=desk.clerk)
+    record_approval(dispatch, approved_on=TODAY, approver="情報公開課長", on=TODAY, actor=desk.clerk)
+    assert "papers_to_send" not in groups(desk.clerk)
+
+
+def test_a_report_counts_from_its_sending(desk):
+    def facts():
+        incident = Incident.objects.get(pk=desk.prompt.incident_id)
+        told = [(one.told_on.start, one.means) for one in incident.tellings.in_use()]
+        return duties_of(incident, TODAY).deadlines[0].met_on, incident.reported_on.start, told
+
+    approved(desk.prompt, desk, KNOWN)
+    prompt = issued(desk.prompt, records_telling=True, particulars=Particulars(sends_later=True))
+    dispatch = dispatch_of(prompt)
+    assert facts() == (None, None, [])
+    assert not Statement.objects.leak_reports_in(2024).exists()
+    assert step(browser(desk.clerk), prompt.incident).button.url == reverse("record_sending", args=[dispatch.pk])
+    for day, way in ((KNOWN + timedelta(2), "form"), (KNOWN + timedelta(6), "mail")):
+        record_sending(dispatch, sent_on=day, way=way, **BY)
+        assert facts() == (day, day, [(day, way)])
+    assert duties_of(prompt.incident, TODAY).deadlines[0].is_late
+    new = correct_dispatch(dispatch, **BY)
+    assert "付け6練総情第12号の書面に誤り" in browser(desk.clerk).get(new.get_absolute_url()).text
+    cancel_dispatch(dispatch, reason="別の事故の報告", **BY)
+    assert facts() == (None, None, [])
+
+
+def test_an_audit_paper_is_approved_within_the_audit(desk):
+    AuditItemFactory()
+    audited = DepartmentFactory(name="住宅課")
+    settled_audit(planned(audited))
+    paper, concerned = audit_papers.filled(audit_papers.drafted()), person(Role.AUDITOR, audited)
+    with refused(NotApprover, "監査"):
+        submitted(paper, desk)
+    auditor, dispatch = person(Role.AUDITOR), submitted(paper, desk)
+    for user, refusal in ((desk.head, NotPermitted), (concerned, NotApprover)):
+        with refused(refusal):
+            approve_dispatch(dispatch, on=TODAY, actor=user)
+    with rolled_back():
+        choose(Mode.RECORDED)
+        with refused(ValidationError, "監査対象"):
+            audit_papers.issued(paper, particulars=Particulars(approved_on=paper.paper_day, approver="住宅課長"))
+    assert browser(auditor).post(groups(auditor)["papers_to_approve"].rows[0].url).status_code == 303
+    assert audit_papers.issued(paper).stage == "sent"
+
+
+def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(desk):
+    meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(20), place="会議室")
+    secretary, url = browser(person(Role.SECRETARIAT, desk.department)), reverse("convene_meeting", args=[meeting.pk])
+    typed = {"text": "資料は後日送付します。", "reply_by": str(TODAY + timedelta(10))}
+    assert secretary.post(url, boxes(secretary, url) | typed | {"submit_for_approval": "1"}).status_code == 303
+    dispatch = approve_dispatch(Dispatch.objects.get(), on=TODAY, actor=desk.head)
+    form = boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}
+    assert "内容が変わりました" in secretary.post(url, form | {"text": "別の文"}).text
+    with rolled_back():
+        meeting.place = "別の会議室"
+        meeting.save_as(SYSTEM, action="edit_meeting")
+        assert secretary.post(url, form).status_code == 422
+    assert secretary.post(url, form).status_code == 303
+    choose(Mode.NONE)
+    second = convene_meeting(meeting, actor=SYSTEM).convocation
+    dispatch.refresh_from_db()
+    assert dispatch.status == "replaced"
+    assert fold(f"{dispatch.citation}の通知に代わる") in fold(text_of(content_of(second.file)))
+
+
+def test_minutes_are_published_after_their_approval(desk):
+    minutes, clerk = settled(sitting()), browser(desk.clerk)
+    with refused(NotApproved):
+        publish_minutes(minutes, actor=SYSTEM)
+    url = reverse("confirm_publication", args=[minutes.pk])
+    assert url in clerk.get(minutes.get_absolute_url()).text
+    assert clerk.post(url, {"submit_for_approval": "1"}).status_code == 303
+    approve_dispatch(Dispatch.objects.get(), on=TODAY, actor=desk.head)
+    assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
+    assert clerk.post(url).status_code == 303
+    minutes.refresh_from_db()
+    assert minutes.published_on == TODAY
+
+
+def test_a_figure_that_changes_voids_the_approval_of_the_annual_report(desk):
+    def issue(remark="注記"):
+        return issue_annual_report(2024, issued_on=TODAY, remark=remark, lock=0, **BY)
+
+    table_issued(2024)
+    report = AnnualReport.objects.of_year(2024)
+    dispatch = submit_paper("annual-report", report, options={"remark": "注記"}, on=TODAY, actor=desk.clerk)
+    assert browser(desk.head).get(dispatch.get_absolute_url()).status_code == 200
+    approve_dispatch(dispatch, on=TODAY, actor=desk.head)
+    with refused(NotApproved, "変わりました"):
+        issue("別の注記")
+    with rolled_back():
+        received(KNOWN)
+        with refused(NotApproved, "変わりました"):
+            issue()
+    assert issue().issued_on == TODAY

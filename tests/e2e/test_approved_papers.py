@@ -1,0 +1,233 @@
+"""Two long cases with approval on. `PAPERS=folder` keeps each paper's PDF, and pictures of the pages of approval."""
+
+import os
+from itertools import count
+from pathlib import Path
+
+import pytest
+from django.urls import reverse
+from playwright.sync_api import expect
+
+from common.wareki import format_date
+from disclosures.models import DisclosureRequest
+from dispatches.models import Dispatch
+from history.writing import SYSTEM
+from incidents.models import Incident
+from notices.models import Notice
+from organization.models import Department, OrganHead
+from printing.prose.filling import TO_FILL
+from tests.dispatches.desk import TODAY, choose
+from tests.e2e import test_request_case as request
+from tests.e2e.filing import field, heading, unfolded
+from tests.e2e.leading import Walk
+from tests.printing.papers import fold, text_of
+
+pytestmark = pytest.mark.sweep
+DAY = format_date(TODAY)
+CAUSE = "委託先のVPN機器の脆弱性が修正されていなかったため"
+
+
+class Office:
+    """The clerk and the head, each with a window whose page loads are counted."""
+
+    def __init__(self, ward, name):
+        choose()
+        self.ward, self.name, self.numbers, self.texts = ward, name, count(1), []
+        self.clerk, self.head = Walk(ward.window("kokai-tanto")), Walk(ward.window("kokai-kacho"))
+        self.page = self.clerk.page
+
+    @property
+    def primary(self):
+        return self.page.locator("main .btn-p:visible").inner_text().strip()
+
+    def press(self):
+        self.clerk.next(self.primary)
+
+    def keep(self, name, content):
+        if folder := os.environ.get("PAPERS"):
+            Path(folder, f"{self.name}-{name}").write_bytes(content())
+
+    def look(self, page, name):
+        self.keep(f"{name}.png", page.screenshot)
+
+    def follow_notice(self, walk, username):
+        self.ward.settle()
+        walk.page.goto(Notice.objects.filter(user__username=username).latest("pk").url)
+
+    def paper(self, fill, *, sends_later=False):
+        """From the step's button to the issued paper. Without approval: three loads (editor, proof, result)."""
+        number, before = next(self.numbers), (self.clerk.loads, self.head.loads)
+        self.press()
+        field(self.page, "文書番号").fill(f"見本第{number}号")
+        fill(self.page)
+        self.clerk.next("保存して決裁依頼")
+        expect(self.page.locator(".messages")).to_contain_text("決裁を依頼しました")
+        self.look(self.page, f"{number}-waiting")
+        self.follow_notice(self.head, "kokai-kacho")
+        expect(self.head.page.locator(".sheet")).to_contain_text(f"見本第{number}号")
+        self.look(self.head.page, f"{number}-approve")
+        self.head.next("決裁")
+        self.follow_notice(self.clerk, "kokai-tanto")
+        if sends_later:
+            self.page.get_by_label("送付は後で登録する").check()
+        self.look(self.page, f"{number}-issue")
+        self.clerk.next("発出")
+        assert (self.clerk.loads - before[0], self.head.loads - before[1]) == (3 + 1, 2)
+        self.ward.settle()
+        dispatch = Dispatch.objects.latest("pk")
+        pdf = self.page.request.get(dispatch.paper_kind.url(dispatch, f"print_{dispatch.kind}")).body()
+        self.keep(f"{number}.pdf", lambda: pdf)
+        self.texts.append(fold(text_of(pdf)))
+        self.look(self.page, f"{number}-issued")
+
+
+def fill_letter(page):
+    for box in page.locator("main textarea:visible").all():
+        box.fill(box.input_value().replace(TO_FILL, "見本") or "見本")
+    for box, value in zip(
+        page.locator("main [name^=blank_]").all(), (DAY, DAY, "9", "17時", "3", "110円"), strict=False
+    ):
+        box.fill(value)
+
+
+def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the_new_letter(ward):
+    for organ, title in (("区長", "区長"), ("教育委員会", "教育委員会教育長")):
+        head = OrganHead(organ=Department.objects.get(name=organ), title=title, name="見本　太郎")
+        head.save_as(SYSTEM, action="load_demo")
+    office = Office(ward, "request")
+    page, walk = office.page, office.clerk
+
+    def letters_until(label):
+        while (button := office.primary) != label:
+            assert button.endswith("を作成"), button
+            office.paper(fill_letter)
+            walk.next("対応の手順に戻る")
+
+    walk.start("請求を受付")
+    field(page, "請求者の区分").select_option("法定代理人（未成年者）")
+    request.fill_receipt(page)
+    field(page, "本人の氏名").fill("見本　みのり")
+    page.get_by_role("combobox", name="書類").nth(1).select_option("戸籍謄本")
+    page.get_by_role("textbox", name="作成").nth(1).fill(DAY)
+    walk.next("受付")
+    address, title = page.url, heading(page).inner_text()
+    walk.next("所管課に照会")
+    field(page, "照会する課1").select_option("健康推進課")
+    field(page, "照会する課2").select_option("学校教育支援センター")
+    walk.next("照会")
+    for username, document in (("suishin-tanto", "健康相談票（見本）"), ("shien-tanto", "教育相談の記録（見本）")):
+        answer(ward.window(username), title, document)
+    page.reload()
+    walk.next("決定を入力")
+    page.get_by_label("部分開示", exact=True).check()
+    walk.next("決定して通知書を作成")
+    page.goto(address)
+    office.paper(fill_letter)
+    walk.next("対応の手順に戻る")
+    case = DisclosureRequest.objects.latest("pk")
+    assert case.outcomes.get().notified_on is None
+    letters_until("実施を登録")
+    assert case.outcomes.get().notified_on == TODAY
+
+    request.hand_out(page)
+    page.goto(reverse("file_appeal", args=[case.pk, case.outcomes.get().pk]))
+    field(page, "審査庁").select_option(label="練馬区教育委員会")
+    field(page, "審査請求の趣旨").fill("不開示とされた部分の開示を求める。")
+    office.press()
+    letters_until("答申を登録")
+    office.press()
+    office.press()
+    letters_until("裁決を入力")
+    office.press()
+    page.get_by_label("一部認容", exact=True).check()
+    page.locator("[name=reason]").fill("相談員の氏名は、職務の遂行に係る情報であり、不開示情報に当たらない。")
+    office.press()
+    letters_until("決定を入力")
+    office.press()
+    page.get_by_label("部分開示", exact=True).check()
+    page.get_by_role("textbox", name="開示しない部分").first.fill("同席した親族の氏名")
+    office.press()
+    page.goto(address)
+    letters_until("請求を終了")  # the execution of today counts as that of the new decision too
+    assert "裁決" in office.texts[-1]
+    assert "相談員の氏名" in office.texts[-1]
+    page.goto(reverse("dispatch_list"))
+    expect(page.locator("tbody tr").filter(has_text=case.number)).to_have_count(len(office.texts))
+    expect(page.locator("tbody tr").filter(has_text="裁決で取消し・変更")).to_have_count(1)
+    office.look(page, "register")
+    office.head.page.goto(address)
+    office.look(office.head.page, "head")
+
+
+def answer(page, title, document):
+    page.goto("/")
+    page.get_by_role("link", name=title, exact=True).click()
+    request.press(page, "回答")
+    page.get_by_label("保有している", exact=True).check()
+    page.get_by_role("textbox", name="文書の件名").first.fill(document)
+    page.get_by_role("textbox", name="枚数").first.fill("3")
+    page.get_by_role("textbox", name="開示しない部分").first.fill("同席した親族の氏名および相談員の氏名")
+    page.get_by_role("combobox", name="条文・文例").first.select_option(label="　文例：他の個人の氏名など")
+    page.get_by_role("textbox", name="理由").first.fill("相談に関わった本人以外の個人を識別できるためです。")
+    request.press(page, "回答")
+
+
+def fill_statement(page):
+    texts = {
+        "cause": CAUSE,
+        "finder": "委託先",
+        "media": "委託先のサーバー",
+        "measures": "委託先の機器の更新を点検する。",
+    }
+    texts |= {"events": "委託先からの連絡で発覚し、同日から調査を開始した。", "other": "不審な連絡にご注意ください。"}
+    for box in page.locator("main textarea:visible").all():
+        if (key := box.get_attribute("name").removeprefix("text_")) in texts:
+            box.fill(texts[key])
+    for box in page.locator("main input[name^=blank_]").all():
+        box.fill(box.input_value() or "見本")
+    for choice in page.locator("[name=secondary_damage][value=none]:visible").all():
+        choice.check()
+
+
+def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
+    office = Office(ward, "incident")
+    page, walk = office.page, office.clerk
+    walk.start("事故を報告")
+    field(page, "件名").fill("委託先のランサムウェア被害（見本）")
+    field(page, "報告する課").select_option(label="区民部 収納課")
+    field(page, "種別").select_option(index=1)
+    field(page, "発生日").fill(DAY)
+    field(page, "内容").fill("納付書の印刷の委託先で、サーバーがランサムウェアに感染した。")
+    field(page, "件数・人数").fill("3000名分")
+    field(page, "個人情報の項目").fill("氏名、住所、税額")
+    for label in ("要配慮個人情報", "特定個人情報", "財産的被害のおそれ"):
+        field(page, label).select_option("no")
+    field(page, "不正の目的のおそれ").select_option("yes")
+    unfolded(page.locator("[name=actor]")).select_option("contractor")
+    walk.next("報告")
+    address = page.url
+    walk.next("この判定で確定")
+    office.paper(fill_statement, sends_later=True)
+    walk.next("送付を登録")
+    office.look(page, "sending")
+    walk.next("登録")
+    page.goto(address)
+    office.paper(fill_statement)
+    walk.next("「直ちに公表」に決定")
+    office.paper(fill_statement)
+
+    incident = Incident.objects.latest("pk")
+    page.goto(reverse("edit_incident", args=[incident.pk]))
+    field(page, "件数・人数").fill("48213名分")
+    office.press()
+    expect(page.locator("main")).to_contain_text("残りの45,213名")
+    office.paper(fill_statement)
+    while office.primary == "公表日を登録":
+        office.press()
+        office.press()
+        page.goto(address)
+    office.paper(fill_statement)
+    assert fold("48,213") in office.texts[-1]
+    told = [(one.audience, one.persons) for one in incident.tellings.in_use()]
+    assert told == [("state", None), ("persons", 3000), ("state", None), ("persons", 45213), ("state", None)]
+    walk.primary("対応を終了")

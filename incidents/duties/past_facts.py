@@ -2,10 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from incidents.duties.coverage import Coverage, coverage_of
+from history.sealed import STAND_IN
+from incidents.duties.coverage import Coverage, coverage_of, items_in
 from incidents.models import DutyAnswer, DutyReply, Incident, Quantity, Statement, StatementStatus
 from incidents.models.statements import DUTY_PAPERS
 
@@ -25,7 +27,9 @@ class PastFacts:
     def of_paper(self, paper: Statement) -> Coverage:
         """What it named; without a record of that, the facts when it was issued."""
         if paper.coverage is not None:
-            return Coverage(**paper.coverage)
+            named = Coverage(**paper.coverage)
+            written = paper.sections.filter(key="data_items", is_removed=False) if STAND_IN in named.items else ()
+            return replace(named, items=items_in(written[0].text)) if written else named
         return self._at(paper.incident_id, self._issued_at.get(paper.pk))
 
     def of_exemption(self, number: int) -> Coverage:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from common.leaks import NOTICE_ARTICLES
+from history.sealed import STAND_IN
 from incidents import citing, figures
 from incidents.duties import found_heads
 from incidents.duties.coverage import Coverage, counts_of, coverage_of, items_in
@@ -32,7 +33,9 @@ def named_by(statement: Statement, behind: Sequence[StatementSection], recipient
         named = replace(named, items=list(dict.fromkeys(items)), has_my_number=None)
     if not named.items:  # 「調査中」 covers none of those that are found later
         written = statement.sections.filter(key="data_items", is_removed=False).first()
-        named = replace(named, items=items_in(written.text) if written else [])
+        typed_items = items_in(written.text) if written else []
+        # `coverage` is in clear, so the words of an encrypted notice are read from it when they are needed.
+        named = replace(named, items=[STAND_IN] if typed_items and statement.key_id else typed_items)
     if "persons" in stale:
         typed = set(map(int, re.findall(r"[0-9]{1,12}", _plain(stale["persons"].text))))
         if not all(row.value in typed for row in quantities if row.value and row.counted == Counted.AFFECTED):

@@ -14,6 +14,7 @@ from history.models import TrackedWrites
 from history.writing import SYSTEM
 from organization import demo
 from organization.models import Department, Role, User, Ward
+from organization.roles import Post
 from records import surveys
 from records.kinds import KINDS, LINKAGE, OUTSOURCING
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal, Survey, SurveyRow
@@ -171,7 +172,7 @@ def test_there_is_one_person_at_least_for_each_role_and_a_clerk_and_a_head_for_e
     ward,
 ):
     roles = {role for user in User.objects.all() for role in user.roles_today}
-    assert roles == set(Role) - {Role.SYSTEM}
+    assert roles == {*Role, *Post} - {Role.SYSTEM}
     files = set(Proposal.objects.values_list("department", flat=True))
     provides = set(OutOfPurposeUseVersion.objects.values_list("providing_department", flat=True))
     for department in Department.objects.filter(pk__in=files | provides):

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from incidents.statements import views as statements
 from incidents.views import (
     case,
     counts,
@@ -13,7 +14,6 @@ from incidents.views import (
     similar,
     spread_answers,
     spreading,
-    statements,
     tellings,
     timeline,
     years,
@@ -44,6 +44,8 @@ urlpatterns = [
         path("<int:pk>/publication/", publication.DecidePublicationView.as_view(), name="decide_publication"),
         path("<int:pk>/publish/", publication.PublishIncidentView.as_view(), name="publish_incident"),
         path("<int:pk>/cancel/", case.CancelIncidentView.as_view(), name="cancel_incident"),
+        path("<int:pk>/accept/undo/", case.UndoAcceptanceView.as_view(), name="undo_incident_acceptance"),
+        path("<int:pk>/cancel/undo/", case.UndoCancellationView.as_view(), name="undo_incident_cancellation"),
         path("<int:pk>/timeline/", timeline.edit_timeline, name="edit_timeline"),
         path("<int:pk>/timeline/<int:row>/edit/", timeline.EditEventView.as_view(), name="edit_event"),
         path("<int:pk>/timeline/<int:row>/move/", timeline.MoveEventView.as_view(), name="move_event"),

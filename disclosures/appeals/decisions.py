@@ -3,15 +3,16 @@
 It is computed, never stored. A ruling binds from its day (行政不服審査法第52条第1項).
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from disclosures import related_rows
-from disclosures.appeal_rules import discloses_more, overturns
+from disclosures.appeals.rules import discloses_more, overturns
 from disclosures.holders import Holders
 from disclosures.models import Appeal, Document, Ground, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
-from disclosures.outcomes import SHOWING, outcomes_of
+from disclosures.outcomes import ACCEPTING, SHOWING, outcomes_of
+from dispatches.models import Status
 
 
 class Part(NamedTuple):
@@ -48,6 +49,12 @@ class Decision:
         return discloses_more(self.appeal)
 
     @property
+    def corrects(self) -> bool:
+        """Whether it grants a 訂正 or 利用停止, as it must after a ruling against a refusal on the merits."""
+        is_examined = self.outcome.kind in (OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED)
+        return self.kind in ACCEPTING if self.kind else is_examined
+
+    @property
     def words(self) -> str:
         """「部分開示」, or that the new decision is still owed."""
         return result_words(self.outcome, self.kind) if self.kind else "裁決により取消しまたは変更（新たな決定は未了）"
@@ -76,17 +83,32 @@ def in_force(outcome: Outcome, on: date = date.max) -> Decision:
     kinds = {one.kind for one in latest.values()}
     if None not in latest and len(latest) < len(Holders(outcome.case).of_outcome(outcome)):
         kinds.add(outcome.kind)
-    if last.kind and len(kinds) > 1 and kinds & SHOWING:
-        return Decision(outcome, OutcomeKind.PARTIAL, last.decided_on, last.told_on, last.appeal)
+    if last.kind and len(kinds) > 1 and kinds & {*SHOWING, *ACCEPTING}:
+        return replace(last, kind=OutcomeKind.PARTIAL if kinds & SHOWING else OutcomeKind.PARTLY_ACCEPTED)
     return last
+
+
+def decision_after(appeal: Appeal) -> Decision:
+    """What follows the ruling of an appeal that overturned a decision."""
+    return _after(cast(Outcome, appeal.outcome), appeal, date.max)
+
+
+def redecision_appealed(appeal: Appeal) -> Decision | None:
+    """The decision after an earlier ruling, where this appeal is against that and not against the first one."""
+    if (outcome := appeal.outcome) is None:
+        return None
+    outcome.case = appeal.case
+    earlier = [one for one in _rulings(outcome) if one.pk < appeal.pk and one.organ_id == appeal.organ_id]
+    made = [decision for one in earlier if (decision := _after(outcome, one, appeal.filed_on)).kind]
+    return made[-1] if made else None
 
 
 def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
     """The decision that follows one ruling: as it was entered, else as its issued letter tells it."""
-    letter = notice_of(appeal)
-    told_on = letter.paper_day if letter else appeal.new_notified_on
+    letters = _notices_of(appeal)
+    told_on = min((one.sent_on for one in letters if one.sent_on), default=appeal.new_notified_on)
     kind = new_kind_of(appeal)
-    decided_on = appeal.new_decided_on or told_on
+    decided_on = appeal.new_decided_on or (letters[0].paper_day if letters else told_on)
     if decided_on is None or on < decided_on:
         return Decision(outcome, "", None, None, appeal)
     return Decision(outcome, kind, decided_on, told_on if told_on and told_on <= on else None, appeal)
@@ -100,10 +122,14 @@ def new_kind_of(appeal: Appeal) -> str:
 
 
 def notice_of(appeal: Appeal) -> Letter | None:
-    """The last letter that went out about the decision after this ruling."""
+    """The last letter that was issued about the decision after this ruling, and not cancelled."""
+    return next(reversed(_notices_of(appeal)), None)
+
+
+def _notices_of(appeal: Appeal) -> list[Letter]:
     letters = [one for one in related_rows.every(appeal.case, "letters") if one.appeal_id == appeal.pk]
-    sent = [one for one in letters if one.kind == LetterKind.DECISION and one.status == LetterStatus.ISSUED]
-    return sent[-1] if sent else None
+    issued = [one for one in letters if one.kind == LetterKind.DECISION and one.status == LetterStatus.ISSUED]
+    return [one for one in issued if one.stage != Status.CANCELLED]
 
 
 def documents_of(appeal: Appeal) -> list[Document]:

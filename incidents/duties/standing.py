@@ -12,9 +12,10 @@ from django.db.models import Q, QuerySet
 
 from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
 from common.wareki import format_date
+from dispatches.models import Status
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
-from incidents.duties.coverage import Coverage, Gap, coverage_of, growth, notice_gap, report_gap
+from incidents.duties.coverage import Coverage, Gap, coverage_of, has_grown, notice_gap, report_gap
 from incidents.duties.facts import suggest
 from incidents.duties.past_facts import PastFacts
 from incidents.duties.scope import Scope, scope_of
@@ -35,7 +36,7 @@ from incidents.models import (
 from incidents.models.statements import DUTY_PAPERS, disposed_incidents
 
 _FIRST_LAW = min(head.first for head in HEADS)
-Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their issue
+Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their sending
 
 
 @dataclass(frozen=True)
@@ -43,7 +44,7 @@ class PersonsNotice:
     """本人への通知: owed under `articles` (none: not owed); when it went out, or why and by what it is replaced.
 
     `unexcused`: those of `articles` that the exemption does not reach. `gap`: what the notices so far leave out.
-    `is_exemption_outgrown`: an exemption was decided for fewer persons, and no longer counts.
+    `is_exemption_outgrown`: an exemption was decided for fewer persons or items, and no longer counts.
     """
 
     articles: Sequence[str]
@@ -62,7 +63,7 @@ class PersonsNotice:
     @property
     def remainder(self) -> str:
         """Why it is owed again, in sentences."""
-        again = "通知しないと判断した後に、本人の数が増えました。" if self.is_exemption_outgrown else ""
+        again = "通知しないと判断した後に、本人の数または項目が増えました。" if self.is_exemption_outgrown else ""
         return again + (f"{self.gap.words}について、通知していません。" if self.gap.words else "")
 
 
@@ -235,8 +236,7 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
     answers, excused = _answers(numbers, day), _excused(incidents, day)
     policies = list(LeakPolicy.objects.all())
     figures = _by_case(Quantity.objects.filter(incident__in=numbers, is_removed=False))
-    # A paper counts as sent when it is issued.
-    papers = list(Statement.objects.filter(incident__in=numbers).as_of(day).order_by("issued_on", "pk"))
+    papers = list(Statement.objects.filter(incident__in=numbers).as_of(day))
     issued, past = _by_case(papers), PastFacts(papers, [number for number, (ground, _) in excused.items() if ground])
     holders = holders_of(numbers)
     found = []
@@ -299,7 +299,7 @@ def _judged(
     now = coverage_of(incident, read.quantities, [head.code for part in laws for head in part.found])
     covered = [(paper, past.of_paper(paper)) for paper in issued if paper.kind in DUTY_PAPERS]
     owed = [part.law for part in laws if part.found]
-    is_outgrown = bool(excuse[0] and growth(past.of_exemption(incident.pk).counts, now.counts))
+    is_outgrown = bool(excuse[0] and has_grown(past.of_exemption(incident.pk), now))
     notice = _notice(owed, covered, now, *(("", "") if is_outgrown else excuse), is_legacy=scope.is_legacy)
     return Duties(
         day=day,
@@ -332,7 +332,7 @@ def _guideline_report(
 ) -> GuidelineReport | None:
     if not is_my_number_leak(incident) or not any(part.law == Law.MY_NUMBER and not part.found for part in laws):
         return None
-    days = [row.issued_on for row in issued if row.law == Law.MY_NUMBER and row.issued_on]
+    days = [row.sent_on for row in issued if row.law == Law.MY_NUMBER and row.sent_on]
     return GuidelineReport(min(days, default=None))
 
 
@@ -353,8 +353,10 @@ def _notice(
     laws: Sequence[Law], covered: Covered, now: Coverage, ground: str, measure: str, *, is_legacy: bool
 ) -> PersonsNotice:
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
-    days = [paper.issued_on for paper, _ in covered if paper.kind == StatementKind.NOTICE]
-    notices = [named for paper, named in covered if paper.kind == StatementKind.NOTICE]
+    days = [paper.sent_on for paper, _ in covered if paper.kind == StatementKind.NOTICE]
+    # A correction goes to the same persons, who must not be counted twice.
+    counted = [(paper, named) for paper, named in covered if not (named.recipients and paper.stage == Status.REPLACED)]
+    notices = [named for paper, named in counted if paper.kind == StatementKind.NOTICE]
     excuses_all = ground == NoticeExemption.DIFFICULT or is_legacy
     return PersonsNotice(
         articles=[NOTICE_ARTICLES[law] for law in laws],

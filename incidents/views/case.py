@@ -15,11 +15,13 @@ from history import changes
 from incidents import lacking
 from incidents.duties.standing import duties_of
 from incidents.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
-from incidents.joint_releases import readable
 from incidents.links import linked
 from incidents.models import Incident, IncidentStatus, Statement
 from incidents.publishing import policy_on
 from incidents.services import reporting as services
+from incidents.services import reversals
+from incidents.statements.joint_releases import readable
+from incidents.statements.views import statements_panel
 from incidents.steps import Progress, tab_url
 from incidents.views.answering import INCIDENTS, IncidentFormView, find_incident
 from incidents.views.characters import characters_panel
@@ -28,7 +30,6 @@ from incidents.views.measures import measures_panel
 from incidents.views.publication import publication_panel
 from incidents.views.similar import similar_panel
 from incidents.views.spreading import spreads_panel
-from incidents.views.statements import statements_panel
 from incidents.views.tellings import tellings_panel
 from incidents.views.timeline import timeline_panel
 from organization import rules
@@ -39,7 +40,8 @@ from web.forms import ReasonForm
 _ACTIONS = [
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
-    "draft_statement", "decide_publication", "publish_incident",
+    "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",
+    "undo_incident_cancellation",
 ]  # fmt: skip
 _TABS = {
     "steps": "対応状況",
@@ -70,7 +72,10 @@ def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
     tabs = {key: label for key, label in _TABS.items() if key != "spreads" or rules.may(request.user, "view_spread")}
     tab = request.GET.get("tab") or ("duties" if "as_of" in request.GET else "steps")
     tab = tab if tab in tabs else "steps"
-    papers, may = list(readable(incident, request.user)), rules.allowed(request.user, _ACTIONS, incident)
+    papers, may = (
+        list(readable(incident, request.user).with_dispatch()),
+        rules.allowed(request.user, _ACTIONS, incident),
+    )
     if papers:
         tabs["statements"] += f" {len(papers)}"
     occurred = incident.occurred_on
@@ -165,3 +170,19 @@ class CancelIncidentView(IncidentFormView):
     service = services.cancel_incident
     heading = "事故の取消し"
     submit_label = "取消し"
+
+
+class UndoAcceptanceView(IncidentFormView):
+    form_class = ReasonForm
+    service = reversals.undo_incident_acceptance
+    heading = "受付の取消し"
+    explanation = "受付待ちに戻り、所管課が事案を編集できるようになります。受付番号は変わりません。"
+    submit_label = "受付待ちに戻す"
+
+
+class UndoCancellationView(IncidentFormView):
+    form_class = ReasonForm
+    service = reversals.undo_incident_cancellation
+    heading = "取り消した事故の復元"
+    explanation = "取り消す前の状態に戻ります。公表済みの事故は、再び公開されます。報告期限は、当初の日から起算します。"
+    submit_label = "復元"

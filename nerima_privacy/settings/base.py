@@ -45,6 +45,7 @@ INSTALLED_APPS = [
     "file_register",
     "records",
     "disposal",
+    "dispatches",
     "incidents",
     "disclosures",
     "assessments",

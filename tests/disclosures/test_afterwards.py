@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
+from disclosures.appeals.services.course import OutOfTurn, consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.copies import FitCopy
 from disclosures.models import OutcomeKind, Ruling
 from disclosures.recipients import Recipient, recipients_of
-from disclosures.services.appeals import OutOfTurn, consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.services.entries import remove_row
 from disclosures.services.executing import LateApplication, NotExecutable, pay_fee
 from disclosures.services.recipients import NothingCorrected, list_recipients, tell_recipient
@@ -181,6 +181,14 @@ def test_who_is_given_the_data_of_a_department_that_holds_it_is_proposed_once(to
     assert recipients_of(case, provided.valid_from - DAY) == []
     list_recipients(case, recipients=found[:1], actor=SYSTEM)
     assert [one.linkage for one in recipients_of(case, linked.valid_from)] == [linked.linkage]
+
+
+def test_without_a_referral_the_recipients_are_those_of_who_disclosed_the_data(case, to_correct):
+    linked = the_record(linkage())
+    answered(*asked(case, linked.proposal.department))
+    executed(notified(case))
+    later = received(ON, kind=to_correct.kind, values={"disclosure": case, "disclosed_on": ON})
+    assert [one.linkage for one in recipients_of(later, linked.valid_from)] == [linked.linkage]
 
 
 def test_nobody_is_proposed_while_no_department_holds_the_data(to_correct):

@@ -1,10 +1,10 @@
 """開示等請求の照会から審査請求までのページ: requests in each state in which somebody works on them."""
 
-from disclosures.appeals.services import record_appeal_event
+from disclosures.appeals.services.course import consult_appeal, file_appeal, rule_appeal
+from disclosures.appeals.services.hearing import record_appeal_event
+from disclosures.appeals.services.parties import Person, join_appeal
 from disclosures.models import OutcomeKind
 from disclosures.recipients import Recipient
-from disclosures.services.appeal_parties import Person, join_appeal
-from disclosures.services.appeals import consult_appeal, file_appeal, rule_appeal
 from disclosures.services.documents import Found
 from disclosures.services.recipients import list_recipients
 from history.writing import SYSTEM
@@ -68,7 +68,7 @@ def _carried_out():
     rule_appeal(won, ruled_on=ON, ruling="upheld", on=ON, actor=SYSTEM)
     rows = {
         event: ("remove_appeal_event",),
-        won: ("redecide_appeal",),
+        won: ("redecide_appeal", "undo_appeal_ruling"),
         joined: ("notify_party", "remove_participant"),
         outcome: ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"),
         third: ("tell_third_party", "remove_third_party"),

@@ -1,0 +1,157 @@
+"""What an appeal requires: when a 諮問 is needed, what may be decided after the ruling, and what is still open."""
+
+from collections.abc import Collection
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db.models import Exists, F, OuterRef, Q
+
+from disclosures.holders import Organ
+from disclosures.kinds import RequestKind
+from disclosures.models import (
+    Appeal,
+    AppealParty,
+    DisclosureRequest,
+    Execution,
+    Letter,
+    LetterKind,
+    Outcome,
+    OutcomeKind,
+    PartyRole,
+    Ruling,
+    ThirdParty,
+)
+from disclosures.outcomes import SHOWING, WITHOUT_DOCUMENTS
+
+CONSULTATION_TOLD, RULING_TOLD, DISCLOSURE_TOLD = "consultation_told_on", "ruling_told_on", "disclosure_told_on"
+ORDER_TOLD, DEFENCE_TOLD = "order_told_on", "defence_told_on"
+CONCLUSION_TOLD, CHANGE_TOLD = "conclusion_told_on", "change_told_on"
+NOTICES = {
+    ORDER_TOLD: "補正命令書の送付",
+    DEFENCE_TOLD: "弁明書の送付",
+    CONCLUSION_TOLD: "審理手続の終結の通知",
+    CHANGE_TOLD: "決定の取消しまたは変更の通知",
+    CONSULTATION_TOLD: "諮問をした旨の通知",
+    RULING_TOLD: "裁決書の送付",
+    DISCLOSURE_TOLD: "裁決により開示する旨の通知",
+}
+IN_THE_PROCEEDINGS = (PartyRole.APPELLANT, PartyRole.PARTICIPANT)
+UPHOLDING = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
+FULL_GRANT_ONLY = "審査会の答申を経ずに認容したときは、請求の全部に応じる決定に限られます（法第105条第1項）。"
+_WON = Q(ruling__in=UPHOLDING, is_by_third_party=False, outcome__isnull=False)
+NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on"))
+
+
+def objectors(appeal: Appeal) -> list[ThirdParty]:
+    """Who sent a 反対意見書 about the data of the appeal, whether or not the decision discloses it."""
+    rows = appeal.case.third_parties.standing().filter(opposes=True).select_related("document")
+    return [row for row in rows if row.document is None or appeal.outcome_id in (None, row.document.outcome_id)]
+
+
+def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bool) -> str:
+    """A sentence; empty in the cases of 法第105条第1項各号, and for an appeal that was withdrawn."""
+    if ruling in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
+        return ""
+    if ruling != Ruling.UPHELD:
+        return "裁決は、答申の後に行います。"
+    if objectors(appeal):
+        return "反対意見書が提出されているため、全部を認容するときも諮問が必要です（法第105条第1項第2号）。"
+    if appeal.is_by_third_party or (appeal.outcome_id is None and not grants_all):
+        return "諮問を省略できるのは、請求の全部に応じる裁決をするときだけです（法第105条第1項）。"
+    return ""
+
+
+def overturns(appeal: Appeal) -> bool:
+    """Whether the ruling revokes or changes a decision, so that another has to follow."""
+    return appeal.ruling in UPHOLDING and appeal.outcome is not None and appeal.outcome.kind != OutcomeKind.TRANSFERRED
+
+
+def is_won(appeal: Appeal) -> bool:
+    """Whether it does so for the requester."""
+    return overturns(appeal) and not appeal.is_by_third_party
+
+
+def discloses_more(appeal: Appeal) -> bool:
+    """Whether the ruling changes a decision so that the requester gets what was withheld."""
+    return is_won(appeal) and appeal.case.kind == RequestKind.DISCLOSURE
+
+
+def results_after(appeal: Appeal) -> list[OutcomeKind]:
+    """What the requester may be told after the ruling: the decision that was entered, else any that is allowed."""
+    return [OutcomeKind(appeal.new_kind)] if appeal.new_kind else results_allowed(appeal)
+
+
+def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
+    """What may be decided after the ruling. Data that was never examined may still be refused."""
+    if appeal.outcome is None or not overturns(appeal):
+        return []
+    if appeal.is_by_third_party:  # one that was revoked for its procedure may come out as before
+        whole = [OutcomeKind.REFUSED, OutcomeKind.PARTIAL, OutcomeKind.FULL]
+        return whole if appeal.ruling == Ruling.UPHELD else [OutcomeKind.PARTIAL]
+    if appeal.ruling == Ruling.UPHELD and appeal.reported_on is None:
+        return [OutcomeKind.FULL if appeal.case.kind == RequestKind.DISCLOSURE else OutcomeKind.ACCEPTED]
+    is_unexamined = OutcomeKind(appeal.outcome.kind) in {*WITHOUT_DOCUMENTS, OutcomeKind.DISMISSED}
+    if appeal.case.kind != RequestKind.DISCLOSURE:
+        return [OutcomeKind.ACCEPTED, OutcomeKind.DECLINED] if is_unexamined else [OutcomeKind.ACCEPTED]
+    shown = [OutcomeKind.FULL, OutcomeKind.PARTIAL] if appeal.ruling == Ruling.UPHELD else [OutcomeKind.PARTIAL]
+    return [*shown, OutcomeKind.REFUSED] if is_unexamined else shown
+
+
+def corrects() -> Q:
+    """`Decision.corrects` as a condition on appeals, for the lists of requests."""
+    told = Letter.objects.issued().filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION)
+    accepted = Exists(told.filter(layout_code__endswith=f"-{OutcomeKind.ACCEPTED}"))
+    is_examined = Q(outcome__kind__in=(OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED))
+    return _WON & Q(case__kind=RequestKind.CORRECTION) & (is_examined | Q(accepted) | Q(new_kind=OutcomeKind.ACCEPTED))
+
+
+def not_carried_out() -> Q:
+    """The appeals that overturned a decision and that no new notice has followed, nor an execution of what was won.
+
+    A request that was closed after the ruling stays as it is.
+    """
+    told = Letter.objects.sent().filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION)
+    # On the day of the ruling itself, an execution may still be that of the first decision.
+    same_day = Q(executed_on=OuterRef("ruled_on")) & ~Q(outcome__kind__in=SHOWING)
+    since = Q(executed_on__gt=OuterRef("ruled_on")) | same_day
+    shown = Execution.objects.standing().filter(since, outcome=OuterRef("outcome"))
+    overturned = Q(ruling__in=UPHOLDING, outcome__isnull=False) & ~Q(outcome__kind=OutcomeKind.TRANSFERRED)
+    untold = ~Q(Exists(told)) & Q(new_notified_on=None)
+    return overturned & NOT_CLOSED_SINCE & untold & (Q(is_by_third_party=True) | ~Q(Exists(shown)))
+
+
+def unserved() -> Q:
+    """The parties who are owed the 裁決書, or word of what it changed. A request closed since stays as it is."""
+    ruled = Q(appeal__is_removed=False, appeal__ruled_on__isnull=False) & ~Q(appeal__ruling=Ruling.WITHDRAWN)
+    is_open = Q(case__closed_on=None) | Q(case__closed_on__lt=F("appeal__ruled_on"))
+    changed = Q(appeal__ruling__in=UPHOLDING, appeal__outcome__kind__in=SHOWING) & is_open
+    served = Q(role__in=IN_THE_PROCEEDINGS) | (Q(role=PartyRole.REQUESTER, appeal__ruling__in=UPHOLDING) & is_open)
+    told = Q(role=PartyRole.OBJECTOR, third_party__told_on__isnull=False, change_told_on=None)
+    return ruled & ((served & Q(ruling_told_on=None)) | (changed & told))
+
+
+def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organs: Collection[Organ]) -> None:
+    """A 不作為 that was upheld without the 審査会 binds the decision of its 実施機関. Raises ValidationError."""
+    if kind in (OutcomeKind.FULL, OutcomeKind.ACCEPTED):
+        return
+    rows = case.appeals.standing().filter(outcome=None, ruling=Ruling.UPHELD, reported_on=None)
+    if any(one.organ is None or one.organ in organs for one in rows.filter(ruled_on__lte=decided_on)):
+        raise ValidationError({"kind": FULL_GRANT_ONLY})
+
+
+def parties_of(appeal: Appeal) -> list[AppealParty]:
+    """Its parties, the appellant first, each with the appeal and the request at hand."""
+    rows = list(appeal.parties.standing().select_related("third_party"))
+    for row in rows:
+        row.case = appeal.case
+        if row.third_party is not None:
+            row.third_party.case = appeal.case
+    return sorted(rows, key=lambda row: PartyRole.values.index(row.role))
+
+
+def rulings_on(outcome: Outcome) -> list[Appeal]:
+    """The appeals against a decision that were ruled upon."""
+    rows = list(outcome.appeals.standing().exclude(ruled_on=None))
+    for row in rows:
+        row.case = outcome.case
+    return rows

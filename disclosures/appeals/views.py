@@ -1,0 +1,225 @@
+"""Pages of an appeal (審査請求), and its panel on the page of the request."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, cast
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils import timezone
+from django.views.decorators.http import require_GET
+
+from common.views import download
+from disclosures.appeals import forms
+from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
+from disclosures.appeals.notices import owed, wait_of
+from disclosures.appeals.proceedings import lateness, omissions, pending
+from disclosures.appeals.reports import read_report
+from disclosures.appeals.rules import NOTICES, overturns, parties_of
+from disclosures.appeals.services import course, hearing, parties, reversals
+from disclosures.forms.parts import RemovalForm
+from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, Ruling
+from disclosures.services.deadlines import policy_of
+from disclosures.terms import execution_earliest
+from disclosures.views.answering import RequestFormView, find_request
+from disclosures.views.guarding import confidential
+from disclosures.views.reading import opened
+from disclosures.views.rows import RemovalView, RowFormView
+from organization.models import User
+from web.refusals import refusals_as_message
+
+
+@dataclass(frozen=True)
+class ShownParty:
+    """A party as the page shows it; `notices`: each that is owed, with the day on which it went out."""
+
+    row: AppealParty
+    name: str
+    notices: list[tuple[str, date | None]]
+
+
+@dataclass(frozen=True)
+class ShownDecision:
+    """The decision after a ruling; the texts for whoever reads."""
+
+    words: str
+    is_editable: bool
+    withheld: list[Part]
+    newly_shown: list[str]
+    newly_withheld: list[str]
+
+
+@dataclass(frozen=True)
+class ShownAppeal:
+    """An appeal as the page shows it; `earliest`: the first day of an execution after its ruling, and why."""
+
+    row: Appeal
+    claim: str
+    parties: list[ShownParty]
+    earliest: tuple[date, str] | None
+    warnings: list[str]
+    events: list[tuple[AppealEvent, str]]
+    summary: str
+    decision: ShownDecision | None
+
+
+def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
+    """The standing appeals; texts and names for whoever `reads`."""
+    found = []
+    for row in case.appeals.standing().select_related("outcome", "organ"):
+        theirs = parties_of(row)
+        wait = max(filter(None, map(wait_of, theirs)), default=None)
+        earliest = (execution_earliest(policy_of(case), wait.since), wait.article) if wait else None
+        shown = [_party(party, reads=reads) for party in theirs]
+        warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
+        events = [(one, opened(one, "note", reads=reads)) for one in case.appeal_events.standing().filter(appeal=row)]
+        claim, summary = (opened(row, name, reads=reads) for name in ("claim", "report_summary"))
+        found.append(ShownAppeal(row, claim, shown, earliest, warnings, events, summary, _decision(row, reads=reads)))
+    return found
+
+
+def _decision(appeal: Appeal, *, reads: bool) -> ShownDecision | None:
+    if appeal.outcome is None or not overturns(appeal):
+        return None
+    words = result_words(appeal.outcome, kind) if (kind := new_kind_of(appeal)) else "未了"
+    shown, withheld = changes(appeal) if reads else ([], [])
+    parts = parts_after(appeal) if reads else []
+    return ShownDecision(words, not hearing.why_not_redecidable(appeal), parts, shown, withheld)
+
+
+def _party(party: AppealParty, *, reads: bool) -> ShownParty:
+    name = "請求者" if party.is_requester else opened(party.third_party or party, "name", reads=reads) or "第三者"
+    return ShownParty(party, name, [(NOTICES[field], getattr(party, field)) for field in owed(party)])
+
+
+class FileAppealView(RowFormView):
+    form_class = forms.FileAppealForm
+    form_takes = {"about": "object"}
+    service = course.file_appeal
+    heading = "審査請求の受付"
+    rows = "outcomes"
+
+    def perform(self, form: Any) -> Any:
+        """A late appeal is received all the same: only a ruling dismisses it."""
+        appeal = super().perform(form)
+        if late := lateness(appeal):
+            messages.warning(self.request, late)
+        return appeal
+
+
+class FileInactionAppealView(RequestFormView):
+    form_class = forms.FileInactionAppealForm
+    form_takes = {"about": "object"}
+    service = course.file_inaction_appeal
+    heading = "不作為についての審査請求の受付"
+    explanation = "決定をしないことについての審査請求です（行政不服審査法第3条）。決定の期限は止まりません。"
+
+
+class JoinAppealView(RowFormView):
+    form_class = forms.JoinAppealForm
+    form_takes = {"case": "object.case", "on": "today"}
+    service = parties.join_appeal
+    heading = "参加人の登録"
+    rows = "appeals"
+
+
+class RemoveParticipantView(RowFormView):
+    form_class = RemovalForm
+    service = parties.remove_participant
+    heading = "参加人の取消し"
+    submit_label = "取消しを確定"
+    rows = "appeal_parties"
+
+
+class NotifyPartyView(RowFormView):
+    form_class = forms.NotifyPartyForm
+    form_takes = {"party": "object"}
+    service = parties.notify_party
+    heading = "審査請求の関係人への通知"
+    explanation = "「通知書等」から発出したときは、その日が自動で登録されます。"
+    rows = "appeal_parties"
+
+
+class ConsultAppealView(RowFormView):
+    form_class = forms.ConsultAppealForm
+    service = course.consult_appeal
+    heading = "審査会への諮問"
+    rows = "appeals"
+
+
+class RecordAppealEventView(RowFormView):
+    form_class = forms.AppealEventForm
+    service = hearing.record_appeal_event
+    heading = "審理の経過の登録"
+    rows = "appeals"
+
+
+class RemoveAppealEventView(RemovalView):
+    heading = "審理の経過の取消し"
+    rows = "appeal_events"
+
+
+class RedecideView(RowFormView):
+    form_class = forms.RedecideForm
+    form_takes = {"appeal": "object"}
+    service = hearing.redecide_appeal
+    heading = "裁決に基づく決定"
+    template_name = "disclosures/appeal_form.html"
+    rows = "appeals"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"warnings": list(filter(None, [hearing.why_not_redecidable(self.object)])), "is_wide": True}
+
+
+class ReportAppealView(RowFormView):
+    form_class = forms.ReportAppealForm
+    service = course.report_appeal
+    heading = "審査会の答申"
+    rows = "appeals"
+
+
+@confidential
+@require_GET
+def appeal_report_pdf(request: HttpRequest, pk: int, row: int) -> HttpResponse:
+    """答申書のダウンロード. An uploaded PDF is saved, never shown in the browser."""
+    case = find_request(request, "appeal_report_pdf", pk)
+    appeal: Any = get_object_or_404(case.appeals.standing().exclude(report_file=None), pk=row)
+    with refusals_as_message(request):
+        content = read_report(appeal, appeal.report_file, actor=cast(User, request.user))
+        return download(content, f"{case.number}の答申書.pdf", "application/pdf")
+    return redirect(case)
+
+
+class RuleAppealView(RowFormView):
+    form_class = forms.RuleAppealForm
+    form_takes = {"appeal": "object"}
+    service = course.rule_appeal
+    heading = "裁決"
+    template_name = "disclosures/appeal_form.html"
+    rows = "appeals"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"warnings": [*filter(None, [lateness(self.object)]), *omissions(self.object, self.today)]}
+
+    def perform(self, form: Any) -> Any:
+        """A warning only: the hearing may have been held on paper, and a 却下 needs none."""
+        omitted = omissions(self.object, form.cleaned_data["ruled_on"])
+        appeal = super().perform(form)
+        if omitted and appeal.ruling not in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
+            messages.warning(self.request, f"審理手続の記録が不足したまま、裁決を登録しました。{''.join(omitted)}")
+        return appeal
+
+
+class UndoRulingView(RowFormView):
+    form_class = RemovalForm
+    service = reversals.undo_appeal_ruling
+    heading = "裁決の登録の取消し"
+    explanation = "誤って登録した裁決を取り消します。裁決の後に登録した通知日と決定、およびその下書きも取り消されます。"
+    submit_label = "取消しを確定"
+    rows = "appeals"
+
+
+class RemoveAppealView(RemovalView):
+    heading = "審査請求の取消し"
+    rows = "appeals"

@@ -1,0 +1,302 @@
+"""書類の下書き: the sections of a sheet from the facts, in the layout of the paper's day; what is unknown stays empty.
+
+In a 速報 what is unknown reads 「調査中」. What no fact of the case can say (a telephone number) is marked to be
+filled in.
+"""
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from common.leaks import DATA_NAMES, Law
+from common.wareki import BLANK, format_date
+from incidents import citing, printed_rows
+from incidents.models import (
+    Audience,
+    CauseCertainty,
+    Counted,
+    Means,
+    NoticeExemption,
+    Publication,
+    SecondaryDamage,
+    StatementKind,
+    Strand,
+    Telling,
+)
+from incidents.printed_rows import Entry
+from incidents.statements.facts import Facts
+from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET
+from printing.prose.cleaning import BAR
+from printing.prose.filling import TO_FILL
+
+# What the Commission's form asks for besides the nine items.
+DETAILS = ("report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media", "events")
+_FULL = str.maketrans("0123456789", "０１２３４５６７８９")
+_ONCE = ("when", "contact")  # sections that several incidents of one release share
+_DAMAGE = {
+    SecondaryDamage.HAPPENED.value: "二次被害が発生しています。",
+    SecondaryDamage.FEARED.value: "二次被害が発生するおそれがあります。",
+    SecondaryDamage.NONE.value: "現時点で、二次被害は確認されていません。",
+}
+# What a press release says of the facts that it must tell and that the case still lacks.
+PENDING = {**dict.fromkeys(("persons", "data_items", "cause"), UNKNOWN_YET), "after": "再発防止策は、検討中です。"}
+_UNPUBLISHED = {
+    Publication.AT_ONCE.value: "未公表（速やかに公表する予定）",
+    Publication.BATCH.value: "未公表（他の事故とまとめて公表する予定）",
+    Publication.WITHHELD.value: "公表しない",
+}
+# What earlier releases drafted, and today's words for the same facts.
+_REWORDED = {  # released
+    "ふくまれる": "含まれる",
+    "をこえる": "を超える",
+    "すぐに公表": "直ちに公表",
+    "・　": "・",
+    "扱っていた数": "取扱数",
+    "で、代わりの措置をとる": "なため、代替措置を講じる",
+}
+Spec = Mapping[str, Any]
+Wording = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Drafted:
+    """下書きの節."""
+
+    key: str
+    heading: str
+    style: str
+    text: str
+
+
+def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
+    """The sections of a sheet of `kind`, as its layout lists them; one without facts has the layout's own words."""
+    facts, found = replace(facts, law=law), []
+    for spec in wording["sections"]:
+        text = _text(facts, law, spec, wording)
+        is_item = spec["style"] != "head" and (spec.get("number", True) or spec["key"] in DETAILS)
+        if not text and kind == StatementKind.PROMPT and is_item and spec["heading"]:
+            text = UNKNOWN_YET
+        if not text and kind == StatementKind.PRESS_RELEASE:
+            text = PENDING.get(spec["key"], "")
+        found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
+    return found
+
+
+def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Wording) -> list[Drafted]:
+    """As `draft`, for one incident or several: in each section, every incident's words under its number and title."""
+    if len(all_facts) == 1:
+        return draft(all_facts[0], kind, law, wording)
+    found = []
+    for spec in wording["sections"]:
+        drafted = _DRAFTS.get(spec["key"])
+        said = [drafted(facts, spec, wording) if drafted else "" for facts in all_facts]
+        said = [words or PENDING.get(spec["key"], "") for words in said]
+        if spec["key"] in _ONCE:
+            parts = list(dict.fromkeys(said))
+        else:
+            numbered = enumerate(zip(all_facts, said, strict=True), 1)
+            parts = [f"{_label(number, facts)}\n{words}" for number, (facts, words) in numbered if words]
+        text = "\n".join(filter(None, [*parts, spec.get("text", "")]))
+        found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
+    return found
+
+
+def says_the_same(key: str, drafted: str, now: str) -> bool:
+    """Whether two drafts of a section tell the same facts, though an earlier release worded the first."""
+    return _in_todays_words(key, drafted) == _in_todays_words(key, now)
+
+
+def _in_todays_words(key: str, text: str) -> str:
+    if key == "secondary_damage":
+        first, end, rest = text.partition("\n")
+        sentences = {str(choice.label): _DAMAGE[choice] for choice in SecondaryDamage}
+        return sentences.get(first, first) + end + rest
+    if key in ("lead", "basis", "heads"):
+        text = citing.without_titles(text)
+    if key == "reporter":  # earlier drafts name no facility
+        text = text.partition(f"\n{FACILITY}")[0]
+    if key == "contact":  # earlier notices name the 所管 after the municipality
+        text = re.sub(r"\A(\S+)　.*", r"\1", text)
+    for old, new in _REWORDED.items():
+        text = text.replace(old, new)
+    if key == "after":  # earlier releases left out what is pending, with the label of its incident
+        text = re.sub(rf"(?:事案.*\n)?{PENDING[key]}\n?", "", text).strip()
+    if key == "publication":  # earlier reports began with the way that was decided
+        first, _, rest = text.partition("\n")
+        ways = {str(way.label): _UNPUBLISHED[way] for way in Publication}
+        text = (rest or ways[first]) if first in ways else text
+    return text
+
+
+def _label(number: int, facts: Facts) -> str:
+    """「事案１　通知の誤送付」; a bar in it would make a row of a timeline."""
+    return f"事案{str(number).translate(_FULL)}　{facts.incident.title.replace(BAR, '／')}"
+
+
+def joint_title(count: int, wording: Wording) -> str:
+    """The title of a release about `count` incidents."""
+    return str(wording["phrases"]["title"]).replace("{title}", f"個人情報に係る事故（{count}件）")[:200]
+
+
+def title_of(facts: Facts, law: str, wording: Wording) -> str:
+    """The title that the layout makes of the case's, at most as long as the column."""
+    title = facts.incident.title
+    phrase = _named(wording["phrases"]["title"], law)
+    ending = phrase.rpartition("}")[2]
+    return (title if ending and title.endswith(ending) else phrase.replace("{title}", title))[:200]
+
+
+def issuer_of(*all_facts: Facts) -> str:
+    """The 所管 in their order, as one writes them on a sheet."""
+    names = dict.fromkeys(name.replace(" ", "") for facts in all_facts for name in facts.departments)
+    return "／".join(names)[:200]
+
+
+def _named(words: str, law: str) -> str:
+    """What the law of a report calls the data."""
+    return words.replace("{data}", DATA_NAMES[Law(law or Law.ACT)])
+
+
+def _text(facts: Facts, law: str, spec: Spec, wording: Wording) -> str:
+    key, own = spec["key"], spec.get("text", "")
+    if "{law}" in own:  # a notice that no law asks for cites none
+        own = own.replace("{law}", facts.details[LAW]) if facts.details.get(LAW) else ""
+    if key in facts.details:
+        said = facts.details[key]
+    elif key == "heads":
+        said = "\n".join(f"{head.article}（{head.words}）" for head in facts.heads if head.law == law)
+    else:
+        said = _DRAFTS[key](facts, spec, wording) if key in _DRAFTS else ""
+    return "\n".join(filter(None, [said, _named(own, law)]))
+
+
+def _day(facts: Facts, spec: Spec, wording: Wording) -> str:
+    """「12月3日（金）」."""
+    return format_date(facts.day, "weekday").partition("年")[2]
+
+
+def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:
+    return facts.incident.summary
+
+
+def _course(facts: Facts, spec: Spec, wording: Wording) -> str:
+    return _rows(facts.strands[Strand.COURSE], spec, wording)
+
+
+def _usage(facts: Facts, spec: Spec, wording: Wording) -> str:
+    return _rows(facts.strands[Strand.USAGE], spec, wording)
+
+
+def _rows(entries: list[Entry], spec: Spec, wording: Wording) -> str:
+    if wording["rows"] == "column":
+        return printed_rows.written(printed_rows.by_column(entries))
+    return printed_rows.written(printed_rows.by_day_lines(entries, spec.get("mark", "")))
+
+
+def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
+    """What the ward did, and whom it told where no line of the timeline says so."""
+    lines = facts.strands[Strand.RESPONSE]
+    told = [Entry(one.told_on, "", _told(one)) for one in facts.tellings if not _is_said(one, facts)]
+    rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day)
+    if spec["style"] == "timeline":
+        return printed_rows.written(rows)
+    return "\n".join(spec.get("mark", "") + "　".join(filter(None, [row.when, row.text])) for row in rows)
+
+
+def _is_said(telling: Telling, facts: Facts) -> bool:
+    """Whether a line of that day names whom the telling was to."""
+    names = [telling.name or telling.get_audience_display(), *(["各家庭", "名に"] if telling.persons else [])]
+    lines = facts.strands[Strand.RESPONSE] + facts.strands[Strand.COURSE]
+    return any(line.day.start == telling.told_on.start and any(name in line.text for name in names) for line in lines)
+
+
+def _told(telling: Telling) -> str:
+    """「文教委員会で当該事案を報告」, 「本人（36名）に通知」, 「個人情報保護委員会に報告（速報）」."""
+    to = telling.name or telling.get_audience_display()
+    if telling.means == Means.MEETING:
+        return f"{to}で当該事案を報告"
+    if telling.means == Means.FORM and (report := re.search("[速確]報", telling.note)):
+        return f"{to}に報告（{report[0]}）"
+    number = f"（{telling.persons:,}名）" if telling.persons else ""
+    return f"{to}{number}に{'通知' if telling.audience == Audience.PERSONS else '報告'}"
+
+
+def _lost(facts: Facts, spec: Spec, wording: Wording) -> str:
+    return "　".join(filter(None, [facts.incident.data_items, "、".join(facts.figures[Counted.AFFECTED])]))
+
+
+def _measures(facts: Facts, spec: Spec, wording: Wording) -> str:
+    """One a line, numbered where the layout says so: 「（１）…」."""
+    mark = spec.get("mark", "")
+    return "\n".join(
+        mark.replace("{n}", str(number).translate(_FULL)) + text.replace("\n", "")
+        for number, text in enumerate(facts.measures, 1)
+    )
+
+
+def _contact(facts: Facts, spec: Spec, wording: Wording) -> str:
+    name = facts.departments[0] if facts.departments else ""
+    return f"{name}\n電話　{TO_FILL}"
+
+
+def _data_items(facts: Facts, spec: Spec, wording: Wording) -> str:
+    return facts.incident.data_items
+
+
+def _persons(facts: Facts, spec: Spec, wording: Wording) -> str:
+    """The affected; what was only handled stands apart, in its own words."""
+    affected, handled = (facts.figures[counted] for counted in (Counted.AFFECTED, Counted.HANDLED))
+    words = [*affected, *([f"（取扱数：{'、'.join(handled)}）"] if handled and affected else [])]
+    return "\n".join(words)
+
+
+def _cause(facts: Facts, spec: Spec, wording: Wording) -> str:
+    incident = facts.incident
+    is_guess = incident.cause and incident.cause_certainty == CauseCertainty.PRESUMED
+    return f"{incident.cause}（推定）" if is_guess else incident.cause
+
+
+def _damage(facts: Facts, spec: Spec, wording: Wording) -> str:
+    incident = facts.incident
+    is_worded = wording.get("letterhead") and incident.secondary_damage
+    said = _DAMAGE[incident.secondary_damage] if is_worded else incident.get_secondary_damage_display()
+    return "\n".join(filter(None, [said, incident.secondary_damage_note]))
+
+
+def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
+    incident = facts.incident
+    told = facts.told(Audience.PERSONS)
+    rows = printed_rows.by_column([Entry(one.told_on, "", _told(one)) for one in told], BLANK)
+    lines = [f"{row.when}　{row.text}" for row in rows]
+    if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
+        lines += [incident.get_notice_exemption_display(), incident.substitute_measure]
+    return "\n".join(filter(None, lines))
+
+
+def _publication(facts: Facts, spec: Spec, wording: Wording) -> str:
+    """What was published by the day of the paper; a decision alone is an intention."""
+    published = facts.incident.published_on
+    lines = [f"{format_date(day, 'weekday')}プレスリリースにより公表" for day in facts.released_on]
+    if published.start and published.start <= facts.day and published.start not in facts.released_on:
+        lines.append(f"{published.told()}公表")
+    return "\n".join(lines) or _UNPUBLISHED.get(facts.incident.publication, "")
+
+
+_DRAFTS: dict[str, Callable[[Facts, Spec, Wording], str]] = {
+    "when": _day,
+    "overview": _overview,
+    "course": _course,
+    "usage": _usage,
+    "response": _response,
+    "lost": _lost,
+    "measures": _measures,
+    "after": _measures,
+    "contact": _contact,
+    "data_items": _data_items,
+    "persons": _persons,
+    "cause": _cause,
+    "secondary_damage": _damage,
+    "person_response": _person_response,
+    "publication": _publication,
+}

@@ -1,0 +1,340 @@
+"""事故の書類の入力らん."""
+
+import re
+import uuid
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.formfields import WholeDateField
+from common.validators import long_text, reason_text
+from common.wareki import format_date
+from incidents.ditto import is_ditto
+from incidents.duties import owed_laws
+from incidents.duties.facts import persons_of
+from incidents.duties.standing import duties_of
+from incidents.forms.tellings import MOST_PERSONS
+from incidents.models import (
+    LEAK_REPORTS,
+    Incident,
+    SecondaryDamage,
+    Statement,
+    StatementKind,
+    StatementSection,
+    Style,
+)
+from incidents.statements.checks import has_letterhead, sections_to_edit
+from incidents.statements.completeness import UNHEADED, is_named_gap, missing_parts
+from incidents.statements.completion import unknown_facts
+from incidents.statements.composition import PENDING
+from incidents.statements.form_items import UNKNOWN_YET
+from incidents.statements.joint_releases import candidates
+from incidents.statements.paper_kind import RECIPIENTS
+from incidents.statements.services import Words
+from organization.models import User
+from printing.letterhead import NO_SEAL, SEALS
+from printing.prose.cleaning import clean
+from printing.prose.filling import TO_FILL, is_unfilled
+from web.forms import ECHO, CaseForm, area
+
+_HINTS = {
+    Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",
+    Style.LIST: "1行に1つ。「・」や「（１）」も入力します。",
+}
+_HELP = {
+    "to": "個人の氏名や住所は入力しません。事故の書類は暗号化されず、発出後は消去できません。",
+    "finder": "例：職員、委託先、本人、本人以外の住民。氏名は入力しません。",
+    "media": "例：紙、電子メール、USBメモリ",
+    "contact": "他の課を問合せ先にする場合は、課名、所在地および電話番号を併せて変更します。",
+    "other": "ない場合は「なし」と入力します。",
+    "events": "時系列で、1行に1つ入力します。",
+}
+_FACT_HELP = {"measures": "1行に1つ入力します。", "persons": "「150名分」のように、数と単位を入力します。"}
+_SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
+_BLANK = re.compile(rf"(\S+)　{TO_FILL}")
+_ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
+
+
+class DraftStatementForm(CaseForm):
+    """書類の作成."""
+
+    kind = forms.ChoiceField(label="種類", choices=StatementKind)
+    law = forms.ChoiceField(label="法律", required=False, help_text="漏えい等報告の場合に選択します。")
+    paper_day = WholeDateField(
+        label="書類の日付",
+        widget=forms.TextInput(attrs=ECHO),
+        help_text="この日の様式で、この日までの事案の内容から作成します。",
+    )
+    others = forms.ModelMultipleChoiceField(
+        label="併せて発表する事故",
+        queryset=Incident.objects.none(),
+        required=False,
+        widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
+        help_text="複数の事故を1つのプレスリリースで発表するときに選択します。",
+    )
+    token = forms.UUIDField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["law"].choices = [("", "（なし）"), *((law.value, law.label) for law in owed_laws(incident))]
+        laws = self.fields["law"].choices
+        if len(laws) == 2 and not self.initial.get("law"):
+            self.initial["law"] = laws[1][0]
+        self.fields["paper_day"].initial = format_date(timezone.localdate())
+        self.fields["token"].initial = uuid.uuid4
+        others = self.fields["others"]
+        others.queryset = candidates(incident, timezone.localdate())
+        others.label_from_instance = lambda other: f"{other}（{other.occurred_on.text}）"
+        if not self.is_bound and not others.queryset.exists():
+            del self.fields["others"]
+
+    def clean(self) -> dict[str, Any]:
+        """A law for a 漏えい等報告, and for nothing else."""
+        given = super().clean() or {}
+        is_leak_report = given.get("kind") in LEAK_REPORTS
+        if is_leak_report and not given.get("law") and "law" not in self.errors:
+            self.add_error("law", self._no_law())
+        if not is_leak_report:
+            given["law"] = ""
+        return given
+
+    def _no_law(self) -> str:
+        if len(self.fields["law"].choices) > 1:
+            return "報告の根拠となる法律を選択してください。"
+        return "報告対象に該当する号がありません。先に報告義務を判定してください。"
+
+
+class StatementForm(CaseForm):
+    """書類の編集: the heading and the text of each section."""
+
+    title = forms.CharField(label="件名", max_length=200)
+    issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
+    paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO))
+    number = forms.CharField(label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。")
+    seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, sections: Iterable[StatementSection], has_letterhead: bool, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if not has_letterhead:
+            del self.fields["number"], self.fields["seal"]
+        self.keys = []
+        for section in sections:
+            self.keys.append(section.key)
+            name = section.heading or UNHEADED.get(section.key, "本文")
+            self.fields[f"heading_{section.key}"] = forms.CharField(
+                label=f"見出し（{name}）", max_length=120, required=False
+            )
+            self.fields[f"text_{section.key}"] = forms.CharField(
+                label=name,
+                required=False,
+                widget=area(2 if section.key in _SHORT else _ROWS[Style(section.style)]),
+                validators=[long_text],
+                help_text=_HELP.get(section.key) or _HINTS.get(Style(section.style), ""),
+            )
+
+    @classmethod
+    def of(cls, statement: Statement) -> dict[str, Any]:
+        """What the boxes show."""
+        shown = {name: getattr(statement, name) for name in ("title", "issuer", "number", "lock")}
+        shown["seal"] = statement.seal or NO_SEAL
+        shown["paper_day"] = format_date(statement.paper_day)
+        for section in sections_to_edit(statement):
+            shown[f"heading_{section.key}"] = section.heading
+            shown[f"text_{section.key}"] = section.text
+        return shown
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments; what was not sent at all stays as it is."""
+        given = self.cleaned_data
+        keys = [key for key in self.keys if f"text_{key}" in self.data]
+        words = {key: Words(given[f"heading_{key}"], clean(given[f"text_{key}"])) for key in keys}
+        sent = [name for name in ("number", "seal") if name in given and name in self.data]
+        return {name: given[name] for name in ("title", "issuer", "paper_day", "lock", *sent)} | {"words": words}
+
+
+def _has_labelled_blanks(section: StatementSection) -> bool:
+    """Whether it has blanks, and each is a line like 「電話　（記入してください）」."""
+    blanks = [line for line in section.text.split("\n") if is_unfilled(line)]
+    return bool(section.heading and blanks) and all(map(_BLANK.fullmatch, blanks))
+
+
+class CompleteStatementForm(CaseForm):
+    """必要事項の入力: only what keeps a draft from being issued; what reads 調査中 in a 速報 is folded away."""
+
+    number = forms.CharField(label="文書番号", max_length=40, required=False)
+    paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO))
+    seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
+    issuer = forms.CharField(label="発出者", max_length=200, required=False)
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, statement: Statement, actor: User, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.templates: dict[str, list[str]] = {}  # by key, the lines of a section whose blanks are asked one by one
+        self.statement, sections, is_headed = statement, sections_to_edit(statement), has_letterhead(statement)
+        self.needed = frozenset(one.field for one in missing_parts(statement, sections, has_letterhead=is_headed))
+        if not is_headed:
+            del self.fields["number"], self.fields["seal"]
+        if "issuer" not in self.needed:
+            del self.fields["issuer"]
+        facts, first = unknown_facts(statement), set(self.fields)
+        for section in sections:
+            if _has_labelled_blanks(section):
+                self._ask_blanks(section, actor)
+            elif f"text_{section.key}" in self.needed or section.text in PENDING.values():
+                self._ask(section, is_fact=section.key in facts)
+            if section.key == "discovered" and "text_discovered" in self.fields:
+                first.add(self._ask_day_of_discovery(section))
+            if is_headed and section.key == "contact":
+                first.add(self._offer_contact(section))
+        if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
+            self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
+            first.add("text_secondary_damage")
+        folded = tuple(name for name in self.fields if name not in first | self.needed)
+        self.SECTIONS = (("調査中の項目（判明している場合に入力）", folded),)
+
+    def _ask_day_of_discovery(self, section: StatementSection) -> str:
+        """The name of its field, which takes a date and is never folded away: the deadlines count from that day."""
+        field = self.fields["text_discovered"]
+        field.widget = forms.TextInput(attrs=ECHO)
+        field.help_text = f"報告期限の起算日です。年月日まで入力します。{field.help_text}"
+        if section.text == UNKNOWN_YET:
+            self.initial["text_discovered"] = ""
+            self.optional_notes = {"text_discovered": f"空欄の場合は「{UNKNOWN_YET}」"}
+        return "text_discovered"
+
+    def _offer_contact(self, section: StatementSection) -> str:
+        """The name of the field in which the contact can be changed; its blanks keep their own fields."""
+        if section.key not in self.templates:
+            self._ask(section, is_fact=False)
+            return "text_contact"
+        lines = [line for line in self.templates[section.key] if not is_unfilled(line)]
+        self.fields["contact_lines"] = forms.CharField(
+            label=section.heading,
+            required=False,
+            initial="\n".join(lines),
+            widget=area(max(2, len(lines))),
+            validators=[long_text],
+            help_text=_HELP["contact"],
+        )
+        return "contact_lines"
+
+    def _ask_blanks(self, section: StatementSection, actor: User) -> None:
+        lines = self.templates[section.key] = section.text.split("\n")
+        for place, line in enumerate(lines):
+            if blank := _BLANK.fullmatch(line):
+                name = f"blank_{section.key}_{place}"
+                self.fields[name] = forms.CharField(
+                    label=f"{section.heading}の{blank[1]}",
+                    max_length=200,
+                    required=False,
+                    initial=actor.name if blank[1] == "担当者" else None,
+                )
+                self.needed |= {name}
+
+    def _ask(self, section: StatementSection, *, is_fact: bool) -> None:
+        name = section.heading or UNHEADED.get(section.key, "本文")
+        hint = _HELP.get(section.key) or _HINTS.get(Style(section.style), "")
+        if is_fact:
+            hint = f"{_FACT_HELP.get(section.key, '')}事案にも登録されます。"
+        if is_fact and section.key == "secondary_damage":
+            self.fields["secondary_damage"] = forms.ChoiceField(
+                label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect
+            )
+            name = "二次被害の内容"
+        self.fields[f"text_{section.key}"] = forms.CharField(
+            label=name,
+            required=False,
+            widget=area(max(2, section.text.count("\n") + 1)),
+            validators=[reason_text if is_fact else long_text],
+            help_text=hint,
+        )
+
+    @classmethod
+    def of(cls, statement: Statement) -> dict[str, Any]:
+        """The initial values."""
+        return StatementForm.of(statement)
+
+    def clean_text_discovered(self) -> str:
+        """A whole date, or words that say that it is not known."""
+        text: str = self.cleaned_data["text_discovered"]
+        if not text:
+            return "" if "text_discovered" in self.needed else UNKNOWN_YET
+        if text == UNKNOWN_YET or is_named_gap(text):
+            return text
+        return format_date(WholeDateField().clean(text))
+
+    def clean_text_cause(self) -> str:
+        """The case refuses 「同上」 as its cause."""
+        cause: str = self.cleaned_data["text_cause"]
+        if is_ditto(cause):
+            raise forms.ValidationError("「同上」ではなく、この事故の原因を入力してください。")
+        return cause
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments; what was not sent at all stays as it is."""
+        given = {name: value for name, value in self.cleaned_data.items() if name in self.data}
+        texts = {name.removeprefix("text_"): clean(given.pop(name)) for name in list(given) if name.startswith("text_")}
+        for key, lines in self.templates.items():
+            filled = [given.pop(f"blank_{key}_{place}", "") or TO_FILL for place in range(len(lines))]
+            texts[key] = "\n".join(line.replace(TO_FILL, words) for line, words in zip(lines, filled, strict=True))
+        if (contact := given.pop("contact_lines", None)) is not None and "contact_lines" in self.changed_data:
+            pairs = zip(self.templates["contact"], texts["contact"].split("\n"), strict=False)
+            blanks = [line for template, line in pairs if is_unfilled(template)]
+            texts["contact"] = "\n".join(filter(None, [clean(contact), *blanks]))
+        if given.get("secondary_damage") and texts.get("secondary_damage") == UNKNOWN_YET:
+            texts["secondary_damage"] = ""
+        return {"issuer": self.statement.issuer, **given, "texts": texts}
+
+
+class IssueForm(CaseForm):
+    """書類の発出."""
+
+    SECTIONS = (("外字・未対応文字がある場合", ("allow_missing",)),)
+
+    issued_on = WholeDateField(label="発出日", widget=forms.TextInput(attrs=ECHO))
+    allow_missing = forms.BooleanField(
+        label="外字・未対応文字を〓で印刷する",
+        required=False,
+        help_text="印刷できない文字があると表示された場合に選択します。",
+    )
+    facts_checked = forms.BooleanField(label="事案の変更を確認した", required=False)
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, statement: Statement, behind: Sequence[StatementSection], **kwargs: Any) -> None:
+        """`behind`: the sections whose facts have changed since they were drafted."""
+        super().__init__(*args, **kwargs)
+        if behind:
+            changed = "、".join(map(str, behind))
+            self.fields["facts_checked"].help_text = f"下書きの作成後に、事案の内容が変わった項目があります：{changed}"
+        else:
+            del self.fields["facts_checked"]
+        if statement.kind in RECIPIENTS:
+            self._ask_about_telling(statement)
+
+    def _ask_about_telling(self, statement: Statement) -> None:
+        is_report = statement.kind in LEAK_REPORTS
+        self.fields["records_telling"] = forms.BooleanField(
+            label="「報告・通知先」にも記録する",
+            required=False,
+            initial=True,
+            help_text="送付を登録したときに、送付日の日付で記録します。",
+        )
+        if not is_report:
+            counted = persons_of(statement.incident.quantities.filter(is_removed=False))
+            left = duties_of(statement.incident, timezone.localdate()).notice.gap.persons
+            self.fields["persons"] = forms.IntegerField(
+                label="通知した人数",
+                required=False,
+                min_value=1,
+                max_value=MOST_PERSONS,
+                initial=(left or counted.least) if counted and counted.least == counted.most else None,
+                help_text="この文書を送る人数です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
+            )
+
+    @classmethod
+    def of(cls, statement: Statement) -> dict[str, Any]:
+        """What the boxes show when the page opens."""
+        return {"issued_on": format_date(timezone.localdate()), "lock": statement.lock}

@@ -1,0 +1,331 @@
+"""事故の書類: drafted from the facts, edited, drafted anew, issued or dropped; what was issued never changes again."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict, replace
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID, uuid4
+
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
+
+from common import municipality
+from common.wareki import format_date
+from dispatches import errors
+from dispatches.services import approvals, issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
+from files import issued
+from files import services as files
+from history.errors import DomainError
+from history.once import AlreadySent, sent_before
+from history.writing import Actor
+from incidents.models import (
+    LEAK_REPORTS,
+    Incident,
+    IncidentStatus,
+    JointIncident,
+    Statement,
+    StatementKind,
+    StatementSection,
+    StatementStatus,
+)
+from incidents.models.statements import DUTY_PAPERS
+from incidents.services.receipts import receipt_number_of
+from incidents.sheets.statements import code_of
+from incidents.statements import composition, form_items
+from incidents.statements.checks import (
+    FactsChanged,
+    WrongIssueDay,
+    WrongPaperDay,
+    behind_the_facts,
+    drafted_from,
+    drafted_now,
+    has_letterhead,
+    known_day,
+    require_fit,
+    require_joinable,
+    require_known,
+    require_owed,
+    require_same_sections,
+    section_of,
+    sections_to_edit,
+    undecided_heads,
+    wording_of,
+)
+from incidents.statements.coverage import named_by
+from incidents.statements.facts import facts_of
+from incidents.statements.files import NOTICE, STATEMENT
+from incidents.statements.joint_releases import incidents_of
+from incidents.statements.notice_keys import give_key
+from organization import rules
+from organization.municipality import organ_name
+from printing import imprint, output, sheets
+from printing.letterhead import NO_SEAL
+
+
+class Words(NamedTuple):
+    """節の見出しと本文, as edited."""
+
+    heading: str
+    text: str
+
+
+class NoLongerDraft(errors.NoLongerDraft):
+    """Under its released name and parameter."""
+
+    def __init__(self, statement: Statement) -> None:
+        super().__init__(statement)
+
+
+class NoSuchSection(DomainError):
+    """ない節: the layout of the paper's day has none of this key, or the sheet has none."""
+
+    def __init__(self) -> None:
+        super().__init__("この項目は、現在の様式にありません。")
+
+
+class SectionRefused(DomainError):
+    """作れない節: what the facts give does not fit into a section."""
+
+    def __init__(self, section: StatementSection, refusal: ValidationError) -> None:
+        super().__init__(f"「{section}」を事案の内容から作成できません。{''.join(refusal.messages)}")
+
+
+@transaction.atomic
+def draft_statement(
+    incident: Incident,
+    *,
+    kind: str,
+    law: str,
+    paper_day: date,
+    token: UUID,
+    actor: Actor,
+    others: Iterable[Incident] = (),
+) -> Statement:
+    """書類の下書き from the facts, in the layout of `paper_day`; the same `token` again gives the first one back.
+
+    `law`: of a leak report, one for whose heads the case was found to be reported. `others`: further incidents
+    that a press release announces. Raises NotOwed, NotJoinable, WrongPaperDay, NoLayout, SectionRefused, AlreadySent.
+    """
+    rules.require(actor, "draft_statement", incident)
+    given = {"incident": incident, "kind": kind, "law": law, "paper_day": paper_day}
+    incidents = list(dict.fromkeys([incident, *others]))
+    if (there := sent_before(Statement, token, given)) is not None:
+        if incidents_of(there) != incidents:
+            raise AlreadySent(there)
+        return there
+    require_owed(incident, kind, law)
+    require_joinable(kind, incidents[1:])
+    for one in incidents:
+        rules.require(actor, "view_incident", one)
+        require_known(one, paper_day)
+    row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, token=token, title="-")
+    wording, facts = wording_of(row), [facts_of(one, paper_day) for one in incidents]
+    row.title = (
+        composition.joint_title(len(facts), wording) if facts[1:] else composition.title_of(facts[0], law, wording)
+    )
+    if wording.get("letterhead"):
+        row.issuer, row.seal = form_items.signer(row), NO_SEAL
+        row.receipt_number = receipt_number_of(incident, actor, "draft_statement")
+    else:
+        row.issuer = _issuer(row, composition.issuer_of(*facts))
+    give_key(row)
+    row.full_clean()
+    try:
+        with transaction.atomic():
+            row.save_as(actor, action="draft_statement")
+    except IntegrityError:  # two clicks at the same moment
+        return Statement.objects.get(token=token)
+    for other in incidents[1:]:
+        JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
+    for place, one in enumerate(drafted_from(facts, row, wording)):
+        section = section_of(row, one)
+        section.position = place
+        _check_section(section)
+        section.save_as(actor, action="draft_statement")
+    return row
+
+
+def _issuer(statement: Statement, departments: str) -> str:
+    """Outside the municipality a 課 alone names nobody: the 実施機関 reports, and a notice says whose 課 it is."""
+    if statement.kind in LEAK_REPORTS:
+        return organ_name(form_items.sender(statement))
+    if statement.kind == StatementKind.NOTICE:
+        return municipality.current().qualified(departments)[:200]
+    return departments
+
+
+@transaction.atomic
+def edit_statement(
+    statement: Statement,
+    *,
+    title: str,
+    issuer: str,
+    paper_day: date,
+    words: Mapping[str, Words],
+    lock: int,
+    actor: Actor,
+    number: str | None = None,
+    seal: str | None = None,
+) -> Statement:
+    """書類の編集: title, issuers, day, 文書番号 and seal (None: as they are), and the sections named in `words`.
+
+    Sections that the layout has gained are added. An issuer that nobody has changed follows the day to its head.
+    Raises NoLongerDraft, WrongPaperDay, OtherLayout (a day whose layout has other sections), StaleEdit.
+    """
+    row = _locked(statement, actor, "edit_statement")
+    row.check_lock(lock)
+    if paper_day != row.paper_day:
+        for incident in incidents_of(row):
+            require_known(incident, paper_day)
+        require_same_sections(row, paper_day)
+    follows_day = paper_day != row.paper_day and has_letterhead(row) and issuer == form_items.signer(row)
+    row.title, row.paper_day = title, paper_day
+    row.issuer = form_items.signer(row) if follows_day else issuer
+    row.number = row.number if number is None else number
+    row.seal = row.seal if seal is None else seal
+    if not row.receipt_number and has_letterhead(row):
+        row.receipt_number = receipt_number_of(row.incident, actor, "edit_statement")
+    row.full_clean()
+    row.save_as(actor, action="edit_statement")
+    approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
+    for place, section in enumerate(sections_to_edit(row)):
+        stored = (section.heading, section.text)
+        given = words.get(section.key, stored)
+        if section.pk is None or (stored, section.position) != (given, place):
+            (section.heading, section.text), section.position = given, place
+            section.full_clean()
+            section.save_as(actor, action="edit_statement")
+    return row
+
+
+@transaction.atomic
+def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statement:
+    """事案の内容から再作成: the text of one section anew; what was typed there stays in the history.
+
+    Raises NoLongerDraft, NoSuchSection, SectionRefused.
+    """
+    row = _locked(statement, actor, "redraft_section")
+    section = row.sections.filter(is_removed=False, key=key).first()
+    now = {one.key: one for one in drafted_now(row)}.get(key)
+    if section is None or now is None:
+        raise NoSuchSection
+    row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
+    row.save_as(actor, action="redraft_section")
+    approvals.void(Statement.PAPER_KIND, row, actor=actor, action="redraft_section")
+    section.text = section.drafted = now.text
+    _check_section(section)
+    section.save_as(actor, action="redraft_section")
+    return row
+
+
+@transaction.atomic
+def issue_statement(
+    statement: Statement,
+    *,
+    issued_on: date,
+    lock: int,
+    on: date,
+    actor: Actor,
+    allow_missing: bool = False,
+    facts_checked: bool = False,
+    records_telling: bool = False,
+    means: str = "",
+    persons: int | None = None,
+    particulars: Particulars = NO_PARTICULARS,
+) -> Statement:
+    """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
+
+    `facts_checked`: somebody has seen that facts changed since it was drafted. `records_telling`: the recipient of a
+    速報, 確報 or 本人通知 is listed once it is sent; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
+    WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
+    HeadsUndecided, NotApproved, MissingGlyphs.
+    """
+    row = _locked(statement, actor, "issue_statement")
+    row.check_lock(lock)
+    _require_fit(row, issued_on, on)
+    if (behind := behind_the_facts(row)) and not facts_checked:
+        raise FactsChanged(behind)
+    if row.kind in DUTY_PAPERS:
+        row.coverage = asdict(named_by(row, behind, persons))
+    particulars = replace(particulars, way=particulars.way or means)
+    with issues.issue(
+        row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
+    ) as dispatch:
+        dispatch.options = {"records_telling": records_telling, "persons": persons}
+        row.status, row.issued_on = StatementStatus.ISSUED, issued_on
+        with imprint.using(author=organ_name(form_items.sender(row))):
+            pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
+        if row.key is None:
+            row.file = files.store(f"{row.get_kind_display()}　{row.title}.pdf", pdf, actor=actor, purpose=STATEMENT)
+        else:
+            row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
+        row.full_clean()
+        row.save_as(actor, action="issue_statement")
+    return row
+
+
+def require_ready(statement: Statement, on: date, actor: Actor) -> None:
+    """Raise as `issue_statement` would today, or on the later day that the paper bears."""
+    day = max(on, statement.paper_day)
+    _require_fit(_locked(statement, actor, "issue_statement"), day, day)
+
+
+def _require_fit(row: Statement, issued_on: date, on: date) -> None:
+    known = known_day(row.incident)
+    if issued_on > on or (known.start and issued_on < known.start):
+        raise WrongIssueDay(known, on)
+    require_owed(row.incident, row.kind, row.law)
+    incidents = incidents_of(row)
+    require_joinable(row.kind, incidents[1:])
+    for incident in incidents:
+        require_known(incident, row.paper_day)
+    if row.paper_day > issued_on:
+        raise WrongPaperDay(f"発出日（{format_date(issued_on)}）まで")
+    require_fit(row)
+    if refusal := undecided_heads(row, on):
+        raise refusal
+
+
+@transaction.atomic
+def drop_statement(statement: Statement, *, reason: str, actor: Actor) -> Statement:
+    """書類の取りやめ: it stays with its reason. Raises NoLongerDraft, ReasonRequired."""
+    return issues.drop(_locked(statement, actor, "drop_statement"), actor=actor, action="drop_statement", reason=reason)
+
+
+def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> Statement:
+    """For `correct_dispatch`: a paper of today with the words of `old`. Raises DomainError, OtherLayout."""
+    if old.incident.status != IncidentStatus.OPEN:
+        raise DomainError("対応中ではない事故の書類は、訂正できません。終了した事故は、先に対応中に戻してください。")
+    rules.require(actor, "draft_statement", old.incident)
+    require_same_sections(old, on)
+    kept = {name: getattr(old, name) for name in ("incident", "kind", "law", "issuer", "seal", "receipt_number")}
+    row = Statement(**kept, title=f"{old.title.removesuffix('（訂正）')[:196]}（訂正）", paper_day=on, token=uuid4())
+    if old.issuer == form_items.signer(old):
+        row.issuer = form_items.signer(row)
+    give_key(row)
+    row.full_clean()
+    row.save_as(actor, action="draft_statement")
+    for other in incidents_of(old)[1:]:
+        JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
+    first = StatementSection(key="replaces", text=sentence)
+    for place, one in enumerate([first, *old.sections.filter(is_removed=False).exclude(key=first.key)]):
+        words = {name: getattr(one, name) for name in ("key", "heading", "style", "text", "drafted")}
+        StatementSection(statement=row, position=place, **words).save_as(actor, action="draft_statement")
+    return row
+
+
+def _check_section(section: StatementSection) -> None:
+    try:
+        section.full_clean()
+    except ValidationError as refusal:
+        raise SectionRefused(section, refusal) from refusal
+
+
+def _locked(statement: Statement, actor: Actor, action: str) -> Statement:
+    """The draft, held until the end of the transaction, with its case."""
+    row = Statement.objects.select_for_update(of=("self",)).select_related("incident").get(pk=statement.pk)
+    rules.require(actor, action, row.incident)
+    issues.require_draft(row, NoLongerDraft)
+    give_key(row)  # a draft of an earlier release is encrypted from now on
+    return row

@@ -1,0 +1,264 @@
+"""事故の書類のページ: drafted, read, edited, issued, compared; and their panel on the page of the case."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.db.models import prefetch_related_objects
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
+from django.views.decorators.cache import cache_control
+from django.views.decorators.http import require_GET
+
+from common.views import go_to
+from dispatches.views.mixins import SUBMIT, IssueMixin, SubmitMixin
+from history.casekeys import CaseKeyErased
+from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
+from incidents.sheets.statements import code_of
+from incidents.statements import completeness, form_items, services
+from incidents.statements.checks import (
+    NotJoinable,
+    behind_the_facts,
+    has_letterhead,
+    missing_parts,
+    sections_to_edit,
+    undecided_heads,
+)
+from incidents.statements.comparison import compare, told_figures
+from incidents.statements.completion import complete_statement
+from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
+from incidents.statements.joint_releases import incidents_of, readable
+from incidents.statements.paper_kind import CANCELLED, STATEMENTS
+from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
+from organization import rules
+from organization.municipality import organ_name
+from web.editing import ActionView, ServiceFormView, ServiceView
+from web.forms import ReasonForm
+from web.sheets import sheet_html, sheet_pdf
+from web.word import sheet_word
+
+_ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
+_unkept = cache_control(private=True, no_store=True)  # a browser's copy would outlast the 廃棄
+
+
+def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any]:
+    """書類: each with its state and what it lacks, and whether the figures stand in all that went out."""
+    prefetch_related_objects(rows, "sections")
+    kept = [row for row in rows if not row.is_destroyed]
+    issued = [row for row in kept if row.status == StatementStatus.ISSUED]
+    drafts = {row.pk for row in kept if row.status == StatementStatus.DRAFT}
+    return {
+        "statements": [(row, _lacking(row) if row.pk in drafts else []) for row in rows],
+        "statements_mark": CANCELLED if incident.status == IncidentStatus.CANCELLED else "",
+        "may_compare": len(issued) > 1,
+        "told_figures": told_figures(incident.counts, issued) if issued else [],
+    }
+
+
+def _lacking(draft: Statement) -> list[completeness.Missing]:
+    """Without a query for its layout: a draft with a letterhead has a seal."""
+    return completeness.missing_parts(draft, list(draft.sections.all()), has_letterhead=bool(draft.seal))
+
+
+class DraftStatementView(IncidentFormView):
+    form_class = DraftStatementForm
+    form_takes = {"incident": "object"}
+    service = services.draft_statement
+    heading = "書類の作成"
+    submit_label = "下書き作成"
+    error_fields = {NotJoinable: "others"}
+
+    def get_initial(self) -> dict[str, Any]:
+        return {name: self.request.GET.get(name, "") for name in ("kind", "law")}
+
+    def get_success_message(self, result: Any) -> str:
+        return "事案の内容から下書きを作成しました。"
+
+    def get_next_url(self, result: Any) -> Any:
+        return _next_page(result) if _is_from_steps(self.request) else result
+
+
+def _is_from_steps(request: HttpRequest) -> bool:
+    """Whether the form asks to be led on to the next step, not to the paper's own page."""
+    return "lead_on" in request.POST
+
+
+def _next_page(draft: Statement) -> str:
+    route = "complete_statement" if missing_parts(draft) else "issue_statement"
+    return reverse(route, args=[draft.incident_id, draft.pk])
+
+
+@require_GET
+@_unkept
+def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """書類: the sheet as it prints, what it lacks, and which sections no longer agree with the facts."""
+    statement = _find(request, "view_statement", pk, number)
+    is_draft = statement.status == StatementStatus.DRAFT
+    incidents = incidents_of(statement)
+    # An issued joint release is public; the other incidents, and what has changed in them since, are not.
+    visible = [one for one in incidents if len(incidents) == 1 or rules.may_on(request.user, "view_incident", one)]
+    context = {
+        "incident": statement.incident if statement.incident in visible else visible[0],
+        "incident_count": len(incidents),
+        "visible_incidents": visible,
+        "statement": statement,
+        "fragment": sheet_html(code_of(statement), statement),
+        "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
+        "missing": missing_parts(statement) if is_draft else [],
+        "is_leak_report": statement.kind in LEAK_REPORTS,
+        "mark": CANCELLED if statement.incident.status == IncidentStatus.CANCELLED else "",
+        "behind": behind_the_facts(statement) if visible == incidents else [],
+    }
+    return render(request, "incidents/statement.html", context)
+
+
+@require_GET
+@_unkept
+def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """書類の印刷: of an issued one the PDF that went out."""
+    statement = _find(request, "print_statement", pk, number)
+    if statement.file_id:
+        return go_to(request, "download_file", pk=statement.file_id)
+    return sheet_pdf(request, code_of(statement), statement, f"statement-{number}")
+
+
+@require_GET
+@_unkept
+def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """The paper as a Word file."""
+    statement = _find(request, "export_statement", pk, number)
+    author = organ_name(form_items.sender(statement))
+    return sheet_word(code_of(statement), statement, statement.get_kind_display(), author=author)
+
+
+@require_GET
+def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """Each item of a 速報 or 確報 as plain text, to be copied into the Commission's web form."""
+    statement = _find(request, "copy_statement", pk, number)
+    if statement.kind not in LEAK_REPORTS:
+        raise Http404
+    is_draft = statement.status == StatementStatus.DRAFT
+    context = {
+        "incident": statement.incident,
+        "statement": statement,
+        "items": [row for row in statement.sections.all() if row.heading and not row.is_removed],
+        "missing": missing_parts(statement) if is_draft else [],
+        "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
+    }
+    return render(request, "incidents/copy_statement.html", context)
+
+
+class StatementView(ServiceView):
+    """About the statement of the URL; the permission is asked about its case."""
+
+    list_page = LIST_PAGE
+
+    def get_object(self) -> Statement:
+        return _find(self.request, self.url_name, **self.kwargs)
+
+
+class EditStatementView(StatementView, ServiceFormView):
+    form_class = StatementForm
+    service = services.edit_statement
+    heading = "書類の編集"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"sections": sections_to_edit(self.object), "has_letterhead": has_letterhead(self.object)}
+
+
+class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
+    paper_kind = Statement.PAPER_KIND
+    form_class = CompleteStatementForm
+    form_takes = {"statement": "object", "actor": "user"}
+    service = complete_statement
+    heading = "必要事項の入力"
+    submit_label = "保存して確認"
+    success_message = ""
+    template_name = "incidents/complete_statement.html"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        fragment, behind = sheet_html(code_of(self.object), self.object), behind_the_facts(self.object)
+        return {"statement": self.object, "fragment": fragment, "behind": behind}
+
+    def get_next_url(self, result: Statement) -> str:
+        if missing := missing_parts(result):
+            parts = "、".join(f"{part.label}（{part.why}）" for part in missing)
+            messages.warning(self.request, f"保存しました。発出するには、つぎの項目の入力が必要です：{parts}")
+        is_submitted = SUBMIT in self.request.POST and not missing and result.kind != StatementKind.PROMPT
+        return result.incident.get_absolute_url() if is_submitted else _next_page(result)
+
+
+class RedraftSectionView(StatementView, ActionView):
+    service = services.redraft_section
+    success_message = "項目を事案の内容から再作成しました。変更前の文は履歴に残ります。"
+
+    def perform(self) -> Any:
+        return self.call_service(key=self.request.POST.get("key", ""))
+
+
+class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
+    paper_kind = Statement.PAPER_KIND
+    form_class = IssueForm
+    service = services.issue_statement
+    heading = "書類の発出"
+    submit_label = "発出"
+    template_name = "incidents/issue_statement.html"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"statement": self.object, "behind": behind_the_facts(self.object)}
+
+    def get_success_message(self, result: Any) -> str:
+        return f"{result.get_kind_display()}を発出しました。"
+
+    def get_next_url(self, result: Any) -> Any:
+        return result.incident if _is_from_steps(self.request) else result
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        """The page as it will go out, without the mark of a draft."""
+        statement = self.object
+        return {
+            "statement": statement,
+            "fragment": STATEMENTS.page(statement, {}),
+            "missing": missing_parts(statement) if statement.status == StatementStatus.DRAFT else [],
+            "may": {"edit_statement"},
+            "is_leak_report": statement.kind in LEAK_REPORTS,
+            "behind": behind_the_facts(statement),
+            "undecided": str(undecided_heads(statement, self.today) or ""),
+        }
+
+
+class DropStatementView(StatementView, ServiceFormView):
+    form_class = ReasonForm
+    service = services.drop_statement
+    heading = "書類の取りやめ"
+    submit_label = "取りやめ"
+
+
+@require_GET
+def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
+    """書類の比較: two that went out, `?one=` and `?other=`; else the first and the last."""
+    incident = find_incident(request, "compare_statements", pk)
+    rows = readable(incident, request.user).filter(status=StatementStatus.ISSUED, is_destroyed=False)
+    issued = list(rows.prefetch_related("sections").order_by("issued_on", "pk"))
+    asked = {str(row.pk): row for row in issued}
+    one = asked.get(request.GET.get("one", ""), issued[0] if issued else None)
+    other = asked.get(request.GET.get("other", ""), issued[-1] if issued else None)
+    context = {
+        "incident": incident,
+        "issued": issued,
+        "one": one,
+        "other": other,
+        "sections": compare(one, other) if one and other else [],
+    }
+    return render(request, "incidents/compare_statements.html", context)
+
+
+def _find(request: HttpRequest, action: str, pk: int, number: int) -> Statement:
+    incident = find_incident(request, action, pk)
+    rows = readable(incident, request.user).with_dispatch().select_related("file", "key").prefetch_related("sections")
+    statement = get_object_or_404(rows, pk=number)
+    if statement.is_destroyed:
+        raise CaseKeyErased
+    if statement.incident_id == incident.pk:
+        statement.incident = incident
+    return statement

@@ -5,12 +5,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from councils.agenda import Line
+from councils.importing.findings import explained_items
+from councils.importing.shapes import Doubt, Item, Name, Said
+from councils.importing.source import source_of, split_lines
+from councils.importing.speakers import MEMBER_ROLES, Speakers
+from councils.importing.utterances import HEADING, MEMBER_NAMED, read_transcript_lines
 from councils.models import AgendaItem, Meeting
-from councils.reading.findings import explained_items
-from councils.reading.shapes import Doubt, Item, Name, Said
-from councils.reading.source import source_of, split_lines
-from councils.reading.speakers import MEMBER_ROLES, Speakers
-from councils.reading.utterances import HEADING, MEMBER_NAMED, read_transcript_lines
 from history.errors import DomainError
 
 MAX_TRANSCRIPT = 200_000  # characters

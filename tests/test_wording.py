@@ -29,7 +29,7 @@ QUOTATIONS = {
     "fixtures/demo/papers/shinjuku.json": "新宿区's own papers, word for word",
     "incidents/citing.py": "the official titles of laws and rules",
     "councils/naming.py": "matches a body's name as other bodies write it",
-    "councils/reading/headings.py": "reads the headings of other bodies' minutes",
+    "councils/importing/headings.py": "reads the headings of other bodies' minutes",
     "incidents/department_cells.py": "reads lists as other bodies write them, too",
     "incidents/figures.py": "reads lists as other bodies write them, too",
     "records/recipient_lists.py": "reads lists as other bodies write them, too",

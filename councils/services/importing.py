@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from councils.importing import Plan, plan_of
+from councils.importing.minutes import Item, Name, fold
 from councils.keeping import MINUTES
 from councils.models import (
     AgendaItem,
@@ -21,7 +22,6 @@ from councils.models import (
     Subject,
     Utterance,
 )
-from councils.reading.minutes import Item, Name, fold
 from councils.services import agenda
 from councils.services.attendance import call_members, name_ward_side, record_presence, take_chair
 from councils.services.meetings import create_meeting

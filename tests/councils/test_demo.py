@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.comparing import compared
+from councils.importing.minutes import parse
 from councils.models import (
     Amendment,
     Appointment,
@@ -24,7 +25,6 @@ from councils.models import (
 )
 from councils.packet import print_packet
 from councils.precedents import SAME_KIND, similar_to
-from councils.reading.minutes import parse
 from printing import output, sheets
 from records.states import Status
 from tests.councils.packets import outline_of

@@ -15,10 +15,10 @@ from docx import Document
 
 from councils import agenda
 from councils.importing import UnknownBody, UnreadableDay, plan_of
+from councils.importing.minutes import NotMinutes, parse, read_minutes
+from councils.importing.source import read_source
 from councils.models import Chairing, Extent, Meeting, MeetingStatus, Member, Method, Minutes, Result
 from councils.quorum import has_quorum, members_present
-from councils.reading.minutes import NotMinutes, parse, read_minutes
-from councils.reading.source import read_source
 from councils.roster import roster_of
 from councils.services.importing import CannotImport, UnknownMembers, import_minutes, keep_file, refusals_of
 from files.models import StoredFile

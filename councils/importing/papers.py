@@ -2,7 +2,7 @@
 
 import re
 
-from councils.reading.shapes import Doubt, Item, Lines, PaperText, fold, is_cut, left_out
+from councils.importing.shapes import Doubt, Item, Lines, PaperText, fold, is_cut, left_out
 
 _DATE_LINE = re.compile(r"(?:(?:平成|令和)(?:\d+|元)|\d{4})年\d+月\d+日")
 _STAMP = re.compile(r"[【(\[]?資料(\d+)(?:[-‐−ー](\d+))?[】)\]]?")

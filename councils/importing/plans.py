@@ -4,14 +4,14 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from common.wareki import format_date
+from councils.importing.findings import Findings, findings_of
+from councils.importing.minutes import Doubt, Item, MinutesText, Name, NotMinutes, fold, read_minutes
+from councils.importing.shapes import UnreadableFileError
+from councils.importing.source import read_source
 from councils.keeping import LIMIT
 from councils.models import Appointment, Body, Consultation, Meeting, MeetingStatus, Restart, Term
 from councils.naming import body_named, seats_named
 from councils.numbering import rule_of, series_of
-from councils.reading.findings import Findings, findings_of
-from councils.reading.minutes import Doubt, Item, MinutesText, Name, NotMinutes, fold, read_minutes
-from councils.reading.shapes import UnreadableFileError
-from councils.reading.source import read_source
 from councils.roster import roster_of
 from files.kinds import MEGABYTE
 from history.errors import DomainError

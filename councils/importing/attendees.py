@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
+from councils.importing.shapes import NUMBERING, Doubt, Lines, Name, fold, is_cut
+from councils.importing.speakers import MEMBER_ROLES, OFFICIAL
 from councils.naming import joined_name
-from councils.reading.shapes import NUMBERING, Doubt, Lines, Name, fold, is_cut
-from councils.reading.speakers import MEMBER_ROLES, OFFICIAL
 
 _GROUPS = {
     "absent": r"欠\s*席(?:\s*者|\s*委\s*員)?",

@@ -7,7 +7,7 @@ from common.limits import MAX_TEXT
 from common.tables.decoding import decode
 from common.tables.shapes import TableError
 from common.text import without_marks
-from councils.reading.shapes import Doubt, Lines, UnreadableFileError
+from councils.importing.shapes import Doubt, Lines, UnreadableFileError
 
 MOST_LINES = 20_000
 _WITH_BLANKS = 5  # times as many, counting the blank ones
@@ -32,7 +32,7 @@ class Source(NamedTuple):
 def read_source(content: bytes) -> Source:
     """Raises UnreadableFileError."""
     if content.startswith(b"PK\x03\x04"):
-        from councils.reading.word import read_word
+        from councils.importing.word import read_word
 
         texts, doubts = read_word(content)
         return source_of(texts, doubts, "docx")

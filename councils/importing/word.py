@@ -13,10 +13,10 @@ from common.tables import archives
 from common.tables.budget import Budget
 from common.tables.shapes import TableError
 from common.tables.word import W, is_on, properties
-from councils.reading.headings import heading_of
-from councils.reading.shapes import Doubt, UnreadableFileError
-from councils.reading.speakers import is_role
-from councils.reading.word_numbers import ListNumbers
+from councils.importing.headings import heading_of
+from councils.importing.shapes import Doubt, UnreadableFileError
+from councils.importing.speakers import is_role
+from councils.importing.word_numbers import ListNumbers
 
 MOST_XML = 30 * 1024 * 1024  # bytes of the parts that are read, unpacked
 MOST_NODES, MOST_PARAGRAPHS, MOST_CHARACTERS = 1_000_000, 60_000, 2_000_000

@@ -6,11 +6,11 @@ Wherever a line could belong to another speaker than the one who gets it, or to 
 import re
 from collections import Counter
 
-from councils.reading.agenda import CEREMONY, block_of, read_item, without_marker
-from councils.reading.headings import title_of
-from councils.reading.papers import first_paper_line
-from councils.reading.shapes import ENDS, Doubt, Item, Lines, Said, fold, is_cut, is_wrapped, width
-from councils.reading.speakers import Speakers, Turn
+from councils.importing.agenda import CEREMONY, block_of, read_item, without_marker
+from councils.importing.headings import title_of
+from councils.importing.papers import first_paper_line
+from councils.importing.shapes import ENDS, Doubt, Item, Lines, Said, fold, is_cut, is_wrapped, width
+from councils.importing.speakers import Speakers, Turn
 
 # A line of the right column holds some 32 characters; one so much shorter ends its paragraph.
 _SHORT = 27

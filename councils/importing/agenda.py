@@ -2,8 +2,8 @@
 
 import re
 
+from councils.importing.shapes import NUMBERING, Block, Doubt, Item, Lines, fold, is_cut
 from councils.models import BlockKind
-from councils.reading.shapes import NUMBERING, Block, Doubt, Item, Lines, fold, is_cut
 
 _MARKER = re.compile(
     rf"(?:(?:議題|議事|議案|報告事項|報告)\s*第?\s*\d{{1,2}}\s*号?\s*[.．：:]?|\d{{1,2}}(?:[.．、)）](?!\d)|\s|$)|[ア-ン][.．\s]"

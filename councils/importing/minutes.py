@@ -6,11 +6,11 @@ stored on an uncertain reading, is quoted in a `Doubt` with its line.
 
 import re
 
-from councils.reading.agenda import read_agenda
-from councils.reading.attendees import read_attendees
-from councils.reading.headings import Frame, frame_of, read_when
-from councils.reading.papers import read_papers
-from councils.reading.shapes import (
+from councils.importing.agenda import read_agenda
+from councils.importing.attendees import read_attendees
+from councils.importing.headings import Frame, frame_of, read_when
+from councils.importing.papers import read_papers
+from councils.importing.shapes import (
     DIGITS,
     Block,
     Doubt,
@@ -24,9 +24,9 @@ from councils.reading.shapes import (
     left_out,
     width,
 )
-from councils.reading.source import Source, source_of, split_lines
-from councils.reading.speakers import Speakers
-from councils.reading.utterances import read_utterances
+from councils.importing.source import Source, source_of, split_lines
+from councils.importing.speakers import Speakers
+from councils.importing.utterances import read_utterances
 
 __all__ = [
     "DIGITS", "Block", "Doubt", "Item", "MinutesText", "Name", "NotMinutes", "PaperText", "Said", "fold", "parse",

@@ -7,8 +7,8 @@ from datetime import date, time
 from typing import NamedTuple
 
 from common import wareki
-from councils.reading.shapes import NUMBERING, Doubt, Lines, NotMinutes, fold, is_cut, left_out
-from councils.reading.speakers import Speakers
+from councils.importing.shapes import NUMBERING, Doubt, Lines, NotMinutes, fold, is_cut, left_out
+from councils.importing.speakers import Speakers
 
 _AND = "(?:および|及び|並びに|ならびに|と|・|、)"
 _HANDOUTS = "(?:配[布付]|会議|当日|提出)?資料(?:一覧|の?名称)?"

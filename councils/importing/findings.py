@@ -9,9 +9,9 @@ from dataclasses import dataclass, field
 
 from common import wareki
 from common.wareki import format_date
+from councils.importing.shapes import DIGITS, Doubt, Item, MinutesText, Name, Said, fold
 from councils.marks import unresolved
 from councils.models import BlockKind, Extent, Method, Office, Result
-from councils.reading.shapes import DIGITS, Doubt, Item, MinutesText, Name, Said, fold
 
 _ABSENT = re.compile(r"((?:[^、。]{1,20}委員、){0,50}[^、。]{1,20}委員)からお休みの連絡")
 _SUM = re.compile(r"(\d+)人中(\d+)名が欠席")

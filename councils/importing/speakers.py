@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from councils.reading.shapes import Name, fold
+from councils.importing.shapes import Name, fold
 
 MEMBER_ROLES = r"会長職務代理者?|職務代理者?|会長代理|副?会長|副?委員長|副?部会長|副?座長|議長|(?:臨時|専門|特別)?委員"
 _ROLE = re.compile(

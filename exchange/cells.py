@@ -17,7 +17,9 @@ from import_export.widgets import Widget
 from common.fields import MAX_TYPED, typed_date
 from common.tables.characters import same_text
 from common.text import name_key, search_key
+from common.values import Read, T
 from common.wareki import DateTextError, PartialDate, Precision, readings_without_era
+from exchange.drafts import Remark
 
 SEPARATOR = "｜"  # between the parts of a line; 「\」 before one that belongs to the text
 _SEPARATORS = re.compile(r"[、,，;；\n]")
@@ -39,6 +41,14 @@ def plain(value: Any) -> str:
     """The text of a cell: one kind of line break, no blanks around it."""
     text = "" if value is None else str(value)
     return (text.replace("\r\n", "\n").replace("\r", "\n") if "\r" in text else text).strip()
+
+
+def used(read: Read[T], label: str, remarks: list[Remark]) -> T:
+    """The value. A part of the cell that it does not hold is remarked, with that part as the fact `unused`."""
+    if read.unused:
+        words = f"「{read.unused[:60]}」の部分は取り込みません。"
+        remarks.append(Remark(label, words, {"unused": read.unused}))
+    return read.value
 
 
 class Text(Widget):

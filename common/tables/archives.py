@@ -75,7 +75,7 @@ class Package:
             parser.feed(piece)
             if not pieces:
                 parser.close()
-            found = list(_outermost(one for _, one in parser.read_events()))
+            found = list(_outermost((one for _, one in parser.read_events()), tags))
             self._budget.spend("elements", len(found))
             yield from found
             if found:
@@ -135,9 +135,9 @@ def ancestor(element: Any, tag: str) -> Any:
     return next(element.iterancestors(tag), None)
 
 
-def _outermost(elements: Iterable[Any]) -> Iterator[Any]:
-    for (parent, tag), siblings in groupby(elements, lambda one: (one.getparent(), one.tag)):
-        if parent is not None and parent.tag != tag and ancestor(parent, tag) is None:
+def _outermost(elements: Iterable[Any], tags: Sequence[str]) -> Iterator[Any]:
+    for parent, siblings in groupby(elements, lambda one: one.getparent()):
+        if parent is not None and parent.tag not in tags and next(parent.iterancestors(*tags), None) is None:
             yield from siblings
 
 

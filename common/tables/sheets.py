@@ -3,6 +3,7 @@
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from enum import StrEnum
 from itertools import islice
 from types import MappingProxyType
 from typing import Any, NamedTuple
@@ -27,6 +28,41 @@ class Covered(NamedTuple):
 
     merge: Merge
     text: str
+
+
+class AsideKind(StrEnum):
+    """What an `Aside` is; the value is its name on a page."""
+
+    PARAGRAPH = "表の外の文"
+    TEXT_BOX = "テキストボックス"
+    NOTE = "コメント"
+    FOOTNOTE = "脚注"
+    ENDNOTE = "文末脚注"
+    HEADER = "ヘッダー"
+    FOOTER = "フッター"
+    PICTURE = "図"  # also a shape without text, such as a circle drawn round an answer
+    SYMBOL = "記号用フォントの文字"  # one without a known meaning; 〓 stands for it in the text
+    HIDDEN = "隠し文字"  # also a value that its number format hides
+    DELETED = "変更履歴で削除された文字"
+    RUBY = "ふりがな"
+
+    @property
+    def is_shown(self) -> bool:
+        """Whether a reader sees it as content, so that somebody must say what becomes of it."""
+        return self not in (AsideKind.HIDDEN, AsideKind.DELETED, AsideKind.RUBY)
+
+
+class Aside(NamedTuple):
+    """Content that is in no cell's text.
+
+    `row` and `column` are of the cell that it lies on or was taken out of. Outside the grid `column` is None, and `row`
+    is the row that it follows: 0 before the table.
+    """
+
+    kind: AsideKind
+    text: str
+    row: int = 0
+    column: int | None = None
 
 
 @dataclass(slots=True)
@@ -63,11 +99,17 @@ class SheetRow:
 
 @dataclass
 class Sheet:
-    """A worksheet, a table of a Word file, or a CSV (which has no name)."""
+    """A worksheet, a table of a Word file, or a CSV (which has no name).
+
+    Hidden sheets, rows and columns keep their text, and the caller leaves them out. A check box is ■ or □ in its cell.
+    A row that holds nothing but the lower part of a merged range is not among `rows`.
+    """
 
     name: str
     rows: list[SheetRow]
     is_hidden: bool = False
+    hidden_columns: frozenset[int] = frozenset()
+    asides: list[Aside] = field(default_factory=list)
 
 
 @dataclass
@@ -92,12 +134,30 @@ class SheetBuilder:
         self.sheets: list[Sheet] = []
         self.budget = budget or Budget()
 
-    def add(self, name: str, rows: Iterable[SheetRow], merges: Iterable[Merge] = (), *, hidden: bool = False) -> None:
-        """`merges` is read after `rows`, so one pass over a file may give both."""
+    def add(
+        self,
+        name: str,
+        rows: Iterable[SheetRow],
+        merges: Iterable[Merge] = (),
+        *,
+        hidden: bool = False,
+        hidden_columns: Iterable[int] = (),
+        asides: Iterable[Aside] = (),
+    ) -> None:
+        """The other arguments are read after `rows`, so one pass over a file may give all."""
         limits.check_sheets(len(self.sheets) + 1)
         kept = [row for row in rows if self._counts(row)]
         self._cover(kept, merges)
-        self.sheets.append(Sheet(name[: limits.MAX_NAME], kept, hidden))
+        self.sheets.append(Sheet(name[: limits.MAX_NAME], kept, hidden, frozenset(hidden_columns)))
+        self.put_aside(asides)
+
+    def put_aside(self, asides: Iterable[Aside]) -> None:
+        """Add to the last sheet."""
+        for aside in asides:
+            if text := aside.text.strip():
+                self.budget.spend("cells")
+                self.budget.spend("characters", len(text))
+                self.sheets[-1].asides.append(aside._replace(text=text))
 
     def _counts(self, row: SheetRow) -> bool:
         if not any(row.cells):

@@ -1,106 +1,117 @@
-"""Reads the tables of a .docx, each as a sheet; the text between them is no part of a register."""
+"""Reads the tables of a .docx, each as a sheet. The text around a table is among its asides."""
 
 from collections.abc import Iterable, Iterator
 from itertools import groupby
-from typing import Any
 
-from common.tables import archives, limits
+from common.tables import limits
 from common.tables.budget import Budget
 from common.tables.shapes import TableError
-from common.tables.sheets import NOTHING, Book, Merge, SheetBuilder, SheetRow
+from common.tables.sheets import NOTHING, Aside, AsideKind, Book, Merge, SheetBuilder, SheetRow
+from common.tables.word_styles import BULLET, W, is_on, properties
+from common.tables.word_text import Block, Paragraph, TableRow, paragraphs, read_blocks
 
-W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
-_DOCUMENT = "word/document.xml"
-_BROKEN = "Wordファイルとして開けません。Wordで開いて保存し直してください。"
-_BLANKS = {f"{W}br": "\n", f"{W}cr": "\n", f"{W}tab": "\t"}
-_OFF = ("0", "false", "off")
+__all__ = ["W", "is_on", "properties", "read"]
+
 _NODE_COST = 4  # against one of Excel
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
     """TableError when it is no .docx, too large, or has no table."""
     builder = SheetBuilder(budget)
-    try:
-        with archives.opened(content, _DOCUMENT, _BROKEN, builder.budget, cost=_NODE_COST) as package:
-            tables = groupby(package.elements(_DOCUMENT, f"{W}tr"), lambda row: archives.ancestor(row, f"{W}tbl"))
-            for number, (_, rows) in enumerate(tables, start=1):
-                merges: list[Merge] = []
-                builder.add(f"表{number}", _rows(rows, merges, builder.budget), merges)
-    except TableError:
-        raise
-    except (SyntaxError, ValueError) as error:
-        raise TableError(_BROKEN) from error
+    asides: list[Aside] = []
+    for _, blocks in groupby(_with_boxed_tables(read_blocks(content, builder.budget, cost=_NODE_COST)), _Tables()):
+        merges: list[Merge] = []
+        rows = list(_rows(blocks, merges, asides, builder.budget))
+        if rows:
+            builder.add(f"表{len(builder.sheets) + 1}", rows, merges, asides=asides)
+            asides = []
     if not builder.sheets:
         raise TableError("Wordファイルに表がありません。取り込めるのは、表に書かれた内容だけです。")
     return Book(name, "docx", builder.sheets)
 
 
-def properties(element: Any, tag: str) -> dict[str, str]:
-    """{name: value} of what the child `tag` (rPr, tcPr …) sets; "" for a property without a value."""
-    return {
-        one.tag.removeprefix(W): one.get(f"{W}val", "") for child in element if child.tag == W + tag for one in child
-    }
+class _Tables:
+    """The table that a block belongs to: its own, or the last before it."""
+
+    last = 0
+
+    def __call__(self, block: Block) -> int:
+        self.last = block.table if isinstance(block, TableRow) else self.last
+        return self.last
 
 
-def is_on(found: dict[str, str], name: str) -> bool:
-    """Whether a switch among `properties` is set."""
-    return found.get(name, "0") not in _OFF
+def _with_boxed_tables(blocks: Iterable[Block]) -> Iterator[Block]:
+    """A table that was put into a text box, to place it on the page, is a table like the others."""
+    for block in blocks:
+        rows: list[Block] = []
+        if isinstance(block, Paragraph) and block.boxes:
+            rows = [one for box in block.boxes for one in box if isinstance(one, TableRow)]
+            block.boxes = [[one for one in box if not isinstance(one, TableRow)] for box in block.boxes]
+        yield from (block, *rows)
 
 
-def _outermost(parent: Any, *tags: str) -> list[Any]:
-    """Also within content controls, which wrap rows, cells and paragraphs."""
-    found, waiting = [], list(reversed(parent))
-    while waiting:
-        child = waiting.pop()
-        if child.tag in tags:
-            found.append(child)
-        elif len(child):
-            waiting += reversed(child)
-    return found
+def _rows(blocks: Iterable[Block], merges: list[Merge], asides: list[Aside], budget: Budget) -> Iterator[SheetRow]:
+    above: dict[int, int] = {}  # position → which of `merges` covers it in the row above
+    number = 0
+    for block in blocks:
+        if isinstance(block, TableRow):
+            number += 1
+            yield _row(block, number, asides)
+            above = _merge(block, number, above, merges, budget)
+            continue
+        if isinstance(block, Paragraph) and block.text.strip():
+            asides.append(Aside(AsideKind.PARAGRAPH, _texts([block])[0], number))
+        asides += [one._replace(row=number) for one in _asides([block])]
 
 
-def _rows(rows: Iterable[Any], merges: list[Merge], budget: Budget) -> Iterator[SheetRow]:
-    above: dict[int, int] = {}  # position → which of `merges` began there last
-    for number, row in enumerate(rows, start=1):
-        cells, unstruck = [""] * min(int(properties(row, "trPr").get("gridBefore", 0)), limits.MAX_COLUMNS), {}
-        for cell in _outermost(row, f"{W}tc"):
-            at, own = len(cells), properties(cell, "tcPr")
-            span = int(own.get("gridSpan", 1))
-            limits.check_columns(at + span)
-            text, left = _texts(cell, budget)
-            cells += [text, *[""] * (span - 1)]
-            if left != text:
-                unstruck[at] = left
-            if own.get("vMerge") in ("", "continue") and at in above:
-                merges[above[at]] = merges[above[at]]._replace(bottom=number)
-            elif "vMerge" in own or span > 1:
-                budget.spend("ranges")
-                above[at] = len(merges)
-                merges.append(Merge(number, at, number, at + span - 1))
-        yield SheetRow(number, cells, unstruck=unstruck or NOTHING)
+def _row(row: TableRow, number: int, asides: list[Aside]) -> SheetRow:
+    cells, unstruck = [""] * min(row.before, limits.MAX_COLUMNS), {}
+    for cell in row.cells:
+        at = len(cells)
+        limits.check_columns(at + cell.span)
+        text, left = _texts(cell.blocks)
+        cells += [text, *[""] * (cell.span - 1)]
+        if left != text:
+            unstruck[at] = left
+        asides += [one._replace(row=number, column=at) for one in _asides(cell.blocks)]
+    return SheetRow(number, cells, row.is_hidden, unstruck or NOTHING)
 
 
-def _texts(cell: Any, budget: Budget) -> tuple[str, str]:
-    """As it is shown, and without what is struck through. A table within the cell gives a line for each paragraph."""
-    runs = [_outermost(line, f"{W}r") for line in _outermost(cell, f"{W}p")]
-    budget.spend("elements", 1 + len(runs) + sum(map(len, runs)))
-    lines = [[(_text(run), _is_struck(run)) for run in line] for line in runs]
-    text = "\n".join("".join(run for run, _ in line) for line in lines)
-    return text.strip(), "\n".join("".join(run for run, struck in line if not struck) for line in lines).strip()
+def _merge(row: TableRow, number: int, above: dict[int, int], merges: list[Merge], budget: Budget) -> dict[int, int]:
+    """Adds the row's cells to `merges`, and returns the next row's `above`."""
+    at, here = min(row.before, limits.MAX_COLUMNS), {}
+    for cell in row.cells:
+        right = at + cell.span - 1
+        is_joined = (cell.joins_above and number > 1) or (cell.joins_left and at > 0)
+        index = (above.get(at) if cell.joins_above else here.get(at - 1)) if is_joined else None
+        if index is None and (is_joined or cell.span > 1):
+            budget.spend("ranges")
+            index = len(merges)
+            top, left = number - (is_joined and cell.joins_above), at - (is_joined and not cell.joins_above)
+            merges.append(Merge(top, left, number, right))
+        if index is not None:
+            merges[index] = merges[index]._replace(bottom=number, right=max(right, merges[index].right))
+            here |= dict.fromkeys(range(at, right + 1), index)
+        at = right + 1
+    return here
 
 
-def _text(run: Any) -> str:
-    """With the check boxes of Word's old forms, and the base text of a ruby."""
-    texts = []
-    for part in _outermost(run, f"{W}t", f"{W}rt", f"{W}checkBox", *_BLANKS):
-        if part.tag == f"{W}checkBox":
-            state = next((one for tag in ("checked", "default") for one in part.iter(W + tag)), None)
-            return "□" if state is None or state.get(f"{W}val") in _OFF else "■"
-        if part.tag != f"{W}rt":
-            texts.append(_BLANKS.get(part.tag, part.text or ""))
-    return "".join(texts)
+def _texts(blocks: list[Block]) -> tuple[str, str]:
+    """As it is shown, and without what is struck through. A table within a cell gives a line for each paragraph."""
+    lines = [("" if one.number == BULLET else one.number and f"{one.number} ", one) for one in paragraphs(blocks)]
+    text = "\n".join([number + one.text for number, one in lines]).strip()
+    if not any(one.struck for _, one in lines):
+        return text, text
+    return text, "\n".join(one.unstruck and number + one.unstruck for number, one in lines).strip()
 
 
-def _is_struck(run: Any) -> bool:
-    found = properties(run, "rPr")
-    return is_on(found, "strike") or is_on(found, "dstrike")
+def _asides(blocks: Iterable[Block]) -> Iterator[Aside]:
+    for block in blocks:
+        if isinstance(block, Aside):
+            yield block
+        elif isinstance(block, TableRow):
+            yield from _asides(inner for cell in block.cells for inner in cell.blocks)
+        else:
+            yield from block.asides
+            for box in block.boxes:
+                yield from (Aside(AsideKind.TEXT_BOX, _texts(box)[0]), *_asides(box))

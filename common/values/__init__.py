@@ -1,0 +1,29 @@
+"""値の読み取り: dates, periods, counts, names and ticks as people write them, the same for forms and imports.
+
+A reader returns a `Read`: the value, and the part of the text that the value does not hold. An import reports that
+part (`exchange.cells.used`); a form shows it or refuses it. What cannot be read at all is a ValueError in Japanese.
+"""
+
+import re
+from typing import Generic, NamedTuple, TypeVar
+
+T = TypeVar("T")
+_NOTE = re.compile(r"(?P<text>[^（(※]+?)\s*(?:[（(](?P<note>.*)[)）]|(?P<remark>※.*))", re.DOTALL)
+
+
+class Read(NamedTuple, Generic[T]):
+    """`unused` is empty where the value says all that the text does."""
+
+    value: T
+    unused: str = ""
+
+
+def joined(*parts: str) -> str:
+    """Several unused parts as one."""
+    return "、".join(filter(None, map(str.strip, parts)))
+
+
+def without_note(text: str) -> Read[str]:
+    """「含む」 of 「含む（病歴）」 or 「含む ※病歴」."""
+    found = _NOTE.fullmatch(text.strip())
+    return Read(found["text"], (found["note"] or found["remark"] or "").strip()) if found else Read(text.strip())

@@ -1,0 +1,216 @@
+"""Dates and periods among other words. What a single date means is for `common.wareki` to say."""
+
+import re
+import unicodedata
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date, timedelta
+from enum import StrEnum
+from typing import NamedTuple
+
+from common import fiscal_year, wareki
+from common.text import DASHES, TILDES
+from common.values import Read, joined
+from common.wareki import BLANK, DateTextError, PartialDate, Precision
+from common.wareki.errors import AmbiguousError, NoSuchDayError, UnreadableError, YearMissingError
+
+LONGEST = 200  # characters; nothing longer is taken apart
+NO_END = frozenset(
+    "継続 継続中 以降継続 以後継続 以降 なし 無 無し 未定 不明 定めなし 期限なし 無期限 現在 現在に至る 当分の間".split()  # noqa: SIM905
+)
+_HALF = r"(?:午前|午後)"
+_CLOCK = (
+    rf"(?:{_HALF}?\s?\d{{1,2}}(?:時(?!間)(?:\s?\d{{1,2}}分|半)?|[:：]\d{{2}}(?:[:：]\d\d(?:\.\d+)?)?(?:\s?[AP]M)?)"
+    rf"|{_HALF}|正午|早朝|朝|昼|夕方|夜|深夜|未明)(?:頃|ごろ|過ぎ|すぎ|前|中)?"
+)
+TIME = re.compile(rf"{_CLOCK}(?:\s?(?:から|[{TILDES}－-])\s?(?:{_CLOCK}|翌[日朝])(?:まで)?)?")
+_WEEKDAY = r"[月火水木金土日](?:曜日?)?(?:・?祝日?)?"
+_YEAR = r"(?:令和|平成|昭和|[令平昭RHSＲＨＳ])?\s*(?:元|\d{1,4})\s*年?"
+_TIME_BEHIND = re.compile(rf"(?:(?<=[日)）])[\s、の]*|(?<=\d)(?:T|\s+|(?={_HALF})))({TIME.pattern})")
+_REMARK = re.compile(rf"(?<=.)(?:[（(](?!\s*(?:{_WEEKDAY}|{_YEAR}|[自至])\s*[)）])([^（()）]*)[)）]|(※.*))", re.S)
+_MIDNIGHT = re.compile(r"0?0:00(?::00(?:\.0+)?)?")  # as programs write a day
+_LABEL = r"[（(【]?(?:{})[)）】]?\s*[:：]?\s*"
+_FROM, _TO = (_LABEL.format(words) for words in ("自|開始日?|始期", "(?<!に)至|終了日?(?=[\\s:：)）】])|終期"))
+_BETWEEN = rf"\s*(?:(?:から|より)[\s、]*[{TILDES}]?|[{TILDES}→]|\s[{DASHES}]\s)\s*"
+_ENDS = re.compile(rf"(?:{_FROM})?(?P<first>.*?)(?:(?:{_BETWEEN}|[\s、]*){_TO}|{_BETWEEN})(?P<last>.*)", re.S)
+_ONE_END = re.compile(rf"{_FROM}(?P<first>.+)|(?P<last>.+(?:まで|迄))", re.S)
+_UNTIL = re.compile(r"\s*(?:まで|迄)?(?:の間|にかけて)?。?\Z")
+_DASH = re.compile(f"[{DASHES}]")
+_MONTH_AND_DAY = re.compile(r"([0-9]{1,2})[./-]([0-9]{1,2})(\(.+\))?(?=\D*\Z)")
+_LENGTH = re.compile(r"([0-9]{1,2})(?:年間|([かヶカケ箇]月)間?)")
+_IN_FISCAL_YEAR = re.compile(r"(.+年度)の?([0-9]{1,2}月.*)")
+_LEAP_YEARS = 8  # the longest time between two
+
+
+class Side(StrEnum):
+    """Where the day of a field lies, seen from today. Today is on every side."""
+
+    PAST = "past"
+    FUTURE = "future"
+    EITHER = "either"
+
+
+class Period(NamedTuple):
+    """Both ends are included. One that is not said is blank; the text of each can be read by itself."""
+
+    start: PartialDate
+    end: PartialDate
+
+
+class Around(NamedTuple):
+    """What lends its year to a date that has none: the nearest fitting day to `day`, on `side` of it."""
+
+    day: date
+    side: Side = Side.EITHER
+
+    @classmethod
+    def fiscal_year(cls, year: int) -> "Around":
+        """Within that 年度."""
+        return cls(fiscal_year.first_day(year), Side.FUTURE)
+
+
+def bare(text: str) -> Read[str]:
+    """A date or period without its times of day and remarks: 「R3.4.1 10:30（予定）」 is R3.4.1."""
+    unused: list[str] = []
+
+    def take(found: re.Match[str]) -> str:
+        unused.append("" if _MIDNIGHT.fullmatch(words := found[found.lastindex or 0]) else words)
+        return ""
+
+    left = _TIME_BEHIND.sub(take, _REMARK.sub(take, text.strip())).strip() if len(text) <= LONGEST else ""
+    return Read(left, joined(*unused)) if re.search(r"\d|元", left) else Read(text.strip())
+
+
+def read_date(text: str, around: Around | None = None, *, is_end: bool = False) -> Read[PartialDate]:
+    """One date. Of a period it is the start, or the end if `is_end`. Raises DateTextError."""
+    try:
+        return Read(date_of(text, around))
+    except UnreadableError:
+        period = read_period(text, around)
+        if period is None:
+            words, unused = bare(text)
+            return Read(date_of(words, around), unused)
+        start, end = period.value
+        if not (end if is_end else start):
+            raise
+        other = (start.text and f"{start}～") if is_end else (end.text and f"～{end}")
+        return Read(end if is_end else start, joined(other, period.unused))
+
+
+def read_period(text: str, around: Around | None = None) -> Read[Period] | None:
+    """「R3.4.1～R4.3.31」「自…至…」「令和3年4月～9月」「H30.4.1から」; None for a text that is no period.
+
+    Two cells are read as one text with a line break between them. The end takes what it leaves out from the start.
+    Raises DateTextError; which end comes first is not checked.
+    """
+    words, unused = bare(text)
+    ends = _ends(words) if len(words) <= LONGEST else None
+    if ends is None:
+        return None
+    head, tail = ends[0].strip(), _UNTIL.sub("", ends[1]).strip()
+    if re.search(r"年\s*\d+\Z", head):  # 令和3年5～6月
+        head += "月"
+    elif re.search(r"月\s*\d+\Z", head):
+        head += "日"
+    elif head.isdecimal() and len(head) <= 2 and tail.endswith("月"):
+        head += "月"
+    start = BLANK if head == "不明" else date_of(head, around)
+    if start and not re.search(r"\d|元|旬|末", tail):
+        is_said = tail in NO_END or not wareki.squeeze(tail).strip(f"令和平成年月日{DASHES}")
+        return Read(Period(start, BLANK), joined("" if is_said else tail, unused))
+    return Read(Period(start, end_after(start, tail) if start else date_of(tail, around)), unused)
+
+
+def _ends(text: str) -> tuple[str, str] | None:
+    if found := _ENDS.fullmatch(text) or _ONE_END.fullmatch(text):
+        head, tail = found["first"] or "", found["last"] or ""
+        if head or "\n" not in tail:
+            return head, tail
+    parts = _DASH.split(text)
+    if len(parts) == 2 and re.search("[./．／月]|年度", parts[0]):  # 2021-05 is a month
+        return parts[0], parts[1]
+    lines = [line for line in text.split("\n") if line.strip()]
+    # One date that is wrapped in a narrow cell has only one year.
+    if len(lines) == 2 and all(re.search(r"年|\d[./．／-]\d+[./．／-]\d|\A\s*[RHSＲＨＳ]", line) for line in lines):
+        return lines[0], lines[1]
+    return None
+
+
+def date_of(text: str, around: Around | None = None) -> PartialDate:
+    """`wareki.parse`, and 「12/24」 or 「12月24日」 `around` a day. A year that was lent is written into the text."""
+    try:
+        return wareki.parse(text)
+    except (YearMissingError, AmbiguousError, UnreadableError) as refusal:
+        words = _folded(text)
+        if within := _IN_FISCAL_YEAR.fullmatch(words):
+            year = wareki.parse(within[1]).start or date.min
+            return _nearest(within[2], Around(year, Side.FUTURE))
+        # 4.6 is how a year and month are written too; a slash is a month and day.
+        words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1) if re.match(r"(?:0?[1-9]|1[0-2])/", words) else words
+        if around is None or not re.match("[0-9]{1,2}月", words):
+            raise
+        try:
+            return _nearest(words, around)
+        except UnreadableError:
+            raise refusal from None
+
+
+def _nearest(words: str, around: Around) -> PartialDate:
+    """A weekday is checked against the nearest day; it never picks another year."""
+    day, side = around
+    plain, found = re.sub(rf"\({_WEEKDAY}\)", "", words), []
+    for reach in (1, _LEAP_YEARS):
+        for year in range(day.year - reach, day.year + reach + 1):
+            with suppress(NoSuchDayError):
+                one = wareki.parse(plain, after=date(year, 1, 1))
+                first = one.start or day
+                ahead, behind = (first - day).days, (day - (one.end or first)).days
+                if not (side == Side.PAST and ahead > 0) and not (side == Side.FUTURE and behind > 0):
+                    found.append((max(ahead, behind), year))
+        if found:
+            break
+    return _written_out(wareki.parse(words, after=date(min(found)[1] if found else day.year, 1, 1)))
+
+
+def end_after(start: PartialDate, text: str) -> PartialDate:
+    """The end of a period: 「9月」, 「20日」, 「3/31」, 「翌年3月31日」, 「年度末」, 「1年間」, or a whole date."""
+    words, first = re.sub("^同[年月]", "", _folded(text)), start.start
+    if first is None:
+        return wareki.parse(text)
+    is_day = start.precision == Precision.DAY
+    if words in ("年度末", "当該年度末", "同年度末", "度末"):
+        return PartialDate.of(fiscal_year.last_day(fiscal_year.of_span(first, start.end)))
+    if is_day and (length := _LENGTH.fullmatch(words)):
+        years, month = divmod(first.month - 1 + int(length[1]) * (1 if length[2] else 12), 12)
+        last = date(first.year + years, month + 1, 1) + timedelta(days=first.day - 2)
+        # 民法第143条第2項: without a corresponding day, the period ends with the month.
+        return PartialDate.of(last - timedelta(days=last.day) if first.day > 1 and last.month != month + 1 else last)
+    if re.fullmatch("[初上中下]旬|末日?", words):
+        words = f"{first.month}月{words}"
+    elif words.isdecimal() and len(words) <= 2:
+        words += "日" if is_day else "月"
+    elif is_day and _MONTH_AND_DAY.match(words):
+        words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1)
+    elif re.fullmatch(r"[0-9]{1,2}\.[0-9]{1,2}", words):  # H30.4～31.3
+        words = words.replace(".", "年") + "月"
+    month = re.match("(翌年?)?([0-9]{1,2})月", words)
+    if month and (month[1] or int(month[2]) < first.month):
+        return _written_out(wareki.parse(words.removeprefix(month[1] or ""), after=date(first.year + 1, 1, 1)))
+    with suppress(DateTextError):
+        if not wareki.readings_without_era(text):
+            return date_of(text)
+    return _written_out(wareki.parse(words, after=first))
+
+
+def plain_text(day: PartialDate) -> str:
+    """In full and without the weekday."""
+    words = wareki.format_date(day.start) if day.start and day.precision == Precision.DAY else day.display()
+    return words + day.qualifier
+
+
+def _written_out(day: PartialDate) -> PartialDate:
+    return replace(day, text=plain_text(day))
+
+
+def _folded(text: str) -> str:
+    return "".join(unicodedata.normalize("NFKC", text).split())

@@ -1,0 +1,102 @@
+"""Tick boxes in a text: 「■本人　■本人以外（□他の実施機関　■他の官公庁）」."""
+
+import re
+from dataclasses import dataclass, field
+
+from common.values import Read, joined
+
+TICKED, UNTICKED = "■☑☒✓✔✅▣🗹🗷⊠◼", "□☐◻▢❏❑⬜"
+_BOXES = TICKED + UNTICKED
+_CIRCLE = "\u20dd"  # behind a character that is circled
+_ANY = re.compile(f"[{_BOXES}{_CIRCLE}㊒●◉]|[（(\\[［【][\\s○〇◯レxX][)）\\]］】]")
+# A tick typed beside its box. レ also begins words, so it counts only where no katakana follows.
+_OVERTYPED = re.compile(f"[{UNTICKED}](?:[✓✔]|[レﾚ](?![ァ-ヶーｦ-ﾟ]))|(?<![^\\s（(])[✓✔レﾚ][{UNTICKED}]")
+_IN_BRACKETS = re.compile(r"(?<![^\s、])[（(\[［【](?:([○〇◯レxX✓✔])|\s+)[)）\]］】](?=\s*\w)")
+_ONE_FORM = str.maketrans(dict.fromkeys(TICKED, "■") | dict.fromkeys(UNTICKED, "□") | {"\ufe0f": "", "\ufe0e": ""})
+_BEHIND = re.compile("([^■□]+)([■□])")
+_TOKEN = re.compile(
+    r"[■□]|[（(〔［\[](?=[^■□（(〔［\[）)〕］\]]*[■□])|[（(〔［\[][^■□（()）]*[）)〕］\]]|[）)〕］\]]|\n[^\S\n]*|."
+)
+_AROUND = " \u3000\t\n、,，・／/：:→"
+
+
+@dataclass
+class Box:
+    """A box with its words, and the boxes in brackets behind it or indented under it."""
+
+    is_ticked: bool
+    words: str = ""
+    within: list["Box"] = field(default_factory=list)
+
+    @property
+    def label(self) -> str:
+        """Without brackets that nobody filled in."""
+        return re.sub(r"[（(]\s*[)）]", "", self.words).strip(_AROUND)
+
+    @property
+    def is_chosen(self) -> bool:
+        """A tick within a box chooses it too."""
+        return self.is_ticked or any(box.is_chosen for box in self.within)
+
+    def __str__(self) -> str:
+        inner = "、".join(str(box) for box in self.within if box.is_chosen)
+        return (self.label or "○") + (f"（{inner}）" if inner else "")
+
+
+def marked(text: str) -> str:
+    """The text with ■ and □ before the words, for every kind of box; empty if it has none."""
+    if not _ANY.search(text):
+        return ""
+    text = text.strip().replace("㊒", f"有{_CIRCLE}")
+    if _CIRCLE in text and len(words := re.split(r"[\s・／/、]+", text)) > 1:
+        return " ".join(("■" if _CIRCLE in word else "□") + word.replace(_CIRCLE, "") for word in words)
+    if len(_IN_BRACKETS.findall(text)) > 1:
+        text = _IN_BRACKETS.sub(lambda found: "■" if found[1] else "□", text)
+    if (
+        len(re.findall(r"(?<!\S)[●◉](?=[^●○])", text)) == 1
+        and re.search(r"(?<!\S)○(?=[^●○])", text)
+        and "\n" not in text
+    ):
+        text = re.sub(r"(?<!\S)[●◉○]", lambda found: "□" if found[0] == "○" else "■", text)  # option buttons
+    text = _OVERTYPED.sub("■", text).translate(_ONE_FORM)
+    if text[0] not in "■□" and text[-1] in "■□":
+        return " ".join(box + words.strip() for words, box in _BEHIND.findall(text))
+    return text if "■" in text or "□" in text else ""
+
+
+def read_ticks(text: str) -> Read[list[str]] | None:
+    """What is chosen, each with what is chosen within it: 本人以外（他の官公庁）. None for a text without boxes.
+
+    Words before the first box are unused. Those of an unticked box are not: the form printed them.
+    """
+    if not (text := marked(text)):
+        return None
+    lead = Box(False)
+    levels, last, indented = [lead.within], lead, False
+    for token in _TOKEN.findall(text):
+        if token in "■□":
+            levels[-1].append(last := Box(token == "■"))
+        elif token in "（(〔［[" and levels[-1] and len(levels) < 5:
+            levels.append(levels[-1][-1].within)
+            last = Box(False)  # a caption within the brackets
+        elif token in "）)〕］]" and len(levels) > 1 + indented:
+            levels.pop()
+            last = levels[-1][-1]
+        elif token[0] == "\n" and len(levels) == 1 + indented and levels[0]:
+            indented = len(token) > 1
+            levels[1:] = [levels[0][-1].within] if indented else []
+        else:
+            last.words += token
+    return Read([str(box) for box in lead.within if box.is_chosen], joined(lead.label))
+
+
+def without_unticked(text: str) -> str:
+    """Free text as far as it is ticked, captions and lines kept. Lines that all begin with one box may be bullets."""
+    boxes = marked(text)
+    if "□" not in boxes or ("■" not in boxes and not (boxes[0] == "□" and boxes.count("□") > boxes.count("\n") + 1)):
+        return text
+    left = re.sub(r"□(?=[^■□\n（(]*[（(][^）)]*■)", "■", boxes)  # as Box.is_chosen
+    left = re.sub(r"□[^■□\n（()）]*?(?:[（(][^■）)]*[)）]|(?=[■□\n（()）]|\s+[^\s■□]+[:：]|\Z))", "", left)
+    left = re.sub(r"(?:[^\S\n]|[、,・])*■\s*", "、", re.sub(r"[（(]\s*[)）]", "", left))
+    left = re.sub(r"(?m)(^|[（(：:、])、|(?:[^\S\n]|、)+(?=$|[）)])", r"\1", left)
+    return re.sub(r"\n+", "\n", left).strip()

@@ -6,6 +6,8 @@ from typing import Any
 
 from django.db import models
 
+from exchange.questions import Question
+
 
 class Outcome(models.TextChoices):
     """行の判定."""
@@ -70,6 +72,7 @@ class Draft:
     changes: list[Change] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)
     remarks: list[Remark] = field(default_factory=list)
+    questions: list[Question] = field(default_factory=list)
     unknown: Sequence[Unknown] = ()
     record: Any = None  # the row as the reader made it (exchange.reading.shapes.Record)
     title: str = ""

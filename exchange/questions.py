@@ -1,0 +1,41 @@
+"""What an import cannot know and asks: the same for the registers and for minutes."""
+
+import hashlib
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from common.released import as_released
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """An open cell, or an open part of one. A page waits for every answer; in a command nobody answers.
+
+    column     the register's heading, else the file's; empty for a whole row
+    is_risky   whether the guess could store a wrong value: then its row is wrong. The others pass a command with
+               their note, unless it is `--strict`
+    topic      what alike questions share, so that they are answered together; the message unless given
+    value      the text that is asked about, and `choices` what it may mean: the answer is a matching of values
+    """
+
+    column: str
+    message: str
+    is_risky: bool = False
+    topic: str = ""
+    value: str = ""
+    choices: Sequence[str] = ()
+
+    @property
+    def key(self) -> str:
+        """Names it and its like in a form and in the stored answers, without quoting the file."""
+        return digest(self.column, self.topic or self.message)
+
+    def as_json(self, row: int) -> dict[str, Any]:
+        """An item of a command's `questions`, which `notes` repeats; row 0 is the whole file."""
+        return {"row": row, "column": self.column, "message": as_released(self.message)}
+
+
+def digest(*texts: str) -> str:
+    """A short name for texts."""
+    return hashlib.sha256("\n".join(texts).encode()).hexdigest()[:16]

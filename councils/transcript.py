@@ -5,11 +5,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from councils.agenda import Line
+from councils.importing.agenda import item_named
 from councils.importing.findings import explained_items
+from councils.importing.roles import Line as TextLine
+from councils.importing.roles import Role
 from councils.importing.shapes import Doubt, Item, Name, Said
 from councils.importing.source import source_of, split_lines
 from councils.importing.speakers import MEMBER_ROLES, Speakers
-from councils.importing.utterances import HEADING, MEMBER_NAMED, read_transcript_lines
+from councils.importing.speech import MEMBER_NAMED, SpeechReader
+from councils.importing.utterances import read_utterances
 from councils.models import AgendaItem, Meeting
 from history.errors import DomainError
 
@@ -53,8 +57,14 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
     source = source_of(split_lines(text), [])
     doubts, speakers = source.doubts, _speakers(meeting)
     items = [_as_read(place, line) for place, line in enumerate(lines)]
-    said = read_transcript_lines(source.lines, items, speakers, doubts)
-    headings = {doubt.line: doubt.words for doubt in doubts if doubt.question == HEADING}
+    read = [TextLine(number, words, words) for number, words in source.lines]
+    reader = SpeechReader(read, 0, items, speakers, doubts, is_transcript=True)
+    for at in range(len(read)):
+        reader.read(at)
+    headings = {line.number: line.text for line in read if line.role in (Role.ITEM, Role.HEADING)}
+    titles = {line.number: item_named(line.text, items, exactly=True) for line in read if line.role == Role.ITEM}
+    said = read_utterances([line for line in read if line.role != Role.SUMMARY], titles, speakers, doubts)
+    doubts = [doubt for doubt in doubts if doubt.line not in headings]
     placed = {number for one in said for number in range(one.line, one.last_line + 1)} | headings.keys()
     if lost := [line for line in source.lines if line[0] not in placed]:
         raise UnassignedTextError(lost)
@@ -101,6 +111,6 @@ def _remark(said: Said, doubts: Sequence[Doubt]) -> str:
     questions = [
         (doubt.words, doubt.question.removesuffix(MEMBER_NAMED))
         for doubt in doubts
-        if said.line <= doubt.line <= said.last_line and doubt.question != HEADING
+        if said.line <= doubt.line <= said.last_line
     ]
     return "".join(f"「{words[:30]}」{question}" for words, question in questions if question)[:_MAX_REMARK]

@@ -9,7 +9,8 @@ from dataclasses import dataclass, field
 
 from common import wareki
 from common.wareki import format_date
-from councils.importing.shapes import DIGITS, Doubt, Item, MinutesText, Name, Said, fold
+from councils.importing.roles import Value
+from councils.importing.shapes import DIGITS, Doubt, Item, MinutesText, Name, Said, Weight, fold
 from councils.marks import unresolved
 from councils.models import BlockKind, Extent, Method, Office, Result
 
@@ -60,7 +61,8 @@ def findings_of(minutes: MinutesText) -> Findings:
     found = Findings()
     _who_was_there(minutes, found)
     _what_was_dealt_with(minutes, found)
-    _how_it_was_settled(minutes, found)
+    if minutes.members:  # without them no quorum can be shown, which every result needs
+        _how_it_was_settled(minutes, found)
     _what_to_look_at(minutes, found)
     found.doubts.sort(key=lambda doubt: doubt.line)
     return found
@@ -76,7 +78,11 @@ def explained_items(text: str, items: Sequence[Item]) -> list[Item]:
 def _who_was_there(minutes: MinutesText, found: Findings) -> None:
     found.absent = list(minutes.absent)
     for said in minutes.said:
-        if not minutes.absent and "からお休みの連絡" in said.text and (names := _ABSENT.search(said.text)):
+        if (
+            not (minutes.absent or Value.ABSENT in minutes.typed)
+            and "からお休みの連絡" in said.text
+            and (names := _ABSENT.search(said.text))
+        ):
             told = [Name(name[1], name[2] or "") for name in map(_MEMBER.fullmatch, names[1].split("、")) if name]
             found.absent = [name for name in dict.fromkeys(told) if name not in minutes.members]
         if counts := _SUM.search(said.text.translate(DIGITS)):
@@ -85,7 +91,7 @@ def _who_was_there(minutes: MinutesText, found: Findings) -> None:
                 found.doubts.append(Doubt(said.line, counts[0], f"欠席と読み取れた委員は{len(found.absent)}名です。"))
             if found.total != absent + len(minutes.members):
                 words = f"出席者{len(minutes.members)}名と合いません。"
-                found.doubts.append(Doubt(said.line, counts[0], words))
+                found.doubts.append(Doubt(said.line, counts[0], words, Weight.OPEN))
         found.late += [office for office in _LATE.findall(said.text) if office not in found.late]
 
 
@@ -183,7 +189,7 @@ def _what_to_look_at(minutes: MinutesText, found: Findings) -> None:
             except ValueError as refusal:
                 found.doubts.append(Doubt(said.line, words, str(refusal)))
                 continue
-            if day is None or day <= minutes.held_on:
+            if day is None or minutes.held_on is None or day <= minutes.held_on:
                 continue
             question = "会議の日より後の日付です。文はそのまま取り込みます。"
             year_before = format_date(day.replace(year=day.year - 1, day=min(day.day, 28))).rsplit("月", 1)[0] + "月"

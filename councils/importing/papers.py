@@ -2,25 +2,43 @@
 
 import re
 
-from councils.importing.shapes import Doubt, Item, Lines, PaperText, fold, is_cut, left_out
+from councils.importing.agenda import item_named, marker_of
+from councils.importing.shapes import Doubt, Item, Lines, PaperText, Weight, fold, is_cut
 
 _DATE_LINE = re.compile(r"(?:(?:平成|令和)(?:\d+|元)|\d{4})年\d+月\d+日")
 _STAMP = re.compile(r"[【(\[]?資料(\d+)(?:[-‐−ー](\d+))?[】)\]]?")
-_CLOSING = re.compile(r"以上|(?:会議録|議事録)?署名.{0,20}|上記.*(?:相違ない|署名).*|[【(]?お?問い?合わ?せ先?.{0,40}")
+_CLOSING = re.compile(
+    r"[(―-]?(?:以上|了)[)―。-]?|(?:会議録|議事録)?署名.{0,20}|上記.*(?:相違ない|署名).*|.*相違ない.*署名.*|[【(]?お?問い?合わ?せ先?.{0,40}"
+)
 _ABOVE = 4  # lines above its title that a paper's date may stand
 
 
-def first_paper_line(lines: Lines, items: list[Item], *, after: int) -> int:
-    """Where the utterances end: at the first date, stamp, title or signature behind the last speaker's label."""
-    titles = {fold(item.title) for item in items}
+def is_closing(line: str) -> bool:
+    """以上, a signature or an address for questions."""
+    return bool(_CLOSING.fullmatch(fold(line)))
+
+
+def first_paper_line(lines: list[str], items: list[Item], *, after: int) -> int:
+    """Where the utterances end: at the first date, stamp, paper's title or signature behind the last speaker."""
+    titles = {fold(item.title) for item in items if item.papers}
     for at in range(after + 1, len(lines)):
-        before, line = lines[at - 1][1], fold(lines[at][1])
-        following = fold(lines[at + 1][1]) if at + 1 < len(lines) else ""
-        if after < 0 or before.endswith(("、", "は")) or is_cut(before):
+        before, line = lines[at - 1], fold(lines[at])
+        following = fold(lines[at + 1]) if at + 1 < len(lines) else ""
+        if before.endswith(("、", "は")) or (is_cut(before) and not is_closing(line)):
             continue
-        if {line, line + following} & titles or any(one.fullmatch(line) for one in (_DATE_LINE, _STAMP, _CLOSING)):
+        if _CLOSING.fullmatch(line) or {line, line + following} & titles:
+            return at
+        # In a summary a date or a paper's number also stands by itself; another item then follows.
+        if (_DATE_LINE.fullmatch(line) or _STAMP.fullmatch(line)) and not _goes_on(lines[at - 1 :], items):
             return at
     return len(lines)
+
+
+def _goes_on(lines: list[str], items: list[Item]) -> bool:
+    titles = {fold(item.title) for item in items}
+    if any(fold(line) in titles for line in lines[1 : 3 + _ABOVE]):
+        return False
+    return "次回" in lines[0] or any(marker_of(line) and item_named(line, items) for line in lines[:200])
 
 
 def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[PaperText]:
@@ -40,7 +58,8 @@ def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[Pa
         starts.append((first - (first > floor and _is_stamp_of(keys[first - 1], titles[at][1])), at))
         floor = titles[at][0]
     ends = [*(first for first, _ in starts), len(lines)]
-    doubts += left_out(lines[: ends[0]], "発言の後にあり、どの議題の資料か分かりません。取り込みません。")
+    question = "どの議題の資料か分かりません。取り込みません。資料の標題は、議題と同じにしてください。"
+    doubts += [Doubt(number, line, question, Weight.OPEN) for number, line in lines[: ends[0]]]
     papers = []
     for (first, at), end in zip(starts, ends[1:], strict=True):
         begins, item = titles[at]
@@ -50,7 +69,7 @@ def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[Pa
             for part in (lines[first:at], lines[begins:end])
         )
         doubts += [
-            Doubt(number, line, f"資料{item.paper}の本文の続きとして読みました。")
+            Doubt(number, line, f"資料{item.paper}の本文の続きとして読みました。", Weight.RISKY)
             for number, line in lines[begins:end]
             if _STAMP.fullmatch(fold(line)) and line in body
         ]

@@ -2,17 +2,21 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from datetime import date
+from functools import cached_property
 
 from common.wareki import format_date
+from councils.errors import NoBodyRule
 from councils.importing.findings import Findings, findings_of
-from councils.importing.minutes import Doubt, Item, MinutesText, Name, NotMinutes, fold, read_minutes
-from councils.importing.shapes import UnreadableFileError
+from councils.importing.minutes import read_minutes, with_columns
+from councils.importing.roles import Answers, Value
+from councils.importing.shapes import Doubt, Item, MinutesText, Name, UnreadableFileError, Weight, fold
 from councils.importing.source import read_source
 from councils.keeping import LIMIT
 from councils.models import Appointment, Body, Consultation, Meeting, MeetingStatus, Restart, Term
 from councils.naming import body_named, seats_named
 from councils.numbering import rule_of, series_of
-from councils.roster import roster_of
+from councils.roster import AmbiguousTermError, roster_of
 from files.kinds import MEGABYTE
 from history.errors import DomainError
 from records.kinds import KINDS
@@ -28,34 +32,32 @@ class UnknownBody(DomainError):
         )
 
 
-class UnreadableDay(DomainError):
-    """読めない日付: the file names a day that is none."""
-
-    def __init__(self, words: str) -> None:
-        super().__init__(f"開催日を読み取れません。{words}")
-
-
 @dataclass
 class Plan:
     """取込みの下見.
 
+    in_file    the text of each line before any correction
     members    (name as printed, the seat in the roster or None) of those present, then of those absent
     proposals  by 諮問番号: the file here that the council decided on that day under that number
     papers     by 資料番号: the paper of that file
     refusals   what is seen to stand against it without trying; `services.importing.refusals_of` has everything
     matched    doubts about how the file was matched with what is registered
+
+    Until the day and the body are known, nothing is matched.
     """
 
     text: MinutesText
     findings: Findings
     encoding: str
-    body: Body
-    term: Term | None
-    series: str
-    present: list[tuple[Name, Appointment | None]]
-    absent: list[tuple[Name, Appointment | None]]
-    proposals: dict[int, Proposal]
-    papers: dict[int, Paper]
+    answers: Answers
+    in_file: dict[int, str]
+    body: Body | None = None
+    term: Term | None = None
+    series: str = ""
+    present: list[tuple[Name, Appointment | None]] = field(default_factory=list)
+    absent: list[tuple[Name, Appointment | None]] = field(default_factory=list)
+    proposals: dict[int, Proposal] = field(default_factory=dict)
+    papers: dict[int, Paper] = field(default_factory=dict)
     refusals: list[str] = field(default_factory=list)
     matched: list[Doubt] = field(default_factory=list)
 
@@ -64,87 +66,90 @@ class Plan:
         """Members whom the roster does not have."""
         return [name for name, seat in [*self.present, *self.absent] if seat is None]
 
-    @property
+    @cached_property
     def doubts(self) -> list[Doubt]:
-        """Everything to look at, in the order of the file."""
-        return sorted([*self.text.doubts, *self.findings.doubts, *self.matched], key=lambda doubt: doubt.line)
+        """The notes and the questions that are not answered, in the order of the file."""
+        found = with_columns([*self.text.doubts, *self.findings.doubts, *self.matched], self.text.lines)
+        return [
+            doubt
+            for doubt in found
+            if doubt.weight in (Weight.NOTE, Weight.MISSING)
+            or not self.answers.accepted & {doubt.key, str(doubt.line), doubt.column, "all"}
+        ]
+
+    def questions(self, least: Weight = Weight.OPEN) -> list[Doubt]:
+        """The doubts that wait for an answer."""
+        return [doubt for doubt in self.doubts if doubt.weight >= least]
 
 
-def plan_of(content: bytes) -> Plan:
-    """Read the file and lay it beside what is here.
-
-    Raises UnreadableFileError, NotMinutes, UnreadableDay, UnknownBody, NoBodyRule, AmbiguousTermError.
-    """
+def plan_of(content: bytes, answers: Answers | None = None) -> Plan:
+    """Read the file and lay it beside what is here. Raises UnreadableFileError, NotMinutes, UnknownBody."""
     if len(content) > LIMIT:
         raise UnreadableFileError(f"ファイルが{LIMIT // MEGABYTE}MBを超えています。画像などを除いてください。")
     source = read_source(content)
-    try:
-        text = read_minutes(source)
-    except ValueError as refusal:
-        raise UnreadableDay(str(refusal)) from refusal
-    body = _body(text.body)
-    proposals = _proposals(text)
-    plan = Plan(
-        text=text,
-        findings=findings_of(text),
-        encoding=source.encoding,
-        body=body,
-        term=None,
-        series="",
-        present=[],
-        absent=[],
-        proposals=proposals,
-        papers=_papers(text.items, proposals),
-    )
-    _find_term(plan)
-    _find_members(plan)
+    text = read_minutes(source, answers)
+    plan = Plan(text, findings_of(text), source.encoding, answers or Answers(), dict(source.lines))
+    body = plan.body = _body(plan)
+    if body is None or text.held_on is None:
+        return plan
+    plan.proposals = _proposals(text)
+    plan.papers = _papers(text.items, plan.proposals)
     plan.matched += [
-        Doubt(
-            paper.line,
-            paper.title,
-            f"資料{paper.item.paper}は登録済みの案件の資料を使います。この本文は取り込みません。",
-        )
-        for paper in text.papers
-        if paper.item.paper in plan.papers
+        Doubt(one.line, one.title, f"資料{one.item.paper}は登録済みの案件の資料を使います。この本文は取り込みません。")
+        for one in text.papers
+        if one.item.paper in plan.papers
     ]
-    plan.refusals += _standing_against(plan)
+    try:
+        _find_term(plan, body, text.held_on)
+        _find_members(plan, body, text.held_on)
+        plan.refusals += _standing_against(plan, body, text.held_on)
+    except (NoBodyRule, AmbiguousTermError) as refusal:
+        plan.refusals.append(str(refusal))
     return plan
 
 
-def _body(name: str) -> Body:
+def _body(plan: Plan) -> Body | None:
     """In 「…会議録」, 会議 may or may not be the end of the body's name."""
-    bodies = list(Body.objects.all())
+    name, bodies = plan.text.body, list(Body.objects.all())
+    if not bodies:
+        raise UnknownBody(name or plan.text.title)
     for spelling in (name, f"{name}会議", name.removesuffix("会議")):
-        if body := body_named(spelling, bodies):
+        if name and (body := body_named(spelling, bodies)):
             return body
-    raise UnknownBody(name)
+    guess = bodies[0] if len(bodies) == 1 and not name else None
+    if guess:
+        question, weight = f"標題に審議体の名称がありません。「{guess.name}」の会議としました。", Weight.RISKY
+    else:
+        question, weight = f"{UnknownBody(name)}登録済みの場合は、" if name else "", Weight.MISSING
+        question += "審議体を選択してください。"
+    plan.matched.append(Doubt(0, name or plan.text.title, question, weight, column=Value.BODY.label))
+    return guess
 
 
-def _find_term(plan: Plan) -> None:
+def _find_term(plan: Plan, body: Body, day: date) -> None:
     """The term of the title; without one, that of the day where the body counts by terms."""
-    text, rule = plan.text, rule_of(plan.body, plan.text.held_on)
-    terms = list(plan.body.terms.all())
+    text, rule = plan.text, rule_of(body, day)
+    terms = list(body.terms.all())
     if text.term:
         plan.term = next((term for term in terms if term.number == text.term), None)
         if plan.term is None:
             plan.refusals.append(f"第{text.term}期が登録されていません。マスタ管理で登録してください。")
             return
     elif Restart.TERM in (rule.session_restart, rule.consultation_restart):
-        current = [term for term in terms if term.holds(text.held_on)]
+        current = [term for term in terms if term.holds(day)]
         if len(current) != 1:
-            plan.refusals.append(
-                "標題に期がなく、開催日からも決められません。開催日を含む期とその期間を登録してください。"
-            )
+            advice = "期を入力するか、開催日を含む期とその期間を登録してください。"
+            plan.refusals.append(f"標題に期がなく、開催日からも決められません。{advice}")
             return
         plan.term = current[0]
-        plan.matched.append(Doubt(1, text.title, f"標題に期がないため、開催日から{plan.term}としました。"))
-    plan.series = series_of(rule.session_restart, text.held_on, plan.term)
+        question = f"標題に期がないため、開催日から{plan.term}としました。"
+        plan.matched.append(Doubt(0, text.title, question, column=Value.TERM.label))
+    plan.series = series_of(rule.session_restart, day, plan.term)
 
 
-def _find_members(plan: Plan) -> None:
+def _find_members(plan: Plan, body: Body, day: date) -> None:
     """Each name's seat on the day of the meeting."""
-    day = plan.text.held_on
-    roster = roster_of(plan.body, day, plan.term) if plan.series else []
+    roster = roster_of(body, day, plan.term) if plan.series else []
     others = list(plan.term.appointments.select_related("member")) if plan.term else []
     taken: dict[int, Name] = {}
     for names, found in ((plan.text.members, plan.present), (plan.findings.absent, plan.absent)):
@@ -176,7 +181,7 @@ def _seats_of(name: Name, roster: list[Appointment], plan: Plan) -> list[Appoint
         if not has_more and 2 <= len(short) <= len(long) - 2 and long.startswith(short):
             seats.append(seat)
     if len(seats) == 1:
-        plan.matched.append(Doubt(1, str(name), f"名簿の{seats[0]}として読みました。"))
+        plan.matched.append(Doubt(0, str(name), f"名簿の{seats[0]}として読みました。", column=Value.ATTENDEES.label))
     return seats
 
 
@@ -216,20 +221,16 @@ def _papers(items: Iterable[Item], proposals: dict[int, Proposal]) -> dict[int, 
     return found
 
 
-def _standing_against(plan: Plan) -> list[str]:
+def _standing_against(plan: Plan, body: Body, day: date) -> list[str]:
     text = plan.text
     found = []
-    if other := text.other_meeting:
-        title = other.words.partition("\n")[0]
-        found.append(f"{other.line}行目から別の会議（{title}）があります。1回の会議ごとにファイルを分けてください。")
-    meetings = Meeting.objects.filter(body=plan.body, series=plan.series, number=text.session)
+    meetings = Meeting.objects.filter(body=body, series=plan.series, number=text.session or 0)
     if (meeting := meetings.exclude(status=MeetingStatus.CANCELLED).first()) is not None:
         found.append(f"{meeting}は、既に登録済みです。")
     numbers = [item.consultation for item in text.items if item.consultation]
     if plan.series:
-        rule = rule_of(plan.body, text.held_on)
-        series = series_of(rule.consultation_restart, text.held_on, plan.term)
-        for used in Consultation.objects.filter(body=plan.body, series=series, number__in=numbers):
+        series = series_of(rule_of(body, day).consultation_restart, day, plan.term)
+        for used in Consultation.objects.filter(body=body, series=series, number__in=numbers):
             if used.proposal_id is None or plan.proposals.get(used.number) != used.proposal:
                 found.append(f"諮問第{used.number}号は、既に「{used.title}」に使われています。")
     for number in {number for number in numbers if numbers.count(number) > 1}:
@@ -238,6 +239,3 @@ def _standing_against(plan: Plan) -> list[str]:
     for paper in {paper for paper in papers if papers.count(paper) > 1}:
         found.append(f"資料{paper[0]}が、二つの議題にあります。")
     return found
-
-
-__all__ = ["NotMinutes", "Plan", "UnknownBody", "UnreadableDay", "plan_of"]

@@ -4,7 +4,9 @@ import re
 import unicodedata
 from dataclasses import dataclass, field
 from datetime import date, time
+from enum import IntEnum
 
+from councils.importing.roles import Line, Role
 from history.errors import DomainError
 
 DIGITS = str.maketrans("０１２３４５６７８９", "0123456789")
@@ -14,7 +16,11 @@ NUMBERING = (
     r"(?:第?\d{1,2}\s*[.．、)）]?|[（(]\s*\d{1,2}\s*[）)]|[⑴-⒇①-⑳]|[Ⅰ-Ⅻ][.．]?|[IVX]{1,4}[.．\s]|[■□●○〇◯◎◆◇・*＊])"
 )
 Lines = list[tuple[int, str]]  # the number of each line that is not blank, and its text
+NOBODY = "要旨"  # the label of a text without a speaker
 
+_KANJI = "〇一二三四五六七八九"
+_SENTENCE = re.compile(r"[ぁ-ん].*[。？?！]|(?:ます|です|ません|ない|たい|[しれっ]た|[のるすい]か)[」）)]?$")
+_SENTENCE_CUT = re.compile(r"[はがてで]、|ます|です|ので|まし")
 _SHORT_PAPER = 34
 # The narrowest column of a paper holds some 21 characters; a heading is shorter.
 _HEADING_OF_A_PAPER = 21
@@ -33,13 +39,33 @@ class UnreadableFileError(DomainError):
     """A file that is neither text nor a Word document, or is too long."""
 
 
+class Weight(IntEnum):
+    """What a doubt asks of the clerk. The page waits for an answer to all but a note."""
+
+    NOTE = 0
+    OPEN = 1  # nothing wrong is stored: it passes a command, unless that is strict
+    RISKY = 2  # the guess could store a wrong value
+    MISSING = 3  # there is no guess that could be accepted
+
+
 @dataclass(frozen=True)
 class Doubt:
-    """読めない・確かめたい箇所: where (line of the file), the words there, and what is asked."""
+    """A note or a question: its line (0 for the whole file), the words there, and what is said or asked.
+
+    `others`: the roles that the line may have instead. `column`: the value or the role that it is about.
+    """
 
     line: int
     words: str
     question: str
+    weight: Weight = Weight.NOTE
+    others: tuple[Role, ...] = ()
+    column: str = ""
+
+    @property
+    def key(self) -> str:
+        """Names it in an answer."""
+        return f"{self.line}:{self.column}"
 
 
 @dataclass(frozen=True)
@@ -53,6 +79,11 @@ class Name:
     def __str__(self) -> str:
         name = self.surname + self.given_name
         return f"{name}（{self.distinction}）" if self.distinction else name
+
+    @property
+    def listed(self) -> str:
+        """With a blank before the given name, so that it is read again as the same."""
+        return f"{self.surname} {self.given_name}".strip() + (f"（{self.distinction}）" if self.distinction else "")
 
 
 @dataclass
@@ -74,11 +105,12 @@ class Item:
 
 @dataclass
 class Block:
-    """議事の区分: Ⅰ 報告."""
+    """議事の区分: Ⅰ 報告. `is_implied`: by an item's own words, so it holds no other kind of item."""
 
     kind: str
     heading: str
     items: list[Item] = field(default_factory=list)
+    is_implied: bool = False
 
 
 @dataclass
@@ -130,15 +162,15 @@ class MinutesText:
 
     attendees      the members present and absent, as printed
     closed_ground  what the file says of a meeting that was not wholly public
-    other_meeting  where a second meeting begins; nothing is read from there on
+    typed          the values that the clerk corrected
     """
 
     title: str
     body: str
     term: int | None
-    session: int
+    session: int | None
     when: str
-    held_on: date
+    held_on: date | None
     starts_at: time | None
     ends_at: time | None
     place: str
@@ -152,7 +184,8 @@ class MinutesText:
     absent: list[Name]
     attendees: str
     closed_ground: str
-    other_meeting: Doubt | None
+    lines: list[Line]
+    typed: set[str]
 
     @property
     def items(self) -> list[Item]:
@@ -177,9 +210,21 @@ def is_cut(line: str) -> bool:
 
 def is_wrapped(lines: list[str]) -> bool:
     """Whether these are the lines of a page (text copied from a PDF), and not whole paragraphs."""
-    return sum(map(is_cut, lines[:-1])) * 8 >= len(lines)
+    return bool(lines) and sum(map(is_cut, lines[:-1])) * 8 >= len(lines)
 
 
-def left_out(lines: Lines, question: str) -> list[Doubt]:
-    """One doubt that quotes all of `lines`, which are not imported; none without any."""
-    return [Doubt(lines[0][0], "\n".join(line for _, line in lines), question)] if lines else []
+def is_prose(text: str) -> bool:
+    """Whether it is a sentence or the beginning of one, and not a title, a name or a value."""
+    if text.count("。") <= 1 and text.endswith(("について", "について。", "こと。")):
+        return False
+    return bool(_SENTENCE.search(text[-200:]) or (is_cut(text) and _SENTENCE_CUT.search(text)))
+
+
+def in_figures(text: str) -> str:
+    """第十二回 → 第12回, 令和五年 → 令和5年."""
+
+    def figures(found: re.Match[str]) -> str:
+        tens, ten, ones = found[0].translate(str.maketrans(_KANJI, "0123456789")).rpartition("十")
+        return f"{tens or 1}{ones or 0}" if ten else ones
+
+    return re.sub(f"[{_KANJI}十]+(?=[期回年月日時分])", figures, text)

@@ -13,6 +13,9 @@ _ROLE = re.compile(
 )
 OFFICIAL = re.compile(r".*(?:長|主査|主事|主幹|主任|参事|理事|補佐|代理|知事|監|官|担当者?|職員|[課室係局部]|センター)")
 _SPACED = re.compile(r"^(\W?\s*)(副\s*会\s*長|会\s+長|副?\s*委\s*員\s*長|委\s+員|議\s+長|事\s*務\s*局)")
+_NAMED = re.compile(rf"^(\W?\s*)((?:[一-鿿々]{{1,4}}\s){{1,2}}(?:{MEMBER_ROLES}))(?=[\s：:]|$)")  # 内田 太郎 会長
+PARTICLE = re.compile(r"が|の|を|に|と|から|より|[はも](?![いうし])")
+_ANY_LABEL = re.compile(r"\W?\s*([^\s：:）)】〕］「。]{1,30})(?:[\s：:）)】〕］]+|$|(?=「))(.*)")
 _LABEL = r"[^\s（）()：:「」、。]{1,30}(?:[（(][^（）()]{1,20}[）)][^\s（）()：:「」、。]{0,6})?"
 _BULLETS = "○〇◯◎●■□◆◇▽▼・"
 _STYLES = {
@@ -56,7 +59,8 @@ class Speakers:
 
     def turn_of(self, line: str) -> Turn | None:
         """The label that the line begins with, if it looks like one."""
-        line = _SPACED.sub(lambda found: found[1] + "".join(found[2].split()), line)
+        for spaced in (_SPACED, _NAMED):
+            line = spaced.sub(lambda found: found[1] + "".join(found[2].split()), line)
         for style, pattern in _STYLES.items():
             if found := pattern.fullmatch(line):
                 *labels, text = found.groups()
@@ -66,7 +70,14 @@ class Speakers:
                 if style == "bracket":
                     return None
         found = _JOINED.fullmatch(line)
-        return Turn(found[1], found[2], "joined", "official") if found else None
+        return Turn(found[1], found[2], "joined", "official") if found and not PARTICLE.match(found[2]) else None
+
+    def split(self, line: str) -> tuple[str, str]:
+        """Label and words of a line that is known to open an utterance, whatever the label is; empty for none."""
+        if turn := self.turn_of(line):
+            return turn.label, turn.text
+        found = _ANY_LABEL.fullmatch(line)
+        return (found[1], found[2]) if found else ("", line)
 
     def names_a_member(self, label: str) -> bool:
         """Whether the label has a member's name in it."""

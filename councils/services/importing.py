@@ -2,12 +2,15 @@
 
 import re
 import uuid
+from collections import defaultdict
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from councils.importing import Plan, plan_of
-from councils.importing.minutes import Item, Name, fold
+from councils.importing.review import alike
+from councils.importing.roles import Answers
+from councils.importing.shapes import Item, Name, Weight, fold
 from councils.keeping import MINUTES
 from councils.models import (
     AgendaItem,
@@ -62,26 +65,52 @@ def keep_file(name: str, content: bytes, *, actor: Actor) -> StoredFile:
 
 
 @transaction.atomic
-def import_minutes(stored: StoredFile, *, actor: Actor, add_members: bool = False, source_note: str = "") -> Minutes:
+def import_minutes(
+    stored: StoredFile,
+    *,
+    actor: Actor,
+    add_members: bool = False,
+    source_note: str = "",
+    answers: Answers | None = None,
+    strict: bool = False,
+) -> Minutes:
     """要録の取込み: all of it or nothing; the 要録 stands as 案 afterwards, its meeting as 終了.
 
     A file that the council decided on that day under that number is linked, and not decided again. The same file a
-    second time gives the first 要録 back. Raises CannotImport, UnknownMembers and what `plan_of` raises.
+    second time gives the first 要録 back. A question that `answers` leaves open refuses it if its guess could store a
+    wrong value, and with `strict` always. Raises CannotImport, UnknownMembers and what `plan_of` raises.
     """
     rules.require_action(actor, "import_minutes")
     content = files.content_of(stored)
     if (there := Minutes.objects.filter(imported_from__digest=stored.digest).first()) is not None:
         return there
-    return _write(plan_of(content), stored, actor=actor, add_members=add_members, source_note=source_note)
+    plan = plan_of(content, answers)
+    if refusals := plan.refusals + _unanswered(plan, strict=strict):
+        raise CannotImport(refusals)
+    return _write(plan, stored, actor=actor, add_members=add_members, source_note=source_note)
 
 
-def refusals_of(plan: Plan, *, actor: Actor, add_members: bool = False) -> list[str]:
+def refusals_of(plan: Plan, *, actor: Actor, add_members: bool = False, strict: bool = False) -> list[str]:
     """Why the import would be refused; empty if it would not. Nothing stays written.
 
     The import itself is run and rolled back, so that no rule of a meeting has to be repeated here.
     """
+    return obstacles_of(plan, actor=actor, add_members=add_members) + _unanswered(plan, strict=strict)
+
+
+def _unanswered(plan: Plan, *, strict: bool) -> list[str]:
+    found = []
+    for group in alike(plan.questions(Weight.OPEN if strict else Weight.RISKY)):
+        first, *more = group.doubts
+        place = f"{first.line}行目" if first.line else first.column
+        found.append(f"{place}{f'ほか{len(more)}件' if more else ''}：{first.question}")
+    return found
+
+
+def obstacles_of(plan: Plan, *, actor: Actor, add_members: bool = False) -> list[str]:
+    """The refusals apart from the questions."""
     rules.require_action(actor, "import_minutes")
-    if plan.refusals:
+    if plan.refusals or plan.questions(Weight.MISSING):
         return plan.refusals
     found = [str(UnknownMembers(plan.unknown))] if plan.unknown and not add_members else []
     try:
@@ -95,8 +124,6 @@ def refusals_of(plan: Plan, *, actor: Actor, add_members: bool = False) -> list[
 
 def _write(plan: Plan, stored: StoredFile | None, *, actor: Actor, add_members: bool, source_note: str) -> Minutes:
     """`stored`: None in a dry run."""
-    if plan.refusals:
-        raise CannotImport(plan.refusals)
     if plan.unknown and not add_members:
         raise UnknownMembers(plan.unknown)
     note = source_note or f"会議要録の取込み：{stored.name if stored else ''}"
@@ -121,6 +148,9 @@ def _in_words(error: ValidationError) -> list[str]:
 
 def _write_meeting(plan: Plan, stored: StoredFile | None, note: str, actor: Actor) -> Minutes:
     text = plan.text
+    reason = stored.name if stored else ""
+    if corrections := plan.answers.corrections:
+        reason += f"（取込み時に修正：{corrections}）"
     meeting = create_meeting(
         body=plan.body,
         term=plan.term,
@@ -139,9 +169,9 @@ def _write_meeting(plan: Plan, stored: StoredFile | None, note: str, actor: Acto
     meeting.status, meeting.ends_at = MeetingStatus.CLOSED, text.ends_at
     meeting.observers = _count(text.observers)
     meeting.full_clean()
-    meeting.save_as(actor, action="import_minutes", reason=stored.name if stored else "")
+    meeting.save_as(actor, action="import_minutes", reason=reason)
     _write_outcomes(plan, meeting, items, actor)
-    return _write_minutes(plan, meeting, items, stored, note, actor)
+    return _write_minutes(plan, meeting, items, stored, note, reason, actor)
 
 
 def _write_agenda(plan: Plan, meeting: Meeting, actor: Actor) -> dict[int, AgendaItem]:
@@ -240,7 +270,13 @@ def _write_outcomes(plan: Plan, meeting: Meeting, items: dict[int, AgendaItem], 
 
 
 def _write_minutes(
-    plan: Plan, meeting: Meeting, items: dict[int, AgendaItem], stored: StoredFile | None, note: str, actor: Actor
+    plan: Plan,
+    meeting: Meeting,
+    items: dict[int, AgendaItem],
+    stored: StoredFile | None,
+    note: str,
+    reason: str,
+    actor: Actor,
 ) -> Minutes:
     text = plan.text
     minutes = Minutes(
@@ -255,11 +291,13 @@ def _write_minutes(
         source_note=note,
     )
     minutes.full_clean()
-    minutes.save_as(actor, action="import_minutes", reason=stored.name if stored else "")
-    doubts = plan.doubts
+    minutes.save_as(actor, action="import_minutes", reason=reason)
+    doubts: dict[int, list[str]] = defaultdict(list)
+    for doubt in plan.doubts:
+        doubts[doubt.line].append(f"{doubt.words[:80]}：{doubt.question}")
     for position, said in enumerate(text.said):
         subject = plan.findings.subjects.get(said.line)
-        remarks = [f"{one.words[:80]}：{one.question}" for one in doubts if said.line <= one.line <= said.last_line]
+        remarks = [remark for line in range(said.line, said.last_line + 1) for remark in doubts.get(line, ())]
         row = Utterance(
             minutes=minutes,
             position=position,
@@ -268,8 +306,11 @@ def _write_minutes(
             item=items[subject.line] if subject else None,
             remark="".join(remarks)[:300],
         )
-        row.full_clean()
-        row.save_as(actor, action="import_minutes", reason=stored.name if stored else "")
+        if stored is None:  # the review page asks after every answer, and long minutes have thousands
+            row.clean_fields(exclude=["minutes", "item"])
+        else:
+            row.full_clean()
+            row.save_as(actor, action="import_minutes", reason=reason)
     return minutes
 
 

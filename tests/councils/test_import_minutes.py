@@ -14,8 +14,8 @@ from django.urls import reverse
 from docx import Document
 
 from councils import agenda
-from councils.importing import UnknownBody, UnreadableDay, plan_of
-from councils.importing.minutes import NotMinutes, parse, read_minutes
+from councils.importing import NotMinutes, UnknownBody, plan_of
+from councils.importing.minutes import parse, read_minutes
 from councils.importing.source import read_source
 from councils.models import Chairing, Extent, Meeting, MeetingStatus, Member, Method, Minutes, Result
 from councils.quorum import has_quorum, members_present
@@ -227,16 +227,13 @@ def test_unknown_members_are_added_only_when_that_was_asked_for():
 
 def test_a_file_that_is_no_minutes_is_told_what_it_lacks():
     seventh_term()
-    with pytest.raises(NotMinutes, match=r"標題.*「日時」の見出し"):
-        kept("議事メモ\nあれこれ話した。\n")
-    with pytest.raises(NotMinutes, match="「発言内容」の見出し"):
-        kept(SOURCE.replace("６ 発言内容", ""))
+    with pytest.raises(NotMinutes, match=r"標題.*日時"):
+        kept("あれこれ\nあれこれ話した。\n")
 
 
-def test_a_meeting_on_the_thirtieth_of_february_is_refused():
-    seventh_term()
-    with pytest.raises(UnreadableDay, match="2月30日"):
-        kept(SOURCE.replace("平成25年1月17日（木）午前10時", "平成25年2月30日（木）午前10時"))
+def test_a_missing_heading_changes_nothing():
+    without, read = parse(SOURCE.replace("６ 発言内容", "")), parse(SOURCE)
+    assert (without.said, without.items) == (read.said, read.items)
 
 
 def test_a_body_that_is_not_registered_is_named():

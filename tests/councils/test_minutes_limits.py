@@ -21,7 +21,7 @@ def test_large_pictures_are_no_reason_to_refuse():
 @pytest.mark.parametrize(
     "content",
     [
-        lambda: docx(LINE, styles="<a/>" * 1_000_000),
+        lambda: docx('<w:p><w:pPr><w:pStyle w:val="a"/></w:pPr></w:p>', styles="<a/>" * 1_000_000),
         lambda: docx(LINE, header1="<a/>" * 1_000_000),
         lambda: docx(f"<w:p><w:r>{'<w:br/>' * 60_000}</w:r></w:p>"),
         lambda: docx(NUMBERED * 250, numbering=LONG_NUMBER),

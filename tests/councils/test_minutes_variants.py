@@ -12,8 +12,8 @@ from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls
 
 from councils.importing.findings import findings_of
-from councils.importing.minutes import NotMinutes, fold, parse, read_minutes
-from councils.importing.shapes import UnreadableFileError
+from councils.importing.minutes import parse, read_minutes
+from councils.importing.shapes import UnreadableFileError, fold
 from councils.importing.source import read_source
 from tests.councils.test_import_minutes import NAME, SOURCE
 
@@ -112,8 +112,7 @@ def test_dates_and_times():
         read = parse(minutes(when=when))
         assert (read.held_on, read.starts_at, read.ends_at) == (date(2013, 7, 18), *times)
         assert ("閉会を不明" in str(read.doubts)) == (times[1] is None)
-    with pytest.raises(NotMinutes, match="元号"):
-        parse(minutes(when="5年7月18日"))
+    assert "元号がありません" in str(parse(minutes(when="5年7月18日")).doubts)
 
 
 @pytest.mark.parametrize(
@@ -226,8 +225,8 @@ def test_a_second_meeting_is_named_and_not_read():
     for title in (TITLE.replace("９", "１０"), ""):
         read = parse(minutes() + "\n" + minutes(title=title, when="平成25年9月19日"))
         assert turns(read) == SAID
-        assert read.other_meeting.words.startswith(title or "１ 日時 平成25年9月19日")
-    assert parse(minutes(said=SPOKEN + PAPER + "\n１ 日時 平成25年9月19日\n２ 場所 見本")).other_meeting is None
+        assert f"別の会議（{title or '１ 日時 平成25年9月19日'}" in str(read.doubts)
+    assert parse(minutes(said=SPOKEN + PAPER + "\n１ 日時 平成25年9月19日\n２ 場所 見本")).doubts == []
 
 
 def test_every_character_of_the_real_minutes_ends_up_somewhere():

@@ -1,0 +1,100 @@
+"""The questions of an import of minutes, answered on the review page and by the command's flags."""
+
+import json
+from io import StringIO
+
+import pytest
+from django.core.management import CommandError, call_command
+from django.urls import reverse
+
+from councils.models import Minutes
+from organization.models import Role
+from tests.councils.test_import_minutes import NAME, SHORT, kept, roster, seventh_term
+from tests.organization.factories import person
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+ODD = f"""第７期第９回{NAME}会議要録
+日時 平成25年2月30日
+構成員
+内田、中村
+議題
+見本事業について
+（会長） 開会します。
+山田：補足します。
+"""
+_roster, members = shared(lambda: roster(seventh_term(), "内田", "中村"))
+
+
+@pytest.fixture
+def run(tmp_path):
+    def make(text, *flags):
+        (tmp_path / "要録.txt").write_text(text)
+        out = StringIO()
+        call_command("import_minutes", str(tmp_path / "要録.txt"), *flags, stdout=out)
+        return json.loads(out.getvalue())
+
+    return make
+
+
+def test_the_clerk_settles_every_question_on_the_page(client):
+    client.force_login(person(Role.SECRETARIAT))
+    url = reverse("confirm_minutes_import", args=[kept(ODD).pk])
+
+    def asked_after(given):
+        page = client.get(client.post(url, given).headers["Location"])
+        return [group.first.key for group in page.context["questions"]]
+
+    assert asked_after({"then": "apply"}) == ["0:出席委員", "2:日時", "3:除外", "8:発言の続き"]
+    assert client.post(url, {}).status_code == 422
+    refused = client.post(url, {"then": "apply", "role": "item", "first": "99", "role-4": "attendees"})
+    assert (refused.status_code, refused.context["sheet"].rows[3].role) == (422, "attendees")
+    assert asked_after({"then": "accept:2:日時", "role-4": "attendees"}) == ["2:日時", "3:除外", "8:発言の続き"]
+    assert asked_after({"then": "apply", "first": "7", "last": "8", "role": "left_out"})[0] == "0:発言"
+    assert asked_after({"then": "undo"}) == ["2:日時", "3:除外", "8:発言の続き"]
+    assert asked_after({"then": "accept:3:除外", "text-8": "（事務局）補足します。"}) == ["2:日時"]
+    assert asked_after({"date": "平成25年2月28日"}) == []  # a change is shown before anything is imported
+    page = client.get(url).content.decode()
+    assert ("ファイルの値：平成25年2月30日" in page, "ファイルの値：山田：補足します。" in page) == (True, True)
+    assert client.post(url, {"date": "平成25年2月28日", "role-7": "speaker"}).status_code == 303
+    minutes = Minutes.objects.get()
+    assert (minutes.when, minutes.members) == ("平成25年2月28日", "内田、中村")
+    assert list(minutes.utterances.values_list("speaker", "remark")) == [("会長", ""), ("事務局", "")]
+    assert minutes.history.get().history_change_reason == "要録.txt（取込み時に修正：日時、2行）"
+
+
+def test_long_minutes_are_shown_a_hundred_lines_at_a_time(client):
+    client.force_login(person(Role.SECRETARIAT))
+    url = reverse("confirm_minutes_import", args=[kept(SHORT + "（委員） はい。\n（異議なし）\n" * 200).pk])
+    page = client.get(client.post(url, {"then": "edit:250"}).headers["Location"])
+    sheet = page.context["sheet"]
+    assert (sheet.words, sheet.previous, sheet.next) == ("201〜300行目（全407行）", 101, 301)
+    assert 'name="text-250"' in page.content.decode()
+
+
+def test_in_a_command_flags_answer(run):
+    report = run(ODD, "--dry-run")
+    assert [(one["row"], one["column"]) for one in report["errors"]] == [
+        (0, "出席委員"),
+        (2, "日時"),
+        (8, "発言の続き"),
+    ]
+    assert (len(report["questions"]), report["held_on"]) == (5, None)
+    assert all(question in report["notes"] for question in report["questions"])
+    flags = ["--set", "日時=H25.2.28", "--role", "4=出席委員", "--role", "8=speaker"]
+    with pytest.raises(CommandError, match="3行目：どの項目の内容か"):
+        run(ODD, *flags, "--strict")
+    for wrong in (["--role", "4=委員"], ["--role", "99=title"], ["--set", "日時"], ["--text", "a=b"]):
+        with pytest.raises(CommandError) as refusal:
+            run(ODD, *wrong)
+        assert refusal.value.returncode == 2
+    assert [one["row"] for one in run(ODD, *flags)["questions"]] == [3]
+    assert Minutes.objects.get().utterances.last().speaker == "山田"
+
+
+def test_a_meeting_goes_in_with_nobody_present_only_when_that_was_accepted(run):
+    text = SHORT.replace("内田会長、中村（三）委員", "2名")
+    with pytest.raises(CommandError, match="出席委員：出席した委員を読み取れません"):
+        run(text)
+    run(text, "--accept", "出席委員")
+    assert not Minutes.objects.get().meeting.attendances.exclude(came=None).exists()

@@ -16,6 +16,7 @@ from exchange.lives import Faults
 from exchange.resources import OWN_NUMBERS
 from exchange.versioned import is_number
 from incidents import occurrence
+from incidents.aftermath import Damage
 from incidents.directory import Directory
 from incidents.figures import of
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
@@ -64,6 +65,8 @@ def state_of(case: Any) -> dict[str, Any]:
         "noticed_on": case.noticed_on,
         "cause": case.cause,
         "cause_code": case.cause_code.name if case.cause_code else "",
+        "data_items": case.data_items,
+        "damage": Damage(case.secondary_damage, case.secondary_damage_note),
         "departments": [Shared(row.name, row.part) for row in case.shares],
     }
 

@@ -16,12 +16,13 @@ from common.wareki import BLANK
 from exchange import registers
 from exchange.columns import Column
 from exchange.drafts import Draft, Remark
-from exchange.lives import Faults
+from exchange.lives import ACTION, Faults
 from exchange.reading.shapes import Record
 from exchange.resources import STRANGER, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text
+from history.bulk import create_all_as
 from history.writing import Actor
-from incidents import occurrence
+from incidents import aftermath, occurrence
 from incidents.arranging import list_departments, one_row_each
 from incidents.case_book import CHUNK, CaseBook, state_of, with_parts
 from incidents.directory import Directory
@@ -51,17 +52,15 @@ from organization.models import Department
 
 CAUSE_CODE = "原因の分類"
 NAMED = "公表した事故です。名前と思われる語（{names}）があるため、事故の画面で修正してください。"
-NO_FIGURES = (
-    "最後に件数・人数を（ ）で書くか、「件数」または「人数」の列を指定してください。例：（2名分）、（件数不明）"
-)
 NOT_YET = "{day}は、未来の日付です。令和でなければ、元号を入力してください。"
 NOT_IN_USE = "「{kind}」は、{day}には使われていない種別です。種別の適用期間を確認してください。"
 UNDER_WAY = "この事故は「{state}」です。表から修正できるのは終了した事故だけです。事故の画面で修正してください。"
 LEAVES_ANSWER = "報告義務の判定と合わなくなります。{words}事故の画面で対応中に戻し、数を修正してください。"
+_AFTER = ("data_items", "responses", "damage", "measures")
 # Which column tells what the table of cases refuses.
 _COLUMN_OF = {
     "summary": "told", "occurred_on": "told", "actor_note": "told", "cause": "cause", "title": "departments",
-    "noticed_on": "noticed_on",
+    "noticed_on": "noticed_on", "data_items": "data_items", "secondary_damage_note": "damage",
 }  # fmt: skip
 
 
@@ -127,6 +126,26 @@ class IncidentResource(RegisterResource):
         "quantities", "件数・人数", "単位を付けます。例：8世帯11名分、件数不明",
         "人数・件数", "件数（人数）", "人数（件数）", "件数等", "数量", "規模", "対象数", "影響のあった数",
     )  # fmt: skip
+    data_items = Column(
+        "data_items", "個人情報の項目", note="例：氏名、住所、口座番号", exported=False,
+        also=("漏えいした情報", "漏えいした個人情報", "漏えいした項目", "漏えい項目", "漏えい情報", "漏洩した情報",
+              "漏えい等した情報", "漏えい等した個人情報", "漏えい等の項目", "漏えいした情報の項目", "流出した情報",
+              "流出した個人情報", "個人情報の内容", "個人情報の種類", "含まれる個人情報", "情報の項目", "情報の内容"),
+    )  # fmt: skip
+    responses = Column(
+        "responses", "対応状況", aftermath.PointsCell("responses"), note="経緯に登録します", exported=False,
+        also=("対応", "対応内容", "対応経過", "事後の対応", "事後対応", "事故後の対応", "その後の対応", "発生後の対応",
+              "本人への対応", "対応の状況"),
+    )  # fmt: skip
+    damage = Column(
+        "damage", "二次被害", aftermath.DamageCell(), note="例：なし、あり（不審な電話）", exported=False,
+        also=("二次被害の有無", "二次被害の状況", "二次被害の内容", "二次被害のおそれ", "2次被害", "2次被害の有無"),
+    )  # fmt: skip
+    measures = Column(
+        "measures", "再発防止策", aftermath.PointsCell("measures"), note="1行に1つ", exported=False,
+        also=("再発防止", "再発防止対策", "再発防止措置", "再発防止の取組", "再発防止のための措置", "防止策", "改善策",
+              "今後の対策", "対策"),
+    )  # fmt: skip
 
     def get_queryset(self) -> QuerySet:
         """Every case."""
@@ -164,6 +183,8 @@ class IncidentResource(RegisterResource):
         self.taken: dict[Any, int] = {}
         self.staff: list[str] | None = None
         self.year = self._printed_year()
+        listed = [name for name in aftermath.LISTS if self.fields[name].label in rows[0]]
+        self.points = {name: aftermath.stored_points(name) for name in listed}
 
     def _printed_year(self) -> int:
         """The 年度 of a printed table, which counts its kinds and has each number once; 0 for any other file."""
@@ -183,6 +204,7 @@ class IncidentResource(RegisterResource):
         case, faults = self.cases.find(read, draft.remarks)
         if case is not None:
             draft.standing, draft.state = case, state_of(case)
+            draft.state |= {name: points[case.pk] for name, points in self.points.items()}
         if faults or (case is None and read.told is None):
             return faults
         key = case.pk if case else (read.number, str(read.told), *read.shared)
@@ -204,9 +226,14 @@ class IncidentResource(RegisterResource):
             ]
 
     def values_of(self, draft: Draft) -> dict[str, str]:
-        """With 発覚日, which is stored though no export has it."""
+        """With what is stored though no export has it."""
         noticed_on = draft.values.get("noticed_on")
-        return super().values_of(draft) | ({NOTICED: noticed_on.text} if noticed_on else {})
+        more = {
+            self.fields[name].label: self.fields[name].show(draft.values[name])
+            for name in _AFTER
+            if name in draft.values
+        }
+        return super().values_of(draft) | ({NOTICED: noticed_on.text} if noticed_on else {}) | more
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """「14　紛失　令和3年12月　石神井保健相談所、大泉保健健康相談所」."""
@@ -228,7 +255,6 @@ class IncidentResource(RegisterResource):
         if is_by_id and self.cases.is_stranger(self.rows[draft.line], draft.standing):
             return {"id": [STRANGER.format(name=draft.standing.summary[:60])]}
         asked = {
-            "told": (draft.target("told").figures, NO_FIGURES),
             "cause": (draft.target("cause"), "原因を入力してください。"),
             "departments": (draft.target("departments"), "所管を入力してください。"),
         }
@@ -309,12 +335,18 @@ class IncidentResource(RegisterResource):
         new = [draft for draft in drafts if draft.is_new]
         cases = [self._new_case(draft, reason, self.cases.new_token(self.rows[draft.line])) for draft in new]
         take_over(cases, actor=actor, reason=reason)
+        for name in self.points:
+            pairs = zip(cases, (draft.values.get(name, ()) for draft in new), strict=True)
+            rows = [row for case, points in pairs for row in aftermath.new_rows(name, case.incident, points)]
+            create_all_as(rows, actor, action=ACTION, reason=reason)
+        unpublished = {CAUSE_CODE, NOTICED, *(self.fields[name].label for name in _AFTER)}
         for done, draft in enumerate((draft for draft in drafts if not draft.is_new), start=len(new) + 1):
             figures, shared = draft.target("told").figures, draft.target("departments")
             case = self._corrected(draft)
-            if is_published(case) and {change.column for change in draft.changes} - {CAUSE_CODE, NOTICED}:
+            if is_published(case) and {change.column for change in draft.changes} - unpublished:
                 case.corrected_on = self.today
             correct(case, shared=shared, figures=figures, actor=actor, reason=reason)
+            aftermath.correct_points(case, draft.values, actor=actor, action=ACTION, reason=reason)
             step(done, len(drafts))
 
     def _new_case(self, draft: Draft, file_name: str, token: UUID) -> TableCase:
@@ -345,6 +377,7 @@ class IncidentResource(RegisterResource):
 
 def _fields(draft: Draft) -> dict[str, Any]:
     told: Told = draft.target("told")
+    damage = draft.target("damage", aftermath.Damage())
     return {
         "occurred_on": told.occurred_on,
         "noticed_on": draft.target("noticed_on", BLANK),
@@ -352,6 +385,9 @@ def _fields(draft: Draft) -> dict[str, Any]:
         "actor": told.actor,
         "actor_note": told.actor_note,
         "cause": draft.target("cause"),
+        "data_items": draft.target("data_items", ""),
+        "secondary_damage": damage.code,
+        "secondary_damage_note": damage.note,
     }
 
 

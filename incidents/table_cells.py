@@ -1,5 +1,6 @@
 """事故の表のセル: 番号, 種別, 内容, 原因 and 所管, each read with the rows around it (incidents.table_book)."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
@@ -9,6 +10,8 @@ from common.text import name_key
 from common.wareki import PartialDate
 from exchange.cells import PartialDay, Text, UnknownValueError, plain, spelling_key
 from exchange.drafts import Remark
+from exchange.questions import Question
+from incidents import figures
 from incidents.directory import Directory, names_key
 from incidents.ditto import is_ditto
 from incidents.headings import UNKNOWN
@@ -17,6 +20,8 @@ from incidents.row_facts import NOTICED, TOLD
 from incidents.sharing import Shared, line_of
 from incidents.table_book import DEPARTMENTS, LONGEST_NUMBER, TableRow, label_of
 from incidents.told import Told, written
+
+_COUNT_IN_TEXT = re.compile(r"\d[\d,，]*(?:名分?|人分?|件|世帯|通)")
 
 
 class TableCell(Text):
@@ -124,6 +129,8 @@ class ToldCell(TableCell):
         """
         facts, known = self.row_of(draft, TOLD).facts, draft.state.get("told")
         found = facts.told
+        if found is not None and not found.figures:
+            found = replace(found, figures=known.figures if known else _uncounted(found, draft))
         if found is None or known is None:
             return found
         if not facts.names_actor:
@@ -193,6 +200,16 @@ def unknown_value(what: str, name: str, choices: Sequence[str]) -> UnknownValueE
     words = "、".join(f"「{one}」" for one in choices)
     advice = f"つぎから選択してください：{words}" if choices else f"先に{what}を登録してください。"
     return UnknownValueError(f"「{name[:40]}」という{what}はありません。{advice}", choices)
+
+
+def _uncounted(told: Told, draft: Any) -> list[figures.Figure]:
+    """A number in a sentence may count something else, so it is asked about and not taken."""
+    words = "件数・人数がないため、「件数不明」とします。"
+    if found := _COUNT_IN_TEXT.search(told.summary):
+        advice = f"文中の「{found[0]}」を対象の数とするときは、内容の最後に（{found[0]}）と入力してください。"
+        draft.questions.append(Question(TOLD, words + advice, topic=words))
+    draft.remarks.append(Remark(TOLD, words))
+    return [figures.unknown()]
 
 
 def _as_known(text: str, known: str) -> str:

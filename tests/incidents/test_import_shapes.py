@@ -122,3 +122,31 @@ def test_another_width_or_line_break_changes_nothing_and_equal_rows_stay_two(run
         "収 納 課・大泉総合\n福祉事務所",
     )
     assert figures(run([respelt, respelt])[0])["same"] == 2
+
+
+def test_what_followed_an_incident_comes_in_and_is_corrected_and_no_count_is_needed(run):
+    header = ["発生日", "種別", "内容", "原因", "所管", "漏えいした情報", "対応状況", "二次被害の有無", "再発防止策"]
+    row = [
+        "R3.5.14",
+        "紛失",
+        "申請書3名分を紛失",
+        "不明",
+        "収納課",
+        "氏名",
+        "本人に謝罪\nした。",
+        "あり（電話）",
+        "・施錠\n・研修",
+    ]
+    answer, _ = run(table([row], header))
+    case = Incident.objects.get()
+    assert stored() == [("【R3.5.14】 申請書3名分を紛失（件数不明）", "収納課")]
+    assert (case.data_items, case.secondary_damage, case.secondary_damage_note) == ("氏名", "happened", "電話")
+    assert list(case.events.values_list("strand", "text")) == [("response", "本人に謝罪\nした。")]
+    assert answer["read"][0]["values"]["再発防止策"] == "・施錠\n・研修"
+    assert figures(run(table([row], header))[0])["same"] == 1
+    kept = case.measures.first()
+    assert figures(run(table([[*row[:7], "調査中", "・施錠\n・点検"]], header))[0])["changed"] == 1
+    assert figures(run(table([row[:5]], header[:5]))[0])["same"] == 1
+    case.refresh_from_db()
+    assert (case.data_items, case.secondary_damage, case.secondary_damage_note) == ("氏名", "", "調査中")
+    assert [(one == kept, one.text) for one in case.measures.in_use()] == [(True, "・施錠"), (False, "・点検")]

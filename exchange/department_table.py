@@ -11,6 +11,7 @@ from tablib import Dataset
 
 from common.tables.characters import same_text
 from exchange import department_chart as chart
+from exchange import department_offices as offices
 from exchange.cells import Answer, Choice, Day, Name, Text, plain
 from exchange.columns import Column, model_column
 from exchange.department_tree import Coming, DepartmentTree, Unit
@@ -74,7 +75,11 @@ class DepartmentResource(RegisterResource):
 
     id = Column("id", ID, note="このシステムの番号。新しい組織は空欄")
     kind = model_column(
-        Department, "kind", Choice(dict(DepartmentKind.choices)), required=True, note="実施機関、部、または課"
+        Department,
+        "kind",
+        Choice(dict(DepartmentKind.choices)),
+        required=True,
+        note="実施機関、局、部、課、室、または出先",
     )
     parent = model_column(
         Department,
@@ -94,6 +99,8 @@ class DepartmentResource(RegisterResource):
     bureau = _level("bureau", chart.BUREAU, "局名", "局・本部")
     division = _level("division", chart.DIVISION, "部名", "部局", "部局名", "部・室", "部等")
     section = _level("section", chart.SECTION, "課名", "課・室", "課等", "課・所", "所属", "所属名")
+    room = _level("room", offices.ROOM, "室名", "課内室")
+    branch = _level("branch", offices.BRANCH, *offices.BRANCHES)
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
@@ -132,7 +139,9 @@ class DepartmentResource(RegisterResource):
     def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
         """A chart becomes a row for each unit."""
         if not _is_chart(set(labels)):
+            offices.in_table(records, self.book, self.today)
             return records, labels
+        records, labels = offices.in_chart(records, labels)
         own = (chart.KIND, chart.PARENT, chart.NAME)
         others = [label for label in labels if label not in (*chart.LEVELS, *own)]
         return list(chart.Chart(self.book, self.today).rows(records)), [*own, *others]

@@ -16,6 +16,13 @@ KINDS = ("区", "市", "町", "村", "都", "道", "府", "県")
 OFFICE, IT_OFFICE = "情報公開課", "情報政策課"
 REVIEW_BOARD = "情報公開および個人情報保護審査会"
 NUMBER_FORMAT = "9999-99"
+MODEL_WARD = "練馬区"  # whose words those are; any other municipality begins with these
+NEUTRAL = {
+    "office": "個人情報保護担当課",
+    "it_office": "情報システム担当課",
+    "review_board": "情報公開・個人情報保護審査会",
+    "number_format": "",
+}
 
 _HALLS = {"区": "区役所", "市": "市役所", "町": "町役場", "村": "村役場"}
 # 区 in 区分, 地区, 市区町村, 見本の区 or the placeholder {区} does not mean the municipality.

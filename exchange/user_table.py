@@ -12,7 +12,6 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from common.municipality import localize, localize_lazy
-from common.text import name_key
 from exchange.cells import Answer, Choice, Day, Text, plain
 from exchange.columns import Column, model_column
 from exchange.departments import HEADINGS, DepartmentName
@@ -80,8 +79,9 @@ class RoleName(Choice):
 
     def code_of(self, text: str) -> Any:
         """The role."""
-        own = {name_key(localize(label)): code for code, label in self.labels.items()}
-        return own.get(name_key(text)) or super().code_of(text)
+        own = Choice({code: localize(label) for code, label in self.labels.items()})
+        own.codes = self.codes | own.codes
+        return own.code_of(text)
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """Its name here."""

@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django_tasks_db.models import DBTaskResult
 
-from common.municipality import KINDS, localize_lazy
+from common.municipality import KINDS, MODEL_WARD, NEUTRAL, localize_lazy
 from history import actions
 from organization import access_changes, accounts, services
 from organization.admin_base import ReferenceAdmin
@@ -37,13 +37,24 @@ class OrganizationAdmin(ReferenceAdmin):
 
 
 class WardForm(forms.ModelForm):
-    """自治体, whose type is asked for where the name does not tell it."""
+    """自治体, whose type is asked for where the name does not tell it. A new one is offered no other's words."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for name in NEUTRAL.keys() & self.fields.keys():
+            self.fields[name].initial = None
+            if self.instance.pk is None:
+                self.initial[name] = NEUTRAL[name]
+        if field := self.fields.get("number_format"):
+            field.help_text = field.help_text.replace("9999-99", "99999")
 
     def clean(self) -> dict[str, Any]:
         """Never guess the type."""
         values = super().clean()
         if values.get("name") and not values.get("kind") and not values["name"].endswith(KINDS):
             self.add_error("kind", "名称の末尾から種類を判別できません。種類を選択してください。")
+        if values.get("name") != MODEL_WARD:  # an empty name of an office would fall back to that ward's
+            values |= {name: words for name, words in NEUTRAL.items() if values.get(name) == "" and name in self.data}
         return values
 
 

@@ -1,5 +1,6 @@
 """組織の手続: every write of departments, users and charges."""
 
+from collections.abc import Mapping
 from datetime import date
 
 from django.db import transaction
@@ -10,9 +11,9 @@ from organization.models import Assignment, Department, Role, Succession, User, 
 
 
 @transaction.atomic
-def name_ward(name: str, *, actor: Actor) -> Ward:
-    """区: set the one ward of this database."""
-    ward = Ward.objects.first() or Ward()
+def name_ward(name: str, *, actor: Actor, words: Mapping[str, str] | None = None) -> Ward:
+    """区: set the one ward of this database. `words`: other fields, with which a new one begins."""
+    ward = Ward.objects.first() or Ward(**(words or {}))
     ward.name = name
     return save_ward(ward, actor=actor)
 

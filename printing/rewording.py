@@ -8,9 +8,8 @@ from typing import Any
 
 from django.conf import settings
 
-from common.municipality import REVIEW_BOARD, Municipality
+from common.municipality import MODEL_WARD, REVIEW_BOARD, Municipality
 
-MODEL_WARD = "練馬区"
 PLACEHOLDER = Municipality(name="○○区")  # until the municipality has its name
 _MODEL_ADDRESS = "（豊玉北6-12-1）"
 TEXTS = ("form_label", "title", "wording")

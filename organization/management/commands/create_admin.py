@@ -24,7 +24,7 @@ class Command(ProjectCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """Who, and where; the department may be new only in a database that has none."""
         parser.add_argument("username", metavar="USERNAME", help="利用者名（例: kanri）")
-        parser.add_argument("name", metavar="NAME", help="氏名・表示名（例: 情報公開課 管理者）")
+        parser.add_argument("name", metavar="NAME", help="氏名・表示名（例: システム管理者）")
         parser.add_argument("--department", help="所属（初期値: 区長、市長などの首長）。組織が未登録の場合は作成します")
         parser.add_argument("--municipality", help="自治体の名称（例: 札幌市）。後から画面でも入力できます")
 
@@ -35,8 +35,9 @@ class Command(ProjectCommand):
             user.full_clean(exclude=["password"])
             password = self._ask_password(user)
             with transaction.atomic():
-                if options["municipality"]:
-                    services.name_ward(options["municipality"], actor=SYSTEM)
+                if name := options["municipality"]:
+                    words = {} if name == municipality.MODEL_WARD else municipality.NEUTRAL
+                    services.name_ward(name, actor=SYSTEM, words=words)
                 department = _department(options["department"] or municipality.current().head)
                 added = services.add_user(username=user.username, name=user.name, password=password, actor=SYSTEM)
                 services.assign(added, department, Role.ADMIN, actor=SYSTEM)

@@ -1,6 +1,6 @@
 """取込みの実行: the look at every row and the writing of all of them, the same at once and in the background."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 from datetime import date
@@ -11,15 +11,17 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
+from common.batches import batched
 from common.tables.sheets import Book
-from exchange import importing, registers, remembering
+from exchange import importing, registers
 from exchange.drafts import Draft, Outcome
 from exchange.errors import ColumnsMissing, NotConfirmed, NotImported, RegisterChanged
-from exchange.models import ImportReading, ImportRow, ImportRun, RunState
-from exchange.reading import report
-from exchange.reading.options import Options
-from exchange.reading.understanding import Understood
-from exchange.resources import RegisterResource, Step, no_step
+from exchange.importing import matchings, open_cells, report
+from exchange.importing.books import Understood
+from exchange.importing.fates import Fates
+from exchange.models import ImportReading, ImportRow, ImportRun, ImportSheetPart, RunState
+from exchange.options import Options
+from exchange.resources import Checked, RegisterResource, Step, no_step
 from exchange.versioned import ID
 from files.services import content_of
 from history.errors import DomainError
@@ -29,9 +31,10 @@ from notices.models import Job
 from notices.progress import Progress
 
 ACTION = "import_register"
-ROWS_A_STATEMENT = 500
+ROWS_A_STATEMENT, PARTS_A_STATEMENT = 500, 10
 # What PostgreSQL and SQLite call a second row under a unique key.
 UNIQUE = frozenset({"23505", "SQLITE_CONSTRAINT_UNIQUE", "SQLITE_CONSTRAINT_PRIMARYKEY"})
+_KEPT = ("signature", "labels", "omitted", "omitted_counts")
 BROKEN = "取込みの途中で誤りがあり、何も取り込みませんでした。もう一度、内容を確認してください。"
 
 
@@ -42,28 +45,33 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
     """
     register, options = registers.get(run.register), Options(**run.options)
     reading: dict[str, Any] = {}
+    found = None
     try:
         books = _books(run)
-        reading["signature"], options = remembering.recall(register, books, options)
+        reading["signature"], options = matchings.recall(register, books, options)
         found = importing.interpret(register, books, options)
-        reading |= report.as_json(found)
+        reading |= report.as_json(found) | {"lasting": matchings.lasting(found)}
         resource, checked = importing.check(register, found, options=options, today=today, step=step)
     except DomainError as refusal:
         missing = refusal.labels if isinstance(refusal, ColumnsMissing) else []
-        return _refuse(run, str(refusal), actor, options, reading | {"missing": missing})
+        return _refuse(run, str(refusal), actor, options, reading | {"missing": missing}, found)
+    fates = Fates(found, checked.drafts)
+    reading |= open_cells.as_json(found, checked.drafts, fates, options)
+    reading["options"] = {column.label: offered for column in resource.columns if (offered := column.widget.options())}
     reading |= {"unknown": list(report.unknown_values(checked.drafts)), "choices": report.choices_of(checked.drafts)}
     reading["doubts_ids"] = any(fault.column == ID for draft in checked.drafts for fault in draft.faults)
     with transaction.atomic():
         run = _open(run)
-        _keep_rows(run, resource, checked.drafts)
-        _keep_reading(run, options, reading)
+        reading["labels"] = _keep_rows(run, resource, checked, fates)
+        _keep_reading(run, options, reading, fates, actor)
         run.encoding, run.checked_on = found.encoding, today
         run.notes = [note.message for note in report.notes(found, options)]
         run.unknown_columns, run.absent_columns = found.left_aside, checked.absent
         for outcome in Outcome:
             setattr(run, outcome.value, checked.count(outcome))
         run.digest, run.message = importing.digest(checked), ""
-        run.status = RunState.WRONG if run.wrong else RunState.READY
+        waits = reading["question_count"] and not options.is_unattended
+        run.status = RunState.WRONG if run.wrong else RunState.ASKING if waits else RunState.READY
         return run.save_as(actor, action=ACTION, reason=run.file_name)
 
 
@@ -80,11 +88,25 @@ def apply_run(run: ImportRun, *, actor: Actor, step: Step = no_step) -> ImportRu
             if run.status != RunState.APPLYING or run.checked_on is None:
                 raise NotConfirmed
             _write(run, table, run.checked_on, actor, step)
-            for reading in ImportReading.objects.filter(run=run):
-                key = reading.report["signature"]
-                remembering.remember(run.register, key, Options(**run.options), actor=actor, reason=run.file_name)
+            if reading := report_of(run):
+                _remember(run, Options(**run.options), reading, actor)
+            forget_cells(run)
             run.status, run.applied_at = RunState.APPLIED, timezone.now()
             return run.save_as(actor, action=ACTION, reason=run.file_name)
+
+
+def forget_cells(run: ImportRun) -> None:
+    """Once an import is over, the values that were corrected are in the stored file alone."""
+    run.sheet_parts.all().delete()
+    run.found.update(origin={})
+    for reading in ImportReading.objects.filter(run=run):
+        reading.report = {key: value for key, value in reading.report.items() if key in _KEPT}
+        reading.save()
+
+
+def _remember(run: ImportRun, options: Options, reading: dict[str, Any], actor: Actor) -> None:
+    key, operations = reading["signature"], reading.get("lasting")
+    matchings.remember(run.register, key, options, actor=actor, reason=run.file_name, operations=operations)
 
 
 def _books(run: ImportRun) -> list[Book]:
@@ -177,10 +199,15 @@ def _is_taken(error: Exception) -> bool:
     return isinstance(error, IntegrityError) and bool(codes & UNIQUE)
 
 
-def _refuse(run: ImportRun, message: str, actor: Actor, options: Options, reading: dict[str, Any]) -> ImportRun:
+def _refuse(
+    run: ImportRun, message: str, actor: Actor, options: Options, reading: dict[str, Any], found: Understood | None
+) -> ImportRun:
+    fates = found and Fates(found, ())
     with transaction.atomic():
         run = _open(run)
-        _keep_reading(run, options, reading)
+        _keep_reading(
+            run, options, reading | (open_cells.as_json(found, (), fates, options) if fates else {}), fates, actor
+        )
         run.notes = []
         run.found.all().delete()
         run.status, run.message, run.digest = RunState.REFUSED, message, ""
@@ -195,26 +222,38 @@ def _open(run: ImportRun) -> ImportRun:
     return run
 
 
-def _keep_reading(run: ImportRun, options: Options, reading: dict[str, Any]) -> None:
+def _keep_reading(run: ImportRun, options: Options, reading: dict[str, Any], fates: Fates | None, actor: Actor) -> None:
     """The options are complete from now on: the import must read as the preview did, whatever is remembered later."""
     run.options = replace(options, is_complete=True).as_json()
     kept, _ = ImportReading.objects.get_or_create(run=run)
-    kept.report = reading | {"choices": kept.report.get("choices", {}) | reading.get("choices", {})}
+    choices = kept.report.get("choices", {}) | reading.get("choices", {})
+    kept.report = reading | {"choices": choices, "earlier": kept.report.get("earlier", [])}
     kept.save()
+    run.sheet_parts.all().delete()
+    for parts in batched(fates.parts() if fates else (), PARTS_A_STATEMENT):
+        ImportSheetPart.objects.bulk_create([ImportSheetPart(run=run, **part) for part in parts])
+    if "lasting" in reading and kept.report["earlier"]:  # also for a file that is mended and uploaded again
+        _remember(run, options, reading, actor)
 
 
-def _keep_rows(run: ImportRun, resource: RegisterResource, drafts: Sequence[Draft]) -> None:
+def _keep_rows(run: ImportRun, resource: RegisterResource, checked: Checked, fates: Fates) -> list[str]:
+    """The headings under which a row has anything to show."""
     run.found.all().delete()
-    for start in range(0, len(drafts), ROWS_A_STATEMENT):
-        ImportRow.objects.bulk_create([_row(run, resource, one) for one in drafts[start : start + ROWS_A_STATEMENT]])
+    labels = set(checked.matched)
+    for drafts in batched(checked.drafts, ROWS_A_STATEMENT):
+        rows = ImportRow.objects.bulk_create([_row(run, resource, one, fates) for one in drafts])
+        labels.update(cell[0] for row in rows for cell in (*row.values, *row.faults))
+    return [column.label for column in resource.columns if column.label in labels and not column.readonly]
 
 
-def _row(run: ImportRun, resource: RegisterResource, draft: Draft) -> Any:
+def _row(run: ImportRun, resource: RegisterResource, draft: Draft, fates: Fates) -> Any:
+    values = resource.values_of(draft)
     return ImportRow(
+        origin=fates.origin(draft, values),
         run=run,
         line=int(draft.line),
         place="" if str(draft.line) == str(int(draft.line)) else str(draft.line),
-        values=[[label, text] for label, text in resource.values_of(draft).items() if text],
+        values=[[label, text] for label, text in values.items() if text],
         outcome=draft.outcome,
         title=draft.title,
         kind=draft.words,

@@ -60,6 +60,11 @@ class Text(Widget):
     is_dated = False  # it reads 「…（令和5年4月1日現在）」, which a heading may say for all rows
     reads_ditto = False  # the register resolves 同上 itself
     reads_blanks = False  # it takes an empty cell for the one above, so merged cells and 同上 reach it empty
+    is_said_once = False  # a table may give it for the first of several entries only
+
+    def options(self) -> list[str]:
+        """What a person can choose for the cell, once the rows are read; none for a free text."""
+        return []
 
     @property
     def takes_parts(self) -> bool:
@@ -199,6 +204,10 @@ class Answer(Text):
         self.known = {search_key(word): True for word in (*self.YES, yes)}
         self.known |= {search_key(word): False for word in (*self.NO, no) if word}
 
+    def options(self) -> list[str]:
+        """The register's words."""
+        return [word for word in self.words.values() if word]
+
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> bool | None:
         """The answer; an empty cell is what the register calls nothing said."""
         text = plain(value)
@@ -232,6 +241,10 @@ class Choice(Text):
         """The code; empty for an empty cell."""
         text = plain(value)
         return self.code_of(text) if text else ""
+
+    def options(self) -> list[str]:
+        """The register's words, where the cell takes one."""
+        return [] if self.takes_parts else list(self.labels.values())
 
     def code_of(self, text: str) -> Any:
         """The code of a word. ValueError names the words that there are."""

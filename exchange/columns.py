@@ -20,6 +20,7 @@ class Column(Field):
     note      what a person must know to fill it in
     also      other headings that offices give it
     exported  false for a column that only other offices' files have
+    counterpart  the heading of the holding side's column, which takes the second of two columns that mean this one
     """
 
     widget: Text
@@ -35,12 +36,14 @@ class Column(Field):
         note: str = "",
         also: Sequence[str] = (),
         exported: bool = True,
+        counterpart: str = "",
     ) -> None:
         super().__init__(attribute=attribute, column_name=label, widget=widget or Text(), readonly=ignored)
         if isinstance(self.widget, PartialDay):
             self.widget.attribute = attribute
         self.label = self.widget.label = label
         self.required, self.note, self.also, self.exported = required, note, also, exported
+        self.counterpart = counterpart
 
     def save(self, instance: Draft, row: Mapping[str, Any], is_m2m: bool = False, **kwargs: Any) -> None:
         """Read the cell of `row` into the draft's values. ValueError says what is wrong with it."""

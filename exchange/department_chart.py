@@ -1,7 +1,7 @@
 """An organisation chart (a column for each level) as rows of the departments' table (a row for each unit)."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import chain
@@ -9,8 +9,8 @@ from itertools import chain
 from exchange.department_tree import ABOVE
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Remark
-from exchange.reading.shapes import Record
-from exchange.reading.tidying import DITTO
+from exchange.questions import Question
+from exchange.rows import DITTO, Record
 from organization.models import Department, DepartmentKind
 
 ORGAN, BUREAU, DIVISION, SECTION = LEVELS = ("実施機関", "局", "部", "課")
@@ -21,6 +21,18 @@ _KINDS = {
     DIVISION: DepartmentKind.DIVISION,
     SECTION: DepartmentKind.SECTION,
 }
+ASSEMBLY = "議会"
+# A word in a name, and the 実施機関 that such a unit may belong to instead of the head.
+_OTHER_ORGANS = {
+    "教育": "教育委員会", "選挙管理": "選挙管理委員会", "監査": "監査委員", "農業": "農業委員会", "議会": ASSEMBLY,
+    "消防": "消防長", "水道": "水道事業管理者", "病院": "病院事業管理者", "公平委員": "公平委員会",
+    "人事委員": "人事委員会", "固定資産評価": "固定資産評価審査委員会",
+}  # fmt: skip
+# Under another unit a name must say more: 農業振興課 and 教育施設課 are not asked about.
+_OWN_OFFICE = re.compile(
+    r"(?:委員会?|議会|監査|選挙管理)事務局|委員会$|^(?:教育|消防|[上下]*水道|病院)(?:事業)?本?[局部]$"
+)
+WHICH_ORGAN = "「{name}」は、どの実施機関の組織ですか（コマンドでは --match 実施機関:{name}=実施機関の名称）。"
 
 
 def _each_section(record: Record) -> Iterator[Record]:
@@ -37,29 +49,36 @@ def _each_section(record: Record) -> Iterator[Record]:
 class Chart:
     """Gives each unit once, where the chart names it first. A unit above that is registered already gets no row."""
 
-    def __init__(self, book: DepartmentBook, today: date) -> None:
+    def __init__(self, book: DepartmentBook, today: date, answers: Mapping[str, str]) -> None:
+        """`answers`: a unit's name → its 実施機関."""
         self.book, self.today = book, today
+        self.answers = {key_of(name): organ for name, organ in answers.items()}
         organs = [row for row in book.rows.values() if row.kind == DepartmentKind.ORGAN and row.exists_on(today)]
         heads = [row for row in organs if row.name.endswith(("長", "知事")) and not row.is_assembly]
         self.head = heads[0].name if heads else ""
+        self.organs = [row.name for row in organs]
         self.seen: set[tuple[str, ...]] = set()
         self.above: dict[str, str] = {}
 
     def rows(self, records: Sequence[Record]) -> Iterator[Record]:
         """The other cells of a row belong to its lowest unit."""
         for record in chain.from_iterable(map(_each_section, records)):
-            units = self._units(record)
+            units = self._with_organ(record, self._units(record))
             parent, path = "", ()
             for level, name in units:
                 is_lowest = level == units[-1][0]
                 path = (*path, key_of(name))  # type: ignore[assignment]
                 standing = self._standing(level, name, parent)
+                question = None if standing else self._question(units[: len(path)])
                 if path not in self.seen and (is_lowest or standing is None):
-                    yield self._row(record, level, name, parent, standing, is_lowest=is_lowest)
+                    row = self._row(record, level, name, parent, standing, is_lowest=is_lowest)
+                    row.stands_for = {KIND: "", NAME: level, PARENT: units[len(path) - 2][0] if parent else ORGAN}
+                    yield _asking(row, question) if question else row
                 elif is_lowest:
                     continue  # a 課 stands again in the row of each of its 係
                 self.seen.add(path)
                 parent = self.book.path(standing) if standing else f"{parent or self._top(level)} {name}".strip()
+                parent = name if question else parent
             if not units:
                 yield replace(record, cells={KIND: "", PARENT: "", NAME: ""})
 
@@ -78,6 +97,29 @@ class Chart:
             if name and not (units and key_of(units[-1][1]) == key_of(name)):
                 units.append((level, name))
         return units
+
+    def _with_organ(self, record: Record, units: list[tuple[str, str]]) -> list[tuple[str, str]]:
+        """Under the 実施機関 that the user has named for one of them; the units above that one are the head's."""
+        if not units or units[0][0] == ORGAN:
+            if ORGAN in record.corrected and len(units) > 1:
+                self.answers[key_of(units[1][1])] = units[0][1]
+            return units
+        for at, (_, name) in reversed(list(enumerate(units))):
+            if organ := self.answers.get(key_of(name)):
+                below = units if organ == self.head else units[at + (key_of(organ) == key_of(name)) :]
+                return [(ORGAN, organ), *below]
+        return units
+
+    def _question(self, units: Sequence[tuple[str, str]]) -> Question | None:
+        """About the last of `units`, where the chart names no 実施機関 and the name suggests one."""
+        *above, (_, name) = units
+        word = next((word for word in _OTHER_ORGANS if word in name), "")
+        is_settled = units[0][0] == ORGAN or any(word in upper for _, upper in above)
+        if not word or is_settled or (above and not _OWN_OFFICE.search(name)):
+            return None
+        likely = [organ for organ in self.organs if word in organ] or [_OTHER_ORGANS[word]]
+        choices = tuple(dict.fromkeys([*likely, *self.organs]))
+        return Question(ORGAN, WHICH_ORGAN.format(name=name), is_risky=True, value=name, choices=choices)
 
     def _top(self, level: str) -> str:
         return "" if level == ORGAN else self.head
@@ -101,4 +143,13 @@ class Chart:
             PARENT: parent,
             NAME: name,
         }
+        if level == ORGAN and standing is None and name.endswith(ASSEMBLY):
+            row.cells.setdefault(ASSEMBLY, "該当")
         return row
+
+
+def _asking(row: Record, question: Question) -> Record:
+    """Under nothing until it is answered."""
+    row.cells[PARENT], row.questions = "", [*row.questions, question]
+    row.remarks = [remark for remark in row.remarks if remark.column != PARENT]
+    return row

@@ -13,12 +13,12 @@ from common.tables.characters import same_text
 from exchange import department_chart as chart
 from exchange.cells import Answer, Choice, Day, Name, Text, plain
 from exchange.columns import Column, model_column
-from exchange.department_tree import Coming, DepartmentTree, Unit
+from exchange.department_tree import ABOVE, Coming, DepartmentTree, Unit
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Draft
 from exchange.lives import ACTION, Faults
-from exchange.reading.shapes import Record
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
+from exchange.rows import Record
 from exchange.versioned import ID, id_text, is_number
 from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
@@ -46,6 +46,10 @@ class ParentName(Text):
         if not text:
             return None
         return self.resource.parent_named(text, draft.state.get("parent") if draft else None)
+
+    def options(self) -> list[str]:
+        """What another may stand under today."""
+        return self.resource.book.names_on(self.today, ABOVE)
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """Its shortest name that means no other."""
@@ -134,8 +138,12 @@ class DepartmentResource(RegisterResource):
         if not _is_chart(set(labels)):
             return records, labels
         own = (chart.KIND, chart.PARENT, chart.NAME)
-        others = [label for label in labels if label not in (*chart.LEVELS, *own)]
-        return list(chart.Chart(self.book, self.today).rows(records)), [*own, *others]
+        rows = list(chart.Chart(self.book, self.today, self.options.values.get(chart.ORGAN, {})).rows(records))
+        added = [chart.ASSEMBLY] * any(chart.ASSEMBLY in row.cells for row in rows)
+        return rows, [
+            *own,
+            *(label for label in dict.fromkeys([*labels, *added]) if label not in (*chart.LEVELS, *own)),
+        ]
 
     def open_book(self, dataset: Dataset) -> None:
         """Where every row's department stands: others may stand under it."""

@@ -183,7 +183,7 @@ def _is_named_within(section: Department, key: str) -> bool:
 class DepartmentName(Text):
     """所管課の名称: the cell of a department; `book` and `today` are set before the rows are read."""
 
-    takes_parts = True
+    takes_parts = is_said_once = True
 
     def __init__(self) -> None:
         super().__init__()
@@ -220,6 +220,10 @@ class DepartmentName(Text):
     def same(self, old: Any, new: Any) -> bool:
         """Whether it is the same department."""
         return old == new
+
+    def options(self) -> list[str]:
+        """The 課 of today, each under a name that means no other."""
+        return self.book.names_on(self.today)
 
     def is_named(self, department: Department, text: str) -> bool:
         """Whether `text` is its name, as far as the file can say it."""

@@ -74,7 +74,7 @@ class Draft:
     remarks: list[Remark] = field(default_factory=list)
     questions: list[Question] = field(default_factory=list)
     unknown: Sequence[Unknown] = ()
-    record: Any = None  # the row as the reader made it (exchange.reading.shapes.Record)
+    record: Any = None  # the row as the reader made it (exchange.rows.Record)
     title: str = ""
     kind: str = ""
     life: Any = None  # of a versioned register: what is to be written (exchange.lives)
@@ -91,6 +91,11 @@ class Draft:
     def words(self) -> str:
         """What a person reads of the row beside its changes and faults, a line each."""
         return "\n".join(filter(None, [self.kind, *(f"{each.column}：{each.message}" for each in self.remarks)]))
+
+    def refuse(self, question: Question) -> None:
+        """Make the row wrong until `question` is answered."""
+        value = question.value or (self.record.cells.get(question.column, "") if self.record else "")
+        self.faults.append(Fault(question.column, value, question.message))
 
     def target(self, name: str, default: Any = None) -> Any:
         """What the register would hold: the file's word where it has one, else what stands there."""

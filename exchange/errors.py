@@ -67,6 +67,13 @@ class BeingChecked(DomainError):
         super().__init__("ファイルを確認しています。完了後に、もう一度保存してください。")
 
 
+class NothingToUndo(DomainError):
+    """No earlier state of the options is kept."""
+
+    def __init__(self) -> None:
+        super().__init__("元に戻せる指定はありません。")
+
+
 class NotImported(DomainError):
     """取り込めない内容: what the register refused while it was written, in its own words."""
 

@@ -13,9 +13,9 @@ from common.tables.shapes import TableError
 from common.text import name_key
 from exchange.cells import Answer, Choice, Day
 from exchange.columns import Column
-from exchange.reading.headings import VERDICTS, looks_sensitive
-from exchange.reading.options import TAKEABLE, Options
-from exchange.reading.understanding import SHEET_NAME
+from exchange.importing.books import BESIDE
+from exchange.importing.headings import GUESSED, VERDICTS, looks_sensitive
+from exchange.options import TAKEABLE, Options
 from exchange.versioned import ID
 
 ASIDE = "取り込まない"
@@ -150,7 +150,7 @@ class ColumnsForm(WardForm):
 
     def counts(self) -> tuple[int, int]:
         """How many columns the file has, and how many of them are imported."""
-        own = [source for source in self.sources if source["heading"] != SHEET_NAME]
+        own = [source for source in self.sources if source["heading"] not in BESIDE]
         return len(own), sum(bool(source["target"] or source["suggestion"]) for source in own)
 
     def constants(self) -> tuple[list[forms.BoundField], list[forms.BoundField]]:
@@ -172,7 +172,12 @@ class ColumnsForm(WardForm):
         data, columns = self.cleaned_data, dict(self.options.columns)
         for at, source in enumerate(self.sources):
             target = data[f"column_{at}"]
-            if target != source["target"] or source["suggestion"]:
+            if (
+                target != source["target"]
+                or source["suggestion"]
+                or source.get("is_open")
+                or source["verdict"] == GUESSED
+            ):
                 columns[source["heading"]] = target
         if data.get("ids") == THEIRS:
             columns[ID] = ""

@@ -15,6 +15,7 @@ class RunState(models.TextChoices):
 
     UPLOADED = "uploaded", "確認待ち"
     READY = "ready", "取込み可"
+    ASKING = "asking", "回答待ち"
     WRONG = "wrong", "誤りあり"
     REFUSED = "refused", "読取不可"
     APPLYING = "applying", "取込み中"
@@ -23,7 +24,7 @@ class RunState(models.TextChoices):
 
 
 # What may be looked at again; organization.permissions says the same of the button.
-CHECKABLE = frozenset({RunState.UPLOADED, RunState.READY, RunState.WRONG, RunState.REFUSED})
+CHECKABLE = frozenset({RunState.UPLOADED, RunState.READY, RunState.ASKING, RunState.WRONG, RunState.REFUSED})
 
 
 class ImportRunQuerySet(TrackedQuerySet):
@@ -44,7 +45,7 @@ class ImportRun(TrackedModel):
     )
     file = models.ForeignKey("files.StoredFile", models.PROTECT, related_name="+", verbose_name="ファイル")
     uploaded_at = models.DateTimeField("受付日時", auto_now_add=True)
-    options = models.JSONField("読取方法の指定", default=dict, blank=True)  # exchange.reading.options.Options
+    options = models.JSONField("読取方法の指定", default=dict, blank=True)  # exchange.options.Options
     # The preview: on which day, of what, and one word for all that a person saw.
     checked_on = models.DateField("確認した日", null=True, blank=True)
     encoding = models.CharField("文字コード", max_length=10, blank=True)
@@ -144,6 +145,7 @@ class ImportMatching(TrackedModel):
     signature = models.CharField("見出しの組", max_length=64)
     columns = models.JSONField("列の対応", default=dict, blank=True)
     values = models.JSONField("値の対応", default=dict, blank=True)
+    operations = models.JSONField("表の操作", default=list, blank=True)  # exchange.importing.operations
 
     class Meta:
         verbose_name = "取込みの対応"
@@ -155,7 +157,7 @@ class ImportMatching(TrackedModel):
 
 
 class ImportReading(models.Model):
-    """What the reader made of an import's files (exchange.reading.report). Not tracked, as ImportRow."""
+    """What the reader made of an import's files (exchange.importing.report). Not tracked, as ImportRow."""
 
     run = models.OneToOneField(ImportRun, models.CASCADE, related_name="reading", verbose_name="取込み")
     report = models.JSONField("読み取った内容", default=dict)
@@ -166,6 +168,28 @@ class ImportReading(models.Model):
 
     def __str__(self) -> str:
         return str(self.run)
+
+
+class ImportSheetPart(models.Model):
+    """Some rows of a sheet with the fate of each cell (exchange.importing.fates), until the import is over.
+
+    Not tracked, as ImportRow.
+    """
+
+    run = models.ForeignKey(ImportRun, models.CASCADE, related_name="sheet_parts", verbose_name="取込み")
+    sheet = models.PositiveIntegerField("シート")  # its position among all
+    first_row = models.PositiveIntegerField("最初の行")
+    page = models.PositiveIntegerField("登録される内容のページ")
+    is_left_out = models.BooleanField("シートの除外", default=False)
+    content = models.JSONField("セルとその扱い", default=dict)
+
+    class Meta:
+        verbose_name = "取込みのシートの一部"
+        verbose_name_plural = "取込みのシートの一部"
+        constraints = [models.UniqueConstraint(name="importsheetpart_once", fields=["run", "sheet", "first_row"])]
+
+    def __str__(self) -> str:
+        return f"{self.first_row}行目から"
 
 
 class ImportRow(models.Model):
@@ -184,6 +208,7 @@ class ImportRow(models.Model):
     changes = models.JSONField("変更", default=list)
     faults = models.JSONField("誤り", default=list)
     values = models.JSONField("登録される値", default=list)  # [[column, text]]
+    origin = models.JSONField("ファイルの値", default=dict)  # exchange.importing.fates.origin; emptied at the end
 
     class Meta:
         verbose_name = "取込みの行"

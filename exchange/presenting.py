@@ -9,11 +9,10 @@ from common.released import as_released
 from common.tables.decoding import LABELS
 from common.tables.writing import csv_bytes
 from exchange import registers, services
-from exchange.applying import report_of
 from exchange.drafts import Outcome
 from exchange.holding import broken_off_words, is_at_work, is_broken_off
+from exchange.importing.report import SENSITIVE, omitted_words
 from exchange.models import ImportRow, ImportRun, RunState
-from exchange.reading.report import SENSITIVE, omitted_words
 from exchange.registers import Register
 from organization import rules
 from organization.models import User
@@ -21,6 +20,7 @@ from organization.models import User
 LOOKS = {
     RunState.UPLOADED: ("", "clock"),
     RunState.READY: ("wait", "pen"),
+    RunState.ASKING: ("warn", "alert"),
     RunState.WRONG: ("err", "ngc"),
     RunState.REFUSED: ("err", "ngc"),
     RunState.APPLYING: ("wait", "flow"),
@@ -42,9 +42,9 @@ def open_registers(user: User) -> list[Register]:
     return [entry for entry in registers.every() if services.may_import(user, entry)]
 
 
-def run_page(request: HttpRequest, run: ImportRun) -> dict[str, Any]:
+def run_page(request: HttpRequest, run: ImportRun, report: dict[str, Any]) -> dict[str, Any]:
     """取込みの内容: how it stands, and what may be done."""
-    waits, report = is_at_work(run), report_of(run)
+    waits = is_at_work(run)
     return {
         **reading_page(report),
         "question": () if run.status == RunState.READY else _question(report),

@@ -16,10 +16,10 @@ from common.tables.characters import GETA, cp932_form
 from exchange.cells import Answer, Choice, Day
 from exchange.columns import Column
 from exchange.departments import DepartmentName
-from exchange.drafts import Change, Draft, Fault, Outcome
-from exchange.reading import completing
-from exchange.reading.options import Options
-from exchange.reading.shapes import Record
+from exchange.drafts import Change, Draft, Fault, Outcome, Unknown
+from exchange.options import Options
+from exchange.questions import Question
+from exchange.rows import Record, correct, fill_in, lines_of, match_values
 from history.writing import Actor
 
 KEY = "id"  # 管理番号: says which entry a row means, and nothing about it
@@ -64,6 +64,7 @@ class RegisterResource(Resource):
 
     help_lines: Sequence[str] = ()
     records: Sequence[Record] = ()
+    options = Options()
     corrects = False  # as Options.corrects
 
     @property
@@ -80,15 +81,17 @@ class RegisterResource(Resource):
         self, records: Sequence[Record], labels: Sequence[str], options: Options, *, today: date, **arguments: Any
     ) -> Checked:
         """`check` for what the reader has found under the headings `labels`. A cell that a sheet lacks is None."""
-        self.today, self.corrects = today, options.corrects
-        completing.fill_in(records, options.constants)
+        self.today, self.options, self.corrects = today, options, options.corrects
+        correct(records, options.corrections)
+        labels = list(dict.fromkeys([*labels, *(label for record in records for label in record.corrected)]))
+        fill_in(records, options.constants)
         self.records, labels = self.arrange(records, labels)
-        completing.match_values(self.records, options.values)
+        match_values(self.records, options.values)
         lacking = {column.label: "" for column in self.columns if column.required}
         dataset = Dataset(headers=list(labels))
         for record in self.records:
             dataset.append([record.cells.get(label, lacking.get(label)) for label in labels])
-        return self.check(dataset, list(completing.lines_of(self.records)), today=today, **arguments)
+        return self.check(dataset, list(lines_of(self.records)), today=today, **arguments)
 
     def check(
         self,
@@ -118,6 +121,7 @@ class RegisterResource(Resource):
             record = self.records[at] if self.records else None
             self.drafts.append(Draft(line, record=record, remarks=list(record.remarks) if record else []))
             self._judge(self.drafts[-1], dict(zip(headers, dataset[at], strict=True)), read)
+            self._ask(self.drafts[-1])
             if (at + 1) % STEP_ROWS == 0:
                 step(at + 1, len(lines))
         step(len(lines), len(lines))
@@ -139,6 +143,8 @@ class RegisterResource(Resource):
             except ValueError as error:
                 errors[column.attribute] = [str(error)]
         draft.title = self.title_of(draft, row)
+        if draft.record and draft.record.questions and self._waits(draft):
+            return
         if not errors:
             self.settle(draft)
             if not draft.is_new:
@@ -151,6 +157,23 @@ class RegisterResource(Resource):
         for name, messages in errors.items():
             label = next((column.label for column in self.columns if column.attribute == name), "")
             draft.faults += [Fault(label, str(row.get(label) or ""), str(message)) for message in messages]
+
+    def _waits(self, draft: Draft) -> bool:
+        """Takes over the reader's questions. What else is wrong with the row may follow from the answer to one."""
+        draft.questions += [one for one in draft.record.questions if not self.options.accepts(one)]
+        return any(one.choices or (one.is_risky and not one.column) for one in draft.questions)
+
+    def _ask(self, draft: Draft) -> None:
+        """A part of a cell that is dropped is open too. A risky question makes its row wrong."""
+        dropped = [Question(one.column, one.message) for one in draft.remarks if "unused" in one.facts]
+        if dropped or draft.questions:
+            asked = dict.fromkeys([*draft.questions, *dropped])
+            draft.questions = [question for question in asked if not self.options.accepts(question)]
+        for question in draft.questions:
+            if question.is_risky:
+                draft.refuse(question)
+            if question.choices:
+                draft.unknown = [*draft.unknown, Unknown(question.column, question.value, question.choices)]
 
     def get_export_fields(self, selected_fields: Any = None) -> list[Column]:
         """Without the columns that are only read."""

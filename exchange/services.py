@@ -1,6 +1,6 @@
 """取込みの手続: upload, look, confirm, call off. The page and the command go through the same functions."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -12,13 +12,13 @@ from common.tables.reading import is_short, read_table
 from common.tables.shapes import Table, TableError
 from common.tables.sheets import Book
 from exchange import importing, registers
-from exchange.applying import ACTION, apply_run, check_run, locked, report_of
-from exchange.errors import BeingChecked, NotConfirmed, Unreadable
+from exchange.applying import ACTION, apply_run, check_run, forget_cells, locked
+from exchange.errors import BeingChecked, NotConfirmed, NothingToUndo, Unreadable
 from exchange.holding import is_at_work, is_broken_off, refuse_second, refuse_while_written, release
-from exchange.models import ImportFile, ImportRun, RunState
-from exchange.reading.options import Options
+from exchange.importing.matchings import remember
+from exchange.models import ImportFile, ImportReading, ImportRun, RunState
+from exchange.options import Options
 from exchange.registers import Register
-from exchange.remembering import remember
 from files.errors import FileRefused
 from files.kinds import FileType
 from files.models import StoredFile
@@ -34,6 +34,7 @@ PURPOSE = "import"  # of the stored file
 ROWS_AT_ONCE = 500
 # A larger book goes there unread; a smaller one by what it holds (`common.tables.limits.AT_ONCE`).
 BYTES_AT_ONCE = 100_000
+STEPS_BACK = 20
 
 
 def require(actor: Actor, register: Register) -> None:
@@ -95,21 +96,48 @@ def _keep(name: str, content: bytes, actor: Actor) -> StoredFile:
         raise refusal
 
 
-def match(run: ImportRun, *, actor: User, **said: Any) -> ImportRun:
+def match(run: ImportRun, *, actor: User, note: str = "", **said: Any) -> ImportRun:
     """列と値の対応: change the fields `said` of the run's Options, remember them, and look again.
 
+    `note` tells the trail what was done.
     Raises NotPermitted, NotConfirmed for one that is in already, being written or called off.
     """
+    return _change_options(run, actor, note, lambda options, _: replace(options, **said))
+
+
+def review(run: ImportRun, *, actor: User, note: str = "", **added: Any) -> ImportRun:
+    """内容の確認: add operations, corrections or answers to the run's Options, and look again. Raises as `match`."""
+    return _change_options(run, actor, note, lambda options, _: options.plus(**added))
+
+
+def step_back(run: ImportRun, *, actor: User) -> ImportRun:
+    """元に戻す: the Options as they were before the last change. Raises as `match`, and NothingToUndo."""
+
+    def before(options: Options, earlier: list[Any]) -> Options:
+        earlier.pop()  # the present ones
+        if not earlier:
+            raise NothingToUndo
+        return Options(**earlier.pop())
+
+    return _change_options(run, actor, "指定を元に戻す", before)
+
+
+def _change_options(
+    run: ImportRun, actor: User, note: str, change: Callable[[Options, list[Any]], Options]
+) -> ImportRun:
     require(actor, registers.get(run.register))
     with transaction.atomic():
         run = locked(run)
         rules.require(actor, "import_columns", run)
         if is_at_work(run):
             raise BeingChecked
-        options = replace(Options(**run.options), **said, is_remembered=False)
+        reading, _ = ImportReading.objects.get_or_create(run=run)
+        earlier = reading.report["earlier"] = [*reading.report.get("earlier", [])[-STEPS_BACK:], run.options]
+        options = replace(change(Options(**run.options), earlier), is_remembered=False)
+        reading.save()
         run.options, run.status, run.digest = options.as_json(), RunState.UPLOADED, ""
-        run.save_as(actor, action=ACTION, reason=run.file_name)
-        if key := report_of(run).get("signature"):
+        run.save_as(actor, action=ACTION, reason="：".join(filter(None, (run.file_name, note))))
+        if key := reading.report.get("signature"):
             remember(run.register, key, options, actor=actor, reason=run.file_name)
     return look(run, actor=actor)
 
@@ -191,6 +219,7 @@ def cancel_import(run: ImportRun, *, actor: Actor) -> ImportRun:
     run = locked(run)  # waits while it is being written, and then finds it done
     rules.require(actor, "cancel_import", run)
     run.status = RunState.CANCELLED
+    forget_cells(run)
     return run.save_as(actor, action="cancel_import")
 
 

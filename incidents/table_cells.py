@@ -87,6 +87,10 @@ class KindCell(TableCell):
     names: dict[str, str]
     reads_blanks = True
 
+    def options(self) -> list[str]:
+        """The registered kinds."""
+        return list(self.names.values())
+
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
         """The name. ValueError for a heading that is missing, unknown, or does not fit its rows."""
         kind = self.rows[draft.line].kind
@@ -116,6 +120,8 @@ class CauseCodeCell(Text):
 
 class ToldCell(TableCell):
     """内容."""
+
+    takes_parts = True
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Told | None:
         """The facts; None where another of their columns is wrong. ValueError as incidents.told.
@@ -147,7 +153,7 @@ class ToldCell(TableCell):
 class CauseCell(TableCell):
     """原因, 「同上」 expanded."""
 
-    reads_ditto = True
+    reads_ditto = takes_parts = True
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
         """The words that are meant; from where they come is remarked. ValueError for 「同上」 under nothing."""
@@ -162,7 +168,7 @@ class CauseCell(TableCell):
 class DepartmentsCell(TableCell):
     """所管: one name or several, as printed; `directory` is set with the rows."""
 
-    takes_parts = True
+    takes_parts = is_said_once = True
 
     directory: Directory
 

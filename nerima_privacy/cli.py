@@ -1,6 +1,7 @@
 """The command `nerima-privacy`. The scripts in bin/ and manage.py call the same functions."""
 
 import gc
+import io
 import os
 import socket
 import sys
@@ -66,8 +67,18 @@ def serve(option: str = "") -> None:
     run(is_new_ward=option == "--new-ward")
 
 
+def _use_utf8() -> None:
+    """Under an ASCII locale, as cron may give, Japanese arguments, file names and output must still work."""
+    if sys.getfilesystemencoding() == "ascii" and os.environ.get("PYTHONUTF8") != "1":
+        os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], os.environ | {"PYTHONUTF8": "1"})  # noqa: S606 (this very program)
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper) and stream.encoding == "ascii":
+            stream.reconfigure(encoding="utf-8")
+
+
 def manage(argv: list[str]) -> None:
     """Run a management command; `argv` as Django takes it, with the program's name first."""
+    _use_utf8()
     if argv[1:2] == ["backup"] and not {"-h", "--help", "--version"} & {*argv}:
         attempts.begin(paths.var_dir() / attempts.BACKUP)  # before settings and arguments, which may be the fault
     # What a start imports stays alive, so collecting garbage meanwhile only costs time.

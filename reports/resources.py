@@ -14,7 +14,6 @@ from exchange import registers
 from exchange.cells import Text, plain
 from exchange.columns import Column, model_column
 from exchange.drafts import Draft, Remark
-from exchange.reading.shapes import Record
 from exchange.resources import RegisterResource, Step, no_step
 from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
@@ -70,9 +69,11 @@ class CarriedOverResource(RegisterResource):
         also=("対象年度", "年", "項目", "区分"),
         note="例：令和3年度、2021。1年度を1行または1列にします",
     )
-    requests = _figure("requests", "開示等請求件数", "請求件数", "開示等請求")
+    requests = _figure(
+        "requests", "開示等請求件数", "請求件数", "開示等請求", "開示請求", "開示請求件数", "自己情報開示請求"
+    )
     requesters = _figure("requesters", "請求者数", "開示等請求者数")
-    appeals = _figure("appeals", "審査請求件数", "審査請求", "不服申立て件数")
+    appeals = _figure("appeals", "審査請求件数", "審査請求", "不服申立て件数", "不服申立て", "不服申立", "不服申立件数")
     activities = _figure("activities", "業務登録数", "業務登録", "業務登録件数", "個人情報取扱事務", note="年度末の数")
     files = _figure("files", "ファイルの登録数", "個人情報ファイル数", "個人情報ファイル", note="年度末の数")
     published_files = _figure("published_files", "個人情報ファイル簿", note="令和5年度以降の報告に載ります")
@@ -92,10 +93,6 @@ class CarriedOverResource(RegisterResource):
     def iter_queryset(self, queryset: QuerySet) -> Iterator[dict[str, Any]]:
         """The states of the rows."""
         return map(_state, queryset)
-
-    def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
-        """A table with the years across may have a column of units, which is no year."""
-        return [record for record in records if plain(record.cells.get(YEAR)) != "単位"], labels
 
     def open_book(self, dataset: Dataset) -> None:
         """The stored years, and those whose report was issued."""

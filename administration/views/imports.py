@@ -1,6 +1,5 @@
 """取込みのページ: upload, look at every row, confirm."""
 
-from collections.abc import Iterable
 from io import BytesIO
 from typing import Any
 
@@ -16,17 +15,15 @@ from common.templatetags.ui import chip
 from common.views import download, go_to
 from exchange import presenting, registers, services
 from exchange.applying import next_page, report_of
-from exchange.drafts import Outcome
 from exchange.forms import ColumnsForm, UploadForm, ValuesForm
 from exchange.models import ImportRun, RunState
-from exchange.reading.options import Options
+from exchange.options import Options
 from exchange.registers import Register
 from files.kinds import MEDIA_TYPES, FileType
 from history.errors import DomainError
 from organization import rules
 from web.columns import NUMBER, Column
 from web.editing import ServiceFormView
-from web.filters import ChipFilter
 from web.lists import ListView
 from web.routes import link_to
 
@@ -51,7 +48,7 @@ class ImportListView(ListView):
     exportable = False
 
     def get_queryset(self) -> Any:
-        return _runs(self.request)
+        return visible_runs(self.request)
 
     def get_empty(self) -> dict[str, str]:
         return {"title": "取り込んだファイルはありません"}
@@ -78,7 +75,7 @@ class ImportRegisterView(ServiceFormView):
         return services.look(self.call_service(name=name, content=content, more=more), actor=self.user)
 
     def succeed(self, result: ImportRun) -> HttpResponse:
-        return _go_on(self.request, result, next_page(result))
+        return go_on(self.request, result, next_page(result))
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"columns": self.object.resource().columns}
@@ -95,7 +92,7 @@ class ImportValuesView(ServiceFormView):
     success_message = ""
 
     def get_object(self) -> ImportRun:
-        return self.find(_runs(self.request))
+        return self.find(visible_runs(self.request))
 
     @cached_property
     def report(self) -> dict[str, Any]:
@@ -106,7 +103,7 @@ class ImportValuesView(ServiceFormView):
         return Options(**self.object.options)
 
     def succeed(self, result: ImportRun) -> HttpResponse:
-        return _go_on(self.request, result)
+        return go_on(self.request, result)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return presenting.reading_page(self.report) | {"may": ["import_columns"]}
@@ -125,7 +122,7 @@ class ImportColumnsView(ImportValuesView):
 
     def succeed(self, result: ImportRun) -> HttpResponse:
         page = "import_values" if report_of(result).get("unknown") else next_page(result)
-        return _go_on(self.request, result, page)
+        return go_on(self.request, result, page)
 
 
 @require_GET
@@ -139,49 +136,10 @@ def blank_table(request: HttpRequest, code: str) -> FileResponse:
     return FileResponse(book, as_attachment=True, filename=name, content_type=MEDIA_TYPES[FileType.XLSX])
 
 
-class ViewImportView(ListView):
-    """取込みの内容: what each row would do, or has done."""
-
-    template_name = "exchange/import_run.html"
-    caption = "ファイルの行、行番号の順"
-    ordering = ["line"]
-    filters = [ChipFilter("outcome")]
-    exportable = False
-
-    @cached_property
-    def run(self) -> ImportRun:
-        return _run(self.request, self.kwargs["pk"], "view_importrun")
-
-    @property
-    def title(self) -> str:
-        return f"{self.run.register_label}の取込み"
-
-    def get_queryset(self) -> Any:
-        return self.run.found.all()
-
-    def outcome_choices(self) -> list[tuple[str, str]]:
-        return [(each.value, f"{each.label} {getattr(self.run, each.value):,}件") for each in Outcome if self.run.rows]
-
-    def present(self, rows: Iterable[Any]) -> Iterable[Any]:
-        return ((row, (row.get_outcome_display(), *presenting.ROW_LOOKS[Outcome(row.outcome)])) for row in rows)
-
-    def get_count(self, page: ListPage) -> str:
-        return self.run.file_name
-
-    def get_empty(self) -> dict[str, str]:
-        if outcome := self.values.get("outcome"):
-            title = f"{Outcome(outcome).label}の行はありません"
-            return {"title": title, "why": self.run.message, "url": "?", "action": "すべての行を表示"}
-        return {"title": "確認した行はありません", "why": self.run.message}
-
-    def page_context(self, page: ListPage) -> dict[str, Any]:
-        return presenting.run_page(self.request, self.run)
-
-
 @require_POST
 def check_import(request: HttpRequest, pk: int) -> HttpResponse:
     """もう一度の確認: against the register of now; nothing is uploaded again."""
-    return _go_on(request, services.look(_run(request, pk, "check_import"), actor=request.user))
+    return go_on(request, services.look(_run(request, pk, "check_import"), actor=request.user))
 
 
 @require_POST
@@ -197,7 +155,7 @@ def confirm_import(request: HttpRequest, pk: int) -> HttpResponse:
         return go_to(request, "view_import", pk=pk)
     if run.job is None:
         messages.success(request, f"{run.file_name}を取り込みました（新規{run.new:,}件、変更{run.changed:,}件）。")
-    return _go_on(request, run)
+    return go_on(request, run)
 
 
 @require_POST
@@ -222,17 +180,17 @@ def _register(code: str) -> Register:
         raise Http404(code) from None
 
 
-def _runs(request: HttpRequest) -> QuerySet[ImportRun]:
+def visible_runs(request: HttpRequest) -> QuerySet[ImportRun]:
     """The imports into registers that the person may bring files into; every other one does not exist for them."""
     codes = [entry.code for entry in presenting.open_registers(request.user)]
     return ImportRun.objects.filter(register__in=codes).select_related("owner", "job", "file")
 
 
 def _run(request: HttpRequest, pk: int, action: str) -> ImportRun:
-    return rules.find(_runs(request), request.user, action, pk=pk)
+    return rules.find(visible_runs(request), request.user, action, pk=pk)
 
 
-def _go_on(request: HttpRequest, run: ImportRun, page: str = "view_import") -> HttpResponse:
+def go_on(request: HttpRequest, run: ImportRun, page: str = "view_import") -> HttpResponse:
     """To the progress of what is long, else to `page`."""
     if run.job is not None and run.job.is_unfinished:
         return go_to(request, "view_job", pk=run.job.pk)

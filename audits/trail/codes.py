@@ -14,7 +14,9 @@ from common.tables.decoding import LABELS as ENCODINGS
 from common.wareki import format_date
 from disposal import kinds
 from exchange import registers
-from exchange.reading.options import LeftOut
+from exchange.importing.operations import Operation
+from exchange.options import LeftOut
+from exchange.rows import correction_words
 from files import purposes
 from history.verifying import Fault
 from organization.models import Role
@@ -35,6 +37,10 @@ _OPTIONS = {
     "corrects": "管理番号の登録を訂正",
     "is_remembered": "前回の対応を使用",
     "is_complete": "対応を指定済",
+    "operations": "表の操作",
+    "corrections": "値の修正",
+    "accepted": "確認済の事項",
+    "is_unattended": "コマンドで実行",
 }
 
 
@@ -99,8 +105,15 @@ def _series(code: str) -> str:
     return fiscal_year.label(int(number)) if kind == "year" else {"all": "通し"}[code]
 
 
+def _operations(stored: Any) -> str:
+    return "、".join(str(Operation.of(one)) for one in stored)
+
+
 def _options(options: Mapping[str, Any]) -> str:
     named = {**options, "taken": [LeftOut(code).label for code in options.get("taken", ())]}
+    named["operations"] = _operations(options.get("operations", ()))
+    named["corrections"] = [correction_words(one) + f"を「{one['text']}」に" for one in options.get("corrections", ())]
+    named["accepted"] = options.get("accepted") and f"{len(options['accepted'])}件"
     return listed({_OPTIONS[key]: value for key, value in named.items() if value})
 
 
@@ -138,6 +151,7 @@ NAMERS: dict[str, Namer] = {
     "councils.meeting.series": _by_value(_series),
     "disclosures.letter.layout_code": _layout,
     "disposal.disposalitem.kind": _by_value(lambda code: kinds.get(code).label),
+    "exchange.importmatching.operations": _by_value(_operations),
     "exchange.importmatching.register": _REGISTER,
     "exchange.importrun.encoding": _by_value(lambda code: ENCODINGS[code]),
     "exchange.importrun.options": _by_value(_options),

@@ -12,6 +12,7 @@ from common.newer import project_labels
 LEFT_OUT = {
     "audits.IndexedChange": "履歴を検索するための索引（履歴から再作成できます）",
     "exchange.ImportReading": "取り込む前の読み取りの結果（ファイルから再作成できます）",
+    "exchange.ImportSheetPart": "取り込む前のシートの表示（ファイルから再作成できます）",
     "exchange.ImportRow": "取り込む前の確認の表（ファイルから再作成できます）",
     "history.CaseKey": "開示等請求の暗号の鍵",
     "records.EditBuffer": "記録票・資料の一時保存",

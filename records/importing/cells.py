@@ -48,6 +48,8 @@ def _same_words(old: str | None, new: str, encoding: str) -> bool:
 class Words(Text):
     """A text that is the same in another width or with other spaces and line breaks."""
 
+    takes_parts = True
+
     def same(self, old: Any, new: Any) -> bool:
         """Whether the register says it already."""
         return _same_words(old, new, self.encoding)
@@ -160,6 +162,7 @@ class _BusinessCell(Text):
     """A cell that names the business in `attribute`; `book` is set before the rows are read."""
 
     book: BusinessBook
+    is_said_once = True
 
     def __init__(self, attribute: str) -> None:
         super().__init__()
@@ -209,6 +212,10 @@ class BusinessName(_BusinessCell):
         if not named:
             raise self._unknown(text)
         return self._one_of(text, named, draft.values.get(self.department))
+
+    def options(self) -> list[str]:
+        """Every business, under a name that means no other."""
+        return sorted(self.book.labels.values())
 
     def _with_number(self, text: str, named: list[Business], numbered: Business) -> Business:
         for one in named:

@@ -14,6 +14,7 @@ from exchange.applying import ACTION as IMPORT
 from exchange.cells import plain
 from exchange.drafts import Draft, Fault, Remark, Unknown
 from exchange.lives import Faults
+from exchange.questions import Question
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
@@ -35,6 +36,10 @@ _ALWAYS_THERE = (*_NUMBERS, "department", "providing_department", "registered_on
 ANOTHER_ENTRY = (
     f"この{ID}は「{{name}}」のもので、この行とは別の記録票と思われます。{OWN_NUMBERS}"
     "登録をこの行の内容に訂正するときも、同じ画面で指定します（--correct-by-id）。"
+)
+WHICH_USES = (
+    "「{department}」は、利用する業務ではなく、保有する業務「{business}」の所管課です。"
+    "利用する課と保有する課が逆でないか確認してください。保有する課の列であれば、取込先を変更します。"
 )
 _BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の案件がある記録票です。"
 
@@ -77,6 +82,8 @@ class RecordResource(RegisterResource):
         named = {self.fields[name].label for name, number in _NUMBERS.items() if self._label(number) in there}
         if any(self._label(name) in there for name in content_fields(self.kind)):
             named |= {self._label(name) for name in content_fields(self.kind)}
+        if self._label("providing_department") in there:
+            named.add(self._label("department"))  # the using business says it
         return [label for label in super().missing(there) if label not in named]
 
     def _label(self, name: str) -> str:
@@ -148,6 +155,8 @@ class RecordResource(RegisterResource):
     def settle(self, draft: Draft) -> None:
         """Find the record that a row without 管理番号 means, and drop what the row cannot say of it."""
         draft.values = {name: value for name, value in draft.values.items() if value or name not in _ALWAYS_THERE}
+        if draft.is_new and "providing_business" in draft.values and "business" in draft.values:
+            self._settle_sides(draft)
         if draft.is_new:
             self._recognise(draft)
         self._settle_businesses(draft)
@@ -155,6 +164,22 @@ class RecordResource(RegisterResource):
             self._settle_new(draft)
         elif (first := self.taken.setdefault(draft.standing.pk, draft.line)) != draft.line:
             self.twins[draft.line] = first
+
+    def _settle_sides(self, draft: Draft) -> None:
+        """Of a 目的外利用: ask where the department that is said to use is the one that holds."""
+        business, provider, label = (
+            draft.values["business"],
+            draft.values["providing_business"],
+            self._label("department"),
+        )
+        department = draft.values.get("department")
+        if department is None and draft.record and label not in draft.record.cells and business.department_id:
+            department = draft.values["department"] = self.fields["department"].widget.book.rows[business.department_id]
+            draft.remarks.append(Remark(label, f"ファイルに列がないため、業務の所管課（{department}）としました。"))
+        has_run = self.businesses.has_run
+        if department and has_run(department.pk, provider) and not has_run(department.pk, business):
+            words = WHICH_USES.format(department=department, business=provider)
+            draft.questions.append(Question(label, words, is_risky=True, topic="sides"))
 
     def _recognise(self, draft: Draft) -> None:
         record = self._build(draft)

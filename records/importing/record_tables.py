@@ -19,6 +19,8 @@ from records.models.grounds import NumberData
 from records.models.parts import SUBCONTRACTS
 from registry.kinds import ItemKind
 
+_HOLDING_DEPARTMENT, _HOLDING_BUSINESS = "目的外利用させる所管課", "目的外利用させる業務の名称"
+
 
 def field_column(model: Any, name: str, label: str = "", *also: str, required: bool = False) -> Column:
     """The column of a field, read as the field's type asks; under another `label`, the field's own is known too."""
@@ -52,11 +54,12 @@ def _business(prefix: str = "", *, departments: Sequence[str] = (), names: Seque
         ),
         column(
             "department", "所管課", cells.RecordDepartment("department"), f"{prefix}所管課名", *HEADINGS,
-            *departments, required=True,
+            *departments, required=True, counterpart=_HOLDING_DEPARTMENT if prefix else "",
         ),
         column(
             "business", "業務の名称", cells.BusinessName("business", "department"), "業務名", "業務名称", "事務の名称",
             "事務名", "個人情報取扱事務の名称", *names, required=True,
+            counterpart=_HOLDING_BUSINESS if prefix else "",
             note="登録されている業務の名称。以前の名称でも構いません。",
         ),
     ]  # fmt: skip
@@ -208,7 +211,10 @@ OutOfPurposeUseResource = _resource(
     "OutOfPurposeUseResource",
     OUT_OF_PURPOSE,
     *_business(
-        "目的外利用する", departments=["利用する課", "利用課"], names=["目的外利用する業務", "利用する業務", "利用業務"]
+        "目的外利用する",
+        departments=["利用する課", "利用課", "利用する所属", "利用所属", "利用部署", "利用先",
+                     "申請課", "申請所属", "依頼課"],
+        names=["目的外利用する業務", "利用する業務", "利用業務", "利用する業務の名称", "利用する事務", "利用事務"],
     ),
     field_column(
         OUT_OF_PURPOSE.model, "purpose", "目的外利用の目的", "目的外利用する業務の目的", "利用目的", "利用の目的",
@@ -217,17 +223,19 @@ OutOfPurposeUseResource = _resource(
     Column("providing_number", "目的外利用させる業務登録番号", cells.BusinessNumber("providing_business")),
     Column(
         "providing_department",
-        "目的外利用させる所管課",
+        _HOLDING_DEPARTMENT,
         cells.RecordDepartment("providing_department"),
         note="空欄のときは、目的外利用させる業務の所管課です。",
-        also=("目的外利用させる所管課名", "提供する課", "提供課", "保有課", "提供元の課"),
+        also=("目的外利用させる所管課名", "提供する課", "提供課", "保有課", "提供元の課", "保有する課", "保有所属",
+              "保有部署", "データ保有課"),
     ),
     Column(
         "providing_business",
-        "目的外利用させる業務の名称",
+        _HOLDING_BUSINESS,
         cells.BusinessName("providing_business", "providing_department"),
         required=True,
-        also=("目的外利用させる業務", "提供する業務", "提供する業務の名称", "提供元の業務", "提供元", "保有する業務"),
+        also=("目的外利用させる業務", "提供する業務", "提供する業務の名称", "提供元の業務", "提供元", "保有する業務",
+              "保有業務", "保有する業務の名称", "保有する事務", "保有事務"),
     ),
     *_period("利用", "目的外利用の期間", "目的外利用期間"),
     *_grounds(OUT_OF_PURPOSE),

@@ -49,7 +49,7 @@ def test_writes_the_rows_and_says_how_many(section, file):
     assert code == 0
     assert answer == {
         "encoding": "cp932", "rows": 1, "new": 1, "changed": 0, "same": 0, "wrong": 0, "errors": [],
-        "notes": [], "left_aside": [],
+        "notes": [], "questions": [], "left_aside": [],
         "read": [{"row": 2, "values": dict(zip(HEADER, (*RIGHT[:2], "区民部 収納課", "2000-04-01"), strict=True))}],
     }  # fmt: skip
     version = ActivityVersion.objects.get()

@@ -58,7 +58,7 @@ def test_the_pages_match_a_file_once_and_remember_it(section, sign_in):
     assert client.post(values, {"value_0": "納税課"}).status_code == 422
     preview = client.get(client.post(values, {"value_0": "収納課"})["Location"]).text
     assert "「見本B.csv」の2" in preview
-    assert "<dd>2023-04-01</dd>" in preview
+    assert preview.count("R5.4.1\n") == 2
     first = ImportRun.objects.get()
     client.post(reverse("confirm_import", args=[first.pk]))
     assert sorted(ActivityVersion.objects.values_list("name", "department")) == [

@@ -10,8 +10,8 @@ from openpyxl import Workbook
 from common.tables import limits
 from exchange import importing, registers
 from exchange.errors import Unreadable
-from exchange.reading import report
-from exchange.reading.options import Options
+from exchange.importing import report
+from exchange.options import Options
 
 FILES = Path(__file__).parent / "files"
 HEAD = ["業務の名称", "所管課", "登録年月日"]

@@ -21,6 +21,7 @@ OURS = [app.label for app in apps.get_app_configs() if Path(app.path).parent == 
 EXEMPT = {
     "audits.IndexedChange": "derived: the chain in the words of a reader, made anew from it (index_changes)",
     "exchange.ImportReading": "what the reader made of a file: made anew with each look",
+    "exchange.ImportSheetPart": "the sheet as the preview draws it: made anew with each look",
     "exchange.ImportRow": "what a preview shows: it follows from the file, and is made anew with each look",
     "history.Link": "the chain over the trail: it holds each history row, and refuses changes as the trail does",
     "history.CaseKey": "its history would keep the very key that erasure must destroy",
@@ -41,7 +42,7 @@ WRITES_WITHOUT_HISTORY = re.compile(
 ALLOWED_WRITES = {
     "signin/caching.py": {"bulk_create"},  # SharedNote is not tracked; one upsert instead of an UPDATE and an INSERT
     "audits/trail/indexing.py": {"bulk_create"},  # IndexedChange, exempt above
-    "exchange/applying.py": {"bulk_create"},  # ImportRow, exempt above
+    "exchange/applying.py": {"bulk_create", "update"},  # ImportRow and ImportSheetPart, exempt above
     "history/bulk.py": {"bulk_create"},  # leaves the history rows itself
     "notices/services.py": {"update"},  # Notice, exempt above
     "home/demo/loading.py": {"update"},  # Notice, exempt above

@@ -3,7 +3,7 @@
 import json
 import uuid
 from argparse import ArgumentParser
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -15,18 +15,20 @@ from common.commands import ProjectCommand
 from common.released import as_released
 from common.tables import limits
 from common.tables.shapes import TableError
-from common.text import name_key
-from exchange import importing, registers, remembering, services
+from common.text import name_key, row_number
+from exchange import importing, registers, services
 from exchange.applying import apply_run, check_run
 from exchange.drafts import Outcome
 from exchange.errors import ColumnsMissing
-from exchange.reading import report
-from exchange.reading.headings import Headings
-from exchange.reading.options import TAKEABLE, Options
-from exchange.reading.shapes import Line, Place
-from exchange.reading.understanding import Understood
+from exchange.importing import matchings, open_cells, report
+from exchange.importing.books import Understood
+from exchange.importing.headings import Headings
+from exchange.importing.operations import Kind, Operation, Range
+from exchange.options import TAKEABLE, Options
+from exchange.questions import Question
 from exchange.registers import Register
 from exchange.resources import Checked, RegisterResource
+from exchange.rows import Line, Place
 from exchange.versioned import ID
 from history.errors import DomainError
 from history.writing import SYSTEM, Actor, request_id
@@ -57,6 +59,13 @@ class Command(ProjectCommand):
         add("--take", action="append", choices=[why.value for why in TAKEABLE], help="除外された行も取り込む")
         add("--skip-sheet", action="append", metavar="シート名", help="このシートは読まない")
         add("--header-row", type=int, metavar="N", help="見出しの始まる行（初期値: 自動）")
+        kinds = "、".join(f"{kind.value}（{kind.label}）" for kind in Kind)
+        add("--apply", action="append", metavar="操作=[シート名!]範囲", help=f"表の操作：{kinds}")
+        add("--undo", action="append", metavar="操作=[シート名!]範囲", help="自動で行われた操作を解除する")
+        add("--correct", action="append", metavar="[シート名!]行:見出し=値", help="その行の値を修正する")
+        add("--correct-alike", action="append", metavar="[シート名!]行:見出し=値", help="同じ値の行をすべて修正する")
+        add("--accept", action="append", metavar="見出し", help="この列の確認事項を、読み取ったとおりとする")
+        add("--strict", action="store_true", help="確認事項が1つでもあれば、取り込まない")
         ids = parser.add_mutually_exclusive_group()
         ids.add_argument("--own-ids", action="store_true", help="「管理番号」は自庁の番号で、取り込まない")
         ids.add_argument(
@@ -71,19 +80,20 @@ class Command(ProjectCommand):
             files = _files([options["file"], *options["more"]])
             services.require(actor, register)
             books = services.read_files(files)
-            _, said = remembering.recall(register, books, asked)
+            _, said = matchings.recall(register, books, asked)
             found = importing.interpret(register, books, said)
             _require_named(found, options)
+            _require_placed(found, asked)
             resource, checked = importing.check(register, found, options=said, today=timezone.localdate())
-            answer = _answer(found, said, resource, checked)
-            if not options["dry_run"] and not checked.count(Outcome.WRONG) and checked.written:
-                _write(register, files, replace(said, is_complete=True), actor)
+            answer = _answer(found, said, resource, checked, is_strict=options["strict"])
+            if not options["dry_run"] and not answer["errors"] and checked.written:
+                _write(register, files, replace(said, is_complete=True, is_unattended=True), actor)
         except ColumnsMissing as refusal:
             raise CommandError(f"{refusal}（--map ファイルの見出し=見出し、--set 見出し=値）") from refusal
         except (DomainError, TableError) as refusal:
             raise CommandError(str(refusal)) from refusal
         self.stdout.write(json.dumps(answer, ensure_ascii=False, indent=2))
-        if checked.count(Outcome.WRONG):
+        if answer["errors"]:
             raise SystemExit(1)
 
 
@@ -126,16 +136,38 @@ def _options(register: Register, options: dict[str, Any]) -> Options:
         skipped=options["skip_sheet"] or [],
         header_row=options["header_row"],
         corrects=options["correct_by_id"],
+        operations=[*_operations(options, "undo"), *_operations(options, "apply")],
+        corrections=[*_corrections(options, "correct_alike", label), *_corrections(options, "correct", label)],
+        accepted=[headings.label_of(text) or text for text in options["accept"] or ()],
     )
+
+
+def _operations(options: dict[str, Any], name: str) -> Iterator[dict[str, Any]]:
+    for kind, where in _pairs(options, name, "carry=B"):
+        sheet, _, cells = where.rpartition("!")
+        if kind not in Kind.values:
+            raise CommandError(f"「{kind}」という操作はありません。操作は：{'、'.join(Kind.values)}", returncode=USAGE)
+        try:
+            yield Operation(kind, Range.parse(cells), sheet, undoes=name == "undo").as_json()
+        except ValueError as error:
+            raise CommandError(str(error), returncode=USAGE) from error
+
+
+def _corrections(options: dict[str, Any], name: str, label: Callable[[str], str]) -> Iterator[dict[str, Any]]:
+    for left, text in _pairs(options, name, "5:登録年月日=R3.4.1"):
+        where, _, heading = left.replace("：", ":").rpartition(":")
+        sheet, _, row = where.rpartition("!")
+        if (number := row_number(row)) is None:
+            raise CommandError("修正する行は、5:登録年月日=R3.4.1 のように番号で指定してください。", returncode=USAGE)
+        yield {"sheet": sheet, "row": number, "column": label(heading), "text": text, "alike": name != "correct"}
 
 
 def _pairs(options: dict[str, Any], name: str, example: str) -> Iterator[tuple[str, str]]:
     for text in options[name] or ():
         left, sign, right = text.partition("=" if "=" in text else "＝")
         if not sign or not left.strip():
-            raise CommandError(
-                f"--{name} は「=」でつないで指定してください（例：--{name} {example}）。", returncode=USAGE
-            )
+            flag = f"--{name.replace('_', '-')}"
+            raise CommandError(f"{flag} は「=」でつないで指定してください（例：{flag} {example}）。", returncode=USAGE)
         yield left.strip(), right.strip()
 
 
@@ -151,6 +183,16 @@ def _require_named(found: Understood, options: dict[str, Any]) -> None:
             raise CommandError(
                 f"「{name}」というシートは読んでいません。シートは：{'、'.join(found.sheets)}", returncode=USAGE
             )
+
+
+def _require_placed(found: Understood, asked: Options) -> None:
+    """As `_require_named`, for the sheets of operations and the rows of corrections."""
+    sheets = [layout.name for layout in found.layouts]
+    for name in {one.get("sheet", "") for one in asked.operations} - {"", *sheets}:
+        raise CommandError(f"「{name}」というシートはありません。シートは：{'、'.join(sheets)}", returncode=USAGE)
+    places = {(record.place.sheet, record.place.number) for record in found.records} if asked.corrections else set()
+    for place in {(one["sheet"], one["row"]) for one in asked.corrections} - places:
+        raise CommandError(f"{Place(*place)}行目から始まる登録はありません。", returncode=USAGE)
 
 
 def _write(register: Register, files: Files, options: Options, actor: Actor) -> None:
@@ -169,7 +211,30 @@ def _row(where: Place | int) -> dict[str, Any]:
     return {"row": place.number} | ({"sheet": place.sheet} if place.sheet else {})
 
 
-def _answer(found: Understood, options: Options, resource: RegisterResource, checked: Checked) -> dict[str, Any]:
+def _asked(where: Place | int, question: Question) -> dict[str, Any]:
+    return question.as_json(0) | _row(where)
+
+
+def _refuse_all(checked: Checked, columns: list[Question]) -> None:
+    """--strict: every question makes the rows wrong that it is about."""
+    for draft in checked.drafts:
+        for question in draft.questions:
+            if not question.is_risky:
+                draft.refuse(question)
+        for question in columns:
+            if question.column in draft.record.unplaced:
+                draft.refuse(question)
+
+
+def _answer(
+    found: Understood, options: Options, resource: RegisterResource, checked: Checked, *, is_strict: bool
+) -> dict[str, Any]:
+    columns = report.column_questions(found, options)
+    loose = [_asked(one.place, one.question) for one in found.loose]
+    questions = [_asked(draft.line, one) for draft in checked.drafts for one in open_cells.of_draft(draft)]
+    questions += [*loose, *(_asked(0, question) for question in columns)]
+    if is_strict:
+        _refuse_all(checked, columns)
     remarks = [
         {**_row(draft.line), "column": remark.column, "message": as_released(remark.message)}
         | {name: value.place.number if isinstance(value, Line) else value for name, value in remark.facts.items()}
@@ -185,6 +250,9 @@ def _answer(found: Understood, options: Options, resource: RegisterResource, che
         }
         for one in found.omitted
     ]
+    notes = [*remarks, *omitted, *({"row": 0, **note._asdict()} for note in report.notes(found, options))]
+    told = {(note["row"], note.get("sheet"), note["column"], note["message"]) for note in notes}
+    notes += [one for one in questions if (one["row"], one.get("sheet"), one["column"], one["message"]) not in told]
     return {
         "encoding": found.encoding,
         "rows": len(checked.drafts),
@@ -193,8 +261,10 @@ def _answer(found: Understood, options: Options, resource: RegisterResource, che
             {**_row(draft.line), "column": fault.column, "value": fault.value, "message": as_released(fault.message)}
             for draft in checked.drafts
             for fault in draft.faults
-        ],
-        "notes": [*remarks, *omitted, *({"row": 0, **note._asdict()} for note in report.notes(found, options))],
+        ]
+        + [one | {"value": ""} for one in loose if is_strict],
+        "notes": notes,
+        "questions": questions,
         "read": [{**_row(draft.line), "values": resource.values_of(draft)} for draft in checked.drafts],
         "left_aside": found.left_aside,
     }

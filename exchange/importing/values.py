@@ -9,28 +9,9 @@ from common.wareki import format_date
 from exchange.cells import Answer, Choice, Day, PartialDay
 from exchange.columns import Column
 from exchange.drafts import Remark
-from exchange.reading.headings import Headings
-from exchange.reading.shapes import Block, Record, Source
+from exchange.importing.headings import Headings
+from exchange.rows import DITTO, Record, Source
 
-DITTO = frozenset(
-    {
-        "同上",
-        "〃",
-        "々",
-        "仝",
-        "″",
-        "”",
-        '"',
-        "↑",
-        "上に同じ",
-        "上記に同じ",
-        "同前",
-        "前項に同じ",
-        "上と同じ",
-        "（同上）",
-        "(同上)",
-    }
-)
 SAME_AS_LEFT = frozenset({"同左", "左に同じ", "左記に同じ"})
 SEVERAL = "{headings}の{count}列に値があります。合計など、取り込む列を1つにして「列の対応」で指定してください。"
 NOTHING_ABOVE = "上の行に値がないため、何を指すのか分かりません。値を入力してください。"
@@ -54,13 +35,13 @@ _SERIAL_ZERO = date(1899, 12, 30)
 class Tidier:
     """Turns the records of one block from the file's headings to the register's, and tidies their cells."""
 
-    def __init__(self, block: Block, headings: Headings) -> None:
+    def __init__(self, sources: Sequence[Source], headings: Headings) -> None:
         self.sources: dict[str, list[Source]] = {}
-        for source in block.sources:
+        for source in sources:
             if source.target:
                 self.sources.setdefault(source.target, []).append(source)
         self.headings, self.columns = headings, headings.columns
-        self.order = [source.heading for source in block.sources]
+        self.order = [source.heading for source in sources]
         self.choices = [one for one in self.sources.items() if isinstance(self.columns[one[0]].widget, Choice)]
         self.above: dict[str, tuple[str, Record]] = {}
         self.dittos = 0
@@ -85,7 +66,7 @@ class Tidier:
                 and (day := _AS_OF.search(heading))
             ):
                 cells[label] += day[0]
-            if (cells[label] != before or label in record.faults) and before.strip():
+            if (cells[label] != before or label in record.faults) and before.strip() and heading not in record.merged:
                 typed[label] = before
         record.cells, record.typed = cells, typed
 

@@ -2,26 +2,26 @@
 
 import difflib
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache, lru_cache
 
 from common.text import name_key
 from exchange.columns import Column
-from exchange.errors import Unreadable
-from exchange.reading.shapes import Source
+from exchange.rows import ASIDE, SUGGESTED, Source
 
-CHOSEN, EXACT, SYNONYM, SUGGESTED, SERIAL, ASIDE = "chosen", "exact", "synonym", "suggested", "serial", "aside"
+CHOSEN, EXACT, SYNONYM, GUESSED, SERIAL = "chosen", "exact", "synonym", "guessed", "serial"
 # verdict → its words, look and icon as a chip
 VERDICTS = {
     CHOSEN: ("指定", "ok", "check"),
     EXACT: ("一致", "ok", "check"),
     SYNONYM: ("一致", "ok", "check"),
     SUGGESTED: ("推定", "warn", "alert"),
+    GUESSED: ("推定", "warn", "alert"),
     SERIAL: ("連番", "", ""),
     ASIDE: ("対応なし", "", ""),
 }
-_RANKS = [CHOSEN, EXACT, SYNONYM]
+_RANKS = [CHOSEN, EXACT, SYNONYM, GUESSED]
 LONGEST = 120  # characters; what is longer is a value
 _SPELLINGS = {"及ビ": "オヨビ", "又ハ": "マタハ", "政令": "令", "年月日": "日", "取リ扱ウ": "取扱", "取扱イ": "取扱"}
 _ORNAMENTS = re.compile(
@@ -30,6 +30,7 @@ _ORNAMENTS = re.compile(
 _BRACKETS = re.compile(r"\([^()]*\)$")
 _SCALE = re.compile(r"\((?:単位)?[百千万][^()]?\)$")
 _SERIALS = {"no", "番号", "連番", "通番", "項番", "通シ番号", "整理番号", "順番", "#", "項"}
+_HOLDS, _USES = re.compile("保有|提供|させる|収集"), re.compile("利用|申請|依頼")
 _SENSITIVE = re.compile("要配慮|要注意|センシティブ|機微|病歴|障害|信条|犯罪|人種|社会的身分|診療|健康診断")
 
 
@@ -57,6 +58,8 @@ class Headings:
 
     def __init__(self, columns: Sequence[Column], chosen: Mapping[str, str]) -> None:
         self.columns = {column.label: column for column in columns}
+        self.required = {column.label for column in columns if column.required}
+        self.ignored = {column.label for column in columns if column.readonly}
         self.known = {heading_key(word): (one.label, SYNONYM) for one in columns for word in one.also}
         self.known |= {heading_key(label): (label, EXACT) for label in self.columns}
         self._nearest = cache(self._find_nearest)  # a header may stand again on each printed page
@@ -66,13 +69,13 @@ class Headings:
         """The register's heading that one cell means; empty for none."""
         return self.find((text,))[0]
 
-    def find(self, parts: Sequence[str]) -> tuple[str, str]:
+    def find(self, parts: Sequence[str], suffix: str = "") -> tuple[str, str]:
         """The register's heading and the verdict, for a heading of one or more rows."""
         if not parts or max(map(len, parts)) > LONGEST:
             return "", ASIDE
         for text in ("／".join(parts), parts[-1]):
-            if name_key(text) in self.chosen:
-                return self.chosen[name_key(text)], CHOSEN
+            if self.chosen and (key := name_key(text + suffix)) in self.chosen:
+                return self.chosen[key], CHOSEN
         if parts[-1] in self.columns and len(parts) == 1:
             return parts[-1], EXACT
         keys = [heading_key(part) for part in parts]
@@ -92,12 +95,15 @@ class Headings:
         return len({self.find(parts)[0] for parts in headings} - {""})
 
     def match(self, sources: Sequence[Source]) -> None:
-        """Set the target and verdict of each. Raises Unreadable for a heading of the register that stands twice."""
+        """Set the target and verdict of each."""
         rivals: dict[str, list[Source]] = defaultdict(list)
         for source in sources:
-            source.target, source.verdict = self.find(source.parts)
+            source.target, source.verdict = self.find(source.parts, source.suffix)
+            source.suggestion, source.is_ignored = "", source.target in self.ignored
             rivals[source.target].append(source)
-        for label, same in rivals.items():
+        for label, same in list(rivals.items()):
+            if label and (other := self.columns[label].counterpart) and other not in rivals and len(same) == 2:
+                rivals[other] = _split(same, other)
             if label:
                 _settle(same)
         free = [label for label, column in self.columns.items() if label not in rivals and not column.readonly]
@@ -110,17 +116,34 @@ class Headings:
                 source.suggestion, source.verdict = label, SUGGESTED
                 free.remove(label)
 
+    def twice(self, sources: Sequence[Source]) -> list[str]:
+        """What is wrong where a heading of the register stands again, and nobody has said which column holds."""
+        counts = Counter((one.parts, one.target) for one in sources if one.target and one.verdict != CHOSEN)
+        words = "見出し「{}」が{}列あります。取り込まない列を除外してください。"
+        return [words.format("／".join(parts), count) for (parts, _), count in counts.items() if count > 1]
+
     def _find_nearest(self, heading: str, free: Sequence[str]) -> str:
         keys = {key: label for key, (label, _) in self.known.items() if label in free and label != "管理番号"}
         close = difflib.get_close_matches(heading_key(heading), keys, n=1, cutoff=0.7)
         return keys[close[0]] if close else ""
 
 
+def _split(pair: list[Source], other: str) -> list[Source]:
+    """Of two departments or businesses one uses and one holds. Takes the holder out; a guess where no heading says."""
+    free = [source for source in pair if source.verdict != CHOSEN]
+    holders = [source for source in free if _HOLDS.search(source.heading)]
+    holders = holders or [source for source in free if not _USES.search(source.heading)]
+    if not holders or (pair[0].parts[0] == pair[1].parts[0] and len(holders) > 1 and pair[0].parts != pair[1].parts):
+        return []  # as 部 and 課 under one heading
+    holder = holders[-1]
+    holder.target, holder.verdict = other, SYNONYM if len(holders) == 1 else GUESSED
+    pair[:] = [source for source in pair if source is not holder]
+    return [holder]
+
+
 def _settle(rivals: list[Source]) -> None:
     """Of several columns for one target the best is taken, with those under the same upper heading or chosen too."""
     best = min(rivals, key=lambda source: _RANKS.index(source.verdict))
     for source in rivals:
-        if source is not best and source.parts == best.parts:
-            raise Unreadable(f"見出し「{best.heading}」が{len(rivals)}列あります。1列にしてください。")
         if source is not best and source.verdict != CHOSEN and source.parts[0] != best.parts[0]:
             source.target, source.verdict = "", ASIDE

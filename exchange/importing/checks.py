@@ -12,8 +12,8 @@ from common.tables.shapes import TableError
 from common.tables.sheets import Book
 from exchange.drafts import Draft
 from exchange.errors import ColumnsMissing, NothingToImport, Unreadable
-from exchange.reading.options import Options
-from exchange.reading.understanding import Understood, understand
+from exchange.importing.books import Understood, understand
+from exchange.options import Options
 from exchange.registers import Register
 from exchange.resources import Checked, RegisterResource, Step, no_step
 
@@ -55,9 +55,11 @@ def check(
     locking: bool = False,
     step: Step = no_step,
 ) -> tuple[RegisterResource, Checked]:
-    """確認: the drafts of every row, and the resource that can write them. Raises ColumnsMissing, NothingToImport."""
+    """確認: the drafts of every row, and the resource that can write them. Raises a DomainError where none can be."""
     options = options or Options()
     found = table if isinstance(table, Understood) else interpret(register, [table], options)
+    if found.refusals:
+        raise Unreadable(found.refusals[0])
     resource = register.resource()
     labels = [*found.labels, *(label for label in options.constants if label not in found.labels)]
     if missing := resource.missing(labels):

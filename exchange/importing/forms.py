@@ -1,0 +1,147 @@
+"""The forms of the review page. Each gives `services.review` what it adds to the import's options."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+
+from common.forms import WardForm
+from common.limits import MAX_TEXT
+from exchange.importing.open_cells import ACCEPT
+from exchange.importing.operations import Kind, Operation, Range
+from exchange.rows import correction_words
+
+UNDO, TARGET, CHOICE = "undo", "target", "choice"
+ANSWERED = "この確認事項は、既に回答済みか、内容が変わっています。現在の確認事項に回答してください。"
+
+
+class OperationForm(WardForm):
+    """表の操作: `kind` is applied to a range, or undone there; 「undo」 undoes all."""
+
+    range = forms.CharField(
+        label="範囲",
+        max_length=30,
+        required=False,
+        widget=forms.TextInput(attrs={"placeholder": "A6:G6", "aria-describedby": "range-help", "data-range": ""}),
+    )
+    kind = forms.ChoiceField(label="操作", choices=[*Kind.choices, (UNDO, "操作を解除")])
+    all_sheets = forms.BooleanField(label="すべてのシート", required=False)
+    undoes = forms.BooleanField(label="解除", required=False)
+
+    def __init__(self, *args: Any, sheets: Sequence[str], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["sheet"] = forms.ChoiceField(
+            label="シート", required=False, choices=[(name, name) for name in sheets]
+        )
+
+    def clean_range(self) -> Range:
+        """A whole sheet of headings or further lines is never meant."""
+        try:
+            cells = Range.parse(self.cleaned_data["range"])
+        except ValueError as error:
+            raise ValidationError(str(error)) from error
+        if (
+            cells == Range()
+            and self.data.get("kind") in (Kind.HEADING, Kind.CARRY, Kind.CONTINUE)
+            and not self.data.get("undoes")
+        ):
+            raise ValidationError("表のセルを選択するか、範囲を入力してください（例：6、A6:G6、B）。")
+        return cells
+
+    def arguments(self) -> dict[str, Any]:
+        """A swap of one row or cell is one of the sheet."""
+        data = self.cleaned_data
+        cells = Range() if data["kind"] == Kind.SWAP and data["range"].top == data["range"].bottom else data["range"]
+        kind, sheet = "" if data["kind"] == UNDO else data["kind"], "" if data["all_sheets"] else data["sheet"]
+        operation = Operation(kind, cells, sheet, undoes=data["undoes"] or not kind)
+        return {"operations": [operation.as_json()], "note": str(operation)}
+
+
+class TargetsForm(WardForm):
+    """取込先 of the columns that the page draws; an empty one stays undecided."""
+
+    ASIDE = "-"
+
+    def __init__(
+        self, *args: Any, headings: Sequence[str], targets: dict[str, Any], labels: Sequence[str], **kwargs: Any
+    ) -> None:
+        super().__init__(*args, **kwargs)
+        self.headings = {f"target_{at}": heading for at, heading in enumerate(headings) if heading in targets}
+        for name, heading in self.headings.items():
+            target, is_open = targets[heading]
+            choices = [("", "未選択")] * is_open + [(self.ASIDE, "除外"), *((label, label) for label in labels)]
+            css = "is-open" if is_open else "" if target in labels else "is-off"
+            self.fields[name] = forms.ChoiceField(
+                label=f"列「{heading}」の取込先",
+                choices=choices,
+                required=False,
+                initial="" if is_open else target if target in labels else self.ASIDE,
+                widget=forms.Select(attrs={"class": css, "aria-label": f"列「{heading}」の取込先"}),
+            )
+
+    def arguments(self) -> dict[str, Any]:
+        """Those that were changed."""
+        chosen = {self.headings[name]: self.cleaned_data[name] for name in self.changed_data if self.cleaned_data[name]}
+        columns = {heading: "" if target == self.ASIDE else target for heading, target in chosen.items()}
+        return {"columns": columns, "note": "取込先の変更"}
+
+
+class AnswerForm(WardForm):
+    """回答 to one of `questions` (exchange.importing.open_cells), and so to all that are alike."""
+
+    question = forms.CharField(label="確認事項", max_length=64)
+    answer = forms.CharField(label="回答", max_length=20)
+    choice = forms.CharField(label="選択", max_length=200, required=False)
+
+    def __init__(self, *args: Any, questions: Sequence[dict[str, Any]], labels: Sequence[str], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.questions, self.labels = {one["key"]: one for one in questions}, labels
+        self.added: dict[str, Any] = {}
+
+    def clean(self) -> None:
+        """Only what the question offers."""
+        asked = self.questions.get(self.cleaned_data.get("question"), {})
+        answer, choice = self.cleaned_data.get("answer"), self.cleaned_data.get("choice")
+        if answer in asked.get("answers", ()):
+            self.added = (
+                {"accepted": [asked["key"]]} if answer == ACCEPT else {"operations": asked["answers"][answer][1]}
+            )
+        elif "heading" in asked and (answer == Kind.LEAVE or (answer == TARGET and choice in self.labels)):
+            self.added = {"columns": {asked["heading"]: choice if answer == TARGET else ""}}
+        elif answer == CHOICE and choice in asked.get("choices", ()):
+            self.added = {"values": {asked["column"]: {asked["value"]: choice}}}
+        else:
+            raise ValidationError(
+                "選択肢の中から選択してください。" if asked and answer in (TARGET, CHOICE) else ANSWERED
+            )
+
+    def arguments(self) -> dict[str, Any]:
+        """As `clean` has found them."""
+        return self.added | {"note": "確認事項への回答"}
+
+
+class CorrectionForm(WardForm):
+    """値の修正 of one cell of the row at `place`. Whether it can be read is for the next check to say."""
+
+    text = forms.CharField(label="修正後の値", max_length=MAX_TEXT, required=False)
+    alike = forms.BooleanField(label="同じ値のすべての行", required=False)
+
+    def __init__(
+        self, *args: Any, place: dict[str, Any], label: str, options: Sequence[str], is_long: bool, **kwargs: Any
+    ) -> None:
+        super().__init__(*args, **kwargs)
+        self.place, self.label = place, label
+        choices = [("", "候補から選択"), *((one, one) for one in options)]
+        widget = forms.Select(attrs={"aria-label": f"{label}の候補"})
+        if options:
+            self.fields["choice"] = forms.ChoiceField(label="候補", required=False, choices=choices, widget=widget)
+        attrs = {"aria-label": f"{label}の修正後の値", "autofocus": True}
+        self.fields["text"].widget = forms.Textarea(attrs | {"rows": 2}) if is_long else forms.TextInput(attrs)
+
+    def arguments(self) -> dict[str, Any]:
+        """Without the file's value, which the trail is not to keep."""
+        data = self.cleaned_data
+        text = (data.get("choice") or data["text"]).replace("\r\n", "\n")
+        correction = self.place | {"column": self.label, "text": text, "alike": data["alike"]}
+        return {"corrections": [correction], "note": f"{correction_words(correction)}を修正"}

@@ -1,5 +1,7 @@
 """部分日付の列: PartialDate as one text column, sortable and comparable by its first and last day."""
 
+import re
+from contextvars import ContextVar
 from datetime import date
 from typing import Any
 
@@ -9,11 +11,25 @@ from django.db import models
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.models.query_utils import DeferredAttribute
 from django.db.models.sql.compiler import SQLCompiler
+from django.utils import timezone
 
 from common import wareki
+from common.values import Read, dates
+from common.values.dates import Around, Side
 from common.wareki import BLANK, PartialDate
 
 MAX_TYPED = 100  # longer than any date; a whole sentence pasted by mistake is answered, not stored
+# A label says in its tense whether the day has come. The first that fits holds.
+_SIDES = {
+    Side.PAST: re.compile(
+        r"[ただ](?:年月)?日|した審議会|前回の|証明書の日付|\A(?:登録)?年月日"
+        r"|(?:発生|発覚|受付|受領|届出|完了|調査|回答|通知|督促|照会|判定|判断の|締結)日"
+    ),
+    Side.FUTURE: re.compile(r"\A(?!通知した).*回答期限|新しい期限|\A(?:資料の)?提出期限|締切日|予定日|希望する日"),
+    Side.DUE: re.compile("期限"),
+}
+# What `common.middleware` says after a form was saved.
+completed_dates: ContextVar[list[str]] = ContextVar("completed_dates")
 
 
 def typed_date(text: str, as_printed: bool = False) -> PartialDate:
@@ -25,7 +41,12 @@ def typed_date(text: str, as_printed: bool = False) -> PartialDate:
     try:
         return wareki.parse(text, as_printed=as_printed)
     except wareki.DateTextError as error:
-        raise ValidationError("%(fault)s", "partial_date", {"fault": str(error), "offer": error.offer}) from error
+        raise refusal_of(error) from error
+
+
+def refusal_of(error: ValueError) -> ValidationError:
+    """As `typed_date` raises it."""
+    return ValidationError("%(fault)s", "partial_date", {"fault": str(error), "offer": getattr(error, "offer", None)})
 
 
 def to_partial_date(value: Any, as_printed: bool = False) -> PartialDate:
@@ -46,21 +67,65 @@ def to_partial_date(value: Any, as_printed: bool = False) -> PartialDate:
 
 
 class PartialDateFormField(forms.Field):
-    """部分日付の入力らん: one text box; cleans to a PartialDate that keeps what was typed, blanks included."""
+    """部分日付の入力らん: one text box; cleans to a PartialDate that keeps what was typed, blanks included.
+
+    「12/24」 is the nearest such day on its `side` of today, which the label says unless it is given.
+    """
 
     default_error_messages = {"too_long": f"日付は{MAX_TYPED}文字までで入力してください。"}
 
-    def __init__(self, *, as_printed: bool = False, **kwargs: Any) -> None:
-        self.as_printed = as_printed
+    def __init__(self, *, as_printed: bool = False, side: Side | None = None, **kwargs: Any) -> None:
+        self.as_printed, self._side = as_printed, side
         super().__init__(**kwargs)
+
+    @property
+    def side(self) -> Side:
+        """Where its day lies, seen from today."""
+        said = (side for side, words in _SIDES.items() if words.search(str(self.label or "")))
+        return self._side or next(said, Side.EITHER)
 
     def to_python(self, value: Any) -> PartialDate:
         """The date meant by the text typed. Column text is none: days that contradict the spelling cannot be sent."""
         if not isinstance(value, str):
             return to_partial_date(value)
-        if len(value) > MAX_TYPED:
+        day = self.read(value).value
+        if day.start and day.text != value and self.label:
+            completed_dates.get([]).append(f"{self.label}の「{value.strip()}」は、{day.text}としました。")
+        return day
+
+    def read(self, text: str) -> Read[PartialDate]:
+        """With the time of day that was typed behind it, which no date holds. Raises ValidationError."""
+        if len(text) > MAX_TYPED:
             raise ValidationError(self.error_messages["too_long"], code="too_long")
-        return typed_date(value, self.as_printed)
+        words, unused = dates.bare(text)
+        is_timed = words != text.strip() and all(dates.TIME.fullmatch(one) for one in unused.split("、") if one)
+        try:
+            return Read(
+                self.parse(words if is_timed else text, Around(timezone.localdate(), self.side)), unused * is_timed
+            )
+        except ValueError as error:
+            raise refusal_of(error) from error
+
+    def parse(self, text: str, around: Around) -> PartialDate:
+        """Raises ValueError."""
+        return dates.date_of(text, around, as_printed=self.as_printed)
+
+    def echo(self, text: str) -> dict[str, str]:
+        """The context of ui/_date_echo.html."""
+        try:
+            day, unused = self.read(text)
+        except ValidationError as refusal:
+            return {"error": " ".join(refusal.messages)}
+        return self.understood(day) | {"unused": unused, "year": "年を補いました" * bool(day and day.text not in text)}
+
+    def understood(self, day: PartialDate) -> dict[str, str]:
+        """A whole day goes without saying; only what is less than a day is named, and an era that was not typed."""
+        is_eraless = day.start and len(wareki.readings_without_era(day.text)) > 1
+        return {
+            "understood": day.display(),
+            "precision": str(day.precision.label) if day and day.precision != wareki.Precision.DAY else "",
+            "era": wareki.era_of(day.start).name if day.start and is_eraless else "",
+        }
 
     def validate(self, value: PartialDate) -> None:
         """A template not filled in is as missing as an empty box."""

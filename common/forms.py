@@ -17,9 +17,11 @@ from django.forms.renderers import BaseRenderer, EngineMixin
 from django.template.backends.django import DjangoTemplates
 from django.utils.functional import cached_property
 
+from common.fields import PartialDateFormField
 from common.limits import limit_texts
 from common.markup import first_tag
 from common.text import control_fault
+from common.values.dates import Side
 
 # Inputs that the browser draws itself; all others get the frame of the class "in".
 _UNFRAMED = (
@@ -47,6 +49,14 @@ class WardBoundField(BoundField):
         return f"{self.auto_id}_echo" if "data-date-echo" in self.field.widget.attrs else ""
 
     @property
+    def echo(self) -> dict[str, str]:
+        """What was added to or left off a date that was sent, for a page without JavaScript."""
+        if not (isinstance(self.field, PartialDateFormField) and self.form.is_bound and isinstance(self.data, str)):
+            return {}
+        echo = self.field.echo(self.data)
+        return echo if echo.get("year") or echo.get("unused") else {}
+
+    @property
     def is_single_box(self) -> bool:
         """A lone tick box: its label stands behind it, not above."""
         return isinstance(self.field.widget, forms.CheckboxInput)
@@ -71,6 +81,8 @@ class WardBoundField(BoundField):
             attrs["class"] = f"in {widget.attrs.get('class', '')}".strip()
         if isinstance(self.form, WardFormMixin) and _is_plain_text(widget):
             attrs.setdefault("autocomplete", widget.attrs.get("autocomplete", "off"))
+        if self.echo_id and isinstance(self.field, PartialDateFormField) and self.field.side != Side.EITHER:
+            attrs["data-date-echo"] = f"{widget.attrs['data-date-echo']}?side={self.field.side}"
         if self.echo_id and "aria-describedby" not in widget.attrs:
             attrs["aria-describedby"] = f"{attrs.get('aria-describedby', '')} {self.echo_id}".strip()
         return attrs

@@ -1,22 +1,15 @@
 """本人の数: a count of persons as typed, exact, 「約」 or a range, with the bounds between which the truth lies."""
 
-import re
-import unicodedata
 from dataclasses import dataclass
 from functools import lru_cache
 
 from django.core.exceptions import ValidationError
 
-MOST = 2_000_000_000  # what the column holds; more than any register of persons
+from common.values import counts, without_note
 
-_DASHES = re.compile(r"[~〜～\-‐‑–—−ー]|から")
-_NUMBER = r"(?:\d[\d,]*万(?:\d[\d,]*千?)?|\d[\d,]*千?)"
-_SHAPE = re.compile(
-    rf"(?P<about>約|およそ|概ね|おおむね)?(?P<low>{_NUMBER})(?:人|名)?"
-    rf"(?:(?P<to>~)(?P<high>{_NUMBER})(?:人|名)?)?(?P<side>以上|超|以下|未満|程度)?"
-)
+MOST = 2_000_000_000  # what the column holds; more than any register of persons
 EXAMPLES = "1,234人、約1,200人、900〜1,100人、1,000人未満"
-UNKNOWN = frozenset({"不明", "未集計", "未調査"})
+UNKNOWN = counts.UNKNOWN
 
 
 class PersonsTextError(ValueError):
@@ -38,22 +31,27 @@ class Persons:
 
 @lru_cache(maxsize=256)  # an imported row asks three times
 def parse(text: str) -> Persons:
-    """A count as people write it: 「1,234人」「約1,200人」「900〜1,100人」「1,000人以上」「約71万人」「不明」.
+    """A count as people write it: 「1,234人」「約1,200人」「900〜1,100人」「100人以上1,000人未満」「不明」.
 
     約 and 程度 leave half a unit of the last written place on both sides (約1,200: 1,150 to 1,250), because the exact
     number may have been rounded either way. Raises PersonsTextError.
     """
-    folded = "".join(unicodedata.normalize("NFKC", text).split())
-    if folded in UNKNOWN:
+    # The text is kept whole, so a remark beside the count is not lost.
+    words = without_note(counts.in_brackets(text).value).value
+    if {counts.folded(words), without_note(text).value} & UNKNOWN:
         return Persons(text.strip(), None, None)
-    found = _SHAPE.fullmatch(_DASHES.sub("~", folded))
-    if not found:
+    band = counts.band_of(words)
+    if band is None or band.unit not in ("", "人", "名分", "人分"):
         raise UnreadablePersons(f"「{text.strip()[:20]}」は人数として読めません。{EXAMPLES}のように入力してください。")
-    lowest, highest = _bounds(found)
-    if highest is not None and (lowest or 0) > highest:
+    lowest, highest = band.lowest or 0, band.highest
+    if highest is not None and highest < 0:
+        raise PersonsTextError("0人未満という人数はありません。")
+    if highest is not None and lowest > highest:
         raise PersonsTextError("人数の範囲は、少ない方から入力してください。")
-    if max(lowest or 0, highest or 0) > MOST:
+    if max(lowest, highest or 0) > MOST:
         raise PersonsTextError("人数が大きすぎます。")
+    if band.is_about and band.lowest is not None and highest is not None:
+        lowest, highest = max(0, lowest - _half_unit(lowest)), min(highest + _half_unit(highest), MOST)
     return Persons(text.strip(), lowest, highest)
 
 
@@ -63,31 +61,6 @@ def validate_persons(text: str) -> None:
         parse(text)
     except PersonsTextError as error:
         raise ValidationError("%(fault)s", "persons", {"fault": str(error)}) from error
-
-
-def _bounds(found: re.Match[str]) -> tuple[int | None, int | None]:
-    low, side = _figure(found["low"]), found["side"]
-    high = _figure(found["high"]) if found["to"] else low
-    if side in ("以上", "超"):
-        return (low if side == "以上" else low + 1), None
-    if side in ("以下", "未満"):
-        if side == "未満" and high == 0:
-            raise PersonsTextError("0人未満という人数はありません。")
-        return (low if found["to"] else 0), (high if side == "以下" else high - 1)
-    if found["about"] or side == "程度":
-        return max(0, low - _half_unit(low)), high + _half_unit(high)
-    return low, high
-
-
-def _figure(text: str) -> int:
-    big, ten_thousand, small = text.replace(",", "").partition("万")
-    return int(big) * 10_000 + _below(small) if ten_thousand else _below(big)
-
-
-def _below(text: str) -> int:
-    """「8千」, 「8000」, nothing."""
-    thousands, unit, rest = text.partition("千")
-    return int(thousands or 1) * 1000 + int(rest or 0) if unit else int(text or 0)
 
 
 def _half_unit(number: int) -> int:

@@ -18,8 +18,6 @@ _PREFIX = re.compile(
 )
 # 「（うち区外100件）」, 「／年」: a part of it, and over which time.
 _SUFFIX = re.compile(r"(?:\([^()]*\)|[/](?:年|月|日|回))+$")
-# 「25〜30万」: the 万 of the second figure counts for the first too.
-_SHARED_MAN = re.compile(r"^([\d,]+)(人?[~〜～\-－–—から]+)(\d[\d,]*万\D*)$")
 _UNIT = re.compile("|".join(UNITS))
 
 
@@ -47,7 +45,7 @@ def parse(text: str) -> Volume:
         raise persons.PersonsTextError(
             f"「{text.strip()[:20]}」は件数・人数として読めません。{EXAMPLES}のように、数と単位を入力してください。"
         )
-    figures = _SHARED_MAN.sub(r"\1万\2\3", _UNIT.sub("人", folded))
+    figures = _UNIT.sub("人", folded)
     try:
         counted = persons.parse(figures)
     except persons.UnreadablePersons as error:

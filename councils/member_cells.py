@@ -4,7 +4,8 @@ import re
 from datetime import date
 from typing import Any, NamedTuple
 
-from common.text import TILDES, name_key
+from common.text import name_key
+from common.values import Read, dates
 from councils.models import Body, Office
 from councils.naming import body_named, joined_name
 from exchange.cells import Day, Name, Text, UnknownValueError, day_of, plain
@@ -16,7 +17,6 @@ Period = tuple[date | None, date | None]
 _NAME = re.compile(
     r"(?P<mark>[◎○〇]?)\s*(?P<name>.*?)\s*(?:[（(](?P<distinction>[^（）()]{1,2})[）)])?(?:\s*委員)?", re.S
 )
-_UNTIL = re.compile(f"[{TILDES}]|から")
 _OFFICE = re.compile(r"([^（）()]+)(?:[（(](.*)[）)])?")
 OFFICES = {"会長": Office.CHAIR, "委員長": Office.CHAIR, "副会長": Office.VICE_CHAIR, "副委員長": Office.VICE_CHAIR}
 
@@ -52,12 +52,13 @@ def known_text(value: Any) -> str:
     return "" if text == UNKNOWN else text
 
 
-def read_period(text: str) -> Period:
+def read_period(text: str) -> Read[Period]:
     """「令和6年4月1日～令和8年3月31日」, either end open. ValueError or ValidationError says what is wrong."""
-    parts = _UNTIL.split(text.strip().removesuffix("まで"))
-    if len(parts) != 2:
+    period = dates.read_period(text.replace(UNKNOWN, ""))
+    if period is None:
         raise ValueError("期間は「令和6年4月1日～令和8年3月31日」のように入力してください。")
-    return day_of(known_text(parts[0])), day_of(known_text(parts[1]))
+    first, last = (day_of(end.text if end else "") for end in period.value)
+    return Read((first, last), period.unused)
 
 
 class KnownText(Name):
@@ -120,7 +121,7 @@ class PeriodText(Text):
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Period:
         """The first and the last day."""
-        return read_period(text) if (text := known_text(value)) else (None, None)
+        return self.used(read_period(text), kwargs.get("draft")) if (text := known_text(value)) else (None, None)
 
 
 class Offices(Text):
@@ -133,7 +134,8 @@ class Offices(Text):
             found = _OFFICE.fullmatch(part)
             word = "".join(found[1].split()) if found else part
             if found and word in OFFICES:
-                holdings.append(Holding(OFFICES[word].value, *(read_period(found[2]) if found[2] else ())))
+                days = self.used(read_period(found[2]), kwargs.get("draft")) if found[2] else ()
+                holdings.append(Holding(OFFICES[word].value, *days))
             elif word != "委員":
                 message = f"「{part[:40]}」という役職はありません。会長、副会長、委員のいずれかにしてください。"
                 raise UnknownValueError(message, [*Office.labels, "委員"], part)

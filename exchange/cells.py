@@ -6,7 +6,7 @@ ValueError (or ValidationError) whose text is Japanese and fit to stand beside t
 
 import re
 import unicodedata
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from functools import lru_cache
 from typing import Any
@@ -14,16 +14,16 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from import_export.widgets import Widget
 
-from common.fields import MAX_TYPED, typed_date
+from common.fields import MAX_TYPED, refusal_of
 from common.tables.characters import same_text
 from common.text import name_key, search_key
-from common.values import Read, T
-from common.wareki import DateTextError, PartialDate, Precision, readings_without_era
+from common.values import Read, T, counts, dates, listed, without_note
+from common.wareki import BLANK, DateTextError, PartialDate, Precision, readings_without_era
 from exchange.drafts import Remark
 
 SEPARATOR = "｜"  # between the parts of a line; 「\」 before one that belongs to the text
 _SEPARATORS = re.compile(r"[、,，;；\n]")
-_BETWEEN_CHOICES = re.compile(r"[、,，;；\n](?![^（()）]{0,80}[)）])")  # not within a label's brackets
+_OF_AN_END = re.compile("廃止|終了|解嘱|末日")  # the label of a column that takes the end of a period
 
 
 class UnknownValueError(ValueError):
@@ -66,6 +66,19 @@ class Text(Widget):
         """Whether several columns of a file may make one cell, a line each."""
         return type(self) is Text
 
+    def used(self, read: Read[T], draft: Any) -> T:
+        """`used` for this column of a row."""
+        return used(read, self.label, draft.remarks if draft else [])
+
+    def date_in(self, text: str, draft: Any) -> PartialDate:
+        """The one date that this column takes from a text. Raises ValidationError."""
+        return self.used(_read_date(text, bool(_OF_AN_END.search(self.label))), draft)
+
+    def known_word(self, text: str, is_known: Callable[[str], bool], draft: Any) -> str:
+        """The text, or its first word where only a note behind it keeps it from being known: 含む（病歴）."""
+        read = without_note(text)
+        return self.used(read, draft) if read.unused and not is_known(text) and is_known(read.value) else text
+
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The text without blanks around it."""
         return plain(value)
@@ -101,7 +114,8 @@ class Day(Text):
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> date | None:
         """A day, or None for an empty cell."""
-        return day_of(plain(value))
+        text = plain(value)
+        return day_of(self.date_in(text, kwargs.get("draft")).text if text else "")
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """The day as ISO text, which sorts in every spreadsheet."""
@@ -141,9 +155,12 @@ class PartialDay(Text):
         if len(text) > MAX_TYPED:
             raise ValueError(f"日付は{MAX_TYPED}文字までで入力してください。")
         draft = kwargs.get("draft")
+        if text in counts.UNKNOWN and not _OF_AN_END.search(self.label):
+            return self.used(Read(BLANK, text), draft)
+        day = self.date_in(text, draft)
         if draft is None or not self.same(draft.state.get(self.attribute, ""), text):
-            refuse_without_era(text)
-        return typed_date(text)
+            refuse_without_era(day.text)
+        return day
 
     def same(self, old: Any, new: Any) -> bool:
         """A date respelt is a change, for the spelling is kept."""
@@ -206,6 +223,9 @@ class Answer(Text):
             return self.empty
         found = self.known.get(search_key(text))
         if found is None:
+            word = self.known_word(text, lambda one: search_key(one) in self.known, kwargs.get("draft"))
+            found = self.known.get(search_key(word))
+        if found is None:
             words = "、".join(f"「{word}」" for word in self.words.values() if word)
             raise UnknownValueError(f"{words}または空欄にしてください。", filter(None, self.words.values()))
         return found
@@ -231,7 +251,11 @@ class Choice(Text):
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The code; empty for an empty cell."""
         text = plain(value)
-        return self.code_of(text) if text else ""
+        return self.code_of(self.known_word(text, self.knows, kwargs.get("draft"))) if text else ""
+
+    def knows(self, text: str) -> bool:
+        """Whether it is one of the words."""
+        return name_key(text) in self.codes
 
     def code_of(self, text: str) -> Any:
         """The code of a word. ValueError names the words that there are."""
@@ -259,9 +283,9 @@ class Choices(Choice):
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> list[Any]:
         """The codes in the order of the form, each once."""
         text = plain(value)
-        parts = text.split("\n") if self.joint == "\n" else _BETWEEN_CHOICES.split(text)
-        found = {self.code_of(part.strip()) for part in parts if part.strip()}
-        return self._in_order(found)
+        parts = text.split("\n") if self.joint == "\n" else listed(text)
+        words = (self.known_word(part.strip(), self.knows, kwargs.get("draft")) for part in parts if part.strip())
+        return self._in_order(dict.fromkeys(map(self.code_of, words)))
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """The words of the codes."""
@@ -341,11 +365,22 @@ def refuse_without_era(text: str) -> None:
 
 
 @lru_cache(maxsize=4096)  # a file says the same few days again and again
+def _read_date(text: str, is_end: bool) -> Read[PartialDate]:
+    try:
+        return dates.read_date(text, is_end=is_end)
+    except DateTextError as error:
+        raise refusal_of(error) from error
+
+
+@lru_cache(maxsize=4096)
 def day_of(text: str) -> date | None:
     """The day that a text means, down to the day; None for an empty one. ValidationError says what is wrong."""
     if not text:
         return None
-    partial = typed_date(text)
+    try:
+        partial = dates.date_of(text)
+    except DateTextError as error:
+        raise refusal_of(error) from error
     refuse_without_era(text)
     if partial.precision != Precision.DAY:
         raise ValidationError("年月日まで入力してください（例：令和4年1月24日）。")

@@ -1,13 +1,12 @@
 """The dashboard (ホーム), and what every page fetches: the menu's counts and the reading of a date."""
 
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common.fields import PartialDateFormField
-from common.wareki import PartialDate, Precision, era_of, readings_without_era
+from common.values.dates import Side
 from home import administration, arrivals, dashboard, first_steps, newest, shortcuts
 from organization import rules
 from organization.models import Role
@@ -57,22 +56,5 @@ def menu_counts(request: HttpRequest) -> HttpResponse:
 
 def date_echo(request: HttpRequest) -> HttpResponse:
     """日付の読み取り: what was understood of `?text=`, as a fragment beside the box; nothing for an empty box."""
-    try:
-        understood: PartialDate = PartialDateFormField(required=False).clean(request.GET.get("text", ""))
-    except ValidationError as refusal:
-        context = {"error": " ".join(refusal.messages)}
-    else:
-        # A whole day goes without saying; only what is less than a day is named.
-        named = understood and understood.precision != Precision.DAY
-        context = {
-            "understood": understood.display(),
-            "precision": understood.precision.label if named else "",
-            "era": _era_taken(understood),
-        }
-    return render(request, "ui/_date_echo.html", context)
-
-
-def _era_taken(understood: PartialDate) -> str:
-    """The era that was understood where none was typed; empty where one was, and where no other is possible."""
-    others = readings_without_era(understood.text)
-    return era_of(understood.start).name if understood.start and len(others) > 1 else ""
+    side = next((one for one in Side if one == request.GET.get("side")), Side.EITHER)
+    return render(request, "ui/_date_echo.html", PartialDateFormField(side=side).echo(request.GET.get("text", "")))

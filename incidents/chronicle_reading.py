@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from common.values.dates import CLOCK
 from common.wareki import BLANK, DateTextError, PartialDate, parse
 
 _ERA = r"(?:令和|平成|昭和|[令平昭RHSrhsＲＨＳ])"
@@ -27,10 +28,7 @@ _DATE = re.compile(
     r")[】〕\]]?(?:[（(][月火水木金土日](?:曜日?)?[)）])?(?:頃|ごろ|予定)?"
 )
 _TWO_FIGURES = re.compile(r"(\d{1,2})[./](\d{1,2})(?![./\d])")
-_HALF = r"(?:午前|午後)"
-_CLOCK = rf"(?:{_HALF}?\s?\d{{1,2}}(?:時(?:\s?\d{{1,2}}分|半)?|[:：]\d{{2}})|{_HALF}|正午|早朝|朝|昼|夕方|夜|深夜|未明)"
-_ABOUT = r"(?:頃|ごろ|過ぎ|すぎ|前|中)?"
-_TIME = re.compile(rf"{_CLOCK}{_ABOUT}(?:\s?(?:から|〜|～|~|－|-)\s?(?:{_CLOCK}{_ABOUT}|翌[日朝])?(?:まで)?)?")
+_TIME = re.compile(rf"{CLOCK}(?:\s?(?:から|〜|～|~|－|-)\s?(?:{CLOCK}|翌[日朝])?(?:まで)?)?")
 _HOURS = re.compile(r"(\d{1,2})\s?[時:]\s?(\d{1,2})?")
 LONGEST_TIME = 40  # as TimelineEvent.time
 LONGEST_TEXT = 2_000

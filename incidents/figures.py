@@ -3,9 +3,10 @@
 import re
 import unicodedata
 from collections.abc import Iterable
-from decimal import Decimal
+from contextlib import suppress
 from typing import NamedTuple
 
+from common.values import Read, counts, joined, without_note
 from incidents.models import Certainty, Quantity
 from incidents.models.quantities import PERSONS
 
@@ -18,9 +19,8 @@ MOST = 999_999_999
 LONGEST_UNIT, LONGEST_WHAT = 8, 40
 # Persons are written one way, so that they can be added.
 _SAME = dict.fromkeys(("名", "人", "名様"), PERSONS)
-_DIGITS = r"(?:[0-9]{1,3}(?:,[0-9]{3})+(?![0-9])|[0-9]+)"
 _NO_PAPER_SIZE = "(?!(?<=[AB])(?<![A-Z][AB])[3-5](?![0-9,]))"  # A4用紙3枚
-_NUMBER = re.compile(rf"{_NO_PAPER_SIZE}({_DIGITS}(?:\.[0-9]+)?万(?:[0-9]千|{_DIGITS})?|[0-9]+千|{_DIGITS})")
+_NUMBER = re.compile(rf"{_NO_PAPER_SIZE}({counts.NUMBER})")
 _BETWEEN = "、,・/;()"
 _SEPARATOR = re.compile(rf"[{_BETWEEN}]|および|及び")
 _LEADING = re.compile(rf"\A(?:[{_BETWEEN}]|および|及び)+")
@@ -36,10 +36,11 @@ _NO_UNIT = re.compile(
     r"(?:年|月|日|時|週|[かヶカ]月|号|階|丁目|番|歳|円|期|学[年期]|回目|分|万|千|百|億|名.|人.).*"
     r"|.*(?:以下|未満|以内|弱|強|超|余り?|から|まで|中|不明)"
 )
+_PENDING = "|".join(counts.PENDING)
 _UNKNOWN = re.compile(
     rf"(?:\A|(?<=[{_BETWEEN}])|(?<=[分件通名人]))(?:(?:件数・)?(?P<what>[^0-9{_BETWEEN}]*?)"
-    rf"(?P<unit>{'|'.join(UNITS)}|者)?(?P<of>数量?)[は:]?)?(?:不明|不詳|特定できず|特定不能)"
-    rf"(?:\((?:調査中|確認中)\))?(?=\Z|[{_BETWEEN}])"
+    rf"(?P<unit>{'|'.join(UNITS)}|者)?(?P<of>数量?)[は:]?)?(?:不明|不詳|特定できず|特定不能|(?:現在)?(?:{_PENDING}))"
+    rf"(?:\((?:{_PENDING})\))?(?=\Z|[{_BETWEEN}])"
 )
 
 
@@ -59,6 +60,34 @@ def parse(text: str, unit: str = "") -> list[Figure]:
     Raises ValueError in Japanese: no figure, no unit, too large.
     """
     return [one for line in text.splitlines() if line.strip() for one in _figures(line.strip(), unit)]
+
+
+def read(text: str, unit: str = "") -> Read[list[Figure]]:
+    """As `parse`, for a text that may say more than figures can hold: a band, or words beside a count."""
+    lines = [_read_line(line.strip(), unit) for line in text.splitlines() if line.strip()]
+    return Read([one for line in lines for one in line.value], joined(*(line.unused for line in lines)))
+
+
+def read_whole(text: str) -> list[Figure]:
+    """`read` for a form, which drops nothing: ValueError says what can be entered."""
+    with suppress(ValueError):
+        return parse(text)
+    found, unused = read(text)
+    raise ValueError(f"「{unused}」は保存できません。「{'、'.join(map(words, found))}」のように入力してください。")
+
+
+def _read_line(line: str, unit: str) -> Read[list[Figure]]:
+    """A band is its lower bound. A part (うち…) is not added to its whole."""
+    count, before = counts.in_brackets(line)
+    bare, note = without_note(count)
+    if not re.match("うち|内", note):
+        with suppress(ValueError):
+            return Read(_figures(count, unit), before)
+    band = counts.band_of(bare)
+    if band is None or band.lowest == band.highest:
+        return Read(_figures(bare if note else line, unit), joined(before, note))
+    least = f"{band.lowest}{band.unit}以上" if band.lowest else f"{band.unit}数不明"
+    return Read(_figures(least, unit), joined(before, bare * (band.highest is not None), note))
 
 
 def unknown(unit: str = "件", of_what: str = "") -> Figure:
@@ -91,6 +120,8 @@ def _figures(line: str, unit: str) -> list[Figure]:
     for match in _UNKNOWN.finditer(text):
         if not match["of"] and match.start() and text[match.start() - 1] not in _BETWEEN:
             continue  # 差出人不明
+        if match[0] in counts.PENDING and match.start():
+            continue  # 約100件（調査中） is one figure
         found += [*_known(text[done : match.start()], line, unit), _unknown(match, unit)]
         done = match.end()
     found += _known(text[done:], line, unit)
@@ -141,20 +172,14 @@ def _figure(before: str, number: str, after: str, line: str, bare_unit: str) -> 
         raise ValueError(f"「{line}」に単位がありません。例：2名分、1件")
     if unit != PERSONS and (len(unit) > LONGEST_UNIT or _NO_UNIT.fullmatch(unit)):
         raise _unreadable(line)
-    value = _value(number)
+    value = counts.number_of(number)
     if not 0 < value <= MOST:
         raise ValueError(f"「{line}」の数は、1以上{MOST:,}以下にしてください。")
     about = head["about"] or tail["about"]
     if about and tail["least"]:
         raise ValueError(f"「{line}」は、「約」と「以上」のどちらかにしてください。")
     certainty = Certainty.ABOUT if about else Certainty.AT_LEAST if tail["least"] else Certainty.EXACT
-    return Figure(value, unit, head["what"], certainty, head["gross"] is not None)
-
-
-def _value(number: str) -> int:
-    """12000 of 「12,000」, 「1.2万」 or 「1万2千」."""
-    myriads, _, rest = number.replace(",", "").replace("千", "000").rpartition("万")
-    return int(Decimal(myriads or 0) * 10_000 + Decimal(rest or 0))
+    return Figure(value, unit, head["what"].rstrip(_BETWEEN), certainty, head["gross"] is not None)
 
 
 def _unreadable(line: str) -> ValueError:

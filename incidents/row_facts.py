@@ -5,8 +5,9 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
 from common import fiscal_year
+from common.values import Read, dates
 from common.wareki import BLANK, PartialDate
-from exchange.cells import UnknownValueError
+from exchange.cells import UnknownValueError, used
 from exchange.drafts import Remark
 from incidents import actors, figures, occurrence, told
 from incidents.figures import Figure
@@ -51,6 +52,8 @@ def read(cells: Mapping[str, str]) -> RowFacts:
     except ValueError as refusal:
         row.faults[TOLD] = refusal
         return row
+    if found.occurred_on:
+        used(Read(None, told.beside_date(cells[TOLD])), TOLD, row.remarks)
     day = _occurred(row, found.occurred_on, cells.get(OCCURRED, ""), year)
     found = _with_actor(row, replace(found, occurred_on=day, figures=_merged(row, found.figures, counts, cells)), cells)
     row.told = None if row.faults else found
@@ -81,9 +84,12 @@ def _date(row: RowFacts, heading: str, cell: str, year: int | None) -> PartialDa
 
 
 def _noticed(row: RowFacts, cell: str, year: int | None) -> PartialDate:
+    """Of a period, the day on which it was first noticed."""
+    if (ends := dates.split_period(cell)) and ends[0] and dates.no_end(ends[1]) == "":
+        cell = ends[0].strip()
     day = _date(row, NOTICED, cell, year)
-    if occurrence.ends_of(day):
-        row.faults[NOTICED] = ValueError("発覚日には、最初に事態を知った日を1つだけ入力してください。")
+    if period := occurrence.ends_of(day):
+        day = used(Read(period[0], f"～{period[1]}"), NOTICED, row.remarks)
     return BLANK if occurrence.is_unknown(day) else day
 
 
@@ -110,7 +116,7 @@ def _counts(row: RowFacts, cells: Mapping[str, str]) -> dict[str, list[Figure]]:
     found = {}
     for heading, cell in counted.items():
         try:
-            found[heading] = figures.parse(cell, COUNTS[heading])
+            found[heading] = used(figures.read(cell, COUNTS[heading]), heading, row.remarks)
         except ValueError as refusal:
             choices = [f"{cell}{PERSONS}", f"{cell}件"] if cell.replace(",", "").isdecimal() else []
             is_bare = choices and not COUNTS[heading]

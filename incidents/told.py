@@ -4,6 +4,7 @@ import re
 import unicodedata
 from dataclasses import dataclass, field
 
+from common.values import counts, dates
 from common.wareki import BLANK, PartialDate
 from incidents import actors, figures, occurrence
 from incidents.figures import Figure
@@ -12,8 +13,6 @@ from incidents.models import ActorKind
 EXAMPLE = "【3年5月】 （委託事業者）…を紛失（2名分）"
 _ERA = "令和"  # the one that a table leaves out
 _ERALESS = re.compile(r"(?:元|\d{1,2})\s*(?:年|[./-]\d{1,2}[./-])")
-_CLOCK = r"(?:(?:午前|午後)?\d{1,2}(?:時(?:\d{1,2}分|半)?|:\d\d)|午前中?|午後)(?:頃|ごろ)?"
-_TIME = re.compile(rf"(?:(?<=[日)])\s*|\s+){_CLOCK}(?:\s*[~〜]\s*{_CLOCK})?")  # behind a day; only the day is kept
 _DATED = re.compile(r"\s*【(?P<day>[^】]*)】\s*(?P<rest>.*)", re.DOTALL)
 _BY = re.compile(
     r"[（(【](?P<actor>[^（()）】:：]+)(?:[（(](?P<note>[^（()）]*)[）)]\s*|[:：](?P<named>[^（()）】]*))?[）)】](?P<rest>.*)",
@@ -69,8 +68,17 @@ def written(told: Told) -> str:
 
 def day_in(words: str, year: int | None = None) -> PartialDate:
     """The date of 「3年5月」, as the table writes it: without its era it is of 令和. ValueError in Japanese."""
-    inside = _TIME.sub("", unicodedata.normalize("NFKC", words)).strip().replace("~", "～").replace("\n", "")
+    inside = dates.bare(unicodedata.normalize("NFKC", words)).value
+    if "\n" in inside and (ends := dates.split_period(inside)):  # over two cells
+        inside = "～".join(map(str.strip, ends))
+    inside = inside.replace("~", "～").replace("\n", "")
     return occurrence.parse(_ERA + inside if lacks_era(inside) else inside, year)
+
+
+def beside_date(text: str) -> str:
+    """The time or remark in a cell's 【】, which `read` does not keep."""
+    dated = _DATED.fullmatch(text)
+    return dates.bare(dated["day"]).unused if dated else ""
 
 
 def lacks_era(words: str) -> bool:
@@ -106,7 +114,7 @@ def _by(text: str) -> tuple[str, str, str]:
 def _counted(text: str, any_unit: bool = True) -> tuple[str, list[Figure]]:
     """The text before the figures in its last brackets, and the figures; the whole text where there are none."""
     last = _COUNTED.search(text)
-    if last is None:
+    if last is None or last["figures"] in counts.PENDING:  # it may be the cause that is 調査中
         return text, []
     try:
         counted = figures.parse(last["figures"])

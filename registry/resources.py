@@ -1,6 +1,5 @@
 """業務登録の表: the register of businesses as a table, out and in (domain §1.4)."""
 
-import re
 from collections import defaultdict
 from collections.abc import Sequence
 from functools import lru_cache
@@ -10,6 +9,7 @@ from django.db.models import QuerySet
 
 from common import municipality
 from common.business_number import BusinessNumberError, parse, parse_as
+from common.values import joined, listed, without_note
 from exchange import registers
 from exchange.cells import Answer, Choices, Day, Days, Lines, Name, PartialDay, Text, plain
 from exchange.columns import Column, model_column
@@ -25,7 +25,6 @@ from registry.models import UNDECIDED, Activity, ActivityVersion, CollectingForm
 
 NUMBER = "業務登録番号"
 MARK = "移行"
-_WITH_NOTE = re.compile(r"(本人[^（(]*)[（(](.+)[)）]", re.DOTALL)
 
 
 class NumberText(Text):
@@ -157,13 +156,14 @@ class ActivityResource(VersionedResource):
         return versions.order_by(by_number("activity__number"), "pk")
 
     def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
-        """「本人から（申請書による）」, as the public register says it, is a choice and its note."""
+        """「本人から（申請書による）」, or 本人以外 with ticks under it, is a choice and its note."""
         choice, note = (self.fields[name].label for name in ("collected_from", "collection_note"))
         if note in labels:
             return records, labels
         for record in records:
-            if told := _WITH_NOTE.fullmatch(record.cells.get(choice, "")):
-                record.cells |= {choice: told[1], note: told[2]}
+            chosen, said = _collection(record.cells.get(choice, ""))
+            if said:
+                record.cells |= {choice: chosen, note: said}
                 record.given |= {note}
         return records, [*labels, note] if any(note in record.cells for record in records) else labels
 
@@ -288,6 +288,21 @@ class ActivityResource(VersionedResource):
             "abolished_on": version.abolished_on,
             "abolition_reason": version.abolition_reason,
         }
+
+
+def _collection(text: str) -> tuple[str, str]:
+    """The choices of 収集の方法, and what stands in their brackets or follows 本人以外."""
+    chosen: list[str] = []
+    said = []
+    for item in listed(text) if text else ():
+        word, note = without_note(item)
+        is_choice = word in ("本人", "本人から", "本人以外", "本人以外から")
+        if is_choice or not any(one.startswith("本人以外") for one in chosen):
+            chosen.append(word if is_choice else item)
+            said.append(note * is_choice)
+        else:
+            said.append(item)
+    return "、".join(chosen), joined(*said)
 
 
 def _canonical(row: Any) -> str:

@@ -1,7 +1,8 @@
 """件数 and 人数 as people type them."""
 
 import re
-import unicodedata
+
+from common.values import counts
 
 MAX_COUNT = 2_000_000_000
 _COUNT = re.compile(r"(?:延べ)?([0-9]+|[0-9]{1,3}(?:,[0-9]{3})+)(?:\.0+)?(?:件|人|名|事務|業務)?")
@@ -9,8 +10,8 @@ _COUNT = re.compile(r"(?:延べ)?([0-9]+|[0-9]{1,3}(?:,[0-9]{3})+)(?:\.0+)?(?:�
 
 def parse_count(text: str) -> int | None:
     """1234 for 「１，２３４件」; None for an empty text and for 「不明」. Raises ValueError with a Japanese message."""
-    folded = "".join(unicodedata.normalize("NFKC", text).split())
-    if folded in ("", "不明"):
+    folded = counts.folded(text)
+    if not folded or folded in counts.UNKNOWN:
         return None
     match = _COUNT.fullmatch(folded)
     if match is None or re.search(r"\d\s+\d", text):

@@ -50,13 +50,18 @@ class Package:
         """The root of a part that is held whole."""
         from lxml import etree
 
-        pieces = self._counted(part, ())
-        if sum(weight for _, weight in pieces) > limits.MAX_HELD:
-            raise OverBudget(TOO_LARGE)
         parser = etree.XMLParser(**_PARSER)
-        for piece, _ in pieces:
+        for piece in self._whole(part):
             parser.feed(piece)
         return parser.close()
+
+    def text(self, part: str) -> str:
+        """A part that is held whole, and may be no XML."""
+        content = b"".join(self._whole(part))
+        try:
+            return content.decode()
+        except UnicodeDecodeError:
+            return content.decode("cp932", "replace")
 
     def elements(self, part: str, *tags: str, without: Sequence[re.Pattern[bytes]] = ()) -> Iterator[Any]:
         """The outermost elements of `tags`, each with its ancestors, and good until the next is asked for.
@@ -94,6 +99,12 @@ class Package:
             )
             for one in (self.elements(relations, "{*}Relationship") if relations in self.names else ())
         }
+
+    def _whole(self, part: str) -> list[bytes]:
+        pieces = self._counted(part, ())
+        if sum(weight for _, weight in pieces) > limits.MAX_HELD:
+            raise OverBudget(TOO_LARGE)
+        return [piece for piece, _ in pieces]
 
     def _counted(self, part: str, without: Sequence[re.Pattern[bytes]]) -> deque[tuple[bytes, int]]:
         """(piece, its weight in memory). All is spent before any is parsed, so a refusal comes at once."""

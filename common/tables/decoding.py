@@ -9,6 +9,8 @@ LABELS = {
     "cp932": "CP932（Windowsの日本語、Shift_JIS）",
     "utf-8": "UTF-8（BOMなし）",
     "utf-8-sig": "UTF-8（BOM付き）",
+    "utf-16": "UTF-16",
+    "html": "HTMLまたはXMLの表",
     "xlsx": "Excel（.xlsx）",
     "xls": "Excel 97-2003（.xls）",
     "ods": "LibreOffice Calc（.ods）",
@@ -56,6 +58,18 @@ def decode(content: bytes) -> Decoded:
         if len(content[: error.start].decode("utf-8")) <= error.start - 2 * _SURELY_UTF8:
             raise _undecodable(content, error.start, "UTF-8") from error
     return Decoded(_as_cp932(content), "cp932")
+
+
+def decode_export(content: bytes) -> Decoded:
+    """`decode` for what a business system names .xls: also UTF-16, and HTML that says it is in EUC-JP."""
+    try:
+        if content.startswith(_UTF16_BOMS):
+            return Decoded(content.decode("utf-16"), "utf-16")
+        if re.search(rb"(?i)<meta[^<>]*charset=.?euc-jp", content[:2000]):
+            return Decoded(content.decode("euc_jis_2004"), "html")
+    except UnicodeDecodeError as error:
+        raise _undecodable(content, error.start, error.encoding.upper()) from error
+    return decode(content)
 
 
 def _refuse_other_kinds(content: bytes) -> None:

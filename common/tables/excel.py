@@ -1,4 +1,4 @@
-"""Reads an .xlsx: every sheet, each cell as the text that a person would type for it.
+"""Reads an .xlsx: every sheet, each cell as it is shown.
 
 Not with openpyxl's reader, which pads rows and sheets to their last formatted cell and builds every style, name and
 chart first: its work follows what a file claims, and no budget can stop it.
@@ -6,26 +6,28 @@ chart first: its work follows what a file claims, and no budget can stop it.
 
 import re
 from collections.abc import Iterator
+from functools import partial
 from typing import Any, NamedTuple
 
 from openpyxl.formula.tokenizer import TokenizerError
 from openpyxl.formula.translate import Translator, TranslatorError
 from openpyxl.utils import column_index_from_string
-from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_ISO8601
+from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_ISO8601, to_excel
 
-from common.tables import archives, excel_styles, limits
+from common.tables import archives, excel_drawings, excel_styles, limits, number_formats, symbols
 from common.tables.assembling import first_table
 from common.tables.budget import Budget
-from common.tables.excel_layout import MAIN, MERGE, ROW, WORKBOOK, SheetLayout, Workbook
+from common.tables.controls import with_controls
+from common.tables.excel_layout import COLUMN, MAIN, MERGE, ROW, WORKBOOK, SheetLayout, Workbook
 from common.tables.guards import unguard
 from common.tables.shapes import Table, TableError
-from common.tables.sheets import NOTHING, Book, SheetBuilder, SheetRow
-from common.tables.values import moment_text
+from common.tables.sheets import NOTHING, Aside, AsideKind, Book, SheetBuilder, SheetRow
+from common.tables.values import moment_text, number_text
 
 _BROKEN = "Excelファイルとして開けません。Excelで開いて保存し直してください。"
 _FORMULAS = "数式のセルがあります。計算された値を、値がないときは式そのものを文字として読み取りました。"
 _UNREADABLE = (
-    SyntaxError, ValueError, LookupError, TypeError, AttributeError, OverflowError, TokenizerError, TranslatorError,
+    SyntaxError, ValueError, LookupError, TypeError, AttributeError, ArithmeticError, TokenizerError, TranslatorError,
 )  # fmt: skip
 # A character that XML cannot hold, as Excel writes it in a text (ECMA-376, ST_Xstring).
 _ESCAPED = re.compile("_x(00(?:0[1-9A-F]|1[0-9A-F]|5F)|FFF[EF])_")
@@ -72,6 +74,7 @@ class _Reader:
         self.strings = [self._string(one) for one in self._elements("sharedStrings", f"{MAIN}si")]
         self.shared: dict[str, tuple[str, str]] = {}  # formulas, each with the cell that spells it out
         self.has_formulas = False
+        self.asides: list[Aside] = []
 
     def _elements(self, kind: str, *tags: str) -> Iterator[Any]:
         part = self.workbook.parts.get(kind, f"xl/{kind}.xml")
@@ -80,15 +83,31 @@ class _Reader:
     def read(self, name: str) -> Book:
         builder = SheetBuilder(self.budget)
         for sheet in self.workbook.sheets:
-            layout, self.shared = SheetLayout(), {}
-            builder.add(sheet.name, self._rows(sheet.part, layout), layout.merges, hidden=sheet.is_hidden)
+            layout, self.shared, self.asides = SheetLayout(), {}, []
+            builder.add(
+                sheet.name,
+                self._rows(sheet.part, layout),
+                layout.merges,
+                hidden=sheet.is_hidden,
+                hidden_columns=(at for at in range(limits.MAX_COLUMNS) if layout.widths.get(at) == 0),
+                asides=self.asides,
+                complete=partial(self._with_drawings, sheet.part, layout),
+            )
         return Book(name, "xlsx", builder.sheets, [_FORMULAS] if self.has_formulas else [])
+
+    def _with_drawings(self, part: str, layout: SheetLayout, rows: list[SheetRow]) -> list[SheetRow]:
+        controls, asides = excel_drawings.read(self.package, part, layout.widths)
+        self.asides += asides
+        found = with_controls(rows, controls, layout.merges, self.asides, self.budget)
+        for row in found if controls else ():
+            row.is_hidden = row.number in layout.hidden_rows
+        return found
 
     def _rows(self, part: str, layout: SheetLayout) -> Iterator[SheetRow]:
         last = 0
-        for element in self.package.elements(part, ROW, MERGE, without=_BLANKS):
+        for element in self.package.elements(part, ROW, MERGE, COLUMN, without=_BLANKS):
             layout.note(element, self.budget)
-            if len(element) and (row := self._row(element, layout)).cells:
+            if element.tag == ROW and len(element) and (row := self._row(element, layout)).cells:
                 if not last < row.number <= limits.LAST_ROW:
                     raise TableError(_BROKEN)
                 last = row.number
@@ -110,7 +129,9 @@ class _Reader:
             style = self.styles[int(cell.get("s") or 0)]
             value = self._value(cell, style)
             text = value if isinstance(value, str) else value.text
-            if text:
+            if not text:
+                self._note_hidden(cell, layout.last_row, column - 1)
+            else:
                 limits.check_columns(column)
                 cells += [""] * (column - len(cells))
                 cells[column - 1] = text
@@ -118,6 +139,12 @@ class _Reader:
                 if left[style.is_struck] != text:
                     unstruck[column - 1] = left[style.is_struck]
         return SheetRow(layout.last_row, cells, layout.last_row in layout.hidden_rows, unstruck or NOTHING)
+
+    def _note_hidden(self, cell: Any, row: int, column: int) -> None:
+        """A value that its format does not show. A nought is hidden only to keep the sheet clean."""
+        value = self._value(cell, excel_styles.Style())
+        if value not in ("", "0"):
+            self.asides.append(Aside(AsideKind.HIDDEN, value if isinstance(value, str) else value.text, row, column))
 
     def _value(self, cell: Any, style: excel_styles.Style) -> str | _Rich:
         """The formula, as a text, where no value was kept with it."""
@@ -128,16 +155,30 @@ class _Reader:
             if formula := self._formula(parts[_FORMULA], cell.get("r"), is_wanted=not is_computed):
                 return formula
         if _INLINE in parts:
-            return self._string(parts[_INLINE])
-        if not typed:
+            value = self._string(parts[_INLINE])
+        elif not typed:
             return ""
-        if kind == "s":
-            return self.strings[int(typed)]
-        if kind == "n":
-            return style.shown(typed, self.epoch)
+        elif kind in ("n", "d", "b"):
+            return self._number(typed, kind, style)
+        else:
+            value = self.strings[int(typed)] if kind == "s" else _unescaped(typed)
+        return _styled(value, style) if style.changes_text else value
+
+    def _number(self, typed: str, kind: str, style: excel_styles.Style) -> str:
         if kind == "b":
-            return "TRUE" if int(typed) else "FALSE"
-        return moment_text(from_ISO8601(typed)) if kind == "d" else _unescaped(typed)
+            return number_formats.shown_text(
+                ("□■" if style.is_box else ("FALSE", "TRUE"))[int(typed)], style.number_format
+            )
+        if kind == "d" and style.number_format == "General":
+            return moment_text(from_ISO8601(typed))
+        if kind == "d":
+            return number_formats.shown_number(
+                to_excel(from_ISO8601(typed), self.epoch), style.number_format, self.epoch
+            )
+        value = float(typed) if "." in typed or "e" in typed.lower() else int(typed)
+        if style.number_format == "General":
+            return number_text(value)
+        return number_formats.shown_number(value, style.number_format, self.epoch)
 
     def _formula(self, element: Any, place: str, *, is_wanted: bool) -> str:
         self.has_formulas = True
@@ -158,6 +199,7 @@ class _Reader:
             elif part.tag == _RUN:
                 inner = {one.tag: one for one in part}
                 text = inner[_TEXT].text or "" if _TEXT in inner else ""
+                text = symbols.shown(text, excel_styles.symbol_font(inner[_FONT])) if _FONT in inner else text
                 runs.append((text, excel_styles.is_struck(inner[_FONT]) if _FONT in inner else None))
         text = _unescaped("".join([run for run, _ in runs]))
         self.budget.spend("characters", len(text))
@@ -165,6 +207,17 @@ class _Reader:
             return text
         kept = ([run for run, own in runs if not (cell if own is None else own)] for cell in (False, True))
         return _Rich(text, tuple(text if len(left) == len(runs) else _unescaped("".join(left)) for left in kept))
+
+
+def _styled(value: str | _Rich, style: excel_styles.Style) -> str | _Rich:
+    if isinstance(value, str):
+        return number_formats.shown_text(symbols.shown(value, style.symbol_font), style.number_format)
+    # The cell's font is that of the first run; the others have their own.
+    text, *left = (
+        number_formats.shown_text(symbols.shown(one[:1], style.symbol_font) + one[1:], style.number_format)
+        for one in (value.text, *value.left)
+    )
+    return _Rich(text, tuple(left))
 
 
 def _unescaped(text: str) -> str:

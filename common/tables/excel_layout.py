@@ -1,4 +1,4 @@
-"""The worksheets of an .xlsx, with their merged ranges and hidden rows."""
+"""The worksheets of an .xlsx, with their merged ranges and hidden rows and columns."""
 
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
@@ -11,8 +11,9 @@ from common.tables.sheets import Merge
 
 WORKBOOK = "xl/workbook.xml"
 MAIN = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"
-ROW, MERGE = f"{MAIN}row", f"{MAIN}mergeCell"
+ROW, MERGE, COLUMN = f"{MAIN}row", f"{MAIN}mergeCell", f"{MAIN}col"
 ON = ("1", "true")
+_PIXELS_A_LETTER = 7
 _ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
 
 
@@ -51,13 +52,19 @@ class SheetLayout:
     merges: list[Merge] = field(default_factory=list)
     hidden_rows: set[int] = field(default_factory=set)
     last_row: int = 0
+    widths: dict[int, float] = field(default_factory=dict)  # in pixels; 0 for a hidden column
 
     def note(self, element: Any, budget: Budget) -> None:
-        """A ROW or a MERGE, in the order of the file."""
+        """A ROW, a MERGE or a COLUMN, in the order of the file."""
         if element.tag == ROW:
             self.last_row = int(float(element.get("r", self.last_row + 1)))
-            if element.get("hidden") in ON:
+            if element.get("hidden") in ON or element.get("ht") == "0":
                 self.hidden_rows.add(self.last_row)
+            return
+        if element.tag == COLUMN:
+            width = 0 if element.get("hidden") in ON else float(element.get("width", 9)) * _PIXELS_A_LETTER
+            columns = range(max(int(element.get("min")), 1) - 1, min(int(element.get("max")), limits.MAX_COLUMNS))
+            self.widths |= dict.fromkeys(columns, width)
             return
         budget.spend("ranges")
         left, top, right, bottom = range_boundaries(element.attrib["ref"])

@@ -3,17 +3,19 @@
 import io
 import struct
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 import xlrd
+from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH
 from xlrd.compdoc import CompDoc, CompDocError
 
-from common.tables import archives, limits
+from common.tables import archives, limits, number_formats, old_excel_drawings, symbols
 from common.tables.budget import Budget, metered
+from common.tables.controls import with_controls
 from common.tables.guards import unguard
 from common.tables.shapes import TableError
-from common.tables.sheets import NOTHING, Book, Merge, SheetBuilder, SheetRow
-from common.tables.values import moment_text, number_text
+from common.tables.sheets import NOTHING, Aside, AsideKind, Book, Merge, SheetBuilder, SheetRow
 
 _BROKEN = (
     "古いExcelの形式（.xls）として開けません。パスワードを外し、「Excelブック（.xlsx）」として保存し直してください。"
@@ -26,7 +28,7 @@ _UNREADABLE = (
     ValueError,
     LookupError,
     TypeError,
-    OverflowError,
+    ArithmeticError,
     RecursionError,
     AttributeError,
 )
@@ -41,15 +43,27 @@ def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
     spend = builder.budget.spend
     try:
         options = {"formatting_info": True, "on_demand": True, "ragged_rows": True, "logfile": io.StringIO()}
-        records = metered(_records(content), lambda size: spend("nodes", _RECORD_COST + size // _BLANKS_A_NODE))
+        stream = _records(content)
+        records = metered(stream, lambda size: spend("nodes", _RECORD_COST + size // _BLANKS_A_NODE))
         book = xlrd.open_workbook(file_contents=records, **options)
         limits.check_sheets(book.nsheets)
+        drawn = old_excel_drawings.starts(stream, builder.budget)
         for index in range(book.nsheets):
             sheet = book.sheet_by_index(index)
             spend("nodes", sheet.nrows * _ROW_COST + sum(map(sheet.row_len, range(sheet.nrows))) // _BLANKS_A_NODE)
             spend("ranges", len(sheet.merged_cells))
             merges = [Merge(top + 1, left, bottom, right - 1) for top, bottom, left, right in sheet.merged_cells]
-            builder.add(sheet.name, _rows(book, sheet, builder.budget), merges, hidden=bool(sheet.visibility))
+            controls, asides = old_excel_drawings.read(stream, drawn[index], builder.budget) if drawn else ([], [])
+            asides += [Aside(AsideKind.NOTE, one.text, one.rowx + 1, one.colx) for one in sheet.cell_note_map.values()]
+            builder.add(
+                sheet.name,
+                _rows(book, sheet, builder.budget, asides),
+                merges,
+                hidden=bool(sheet.visibility),
+                hidden_columns=(at for at, info in sheet.colinfo_map.items() if info.hidden or not info.width),
+                asides=asides,
+                complete=partial(with_controls, controls=controls, merges=merges, asides=asides, budget=builder.budget),
+            )
             book.unload_sheet(index)
     except TableError:
         raise
@@ -71,39 +85,40 @@ def _records(content: bytes) -> bytes:
     raise TableError(_BROKEN)
 
 
-def _rows(book: Any, sheet: Any, budget: Budget) -> Iterator[SheetRow]:
+def _rows(book: Any, sheet: Any, budget: Budget, asides: list[Aside]) -> Iterator[SheetRow]:
+    runs = sheet.rich_text_runlist_map
     for index in range(sheet.nrows):
         width = len(bytes(sheet.row_types(index)).rstrip(bytes([xlrd.XL_CELL_EMPTY, xlrd.XL_CELL_BLANK])))
         if not width:
             continue
-        cells = sheet.row_slice(index, 0, width)
-        texts = [_text(book, cell) for cell in cells]
-        runs = sheet.rich_text_runlist_map
         budget.spend("nodes", width + sum(len(runs.get((index, at), ())) for at in range(width) if runs))
-        left = {
-            at: _unstruck(book, cells[at], text, runs.get((index, at), [])) for at, text in enumerate(texts) if text
-        }
-        unstruck = {at: text for at, text in left.items() if text != texts[at]}
+        texts, unstruck = [""] * width, {}
+        for at, cell in enumerate(sheet.row_slice(index, 0, width)):
+            if cell.value != "":
+                texts[at], left = _texts(book, cell, runs.get((index, at), []))
+                if left != texts[at]:
+                    unstruck[at] = left
+                if not texts[at] and cell.value:
+                    asides.append(Aside(AsideKind.HIDDEN, str(cell.value).removesuffix(".0"), index + 1, at))
         info = sheet.rowinfo_map.get(index)
         yield SheetRow(index + 1, texts, bool(info and info.hidden), unstruck or NOTHING)
 
 
-def _text(book: Any, cell: Any) -> str:
-    if cell.ctype == xlrd.XL_CELL_DATE:
-        moment = xlrd.xldate_as_datetime(cell.value, book.datemode)
-        return moment_text(moment.time() if cell.value < 1 else moment)
-    if cell.ctype == xlrd.XL_CELL_NUMBER:
-        return number_text(cell.value, book.format_map[book.xf_list[cell.xf_index].format_key].format_str)
+def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str]:
+    """As it is shown, and without what is struck through. `runs` are (start, font), after that of the cell's font."""
+    style = book.xf_list[cell.xf_index]
+    code = book.format_map[style.format_key].format_str or number_formats.BUILT_IN.get(style.format_key, "General")
+    if cell.ctype == xlrd.XL_CELL_TEXT:
+        runs = [(0, style.font_index), *runs]
+        ends = [*(start for start, _ in runs[1:]), None]
+        parts = [(cell.value[start:end], book.font_list[font]) for (start, font), end in zip(runs, ends, strict=True)]
+        shown = [(symbols.shown(text, font.name), font.struck_out) for text, font in parts]
+        text, left = "".join([one for one, _ in shown]), "".join([one for one, is_struck in shown if not is_struck])
+        return number_formats.shown_text(unguard(text), code), number_formats.shown_text(unguard(left), code)
     if cell.ctype == xlrd.XL_CELL_BOOLEAN:
-        return "TRUE" if cell.value else "FALSE"
-    if cell.ctype == xlrd.XL_CELL_ERROR:
-        return str(xlrd.error_text_from_code[cell.value])
-    return unguard(cell.value)
-
-
-def _unstruck(book: Any, cell: Any, text: str, runs: list[tuple[int, int]]) -> str:
-    """`runs` are (start, font); the text before the first has the cell's font."""
-    runs = [(0, book.xf_list[cell.xf_index].font_index), *runs]
-    ends = [*(start for start, _ in runs[1:]), len(text)]
-    parts = zip(runs, ends, strict=True)
-    return "".join(text[start:end] for (start, font), end in parts if not book.font_list[font].struck_out)
+        text = number_formats.shown_text("TRUE" if cell.value else "FALSE", code)
+    elif cell.ctype == xlrd.XL_CELL_ERROR:
+        text = str(xlrd.error_text_from_code[cell.value])
+    else:
+        text = number_formats.shown_number(cell.value, code, MAC_EPOCH if book.datemode else WINDOWS_EPOCH)
+    return text, "" if book.font_list[style.font_index].struck_out else text

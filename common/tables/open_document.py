@@ -1,20 +1,29 @@
 """Reads an .ods (LibreOffice Calc). The libraries that read it give no merged, hidden or struck-through cells."""
 
+import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime
+from functools import partial
 from itertools import groupby
 from typing import Any
 
-from common.tables import archives, limits
+from common.tables import archives, limits, number_formats, symbols
 from common.tables.budget import Budget
+from common.tables.controls import UNREAD, Control, with_controls
 from common.tables.guards import unguard
 from common.tables.shapes import TableError
-from common.tables.sheets import NOTHING, Book, Merge, SheetBuilder, SheetRow
-from common.tables.values import moment_text
+from common.tables.sheets import NOTHING, Aside, AsideKind, Book, Merge, SheetBuilder, SheetRow
 
-OFFICE, STYLE, TABLE, TEXT = (
-    f"{{urn:oasis:names:tc:opendocument:xmlns:{name}:1.0}}" for name in ("office", "style", "table", "text")
+OFFICE, STYLE, TABLE, TEXT, FORM, DRAW = (
+    f"{{urn:oasis:names:tc:opendocument:xmlns:{name}:1.0}}"
+    for name in ("office", "style", "table", "text", "form", "drawing")
 )
+_ROW, _COLUMN, _SHAPES = (f"{TABLE}{name}" for name in ("table-row", "table-column", "shapes"))
+_BOXES = (f"{FORM}checkbox", f"{FORM}radio")
+_X, _Y = (f"{{urn:oasis:names:tc:opendocument:xmlns:svg-compatible:1.0}}{name}" for name in "xy")
+_PIXELS = {"cm": 37.8, "mm": 3.78, "in": 96, "pt": 4 / 3}
+_WITHOUT_DAY = re.compile(r"\D*(?:\d+|元)\s*年(?:\s*\d+\s*月)?[^\d日]*|[RHS]\d+(?:[./]\d+)?|\d{4}(?:[./-]\d\d?)?")
+_AROUND_DAY = re.compile(r"([^\dA-Za-z]*).*\d(?:日?\s*[（(]?[月火水木金土日](?:曜日?)?[)）]|日)?([^\dA-Za-z]*)")
 _BROKEN = "LibreOfficeのファイル（.ods）として開けません。パスワードを外して保存し直してください。"
 _BLANKS = {f"{TEXT}s": " ", f"{TEXT}tab": "\t", f"{TEXT}line-break": "\n"}
 _NODE_COST = 2  # against one of Excel
@@ -25,7 +34,7 @@ def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
     reader = _Reader(budget or Budget())
     try:
         with archives.opened(content, "content.xml", _BROKEN, reader.budget, cost=_NODE_COST) as package:
-            reader.read(package.elements("content.xml", f"{STYLE}style", f"{TABLE}table-row"))
+            reader.read(package.elements("content.xml", f"{STYLE}style", _ROW, _COLUMN, _SHAPES, *_BOXES))
     except TableError:
         raise
     except (SyntaxError, ValueError) as error:
@@ -47,6 +56,7 @@ class _Reader:
         self.budget, self.builder = budget, SheetBuilder(budget)
         self.struck: set[str] = set()
         self.hidden: set[str] = set()
+        self.fonts: dict[str, str] = {}  # of the styles with a symbol font
 
     def read(self, elements: Iterable[Any]) -> None:
         for table, within in groupby(elements, lambda one: archives.ancestor(one, f"{TABLE}table")):
@@ -54,9 +64,25 @@ class _Reader:
                 for style in within:
                     self._learn(style)
             else:
-                merges: list[Merge] = []
-                hidden = table.get(f"{TABLE}style-name") in self.hidden
-                self.builder.add(table.get(f"{TABLE}name", ""), self._rows(within, merges), merges, hidden=hidden)
+                self._add(table, within)
+
+    def _add(self, table: Any, elements: Iterable[Any]) -> None:
+        merges: list[Merge] = []
+        self.asides: list[Aside] = []
+        self.controls: list[Control] = []
+        self.boxes: dict[str, tuple[bool, str]] = {}
+        self.hidden_columns: set[int] = set()
+        self.builder.add(
+            table.get(f"{TABLE}name", ""),
+            self._rows(elements, merges),
+            merges,
+            hidden=table.get(f"{TABLE}style-name") in self.hidden,
+            hidden_columns=self.hidden_columns,
+            asides=self.asides,
+            complete=partial(
+                with_controls, controls=self.controls, merges=merges, asides=self.asides, budget=self.budget
+            ),
+        )
 
     def _learn(self, style: Any) -> None:
         for properties in style:
@@ -64,10 +90,45 @@ class _Reader:
                 self.struck.add(style.get(f"{STYLE}name"))
             if properties.get(f"{TABLE}display") == "false":
                 self.hidden.add(style.get(f"{STYLE}name"))
+            if symbols.is_symbol_font(font := properties.get(f"{STYLE}font-name", "")):
+                self.fonts[style.get(f"{STYLE}name")] = font
+
+    def _only_rows(self, elements: Iterable[Any]) -> Iterator[Any]:
+        """Takes note of the others, which stand before the rows."""
+        column = 0
+        for one in elements:
+            if one.tag == _ROW:
+                yield one
+            elif one.tag == _COLUMN:
+                first, column = column, column + _count(one, "columns-repeated")
+                if one.get(f"{TABLE}visibility", "visible") != "visible":
+                    self.hidden_columns.update(range(first, min(column, limits.MAX_COLUMNS)))
+            elif one.tag == _SHAPES:
+                self._floating(one, 0, None)
+            elif one.tag in _BOXES:
+                is_ticked = one.get(f"{FORM}current-state") == "checked" or one.get(f"{FORM}current-selected") == "true"
+                key = one.get(f"{FORM}id") or one.get("{http://www.w3.org/XML/1998/namespace}id")
+                self.boxes[key] = is_ticked, one.get(f"{FORM}label", "")
+
+    def _floating(self, parent: Any, row: int, column: int | None) -> None:
+        """Notes, controls and shapes: those of a cell, or without `column` those that are anchored to the page."""
+        for one in parent:
+            if one.tag == f"{DRAW}g":
+                self._floating(one, row, column)
+            elif one.tag == f"{DRAW}control":
+                box = self.boxes.get(one.get(f"{DRAW}control"))
+                if box and column is not None:
+                    self.controls.append(Control(row, column, *box, _pixels(one.get(_X)), _pixels(one.get(_Y))))
+                else:
+                    self.asides.append(Aside(AsideKind.PICTURE, "□■"[box[0]] + box[1] if box else UNREAD, row, column))
+            elif one.tag == f"{OFFICE}annotation" or one.tag.startswith(DRAW):
+                text = "\n".join("".join(line.itertext()) for line in one.iter(f"{TEXT}p")).strip()
+                kind = AsideKind.NOTE if one.tag.startswith(OFFICE) else AsideKind.TEXT_BOX
+                self.asides.append(Aside(kind if text else AsideKind.PICTURE, text or "（図）", row, column))
 
     def _rows(self, rows: Iterable[Any], merges: list[Merge]) -> Iterator[SheetRow]:
         number = 1
-        for row in rows:
+        for row in self._only_rows(rows):
             cells, unstruck = self._cells(row, number, merges)
             times = _count(row, "rows-repeated")
             if cells:
@@ -85,6 +146,8 @@ class _Reader:
         for cell in row:
             times = _count(cell, "columns-repeated")
             text, left = self._texts(cell) if len(cell) or cell.get(f"{OFFICE}date-value") else ("", "")
+            if len(cell) > 1 or (len(cell) and cell[0].tag != f"{TEXT}p"):
+                self._floating(cell, number, at)
             if text:
                 limits.check_columns(at + times)
                 cells += [""] * (at - len(cells)) + [text] * times
@@ -101,22 +164,39 @@ class _Reader:
     def _texts(self, cell: Any) -> tuple[str, str]:
         """As it is shown, and without what is struck through."""
         is_struck = cell.get(f"{TABLE}style-name") in self.struck
-        if day := cell.get(f"{OFFICE}date-value"):
-            text = moment_text(datetime.fromisoformat(day))
-            return text, "" if is_struck else text
-        lines = [self._runs(paragraph, is_struck, []) for paragraph in cell if paragraph.tag == f"{TEXT}p"]
+        font = self.fonts.get(cell.get(f"{TABLE}style-name"), "")
+        lines = [self._runs(paragraph, is_struck, font, []) for paragraph in cell if paragraph.tag == f"{TEXT}p"]
         limits.check_text(sum(len(run) for line in lines for run, _ in line))
         text = "\n".join("".join(run for run, _ in line) for line in lines)
+        if day := cell.get(f"{OFFICE}date-value"):
+            text = _date(text.strip(), datetime.fromisoformat(day))
+            return text, "" if is_struck else text
         left = "\n".join("".join(run for run, struck in line if not struck) for line in lines)
         return unguard(text), unguard(left)
 
-    def _runs(self, element: Any, is_struck: bool, runs: list[tuple[str, bool]]) -> list[tuple[str, bool]]:
+    def _runs(self, element: Any, is_struck: bool, font: str, runs: list[tuple[str, bool]]) -> list[tuple[str, bool]]:
         """`runs` with those of `element` added."""
         limits.check_text(len(runs))
         is_struck = is_struck or element.get(f"{TEXT}style-name") in self.struck
         blanks = _BLANKS.get(element.tag, "") * min(int(element.get(f"{TEXT}c", 1)), limits.MAX_COLUMNS)
         self.budget.spend("nodes", _NODE_COST + len(blanks))
-        runs.append((blanks + (element.text or ""), is_struck))
+        font = self.fonts.get(name, "") if (name := element.get(f"{TEXT}style-name")) else font
+        runs.append((blanks + (symbols.shown(element.text or "", font) if font else element.text or ""), is_struck))
         for child in element:
-            self._runs(child, is_struck, runs).append((child.tail or "", is_struck))
+            self._runs(child, is_struck, font, runs).append((symbols.shown(child.tail or "", font), is_struck))
         return runs
+
+
+def _date(shown: str, moment: datetime) -> str:
+    """As `number_formats` gives it for Excel."""
+    if _WITHOUT_DAY.fullmatch(shown[:100]):
+        return shown
+    around = _AROUND_DAY.fullmatch(shown[:100])
+    is_timed = not shown or re.search("[:時]", shown)
+    day = moment if is_timed else datetime.combine(moment, datetime.min.time())
+    return number_formats.whole_day(day, *(around.groups() if around else ()))
+
+
+def _pixels(length: str | None) -> float:
+    found = re.fullmatch(r"(-?\d+(?:\.\d+)?)(cm|mm|in|pt)", length or "")
+    return float(found[1]) * _PIXELS[found[2]] if found else 0

@@ -2,16 +2,17 @@
 
 import csv
 import io
+import re
 from collections.abc import Iterable, Iterator
 from importlib import import_module
 from pathlib import PurePath
 
 from django.core.files.uploadedfile import UploadedFile
 
-from common.tables import archives, limits
+from common.tables import archives, limits, markup
 from common.tables.assembling import first_table
 from common.tables.budget import Budget, OverBudget
-from common.tables.decoding import decode
+from common.tables.decoding import decode, decode_export
 from common.tables.guards import unguard
 from common.tables.shapes import Table, TableError
 from common.tables.sheets import Book, SheetBuilder, SheetRow
@@ -27,6 +28,8 @@ _OTHER_KINDS = {
 }
 _SAVE_AS = "「Excelブック（.xlsx）」またはCSVとして保存し直してください。"
 _DELIMITERS = ",\t;"
+_OLD_EXCEL = (archives.OLE, b"\x09\x08", b"\x09\x04", b"\x09\x02", b"\x09\x00\x04\x00")  # or its bare records
+_MARKUP = re.compile(r"\s*<(?:[!?]|html|head|meta|body|table|style|div|h\d|p\b|workbook)", re.IGNORECASE)
 _FIRST_LINES = 30  # among which the header stands
 
 
@@ -58,6 +61,8 @@ def is_short(files: Iterable[tuple[str, bytes]]) -> bool:
 def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Book:
     """The sheets of a CSV (UTF-8 or CP932), an .xlsx, .xls or .ods, or the tables of a .docx.
 
+    An .xls is read by its content, which is often text or HTML.
+
     TableError, in Japanese, for everything else and beyond `common.tables.limits`.
     The files of one upload share a `budget`.
     """
@@ -72,13 +77,22 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
         raise TableError(f"この種類のファイル（{suffix or '拡張子なし'}）は取り込めません。{_SAVE_AS}")
     if content.startswith(archives.OLE) and suffix != ".xls":
         raise TableError(f"名前は{suffix}ですが、中身は古いExcelの形式（.xls）です。{_SAVE_AS}")
-    if suffix in _READERS:
+    is_export = suffix == ".xls" and not content.startswith(_OLD_EXCEL)
+    if is_export and content.startswith(archives.ZIP):
+        suffix, is_export = EXCEL_SUFFIX, False
+    if suffix in _READERS and not is_export:
         book: Book = import_module(f"common.tables.{_READERS[suffix]}").read(filename, content, budget)
         return book
     if content.startswith(archives.ZIP):
         raise TableError(f"名前は{suffix}ですが、中身はCSVではありません（Excelまたは圧縮ファイルです）。{_SAVE_AS}")
-    decoded, builder = decode(content), SheetBuilder(budget)
-    builder.add("", _split(decoded.text, _delimiter(decoded.text)))
+    decoded, builder = (decode_export if is_export else decode)(content), SheetBuilder(budget)
+    if is_export and decoded.text.startswith("MIME-Version"):
+        raise TableError(f"名前は.xlsですが、中身は単一ファイルのWebページです。Excelで開き、{_SAVE_AS}")
+    if is_export and _MARKUP.match(decoded.text):
+        return markup.read(filename, decoded.text, budget)
+    # ="0102" is how an export keeps Excel from dropping the zeros.
+    text = re.sub(r'(?m)(?<![^\t,;\n])=("[^"\n]*")(?=[\t,;\r]|$)', r"\1", decoded.text) if is_export else decoded.text
+    builder.add("", _split(text, _delimiter(text)))
     return Book(filename, decoded.encoding, builder.sheets)
 
 

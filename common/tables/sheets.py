@@ -1,7 +1,7 @@
 """A file as it is laid out: sheets of cells, with what is merged, hidden or struck through. No header is known here."""
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 from itertools import islice
@@ -124,7 +124,7 @@ class Book:
     @property
     def is_text(self) -> bool:
         """Whether a stray delimiter can have shifted the cells of a row."""
-        return self.encoding in ("cp932", "utf-8", "utf-8-sig")
+        return self.encoding in ("cp932", "utf-8", "utf-8-sig", "utf-16")
 
 
 class SheetBuilder:
@@ -143,16 +143,19 @@ class SheetBuilder:
         hidden: bool = False,
         hidden_columns: Iterable[int] = (),
         asides: Iterable[Aside] = (),
+        complete: Callable[[list[SheetRow]], list[SheetRow]] | None = None,
     ) -> None:
-        """The other arguments are read after `rows`, so one pass over a file may give all."""
+        """The other arguments are read after `rows`, so one pass over a file may give all.
+
+        `complete` adds to the rows what a file keeps apart from its cells.
+        """
         limits.check_sheets(len(self.sheets) + 1)
         kept = [row for row in rows if self._counts(row)]
+        if complete is not None and (more := complete(kept)) is not kept:
+            self.budget.spend("rows", len(more) - len(kept))
+            kept = [row for row in more if any(row.cells)]
         self._cover(kept, merges)
         self.sheets.append(Sheet(name[: limits.MAX_NAME], kept, hidden, frozenset(hidden_columns)))
-        self.put_aside(asides)
-
-    def put_aside(self, asides: Iterable[Aside]) -> None:
-        """Add to the last sheet."""
         for aside in asides:
             if text := aside.text.strip():
                 self.budget.spend("cells")

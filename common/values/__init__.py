@@ -8,7 +8,7 @@ import re
 from typing import Generic, NamedTuple, TypeVar
 
 T = TypeVar("T")
-_NOTE = re.compile(r"(?P<text>[^（(※]+?)\s*(?:[（(](?P<note>.*)[)）]|(?P<remark>※.*))", re.DOTALL)
+_NOTE = re.compile(r"(?P<text>[^（(※]++)(?:[（(](?P<note>.*)[)）]|(?P<remark>※.*))", re.DOTALL)
 
 
 class Read(NamedTuple, Generic[T]):
@@ -25,5 +25,19 @@ def joined(*parts: str) -> str:
 
 def without_note(text: str) -> Read[str]:
     """「含む」 of 「含む（病歴）」 or 「含む ※病歴」."""
-    found = _NOTE.fullmatch(text.strip())
-    return Read(found["text"], (found["note"] or found["remark"] or "").strip()) if found else Read(text.strip())
+    found = _NOTE.fullmatch(text.strip()) if re.search("[（(※]", text) else None
+    return (
+        Read(found["text"].strip(), (found["note"] or found["remark"] or "").strip()) if found else Read(text.strip())
+    )
+
+
+def listed(text: str) -> list[str]:
+    """The items of a list, parted by commas and line breaks outside brackets."""
+    items, depth = [""], 0
+    for piece in re.split("([（()）、,，;；\n])", text):
+        depth = max(0, depth + (piece in ("（", "(")) - (piece in ("）", ")")))
+        if not depth and piece and piece in "、,，;；\n":
+            items.append("")
+        else:
+            items[-1] += piece
+    return [item.strip() for item in items if item.strip()]

@@ -1,29 +1,31 @@
 """Dates and periods among other words. What a single date means is for `common.wareki` to say."""
 
 import re
-import unicodedata
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, timedelta
 from enum import StrEnum
+from functools import lru_cache
 from typing import NamedTuple
 
 from common import fiscal_year, wareki
 from common.text import DASHES, TILDES
 from common.values import Read, joined
+from common.values.counts import folded
 from common.wareki import BLANK, DateTextError, PartialDate, Precision
 from common.wareki.errors import AmbiguousError, NoSuchDayError, UnreadableError, YearMissingError
 
 LONGEST = 200  # characters; nothing longer is taken apart
-NO_END = frozenset(
-    "継続 継続中 以降継続 以後継続 以降 なし 無 無し 未定 不明 定めなし 期限なし 無期限 現在 現在に至る 当分の間".split()  # noqa: SIM905
-)
+NO_END = frozenset({
+    "継続", "継続中", "以降継続", "以後継続", "以降", "なし", "無", "無し", "未定", "定めなし", "期限なし", "無期限",
+    "現在", "現在に至る", "当分の間",
+})  # fmt: skip
 _HALF = r"(?:午前|午後)"
-_CLOCK = (
+CLOCK = (
     rf"(?:{_HALF}?\s?\d{{1,2}}(?:時(?!間)(?:\s?\d{{1,2}}分|半)?|[:：]\d{{2}}(?:[:：]\d\d(?:\.\d+)?)?(?:\s?[AP]M)?)"
     rf"|{_HALF}|正午|早朝|朝|昼|夕方|夜|深夜|未明)(?:頃|ごろ|過ぎ|すぎ|前|中)?"
 )
-TIME = re.compile(rf"{_CLOCK}(?:\s?(?:から|[{TILDES}－-])\s?(?:{_CLOCK}|翌[日朝])(?:まで)?)?")
+TIME = re.compile(rf"{CLOCK}(?:\s?(?:から|[{TILDES}－-])\s?(?:{CLOCK}|翌[日朝])(?:まで)?)?")
 _WEEKDAY = r"[月火水木金土日](?:曜日?)?(?:・?祝日?)?"
 _YEAR = r"(?:令和|平成|昭和|[令平昭RHSＲＨＳ])?\s*(?:元|\d{1,4})\s*年?"
 _TIME_BEHIND = re.compile(rf"(?:(?<=[日)）])[\s、の]*|(?<=\d)(?:T|\s+|(?={_HALF})))({TIME.pattern})")
@@ -39,7 +41,8 @@ _DASH = re.compile(f"[{DASHES}]")
 _MONTH_AND_DAY = re.compile(r"([0-9]{1,2})[./-]([0-9]{1,2})(\(.+\))?(?=\D*\Z)")
 _LENGTH = re.compile(r"([0-9]{1,2})(?:年間|([かヶカケ箇]月)間?)")
 _IN_FISCAL_YEAR = re.compile(r"(.+年度)の?([0-9]{1,2}月.*)")
-_LEAP_YEARS = 8  # the longest time between two
+_GOES_ON = re.compile(r"\D*(?:更新|継続|延長|まで)\D*")
+_OVERDUE = 60  # days by which a deadline that is being entered may have passed
 
 
 class Side(StrEnum):
@@ -47,6 +50,7 @@ class Side(StrEnum):
 
     PAST = "past"
     FUTURE = "future"
+    DUE = "due"  # ahead, or a few weeks ago
     EITHER = "either"
 
 
@@ -69,6 +73,7 @@ class Around(NamedTuple):
         return cls(fiscal_year.first_day(year), Side.FUTURE)
 
 
+@lru_cache(maxsize=1024)  # a file says the same few days again and again
 def bare(text: str) -> Read[str]:
     """A date or period without its times of day and remarks: 「R3.4.1 10:30（予定）」 is R3.4.1."""
     unused: list[str] = []
@@ -97,6 +102,7 @@ def read_date(text: str, around: Around | None = None, *, is_end: bool = False) 
         return Read(end if is_end else start, joined(other, period.unused))
 
 
+@lru_cache(maxsize=1024)
 def read_period(text: str, around: Around | None = None) -> Read[Period] | None:
     """「R3.4.1～R4.3.31」「自…至…」「令和3年4月～9月」「H30.4.1から」; None for a text that is no period.
 
@@ -104,7 +110,7 @@ def read_period(text: str, around: Around | None = None) -> Read[Period] | None:
     Raises DateTextError; which end comes first is not checked.
     """
     words, unused = bare(text)
-    ends = _ends(words) if len(words) <= LONGEST else None
+    ends = split_period(words)
     if ends is None:
         return None
     head, tail = ends[0].strip(), _UNTIL.sub("", ends[1]).strip()
@@ -114,14 +120,26 @@ def read_period(text: str, around: Around | None = None) -> Read[Period] | None:
         head += "日"
     elif head.isdecimal() and len(head) <= 2 and tail.endswith("月"):
         head += "月"
-    start = BLANK if head == "不明" else date_of(head, around)
-    if start and not re.search(r"\d|元|旬|末", tail):
-        is_said = tail in NO_END or not wareki.squeeze(tail).strip(f"令和平成年月日{DASHES}")
-        return Read(Period(start, BLANK), joined("" if is_said else tail, unused))
+    start = date_of(head, around)
+    if start and (rest := no_end(ends[1])) is not None:
+        return Read(Period(start, BLANK), joined(rest, unused))
     return Read(Period(start, end_after(start, tail) if start else date_of(tail, around)), unused)
 
 
-def _ends(text: str) -> tuple[str, str] | None:
+def no_end(text: str) -> str | None:
+    """None where the text may be an end. Else what it says beyond that there is none: 「毎年度更新」."""
+    if len(text) > LONGEST:
+        return None
+    words = _UNTIL.sub("", text).strip()
+    if words in NO_END or not wareki.squeeze(words).strip(f"令和平成年月日{DASHES}"):
+        return ""
+    return text.strip() if _GOES_ON.fullmatch(text) and not re.search("元|旬|末", text) else None
+
+
+def split_period(text: str) -> tuple[str, str] | None:
+    """The words of both ends, one of which may be empty; None for a text that is no period."""
+    if len(text) > LONGEST:
+        return None
     if found := _ENDS.fullmatch(text) or _ONE_END.fullmatch(text):
         head, tail = found["first"] or "", found["last"] or ""
         if head or "\n" not in tail:
@@ -136,21 +154,22 @@ def _ends(text: str) -> tuple[str, str] | None:
     return None
 
 
-def date_of(text: str, around: Around | None = None) -> PartialDate:
+def date_of(text: str, around: Around | None = None, *, as_printed: bool = False) -> PartialDate:
     """`wareki.parse`, and 「12/24」 or 「12月24日」 `around` a day. A year that was lent is written into the text."""
     try:
-        return wareki.parse(text)
+        return wareki.parse(text, as_printed=as_printed)
     except (YearMissingError, AmbiguousError, UnreadableError) as refusal:
-        words = _folded(text)
+        words = folded(text)
         if within := _IN_FISCAL_YEAR.fullmatch(words):
             year = wareki.parse(within[1]).start or date.min
             return _nearest(within[2], Around(year, Side.FUTURE))
-        # 4.6 is how a year and month are written too; a slash is a month and day.
-        words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1) if re.match(r"(?:0?[1-9]|1[0-2])/", words) else words
-        if around is None or not re.match("[0-9]{1,2}月", words):
+        # 4.6 may be a year and month as well; 4/6 and 12.24 are not.
+        if (two := _MONTH_AND_DAY.match(words)) and int(two[1]) <= 12 and ("/" in two[0] or int(two[2]) > 12):
+            words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1)
+        if not re.match("[0-9]{1,2}月", words):
             raise
         try:
-            return _nearest(words, around)
+            return _nearest(words, around) if around else wareki.parse(words)
         except UnreadableError:
             raise refusal from None
 
@@ -158,23 +177,21 @@ def date_of(text: str, around: Around | None = None) -> PartialDate:
 def _nearest(words: str, around: Around) -> PartialDate:
     """A weekday is checked against the nearest day; it never picks another year."""
     day, side = around
+    day -= timedelta(days=_OVERDUE * (side == Side.DUE))
+    years = {Side.PAST: (0, -1), Side.EITHER: (-1, 1, 0)}.get(side, (0, 1))
     plain, found = re.sub(rf"\({_WEEKDAY}\)", "", words), []
-    for reach in (1, _LEAP_YEARS):
-        for year in range(day.year - reach, day.year + reach + 1):
-            with suppress(NoSuchDayError):
-                one = wareki.parse(plain, after=date(year, 1, 1))
-                first = one.start or day
-                ahead, behind = (first - day).days, (day - (one.end or first)).days
-                if not (side == Side.PAST and ahead > 0) and not (side == Side.FUTURE and behind > 0):
-                    found.append((max(ahead, behind), year))
-        if found:
-            break
-    return _written_out(wareki.parse(words, after=date(min(found)[1] if found else day.year, 1, 1)))
+    for year in (day.year + step for step in years):
+        with suppress(NoSuchDayError):
+            one = wareki.parse(plain, after=date(year, 1, 1))
+            ahead, behind = ((one.start or day) - day).days, (day - (one.end or one.start or day)).days
+            if side == Side.EITHER or (ahead if side == Side.PAST else behind) <= 0:
+                found.append((max(ahead, behind), year))
+    return _written_out(wareki.parse(words, after=date(min(found)[1] if found else day.year + years[-1], 1, 1)))
 
 
 def end_after(start: PartialDate, text: str) -> PartialDate:
     """The end of a period: 「9月」, 「20日」, 「3/31」, 「翌年3月31日」, 「年度末」, 「1年間」, or a whole date."""
-    words, first = re.sub("^同[年月]", "", _folded(text)), start.start
+    words, first = re.sub("^同[年月]", "", folded(text)), start.start
     if first is None:
         return wareki.parse(text)
     is_day = start.precision == Precision.DAY
@@ -210,7 +227,3 @@ def plain_text(day: PartialDate) -> str:
 
 def _written_out(day: PartialDate) -> PartialDate:
     return replace(day, text=plain_text(day))
-
-
-def _folded(text: str) -> str:
-    return "".join(unicodedata.normalize("NFKC", text).split())

@@ -8,7 +8,7 @@ from common.values import Read, joined
 
 LONGEST = 400  # characters; nothing longer is taken apart
 _NUMERAL = r"[\d一二三四五六七八九十]"
-_POSTCODE = rf"〒\s*\d{{3}}[{DASHES}]?\d{{4}}|\d{{3}}[{DASHES}]\d{{4}}(?![\d{DASHES}])"
+_POSTCODE = rf"〒\s*\d{{3}}[{DASHES}]?\d{{4}}|\d{{3}}[{DASHES}]\d{{4}}(?![{DASHES}\d])"
 # A prefecture or a town alone begins many names (東京都国民健康保険団体連合会), so it takes a house number.
 _ADDRESS = re.compile(
     rf"(?:{_POSTCODE})|[^\s\d（(]{{1,12}}[市区町村郡][^\s（(]{{0,20}}?\s?(?:{_NUMERAL}+(?:丁目|番地)|\d+(?:番|[{DASHES}の]\d|\Z))"

@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass, field
 
+from common.limits import MAX_TEXT
 from common.values import Read, joined
 
 TICKED, UNTICKED = "■☑☒✓✔✅▣🗹🗷⊠◼", "□☐◻▢❏❑⬜"
@@ -14,7 +15,7 @@ _OVERTYPED = re.compile(f"[{UNTICKED}](?:[✓✔]|[レﾚ](?![ァ-ヶーｦ-ﾟ]
 _IN_BRACKETS = re.compile(r"(?<![^\s、])[（(\[［【](?:([○〇◯レxX✓✔])|\s+)[)）\]］】](?=\s*\w)")
 _ONE_FORM = str.maketrans(dict.fromkeys(TICKED, "■") | dict.fromkeys(UNTICKED, "□") | {"\ufe0f": "", "\ufe0e": ""})
 _BEHIND = re.compile("([^■□]+)([■□])")
-_TOKEN = re.compile(
+_PIECE = re.compile(
     r"[■□]|[（(〔［\[](?=[^■□（(〔［\[）)〕］\]]*[■□])|[（(〔［\[][^■□（()）]*[）)〕］\]]|[）)〕］\]]|\n[^\S\n]*|."
 )
 _AROUND = " \u3000\t\n、,，・／/：:→"
@@ -45,7 +46,7 @@ class Box:
 
 def marked(text: str) -> str:
     """The text with ■ and □ before the words, for every kind of box; empty if it has none."""
-    if not _ANY.search(text):
+    if len(text) > MAX_TEXT or not _ANY.search(text):
         return ""
     text = text.strip().replace("㊒", f"有{_CIRCLE}")
     if _CIRCLE in text and len(words := re.split(r"[\s・／/、]+", text)) > 1:
@@ -61,6 +62,7 @@ def marked(text: str) -> str:
     text = _OVERTYPED.sub("■", text).translate(_ONE_FORM)
     if text[0] not in "■□" and text[-1] in "■□":
         return " ".join(box + words.strip() for words, box in _BEHIND.findall(text))
+    text = re.sub(r"([■□])\s*\n\s*(?=[^■□\s])", r"\1", text)  # a box and its words in two cells
     return text if "■" in text or "□" in text else ""
 
 
@@ -73,20 +75,20 @@ def read_ticks(text: str) -> Read[list[str]] | None:
         return None
     lead = Box(False)
     levels, last, indented = [lead.within], lead, False
-    for token in _TOKEN.findall(text):
-        if token in "■□":
-            levels[-1].append(last := Box(token == "■"))
-        elif token in "（(〔［[" and levels[-1] and len(levels) < 5:
+    for piece in _PIECE.findall(text):
+        if piece in "■□":
+            levels[-1].append(last := Box(piece == "■"))
+        elif piece in "（(〔［[" and levels[-1] and len(levels) < 5:
             levels.append(levels[-1][-1].within)
             last = Box(False)  # a caption within the brackets
-        elif token in "）)〕］]" and len(levels) > 1 + indented:
+        elif piece in "）)〕］]" and len(levels) > 1 + indented:
             levels.pop()
             last = levels[-1][-1]
-        elif token[0] == "\n" and len(levels) == 1 + indented and levels[0]:
-            indented = len(token) > 1
+        elif piece[0] == "\n" and len(levels) == 1 + indented and levels[0]:
+            indented = len(piece) > 1
             levels[1:] = [levels[0][-1].within] if indented else []
         else:
-            last.words += token
+            last.words += piece
     return Read([str(box) for box in lead.within if box.is_chosen], joined(lead.label))
 
 

@@ -112,9 +112,9 @@ def _refusal(text: str) -> UnreadableError | AmbiguousError:
     squeezed = squeeze(text)
     if two := _TWO_FIGURES.fullmatch(squeezed):
         first, second = two["first"], two["second"]
-        return AmbiguousError(
-            f"「{squeezed}」は年と月か、月と日か、分かりません。「R{first}.{second}」または「{first}月{second}日」と入力してください。"
-        )
+        readings = {f"「R{first}.{second}」": int(second), f"「{first}月{second}日」": int(first)}
+        if advice := "または".join(words for words, month in readings.items() if 0 < month <= 12):
+            return AmbiguousError(f"「{squeezed}」は年と月か、月と日か、分かりません。{advice}と入力してください。")
     if "から" in squeezed or "まで" in squeezed:
         return UnreadableError("「から」「まで」は付けずに、日付を1つだけ入力してください。")
     shown = text.strip() if len(text.strip()) <= 30 else text.strip()[:30] + "…"

@@ -5,8 +5,10 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from common.text import without_marks
+from common.values import dates, ticks
+from common.values.ticks import TICKED, UNTICKED
 from common.wareki import format_date
-from exchange.cells import Answer, Choice, Day, PartialDay
+from exchange.cells import Answer, Choice, Day, PartialDay, used
 from exchange.columns import Column
 from exchange.drafts import Remark
 from exchange.reading.headings import Headings
@@ -36,17 +38,11 @@ SEVERAL = "{headings}の{count}列に値があります。合計など、取り�
 NOTHING_ABOVE = "上の行に値がないため、何を指すのか分かりません。値を入力してください。"
 _DASH = re.compile(r"[-‐‑‒–—―−ーｰ－─━/／]{1,3}")
 _NO_DAY = frozenset({"なし", "無し", "無", "該当なし"})
-_TICKED, _UNTICKED = "■☑☒✓✔✅▣", "□☐"
-_BOX = re.compile(f"([{_TICKED}{_UNTICKED}])([^{_TICKED}{_UNTICKED}]*)")
-_MARKS = frozenset([*f"○〇◯●◎レ{_TICKED}", "有", "有り", "あり"])
-_CROSSES = frozenset([*f"×✕{_UNTICKED}", "無", "無し", "なし"])
-_TIME = re.compile(
-    r"(?<=[\d日)）])(?:T|\s+)(?:午[前後]\s*)?\d{1,2}(?:時|[:：時]\d{1,2}分?)(?:[:：]\d\d(?:\.\d+)?)?(?:\s*[AP]M)?$"
-)
+_BOX = re.compile(f"([{TICKED}{UNTICKED}])([^{TICKED}{UNTICKED}]*)")
+_MARKS = frozenset([*f"○〇◯●◎レ{TICKED}", "有", "有り", "あり"])
+_CROSSES = frozenset([*f"×✕{UNTICKED}", "無", "無し", "なし"])
 _SERIAL = re.compile(r"([1-6]\d{4})(?:\.\d+)?")  # 1927 to 2091
 _AS_OF = re.compile(r"[（(][^（()）]+(?:現在|時点)[)）]$")
-_BOX_BEHIND = re.compile(f"([^{_TICKED}{_UNTICKED}]+)([{_TICKED}{_UNTICKED}])")
-_UNTICKED_ITEM = re.compile(f"[{_UNTICKED}][^{_TICKED}{_UNTICKED}\\n（(）)]*(?:[（(][^{_TICKED}）)]*[)）])?")
 _DAY_PARTS = ["年", "月", "日"]
 _SERIAL_ZERO = date(1899, 12, 30)
 
@@ -85,7 +81,7 @@ class Tidier:
                 and (day := _AS_OF.search(heading))
             ):
                 cells[label] += day[0]
-            if (cells[label] != before or label in record.faults) and before.strip():
+            if (cells[label] != before or label in record.faults) and before.strip() and heading not in record.merged:
                 typed[label] = before
         record.cells, record.typed = cells, typed
 
@@ -135,7 +131,7 @@ class Tidier:
             return ""
         if isinstance(column.widget, Day | PartialDay):
             text = _day(column, short, remarks)
-        elif _BOX.search(short):
+        elif ticks.marked(short):
             text = _ticked(column, short, remarks)
         return text
 
@@ -164,21 +160,13 @@ def _day(column: Column, text: str, remarks: list[Remark]) -> str:
         day = _SERIAL_ZERO + timedelta(days=int(serial[1]))
         remarks.append(Remark(column.label, f"「{text}」は、Excelの日付の値として{format_date(day)}と読みました。"))
         return day.isoformat()
-    return "" if text in _NO_DAY else _TIME.sub("", text)
+    return "" if text in _NO_DAY else used(dates.bare(text), column.label, remarks)
 
 
 def _ticked(column: Column, text: str, remarks: list[Remark]) -> str:
-    """Without what is not ticked. In free text, lines that all begin with the same box may be bullets, and stay."""
-    if text[0] not in _TICKED + _UNTICKED and text[-1] in _TICKED + _UNTICKED:
-        text = "".join(box + words for words, box in _BOX_BEHIND.findall(text))
-    boxes = [(box in _TICKED, words.strip().strip("、,・／/").strip()) for box, words in _BOX.findall(text)]
-    chosen = [words or "○" for is_ticked, words in boxes if is_ticked]
-    if isinstance(column.widget, Choice | Answer):
-        return "\n".join(chosen) if text[0] in _TICKED + _UNTICKED else text
-    is_one_line = "\n" not in text and len(boxes) > 1
-    if len(chosen) == len(boxes) or not (chosen or (is_one_line and text[0] in _UNTICKED)):
-        return text
-    left = re.sub(rf"[^\S\n]*[{_TICKED}]\s*", "、", _UNTICKED_ITEM.sub("", text))
-    left = re.sub(r"(?m)(^|[（(：:、])、|[^\S\n]+(?=$|[）)])", r"\1", left).strip()
-    remarks.append(Remark(column.label, f"印のある項目だけを読みました（{left[:60] or 'なし'}）。"))
+    if isinstance(column.widget, Choice | Answer) and (chosen := ticks.read_ticks(text)):
+        return "\n".join(used(chosen, column.label, remarks))
+    left = ticks.without_unticked(text)
+    if left != text:
+        remarks.append(Remark(column.label, f"印のある項目だけを読みました（{left[:60] or 'なし'}）。"))
     return left

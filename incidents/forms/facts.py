@@ -10,8 +10,9 @@ from django.utils import timezone
 from common.fields import PartialDateFormField
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
-from common.wareki import PartialDate
-from incidents import figures, occurrence
+from common.values.dates import Around
+from common.wareki import PartialDate, Precision, era_of
+from incidents import figures, occurrence, told
 from incidents.forms.registered import registered_fields
 from incidents.models import (
     ActorKind,
@@ -49,12 +50,20 @@ _EXAMPLES = {
 class OccurrenceField(PartialDateFormField):
     """発生日: a date, a range, or 不明."""
 
-    def to_python(self, value: Any) -> PartialDate:
-        """The date meant by the text typed."""
-        try:
-            return occurrence.parse(value) if isinstance(value, str) else super().to_python(value)
-        except ValueError as refusal:
-            raise forms.ValidationError(str(refusal), code="partial_date") from None
+    def parse(self, text: str, around: Around) -> PartialDate:
+        """Raises ValueError."""
+        return occurrence.parse(text, around=around)
+
+    def understood(self, day: PartialDate) -> dict[str, str]:
+        """As for every date, with 期間 and what 不明 means."""
+        if occurrence.is_unknown(day):
+            return {"understood": occurrence.display(day), "precision": "" if day else "発覚日の年度に計上します"}
+        precision = str(day.precision.label) if day and day.precision != Precision.DAY else ""
+        return {
+            "understood": occurrence.display(day),
+            "precision": "期間" if occurrence.ends_of(day) else precision,
+            "era": era_of(day.start).name if day.start and told.lacks_era(day.text) else "",
+        }
 
     def validate(self, value: PartialDate) -> None:
         """不明 is an answer."""
@@ -164,7 +173,7 @@ class IncidentForm(CaseForm):
 
     def _figures(self, name: str) -> list[figures.Figure]:
         try:
-            return figures.parse(self.cleaned_data[name])
+            return figures.read_whole(self.cleaned_data[name])
         except ValueError as refusal:
             raise forms.ValidationError(str(refusal)) from None
 

@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from common.formfields import WholeDateField
 from common.validators import long_text, reason_text
+from common.values.dates import Side
 from common.wareki import format_date
 from incidents.ditto import is_ditto
 from incidents.drafting import PENDING
@@ -264,7 +265,7 @@ class CompleteStatementForm(CaseForm):
             return "" if "text_discovered" in self.needed else UNKNOWN_YET
         if text == UNKNOWN_YET or is_named_gap(text):
             return text
-        return format_date(WholeDateField().clean(text))
+        return format_date(WholeDateField(side=Side.PAST).clean(text))
 
     def clean_text_cause(self) -> str:
         """The case refuses 「同上」 as its cause."""

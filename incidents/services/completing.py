@@ -123,6 +123,6 @@ def _noticed_on(incident: Incident, text: str, on: date) -> PartialDate:
 
 def _figures(text: str) -> list[figures.Figure]:
     try:
-        return figures.parse(text)
+        return figures.read_whole(text)
     except ValueError as refusal:
         raise ValidationError({"text_persons": str(refusal)}) from None

@@ -79,6 +79,7 @@ MIDDLEWARE = [
     "allauth.account.middleware.AccountMiddleware",
     "signin.middleware.StaffOnlyMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
+    "common.middleware.DateEchoMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "organization.middleware.PermissionTableMiddleware",

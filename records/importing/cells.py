@@ -6,37 +6,23 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.db.models import TextChoices
 
-from common.fields import typed_date
 from common.rows import Column, checked
 from common.tables.characters import same_text
-from common.text import TILDES, name_key
-from common.wareki import BLANK, PartialDate
+from common.text import name_key
+from common.values import Read, dates, names
+from common.wareki import BLANK, DateTextError, PartialDate
 from exchange.cells import SEPARATOR, Choices, Lines, Name, PartialDay, Text, UnknownValueError, plain, spelling_key
 from exchange.departments import DepartmentName
+from exchange.drafts import Remark
 from records.businesses import Business, BusinessBook
 from records.hits import read_number
 from records.models import Ground
 from records.partner_names import partner_key
 from records.services.migrating import bare_consultation_number
 
-_RANGE = re.compile(rf"(.+?)\s*(?:から|[{TILDES}])\s*(.*?)(?:まで)?", re.DOTALL)
-_NO_END = {
-    "継続",
-    "継続中",
-    "以降継続",
-    "なし",
-    "無",
-    "無し",
-    "未定",
-    "定めなし",
-    "期限なし",
-    "無期限",
-    "現在",
-    "当分の間",
-}
+_WITHOUT_YEAR = re.compile(r"(?:[同翌]年)?\d+月.*|\d\d?[/／]\d+|\d+(?:年|.月)間|年度末")
 _NONE = {"なし", "無", "無し"}
 _SHOWN = 60  # characters of a cell in a message
 
@@ -54,11 +40,40 @@ class Words(Text):
 
 
 class PartnerName(Name):
-    """The name of a partner, which is the same with ㈱ for 株式会社."""
+    """The name of a partner, which is the same with ㈱ for 株式会社. An address in its cell goes to `address`."""
+
+    def __init__(self, name: str = "partner_name", address: str = "partner_address") -> None:
+        super().__init__()
+        self.name, self.address = name, address
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
+        """The name alone, unless the register has the whole text as the name."""
+        whole = super().clean(value)
+        read = names.read_party(plain(value))
+        if draft is None or read.value.name == whole or self.same(draft.state.get(self.name), whole):
+            return whole
+        name, address = self.used(read, draft)
+        if address:
+            draft.values[self.address] = address
+            draft.remarks.append(Remark(self.label, f"「{address[:_SHOWN]}」は、住所として読みました。"))
+        return name
 
     def same(self, old: Any, new: Any) -> bool:
         """Whether it is another spelling of the same name."""
         return super().same(old, new) or partner_key(old or "") == partner_key(new)
+
+
+class PartnerAddress(Name):
+    """Its own cell, else what stood beside the name; its column follows that of the name."""
+
+    def __init__(self, attribute: str = "partner_address") -> None:
+        super().__init__()
+        self.attribute = attribute
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
+        """The address."""
+        own, beside = super().clean(value), draft.values.get(self.attribute, "") if draft else ""
+        return self.used(Read(own or beside, beside if own and not self.same(own, beside) else ""), draft)
 
 
 class ConsultationNumber(Name):
@@ -104,11 +119,13 @@ class Start(Date):
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
         """The start."""
-        period = _RANGE.fullmatch(plain(value))
-        if period is None or self.same(draft.state.get("start"), plain(value)):
+        period = None if self.same(draft.state.get("start"), plain(value)) else dates.read_period(plain(value))
+        if period is None:
             return super().clean(value, row, draft=draft)
-        draft.values["end"] = End().clean(period[2])
-        return super().clean(period[1], row, draft=draft)
+        start, draft.values["end"] = self.used(period, draft)
+        if period.value.end and not re.search(r"[～〜~至]|から", plain(value)):
+            draft.remarks.append(Remark(self.label, f"「{start}」から「{period.value.end}」までの期間と読みました。"))
+        return super().clean(start.text, row, draft=draft)
 
 
 class End(Date):
@@ -117,18 +134,28 @@ class End(Date):
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
         """The end; blank for a record that goes on."""
         text = plain(value)
-        end = BLANK if text in _NO_END else super().clean(text, row, draft=draft)
+        if (rest := dates.no_end(text)) is not None:
+            end = self.used(Read(BLANK, rest), draft)
+        else:
+            end = super().clean(_after_start(text, draft), row, draft=draft)
         of_the_period: PartialDate = draft.values.get("end", BLANK) if draft else BLANK
         if end and of_the_period and not self.same(of_the_period, end):
             raise ValueError(f"期間の欄にある末日（{of_the_period}）と異なります。どちらかに合わせてください。")
         return end or of_the_period
 
 
+def _after_start(text: str, draft: Any) -> str:
+    """An end that leaves its year to the start's cell (「9月30日」, 「1年間」), written out."""
+    words = (dates.split_period(text) or ("", text))[1].removesuffix("まで")
+    if draft and draft.values.get("start") and _WITHOUT_YEAR.fullmatch(words.strip()):
+        return dates.end_after(draft.values["start"], words).text
+    return text
+
+
 def start_in(text: Any) -> PartialDate:
     """The start that a cell holds; blank where it cannot be read, which is said at the cell."""
-    period = _RANGE.fullmatch(plain(text))
-    with suppress(ValidationError):
-        return typed_date(period[1] if period else plain(text))
+    with suppress(DateTextError):
+        return dates.read_date(plain(text)).value
     return BLANK
 
 

@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from common.batches import batched
+from common.values.names import read_party
 from exchange.applying import ACTION
 from exchange.cells import plain
 from exchange.columns import Column
@@ -18,7 +19,7 @@ from exchange.lives import Faults
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
-from records.importing.cells import PartnerName
+from records.importing.cells import PartnerAddress, PartnerName
 from records.importing.record_resource import ANOTHER_ENTRY
 from records.importing.record_tables import field_column
 from records.models import Partner
@@ -35,12 +36,12 @@ class PartnerResource(RegisterResource):
     name = Column(
         "name",
         "名称",
-        PartnerName(),
+        PartnerName("name", "address"),
         required=True,
         note="株式会社と（株）、全角と半角、空白の違いは、同じ名称として扱います。",
         also=("相手方", "相手方の名称", "事業者名", "会社名", "法人名", "団体名", "商号または名称", "委託先", "提供先"),
     )
-    address = field_column(Partner, "address", "", "所在地", "相手方の住所")
+    address = Column("address", "住所", PartnerAddress("address"), also=("所在地", "相手方の住所"))
     former_names = field_column(Partner, "former_names")
     certifications = field_column(Partner, "certifications")
     policies = field_column(Partner, "policies")
@@ -62,7 +63,7 @@ class PartnerResource(RegisterResource):
     def find(self, draft: Draft, row: Any) -> Faults:
         """By 管理番号, else by a present or former name."""
         text, name = id_text(row), plain(row.get("名称"))
-        named = self.book.find(name) if name else None
+        named = self.book.find(name) or self.book.find(read_party(name).value.name) if name else None
         partner = (self.book.by_pk.get(int(text)) if is_number(text) else None) if text else named
         if text and partner is None:
             return {"id": [f"この{ID}の相手方はありません。新しい相手方は、{ID}を空欄にしてください。{OWN_NUMBERS}"]}

@@ -1,11 +1,23 @@
 """日付の読み取り: what a date box says of what was typed."""
 
+from datetime import date
+
 import pytest
+from django import forms
+from django.contrib.messages.storage.cookie import CookieStorage
+from django.http import HttpResponseRedirect
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
+from common.formfields import WholeDateField
+from common.forms import WardForm
+from common.middleware import DateEchoMiddleware
+from home.views import date_echo
+from incidents.forms.facts import OccurrenceField
 from organization.models import Role
 from tests.organization.factories import person
+from web.forms import ECHO
 
 pytestmark = pytest.mark.django_db
 
@@ -75,3 +87,26 @@ def test_says_nothing_of_an_empty_box(typed):
 
 def test_shows_what_was_typed_as_text_and_never_as_markup():
     assert "<script>" not in echo("<script>alert(1)</script>").content.decode()
+
+
+def test_a_day_without_its_year_is_echoed_also_without_javascript(rf, monkeypatch):
+    monkeypatch.setattr(timezone, "localdate", lambda: date(2026, 12, 27))
+
+    class Form(WardForm):
+        noticed_on = WholeDateField(label="発覚日", widget=forms.TextInput(attrs=ECHO))
+        due_on = WholeDateField(label="回答期限", widget=forms.TextInput(attrs=ECHO))
+        occurred_on = OccurrenceField(label="発生日", widget=forms.TextInput(attrs=ECHO))
+
+    typed = {"noticed_on": "1/10 9:30", "due_on": "12月24日", "occurred_on": "4月～9月"}
+    request = rf.post("/", typed)
+    request._messages = CookieStorage(request)
+    form = Form(typed)
+    DateEchoMiddleware(lambda _: HttpResponseRedirect("/") if form.is_valid() else None)(request)
+    assert (form.cleaned_data["noticed_on"], form.cleaned_data["due_on"]) == (date(2026, 1, 10), date(2027, 12, 24))
+    assert form.cleaned_data["occurred_on"].text == "令和8年4月～令和8年9月"
+    assert "回答期限の「12月24日」は、令和9年12月24日としました。" in str(*request._messages)
+    page = str(form)
+    assert all(words in page for words in ("令和8年1月10日（土）", "「9:30」は保存しません", "/date-echo/?side=future"))
+    answer = date_echo(rf.get("/", {"text": "1/10", "side": "past"}))
+    assert "令和8年1月10日" in answer.content.decode()
+    assert "令和9年1月10日" in echo("1/10").content.decode()

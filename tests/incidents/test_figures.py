@@ -6,7 +6,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from incidents.duties.facts import persons_of
-from incidents.figures import UNITS, Figure, parse, unknown
+from incidents.figures import UNITS, Figure, parse, read, read_whole, unknown
+from incidents.figures import words as in_words
 from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import MixedUnits, total, totals, totals_told
 from tests.incidents.factories import reported
@@ -44,6 +45,9 @@ from tests.incidents.factories import reported
         ("件数不明", [unknown()]),
         ("A4用紙3枚", [Figure(3, "枚", "A4用紙")]),
         ("不明（調査中）", [unknown()]),
+        ("調査中", [unknown()]),
+        ("5件（人数は調査中）", [Figure(5, "件"), unknown("名分")]),
+        ("名簿（2名分）", [Figure(2, "名分", "名簿")]),
         ("対象者数は不明", [unknown("名分")]),
         ("2箱（人数不明）", [Figure(2, "箱"), unknown("名分")]),
         ("件数・人数不明", [unknown("名分")]),
@@ -75,6 +79,29 @@ def test_figures_are_read_as_people_write_them(typed, figures):
 def test_what_is_no_figure_with_a_unit_is_refused_in_words(typed, words):
     with pytest.raises(ValueError, match=words):
         parse(typed)
+
+
+@pytest.mark.parametrize(
+    ("typed", "stored", "unused"),
+    [
+        ("氏名、住所（2名分）", "2名分", "氏名、住所"),
+        ("3名分（氏名）", "3名分", "氏名"),
+        ("30名（うち児童4名）", "30名分", "うち児童4名"),
+        ("100人以上1,000人未満", "100名分以上", "100人以上1,000人未満"),
+        ("2～3", "2件以上", "2～3"),
+        ("10名以下", "人数不明", "10名以下"),
+        ("1,000人超", "1,001名分以上", ""),
+        ("約100件（調査中）", "約100件", "調査中"),
+    ],
+)
+def test_an_import_takes_the_count_and_names_the_rest(typed, stored, unused):
+    (figure,), rest = read(typed, "件")
+    assert (in_words(figure), rest) == (stored, unused)
+
+
+def test_a_form_drops_nothing_and_says_what_it_would_take():
+    with pytest.raises(ValueError, match="「2名分以上」のように"):
+        read_whole("2～3名")
 
 
 @given(

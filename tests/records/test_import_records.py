@@ -260,3 +260,24 @@ def test_a_partner_with_a_similar_name_is_offered_for_matching():
     assert [(one.value, one.choices) for one in asked.unknown] == [("見本印刷", ["見本印刷株式会社"])]
     bring("outsourcings", HEADER, row, values={"委託先": {"見本印刷": "見本印刷株式会社"}})
     assert Partner.objects.count() == 1
+
+
+def test_a_period_and_a_partner_are_read_from_the_cells_that_offices_write():
+    header = [*HEADER, "終了年月日", "委託先の住所"]
+    rows = [
+        [TAX, "収納課", "保守", "見本電算㈱\n見本市本町1-1", "自 R3.4.1\n至 R4.3.31", "", ""],
+        [TAX, "収納課", "点検", "見本点検㈱（見本市本町2-2）", "R3.4.1から", "9月30日まで", "見本市本町3-3"],
+        [TAX, "収納課", "配送", "見本配送㈱", "H30.4.1～（毎年度更新）", "", ""],
+    ]
+    drafts = bring("outsourcings", header, *rows)
+    read = [(one.values["partner_name"], one.values["partner_address"], one.values["end"].end) for one in drafts]
+    assert read == [
+        ("見本電算㈱", "見本市本町1-1", date(2022, 3, 31)),
+        ("見本点検㈱", "見本市本町3-3", date(2021, 9, 30)),
+        ("見本配送㈱", "", None),
+    ]
+    unused = [remark.facts["unused"] for one in drafts for remark in one.remarks if remark.facts]
+    assert unused == ["見本市本町2-2", "毎年度更新"]
+    assert outcomes(bring("outsourcings", header, *rows)) == ["same"] * 3
+    (partner,) = bring("partners", ["名称"], ["見本電算株式会社　見本市本町1-1"])
+    assert (partner.is_new, partner.target("address")) == (False, "見本市本町1-1")

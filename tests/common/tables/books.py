@@ -97,15 +97,16 @@ def docx_row(*texts: str, span: int = 1) -> str:
     return f"<w:tr>{''.join(cell.format(span, text) for text in texts)}</w:tr>"
 
 
-def xls(*cells: tuple[int, int], sheets: int = 1) -> bytes:
-    """The records of a workbook whose sheets all point to the same numbers at these (row, column)."""
+def xls(*cells: tuple[int, int], sheets: int = 1, drawn: bytes = b"") -> bytes:
+    """The records of a workbook whose sheets all point to the same numbers at these (row, column), and `drawn`."""
 
     def record(code: int, form: str = "", *values: object) -> bytes:
         return struct.pack(f"<HH{form}", code, struct.calcsize(f"<{form}"), *values)
 
     font = record(0x31, "14xBB1s", 1, 0, b"a")
     head = record(0x809, "HH12x", 0x600, 5) + record(0x42, "H", 1200) + font + record(0xE0, "20x") * 16
+    head += record(0xEB) if drawn else b""
     start = len(head) + sheets * 13 + 4
     numbers = b"".join(record(0x203, "HHHd", row, column, 0, 1) for row, column in cells)
     names = record(0x85, "iBBBB1s", start, 0, 0, 1, 0, b"a") * sheets
-    return head + names + record(10) + record(0x809, "HH12x", 0x600, 16) + numbers + record(10)
+    return head + names + record(10) + record(0x809, "HH12x", 0x600, 16) + numbers + drawn + record(10)

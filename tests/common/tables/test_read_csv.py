@@ -142,7 +142,6 @@ def test_half_width_kana_of_cp932_are_no_euc():
 @pytest.mark.parametrize(
     ("name", "words"),
     [
-        ("業務.xls", "古いExcelの形式"),
         ("業務.xlsm", "マクロ付き"),
         ("業務.ods", "LibreOffice"),
         ("業務.exe", "この種類のファイル（.exe）"),

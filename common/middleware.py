@@ -1,0 +1,26 @@
+"""Says which day was taken for a date without a year, after a form was saved: without JavaScript there is no echo."""
+
+from collections.abc import Callable
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+
+from common.fields import completed_dates
+
+
+class DateEchoMiddleware:
+    """One message for all date fields of the request. A refused form shows the same beside each field."""
+
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
+        self.get_response = get_response
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        sentences: list[str] = []
+        before = completed_dates.set(sentences)
+        try:
+            response = self.get_response(request)
+        finally:
+            completed_dates.reset(before)
+        if sentences and request.method == "POST" and {"Location", "HX-Redirect"} & set(response.headers):
+            messages.info(request, "".join(dict.fromkeys(sentences)))
+        return response

@@ -1,0 +1,178 @@
+"""A cell as its number format shows it (ECMA-376, 18.8.31), for .xlsx and .xls; an .ods stores what it shows.
+
+A whole day is always 2022-03-31, with the words that its format sets around it: one spelling says the same as any.
+"""
+
+import operator
+import re
+from datetime import datetime
+from decimal import ROUND_HALF_UP, Context, Decimal
+from functools import lru_cache
+from typing import NamedTuple
+
+from openpyxl.styles.numbers import BUILTIN_FORMATS
+from openpyxl.utils.datetime import from_excel
+
+from common.tables.values import LONGEST_FORMAT, moment_text, number_text
+from common.wareki.eras import FIRST_DAY, era_of
+
+# Those of Japanese Excel, which no file spells out (18.8.30).
+BUILT_IN = (
+    BUILTIN_FORMATS
+    | dict.fromkeys((*range(27, 32), 35, 36, 50, 51, 53, 54, 56, 57, 58), "yyyy/m/d")
+    | dict.fromkeys((34, 52, 55), 'yyyy"年"m"月"')
+    | dict.fromkeys((32, 33), "h:mm")
+    | {5: '"¥"#,##0', 6: '"¥"#,##0', 7: '"¥"#,##0.00', 8: '"¥"#,##0.00'}
+)
+_TOKEN = re.compile(
+    r'"(?P<quoted>[^"]*)"?|[\\!](?P<escaped>.)|[_*].|\[(?P<bracket>[^\]]*)\]'
+    r"|(?P<code>general|g/標準|am/pm|a/p|e[+-]|y+|m+|d+|h+|s+|g+|e+|r+|a{3,}|[0#?.,%@/;])|(?P<plain>.)",
+    re.IGNORECASE | re.DOTALL,
+)
+_CONDITION = re.compile(r"(<=|>=|<>|<|>|=)\s*(-?\d+(?:\.\d+)?)")
+_COMPARE = {
+    "<=": operator.le,
+    ">=": operator.ge,
+    "<>": operator.ne,
+    "<": operator.lt,
+    ">": operator.gt,
+    "=": operator.eq,
+}
+_ROUNDING = Context(prec=1_000, rounding=ROUND_HALF_UP)
+_DATE_WORDS = re.compile(r"\A(?:[\s日時分秒.,]|[（(]\s*(?:曜日?)?[)）]|曜日)*|(?:令和|平成|昭和|[RHS])?元?年?\Z")
+_DIGITS, _WEEKDAYS = ("0", "#", "?"), ("aaa", "aaaa", "ddd", "dddd")
+
+
+class _Section(NamedTuple):
+    """`parts`: (code, literal text), of which one is empty."""
+
+    parts: list[tuple[str, str]]
+    condition: tuple[str, float] | None
+    codes: str  # the first letter of each
+
+
+@lru_cache(maxsize=256)
+def _sections(code: str) -> list[_Section]:
+    found: list[_Section] = []
+    parts: list[tuple[str, str]] = []
+    condition = None
+    for match in (*_TOKEN.finditer(code[:LONGEST_FORMAT]), None):
+        name = ";" if match is None else (match["code"] or "").lower()
+        if match is None or name == ";":
+            found.append(_Section(parts, condition, "".join(one[:1] for one, _ in parts)))
+            parts, condition = [], None
+        elif name:
+            parts.append(({"general": "G", "g/標準": "G", "e+": "E", "e-": "E"}.get(name, name), ""))
+        elif (bracket := match["bracket"]) is None:
+            parts.append(("", match["quoted"] or match["escaped"] or match["plain"] or ""))
+        elif said := _CONDITION.fullmatch(bracket):
+            condition = said[1], float(said[2])
+        elif re.fullmatch("h+|m+|s+", bracket, re.IGNORECASE):
+            parts.append(("[", ""))
+        elif bracket.startswith("$"):  # a currency, before its locale
+            parts.append(("", bracket[1:].partition("-")[0]))
+    return found
+
+
+@lru_cache(maxsize=256)
+def around_text(code: str) -> list[str] | None:
+    """The literals between which a text is shown: `text.join(…)`. Empty: it is hidden. None: it is as typed."""
+    sections = _sections(code)
+    last = sections[-1]
+    if "@" not in last.codes and len(sections) < 4:
+        return None
+    literals = "".join("\0" if name == "@" else text for name, text in last.parts).strip().split("\0", 1)
+    literals = [one.replace("\0", "") for one in literals]
+    return None if literals == ["", ""] or "G" in last.codes else [] if literals == [""] else literals
+
+
+def shown_text(text: str, code: str) -> str:
+    """「収納」 with the format @"課" is 収納課."""
+    literals = around_text(code)
+    return text if literals is None or not text else text.join(literals)
+
+
+@lru_cache(maxsize=4096, typed=True)  # a column repeats its days
+def shown_number(value: int | float, code: str, epoch: datetime) -> str:
+    """Empty where the format hides it."""
+    section, has_sign = _section_for(value, code)
+    if section is None:
+        return number_text(value)
+    if set(section.codes) & set("ymdhsger["):
+        try:
+            return _moment(value, section, epoch)
+        except (OverflowError, ValueError):
+            return "#VALUE!"
+    return ("-" * (has_sign and value < 0) + _number(abs(value), section)).strip()
+
+
+def _section_for(value: float, code: str) -> tuple[_Section | None, bool]:
+    """And whether a minus sign is still to be written."""
+    sections = [one for one in _sections(code)[:3] if "@" not in one.codes]
+    if not sections or not code:
+        return None, True
+    if any(one.condition for one in sections):
+        fitting = (one for one in sections if not one.condition or _COMPARE[one.condition[0]](value, one.condition[1]))
+        return next(fitting, None), True
+    at = 1 if value < 0 else 2 if value == 0 else 0
+    return (sections[at], False) if at < len(sections) else (sections[0], True)
+
+
+def _number(value: float, section: _Section) -> str:
+    parts, codes = section.parts, section.codes
+    if "E" in codes or "?/" in codes:  # an exponent or a fraction would round what people want in full
+        return number_text(value)
+    places = [at for at, (name, _) in enumerate(parts) if name in _DIGITS]
+    point = next((at for at, (name, _) in enumerate(parts) if name == "."), len(parts))
+    whole_places, fraction_places = [at for at in places if at < point], [at for at in places if at > point]
+    texts = [number_text(value) if name == "G" else text or name.strip("0#?,") for name, text in parts]
+    if places:
+        thousands = re.search(r"[0#?](,*)[^0#?]*\Z", codes)
+        scale = 2 * codes.count("%") - 3 * len(thousands[1] if thousands else "")
+        number = Decimal(number_text(value)).scaleb(scale, _ROUNDING)
+        number = number.quantize(Decimal(1).scaleb(-len(fraction_places)), context=_ROUNDING)
+        whole, _, fraction = f"{number:f}".partition(".")
+        whole = whole.lstrip("0").zfill(len("".join(parts[at][0] for at in whole_places).lstrip("#?")))
+        if whole and re.search("[0#?],+[0#?]", codes):
+            whole, whole_places = f"{int(whole):,}", whole_places[-1:]
+        for at in reversed(whole_places[1:]):
+            texts[at], whole = whole[-1:], whole[:-1]
+        texts[whole_places[0] if whole_places else point] = whole + ("" if whole_places else ".")
+        for at, digit in zip(fraction_places, fraction.rstrip("0").ljust(len(fraction), " "), strict=True):
+            texts[at] = digit.strip() or "0" * (parts[at][0] == "0")
+    return "".join(texts)
+
+
+def _moment(value: float, section: _Section, epoch: datetime) -> str:
+    codes = section.codes
+    moment = from_excel(value, epoch, timedelta="[" in codes)
+    if not isinstance(moment, datetime):
+        return moment_text(moment)
+    names = {name for name, _ in section.parts}
+    if "h" in codes and not set(codes) & set("yder"):
+        return moment_text(moment.time())
+    if names & {"d", "dd"} or moment.date() < FIRST_DAY or not set(codes) & set("ymer"):
+        marked = "".join("\0" if name and name not in _WEEKDAYS else text for name, text in section.parts)
+        lead, trail = marked.partition("\0")[0], marked.rpartition("\0")[2]
+        return whole_day(moment if "h" in codes else datetime.combine(moment, datetime.min.time()), lead, trail)
+    if "m" in codes and (not set(codes) & set("er") or names & {"mmm", "mmmm", "mmmmm"}):
+        trail = "".join(text for _, text in section.parts).partition("月")[2]
+        return f"{moment.year}年{moment.month}月{trail}"
+    return _in_part(moment, section)
+
+
+def whole_day(moment: datetime, lead: str = "", trail: str = "") -> str:
+    """With what its format writes before and behind it, such as 「自」, 「～」 or 「現在」."""
+    return (_DATE_WORDS.sub("", lead) + moment_text(moment) + _DATE_WORDS.sub("", trail)).strip()
+
+
+def _in_part(moment: datetime, section: _Section) -> str:
+    """A year, a 年度 or a month. An era that the format leaves out is added, because the cell knows it."""
+    era = era_of(moment.date())
+    year, literals = era.year_of(moment.year), "".join(text for _, text in section.parts)
+    unsaid = "" if "g" in section.codes or re.search("[令平昭RHS]", literals) else era.name
+    words = {"g": era.letter, "gg": era.name[0], "ggg": era.name, "e": f"{unsaid}{year}", "ee": f"{unsaid}{year:02}"}
+    words |= {"r": f"{era.name}{year}", "rr": f"{era.name}{year}", "m": str(moment.month), "mm": f"{moment.month:02}"}
+    return "".join(
+        str(moment.year) if name.startswith("y") else words.get(name, text or name) for name, text in section.parts
+    ).strip()

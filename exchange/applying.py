@@ -228,10 +228,12 @@ def _keep_reading(run: ImportRun, options: Options, reading: dict[str, Any], fat
     kept, _ = ImportReading.objects.get_or_create(run=run)
     choices = kept.report.get("choices", {}) | reading.get("choices", {})
     kept.report = reading | {"choices": choices, "earlier": kept.report.get("earlier", [])}
-    kept.save()
+    kept.report["parts"] = []
     run.sheet_parts.all().delete()
     for parts in batched(fates.parts() if fates else (), PARTS_A_STATEMENT):
+        kept.report["parts"] += [[part["sheet"], part["first_row"], part.pop("page")] for part in parts]
         ImportSheetPart.objects.bulk_create([ImportSheetPart(run=run, **part) for part in parts])
+    kept.save()
     if "lasting" in reading and kept.report["earlier"]:  # also for a file that is mended and uploaded again
         _remember(run, options, reading, actor)
 

@@ -179,8 +179,6 @@ class ImportSheetPart(models.Model):
     run = models.ForeignKey(ImportRun, models.CASCADE, related_name="sheet_parts", verbose_name="取込み")
     sheet = models.PositiveIntegerField("シート")  # its position among all
     first_row = models.PositiveIntegerField("最初の行")
-    page = models.PositiveIntegerField("登録される内容のページ")
-    is_left_out = models.BooleanField("シートの除外", default=False)
     content = models.JSONField("セルとその扱い", default=dict)
 
     class Meta:

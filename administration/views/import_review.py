@@ -64,12 +64,25 @@ class ViewImportView(ListView):
         return found if found is None else min(found, 2**31 - 1)
 
     @cached_property
-    def part(self) -> ImportSheetPart | None:
+    def part_at(self) -> int | None:
         page = 1 if "outcome" in self.values else self.number("page") or 1
-        return review.part_of(self.run, self.number("sheet"), self.number("row"), page)
+        return review.part_at(self.report, self.number("sheet"), self.number("row") or 0, page)
+
+    @cached_property
+    def part(self) -> ImportSheetPart | None:
+        if self.part_at is None:
+            return None
+        sheet, row, _ = self.report["parts"][self.part_at]
+        return self.run.sheet_parts.filter(sheet=sheet, first_row=row).first()
 
     def get_queryset(self) -> Any:
         return self.run.found.all()
+
+    def paginate(self, rows: Any) -> ListPage:
+        """A row of the sheet that is asked for brings its entries along."""
+        if "row" in self.request.GET and not self.request.GET.keys() & {"page", "outcome"} and self.part_at is not None:
+            self.request.GET = QueryDict(url_with(self.request.GET, page=self.report["parts"][self.part_at][2])[1:])
+        return super().paginate(rows)
 
     def outcome_choices(self) -> list[tuple[str, str]]:
         return [(each.value, f"{each.label} {getattr(self.run, each.value):,}件") for each in Outcome if self.run.rows]
@@ -147,9 +160,9 @@ class ViewImportView(ListView):
         chosen, sheets = None, self.report.get("grid", [])
         with suppress(ValueError):
             chosen = Range.parse(self.request.GET["range"]) if self.request.GET.get("range") else None
-        places = list(self.run.sheet_parts.order_by("sheet", "first_row").values_list("sheet", "first_row", "page"))
+        places = self.report["parts"]
         urls = [self.here + f"?sheet={sheet}&row={row}&page={page}" for sheet, row, page in places]
-        at = places.index((part.sheet, part.first_row, part.page))
+        at = self.part_at or 0
         firsts = {place[0]: url for place, url in reversed(list(zip(places, urls, strict=True)))}
         targets = self._own(TargetsForm) or self.targets_form()
         return {

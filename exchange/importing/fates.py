@@ -124,7 +124,7 @@ class Fates:
         """
         record, spots = draft.record, self.spots.get(draft.record.place, {})
         cells = {}
-        for label in record.cells.keys() | record.stands_for.values() - {""}:
+        for label in {*record.cells, *record.stands_for.values()} - {""}:
             texts = (record.file_text(label), record.cells.get(label))
             cells[label] = [str(spots.get(label, "")), *(None if text == values.get(label) else text for text in texts)]
         said = {
@@ -137,7 +137,7 @@ class Fates:
         return {"place": place, "spot": spot, "cells": cells} | {name: value for name, value in said.items() if value}
 
     def parts(self) -> Iterator[dict[str, Any]]:
-        """The fields of each ImportSheetPart."""
+        """The fields of each ImportSheetPart, and the `page` of its entries."""
         page = 1
         for index, layout in enumerate(self.layouts):
             rows: list[tuple[SheetRow, list[Cell]]] = []
@@ -173,7 +173,7 @@ def _part(index: int, page: int, layout: Layout, rows: list[tuple[SheetRow, list
         "headings": [headings.get(at, "") for at in range(width)],
         "rows": [[row.number, _drawn(row, cells, width, spans, numbers)] for row, cells in rows],
     }
-    return {"sheet": index, "first_row": numbers[0], "page": page, "is_left_out": bool(layout.why), "content": content}
+    return {"sheet": index, "first_row": numbers[0], "page": page, "content": content}
 
 
 def _drawn(

@@ -108,6 +108,7 @@ class TableProposer:
     def __init__(self, area: Area, headings: Headings, options: Options, table: Table | None) -> None:
         self.area, self.headings, self.options, self.table = area, headings, options, table
         self.labels: set[str] = set()
+        self.page_tops: set[int] = set()  # rows under a header, which may say a department again
         self.continued: list[SheetRow] = []
         self.above: SheetRow | None = None  # the first row of the entry that the next row may continue
         self.last, self.gone = 0, LeftOut.TITLE  # the last row, and why its entry is left out, if it is
@@ -180,6 +181,10 @@ class TableProposer:
 
     def _begin(self, header: Sequence[SheetRow], below: Sequence[SheetRow]) -> None:
         before, table = self.table, Table(header, self.headings, is_turned=self.area.is_turned)
+        self.page_tops.update(row.number for row in below)
+        if before and before.columns == table.columns and before.words == table.words:  # on the next printed page
+            self.last = header[-1].number
+            return
         # A 単票 with its headings above their values: other headings for the one entry.
         if below and before and len(before.entries) == 1 and table.labels and table.labels.isdisjoint(self.labels):
             self._say(Kind.CONTINUE, below[0], below[0])
@@ -217,6 +222,7 @@ class TableProposer:
                 self.area.bands[row.number] = row.cells[cells[0]]
             if not goes_on or why == LeftOut.TITLE:
                 self.above, self.gone = row if why in _ENTRIES else None, why
+                table.entries += [row] * (why in (LeftOut.HIDDEN, LeftOut.STRUCK))  # it still says its department
         elif self.area.mask(Kind.CONTINUE, row.number):
             return
         elif goes_on and self._say(Kind.CONTINUE, row, row):
@@ -266,7 +272,7 @@ class TableProposer:
             label
             for label in gaps
             if not any(
-                one == other != "" and not is_joined(row)
+                one == other != "" and not is_joined(row) and row.number not in self.page_tops
                 for (one, other), row in zip(pairwise(texts[label]), rows[1:], strict=True)
             )
         }

@@ -11,19 +11,19 @@ from exchange.cells import Day
 from exchange.columns import Column
 from exchange.importing.fates import Fate
 from exchange.importing.operations import Range
-from exchange.models import ImportRow, ImportRun, ImportSheetPart
+from exchange.models import ImportRow, ImportSheetPart
 
 _ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 _RANK = [Fate.OPEN, Fate.STORED, Fate.HEADING, Fate.LEFT_OUT]  # the first of its cells' fates is a row's
 
 
-def part_of(run: ImportRun, sheet: int | None, row: int | None, page: int) -> ImportSheetPart | None:
-    """The part with that row of that sheet; without them, the first beside that page of entries."""
-    parts = run.sheet_parts.all()
-    if sheet is None:
-        return parts.filter(page__gte=page).order_by("is_left_out", "sheet", "first_row").first()
-    own = parts.filter(sheet=sheet)
-    return own.filter(first_row__lte=row or 0).order_by("-first_row").first() or own.order_by("first_row").first()
+def part_at(report: Mapping[str, Any], sheet: int | None, row: int, page: int) -> int | None:
+    """Which of the report's `parts` (sheet, first row, page) has that row; without a sheet, that page of entries."""
+    parts = list(enumerate(report.get("parts", ())))
+    if own := [(at, first) for at, (index, first, _) in parts if index == sheet]:
+        return max((at for at, first in own if first <= row), default=own[0][0])
+    read = [(at, own_page) for at, (index, _, own_page) in parts if not report["grid"][index]["why"]]
+    return next((at for at, own_page in read if own_page >= page), read[-1][0] if read else 0 if parts else None)
 
 
 def grid(part: ImportSheetPart, chosen: Range | None) -> dict[str, Any]:

@@ -39,9 +39,14 @@ def labels_down(rows: Sequence[SheetRow], headings: Headings) -> set[str]:
 
 def is_form(rows: Sequence[SheetRow], headings: Headings) -> bool:
     """One entry beside the headings, and not one in each of several columns."""
-    named = [cells for row in rows[: FIRST_ROWS * 2] if (cells := cells_of(row)) and headings.label_of(cells[0][1])]
-    several = [cells for cells in named if len(cells) > 2 and not any(headings.label_of(text) for _, text in cells[1:])]
-    return bool(named) and (named[0] not in several or len(several) * 3 < len(named) * 2)
+    is_several = []
+    for row in rows[: FIRST_ROWS * 2]:
+        if (cells := cells_of(row)) and (label := headings.label_of(cells[0][1])):
+            is_own = label in headings.required and not headings.columns[label].widget.is_said_once
+            if is_own and len(cells) < 3 and not row.covered:
+                return True
+            is_several.append(len(cells) > 2 and not any(headings.label_of(text) for _, text in cells[1:]))
+    return bool(is_several) and (not is_several[0] or sum(is_several) * 3 < len(is_several) * 2)
 
 
 def bands(rows: Sequence[SheetRow], headings: Headings) -> list[Range]:
@@ -101,6 +106,8 @@ class FormProposer:
         is_lone = len(cells) == 1 and not self.headings.label_of(first)
         fills_row = row.width == self.width and len(cells) == 1
         is_value = at > self.position or (is_lone and self.is_across and fills_row and not NOTE.match(first))
+        if is_lone and is_value and not is_joined(row) and NOTE.match(first):
+            return  # of the item, or about the form
         if is_lone and not is_value and not self.layout.mask(Kind.HEADING, row.number):
             self.position, self.is_across = LAST_COLUMN, False
             if not self.values or NOTE.match(first) or (len(first) < _TITLE and (row.covered or self._is_title(first))):

@@ -25,7 +25,7 @@ DAY = "R3.4.1"
 
 def build():
     section = DepartmentFactory(name="収納課")
-    return section, DepartmentFactory(name="税務課"), person(Role.OFFICE, section)
+    return section, DepartmentFactory(name="税務課", parent=section.parent), person(Role.OFFICE, section)
 
 
 _rows, ward = shared(build)
@@ -51,11 +51,7 @@ class Page:
         return [" ".join(one.text_content().split()) for one in self.tree.xpath(path)]
 
     def follow(self, words):
-        self.open(
-            self.tree.xpath(f"//main//a[normalize-space(text()[last()])='{words}' or normalize-space()='{words}']")[
-                0
-            ].get("href")
-        )
+        self.open(self.tree.xpath(f"{QUESTIONS}//a[contains(., '{words}')]/@href")[0])
 
     def press(self, words, within="//main", **typed):
         button = self.tree.xpath(f"{within}//button[contains(., '{words}')]")[0]

@@ -60,6 +60,7 @@ class Text(Widget):
     is_dated = False  # it reads 「…（令和5年4月1日現在）」, which a heading may say for all rows
     reads_ditto = False  # the register resolves 同上 itself
     reads_blanks = False  # it takes an empty cell for the one above, so merged cells and 同上 reach it empty
+    pattern: re.Pattern[str] | None = None  # of values that tell their column without a heading
     is_said_once = False  # a table may give it for the first of several entries only
 
     def options(self) -> list[str]:

@@ -1,5 +1,6 @@
 """移行値の表: one row for each fiscal year, in from a file and out again."""
 
+import re
 from collections.abc import Iterator, Sequence
 from copy import copy
 from typing import Any
@@ -43,6 +44,8 @@ class Count(Text):
 class Year(Count):
     """年度, written as 「令和3年度」."""
 
+    pattern = re.compile(r"\s*(?:(?:令和|平成|昭和|[RHSＲＨＳ])?\s*(?:\d+|元)\s*年度|[RHSＲＨＳ](?:\d+|元))\s*")
+
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int:
         """The calendar year in which it begins."""
         if not plain(value):
@@ -73,8 +76,18 @@ class CarriedOverResource(RegisterResource):
         "requests", "開示等請求件数", "請求件数", "開示等請求", "開示請求", "開示請求件数", "自己情報開示請求"
     )
     requesters = _figure("requesters", "請求者数", "開示等請求者数")
-    appeals = _figure("appeals", "審査請求件数", "審査請求", "不服申立て件数", "不服申立て", "不服申立", "不服申立件数")
-    activities = _figure("activities", "業務登録数", "業務登録", "業務登録件数", "個人情報取扱事務", note="年度末の数")
+    appeals = _figure(
+        "appeals", "審査請求件数", "審査請求", "不服申立て件数", "不服申立て", "不服申立", "不服申立件数", "異議申立て"
+    )
+    activities = _figure(
+        "activities",
+        "業務登録数",
+        "業務登録",
+        "業務登録件数",
+        "個人情報取扱事務",
+        "個人情報取扱事務登録数",
+        note="年度末の数",
+    )
     files = _figure("files", "ファイルの登録数", "個人情報ファイル数", "個人情報ファイル", note="年度末の数")
     published_files = _figure("published_files", "個人情報ファイル簿", note="令和5年度以降の報告に載ります")
     outsourcings = _figure("outsourcings", "委託の業務数", "外部委託", "外部委託件数", "委託件数", note="年度末の数")

@@ -15,14 +15,14 @@ from exchange.importing.headers import find_header
 from exchange.importing.headings import ASIDE, CHOSEN, GUESSED, SYNONYM, Headings
 from exchange.importing.layouts import Layout, filled, summary
 from exchange.importing.operations import Kind, Operation, Range
-from exchange.importing.proposals import Table, TableProposer
+from exchange.importing.proposals import Table, TableProposer, department_in
 from exchange.importing.values import Tidier
 from exchange.options import LeftOut, Options
 from exchange.questions import Question
 from exchange.rows import Omitted, Place, Record, Source
 
 # Offered as columns: some books say the department nowhere else, and a 単票 may go on under its table.
-SHEET_NAME, BAND, OUTSIDE = BESIDE = ("シート名", "表の途中の小見出し", "表の外の文")
+SHEET_NAME, BAND, OUTSIDE = BESIDE = ("シート名", "表題・小見出しの課名", "表の外の文")
 EXAMPLES = 3
 PUBLIC_COPY = "公表用のCSVです。公表しない内容が省かれているため、登録済みの値は書き換えません。"
 WHICH_SIDE = (
@@ -30,7 +30,6 @@ WHICH_SIDE = (
 )
 _PUBLIC_FRAME = {"識別子", "アドレス"}  # docs/open-data.md
 _EXAMPLE_SHEET = re.compile("記入例|記載例|入力例|作成例")
-_DEPARTMENT = re.compile(r"[\s【〔<＜■●◆○]*(.*(?:課|室|所|センター|事務局))[\s】〕>＞]*")
 _TITLE = re.compile(r"[^:：、。]{0,40}(?:[簿票表届書帳]|一覧|様式|関係|現在)(?:[（(][^:：、。]{0,20}[)）])?|[-\s\d/]+")
 
 
@@ -120,6 +119,9 @@ class _Proposer:
         for at in () if LeftOut.HIDDEN in self.options.taken else sorted(layout.sheet.hidden_columns):
             if at < limits.MAX_COLUMNS and any(row.at(at) for row in rows):
                 layout.propose(Kind.LEAVE, Range(left=at, right=at), LeftOut.HIDDEN)
+        layout.areas[0].bands |= {
+            0: name for one in layout.sheet.asides if not one.row and (name := department_in(one.text))
+        }
         if goes_on:
             layout.propose(Kind.CONTINUE, Range(rows[0].number, 0, rows[0].number))
         labels, self.form = set(self.form if goes_on else ()), set()
@@ -220,16 +222,23 @@ def _ask_about(found: Understood, layout: Layout, aside: Aside, place: Place, te
 
 
 def _add_surroundings(block: Block, headings: Headings, options: Options, *, has_sheets: bool) -> None:
-    """The sheet's name and the titles between the entries; they are the department where nothing else is."""
+    """What a required column says may stand elsewhere: in the sheet's name, in titles, or under no heading."""
+    said = {one.target for one in block.sources if any(record.cells.get(one.heading) for record in block.records)}
+    lacking = headings.required - said - options.constants.keys()
+    for source in (source for source in block.sources if lacking and source.is_undecided):
+        if (label := headings.label_by_values([one.cells.get(source.heading, "") for one in block.records])) in lacking:
+            source.target, source.verdict, lacking = label, SYNONYM, lacking - {label}
+    department = next((label for label in lacking if isinstance(headings.columns[label].widget, DepartmentName)), "")
     name = block.layout.sheet.name or block.layout.book.name
-    said = {*options.constants, *(source.target for source in block.sources)}
-    lacking = [one.label for one in headings.columns.values() if one.required and one.label not in said]
-    lacking = [label for label in lacking if isinstance(headings.columns[label].widget, DepartmentName)]
     for heading, texts in ((BAND, block.bands), (SHEET_NAME, [name] * len(block.records))):
-        names = [_DEPARTMENT.fullmatch(text) for text in texts]
         target, verdict = headings.find((heading,))
-        if lacking and verdict != CHOSEN and names and all(names):
-            target, verdict, texts = lacking.pop(), SYNONYM, [match[1] for match in names if match]
+        if (
+            department
+            and verdict != CHOSEN
+            and texts
+            and all(department_in(one, is_between=True) for one in set(texts))
+        ):
+            target, verdict, department = department, SYNONYM, ""
         if target or (has_sheets if heading == SHEET_NAME else any(texts)):
             block.sources.append(Source((heading,), "", target, verdict if target else ASIDE))
             for record, text in zip(block.records, texts, strict=True):

@@ -13,7 +13,7 @@ from exchange.importing.operations import Kind, Operation, Range
 from exchange.importing.proposals import SECOND_LINE
 from exchange.options import LeftOut, Options
 from exchange.questions import Question
-from exchange.rows import Place, Record, Source
+from exchange.rows import DITTO, Place, Record, Source
 
 STRAY = "「{text}」だけが記載された行です。前の行の続きか、除外するかを選択してください。"
 LOOSE = "「{text}」には見出しがありません。除外するか、見出しまたは前の行の続きに指定してください。"
@@ -68,7 +68,7 @@ class EntryReader:
 
     def read(self, area: Area) -> None:
         """Fills `area.lines` too."""
-        self.area, self.band = area, ""
+        self.area, self.band = area, area.bands.get(0, "")
         self.first: int | None = None  # the area's first row with an entry
         masks = {row.number: mask for row in area.view if (mask := self._heads(row))}
         self.carries = bool(area.layout.proposed[Kind.CARRY] or area.layout.applied[Kind.CARRY])
@@ -173,18 +173,19 @@ class EntryReader:
         """Beside no heading, a cell that continues belongs to the item above it in the sheet."""
         if all(at in self.columns for at in cells):
             return self.columns
-        if not self.area.is_turned:
-            for at in (at for at in cells if at not in self.columns):
-                self.columns[at] = Source((NO_HEADING.format(letter=column_letter(at)),), column_letter(at))
+        area, inherited = self.area, {}
+        for at in (at for at in cells if at not in self.columns):
+            if area.is_turned and continued >> at & 1 and (before := [one for one in self.parts if one < at]):
+                inherited[at] = self.columns[max(before)]
+            elif area.is_form:
+                self._leave_open(row, [at])
+            else:
+                letter = "" if area.is_turned else column_letter(at)
+                heading = NO_HEADING.format(letter=letter) if letter else f"（{area.rows[at].number}行目）"
+                self.columns[at] = Source((heading,), letter)
                 self.blocks[-1].sources.append(self.columns[at])
-            self.headings.match(self.blocks[-1].sources)
-            return self.columns
-        columns = dict(self.columns)
-        for at in cells:
-            if at not in columns and continued >> at & 1 and (before := [one for one in self.columns if one < at]):
-                columns[at] = self.columns[max(before)]
-        self._leave_open(row, [at for at in cells if at not in columns])
-        return columns
+                self.headings.match(self.blocks[-1].sources)
+        return self.columns | inherited if inherited else self.columns
 
     def _leave_open(self, row: SheetRow, cells: list[int]) -> None:
         area = self.area
@@ -236,7 +237,10 @@ class EntryReader:
         self, record: Record, row: SheetRow, cells: list[int], columns: dict[int, Source], heads: int, *, is_first: bool
     ) -> None:
         area = self.area
+        said = set() if is_first or area.is_form else {(source.heading, text) for _, source, text in self.pieces}
         for at in cells:
+            if said and ((columns[at].heading, row.cells[at]) in said or row.cells[at].strip() in DITTO):
+                continue  # a further row that repeats its entry's number or name
             text = self._unstruck(record, row, at, columns[at]) if at in row.unstruck else row.cells[at]
             self.pieces.append(((at, row.number) if area.is_turned else (row.number, at), columns[at], text))
         if not is_first:

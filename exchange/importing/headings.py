@@ -90,6 +90,11 @@ class Headings:
                 return self.known[key]
         return "", SERIAL if keys[-1] in _SERIALS else ASIDE
 
+    def label_by_values(self, texts: Sequence[str]) -> str:
+        """The register's heading for a column without one, where its values leave no doubt, as years do."""
+        telling = [(label, one.widget.pattern) for label, one in self.columns.items() if one.widget.pattern]
+        return next((label for label, pattern in telling if texts and all(map(pattern.fullmatch, texts))), "")
+
     def score(self, headings: Iterable[Sequence[str]]) -> int:
         """How many of the register's columns they name."""
         return len({self.find(parts)[0] for parts in headings} - {""})

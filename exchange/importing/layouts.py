@@ -188,7 +188,7 @@ class Area:
 
     strays  the rows that are neither an entry nor surely the rest of one
     guesses row → the question about a proposal that no other row bears out
-    bands   row → the title between entries that stands in it
+    bands   row → the department that a title in it says, if any; 0 stands before all
     lines   row → the entry that it went into, and the column of each of its cells
     """
 

@@ -6,7 +6,7 @@ from itertools import islice, pairwise
 
 from common.tables.sheets import SheetRow
 from common.text import name_key
-from exchange.cells import Day, Lines
+from exchange.cells import Day, Lines, PartialDay
 from exchange.columns import Column
 from exchange.departments import DepartmentName
 from exchange.importing.headers import DEEPEST, Header, distinct, find_header, is_joined, parts_of, sources_of
@@ -14,13 +14,16 @@ from exchange.importing.headings import SERIAL, Headings
 from exchange.importing.layouts import Area, filled, summary
 from exchange.importing.operations import Kind
 from exchange.options import LeftOut, Options
+from exchange.rows import DITTO
 
 NOTE = re.compile(r"\s*(?:[※*＊]|[（(]?(?:注|備考|出典|資料|作成)[\d０-９]*[)）:：\s]|以\s*上\s*$|以下余白)")
 EXAMPLE = re.compile(r"\s*(?:[（(【<＜]?(?:記入|記載|入力)?例[\d０-９]?(?:[)）】>＞:：]|\s*$)|(?:記入|記載|入力)例\s)")
 # The second line of a cell that takes one value: the end of a period, an address under a name, another box.
-SECOND_LINE = re.compile(
-    r"\s*(?:至\s*[:：\dRH令平昭]|[～〜~]|〒|(?:東京都|北海道|.{2}府|.{2,3}県)\S*[区市町村]\S*[\d０-９])"
-)
+SECOND_LINE = re.compile(r"\s*(?:至\s*[:：\dRH令平昭]|[～〜~]|〒|\S{1,12}[区市町村]\S{0,12}\d+[-－ー丁番])")
+# A department as a title: labelled or in brackets anywhere, and bare between the entries.
+_NAME = r"((?:\S+[部局]\s*)?[^\s:：【】]+(?:課|室|所|センター|事務局))"
+_TITLED = re.compile(rf"(?:(?:所管|担当|主管)[課部署名]*\s*[:：]\s*|^\s*[【〔<＜■●◆○]\s*){_NAME}[\s】〕>＞）)]*$")
+_BARE = re.compile(rf"\s*{_NAME}\s*")
 _BOX = re.compile(r"\s*[□☐■☑☒]")
 _BULLET = re.compile(r"\s*[【■●◆○〔<＜]")
 _TOTAL = re.compile(r"[【(]?(?:\S{0,10}[合小総]計|計|件数|total)[】)]?:?(?:[\d,]+\D{0,4})?|全[\d,]+\D{1,4}")
@@ -29,6 +32,12 @@ _NUMBER = re.compile(r"(?:no\.?)?[\d-]+\.?")
 _HINT = re.compile(r"[（(][^（()）]*[)）]|※.*", re.DOTALL)
 _KEYS = ("id", "number")
 _ENTRIES = (LeftOut.HIDDEN, LeftOut.STRUCK, LeftOut.EXAMPLE)  # whose further lines go with them
+
+
+def department_in(title: str, *, is_between: bool = False) -> str:
+    """The department that a title says for the entries under it. One above the table may only be its author."""
+    found = len(title) < 80 and (_TITLED.search(title) or (is_between and _BARE.fullmatch(title)))
+    return found[1] if found else ""
 
 
 def is_prose(column: Column | None) -> bool:
@@ -57,6 +66,7 @@ class Table:
         self.required = [at for at, column in self.columns.items() if column.required]
         self.keys = [at for at, one in self.sources.items() if one.verdict == SERIAL]
         self.keys += [at for at, column in self.columns.items() if column.attribute in _KEYS]
+        self.dates = [at for at, column in self.columns.items() if isinstance(column.widget, Day | PartialDay)]
         self.own, self.groups = [], dict[str, list[int]]()
         for at in self.required:
             if self.columns[at].widget.is_said_once:
@@ -86,20 +96,40 @@ class Table:
         """Whether a row is the rest of the entry that began in `above`; None where it is no entry either."""
         if above and row.covered and self.required and all(map(row.continues, self.required)):
             return True
-        if not self.own or any(row.at(at).strip() for at in self.keys):
+        is_numbered = above is not None and any(above.at(at) for at in self.keys)
+        numbers = [at for at in self.keys if row.at(at).strip()]
+        if not self.own or any(at in self.columns or not _repeats(row, above, at) for at in numbers):
             return False
-        cells = filled(row)
-        written = [at for at in self.own if at in cells and not SECOND_LINE.match(row.cells[at])]
+        cells = [at for at in filled(row) if not (is_numbered and _repeats(row, above, at))]
+        written = [at for at in self.own if at in cells and not _is_second_line(row, above, at)]
+        is_rest = all(self._adds(row, above, at) for at in cells)
         if len(written) == len(self.own):
-            return False
-        is_rest = all(
-            is_prose(self.columns.get(at)) or SECOND_LINE.match(row.cells[at]) or _BOX.match(row.cells[at])
-            for at in cells
-        )
-        if above and is_rest and (not written or any(above.at(at) for at in self.keys)):
+            return is_numbered and is_rest and self.lacks_facts(row, above)
+        if above and is_rest and (is_numbered or not written):
             return True
-        is_lacking = not self._has_own(row) if is_rest else not any(row.shown(at).strip() for at in self.own)
-        return None if is_lacking else False
+        is_lacking = is_numbered or is_rest
+        return None if (not self._has_own(row) if is_lacking else not any(map(row.shown, self.own))) else False
+
+    def _adds(self, row: SheetRow, above: SheetRow | None, at: int) -> bool:
+        """A department's second line is checked when the whole is looked up."""
+        column = self.columns.get(at)
+        is_text = is_prose(column) or (column is not None and column.widget.takes_parts)
+        return is_text or _is_second_line(row, above, at) or bool(_BOX.match(row.cells[at]))
+
+    def lacks_facts(self, row: SheetRow, above: SheetRow | None) -> bool:
+        """Whether the entry above has a date, and this row only texts."""
+        has_date = above is not None and any(above.at(at) for at in self.dates)
+        return (
+            has_date and not any(map(row.shown, self.dates)) and all(self._adds(row, above, at) for at in filled(row))
+        )
+
+
+def _repeats(row: SheetRow, above: SheetRow | None, at: int) -> bool:
+    return above is not None and (row.cells[at] == above.shown(at) or row.cells[at].strip() in DITTO)
+
+
+def _is_second_line(row: SheetRow, above: SheetRow | None, at: int) -> bool:
+    return bool(SECOND_LINE.match(row.cells[at]) or (above and above.at(at).rstrip().endswith((*"～〜~", "から"))))
 
 
 class TableProposer:
@@ -195,8 +225,8 @@ class TableProposer:
         self.labels |= table.labels
 
     def _before_header(self, row: SheetRow, has_table: bool) -> None:
-        if has_table and len(filled(row)) < 3:
-            self._say(Kind.LEAVE, row, row)
+        if has_table and len(filled(row)) < 3 and self._say(Kind.LEAVE, row, row):
+            self.area.bands |= {row.number: name for cell in row.cells if (name := department_in(cell))}
 
     def _foot(self, table: Table, rows: Sequence[SheetRow]) -> int:
         """Where lone lines begin that an empty row parts from the table's end."""
@@ -219,7 +249,7 @@ class TableProposer:
         why = self.gone if goes_on and self.gone in _ENTRIES else why
         if why and why not in self.options.taken and self._say(Kind.LEAVE, row, row, why):
             if why == LeftOut.TITLE and len(cells) == 1 and not NOTE.match(row.cells[cells[0]]):
-                self.area.bands[row.number] = row.cells[cells[0]]
+                self.area.bands[row.number] = department_in(row.cells[cells[0]], is_between=True)
             if not goes_on or why == LeftOut.TITLE:
                 self.above, self.gone = row if why in _ENTRIES else None, why
                 table.entries += [row] * (why in (LeftOut.HIDDEN, LeftOut.STRUCK))  # it still says its department
@@ -232,6 +262,10 @@ class TableProposer:
                 self.area.strays.add(row.number)
             else:
                 table.entries.append(row)
+            if not goes_on and goes_on is not None and table.lacks_facts(row, above):
+                self.area.guesses[row.number] = (
+                    f"日付のない「{summary(row)[:40]}」を1件としました。正しいか確認してください。"
+                )
             self.above, self.gone = row, LeftOut.TITLE
 
     def _why_not(self, table: Table, row: SheetRow, cells: list[int], *, goes_on: bool) -> LeftOut | None:
@@ -296,6 +330,7 @@ def _why_not_alone(table: Table, row: SheetRow, at: int, *, goes_on: bool) -> Le
         return None
     spans = any(table.sources.get(one) is not source for one, cell in row.covered.items() if cell.merge.left == at)
     is_band = _BULLET.match(text) and not (goes_on and at in table.columns)
+    is_band = is_band or (not table.groups and at in table.own and len(table.own) > 1 and _BARE.fullmatch(text))
     is_margin = source is None and at < min(table.sources)
     return LeftOut.TITLE if spans or is_band or is_serial or is_margin or NOTE.match(text) else None
 

@@ -6,12 +6,12 @@ from itertools import pairwise
 
 from common.tables.limits import LAST_ROW
 from common.tables.sheets import SheetRow
-from exchange.cells import Choice
+from exchange.cells import Answer, Choice
 from exchange.importing.headers import FIRST_ROWS, is_joined
 from exchange.importing.headings import CHOSEN, EXACT, Headings
 from exchange.importing.layouts import Area, filled
 from exchange.importing.operations import LAST_COLUMN, Kind, Range
-from exchange.importing.proposals import EXAMPLE, NOTE, is_prose
+from exchange.importing.proposals import EXAMPLE, NOTE, department_in, is_prose
 from exchange.options import LeftOut, Options
 
 _ITEM_NUMBER = re.compile(r"[（(]?[\d０-９①-⑳]{1,2}[)）.．]?")
@@ -33,8 +33,10 @@ def first_cells(rows: Sequence[SheetRow]) -> list[str]:
 
 
 def labels_down(rows: Sequence[SheetRow], headings: Headings) -> set[str]:
-    """The register's columns that the rows begin with."""
-    return set(map(headings.label_of, first_cells(rows))) - {""}
+    """The register's columns that the rows begin with, also under a group's name, or that a row's values tell."""
+    texts = [[text for _, text in cells_of(row)] for row in rows[: FIRST_ROWS * 2]]
+    labels = {next(filter(None, map(headings.label_of, cells[: 1 + (len(cells) > 2)])), "") for cells in texts}
+    return (labels | {headings.label_by_values(cells[-2:]) for cells in texts[:5] if len(cells) > 1}) - {""}
 
 
 def is_form(rows: Sequence[SheetRow], headings: Headings) -> bool:
@@ -113,6 +115,7 @@ class FormProposer:
             if not self.values or NOTE.match(first) or (len(first) < _TITLE and (row.covered or self._is_title(first))):
                 self.layout.propose(Kind.LEAVE, Range(row.number, 0, row.number))
                 self.titles += [first] * (not self.values)
+                self.area.bands[0] = self.area.bands.get(0) or department_in(first)
             return
         if not is_value:
             self._heading(row, at, first)
@@ -143,7 +146,7 @@ class FormProposer:
         if is_last or not self.label:
             return False
         column = self.headings.columns[self.label]
-        takes_more = is_prose(column) or isinstance(column.widget, Choice) or _PART_OF_A_VALUE.fullmatch(text)
+        takes_more = is_prose(column) or isinstance(column.widget, Answer | Choice) or _PART_OF_A_VALUE.fullmatch(text)
         return not takes_more if has_value else label == self.label and not is_prose(column)
 
     def _heading(self, row: SheetRow, at: int, text: str) -> None:

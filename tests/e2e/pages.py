@@ -598,6 +598,7 @@ def imports():
         register_file(right),
         register_file(right, wrong),
         register_file(right[:2], header=["業務登録番号", "業務の名称"]),
+        register_file((*right, "控え"), header=["業務登録番号", "業務の名称", "所管課", "登録年月日", "メモ"]),
     ]
     runs = [begin_import(registers.get("registry"), name="台帳.csv", content=each, actor=office) for each in tables]
     for run in runs:

@@ -154,6 +154,41 @@ def test_a_contract_over_two_rows_and_a_business_said_once():
     assert (second["業務の名称"], second["所管課"]) == ("見本税", "収納課")
 
 
+@pytest.mark.parametrize("further", [["1", "見本講座", "収納課", "H28.4.1"], ["1", "", "", ""], ["", "〃", "〃", "〃"]])
+def test_a_further_row_may_repeat_its_entry(further):
+    rows = [["No", *ITEMS], ["1", *ROWS[0], "氏名"], [*further, "病歴"], ["2", *ROWS[1], ""]]
+    assert cells(book(rows)) == [CLEAN[0] | {"記録項目": "氏名\n病歴"}, CLEAN[1] | {"記録項目": ""}]
+
+
+def test_a_row_of_texts_without_a_date_continues_a_numbered_incident_and_is_asked_about_otherwise():
+    rows = [
+        ["No", "発生日", "種別", "内容", "原因"],
+        ["1", "R6.5.1", "紛失", "名簿を", "不注意"],
+        ["", "", "", "紛失", "多忙"],
+    ]
+    assert column("内容", book(rows), code="incidents") == ["名簿を\n紛失"]
+    assert asked(book([row[1:] for row in rows]), code="incidents") == [False]
+
+
+@pytest.mark.parametrize(
+    ("title", "department"), [("所管課：収納課", "収納課"), ("【収納課】", "収納課"), ("情報公開課", None)]
+)
+def test_a_title_gives_the_department_unless_it_may_be_the_author(title, department):
+    assert column("所管課", book([[title], HEAD[::2], ROWS[0][::2]])) == [department]
+
+
+@pytest.mark.parametrize("corner", ["", "区分＼年度"])
+def test_years_are_known_without_a_heading(corner):
+    rows = [
+        [corner, "単位", "平成19年度", "平成20年度", "合計"],
+        ["開示請求", "件", "12", "15", "27"],
+        ["審査請求", "件", "0", "1", "1"],
+    ]
+    assert [(row["年度"], row["開示等請求の件数"]) for row in cells(book(rows), code="yearly_figures")] == [
+        ("平成19年度", "12"), ("平成20年度", "15"),
+    ]  # fmt: skip
+
+
 def test_a_row_that_may_be_anything_is_asked_about_and_answered_by_an_operation():
     file = book([[*HEAD, "変更年月日", "廃止年月日"], ROWS[0], ["", "", "", "", "R2.4.1"], ROWS[1]])
     assert asked(file) == [True]

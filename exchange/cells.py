@@ -58,6 +58,7 @@ class Text(Widget):
     label = ""  # of its column
     today = date.max
     is_dated = False  # it reads 「…（令和5年4月1日現在）」, which a heading may say for all rows
+    reads_merges = False  # although it `reads_blanks`, a merged cell reaches it with its text
     reads_ditto = False  # the register resolves 同上 itself
     reads_blanks = False  # it takes an empty cell for the one above, so merged cells and 同上 reach it empty
 

@@ -72,7 +72,8 @@ class Chart:
             is_leading = (
                 is_leading and (not name or level in record.given) and record.typed.get(level, "同上").strip() in DITTO
             )
-            if is_leading and not name and (name := self.above.get(level, "")) and level != SECTION:
+            is_above = is_leading or record.typed.get(level, "").strip() in DITTO
+            if is_above and not name and (name := self.above.get(level, "")) and level != SECTION:
                 record.remarks.append(Remark(PARENT, f"{level}が空欄のため、上の行の「{name}」と読みました。"))
             self.above[level] = name
             if name and not (units and key_of(units[-1][1]) == key_of(name)):

@@ -61,7 +61,7 @@ class ParentName(Text):
 class LevelName(Text):
     """A level of a chart; `department_chart` says what an empty cell means."""
 
-    reads_blanks = True
+    reads_blanks = reads_merges = True
 
 
 def _level(attribute: str, label: str, *also: str) -> Column:

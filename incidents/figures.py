@@ -64,7 +64,9 @@ def parse(text: str, unit: str = "") -> list[Figure]:
 
 def read(text: str, unit: str = "") -> Read[list[Figure]]:
     """As `parse`, for a text that may say more than figures can hold: a band, or words beside a count."""
-    lines = [_read_line(line.strip(), unit) for line in text.splitlines() if line.strip()]
+    texts = [line.strip() for line in text.splitlines() if line.strip()]
+    captions = [line for line in texts if not re.search(r"\d", line) and not _UNKNOWN.search(counts.folded(line))]
+    lines = [Read([], line) if line in captions and captions != texts else _read_line(line, unit) for line in texts]
     return Read([one for line in lines for one in line.value], joined(*(line.unused for line in lines)))
 
 

@@ -66,7 +66,7 @@ def with_controls(
 
 
 def _first_cells(merges: Sequence[Merge], rows: set[int], budget: Budget) -> dict[tuple[int, int], tuple[int, int]]:
-    found = {}
+    found: dict[tuple[int, int], tuple[int, int]] = {}
     for merge in merges:
         tall = range(merge.top, merge.bottom + 1)
         columns = range(merge.left, min(merge.right + 1, limits.MAX_COLUMNS))

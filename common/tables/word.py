@@ -65,21 +65,26 @@ def _rows(blocks: Iterable[Block], merges: list[Merge], asides: list[Aside], bud
 
 
 def _row(row: TableRow, number: int, asides: list[Aside]) -> SheetRow:
-    cells, unstruck = [""] * min(row.before, limits.MAX_COLUMNS), {}
+    cells = [""] * min(row.before, limits.MAX_COLUMNS)
+    unstruck: dict[int, str] = {}
     for cell in row.cells:
         at = len(cells)
         limits.check_columns(at + cell.span)
-        text, left = _texts(cell.blocks)
+        only = cell.blocks[0] if len(cell.blocks) == 1 else None
+        if isinstance(only, Paragraph) and not (only.number or only.struck or only.asides or only.boxes):
+            text = only.text.strip()  # nearly every cell of a long table
+        else:
+            text, left = _texts(cell.blocks)
+            unstruck |= {at: left} if left != text else {}
+            asides += [one._replace(row=number, column=at) for one in _asides(cell.blocks)]
         cells += [text, *[""] * (cell.span - 1)]
-        if left != text:
-            unstruck[at] = left
-        asides += [one._replace(row=number, column=at) for one in _asides(cell.blocks)]
     return SheetRow(number, cells, row.is_hidden, unstruck or NOTHING)
 
 
 def _merge(row: TableRow, number: int, above: dict[int, int], merges: list[Merge], budget: Budget) -> dict[int, int]:
     """Adds the row's cells to `merges`, and returns the next row's `above`."""
-    at, here = min(row.before, limits.MAX_COLUMNS), {}
+    at = min(row.before, limits.MAX_COLUMNS)
+    here: dict[int, int] = {}
     for cell in row.cells:
         right = at + cell.span - 1
         is_joined = (cell.joins_above and number > 1) or (cell.joins_left and at > 0)

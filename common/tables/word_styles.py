@@ -9,6 +9,8 @@ from common.tables import archives, symbols
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 BULLET = "・"
+_VALUE, _ASCII, _LATIN = (W + name for name in ("val", "ascii", "hAnsi"))  # the last two name a font
+_CONTENT = {W + name for name in ("t", "r", "p", "tc")}
 _OFF = ("0", "false", "off")
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 _KANA = "アイウエオカキクケコサシスセソタチツテトナニヌネノ"
@@ -26,12 +28,12 @@ _DEEPEST_STYLE = 12  # of styles based on each other, which may be a loop
 
 def properties(element: Any, tag: str) -> dict[str, str]:
     """{name: value} of what the child `tag` (rPr, tcPr …) sets; "" for a property without a value."""
-    return {
-        one.tag.removeprefix(W): one.get(f"{W}val") or one.get(f"{W}ascii", "")
-        for child in element
-        if child.tag == W + tag
-        for one in child
-    }
+    for child in element:
+        if (name := child.tag) == W + tag:
+            return {one.tag[len(W) :]: one.get(_VALUE) or one.get(_ASCII) or one.get(_LATIN, "") for one in child}
+        if name in _CONTENT:  # which follows the properties
+            break
+    return {}
 
 
 def is_on(found: dict[str, str], name: str) -> bool:

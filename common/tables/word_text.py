@@ -27,6 +27,7 @@ _REFERENCES = {f"{W}{name}Reference": name for name in _NOTES}
 _MARGINS = {"header": AsideKind.HEADER, "footer": AsideKind.FOOTER}
 # 囲い文字 and the ruby of old documents are formulas: eq \o\ac(□,レ).
 _OVERSTRUCK = re.compile(r"\s*eq\s.*?\\o(?:\\a[cdlr])?\((?P<under>.*),(?P<over>[^,()]*)\)\s*", re.I | re.S)
+_GOES_ON = ("", "continue")
 _CIRCLE = "\u20dd"  # combines with the character before it
 
 
@@ -154,7 +155,7 @@ class _Reader:
 
     def _cell(self, cell: Any) -> Cell:
         own = properties(cell, "tcPr")
-        above, left = (own.get(name) in ("", "continue") for name in ("vMerge", "hMerge"))
+        above, left = own.get("vMerge") in _GOES_ON, own.get("hMerge") in _GOES_ON
         return Cell(self.within(cell), max(int(own.get("gridSpan") or 1), 1), above, left)
 
     def _paragraph(self, element: Any) -> Paragraph | None:
@@ -179,17 +180,16 @@ class _Line:
 
     def __init__(self, reader: _Reader, paragraph: Paragraph, style: dict[str, str]) -> None:
         self.reader, self.paragraph, self.style = reader, paragraph, style
-        self.runs: list[tuple[str, bool]] = []
+        self.runs: list[str] = []
+        self.unstruck: list[str] = []
         self.omitted: dict[AsideKind, list[str]] = {}
         self.formula: list[str] = []
 
     def finish(self) -> None:
         found = self.paragraph
-        found.text = found.unstruck = "".join([text for text, _ in self.runs])
-        found.struck = "".join([text for text, is_struck in self.runs if is_struck])
-        if found.struck:
-            found.unstruck = "".join([text for text, is_struck in self.runs if not is_struck])
-        found.asides += [Aside(kind, words) for kind, parts in self.omitted.items() if (words := "".join(parts))]
+        found.text, found.unstruck = "".join(self.runs), "".join(self.unstruck)
+        if self.omitted:
+            found.asides += [Aside(kind, words) for kind, parts in self.omitted.items() if (words := "".join(parts))]
 
     def read(self, parent: Any, font: dict[str, str]) -> None:
         for child in parent:
@@ -221,7 +221,11 @@ class _Line:
             text = signs
             if GETA in signs:
                 self.omitted[AsideKind.SYMBOL] = [GETA]
-        self.runs.append((text, bool(font) and (is_on(font, "strike") or is_on(font, "dstrike"))))
+        self.runs.append(text)
+        if font and (is_on(font, "strike") or is_on(font, "dstrike")):
+            self.paragraph.struck += text
+        else:
+            self.unstruck.append(text)
 
     def _special(self, element: Any) -> str | None:
         """The text of what is no plain text; None for what only wraps runs."""

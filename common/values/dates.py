@@ -210,9 +210,9 @@ def end_after(start: PartialDate, text: str) -> PartialDate:
         words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1)
     elif re.fullmatch(r"[0-9]{1,2}\.[0-9]{1,2}", words):  # H30.4～31.3
         words = words.replace(".", "年") + "月"
-    month = re.match("(翌年?)?([0-9]{1,2})月", words)
-    if month and (month[1] or int(month[2]) < first.month):
-        return _written_out(wareki.parse(words.removeprefix(month[1] or ""), after=date(first.year + 1, 1, 1)))
+    said = re.match("(翌年?)?([0-9]{1,2})月", words)
+    if said and (said[1] or int(said[2]) < first.month):
+        return _written_out(wareki.parse(words.removeprefix(said[1] or ""), after=date(first.year + 1, 1, 1)))
     with suppress(DateTextError):
         if not wareki.readings_without_era(text):
             return date_of(text)

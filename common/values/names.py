@@ -70,7 +70,8 @@ def _is_building(text: str) -> bool:
 
 def _pieces(line: str) -> list[str]:
     """A line, parted at each blank or comma before which it changes from one kind to another."""
-    pieces, start = [], 0
+    pieces: list[str] = []
+    start = 0
     for gap in re.finditer(r"[\s、，]+", line):
         before, rest = line[start : gap.start()], line[gap.end() :]
         now, then = _kind(before), _kind(rest)

@@ -41,7 +41,7 @@ _NO_DAY = frozenset({"なし", "無し", "無", "該当なし"})
 _BOX = re.compile(f"([{TICKED}{UNTICKED}])([^{TICKED}{UNTICKED}]*)")
 _MARKS = frozenset([*f"○〇◯●◎レ{TICKED}", "有", "有り", "あり"])
 _CROSSES = frozenset([*f"×✕{UNTICKED}", "無", "無し", "なし"])
-_SERIAL = re.compile(r"([1-6]\d{4})(?:\.\d+)?")  # 1927 to 2091
+_SERIAL = re.compile(r"(?<![^\n～〜~])([1-6]\d{4})(?:\.\d+)?(?![^\n～〜~])")  # 1927 to 2091; also a period's end
 _AS_OF = re.compile(r"[（(][^（()）]+(?:現在|時点)[)）]$")
 _DAY_PARTS = ["年", "月", "日"]
 _SERIAL_ZERO = date(1899, 12, 30)
@@ -108,7 +108,7 @@ class Tidier:
             record.remarks.append(Remark(column.label, f"「{text.strip()}」は、左の列の「{left[:40]}」と読みました。"))
             text = left
         is_ditto = len(text) < 9 and "".join(text.split()) in DITTO
-        if column.widget.reads_blanks and (is_ditto or heading in record.merged):
+        if column.widget.reads_blanks and (is_ditto or (heading in record.merged and not column.widget.reads_merges)):
             return ""
         if not is_ditto:
             self.above[heading] = (text, record)
@@ -156,16 +156,21 @@ def _joined(column: Column, sources: Sequence[Source], texts: Sequence[str], rec
 
 
 def _day(column: Column, text: str, remarks: list[Remark]) -> str:
-    if serial := _SERIAL.fullmatch(text):
+    def as_day(serial: re.Match[str]) -> str:
         day = _SERIAL_ZERO + timedelta(days=int(serial[1]))
-        remarks.append(Remark(column.label, f"「{text}」は、Excelの日付の値として{format_date(day)}と読みました。"))
+        remarks.append(
+            Remark(column.label, f"「{serial[0]}」は、Excelの日付の値として{format_date(day)}と読みました。")
+        )
         return day.isoformat()
+
+    text = _SERIAL.sub(as_day, text)
     return "" if text in _NO_DAY else used(dates.bare(text), column.label, remarks)
 
 
 def _ticked(column: Column, text: str, remarks: list[Remark]) -> str:
     if isinstance(column.widget, Choice | Answer) and (chosen := ticks.read_ticks(text)):
-        return "\n".join(used(chosen, column.label, remarks))
+        labels = used(chosen, column.label, remarks)
+        return "\n".join(labels)
     left = ticks.without_unticked(text)
     if left != text:
         remarks.append(Remark(column.label, f"印のある項目だけを読みました（{left[:60] or 'なし'}）。"))

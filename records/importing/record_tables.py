@@ -65,14 +65,13 @@ def _business(prefix: str = "", *, departments: Sequence[str] = (), names: Seque
 def _partner(kind: RecordKind, label: str, *also: str) -> list[Column]:
     note = "相手方の台帳にないときは、台帳にも登録します。"
     also = (*also, f"{label}の名称", f"{label}名", "相手方", "相手方の名称")
-    address: Any = kind.model._meta.get_field("partner_address")
     return [
         Column("partner_name", label, cells.PartnerName(), required=True, note=note, also=also),
         Column(
             "partner_address",
             f"{label}の住所",
             cells.PartnerAddress(),
-            also=(str(address.verbose_name), f"{label}の所在地", f"{label}住所", "住所", "所在地"),
+            also=("相手方の住所", f"{label}の所在地", f"{label}住所", "住所", "所在地"),
         ),
     ]
 

@@ -5,11 +5,12 @@ from datetime import date
 import pytest
 from tablib import Dataset
 
-from exchange import registers
+from exchange import importing, registers
 from exchange.drafts import Outcome
 from history.writing import SYSTEM
 from organization.errors import LastAdministrator
 from organization.models import Assignment, Department, Role, User
+from tests.exchange.test_reading import book
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 
 pytestmark = pytest.mark.django_db
@@ -239,3 +240,12 @@ def test_a_name_that_another_department_bears_in_the_same_days_is_refused(sectio
     renamed = unit("課", "税務課", "区民部", 管理番号=str(section.pk))
     assert messages("departments", renamed) == {"名称": words}
     assert messages("departments", renamed | {"設置日": str(ended.valid_to)}) == {}
+
+
+def test_a_merged_cell_of_a_chart_holds_all_its_rows():
+    DepartmentFactory(kind="organ", name="区長", parent=None)
+    rows = [["局", "部", "課"], ["－", "見本部", "甲課"], ["－", None, "乙課"], ["－", "同上", "丙課"]]
+    table = importing.read(*book(rows, merges=["B2:B3"]))
+    resource, checked = importing.check(registers.get("departments"), table, today=TODAY)
+    read = [resource.values_of(draft) for draft in checked.drafts]
+    assert [(row["名称"], row["上位の組織"]) for row in read[1:]] == [(f"{one}課", "見本部") for one in "甲乙丙"]

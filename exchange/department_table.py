@@ -14,12 +14,12 @@ from exchange import department_chart as chart
 from exchange import department_offices as offices
 from exchange.cells import Answer, Choice, Day, Name, Text, plain
 from exchange.columns import Column, model_column
-from exchange.department_tree import Coming, DepartmentTree, Unit
+from exchange.department_tree import ABOVE, Coming, DepartmentTree, Unit
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Draft
 from exchange.lives import ACTION, Faults
-from exchange.reading.shapes import Record
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
+from exchange.rows import Record
 from exchange.versioned import ID, id_text, is_number
 from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
@@ -48,6 +48,10 @@ class ParentName(Text):
             return None
         return self.resource.parent_named(text, draft.state.get("parent") if draft else None)
 
+    def options(self) -> list[str]:
+        """What another may stand under today."""
+        return self.resource.book.names_on(self.today, ABOVE)
+
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """Its shortest name that means no other."""
         if isinstance(value, Coming):
@@ -62,7 +66,7 @@ class ParentName(Text):
 class LevelName(Text):
     """A level of a chart; `department_chart` says what an empty cell means."""
 
-    reads_blanks = True
+    reads_blanks = reads_merges = True
 
 
 def _level(attribute: str, label: str, *also: str) -> Column:
@@ -143,8 +147,12 @@ class DepartmentResource(RegisterResource):
             return records, labels
         records, labels = offices.in_chart(records, labels)
         own = (chart.KIND, chart.PARENT, chart.NAME)
-        others = [label for label in labels if label not in (*chart.LEVELS, *own)]
-        return list(chart.Chart(self.book, self.today).rows(records)), [*own, *others]
+        rows = list(chart.Chart(self.book, self.today, self.options.values.get(chart.ORGAN, {})).rows(records))
+        added = [chart.ASSEMBLY] * any(chart.ASSEMBLY in row.cells for row in rows)
+        return rows, [
+            *own,
+            *(label for label in dict.fromkeys([*labels, *added]) if label not in (*chart.LEVELS, *own)),
+        ]
 
     def open_book(self, dataset: Dataset) -> None:
         """Where every row's department stands: others may stand under it."""

@@ -130,6 +130,11 @@ EXCUSED = {
     "download_file": "a file as it was stored",
     "restart_job": "answers a POST and leads to the job",
     "cancel_job": "answers a POST and leads to the job",
+    "operate_on_import": "answers a POST and leads to what the file would do",
+    "target_import_columns": "answers a POST and leads to what the file would do",
+    "answer_import_question": "answers a POST and leads to what the file would do",
+    "correct_import_value": "answers a POST and leads to what the file would do",
+    "step_back_import": "answers a POST and leads to what the file would do",
     "check_import": "answers a POST and leads to what the file would do",
     "confirm_import": "answers a POST and leads to what the file has done",
     "cancel_import": "answers a POST and leads to the list",
@@ -593,6 +598,7 @@ def imports():
         register_file(right),
         register_file(right, wrong),
         register_file(right[:2], header=["業務登録番号", "業務の名称"]),
+        register_file((*right, "控え"), header=["業務登録番号", "業務の名称", "所管課", "登録年月日", "メモ"]),
     ]
     runs = [begin_import(registers.get("registry"), name="台帳.csv", content=each, actor=office) for each in tables]
     for run in runs:

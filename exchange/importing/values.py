@@ -5,48 +5,25 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from common.text import without_marks
+from common.values import dates, ticks
+from common.values.ticks import TICKED, UNTICKED
 from common.wareki import format_date
-from exchange.cells import Answer, Choice, Day, PartialDay
+from exchange.cells import Answer, Choice, Day, PartialDay, used
 from exchange.columns import Column
 from exchange.drafts import Remark
-from exchange.reading.headings import Headings
-from exchange.reading.shapes import Block, Record, Source
+from exchange.importing.headings import Headings
+from exchange.rows import DITTO, Record, Source
 
-DITTO = frozenset(
-    {
-        "同上",
-        "〃",
-        "々",
-        "仝",
-        "″",
-        "”",
-        '"',
-        "↑",
-        "上に同じ",
-        "上記に同じ",
-        "同前",
-        "前項に同じ",
-        "上と同じ",
-        "（同上）",
-        "(同上)",
-    }
-)
 SAME_AS_LEFT = frozenset({"同左", "左に同じ", "左記に同じ"})
 SEVERAL = "{headings}の{count}列に値があります。合計など、取り込む列を1つにして「列の対応」で指定してください。"
 NOTHING_ABOVE = "上の行に値がないため、何を指すのか分かりません。値を入力してください。"
 _DASH = re.compile(r"[-‐‑‒–—―−ーｰ－─━/／]{1,3}")
 _NO_DAY = frozenset({"なし", "無し", "無", "該当なし"})
-_TICKED, _UNTICKED = "■☑☒✓✔✅▣", "□☐"
-_BOX = re.compile(f"([{_TICKED}{_UNTICKED}])([^{_TICKED}{_UNTICKED}]*)")
-_MARKS = frozenset([*f"○〇◯●◎レ{_TICKED}", "有", "有り", "あり"])
-_CROSSES = frozenset([*f"×✕{_UNTICKED}", "無", "無し", "なし"])
-_TIME = re.compile(
-    r"(?<=[\d日)）])(?:T|\s+)(?:午[前後]\s*)?\d{1,2}(?:時|[:：時]\d{1,2}分?)(?:[:：]\d\d(?:\.\d+)?)?(?:\s*[AP]M)?$"
-)
-_SERIAL = re.compile(r"([1-6]\d{4})(?:\.\d+)?")  # 1927 to 2091
+_BOX = re.compile(f"([{TICKED}{UNTICKED}])([^{TICKED}{UNTICKED}]*)")
+_MARKS = frozenset([*f"○〇◯●◎レ{TICKED}", "有", "有り", "あり"])
+_CROSSES = frozenset([*f"×✕{UNTICKED}", "無", "無し", "なし"])
+_SERIAL = re.compile(r"(?<![^\n～〜~])([1-6]\d{4})(?:\.\d+)?(?![^\n～〜~])")  # 1927 to 2091; also a period's end
 _AS_OF = re.compile(r"[（(][^（()）]+(?:現在|時点)[)）]$")
-_BOX_BEHIND = re.compile(f"([^{_TICKED}{_UNTICKED}]+)([{_TICKED}{_UNTICKED}])")
-_UNTICKED_ITEM = re.compile(f"[{_UNTICKED}][^{_TICKED}{_UNTICKED}\\n（(）)]*(?:[（(][^{_TICKED}）)]*[)）])?")
 _DAY_PARTS = ["年", "月", "日"]
 _SERIAL_ZERO = date(1899, 12, 30)
 
@@ -54,13 +31,13 @@ _SERIAL_ZERO = date(1899, 12, 30)
 class Tidier:
     """Turns the records of one block from the file's headings to the register's, and tidies their cells."""
 
-    def __init__(self, block: Block, headings: Headings) -> None:
+    def __init__(self, sources: Sequence[Source], headings: Headings) -> None:
         self.sources: dict[str, list[Source]] = {}
-        for source in block.sources:
+        for source in sources:
             if source.target:
                 self.sources.setdefault(source.target, []).append(source)
         self.headings, self.columns = headings, headings.columns
-        self.order = [source.heading for source in block.sources]
+        self.order = [source.heading for source in sources]
         self.choices = [one for one in self.sources.items() if isinstance(self.columns[one[0]].widget, Choice)]
         self.above: dict[str, tuple[str, Record]] = {}
         self.dittos = 0
@@ -85,7 +62,7 @@ class Tidier:
                 and (day := _AS_OF.search(heading))
             ):
                 cells[label] += day[0]
-            if (cells[label] != before or label in record.faults) and before.strip():
+            if (cells[label] != before or label in record.faults) and before.strip() and heading not in record.merged:
                 typed[label] = before
         record.cells, record.typed = cells, typed
 
@@ -112,7 +89,7 @@ class Tidier:
             record.remarks.append(Remark(column.label, f"「{text.strip()}」は、左の列の「{left[:40]}」と読みました。"))
             text = left
         is_ditto = len(text) < 9 and "".join(text.split()) in DITTO
-        if column.widget.reads_blanks and (is_ditto or heading in record.merged):
+        if column.widget.reads_blanks and (is_ditto or (heading in record.merged and not column.widget.reads_merges)):
             return ""
         if not is_ditto:
             self.above[heading] = (text, record)
@@ -135,7 +112,7 @@ class Tidier:
             return ""
         if isinstance(column.widget, Day | PartialDay):
             text = _day(column, short, remarks)
-        elif _BOX.search(short):
+        elif ticks.marked(short):
             text = _ticked(column, short, remarks)
         return text
 
@@ -160,25 +137,22 @@ def _joined(column: Column, sources: Sequence[Source], texts: Sequence[str], rec
 
 
 def _day(column: Column, text: str, remarks: list[Remark]) -> str:
-    if serial := _SERIAL.fullmatch(text):
+    def as_day(serial: re.Match[str]) -> str:
         day = _SERIAL_ZERO + timedelta(days=int(serial[1]))
-        remarks.append(Remark(column.label, f"「{text}」は、Excelの日付の値として{format_date(day)}と読みました。"))
+        remarks.append(
+            Remark(column.label, f"「{serial[0]}」は、Excelの日付の値として{format_date(day)}と読みました。")
+        )
         return day.isoformat()
-    return "" if text in _NO_DAY else _TIME.sub("", text)
+
+    text = _SERIAL.sub(as_day, text)
+    return "" if text in _NO_DAY else used(dates.bare(text), column.label, remarks)
 
 
 def _ticked(column: Column, text: str, remarks: list[Remark]) -> str:
-    """Without what is not ticked. In free text, lines that all begin with the same box may be bullets, and stay."""
-    if text[0] not in _TICKED + _UNTICKED and text[-1] in _TICKED + _UNTICKED:
-        text = "".join(box + words for words, box in _BOX_BEHIND.findall(text))
-    boxes = [(box in _TICKED, words.strip().strip("、,・／/").strip()) for box, words in _BOX.findall(text)]
-    chosen = [words or "○" for is_ticked, words in boxes if is_ticked]
-    if isinstance(column.widget, Choice | Answer):
-        return "\n".join(chosen) if text[0] in _TICKED + _UNTICKED else text
-    is_one_line = "\n" not in text and len(boxes) > 1
-    if len(chosen) == len(boxes) or not (chosen or (is_one_line and text[0] in _UNTICKED)):
-        return text
-    left = re.sub(rf"[^\S\n]*[{_TICKED}]\s*", "、", _UNTICKED_ITEM.sub("", text))
-    left = re.sub(r"(?m)(^|[（(：:、])、|[^\S\n]+(?=$|[）)])", r"\1", left).strip()
-    remarks.append(Remark(column.label, f"印のある項目だけを読みました（{left[:60] or 'なし'}）。"))
+    if isinstance(column.widget, Choice | Answer) and (chosen := ticks.read_ticks(text)):
+        labels = used(chosen, column.label, remarks)
+        return "\n".join(labels)
+    left = ticks.without_unticked(text)
+    if left != text:
+        remarks.append(Remark(column.label, f"印のある項目だけを読みました（{left[:60] or 'なし'}）。"))
     return left

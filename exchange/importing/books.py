@@ -119,9 +119,8 @@ class _Proposer:
         for at in () if LeftOut.HIDDEN in self.options.taken else sorted(layout.sheet.hidden_columns):
             if at < limits.MAX_COLUMNS and any(row.at(at) for row in rows):
                 layout.propose(Kind.LEAVE, Range(left=at, right=at), LeftOut.HIDDEN)
-        layout.areas[0].bands |= {
-            0: name for one in layout.sheet.asides if not one.row and (name := department_in(one.text))
-        }
+        titled = (department_in(one.text) for one in layout.sheet.asides if not one.row)
+        layout.areas[0].bands[0] = next(filter(None, titled), "")
         if goes_on:
             layout.propose(Kind.CONTINUE, Range(rows[0].number, 0, rows[0].number))
         labels, self.form = set(self.form if goes_on else ()), set()

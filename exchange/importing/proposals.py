@@ -100,7 +100,9 @@ class Table:
         numbers = [at for at in self.keys if row.at(at).strip()]
         if not self.own or any(at in self.columns or not _repeats(row, above, at) for at in numbers):
             return False
-        cells = [at for at in filled(row) if not (is_numbered and _repeats(row, above, at))]
+        cells = [
+            at for at in filled(row) if self._adds(row, above, at) or not (is_numbered and _repeats(row, above, at))
+        ]
         written = [at for at in self.own if at in cells and not _is_second_line(row, above, at)]
         is_rest = all(self._adds(row, above, at) for at in cells)
         if len(written) == len(self.own):
@@ -226,7 +228,8 @@ class TableProposer:
 
     def _before_header(self, row: SheetRow, has_table: bool) -> None:
         if has_table and len(filled(row)) < 3 and self._say(Kind.LEAVE, row, row):
-            self.area.bands |= {row.number: name for cell in row.cells if (name := department_in(cell))}
+            for name in filter(None, map(department_in, row.cells)):
+                self.area.bands[row.number] = name
 
     def _foot(self, table: Table, rows: Sequence[SheetRow]) -> int:
         """Where lone lines begin that an empty row parts from the table's end."""

@@ -36,7 +36,8 @@ def labels_down(rows: Sequence[SheetRow], headings: Headings) -> set[str]:
     """The register's columns that the rows begin with, also under a group's name, or that a row's values tell."""
     texts = [[text for _, text in cells_of(row)] for row in rows[: FIRST_ROWS * 2]]
     labels = {next(filter(None, map(headings.label_of, cells[: 1 + (len(cells) > 2)])), "") for cells in texts}
-    return (labels | {headings.label_by_values(cells[-2:]) for cells in texts[:5] if len(cells) > 1}) - {""}
+    told = {headings.label_by_values(pair) for cells in texts[:5] for pair in pairwise(cells)}
+    return (labels | told) - {""}
 
 
 def is_form(rows: Sequence[SheetRow], headings: Headings) -> bool:

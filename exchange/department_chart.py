@@ -64,7 +64,7 @@ class Chart:
         """The other cells of a row belong to its lowest unit."""
         for record in chain.from_iterable(map(_each_section, records)):
             units = self._with_organ(record, self._units(record))
-            parent, path = "", ()
+            parent, path, own = "", (), record.stands_for
             for level, name in units:
                 is_lowest = level == units[-1][0]
                 path = (*path, key_of(name))  # type: ignore[assignment]
@@ -73,6 +73,7 @@ class Chart:
                 if path not in self.seen and (is_lowest or standing is None):
                     row = self._row(record, level, name, parent, standing, is_lowest=is_lowest)
                     row.stands_for = {KIND: "", NAME: level, PARENT: units[len(path) - 2][0] if parent else ORGAN}
+                    row.stands_for = {key: own.get(label, label) for key, label in row.stands_for.items()}
                     yield _asking(row, question) if question else row
                 elif is_lowest:
                     continue  # a 課 stands again in the row of each of its 係

@@ -6,11 +6,11 @@ Whoever keeps records of their own is a 課 in the sense of the rules, and nothi
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any
 
 from exchange.department_chart import DIVISION, KIND, NAME, PARENT, SECTION
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Remark
+from exchange.rows import Record
 from organization.models import DepartmentKind
 
 ROOM, BRANCH = OFFICES = ("室", "出先")
@@ -19,28 +19,30 @@ _KINDS = (*OFFICES, *BRANCHES, "課内室", "支所", "出張所", "事務所", 
 _BESIDE = "課の下には組織を置けないため、「{name}」は「{section}」と同じ段階に置きます。"
 
 
-def in_chart(records: Sequence[Any], labels: Sequence[str]) -> tuple[list[Any], list[str]]:
+def in_chart(records: Sequence[Record], labels: Sequence[str]) -> tuple[list[Record], list[str]]:
     """A column 室 left of 課 is that of the 部, unless there is one. Any other 室 or 出先 gets a row as a 課."""
     is_division = DIVISION not in labels and {ROOM, SECTION} <= {*labels} and labels.index(ROOM) < labels.index(SECTION)
     names = {BRANCH: SECTION, ROOM: DIVISION if is_division else SECTION}
     if not names.keys() & {*labels}:
         return list(records), list(labels)
     for record in records if is_division else ():
-        record.cells[DIVISION] = record.cells.pop(ROOM, "")
+        record.cells[DIVISION], record.stands_for = record.cells.pop(ROOM, ""), {DIVISION: ROOM}
+        record.typed = {DIVISION if label == ROOM else label: text for label, text in record.typed.items()}
     rows = [row for record in records for row in _each_office(record)]
     return rows, list(dict.fromkeys(names.get(label, label) for label in labels))
 
 
-def _each_office(record: Any) -> Iterator[Any]:
-    offices = [name for level in OFFICES if (name := record.cells.pop(level, "").strip())]
+def _each_office(record: Record) -> Iterator[Record]:
+    offices = [(level, name) for level in OFFICES if (name := record.cells.pop(level, "").strip())]
     if (section := record.cells.get(SECTION, "").strip()) or not offices:
         yield record
-    for name in offices:
+    for level, name in offices:
         words = _BESIDE.format(name=name, section=section) if section else f"「{name}」は、課として取り込みます。"
-        yield replace(record, cells=record.cells | {SECTION: name}, remarks=[*record.remarks, Remark(KIND, words)])
+        cells, remarks = record.cells | {SECTION: name}, [*record.remarks, Remark(KIND, words)]
+        yield replace(record, cells=cells, remarks=remarks, stands_for={**record.stands_for, SECTION: level})
 
 
-def in_table(records: Sequence[Any], book: DepartmentBook, today: date) -> None:
+def in_table(records: Sequence[Record], book: DepartmentBook, today: date) -> None:
     """In the column 段階, a 室 with a 課 under it is a 部; any other is a 課, beside the 課 that it belongs to."""
     offices = [record for record in records if record.cells.get(KIND, "").strip() in _KINDS]
     sections = [record.cells for record in records if record.cells.get(KIND, "").strip() == SECTION]

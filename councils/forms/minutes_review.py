@@ -40,7 +40,7 @@ class ReviewForm(ConfirmImportForm):
         super().__init__(*args, **kwargs)
         self.plan, self.in_file = plan, values_of(original)
         self.lines = {line.number: line for line in plan.text.lines}
-        self.initial |= values_of(plan)
+        self.initial.update(values_of(plan))
         for value in Value:
             self.fields[value] = self._value_field(value)
         sent = [(found[1], int(found[2])) for name in self.data if (found := _OF_A_LINE.fullmatch(name))]

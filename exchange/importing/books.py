@@ -111,8 +111,9 @@ class _Proposer:
     def propose(self, layout: Layout) -> set[str]:
         """The register's columns that the sheet has."""
         rows, headings = layout.rows, self.headings
-        across = find_header(rows, headings, self.options.header_row).score
-        down = set() if self.options.header_row else single_forms.labels_down(rows, headings)
+        start, _, across = find_header(rows, headings, self.options.header_row)
+        is_table = across > 1 and across >= len(filled(rows[start]))  # a row of nothing but headings
+        down = set() if is_table or self.options.header_row else single_forms.labels_down(rows, headings)
         goes_on = bool(down and self.form) and across < 2 and down.isdisjoint(self.form)
         is_turned = goes_on or (len(down) > max(across, 1) and not down.isdisjoint(headings.required))
         layout.divide(single_forms.bands(rows, headings) if is_turned else [])

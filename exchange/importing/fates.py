@@ -20,6 +20,7 @@ from exchange.rows import Place, Record, Source
 
 MOST_ROWS = 120  # of a part; it ends sooner with its page of entries
 SHOWN = 120  # characters of a cell
+_GUESS = "?"  # among the headings in doubt: only the row that was guessed at is
 
 
 class Fate(models.TextChoices):
@@ -67,7 +68,9 @@ class Fates:
             self.pages.setdefault(draft.record.place, index // PER_PAGE + 1)
             if draft.faults or draft.questions:
                 doubted = self.doubted.setdefault(draft.record.place, set())
-                doubted |= {fault.column for fault in draft.faults} - {""} | {one.column for one in draft.questions}
+                doubted |= {fault.column for fault in draft.faults} - {""} | {
+                    one.column or ("" if one.is_risky else _GUESS) for one in draft.questions
+                }
         self.counts = [Counter[str]() for _ in self.layouts]
         self.spots: dict[Place, dict[str, Spot]] = {}
         self.unplaced: dict[str, tuple[Spot, int]] = {}
@@ -105,10 +108,12 @@ class Fates:
                 yield row, cells
 
     def _of_value(self, area: Area, row: SheetRow, index: int, at: int) -> Cell:
-        record, columns = area.lines.get(at + 1 if area.is_turned else row.number, (None, {}))
+        number = at + 1 if area.is_turned else row.number
+        record, columns = area.lines.get(number, (None, {}))
         source = columns.get(index if area.is_turned else at)
         doubted = self.doubted.get(record.place, ()) if record else ()
-        if source is None or source.is_undecided or "" in doubted or (source.target and source.target in doubted):
+        is_row_open = "" in doubted or (_GUESS in doubted and number in area.guesses)
+        if source is None or source.is_undecided or is_row_open or (source.target and source.target in doubted):
             return Cell(at, Fate.OPEN, source.target if source else "", record, source)
         if not source.target:
             why = LeftOut.SERIAL if source.verdict == SERIAL else LeftOut.CHOSEN

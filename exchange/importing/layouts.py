@@ -115,13 +115,24 @@ class Layout:
                     yield _common(area.range_of(number, number), one.range)
 
     def _apply(self, one: Operation) -> None:
-        """A cell is a heading, left out, or part of an entry: saying one undoes the others."""
+        """A cell is a heading, left out, or part of an entry: saying one undoes the others.
+
+        But a row or column that the clerk has left out stays so where a range only crosses it.
+        """
         self.steps.append((one, LeftOut.CHOSEN, False))
         if one.undoes:
             self._mark(one.range, [], [one.kind] if one.kind else Kind.values)
         else:
             others = {Kind.HEADING: [Kind.LEAVE], Kind.CONTINUE: [Kind.LEAVE, Kind.HEADING]}
+            left, mask = self.applied[Kind.LEAVE], one.range.mask
+            before = {row.number: left.get(row.number, 0) for row in self.within(one.range)}
+            is_crossing = one.kind != Kind.LEAVE and any(
+                (mask & ~before[row.number]) >> at & 1 for row in self.within(one.range) for at in filled(row)
+            )
             self._mark(one.range, [one.kind], others.get(Kind(one.kind), []))
+            for number, own in before.items() if is_crossing else ():
+                left[number] = own
+                self.undone[Kind.LEAVE][number] = self.undone[Kind.LEAVE].get(number, 0) & ~own
 
     def _mark(self, cells: Range, on: Sequence[str], off: Sequence[str]) -> None:
         mask = cells.mask

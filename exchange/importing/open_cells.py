@@ -71,7 +71,9 @@ class _Groups:
         self.keys: set[str] = set()
         self.listed: dict[str, dict[str, Any]] = {}
 
-    def _group(self, question: Question, place: Place, spot: Spot | None, **more: Any) -> dict[str, Any] | None:
+    def _group(
+        self, question: Question, place: Place, spot: Spot | None, row: int = 0, **more: Any
+    ) -> dict[str, Any] | None:
         key = question.key
         self.keys.add(key)
         if key not in self.listed and len(self.listed) == LISTED:
@@ -81,7 +83,8 @@ class _Groups:
         group["count"] += 1
         if len(group["places"]) < PLACES and (spot or place.number or place.sheet):
             first = spot or next(iter(self.fates.spots.get(place, {}).values()), None)
-            sheet, row = (first.sheet, first.row) if first else (self.sheets.get(place.sheet, 0), place.number)
+            sheet = first.sheet if first else self.sheets.get(place.sheet, 0)
+            row = row or (first.row if first else place.number)
             name = self.found.layouts[sheet].name
             label = f"{name} {spot or (f'{row}行目' if row else '')}".strip()
             where = {"label": label, "sheet": sheet, "row": row, "range": str(spot or row or "")}
@@ -95,10 +98,11 @@ class _Groups:
         ]
         for question in (*of_draft(draft), *of_the_row):
             spot = self.fates.spots.get(record.place, {}).get(question.column)
-            group = self._group(question, record.place, spot, line=int(draft.line))
+            cells = self.open.get((record.place, question.key))
+            row = cells.range.top if cells and cells.range and cells.range.has_whole_rows else 0
+            group = self._group(question, record.place, spot, row, line=int(draft.line))
             if group is None:
                 continue
-            cells = self.open.get((record.place, question.key))
             whole = OpenCells(question, record.place, Range(*record.extent), (Kind.LEAVE,))
             if question.choices:
                 group |= {"value": question.value, "choices": list(question.choices)}

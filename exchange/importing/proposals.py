@@ -333,9 +333,9 @@ def _why_not_alone(table: Table, row: SheetRow, at: int, *, goes_on: bool) -> Le
         return None
     spans = any(table.sources.get(one) is not source for one, cell in row.covered.items() if cell.merge.left == at)
     is_band = _BULLET.match(text) and not (goes_on and at in table.columns)
-    is_band = is_band or (not table.groups and at in table.own and len(table.own) > 1 and _BARE.fullmatch(text))
+    is_department = not table.groups and at in table.own and len(table.own) > 1 and _BARE.fullmatch(text)
     is_margin = source is None and at < min(table.sources)
-    return LeftOut.TITLE if spans or is_band or is_serial or is_margin or NOTE.match(text) else None
+    return LeftOut.TITLE if spans or is_band or is_department or is_serial or is_margin or NOTE.match(text) else None
 
 
 def _is_unticked(text: str) -> bool:

@@ -62,6 +62,7 @@ const chooseRanges = (pane, field) => {
 const moveAmongValues = (pane) => {
   const links = [...pane.querySelectorAll(".value > a")];
   const first = pane.querySelector("tr:target .value > a") ?? links[0];
+  pane.querySelector(".edit")?.scrollIntoView({ block: "nearest", inline: "nearest" });
   for (const link of links) link.tabIndex = link === first ? 0 : -1;
   pane.addEventListener("keydown", (event) => {
     if (event.key === "Escape" && !event.isComposing) pane.querySelector("[data-cancel]")?.click();

@@ -319,7 +319,10 @@ class TableProposer:
                 for at in table.groups[label]:
                     cells = self.area.range_of(rows[min(own)].number, rows[max(own)].number, at)
                     self.area.layout.propose(Kind.CARRY, cells)
-                if len(own) == 1 and self.area.mask(Kind.CARRY, number := rows[min(own)].number):
+                number = rows[min(own)].number
+                row, column = self.area.cell(number, table.groups[label][0])
+                is_told = self.area.layout.applied[Kind.CARRY].get(row, 0) >> column & 1
+                if len(own) == 1 and self.area.mask(Kind.CARRY, number) and not is_told:
                     self.area.guesses[number] = f"空欄の「{label}」を上の行と同じとしました。正しいか確認してください。"
 
 

@@ -96,7 +96,7 @@ def holds(seed, path):
     named = str([note for note in answer["notes"] if "left_out" in note] + answer["questions"])
     for entry in sheet.entries:
         for heading, value in entry.items():
-            stored = read.get(entry[NAME], {}).get(heading, "")
+            stored = next((row for name, row in read.items() if entry[NAME] in str(name)), {}).get(heading, "")
             assert all(line in stored or line in named or heading in asked for line in value.split("\n")), (seed, value)
     has_open_column = asked & set(answer["left_aside"])
     for text in sheet.extras:

@@ -11,14 +11,15 @@ from tablib import Dataset
 
 from common.tables.characters import same_text
 from exchange import department_chart as chart
+from exchange import department_offices as offices
 from exchange.cells import Answer, Choice, Day, Name, Text, plain
 from exchange.columns import Column, model_column
-from exchange.department_tree import Coming, DepartmentTree, Unit
+from exchange.department_tree import ABOVE, Coming, DepartmentTree, Unit
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Draft
 from exchange.lives import ACTION, Faults
-from exchange.reading.shapes import Record
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
+from exchange.rows import Record
 from exchange.versioned import ID, id_text, is_number
 from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
@@ -47,6 +48,10 @@ class ParentName(Text):
             return None
         return self.resource.parent_named(text, draft.state.get("parent") if draft else None)
 
+    def options(self) -> list[str]:
+        """What another may stand under today."""
+        return self.resource.book.names_on(self.today, ABOVE)
+
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """Its shortest name that means no other."""
         if isinstance(value, Coming):
@@ -61,7 +66,7 @@ class ParentName(Text):
 class LevelName(Text):
     """A level of a chart; `department_chart` says what an empty cell means."""
 
-    reads_blanks = True
+    reads_blanks = reads_merges = True
 
 
 def _level(attribute: str, label: str, *also: str) -> Column:
@@ -74,7 +79,11 @@ class DepartmentResource(RegisterResource):
 
     id = Column("id", ID, note="このシステムの番号。新しい組織は空欄")
     kind = model_column(
-        Department, "kind", Choice(dict(DepartmentKind.choices)), required=True, note="実施機関、部、または課"
+        Department,
+        "kind",
+        Choice(dict(DepartmentKind.choices)),
+        required=True,
+        note="実施機関、局、部、課、室、または出先",
     )
     parent = model_column(
         Department,
@@ -94,6 +103,8 @@ class DepartmentResource(RegisterResource):
     bureau = _level("bureau", chart.BUREAU, "局名", "局・本部")
     division = _level("division", chart.DIVISION, "部名", "部局", "部局名", "部・室", "部等")
     section = _level("section", chart.SECTION, "課名", "課・室", "課等", "課・所", "所属", "所属名")
+    room = _level("room", offices.ROOM, "室名", "課内室")
+    branch = _level("branch", offices.BRANCH, *offices.BRANCHES)
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
@@ -132,10 +143,16 @@ class DepartmentResource(RegisterResource):
     def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
         """A chart becomes a row for each unit."""
         if not _is_chart(set(labels)):
+            offices.in_table(records, self.book, self.today)
             return records, labels
+        records, labels = offices.in_chart(records, labels)
         own = (chart.KIND, chart.PARENT, chart.NAME)
-        others = [label for label in labels if label not in (*chart.LEVELS, *own)]
-        return list(chart.Chart(self.book, self.today).rows(records)), [*own, *others]
+        rows = list(chart.Chart(self.book, self.today, self.options.values.get(chart.ORGAN, {})).rows(records))
+        added = [chart.ASSEMBLY] * any(chart.ASSEMBLY in row.cells for row in rows)
+        return rows, [
+            *own,
+            *(label for label in dict.fromkeys([*labels, *added]) if label not in (*chart.LEVELS, *own)),
+        ]
 
     def open_book(self, dataset: Dataset) -> None:
         """Where every row's department stands: others may stand under it."""

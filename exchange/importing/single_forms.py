@@ -37,7 +37,9 @@ def labels_down(rows: Sequence[SheetRow], headings: Headings) -> set[str]:
     texts = [[text for _, text in cells_of(row)] for row in rows[: FIRST_ROWS * 2]]
     labels = {next(filter(None, map(headings.label_of, cells[: 1 + (len(cells) > 2)])), "") for cells in texts}
     told = {headings.label_by_values(pair) for cells in texts[:5] for pair in pairwise(cells)}
-    return (labels | told) - {""}
+    # A chart's levels (部, 課, 室) are also the values of the column 段階.
+    levels = {label for label, one in headings.columns.items() if one.widget.reads_blanks and not one.exported}
+    return (labels | told) - {""} - levels
 
 
 def is_form(rows: Sequence[SheetRow], headings: Headings) -> bool:

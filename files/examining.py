@@ -12,6 +12,8 @@ from typing import Any, NamedTuple
 
 from common.tables.archives import ZIP, has_too_many_parts
 from common.tables.budget import Budget, OverBudget
+from common.tables.decoding import decode_export
+from common.tables.shapes import TableError
 from files.errors import (
     BrokenFile,
     EmptyFile,
@@ -55,6 +57,8 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
     if content.startswith(ZIP) and has_too_many_parts(content):
         raise TooMuchContent(name)
     found = detect(content, purpose.types)
+    if FileType.XLS in purpose.types and name.lower().endswith(".xls") and _is_export(content, found):
+        return Examined(FileType.XLS, _EXAMINERS[found or FileType.TEXT](name, content))
     if found is None and _is_locked_office(content):
         raise LockedFile(name)
     if found is None:
@@ -67,6 +71,16 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
         return Examined(found, _EXAMINERS[found](name, content))
     except OverBudget:
         raise TooMuchContent(name) from None
+
+
+def _is_export(content: bytes, found: FileType | None) -> bool:
+    """Whether it is a table that a business system calls .xls. Kept as one, it is never shown as a page."""
+    if found is not None:
+        return found in TABLES
+    try:
+        return _is_text(decode_export(content).text.encode())
+    except TableError:
+        return False
 
 
 def _is_belied(name: str, found: FileType) -> bool:

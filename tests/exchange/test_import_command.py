@@ -44,6 +44,13 @@ def run(*arguments, **options):
     return json.loads(out.getvalue()), 0
 
 
+@pytest.mark.parametrize("encoding", ["cp932", "utf-16"])
+def test_an_html_export_named_xls_is_imported_and_kept_as_a_workbook(section, file, encoding):
+    rows = "".join(f"<tr><td>{'<td>'.join(row)}" for row in (HEADER, RIGHT))
+    answer, code = run("registry", file(f"<html><table>{rows}</table>".encode(encoding), "台帳.xls"))
+    assert (code, answer["new"], ImportRun.objects.get().file.type) == (0, 1, "xls")
+
+
 def test_writes_the_rows_and_says_how_many(section, file):
     answer, code = run("registry", file(table(RIGHT, encoding="cp932")))
     assert code == 0

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
 from typing import Any
+from urllib.parse import urlencode
 
 from django.db.models import Model
 from django.urls import reverse
@@ -32,6 +33,7 @@ LISTS: list[tuple[str, str, type[Model]]] = [
 ]
 COUNTED = [*((label, name) for label, name, _ in LISTS), ("事故", "incident_list")]  # measured in bench.incidents
 TO_ADMIN, TO_BARE_LIST, TO_FIRST_PAGE, TO_RECORD_PAGE = 0.9, 1.5, 1.3, 3.0
+TO_FILTERED_ADMIN = 1.2
 MOST_ON_A_LIST, MOST_ON_A_PAGE, MOST_ON_THE_DASHBOARD = 7, 10, 12
 
 
@@ -53,6 +55,35 @@ def list_lines(ward: BenchWard) -> Iterator[Line]:
         if model is not Proposal:  # which has no 基準日
             past = _getter(office, f"{reverse(name)}?as_of={PAST}")
             yield timed(f"{label}の一覧：過去の基準日／最初のページ", past, first, target=TO_FIRST_PAGE, rounds=rounds)
+
+
+def filtered_lines(ward: BenchWard) -> Iterator[Line]:
+    """Three conditions and a sort against the plain admin with the same, and their statements by the size of a page."""
+    office, django = Visitor(ward.office), of_django(ward.office)
+    activity, record = (model.objects.latest("pk") for model in (ActivityVersion, OutsourcingVersion))
+    asked: list[tuple[str, str, Model, dict[str, Any], dict[str, Any]]] = [
+        (
+            "外部委託", "outsourcing_list", record,
+            {"f.委託先.has": record.partner_name, "f.経路": record.route},
+            {"partner_name__icontains": record.partner_name, "route": record.route, "activity_name__icontains": "1"},
+        ),
+        (
+            "業務登録", "activity_list", activity,
+            {"f.所管課": activity.department.full_name, "f.目的.has": "保健"},
+            {"department": activity.department_id, "purpose__icontains": "保健", "name__icontains": "1"},
+        ),
+    ]  # fmt: skip
+    for label, name, row, ours, plain in asked:
+        ours |= {"f.業務の名称.has": "1", "sort": "-業務の名称"}
+        plain |= {"valid_to__isnull": True, "o": "-1"}
+        listed = _getter(office, f"{reverse(name)}?{urlencode(ours)}")
+        changelist = reverse(f"plain:{row._meta.app_label}_{row._meta.model_name}_changelist")
+        floor, title = _getter(django, f"{changelist}?{urlencode(plain)}"), f"{label}の一覧：3つの条件と並べ替え"
+        rounds = min(ROUNDS, ward.most_rounds)
+        yield timed(f"{title}／素の管理画面", listed, floor, target=TO_FILTERED_ADMIN, rounds=rounds)
+        with rows_a_page(PER_PAGE * 2):
+            many = statements(listed)
+        yield counted(title, many, statements(listed), most=MOST_ON_A_LIST)
 
 
 def _full_pages(model: type[Model]) -> int:

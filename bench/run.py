@@ -48,6 +48,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield prints.first_print_line(ward)
         yield answers.answer_line(ward, HOST)
         yield from pages.list_lines(ward)
+        yield from pages.filtered_lines(ward)
         yield from roles.role_lines(ward)
         yield from searches.search_lines(ward)
         yield pages.preview_line(ward)

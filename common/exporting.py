@@ -10,7 +10,7 @@ from datetime import date
 from typing import Any
 
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 
 from common import choosing
@@ -48,7 +48,7 @@ class Column:
 
 @dataclass(frozen=True)
 class Export:
-    """書き出すもの: `title`, `part` and `day` name the file."""
+    """書き出すもの: `title`, `part` and `day` name the file. `conditions` gives label and words of each."""
 
     title: str
     columns: list[str]
@@ -56,6 +56,7 @@ class Export:
     day: date
     part: str = ""
     main: int = 0
+    conditions: Callable[[], Sequence[tuple[str, str]]] = tuple
 
     def file_name(self, suffix: str, note: str = "") -> str:
         """業務登録_20220331.csv, 業務登録_すべての項目_20220331.csv"""
@@ -93,6 +94,21 @@ def asked(request: HttpRequest) -> str:
     return wanted if wanted in {*FORMATS, ALL_THE_SAME, REPORT} and not as_of(request).error else ""
 
 
+def asks_json(request: HttpRequest) -> bool:
+    """Whether a program asks for the rows."""
+    return request.GET.get("format") == "json"
+
+
+def json_refusal(errors: Sequence[str]) -> HttpResponse:
+    """In place of rows that a program would take for those that it asked for."""
+    return _json({"errors": errors}, status=400)
+
+
+def _json(content: dict[str, Any], status: int = 200) -> HttpResponse:
+    headers = {"Cache-Control": "private, no-store"}
+    return JsonResponse(content, status=status, headers=headers, json_dumps_params={"ensure_ascii": False})
+
+
 def offer(request: HttpRequest, columns: Sequence[Column]) -> dict[str, Any]:
     """For the frame of a list: the columns to choose from, and the files to take it away as."""
     titles = [column.label for column in columns]
@@ -125,6 +141,11 @@ def answer(request: HttpRequest, export: Export, rows: QuerySet) -> HttpResponse
         export = replace(export, columns=columns, rows=cells, part="すべての項目")
     else:
         export = _as_shown(request, export)
+    if asks_json(request):
+        found = [dict(zip(export.columns, texts, strict=True)) for texts in export.rows]
+        conditions = [{"label": label, "text": text} for label, text in export.conditions()]
+        about = {"title": export.title, "as_of": export.day, "conditions": conditions, "count": len(found)}
+        return _json(about | {"columns": export.columns, "rows": found})
     if wanted == "xlsx":
         return _excel(request, export)
     if wanted == "csv-utf8":
@@ -150,7 +171,7 @@ def _whole(request: HttpRequest) -> Whole | None:
 
 def _excel(request: HttpRequest, export: Export) -> HttpResponse:
     try:
-        content = xlsx_bytes(export.columns, export.rows, export.title)
+        content = xlsx_bytes(export.columns, export.rows, export.title, export.conditions())
     except TableError as refusal:
         return _page(request, export, {"refusal": str(refusal)}, status=422)
     return download(content, export.file_name("xlsx"), _XLSX)

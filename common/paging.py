@@ -1,6 +1,7 @@
 """一覧のページ: rows of one page and the words and addresses at its foot (template ui/_pager.html)."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -26,6 +27,7 @@ class ListPage:
     words: str
     previous: str
     next: str
+    numbers: Sequence[tuple[str, str, bool]] = ()  # label, URL (none for a gap), whether it is this page
 
 
 def page_of(
@@ -62,6 +64,10 @@ def page_of(
         words=f"{page.start_index()}〜{page.end_index()}件目（{total}件）",
         previous=_address(request, page.number - 1, "before", first) if page.has_previous() else "",
         next=_address(request, page.number + 1, "after", last) if has_next else "",
+        numbers=[
+            (str(one), url_with(request.GET, page=one) if isinstance(one, int) else "", one == page.number)
+            for one in paginator.get_elided_page_range(page.number, on_each_side=2, on_ends=1)
+        ],
     )
 
 

@@ -1,10 +1,7 @@
 """開示等請求のしぼりこみ: the states, years and numbers that the lists are asked for, and the order by urgency."""
 
-from datetime import date
-
 from django.db.models import Case, DateField, F, Q, QuerySet, Value, When
 
-from common import fiscal_year
 from disclosures.models import RequestStatus
 from disclosures.numbers import Number
 
@@ -22,12 +19,6 @@ def by_urgency(rows: QuerySet, state: str = "status") -> QuerySet:
     runs_until = Case(When(Q((state, RequestStatus.OPEN)), then=F("due_on")), output_field=DateField())
     ordered = rows.alias(place=Case(*cases, default=Value(2)), runs_until=runs_until)
     return ordered.order_by("place", F("runs_until").asc(nulls_last=True), "-fiscal_year", "-serial")
-
-
-def years(first: int | None, today: date) -> list[tuple[str, str]]:
-    """The fiscal years from the present one back to the first with a request."""
-    newest = fiscal_year.of(today)
-    return [(str(year), fiscal_year.label(year)) for year in range(newest, (first or newest) - 1, -1)]
 
 
 def of_number(rows: QuerySet, number: Number, path: str = "") -> QuerySet:

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from typing import Any
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.functional import cached_property
@@ -23,7 +23,7 @@ from organization import rules
 from organization.models import Department
 from web.columns import DATE, Column
 from web.editing import ActionView, ServiceFormView
-from web.filters import SelectFilter
+from web.filters import LinkFilter, ParameterFilter, SelectFilter
 from web.forms import ReasonForm
 from web.lists import ListView
 from web.sheets import sheet_html, sheet_pdf
@@ -74,7 +74,7 @@ class DisposalListView(ListView):
     queryset = _WITH_RESULT
     ordering = ["-fiscal_year"]
     columns = [
-        Column("年度", "year_label", link=True),
+        Column("年度", "year_label", link=True, order=F("fiscal_year")),
         Column(
             "状態",
             "get_status_display",
@@ -85,9 +85,9 @@ class DisposalListView(ListView):
         Column(
             "廃棄した日", lambda row: row.decided_on if row.has_destroyed else None, DATE, export_value="decided_on"
         ),
-        Column("廃棄", lambda row: f"{row.due}件", "num", html=_due_cell),
-        Column("延長", lambda row: f"{row.extended}件", "num"),
-        Column("保存年限が未記入", lambda row: f"{row.unfilled}件", "num"),
+        Column("廃棄", lambda row: f"{row.due}件", "num", plain="due", html=_due_cell),
+        Column("延長", lambda row: f"{row.extended}件", "num", plain="extended"),
+        Column("保存年限が未記入", lambda row: f"{row.unfilled}件", "num", plain="unfilled"),
     ]
 
     def filter_queryset(self, rows: Any) -> Any:
@@ -115,9 +115,9 @@ class ViewDisposalView(ListView):
     template_name = "disposal/disposal.html"
     caption = "{view.title}。所管課、種類、完結した日の順。"
     filters = [
-        SelectFilter("department", "所管課"),
+        LinkFilter("department", queryset=Department.objects.all(), describe="所管課：{}".format),
         SelectFilter("kind", "種類"),
-        SelectFilter("status", "状態", _ITEM_STATES),
+        ParameterFilter("status", "状態", _ITEM_STATES),
     ]
     clearable = False
     readable: Collection[int] = ()
@@ -133,10 +133,6 @@ class ViewDisposalView(ListView):
     @property
     def title(self) -> str:
         return str(self.disposal)
-
-    def department_choices(self) -> list[tuple[int, str]]:
-        places = Department.objects.filter(pk__in=self.get_queryset().order_by().values("department"))
-        return [(place.pk, place.full_name) for place in places.select_related("parent")]
 
     def kind_choices(self) -> list[tuple[str, str]]:
         return [(kind.code, kind.label) for kind in kinds.all_kinds()]

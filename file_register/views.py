@@ -19,7 +19,7 @@ from common.templatetags.wording import wareki_plain
 from common.views import as_of
 from file_register import duties, listing, presenting, reading, services, sheets
 from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm
-from file_register.kinds import UNDECIDED, FileStatus
+from file_register.kinds import UNDECIDED, FileStatus, PublicRegister
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from file_register.scans import SCANS
 from file_register.search import VERSIONS
@@ -27,13 +27,14 @@ from history import changes, conflicts
 from history.conflicts import Difference
 from history.errors import DomainError, StaleEdit
 from organization import rules
+from organization.department_names import full_name_of
 from printing import output
 from printing import sheets as printing
 from printing.answering import answer_pdf
 from registry.misfits.queries import marks, with_marks
 from registry.models import Activity
 from web.batches import BatchListView, print_as_job
-from web.columns import ASCENDING, NUMBER, Column
+from web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
 from web.editing import ServiceFormView
 from web.filters import ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
@@ -66,16 +67,27 @@ class PersonalFileListView(BatchListView):
     columns = [
         Column(
             "個人情報ファイルの名称", "version.name", link=link_to("view_personalfile", "version.file_id"),
-            below=lambda row: found_by_old(row.old),
+            below=lambda row: found_by_old(row.old), expression="name",
         ),
-        Column("所管課", "version.department.name", tooltip="version.department.full_name", heading=ASCENDING),
-        Column("本人の数", lambda row: row.version.count_text or "未記入", NUMBER, html=_count_cell),
-        Column("掲載の要否", "decision.outcome.label"),
-        Column("公表", _register_text, html=_register_cell, tooltip=lambda row: row.duty and row.duty.words),
+        Column(
+            "所管課", "version.department.name", tooltip="version.department.full_name", heading=ASCENDING,
+            expression=full_name_of("department"), kind=Kind.CHOICE,
+        ),
+        Column(
+            "本人の数", lambda row: row.version.count_text or "未記入", NUMBER, html=_count_cell, expression="lowest"
+        ),
+        Column("掲載の要否", "decision.outcome.label", kind=Kind.CHOICE),
+        Column(
+            "公表", _register_text, html=_register_cell, tooltip=lambda row: row.duty and row.duty.words,
+            expression="entry_register", choices={**dict(PublicRegister.choices), None: "公表していない"},
+        ),
         Column(
             "状態", lambda row: state_text(row.version, row.state), html=lambda row: state_chips(row.version, row.state)
         ),
+        *field_columns(PersonalFileVersion, "has_sensitive", "has_ordinance_sensitive", "items", group="個人情報"),
+        *field_columns(PersonalFileVersion, "purpose", "kind", "recipients", "valid_from"),
     ]  # fmt: skip
+    department = "department"
     filters = [
         SearchFilter(label="名称・利用目的・所管課・記録項目などで検索"),
         ChipFilter("state", choices=[one for one in listing.STATES.items() if one[0] != listing.USUAL_STATE]),
@@ -118,8 +130,8 @@ class PersonalFileListView(BatchListView):
         return rows.filter(pk__in=PersonalFileVersion.objects.serving(activity.pk).values("pk"))
 
     def paginate(self, rows: QuerySet) -> ListPage:
-        self.counts = count_each(self.found, self.conditions)
-        page = page_of(self.request, rows.defer(*VERSIONS.long), total=self.counts[self.shown], keyset=True)
+        self.counts = {} if self.query.conditions else count_each(self.found, self.conditions)
+        page = page_of(self.request, rows.defer(*VERSIONS.long), total=self.counts.get(self.shown), keyset=True)
         self.old_texts = VERSIONS.other_texts(page.rows, self.values.get("q", ""), self.day)
         return page
 

@@ -1,21 +1,23 @@
-"""事故のしぼりこみ: what the log is asked for, by its boxes (incidents.boxes) and by what a figure counts."""
+"""事故のしぼりこみ: what the log is asked for, by words and by what a figure counts."""
 
 import re
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from typing import Any
-from urllib.parse import urlencode
 
 from django.db.models import CharField, F, Func, Q, QuerySet, Value
 from django.db.models.functions import Left
+from django.http import QueryDict
 from django.utils import timezone
 
 from common import fiscal_year
 from common.leaks import Law
+from common.views import url_with
 from common.wareki import format_date
 from incidents.duties.standing import may_owe, owing
-from incidents.models import ActorKind, IncidentDepartment, IncidentStatus, Statement
+from incidents.models import ActorKind, CauseCode, IncidentDepartment, IncidentKind, IncidentStatus, Statement
 from incidents.search import KIND
 from incidents.sharing import LONGEST
 from organization.models import Department
@@ -119,14 +121,19 @@ def _to_do(rows: QuerySet, text: str) -> QuerySet:
     return rows.filter(pk__in=[incident.pk for incident, _ in owed])
 
 
+def _named(label: str, model: Any, key: str) -> str:
+    name = "未分類" if key == UNKNOWN else model.objects.filter(pk=key).values_list("name", flat=True).first()
+    return f"{label}：{name or f'{key}番'}"
+
+
 def _is_key(text: str) -> bool:
     return bool(_KEY.fullmatch(text))
 
 
 PARTS = {
     "q": Part(lambda text: bool(understand(text)), _with_words, str),
-    "kind": Part(_is_key, lambda rows, text: rows.filter(kind=int(text)), "種別：{}番".format),
-    "cause": Part(lambda text: text == UNKNOWN or _is_key(text), _of_cause, "原因：{}番".format),
+    "kind": Part(_is_key, lambda rows, text: rows.filter(kind=int(text)), partial(_named, "種別", IncidentKind)),
+    "cause": Part(lambda text: text == UNKNOWN or _is_key(text), _of_cause, partial(_named, "原因", CauseCode)),
     "year": Part(
         lambda text: bool(_YEAR.fullmatch(text)),
         lambda rows, text: rows.occurred_in(int(text)),
@@ -171,14 +178,10 @@ def narrowed(rows: QuerySet, wanted: Mapping[str, str], by: date | None = None) 
     return rows.standing() if is_counted else rows
 
 
-def chips(given: Mapping[str, str], wanted: Mapping[str, str], boxes: Collection[str]) -> list[dict[str, Any]]:
-    """What the list is narrowed by and no box (`boxes`) shows, each with the address without it."""
+def chips(given: QueryDict, wanted: Mapping[str, str]) -> list[dict[str, Any]]:
+    """What the list is narrowed by, but for the words, each with the address without it."""
     return [
-        {
-            "label": PARTS[name].words(text),
-            "url": "?" + urlencode({key: value for key, value in given.items() if key not in (name, "page")}),
-            "pressed": True,
-        }
+        {"label": PARTS[name].words(text), "url": url_with(given, **{name: ""}), "pressed": True}
         for name, text in wanted.items()
-        if name not in boxes
+        if name != "q"
     ]

@@ -10,7 +10,7 @@ from history.errors import DomainError
 from organization.models import SavedList, User
 
 MOST = 20  # on one list: more would hide the list
-_PASSING = ("page", "export", "items")  # of an address, what is no filter
+_PASSING = ("page", "export", "items", "format", "pick", "apply")  # of an address, what is no filter
 
 
 class TooManySaved(DomainError):
@@ -46,7 +46,7 @@ def filters_of(query: str) -> str:
 def on_page(request: HttpRequest) -> SavedLists:
     """残した条件 of the list that `request` shows; a statement for who has kept any."""
     rows = SavedList.objects.filter(user=request.user, path=request.path) if request.user.has_saved_lists else []
-    return SavedLists(request.path, filters_of(request.META.get("QUERY_STRING", "")), list(rows))
+    return SavedLists(request.path, filters_of(request.GET.urlencode()), list(rows))
 
 
 def save_list(user: User, *, path: str, query: str, name: str) -> SavedList:

@@ -9,7 +9,7 @@ from django.http import QueryDict
 
 from common.text import row_number
 from common.views import url_with
-from organization.models import Department, DepartmentKind
+from organization.models import Department
 from records.flows import with_sides
 from records.kinds import RecordKind
 from records.links import SIDES
@@ -37,19 +37,8 @@ def standing(kind: RecordKind, state: str, day: date) -> QuerySet:
     return last.filter(valid_to__lte=day) if state == "ended" else last
 
 
-def departments(asked: QueryDict, day: date) -> list[tuple[str, str]]:
-    """所管課 to choose from, each after its 部: those of `day`, and the former ones where the list goes back."""
-    chosen = row_number(asked.get("holder", "")) or 0
-    every = _holders() if asked.get("state") in STATES else _holders().as_of(day) | _holders().filter(pk=chosen)
-    return sorted(((str(one.pk), one.full_name) for one in every), key=lambda option: option[1])
-
-
-def _holders() -> QuerySet:
-    return Department.objects.exclude(kind=DepartmentKind.ORGAN).select_related("parent")
-
-
 def narrowed(rows: QuerySet, asked: QueryDict, day: date) -> tuple[QuerySet, dict[str, Any]]:
-    """`rows` on `day` as the address narrows them, and what ui/list.html says of that; 所管課 has a box of its own."""
+    """`rows` on `day` as the address narrows them, and what ui/list.html says of that."""
     conditions = list(_conditions(rows.model, asked))
     if not conditions:
         return rows, {}
@@ -57,14 +46,14 @@ def narrowed(rows: QuerySet, asked: QueryDict, day: date) -> tuple[QuerySet, dic
         rows = with_sides(rows, day)
     for _, _, condition in conditions:
         rows = rows.filter(condition)
-    others = [(names, words) for names, words, _ in conditions if names != _HOLDER]
+    others = [(names, words) for names, words, _ in conditions]
     urls = [url_with(asked, **dict.fromkeys(names, "")) for names, _ in others]
     chips = [{"label": words, "url": url, "pressed": True} for (_, words), url in zip(others, urls, strict=True)]
     kept = [name for names, _ in others for name in names if name in asked]
     return rows, {"filters": chips, "keep": [(name, asked[name]) for name in kept]}
 
 
-_BUSINESS, _HOLDER = ("activity", "side"), ("holder",)
+_BUSINESS = ("activity", "side")
 
 
 def _conditions(model: type, asked: QueryDict) -> Iterator[tuple[tuple[str, ...], str, Q]]:

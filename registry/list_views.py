@@ -8,6 +8,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -19,14 +20,15 @@ from common.paging import ListPage, page_of
 from history.memo import Memo
 from history.versions import in_force_on
 from organization import rules
+from organization.department_names import full_name_of
 from organization.models import Department
 from registry import presenting, statistics
 from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
 from registry.search import VERSIONS
 from registry.sheets import BATCH
 from web.batches import BatchListView
-from web.columns import ASCENDING, Column
-from web.filters import KEY, ChipFilter, LinkFilter, SearchFilter, SelectFilter, count_each
+from web.columns import ASCENDING, Column, Kind, field_columns
+from web.filters import ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
 from web.versions import found_by_old, state_chips, state_text
 
@@ -40,6 +42,11 @@ _STATES = {
     "withdrawn": "取下げ",
 }
 _MARKS = {"sensitive": Q(has_sensitive=True), "deceased": Q(has_deceased=True)}
+_NUMBER, _OWNER = Coalesce("activity__number", "number_as_printed"), full_name_of("department")
+_EXTRA = [
+    *field_columns(ActivityVersion, "purpose", "started_on"),
+    *field_columns(ActivityVersion, "items", "has_sensitive", "has_deceased", group="個人情報"),
+]
 # The figures of the filters read the whole register, which seldom changes.
 _COUNTED: Memo[Any] = Memo()
 
@@ -66,7 +73,7 @@ class ActivityListView(BatchListView):
     ordering = [F("activity__number").asc(nulls_last=True), "pk"]
     filters = [
         SearchFilter(label="番号・名称・目的・所管課・記録項目などで検索"),
-        SelectFilter("department", "所管課", pattern=KEY),
+        LinkFilter("department", queryset=Department.objects.select_related("parent"), describe="所管課：{}".format),
         ChipFilter("movement", pattern="|".join(statistics.MOVEMENTS)),  # with the year: a figure of 登録状況
         ChipFilter("year", pattern="[0-9]{4}"),
         ChipFilter("state"),
@@ -117,16 +124,17 @@ class ActivityListView(BatchListView):
         return rows.filter(department__in=[pk for pk, one in statistics.organs_by_department().items() if one == organ])
 
     def paginate(self, rows: QuerySet) -> ListPage:
-        key = rules.reach(self.user), self.day, *self.values.items()
-        self.counts, self.departments = self._count() if "q" in self.values else _COUNTED.get(key, self._count)
+        if self.query.conditions:
+            self.counts = count_each(rows, {"shown": Q(pk__isnull=False), "deceased": _MARKS["deceased"]})
+        else:
+            key, count = (
+                (rules.reach(self.user), self.day, *self.values.items()),
+                partial(count_each, self.found, self.conditions),
+            )
+            self.counts = count() if "q" in self.values else _COUNTED.get(key, count)
         page = page_of(self.request, rows.only(*self.only), total=self.counts["shown"], keyset=True)
         self.old_texts = VERSIONS.other_texts(page.rows, self.values.get("q", ""), self.day)
         return page
-
-    def _count(self) -> tuple[dict[Any, int], list[tuple[int, str]]]:
-        named = Department.objects.filter(pk__in=self.get_queryset().order_by().values("department"))
-        departments = [(one.pk, one.full_name) for one in named.select_related("parent")]
-        return count_each(self.found, self.conditions), sorted(departments, key=lambda one: one[1])
 
     def state_choices(self) -> list[tuple[str, str]]:
         return [one for one in _STATES.items() if one[0] != _USUAL_STATE and "movement" not in self.request.GET]
@@ -134,19 +142,23 @@ class ActivityListView(BatchListView):
     def get_columns(self) -> list[Column]:
         state = partial(presenting.state_of, day=self.day)
         return [
-            Column("業務登録番号", lambda row: row.activity.number or row.number_as_printed, "num", heading=ASCENDING),
+            Column(
+                "業務登録番号", lambda row: row.activity.number or row.number_as_printed, "num", heading=ASCENDING,
+                expression=_NUMBER,
+            ),
             Column(
                 "業務の名称", "name", link=link_to("view_activity", "activity_id"), is_main=True,
                 below=lambda row: found_by_old(self.old_texts.get(row.pk)),
             ),
-            Column("所管課", "department.name", tooltip="department.full_name"),
-            Column("記録の種別", lambda row: "・".join(row.item_kind_labels), "muted"),
+            Column("所管課", "department.name", tooltip="department.full_name", expression=_OWNER, kind=Kind.CHOICE),
+            Column("記録の種別", lambda row: "・".join(row.item_kind_labels), "muted", kind=Kind.TEXT),
             Column("登録年月日", "first_registered_on", "num"),
-            Column("状態", lambda row: state_text(row, state(row)), html=lambda row: state_chips(row, state(row))),
+            Column(
+                "状態", lambda row: state_text(row, state(row)), html=lambda row: state_chips(row, state(row)),
+                kind=Kind.TEXT,
+            ),
+            *_EXTRA,
         ]  # fmt: skip
-
-    def department_choices(self) -> list[tuple[Any, str]]:
-        return [("", "すべての課"), *self.departments]
 
     def get_count(self, page: ListPage) -> str:
         return f"{self.shown} {page.total:,}件"

@@ -46,7 +46,7 @@ class BatchListView(ListView):
         """Only the route whose permission is to print."""
         if self.url_name != self.print_route:
             return HttpResponseNotAllowed(["GET"])
-        return print_selected(request, self.batch, self.get_rows(), list_page=self.list_route)
+        return print_selected(request, self.batch, self.listed, list_page=self.list_route)
 
 
 def print_selected(request: HttpRequest, batch: Batch, rows: QuerySet, *, list_page: str) -> HttpResponse:

@@ -1,4 +1,6 @@
-"""The filters of a list. Each reads one parameter of the query string, and ignores a value that it does not offer.
+"""A list's own filters, beside those that its columns give it (web.facets).
+
+Each reads one parameter of the query string, and ignores a value that it does not offer.
 
 A filter narrows by its `field` (its name unless told), or by the view's `filter_<name>(rows, value)` where there is
 one. Its choices are those declared, or the view's `<name>_choices()`.
@@ -7,6 +9,7 @@ one. Its choices are those declared, or the view's `<name>_choices()`.
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import KW_ONLY, dataclass
+from datetime import MAXYEAR
 from functools import reduce
 from operator import or_
 from typing import Any
@@ -15,6 +18,7 @@ from django.db.models import Count, Q, QuerySet
 
 from common import fiscal_year
 from common.text import row_number
+from common.wareki import FIRST_DAY
 
 KEY = "[0-9]{1,18}"
 Choices = list[tuple[str, str]]
@@ -54,6 +58,35 @@ class ChipFilter(Filter):
     """A link for each choice, which switches it on or off; the choice "" stands for none."""
 
 
+class ParameterFilter(Filter):
+    """A released parameter whose place on the page a column has taken; shown as a chip only while it holds."""
+
+    def describe(self, value: str) -> str:
+        """The chip."""
+        return f"{self.label}：{dict(self.choices).get(value, value)}"
+
+
+@dataclass(frozen=True)
+class YearParameter(ParameterFilter):
+    """`?year=`: the fiscal year in which the date `field` lies."""
+
+    name: str = "year"
+    label: str = "年度"
+
+    def clean(self, text: str, view: Any) -> str | None:
+        """From the first era on."""
+        return text if re.fullmatch("[0-9]{4}", text) and FIRST_DAY.year <= int(text) < MAXYEAR else None
+
+    def apply(self, rows: Any, value: Any) -> Any:
+        """From April to March."""
+        days = fiscal_year.first_day(int(value)), fiscal_year.last_day(int(value))
+        return rows.filter(**{f"{self.field}__range": days})
+
+    def describe(self, value: str) -> str:
+        """The chip."""
+        return fiscal_year.label(int(value))
+
+
 @dataclass(frozen=True)
 class SearchFilter(Filter):
     """The search box; it finds its text in any of `fields`."""
@@ -70,43 +103,18 @@ class SearchFilter(Filter):
         return rows.filter(reduce(or_, (Q((f"{name}__icontains", value)) for name in self.fields)))
 
 
-class FiscalYearFilter(SelectFilter):
-    """A drop-down of the fiscal years in which the rows' date `field` lies, the newest first."""
-
-    def get_choices(self, view: Any) -> Choices:
-        """Of the rows that the user may see."""
-        days = view.get_queryset().order_by().values_list(self.field, flat=True).distinct()
-        years = sorted({fiscal_year.of(day) for day in days if day}, reverse=True)
-        return [(str(year), fiscal_year.label(year)) for year in years]
-
-    def apply(self, rows: Any, value: Any) -> Any:
-        """From April to March."""
-        days = fiscal_year.first_day(int(value)), fiscal_year.last_day(int(value))
-        return rows.filter(**{f"{self.field}__range": days})
-
-
-@dataclass(frozen=True)
-class ModelFilter(SelectFilter):
-    """A drop-down of the rows of `queryset`."""
-
-    queryset: QuerySet | None = None
-
-    def get_choices(self, view: Any) -> Choices:
-        """By primary key."""
-        return [] if self.queryset is None else [(str(row.pk), str(row)) for row in self.queryset.all()]
-
-
 @dataclass(frozen=True)
 class LinkFilter(Filter):
     """A row of `queryset` that a link from another page names; shown as a chip only while it holds."""
 
     queryset: QuerySet | None = None
     describe: Callable[[Any], str] = str
+    key: str = "pk"
 
     def clean(self, text: str, view: Any) -> Any:
         """The row."""
-        key = row_number(text)
-        return None if key is None or self.queryset is None else self.queryset.filter(pk=key).first()
+        key = row_number(text) if self.key == "pk" else text
+        return None if key is None or self.queryset is None else self.queryset.filter(**{self.key: key}).first()
 
 
 def count_each(rows: QuerySet, conditions: Mapping[Any, Q]) -> dict[Any, int]:

@@ -1,12 +1,14 @@
 """The list page: permission, search, filters, 基準日, ordering, paging, columns, export and batch printing."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
+from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
 from django.utils.functional import cached_property
 from django.views import generic
@@ -16,9 +18,13 @@ from common.paging import ListPage, page_of
 from common.views import AsOf, as_of
 from common.wareki import format_date
 from organization import rules
+from organization.department_names import division_of, organ_of
 from web.base import PageMixin
-from web.columns import Column
-from web.filters import ChipFilter, Choices, Filter, LinkFilter, SearchFilter, SelectFilter, select_box
+from web.columns import Column, Kind, extra_column
+from web.facets import panels
+from web.facets.definitions import department_in
+from web.facets.queries import ListQuery
+from web.filters import ChipFilter, Choices, Filter, LinkFilter, ParameterFilter, SearchFilter, SelectFilter, select_box
 
 _EXPORT_CHUNK = 500
 
@@ -28,6 +34,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
 
     queryset     its rows, of which the user sees those that `permission` allows (view_<model> unless told)
     caption      what the rows are and their order, for screen readers; formatted with `view` and `day` (the 基準日)
+    department   the path to the rows' department, or an expression; gives the columns 部 and 実施機関. Found in a
+                 column that shows a department's name, unless told
     has_as_of    whether it asks for a 基準日, which is `self.day`
     keyset       for lists that grow long (common.paging)
     only         the fields that the page reads, where the rows are wide
@@ -46,6 +54,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     ordering: Sequence[Any] = ()
     columns: Sequence[Column] = ()
     filters: Sequence[Filter] = ()
+    department: Any = None
     has_as_of = False
     keyset = False
     only: Sequence[str] = ()
@@ -55,12 +64,18 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     create: tuple[str, str] | None = None
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        """The page, or with `?export=` all its pages as a file."""
-        rows = self.get_rows()
-        if self.exportable and exporting.asked(request):
+        """The page; with `?export=` all its pages as a file, and with `?format=json` for a program."""
+        rows, errors = self.listed, list(self.query.errors.values())
+        if panels.APPLY in request.GET and not errors:  # the form sends hundreds of empty fields
+            return HttpResponseRedirect(request.path + panels.url(self.query))
+        if self.exportable and exporting.asks_json(request):
+            errors += [self.as_of.error] if self.as_of.error else []
+            return exporting.json_refusal(errors) if errors else self.export(rows)
+        if self.exportable and exporting.asked(request) and not errors:
             return self.export(rows)
         page = self.paginate(rows)
-        context = {"list": self.get_frame(page), "rows": list(self.present(page.rows)), "columns": self.get_columns()}
+        columns = self.query.with_cells(page.rows)
+        context = {"list": self.get_frame(page), "rows": list(self.present(page.rows)), "columns": columns}
         context = self.get_context_data(**context | self.page_context(page))
         return render(request, self.template_name, context, status=self.get_status())
 
@@ -86,6 +101,29 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         """A queryset or a list, filtered and in order."""
         rows = self.filter_queryset(self.get_queryset())
         return rows.order_by(*self.ordering) if self.ordering else rows
+
+    @cached_property
+    def query(self) -> ListQuery:
+        """What the query string asks of the columns of `get_rows`."""
+        rows, columns = self.get_rows(), self.get_columns()
+        every = [*columns, *self._department_columns(rows, columns)]
+        return ListQuery(self.request.GET, every, rows, self)
+
+    @cached_property
+    def listed(self) -> Any:
+        """The rows of all pages."""
+        return self.query.result()
+
+    def _department_columns(self, rows: Any, columns: Sequence[Column]) -> list[Column]:
+        values = [one.value for one in columns if isinstance(one.value, str)] if isinstance(rows, QuerySet) else []
+        path = self.department or next(filter(None, (department_in(rows.model, value) for value in values)), None)
+        levels = {"部": division_of, "実施機関": organ_of} if path else {}
+        taken = {column.label for column in columns}
+        return [extra_column(name, partial(of, path), Kind.CHOICE) for name, of in levels.items() if name not in taken]
+
+    def with_details(self, rows: Any) -> Any:
+        """With what the columns read, where `paginate` adds that to the rows of a page alone."""
+        return rows
 
     def paginate(self, rows: Any) -> ListPage:
         """The page that `?page=` asks for."""
@@ -131,7 +169,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         """This list with filters changed, or without them for ""."""
         kept = [*self.values, *(["as_of"] if self.has_as_of else [])]
         query = {one: self.request.GET.get(one, "") for one in kept} | changed
-        return f"?{urlencode({one: text for one, text in query.items() if text})}"
+        return f"?{urlencode([*((one, text) for one, text in query.items() if text), *self.query.kept])}"
 
     # The page
 
@@ -141,19 +179,39 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         frame = {
             "title": self.title,
             "count": self.get_count(page),
-            "caption": self.caption.format(view=self, day=format_date(self.day)),
+            "whole": self._count_whole(),
+            "unit": self.unit,
+            "facets": panels.context_of(self.query),
+            "caption": self._caption(),
             "search": search and {"name": "q", "label": search.label, "value": self.values.get("q", "")},
             "as_of": self.as_of if self.has_as_of else None,
             "selects": self.get_selects(),
             "filters": self.get_chips(),
-            "keep": self.get_hidden_filters(),
-            "clear_url": "?" if self.clearable and self.is_filtered() else "",
+            "keep": [*self.get_hidden_filters(), *self.query.kept],
+            "clear_url": "?" if self.query.conditions or (self.clearable and self.is_filtered()) else "",
             "has_rows": bool(page.rows),
             "empty": {"title": f"{self.title}はありません", "why": "", "url": "", "action": ""} | self.get_empty(),
             "pager": page,
             "create": self.create,
         }
-        return frame | (exporting.offer(self.request, self._exported_columns()) if self.exportable else {})
+        if not self.exportable:
+            return frame
+        offer, extra = exporting.offer(self.request, [one.for_export() for one in self.query.shown]), self.query.columns
+        more = [(one.name, one.label) for one in extra if one.is_extra]
+        return frame | offer | {"columns": replace(offer["columns"], extra=more)}
+
+    def _count_whole(self) -> int | None:
+        if not self.query.conditions:
+            return None
+        return self.query.rows.count() if isinstance(self.query.rows, QuerySet) else len(self.query.rows)
+
+    def _caption(self) -> str:
+        """Where the list is sorted, with that order in place of its own."""
+        caption = self.caption.format(view=self, day=format_date(self.day))
+        if not (order := panels.order_words(self.query)):
+            return caption
+        what = [part for part in caption.partition("。")[0].split("、") if not part.endswith("順")]
+        return f"{'、'.join(what)}。{order}。"
 
     def get_status(self) -> int:
         """422 where a list has a form of its own that is refused."""
@@ -182,7 +240,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         chips = []
         for one in self.filters:
             chosen = self.values.get(one.name, "")
-            if isinstance(one, LinkFilter) and chosen:
+            if isinstance(one, LinkFilter | ParameterFilter) and chosen:
                 chips.append({"label": one.describe(chosen), "url": self.url_with(**{one.name: ""}), "pressed": True})
             for value, label in self.choices_of(one) if isinstance(one, ChipFilter) else ():
                 url = self.url_with(**{one.name: "" if value == chosen else value})
@@ -192,12 +250,13 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return chips
 
     def get_chip_label(self, name: str, value: str, label: str) -> str:
-        """With the number of its rows, where `counts` has it."""
-        return label if (name, value) not in self.counts else f"{label} {self.counts[name, value]:,}件"
+        """With the number of its rows, where `counts` has it; that knows nothing of the columns' conditions."""
+        is_counted = (name, value) in self.counts and not self.query.conditions
+        return f"{label} {self.counts[name, value]:,}件" if is_counted else label
 
     def get_hidden_filters(self) -> list[tuple[str, str]]:
         """The filters that the search form sends along, because it has no field for them."""
-        hidden = [one.name for one in self.filters if isinstance(one, ChipFilter | LinkFilter)]
+        hidden = [one.name for one in self.filters if isinstance(one, ChipFilter | LinkFilter | ParameterFilter)]
         return [(name, self.request.GET[name]) for name in hidden if name in self.values]
 
     def get_empty(self) -> dict[str, str]:
@@ -220,9 +279,20 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
 
     def export(self, rows: Any) -> HttpResponse:
         """All rows, in the columns that the page shows."""
+        rows = self.with_details(rows)
         each = rows.iterator(_EXPORT_CHUNK) if isinstance(rows, QuerySet) else rows
-        export = exporting.of(self.get_export_title(), self._exported_columns(), self.present(each), self.day)
-        return exporting.answer(self.request, export, rows)
+        columns = [column.for_export() for column in self.query.with_cells()]
+        export = exporting.of(self.get_export_title(), columns, self.present(each), self.day)
+        return exporting.answer(self.request, replace(export, conditions=self.get_conditions), rows)
 
-    def _exported_columns(self) -> list[exporting.Column]:
-        return [column.for_export() for column in self.get_columns()]
+    def get_conditions(self) -> list[tuple[str, str]]:
+        """What a file says of how its rows were chosen."""
+        chosen = [
+            *(f"{box['label']}：{words}" for box in self.get_selects() for _, words, is_on in box["options"] if is_on),
+            *(chip["label"] for chip in self.get_chips() if chip["pressed"]),
+            *(condition.describe(in_full=True) for condition in self.query.conditions.values()),
+        ]
+        if "q" in self.values:
+            chosen.insert(0, f"検索語：{self.values['q']}")
+        day = ("基準日" if self.has_as_of else "出力日", format_date(self.day))
+        return [("一覧", self._caption() or self.title), day, *(("条件", str(one)) for one in chosen or ["なし"])]

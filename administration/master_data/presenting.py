@@ -17,9 +17,10 @@ from common.boxes import one_text
 from common.templatetags.ui import chip
 from organization import rules
 from organization.models import User
-from web.columns import DATE, NUMBER, Column
+from web.columns import DATE, NUMBER, Column, field_columns
 
 _CELL = 60  # characters of a long text in a list
+_YES_OR_NO = {True: "はい", False: "いいえ"}
 
 
 def index_for(user: User) -> list[tuple[str, list[tuple[Master, bool]]]]:
@@ -50,8 +51,11 @@ def columns_of(master: Master, today: date, *, may_edit: bool) -> list[Column]:
     if master.has_period:
         columns += [_column(master, "valid_from"), _column(master, "valid_to")]
         columns.append(Column("状態", lambda row: state_of(row, today), html=lambda row: state_chip(row, today)))
+    columns += field_columns(master.model, *(name for name in master.filters if name not in master.columns))
     if may_edit:
-        columns.append(Column("操作", lambda row: "", "nowrap", html=_action_links(master, first, today)))
+        columns.append(
+            Column("操作", lambda row: "", "nowrap", html=_action_links(master, first, today), expression=False)
+        )
     return columns
 
 
@@ -89,12 +93,12 @@ def _column(master: Master, name: str) -> Column:
     if field.choices:
         return Column(label, f"get_{name}_display", "nowrap")
     if isinstance(field, models.BooleanField):
-        return Column(label, lambda row: _yes_or_no(getattr(row, name)))
+        return Column(label, lambda row: _yes_or_no(getattr(row, name)), expression=name, choices=_YES_OR_NO)
     if isinstance(field, models.DateField):
         return Column(label, name, DATE)
     if isinstance(field, models.IntegerField):
         return Column(label, name, NUMBER)
-    return Column(label, lambda row: Truncator(str(getattr(row, name) or "")).chars(_CELL))
+    return Column(label, lambda row: Truncator(str(getattr(row, name) or "")).chars(_CELL), plain=name)
 
 
 def _action_links(master: Master, main: Column, today: date) -> Callable[[Any], Any]:
@@ -113,4 +117,4 @@ def _relations(model: Any, *, depth: int) -> list[str]:
 
 
 def _yes_or_no(value: bool) -> str:
-    return "はい" if value else "いいえ"
+    return _YES_OR_NO[bool(value)]

@@ -27,7 +27,7 @@ from organization.models import AccessChange
 from web.base import PageMixin
 from web.columns import Column
 from web.editing import ServiceFormView
-from web.filters import Filter, SearchFilter, SelectFilter
+from web.filters import Filter, ParameterFilter, SearchFilter
 from web.lists import ListView
 
 INDEX = ("マスタ管理", "master_list")
@@ -84,7 +84,7 @@ class MasterRowsView(MasterMixin, ListView):
         master = self.master
         search = [SearchFilter(label=f"{master.title}を検索", fields=master.search)] if master.search else []
         fields = map(master.model._meta.get_field, master.filters)
-        return [*search, *(SelectFilter(field.name, str(field.verbose_name), field.choices) for field in fields)]
+        return [*search, *(ParameterFilter(field.name, str(field.verbose_name), field.choices) for field in fields)]
 
     def get_queryset(self) -> QuerySet:
         return presenting.visible_rows(self.master, self.user)

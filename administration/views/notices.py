@@ -74,7 +74,7 @@ class WorkQueueView(JobListView):
     title = "全利用者の一括処理"
     caption = "待機中、処理中および失敗した処理"
     columns = [
-        Column("番号", lambda row: str(row.job.pk), NUMBER),
+        Column("番号", lambda row: str(row.job.pk), NUMBER, expression="pk"),
         Column("処理", lambda row: jobs.name_of(row.job), is_main=True),
         Column("依頼者", "job.owner.name"),
         Column("依頼", "job.created_at", "num"),
@@ -122,7 +122,11 @@ class NoticeListView(ListView):
     columns = [
         Column("お知らせ", "text"),
         Column("日時", "created_at", "num"),
-        Column("状態", "read_at", html=lambda row: chip("確認済") if row.read_at else chip("未読", "wait", "bell")),
+        Column(
+            "状態",
+            lambda row: "確認済" if row.read_at else "未読",
+            html=lambda row: chip("確認済") if row.read_at else chip("未読", "wait", "bell"),
+        ),
     ]
     exportable = False
 

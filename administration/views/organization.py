@@ -51,6 +51,7 @@ class DepartmentListView(OnADayListView):
     queryset = Department.objects.select_related("parent__parent").prefetch_related(
         "predecessions__before", "successions__after"
     )
+    department = "pk"
     ordering = ["parent__parent__name", "parent__name", "name", "pk"]
     columns = [
         Column("組織", "name", link=link_to("view_department")),

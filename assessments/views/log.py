@@ -5,8 +5,8 @@ from django.utils.functional import cached_property
 from assessments.listing import LEVEL_CHOICES, STATES, by_urgency, narrowed
 from assessments.models import LEVELS, AssessedWork
 from assessments.standing import Standing, standings
-from web.columns import Column, days_left_column
-from web.filters import SearchFilter, SelectFilter
+from web.columns import Column, Kind, days_left_column
+from web.filters import ParameterFilter, SearchFilter, SelectFilter
 from web.lists import ListView
 
 
@@ -32,17 +32,14 @@ class AssessedWorkListView(ListView):
     filters = [
         SearchFilter(label="事務の名称で検索"),
         SelectFilter("state", "状況", STATES.items()),
-        SelectFilter("level", "評価", LEVEL_CHOICES),
-        SelectFilter("department", "所管課"),
+        ParameterFilter("level", "評価", [(str(level), label) for level, label in LEVEL_CHOICES]),
+        ParameterFilter("department", "所管課", pattern=".+"),
     ]
     create = ("register_assessed_work", "事務を登録")
 
     @cached_property
     def everything(self) -> list[Standing]:
         return standings(self.get_queryset().as_of(self.day), self.day)
-
-    def department_choices(self) -> list[tuple[str, str]]:
-        return sorted({(share.name, share.name) for row in self.everything for share in row.work.shares})
 
     def get_rows(self) -> list[Standing]:
         return by_urgency(narrowed(self.everything, self.request.GET, self.day), self.day)
@@ -58,10 +55,10 @@ class AssessedWorkListView(ListView):
             Column(
                 "現在の評価", lambda row: row.newest.kind_words if row.newest else "なし", export_label="いまの評価"
             ),
-            Column("公表した日", lambda row: row.newest and row.newest.published_on),
+            Column("公表した日", lambda row: row.newest and row.newest.published_on, kind=Kind.DATE),
             Column(
                 "要対応事項", lambda row: row.points[0].words if row.points else "なし", export_label="つぎに行うこと"
             ),
-            Column("期限", lambda row: row.points[0].last if row.points else None, "nowrap"),
+            Column("期限", lambda row: row.points[0].last if row.points else None, "nowrap", kind=Kind.DATE),
             days_left_column("残り", lambda row: row.points[0].last if row.points else None, self.day),
         ]

@@ -44,6 +44,7 @@ class FindingListView(ListView):
         Column("改善した日", "improved_on", DATE),
         state_column(),
     ]
+    department = "audit__department"
     filters = [ChipFilter("show", choices=[("", "未改善"), ("late", "期限超過"), ("all", "すべて")])]
     clearable = False
 

@@ -56,6 +56,7 @@ class AuditListView(ListView):
         Column("指摘事項", outcome_words, "nowrap", html=_outcome_cell),
         replace(state_column(), export_value=_released_state),
     ]
+    department = "department"
     filters = [SelectFilter("year", "年度")]
     clearable = False
     create = ("plan_audit", "監査を計画")

@@ -12,9 +12,9 @@ from audits.models import Training, TrainingKind
 from audits.services import trainings as services
 from organization import rules
 from organization.models import Department
-from web.columns import DATE, Column
+from web.columns import DATE, Column, Kind, extra_column
 from web.editing import ServiceFormView
-from web.filters import FiscalYearFilter, LinkFilter, ModelFilter
+from web.filters import LinkFilter, YearParameter
 from web.forms import ReasonForm
 from web.lists import ListView
 
@@ -32,10 +32,12 @@ class TrainingListView(ListView):
         Column("実施日", "held_on", DATE),
         Column("対象", "whom"),
         Column("参加した人数", "turnout", "nowrap"),
+        extra_column("年度", "held_on", Kind.YEAR),
     ]
+    department = "department"
     filters = [
-        FiscalYearFilter("year", "年度", field="held_on"),
-        ModelFilter("kind", "種別", queryset=TrainingKind.objects.all()),
+        YearParameter(field="held_on"),
+        LinkFilter("kind", queryset=TrainingKind.objects.all(), describe="種別：{}".format),
         LinkFilter("department", queryset=Department.objects.all(), describe=lambda one: one.full_name),
     ]
     clearable = False

@@ -13,7 +13,7 @@ from common.tables.assembling import first_table
 from common.tables.budget import Budget, OverBudget
 from common.tables.decoding import decode
 from common.tables.guards import unguard
-from common.tables.shapes import Table, TableError
+from common.tables.shapes import CONDITIONS_SHEET, Table, TableError
 from common.tables.sheets import Book, SheetBuilder, SheetRow
 
 CSV_SUFFIXES = (".csv", ".txt", ".tsv")
@@ -74,6 +74,7 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
         raise TableError(f"名前は{suffix}ですが、中身は古いExcelの形式（.xls）です。{_SAVE_AS}")
     if suffix in _READERS:
         book: Book = import_module(f"common.tables.{_READERS[suffix]}").read(filename, content, budget)
+        book.sheets = [sheet for sheet in book.sheets if sheet.name != CONDITIONS_SHEET] or book.sheets
         return book
     if content.startswith(archives.ZIP):
         raise TableError(f"名前は{suffix}ですが、中身はCSVではありません（Excelまたは圧縮ファイルです）。{_SAVE_AS}")

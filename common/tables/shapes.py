@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass, field
 
+CONDITIONS_SHEET = "出力条件"  # follows the rows of an exported list, and is no table to import
+
 
 class TableError(ValueError):
     """A file that cannot be read, or a table that cannot be written, as a table; the message is for the person."""

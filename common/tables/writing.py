@@ -13,7 +13,7 @@ from common import progress
 from common.tables import limits
 from common.tables.characters import code_points, in_cp932, twinned, twins, units
 from common.tables.guards import guard, guard_typed
-from common.tables.shapes import Replacement, TableError, Written
+from common.tables.shapes import CONDITIONS_SHEET, Replacement, TableError, Written
 
 CSV_ENCODINGS = ("cp932", "utf-8-sig", "utf-8")
 _FIRST_ROW = 2  # the header is row 1
@@ -53,8 +53,10 @@ def write_csv(file: BinaryIO, columns: Sequence[str], rows: Iterable[Sequence[st
     return count
 
 
-def xlsx_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], title: str = "一覧") -> bytes:
-    """An Excel book of one sheet, every cell a text. TableError for a cell longer than Excel holds."""
+def xlsx_bytes(
+    columns: Sequence[str], rows: Iterable[Sequence[str]], title: str = "一覧", conditions: Sequence[Sequence[str]] = ()
+) -> bytes:
+    """An Excel book, every cell a text; `conditions` get a second sheet. TableError for a cell longer than it holds."""
     from openpyxl import Workbook  # seldom needed, and slow to load at each start
     from openpyxl.styles import Font
     from openpyxl.utils import get_column_letter
@@ -73,9 +75,18 @@ def xlsx_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], title: str
     try:
         for line in progress.tracked(texts[1:]):
             sheet.append([_cell(sheet, text) for text in line])
+        if conditions:
+            _add_conditions(book, [*conditions, ("件数", f"{len(rows):,}件")])
     finally:
         book.save(file)  # also when the work is abandoned: only this removes the sheet's temporary file
     return file.getvalue()
+
+
+def _add_conditions(book: Any, lines: Sequence[Sequence[str]]) -> None:
+    sheet = book.create_sheet(CONDITIONS_SHEET)
+    sheet.column_dimensions["B"].width = _WIDE
+    for number, cells in enumerate(lines, start=1):
+        sheet.append([_cell(sheet, _text(number, CONDITIONS_SHEET, text)) for text in cells])
 
 
 def _fitted(number: int, column: str, cell: str, written: Written) -> str:

@@ -41,6 +41,8 @@ class AmendmentListView(ListView):
             lambda row: row.filed_on or "未届出",
             export_label="国への届出",
             export_value=lambda row: row.filed_on or "まだ",  # released
+            expression="filed_on",
+            choices={None: "未届出"},
         ),
     ]
     filters = [SearchFilter(label="標題・条例の名称で検索")]

@@ -18,8 +18,9 @@ from councils.views.steps import (
     MeetingFormView,
 )
 from organization import rules
-from web.columns import Column, state_column
-from web.filters import KEY, ChipFilter, SearchFilter, SelectFilter
+from organization.department_names import full_name_of
+from web.columns import Column, Kind, state_column
+from web.filters import KEY, ChipFilter, ParameterFilter, SearchFilter
 from web.lists import ListView
 from web.routes import link_to
 
@@ -48,13 +49,19 @@ class FollowupListView(ListView):
         Column("内容", "task", link=link_to("view_followup")),
         Column("種類", "get_kind_display", export_value=lambda row: _exported(row.get_kind_display())),
         Column("提起された会議", "meeting", export_label="出た会議"),
-        Column("所管課", lambda row: row.department.full_name if row.department else "（未定）"),
+        Column(
+            "所管課",
+            lambda row: row.department.full_name if row.department else "（未定）",
+            expression=full_name_of("department"),
+            kind=Kind.CHOICE,
+        ),
         Column("期限", "due_on"),
-        replace(state_column(), export_value=lambda row: _exported(row.get_status_display())),
+        replace(state_column(expression="status"), export_value=lambda row: _exported(row.get_status_display())),
     ]
+    department = "department"
     filters = [
         SearchFilter(label="内容・発言・所管課で検索"),
-        SelectFilter("status", "状態", [*FollowUpStatus.choices, (LATE, "期限超過")]),
+        ParameterFilter("status", "状態", [*FollowUpStatus.choices, (LATE, "期限超過")]),
         ChipFilter("department", pattern=KEY),  # only a link sets it
     ]
 

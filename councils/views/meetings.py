@@ -6,15 +6,13 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.db.models import Exists, Max, Min, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common import fiscal_year
 from councils import agenda
 from councils.discrepancies import discrepancies
 from councils.forms.meetings import (
@@ -33,6 +31,7 @@ from councils.models import (
     FollowUpStatus,
     Meeting,
     MeetingStatus,
+    Term,
 )
 from councils.quorum import quorum_shown
 from councils.readiness import UNDER_WAY, remarks
@@ -53,9 +52,9 @@ from history.errors import DomainError
 from organization import rules
 from organization.municipality import renewed_signature, signature
 from printing.letterhead import unset_contact
-from web.columns import DATE, Column, state_column
+from web.columns import DATE, Column, Kind, extra_column, state_column
 from web.editing import ServiceFormView
-from web.filters import SearchFilter, SelectFilter
+from web.filters import LinkFilter, ParameterFilter, SearchFilter, YearParameter
 from web.lists import ListView
 from web.refusals import refusals_as_message, refusals_in
 from web.routes import link_to
@@ -88,34 +87,17 @@ class MeetingListView(ListView):
             lambda row: row.minutes.status_words if hasattr(row, "minutes") else "なし",
             export_label="要録",
         ),
+        extra_column("年度", "held_on", Kind.YEAR),
+        extra_column("期", "term__number", Kind.NUMBER),
     ]
     filters = [
         SearchFilter(label="場所・議題で検索"),
-        SelectFilter("body", "審議体", field="body__key"),
-        SelectFilter("year", "年度"),
-        SelectFilter("status", "状態", MeetingStatus.choices),
-        SelectFilter("term", "期"),
+        LinkFilter("body", queryset=Body.objects.all(), key="key", describe=lambda body: f"審議体：{body.short_name}"),
+        YearParameter(field="held_on"),
+        ParameterFilter("status", "状態", MeetingStatus.choices),
+        LinkFilter("term", queryset=Term.objects.all()),
     ]
     create = ("create_meeting", "会議を登録")
-
-    @cached_property
-    def terms(self) -> list[Any]:
-        """One statement for three boxes: each body with its 期, latest first, and the days of its meetings."""
-        rows = Body.objects.order_by("pk", "-terms__number").values_list("key", "short_name", "terms", "terms__number")
-        return list(rows.annotate(first=Min("meetings__held_on"), last=Max("meetings__held_on")))
-
-    def body_choices(self) -> Any:
-        return {key: name for key, name, *_ in self.terms}.items()
-
-    def term_choices(self) -> Any:
-        return [(term, f"{name}　第{number}期") for _, name, term, number, *_ in self.terms if term is not None]
-
-    def year_choices(self) -> Any:
-        spans = [range(fiscal_year.of(first), fiscal_year.of(last) + 1) for *_, first, last in self.terms if first]
-        return [(year, fiscal_year.label(year)) for year in sorted(set().union(*spans), reverse=True)]
-
-    def filter_year(self, rows: Any, year: str) -> Any:
-        return rows.filter(held_on__range=(fiscal_year.first_day(int(year)), fiscal_year.last_day(int(year))))
 
     def filter_q(self, rows: Any, word: str) -> Any:
         item = AgendaItem.objects.filter(meeting=OuterRef("pk"), is_removed=False, title__contains=word)

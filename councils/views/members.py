@@ -28,7 +28,7 @@ from councils.views.steps import (
 from organization import rules
 from web.columns import Column
 from web.editing import ActionView, ServiceView
-from web.filters import SelectFilter
+from web.filters import LinkFilter
 from web.lists import ListView
 from web.routes import link_to
 
@@ -65,7 +65,9 @@ class MemberListView(ListView):
         Column("役職", offices),
         Column("委嘱の期間", lambda row: period(row.first_day, row.last_day)),
     ]
-    filters = [SelectFilter("body", "審議体", field="member__body__key")]
+    filters = [
+        LinkFilter("body", field="member__body", queryset=Body.objects.all(), key="key", describe="審議体：{}".format)
+    ]
     has_as_of = True
     clearable = False
     create = ("appoint_member", "委員を登録")
@@ -74,9 +76,6 @@ class MemberListView(ListView):
         held = Prefetch("offices", OfficeHolding.objects.as_of(self.day), to_attr="held")
         seats = Appointment.objects.as_of(self.day).annotate(category_name=category_name("category"))
         return seats.select_related("member__body", "term").prefetch_related(held)
-
-    def body_choices(self) -> Any:
-        return Body.objects.values_list("key", "short_name")
 
 
 @require_GET

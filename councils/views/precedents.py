@@ -9,7 +9,6 @@ from django.shortcuts import render
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_GET
 
-from common import fiscal_year
 from common.paging import ListPage
 from councils.models import AgendaItem, MeetingStatus, Result, Subject
 from councils.precedents import similar_to
@@ -22,8 +21,8 @@ from records.models.parts import WithPartner
 from search import marking
 from search.queries import documents_of, matches
 from search.words import understand
-from web.columns import DATE, Column
-from web.filters import Choices, FiscalYearFilter, SearchFilter, SelectFilter
+from web.columns import DATE, Column, Kind, extra_column
+from web.filters import Choices, SearchFilter, SelectFilter, YearParameter
 from web.lists import ListView
 from web.routes import link_to
 
@@ -31,7 +30,6 @@ from web.routes import link_to
 GROUNDS = [*Ground.choices, *((code, ground.label) for code, ground in CURRENT_GROUNDS.items())]
 _WITH_PARTNER = [kind.model for kind in KINDS.values() if issubclass(kind.model, WithPartner)]
 _MEETING_URL = link_to("view_meeting", "meeting_id")
-_FIRST_YEAR, _NO_YEAR = 1873, 9999  # what a calendar and the eras know
 
 
 def outcome_words(item: AgendaItem) -> str:
@@ -49,18 +47,6 @@ def _open(model: Any) -> Any:
     return model.objects.filter(status__in=BEFORE_THE_COUNCIL)
 
 
-class AnyYearFilter(FiscalYearFilter):
-    """Offers the years with an agenda; another year finds nothing."""
-
-    def get_choices(self, view: Any) -> Choices:
-        days = AgendaItem.objects.filter(is_removed=False).dates(self.field, "month")
-        years = sorted({fiscal_year.of(day) for day in days}, reverse=True)
-        return [(str(year), fiscal_year.label(year)) for year in years]
-
-    def clean(self, text: str, view: Any) -> str | None:
-        return text[:5] if text.isdecimal() and _FIRST_YEAR <= int(text[:5]) < _NO_YEAR else None
-
-
 class PrecedentListView(ListView):
     title = "審議会の先例"
     caption = "審議会の議題。新しい会議の順。"
@@ -75,6 +61,7 @@ class PrecedentListView(ListView):
         Column("開催日", "meeting.held_on", DATE),
         Column("諮問", "consultation"),
         Column("結果", outcome_words),
+        extra_column("年度", "meeting__held_on", Kind.YEAR),
     ]
     filters = [
         SearchFilter(label="件名・結果・資料・会議要録で検索"),
@@ -82,7 +69,7 @@ class PrecedentListView(ListView):
         SelectFilter("ground", "根拠", GROUNDS),
         SelectFilter("partner", "相手方", pattern=".+"),
         SelectFilter("result", "結果", Result.choices),
-        AnyYearFilter("year", "年度", field="meeting__held_on"),
+        YearParameter(field="meeting__held_on"),
     ]
 
     def get_queryset(self) -> Any:

@@ -5,10 +5,10 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Min, QuerySet, Value
-from django.http import HttpResponse
+from django.db.models import Case, CharField, QuerySet, Value, When
 from django.utils.functional import cached_property
 
+from common.expressions import FirstDayOfFiscalYear
 from common.paging import ListPage, page_of
 from disclosures import narrowing
 from disclosures.kinds import RequestKind
@@ -17,10 +17,11 @@ from disclosures.numbers import read
 from disclosures.open_points import WAITS, with_waits
 from disclosures.statistics.behind import Figure, requests_behind
 from disclosures.terms import STATUTORY_MAXIMUM
+from disclosures.views.number_columns import number_options
 from organization import rules
 from organization.models import Department
-from web.columns import Column, days_left_column, state_column
-from web.filters import LinkFilter, SearchFilter, SelectFilter
+from web.columns import Column, Kind, days_left_column, extra_column, field_columns, state_column
+from web.filters import LinkFilter, ParameterFilter, SearchFilter, SelectFilter, YearParameter
 from web.lists import ListView
 from web.routes import link_to
 
@@ -33,6 +34,18 @@ class FigureFilter(LinkFilter):
 
     def apply(self, rows: Any, value: Figure) -> Any:
         return rows.filter(pk__in=requests_behind(value))
+
+
+_STATES = dict(RequestStatus.choices) | {"erased": "消去済"}
+_STATE = Case(When(erased_on__isnull=False, then=Value("erased")), default="state", output_field=CharField())
+
+
+def _waits(row: Any) -> str:
+    return WAITS.get(row.waits_for, "")
+
+
+def _basis(row: Any) -> str:
+    return STATUTORY_MAXIMUM if row.is_statutory_maximum else ""
 
 
 def _released_state(row: Any) -> str:
@@ -52,22 +65,24 @@ class RequestListView(ListView):
     filters = [
         SearchFilter(label="番号で検索（例：R6-12）"),
         SelectFilter("status", "状態", narrowing.STATES),
-        SelectFilter("kind", "種類", RequestKind.choices),
-        SelectFilter("year", "年度", field="fiscal_year", pattern="[0-9]{4}"),
+        ParameterFilter("kind", "種類", RequestKind.choices),
+        YearParameter(),
         SelectFilter("department", "所管課", pattern="[0-9]{1,9}"),
         FigureFilter("figure", describe=lambda figure: figure.words),
     ]
 
     def get_columns(self) -> list[Column]:
         return [
-            Column("番号", "number", "nowrap", link=link_to("view_disclosurerequest")),
+            Column("番号", "number", "nowrap", link=link_to("view_disclosurerequest"), **number_options()),
             Column("種類", "get_kind_display", "nowrap"),
             Column("請求のあった日", "received_on", "nowrap"),
-            replace(state_column(css="nowrap"), export_value=_released_state),
-            Column("未了の事項", lambda row: WAITS.get(row.waits_for, ""), "nowrap", export_label="待っていること"),
+            replace(state_column(css="nowrap", expression=_STATE, choices=_STATES), export_value=_released_state),
+            Column("未了の事項", _waits, "nowrap", export_label="待っていること", plain=_waits, kind=Kind.TEXT),
             Column("決定の期限", "due_on", "nowrap"),
             days_left_column("残り", self.running_until, self.day),
-            Column("期限の根拠", lambda row: STATUTORY_MAXIMUM if row.is_statutory_maximum else "", "nowrap"),
+            Column("期限の根拠", _basis, "nowrap", plain=_basis, kind=Kind.TEXT),
+            extra_column("年度", FirstDayOfFiscalYear("fiscal_year"), Kind.YEAR),
+            *field_columns(DisclosureRequest, "requester_kind", "intake"),
         ]
 
     def running_until(self, row: Any) -> date | None:
@@ -79,13 +94,10 @@ class RequestListView(ListView):
         return narrowing.by_urgency(self.filter_queryset(rows), "state")
 
     def paginate(self, rows: Any) -> ListPage:
-        shown = self._with_waits(self.queryset.with_state_on(self.day).only(*self.only))
-        return page_of(self.request, rows, shown=narrowing.by_urgency(shown, "state"), keyset=True)
+        shown = self.with_details(self.queryset.with_state_on(self.day).only(*self.only))
+        return page_of(self.request, rows, shown=self.query.sort(narrowing.by_urgency(shown, "state")), keyset=True)
 
-    def export(self, rows: Any) -> HttpResponse:
-        return super().export(self._with_waits(rows))
-
-    def _with_waits(self, rows: Any) -> QuerySet:
+    def with_details(self, rows: Any) -> QuerySet:
         """What a request waits for is known of today alone."""
         rows = rows.with_statutory_maximum()
         return with_waits(rows) if self.day == self.today else rows.annotate(waits_for=Value(""))
@@ -105,8 +117,8 @@ class RequestListView(ListView):
         """Whom else the office asked is not told."""
         return rows.filter(DisclosureRequest.owned_by([int(key)])) if key in self.departments else rows.none()
 
-    def year_choices(self) -> list[tuple[str, str]]:
-        return narrowing.years(self.get_queryset().aggregate(first=Min("fiscal_year"))["first"], self.today)
+    def filter_year(self, rows: Any, year: str) -> Any:
+        return rows.filter(fiscal_year=year)
 
     def department_choices(self) -> Iterable[tuple[str, str]]:
         return self.departments.items()

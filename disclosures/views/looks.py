@@ -2,17 +2,21 @@
 
 from typing import Any
 
-from django.db.models import Q
-from django.utils import timezone
+from django.db.models import Case, Q, Value, When
+from django.db.models.functions import Coalesce
 
-from common import fiscal_year
 from disclosures import narrowing
 from disclosures.models import Look
 from disclosures.numbers import read
-from web.columns import DATE, Column
-from web.filters import SearchFilter, SelectFilter
+from disclosures.views.number_columns import number_options
+from web.columns import DATE, Column, Kind
+from web.filters import ParameterFilter, SearchFilter, YearParameter
 from web.lists import ListView
 from web.routes import link_to
+
+_WHATS = {"names": "氏名・住所", "contents": "請求の内容"}
+_WHAT = Case(When(purpose="", then=Value("contents")), default=Value("names"))
+_VIEWER = Coalesce("user__name", Value("システム"))
 
 
 class LookListView(ListView):
@@ -22,15 +26,23 @@ class LookListView(ListView):
     only = ["looked_at", "purpose", "sealed", "user__name", "case__key", "case__fiscal_year", "case__serial"]
     columns = [
         Column("閲覧日時", "looked_at", DATE, export_label="見た日時"),
-        Column("閲覧者", lambda row: row.user or "システム", export_label="見た人"),
-        Column("開示等請求", "case.number", "nowrap", link=link_to("view_disclosurerequest", "case_id")),
-        Column("閲覧対象", "what", "nowrap", export_label="見たもの"),
-        Column("目的", "shown_purpose"),
+        Column(
+            "閲覧者", lambda row: row.user or "システム", export_label="見た人", expression=_VIEWER, kind=Kind.CHOICE
+        ),
+        Column(
+            "開示等請求",
+            "case.number",
+            "nowrap",
+            link=link_to("view_disclosurerequest", "case_id"),
+            **number_options("case"),
+        ),
+        Column("閲覧対象", "what", "nowrap", export_label="見たもの", expression=_WHAT, choices=_WHATS),
+        Column("目的", "shown_purpose", expression=False),
     ]
     filters = [
         SearchFilter(label="請求の番号、閲覧者、目的で検索"),
-        SelectFilter("what", "閲覧対象", [("names", "氏名・住所"), ("contents", "請求の内容")]),
-        SelectFilter("year", "年度"),
+        ParameterFilter("what", "閲覧対象", _WHATS.items()),
+        YearParameter(field="looked_at__date"),
     ]
 
     def get_queryset(self) -> Any:
@@ -47,10 +59,3 @@ class LookListView(ListView):
 
     def filter_what(self, rows: Any, what: str) -> Any:
         return rows.at_names() if what == "names" else rows.at_contents()
-
-    def filter_year(self, rows: Any, year: str) -> Any:
-        return rows.filter(looked_at__date__range=(fiscal_year.first_day(int(year)), fiscal_year.last_day(int(year))))
-
-    def year_choices(self) -> list[tuple[str, str]]:
-        oldest = Look.objects.order_by("looked_at").values_list("looked_at", flat=True).first()
-        return narrowing.years(oldest and fiscal_year.of(timezone.localdate(oldest)), self.today)

@@ -15,6 +15,7 @@ from disclosures.models import Referral
 from disclosures.services import referring as services
 from disclosures.views.answering import AsksByDayView, RequestFormView, find_open
 from disclosures.views.guarding import ConfidentialMixin, confidential
+from disclosures.views.number_columns import number_options
 from disclosures.views.reading import documents_shown, opened
 from organization import rules
 from web.columns import Column
@@ -29,7 +30,7 @@ class ReferralListView(ConfidentialMixin, ListView):
     ordering = [F("answered_on").desc(nulls_first=True), "due_on", "pk"]
     only = ["case__fiscal_year", "case__serial", "case__kind", "department__name", "asked_on", "due_on", "answered_on"]
     columns = [
-        Column("受付番号", "case.number", link=link_to("view_referral")),
+        Column("受付番号", "case.number", link=link_to("view_referral"), **number_options("case")),
         Column("請求の種類", "case.get_kind_display"),
         Column("照会先", "department.name"),
         Column("照会した日", "asked_on", "num"),

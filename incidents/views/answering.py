@@ -10,8 +10,9 @@ from django.utils.functional import cached_property
 
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.models.quantities import in_words
+from incidents.views.columns import OCCURRED
 from organization import rules
-from web.columns import Column
+from web.columns import Column, Kind
 from web.editing import ActionView, ServiceFormView, ServiceView
 from web.routes import link_to
 
@@ -21,9 +22,9 @@ COUNTS = Quantity.objects.filter(is_removed=False, counted=Counted.AFFECTED)
 
 TITLE_COLUMN = Column("件名", "title", link=link_to("view_incident"))
 KIND_COLUMN = Column("種別", "kind.name")
-OCCURRED_COLUMN = Column("発生", "occurred_on.text")
-SHARES_COLUMN = Column("所管", lambda row: "、".join(share.name for share in row.shares))
-COUNTS_COLUMN = Column("件数・人数", lambda row: "、".join(map(in_words, row.counts)))
+OCCURRED_COLUMN = Column("発生", "occurred_on.text", expression=OCCURRED)
+SHARES_COLUMN = Column("所管", lambda row: "、".join(share.name for share in row.shares), kind=Kind.TEXT)
+COUNTS_COLUMN = Column("件数・人数", lambda row: "、".join(map(in_words, row.counts)), kind=Kind.TEXT)
 
 # By the rows of a case, the page on which they are listed and added.
 _EDITORS = {"events": "edit_timeline", "tellings": "edit_tellings", "measures": "edit_measures"}

@@ -1,4 +1,4 @@
-"""事故の一覧: the log, by words, boxes, figures and day; and as a file."""
+"""事故の一覧: the log, by words, columns, figures and day; and as a file."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -7,11 +7,10 @@ from itertools import islice
 from typing import Any
 
 from django.db.models import F, QuerySet
-from django.http import HttpResponse
 from django.utils.functional import cached_property
 
 from common.paging import ListPage, page_of
-from incidents import boxes, narrowing
+from incidents import narrowing
 from incidents.figures import Figure
 from incidents.models import Incident
 from incidents.views.answering import (
@@ -22,8 +21,9 @@ from incidents.views.answering import (
     SHARES_COLUMN,
     TITLE_COLUMN,
 )
+from incidents.views.columns import DEPARTMENT, EXTRA
 from organization import rules
-from web.columns import Column, state_column
+from web.columns import Column, Kind, state_column
 from web.filters import SearchFilter
 from web.lists import ListView
 
@@ -35,7 +35,7 @@ _AT_ONCE = 2000  # cases whose parts one statement reads
 
 
 class IncidentListView(ListView):
-    """Its conditions are those of incidents.narrowing, which the figures link to; a box shows only some of them."""
+    """Beside its columns' conditions it takes those of incidents.narrowing, which the figures link to."""
 
     template_name = "incidents/incident_list.html"
     title = "事故"
@@ -44,13 +44,15 @@ class IncidentListView(ListView):
     shown = queryset.only("title", "occurred_on", "actor", "actor_note", "status").annotate(kind_name=F("kind__name"))
     columns = [
         TITLE_COLUMN,
-        Column("種別", "kind_name", "nowrap"),
+        Column("種別", "kind_name", "nowrap", expression="kind__name", kind=Kind.CHOICE),
         replace(OCCURRED_COLUMN, css="nowrap"),
         SHARES_COLUMN,
         COUNTS_COLUMN,
-        Column("発生元", "actor_words", export_label="起こした者"),
-        state_column(css="nowrap"),
+        Column("発生元", "actor_words", export_label="起こした者", expression="actor"),
+        state_column(css="nowrap", expression="status"),
+        *EXTRA,
     ]
+    department = DEPARTMENT
     filters = [SearchFilter(label="件名、内容、原因、所管、経緯などで検索")]
     has_as_of = True
     create = ("report_incident", "事故を報告")
@@ -60,16 +62,14 @@ class IncidentListView(ListView):
         return narrowing.asked(self.request.GET)
 
     def filter_queryset(self, rows: QuerySet) -> QuerySet:
-        self.in_sight = rows
         return narrowing.narrowed(rows, self.wanted, self.day if self.request.GET.get("as_of") else None)
 
     def paginate(self, rows: QuerySet) -> ListPage:
-        """The statement for the boxes counts too. The words are looked for once: the rows are read by their keys."""
-        self.offered = boxes.offered(self.in_sight, rows, self.today)
-        return page_of(self.request, rows, total=self.offered.total, shown=self.shown, keyset=True)
+        """The words are looked for once: the rows are read by their keys."""
+        return page_of(self.request, rows, shown=self.query.sort(self.shown), keyset=True)
 
-    def export(self, rows: QuerySet) -> HttpResponse:
-        return super().export(rows.annotate(kind_name=F("kind__name")))
+    def with_details(self, rows: QuerySet) -> QuerySet:
+        return rows.annotate(kind_name=F("kind__name"))
 
     def present(self, rows: Iterable[Incident]) -> Iterator[Incident]:
         """With `shares` and `counts`, as `with_parts` gives them, but as the plain values that are shown."""
@@ -83,14 +83,11 @@ class IncidentListView(ListView):
     def is_filtered(self) -> bool:
         return bool(self.wanted or self.request.GET.get("as_of"))
 
-    def get_selects(self) -> list[dict[str, Any]]:
-        return self.offered.selects(self.wanted)
-
     def get_chips(self) -> list[dict[str, Any]]:
-        return narrowing.chips(self.request.GET, self.wanted, {"q", *self.offered.shown(self.wanted)})
+        return narrowing.chips(self.request.GET, self.wanted)
 
     def get_hidden_filters(self) -> list[tuple[str, str]]:
-        return [(name, text) for name, text in self.wanted.items() if name not in {"q", *boxes.LABELS}]
+        return [(name, text) for name, text in self.wanted.items() if name != "q"]
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         return {"may": {name for name in _PAGES if rules.may(self.user, name)}}

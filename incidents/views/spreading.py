@@ -43,9 +43,9 @@ class SpreadListView(ListView):
         Column("照会日", "opened_on", "num", export_label="照会した日"),
         Column("回答期限", "due_on", "num"),
         state_column(),
-        Column("なし", lambda row: str(row.none_count), NUMBER),
-        Column("あり", lambda row: str(row.found_count), NUMBER),
-        Column("未回答", lambda row: str(row.open_count), NUMBER),
+        Column("なし", lambda row: str(row.none_count), NUMBER, plain="none_count"),
+        Column("あり", lambda row: str(row.found_count), NUMBER, plain="found_count"),
+        Column("未回答", lambda row: str(row.open_count), NUMBER, plain="open_count"),
     ]
     filters = [ChipFilter("status", choices=[("", "すべて"), *SpreadStatus.choices])]
     clearable = False

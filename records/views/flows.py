@@ -43,9 +43,8 @@ class FlowMapView(ListView):
         if chosen := next((one for one in self.departments if one.pk == key), None):
             found = flows.of_department(found, chosen)
         self.partners = sorted({partner, *(flow.target for flow in found if isinstance(flow.target, str))} - {""})
-        self.found = [flow for flow in found if not partner or flow.target == partner]
-        self.found.sort(key=lambda flow: (-flow.count, flow.source.pk, flow.target_name))
-        return self.found
+        found = [flow for flow in found if not partner or flow.target == partner]
+        return sorted(found, key=lambda flow: (-flow.count, flow.source.pk, flow.target_name))
 
     def department_choices(self) -> list[tuple[int, str]]:
         return [(one.pk, one.full_name) for one in self.departments]
@@ -64,9 +63,10 @@ class FlowMapView(ListView):
             Column("種類", "kind.short"),
             Column(
                 "記録票の件数", lambda flow: str(flow.count), NUMBER, link=lambda flow: flow.url(self.day),
-                html=lambda flow: SafeString(f"{flow.count:,}"),
+                html=lambda flow: SafeString(f"{flow.count:,}"), plain="count",
             ),
         ]  # fmt: skip
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        return {"picture": picture(self.found, self.day), "records": sum(flow.count for flow in self.found)}
+        found = sorted(self.listed, key=lambda flow: -flow.count)
+        return {"picture": picture(found, self.day), "records": sum(flow.count for flow in found)}

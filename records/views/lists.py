@@ -2,9 +2,9 @@
 
 from typing import Any
 
-from django.db.models import F, IntegerField, Q, QuerySet
+from django.db.models import Case, CharField, F, IntegerField, Q, QuerySet, Value, When
 from django.db.models.expressions import RawSQL
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest
 from django.urls import reverse
 
 from common.paging import ListPage, page_of
@@ -22,10 +22,16 @@ from records.states import Status
 from records.views import record_columns
 from search.queries import matches
 from web.batches import BatchListView
-from web.columns import Column, state_column, words_column
+from web.columns import Column, Kind, extra_column, state_column, words_column
 from web.filters import ChipFilter, SearchFilter, SelectFilter
 from web.lists import ListView
 from web.routes import link_to
+
+_STATE = Case(
+    When(Q(status=Status.DRAFT) & ~Q(return_reason=""), then=Value("returned")),
+    default="status",
+    output_field=CharField(),
+)
 
 
 def _numbers_of_sheets(proposal: Any) -> list[str]:
@@ -41,10 +47,11 @@ class ProposalListView(ListView):
     columns = [
         Column("件名", "title", link=link_to("view_proposal")),
         Column("所管課", "department.full_name"),
-        words_column("記録票", _numbers_of_sheets),
+        words_column("記録票", _numbers_of_sheets, kind=Kind.TEXT),
         Column("提出日", "form_date", "num"),
-        state_column(),
+        state_column(expression=_STATE, choices=dict(Status.choices) | {"returned": "差戻し"}),
         record_columns.notes_column(lambda proposal: [MARK] if proposal.is_late else []),
+        extra_column("提出年度", "form_date", Kind.YEAR),
     ]
     filters = [SearchFilter(label="件名、所管課、資料の本文で検索"), ChipFilter("status", choices=Status.choices)]
     keyset = True
@@ -80,6 +87,7 @@ class RecordListView(BatchListView):
     ordering = [by_number("activity__number"), "pk"]
     has_as_of = keyset = True
     print_route = "print_records"
+    department = record_columns.OWNER
 
     def setup(self, request: HttpRequest, *, kind: RecordKind) -> None:
         super().setup(request, kind=kind)
@@ -87,7 +95,6 @@ class RecordListView(BatchListView):
         self.only = record_columns.FIELDS[kind.code]
         self.filters = [
             SearchFilter(label=f"{kind.short}の番号、名称、内容で検索"),
-            SelectFilter("holder", "所管課"),
             SelectFilter("state", "効力", [("", narrowing.IN_FORCE), *narrowing.STATES.items()]),
         ]
 
@@ -99,9 +106,6 @@ class RecordListView(BatchListView):
     def may_start(self) -> bool:
         return rules.may(self.user, "find_procedures")
 
-    def holder_choices(self) -> list[tuple[str, str]]:
-        return narrowing.departments(self.request.GET, self.day)
-
     def get_queryset(self) -> QuerySet:
         return narrowing.standing(self.kind, self.values.get("state", ""), self.day).select_related("activity")
 
@@ -112,18 +116,20 @@ class RecordListView(BatchListView):
     def paginate(self, rows: QuerySet) -> ListPage:
         """The marks and present names are read for the rows of the page alone."""
         shown = self.kind.model.objects.select_related("activity").only(*self.only).order_by(*self.ordering)
-        return page_of(self.request, rows, shown=self._with_notes(shown), keyset=self.keyset)
+        return page_of(self.request, rows, shown=self.query.sort(self.with_details(shown)), keyset=self.keyset)
 
-    def export(self, rows: QuerySet) -> HttpResponse:
-        return super().export(self._with_notes(rows))
-
-    def _with_notes(self, rows: QuerySet) -> QuerySet:
+    def with_details(self, rows: QuerySet) -> QuerySet:
         return with_present_names(rows, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))
 
     def get_columns(self) -> list[Column]:
         """With the state, where not all are in force."""
         state = [record_columns.state_on(self.day)] if "state" in self.values else []
-        return [*record_columns.COLUMNS[self.kind.code], *state, record_columns.NOTES]
+        return [
+            *record_columns.COLUMNS[self.kind.code],
+            *state,
+            record_columns.NOTES,
+            *record_columns.EXTRA[self.kind.code],
+        ]
 
     def get_count(self, page: ListPage) -> str:
         return f"{self.shown if 'state' in self.values else '有効'} {page.total:,}件"
@@ -131,5 +137,8 @@ class RecordListView(BatchListView):
     def get_print_url(self) -> str:
         return reverse(self.print_route, args=[self.kind])
 
-    def get_frame(self, page: ListPage) -> dict[str, Any]:
-        return super().get_frame(page) | self.linked
+    def get_chips(self) -> list[dict[str, Any]]:
+        return [*super().get_chips(), *self.linked.get("filters", ())]
+
+    def get_hidden_filters(self) -> list[tuple[str, str]]:
+        return [*super().get_hidden_filters(), *self.linked.get("keep", ())]

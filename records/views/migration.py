@@ -10,15 +10,16 @@ from django.urls import reverse
 from common.batches import batched
 from history import conflicts
 from history.errors import StaleEdit
+from organization.department_names import full_name_of
 from organization.models import Department
 from records.forms.migration import CompleteRecordForm, MigrateRecordForm, form_for
 from records.kinds import kind_of
 from records.models import Proposal, RecordVersion
 from records.services import completing, migrating
 from records.views.base import RecordFormView
-from web.columns import Column
+from web.columns import Column, Kind
 from web.editing import ServiceFormView
-from web.filters import SearchFilter, SelectFilter
+from web.filters import LinkFilter, SearchFilter
 from web.lists import ListView
 
 _BATCH = 500
@@ -86,19 +87,18 @@ class IncompleteRecordListView(ListView):
     caption = "移行した記録票のうち、未記入の項目がある記録票。所管課順。"
     ordering = ["department__name", "pk"]
     columns = [
-        Column("件名", "proposal.title", link=_completion_url),
-        Column("種類", lambda record: kind_of(record).short, "nowrap"),
-        Column("所管課", "proposal.department.full_name"),
-        Column("未記入の項目", lambda record: "、".join(completing.missing_labels(record))),
+        Column("件名", "proposal.title", link=_completion_url, expression="title"),
+        Column("種類", lambda record: kind_of(record).short, "nowrap", kind=Kind.TEXT),
+        Column("所管課", "proposal.department.full_name", expression=full_name_of("department"), kind=Kind.CHOICE),
+        Column("未記入の項目", lambda record: "、".join(completing.missing_labels(record)), kind=Kind.TEXT),
     ]
-    filters = [SearchFilter(label="件名で検索", fields=("title",)), SelectFilter("department", "所管課")]
+    filters = [
+        SearchFilter(label="件名で検索", fields=("title",)),
+        LinkFilter("department", queryset=Department.objects.all(), describe="所管課：{}".format),
+    ]
 
     def get_queryset(self) -> QuerySet:
         return completing.incomplete_proposals(self.user, self.today).select_related("department__parent")
-
-    def department_choices(self) -> list[tuple[int, str]]:
-        departments = Department.objects.filter(pk__in=self.get_queryset().values("department"))
-        return [(one.pk, one.full_name) for one in departments.select_related("parent")]
 
     def present(self, rows: Iterable[Any]) -> Iterator[RecordVersion]:
         for proposals in batched(rows, _BATCH):

@@ -13,7 +13,7 @@ from records.forms import PartnerForm
 from records.models import Partner
 from records.presenting import records_of_partner, row_tables
 from records.services import partners, successions
-from web.columns import Column, words_column
+from web.columns import Column, Kind, words_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter
 from web.lists import ListView
@@ -24,10 +24,10 @@ class PartnerListView(ListView):
     caption = "相手方の一覧。名称の順。"
     queryset = Partner.objects.select_related("successor")
     columns = [
-        Column("名称", str, link=True),
+        Column("名称", str, link=True, expression="name"),
         Column("住所", "address"),
-        words_column("認証", lambda partner: [row["name"] for row in partner.certifications]),
-        Column("承継先", lambda partner: partner.successor and partner.successor.name),
+        words_column("認証", lambda partner: [row["name"] for row in partner.certifications], kind=Kind.TEXT),
+        Column("承継先", lambda partner: partner.successor and partner.successor.name, expression="successor__name"),
     ]
     filters = [SearchFilter(label="名称または住所で検索", fields=("name", "address", "former_names"))]
     clearable = False

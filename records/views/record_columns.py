@@ -4,18 +4,25 @@ from collections.abc import Callable
 from datetime import date
 from typing import Any
 
+from django.db.models import CharField, Value
+from django.db.models.functions import Coalesce, Concat, Left, NullIf
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
+from common.fields import StartTransform
 from common.templatetags.ui import chip, state_chip
 from common.templatetags.wording import wareki_dense
+from organization.department_names import full_name_of
 from records import late_filings
 from records.hits import state_of
 from records.identifying import subject_of
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+from records.models.parts import GROUND_CODES
 from records.present_names import renamed_business, renamed_partner
-from web.columns import Column
+from web.columns import Column, Kind, extra_column
 from web.routes import link_to
+
+_NAMED = 40  # characters of 委託内容 that stand for a missing 件名
 
 
 def _council(record: Any) -> str:
@@ -39,43 +46,93 @@ def _route_and_number(record: Any) -> str:
     return record.get_route_display() + (f" 第{record.consultation_number}号" if record.consultation_number else "")
 
 
-_NUMBER = Column("業務登録番号", lambda record: record.activity and record.activity.number, "num")
-_PERIOD = Column("期間", _period, "num")
+def _business(label: str, link: Any = False) -> Column:
+    return Column(label, str, link=link, expression="activity_name")
+
+
+def _printed_department(label: str, field: str = "department_name") -> Column:
+    return Column(label, field, kind=Kind.CHOICE)
+
+
+_NUMBER = Column(
+    "業務登録番号", lambda record: record.activity and record.activity.number, "num", expression="activity__number"
+)
+# By its first day; both fields of the sheet are blank but one.
+_PERIOD = Column(
+    "期間", _period, "num",
+    expression=Concat("period_from__start", "continues_from__start", output_field=StartTransform.output_field),
+)  # fmt: skip
+_ROUTE = Column("経路", _route, expression="route")
 COLUMNS = {
     LINKAGE.code: [
-        Column("業務の名称", str, link=link_to(LINKAGE.view_page)),
+        _business("業務の名称", link_to(LINKAGE.view_page)),
         _NUMBER,
-        Column("所管課名", "department_name"),
+        _printed_department("所管課名"),
         Column("相手方", "partner_name"),
         Column("結合年月日", "linked_on", "num"),
-        Column("審議会", _council, "num"),
+        Column("審議会", _council, "num", expression="council_date"),
     ],
     OUT_OF_PURPOSE.code: [
-        Column("利用する業務", str, link=link_to(OUT_OF_PURPOSE.view_page)),
-        Column("利用する課", "department_name"),
+        _business("利用する業務", link_to(OUT_OF_PURPOSE.view_page)),
+        _printed_department("利用する課"),
         Column("提供する業務", "providing_activity_name"),
-        Column("提供する課", "providing_department_name"),
+        _printed_department("提供する課", "providing_department_name"),
         _PERIOD,
-        Column("経路", _route),
+        _ROUTE,
     ],
     OUTSOURCING.code: [
-        Column("件名", lambda record: subject_of(record) or str(record), link=link_to(OUTSOURCING.view_page)),
-        Column("業務の名称", str),
+        Column(
+            "件名", lambda record: subject_of(record) or str(record), link=link_to(OUTSOURCING.view_page),
+            kind=Kind.TEXT,
+            expression=Coalesce(NullIf("subject", Value("")), Left("work", _NAMED), output_field=CharField()),
+        ),
+        _business("業務の名称"),
         _NUMBER,
-        Column("所管課名", "department_name"),
+        _printed_department("所管課名"),
         Column("委託先", "partner_name"),
         _PERIOD,
-        Column("経路", _route_and_number, "nowrap"),
+        Column("経路", _route_and_number, "nowrap", expression="route"),
     ],
     PROVISION.code: [
-        Column("提供する業務", str, link=link_to(PROVISION.view_page)),
+        _business("提供する業務", link_to(PROVISION.view_page)),
         _NUMBER,
-        Column("提供する課", "department_name"),
+        _printed_department("提供する課"),
         Column("提供先", "partner_name"),
         _PERIOD,
-        Column("経路", _route),
+        _ROUTE,
     ],
-}
+}  # fmt: skip
+OWNER = Coalesce("transferred_to", "proposal__department")  # as `RecordVersion.owner`, of a record that has begun
+# By group, the fields that can be asked about; each kind offers those that it has.
+_ASKED = {
+    "内容": ("purpose", "work", "linkage_form", "ground_law", "foreign_country", "volume", "consultation_number"),
+    "個人情報": ("items", "provided_items", "received_items", "media", "protection"),
+    "契約": (
+        "contract_number", "contract_method", "contract_from", "contract_to", "contract_renewal", "clauses_signed_on",
+        "return_certificate_on",
+    ),
+}  # fmt: skip
+
+
+def _extra(kind: RecordKind) -> list[Column]:
+    columns = [
+        extra_column("現在の所管課", full_name_of(OWNER), Kind.CHOICE),
+        extra_column("開始年度", "valid_from", Kind.YEAR),
+        extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", Kind.DATE),
+    ]
+    if kind.has_grounds:
+        columns.append(Column("根拠", _grounds, kind=Kind.TEXT, is_extra=True, group="内容"))
+    for group, names in _ASKED.items():
+        own = [name for name in names if hasattr(kind.model, name)]
+        columns += [extra_column(kind.label_of(name), name, group=group) for name in own]
+    return columns
+
+
+def _grounds(record: Any) -> str:
+    return "、".join(str(GROUND_CODES["grounds"].get(code, code)) for code in record.grounds)
+
+
+EXTRA = {code: _extra(kind) for code, kind in KINDS.items()}
 _ALL = ["activity__number", "activity_name", "department_name", "status", "valid_from", "valid_to", "ends_on"]
 _GROUNDS = ["criterion_type", "grounds", "applied_on"]
 _DATED = [*_ALL, "continues_from", "period_from", "period_to", "route"]
@@ -96,7 +153,7 @@ def notes_column(notes: Callable[[Any], list[str]]) -> Column:
     def html(row: Any) -> SafeString:
         return format_html_join(" ", "{}", ([line(text)] for text in notes(row)))
 
-    return Column("注意事項", lambda row: " ".join(notes(row)), html=html)
+    return Column("注意事項", lambda row: " ".join(notes(row)), html=html, kind=Kind.TEXT)
 
 
 def _notes(record: Any) -> list[str]:
@@ -125,4 +182,4 @@ def state_on(day: date) -> Column:
         shown = state_chip(code, words)
         return format_html('{} <span class="num">{}</span>', shown, last_day) if last_day else shown
 
-    return Column("状態", lambda record: " ".join(parts(record)[1:]).strip(), "nowrap", html=html)
+    return Column("状態", lambda record: " ".join(parts(record)[1:]).strip(), "nowrap", html=html, kind=Kind.TEXT)

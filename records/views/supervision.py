@@ -21,7 +21,7 @@ from records.models import OutsourcingVersion, SupervisionEntry
 from records.services import supervision as services
 from records.supervising import waiting_row, without_review
 from records.views.base import RecordFormView, records_of
-from web.columns import DATE, NUMBER, Column
+from web.columns import DATE, NUMBER, Column, Kind
 from web.editing import ServiceFormView
 from web.lists import ListView
 
@@ -35,7 +35,7 @@ class SupervisionView(ListView):
     columns = [
         Column("実施日", "on", DATE, export_label="日"),
         Column("種類", "get_kind_display", "nowrap"),
-        Column("人数・件数", "amount", NUMBER),
+        Column("人数・件数", "amount", NUMBER, expression="count"),
         Column("実施者", "by_whom", export_label="実施した人"),
         Column("内容・結果", "text", "sub-row", html=lambda entry: linebreaksbr(entry.text)),
     ]
@@ -118,8 +118,8 @@ class SupervisionListView(ListView):
         Column("種類", "kind"),
         Column("所管課名", "department"),
         Column("相手方", "partner"),
-        Column("効力発生日", "since", "num", export_label="効力の始まった日"),
-        Column("前回の検証", "last_review", "num"),
+        Column("効力発生日", "since", "num", export_label="効力の始まった日", kind=Kind.DATE),
+        Column("前回の検証", lambda row: row.last_review or "なし", "num", plain="last_review", kind=Kind.DATE),
     ]
     has_as_of = True
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.functional import cached_property
@@ -31,7 +31,7 @@ class SurveySheetListView(ListView):
     queryset = surveys.with_counts(SurveySheet.objects.select_related("survey", "department__parent"))
     ordering = ["-survey__fiscal_year", "department__parent__name", "department__name", "pk"]
     columns = [
-        Column("年度", "survey.year_label", link=True),
+        Column("年度", "survey.year_label", link=True, order=F("survey__fiscal_year")),
         Column("所管課", "department.full_name"),
         state_column(),
         Column("回答期限", "survey.due_on", "num"),

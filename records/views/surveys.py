@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db.models import Count, Q
+from django.db.models import Count, F, Q
 from django.utils.functional import cached_property
 
 from common import fiscal_year
@@ -38,7 +38,7 @@ class SurveyListView(ListView):
     )
     ordering = ["-fiscal_year"]
     columns = [
-        Column("年度", "year_label", link=True),
+        Column("年度", "year_label", link=True, order=F("fiscal_year")),
         Column("開始日", "opened_on", "num"),
         Column("回答期限", "due_on", "num"),
         replace(state_column(), value="get_status_display"),

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db.models import F
 from django.urls import reverse
 
 from common import fiscal_year
@@ -37,7 +38,7 @@ class CarriedOverListView(ListView):
             return reverse(route, args=[row.pk]) if route else row.get_absolute_url()
 
         return [
-            Column("年度", lambda row: fiscal_year.label(row.fiscal_year), "nowrap", link=link),
+            Column("年度", lambda row: fiscal_year.label(row.fiscal_year), "nowrap", link=link, order=F("fiscal_year")),
             *(Column(label, code, NUMBER) for code, label in CARRIED_FIGURES.items()),
             Column("出典", "source"),
         ]

@@ -88,7 +88,7 @@ def test_meetings_are_filtered_by_term_and_year(secretary):
         query: secretary.get(f"{reverse('meeting_list')}?{query}").context["rows"]
         for query in (f"term={first.pk}", "year=2011", "year=2010", "year=1999", "term=x")
     }
-    assert list(pages.values()) == [[old], [new], [old], [new, old], [new, old]]
+    assert list(pages.values()) == [[old], [new], [old], [], [new, old]]
     words = secretary.get(f"{reverse('meeting_list')}?year=2011").content.decode()
     assert "平成23年度" in words
     assert "条件をすべて解除" in words

@@ -1,15 +1,13 @@
-"""事故の一覧: narrowed by words, boxes, figures and day; in few statements, however many cases there are."""
+"""事故の一覧: narrowed by words, figures and day; in few statements, however many cases there are."""
 
 from functools import partial
 
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 
 from bench.incidents import add
 from bench.timing import statements
 from bench.visitors import Visitor
-from common import fiscal_year
 from history.writing import SYSTEM
 from incidents.models import CauseCode, Incident, IncidentDepartment
 from incidents.services.reporting import accept_incident, cancel_incident
@@ -32,12 +30,6 @@ def of(client, query=""):
 
 def cases(client, query=""):
     return of(client, query).context["rows"]
-
-
-def choices(client, name, query=""):
-    """The choices of a box as shown, and what is chosen."""
-    (box,) = (box for box in of(client, query).context["list"]["selects"] if box["name"] == name)
-    return [words for _, words, _ in box["options"]], [words for _, words, chosen in box["options"] if chosen]
 
 
 _cause, cause = shared(lambda: CauseCode(name="BCCの取りちがえ", position=1).save_as(SYSTEM, action="edit_reference"))
@@ -117,15 +109,11 @@ def test_all_pages_together_hold_each_case_once_the_newest_first(many, office):
 class TestTwoCases:
     _cases, two = shared(two_cases, scope="class")
 
-    def test_the_less_used_boxes_are_in_sight_once_one_of_them_is_set(self, office):
-        assert '<details class="others">' in of(office).text
-        assert '<details class="others" open>' in of(office, "?actor=contractor").text
-
     def test_a_state_is_told_by_a_symbol_and_in_words(self, office):
         (row, *_) = of(office).text.split("<tbody>")[1].split("</tr>")
         assert '<use href="#i-inbox"/></svg>所管課から報告' in row
 
-    def test_it_is_narrowed_by_words_by_each_box_and_by_a_day(self, two, cause, office):
+    def test_it_is_narrowed_by_words_by_each_parameter_and_by_a_day(self, two, cause, office):
         early, late = two
         assert cases(office) == [late, early]
         assert cases(office, "?q=早い") == [early]
@@ -140,25 +128,14 @@ class TestTwoCases:
         assert cases(office, "?status=closed") == []
         assert cases(office, f"?year=2024&kind={early.kind_id}") == []
 
-    def test_the_boxes_offer_what_the_ward_distinguishes_and_the_years_since_the_first_case(self, office):
-        assert choices(office, "kind") == (["漏えい", "紛失"], [])
-        assert choices(office, "cause", "?cause=unknown") == (["BCCの取りちがえ", "未分類"], ["未分類"])
-        years, chosen = choices(office, "year", "?year=2023")
-        this_year = fiscal_year.of(timezone.localdate())
-        assert years == [fiscal_year.label(year) for year in range(this_year, 2022, -1)]
-        assert chosen == ["令和5年度"]
-        assert choices(office, "actor", "?actor=operator")[1] == ["指定管理者"]
-        clerk = signed_in(Role.CLERK)
-        assert choices(clerk, "year")[0] == [fiscal_year.label(this_year)]
-        assert of(clerk).context["list"]["count"] == "0件"
-
-    def test_what_no_box_shows_is_told_beside_them_and_can_be_taken_off(self, office):
+    def test_what_a_link_asks_for_is_told_and_can_be_taken_off(self, cause, office):
         frame = of(office, "?year=1950&kind=99999&q=早い").context["list"]
         assert [(chip["label"], chip["url"]) for chip in frame["filters"]] == [
             ("種別：99999番", "?year=1950&q=%E6%97%A9%E3%81%84"),
             ("昭和25年度に発生", "?kind=99999&q=%E6%97%A9%E3%81%84"),
         ]
-        assert (frame["keep"], frame["has_rows"]) == ([], False)
+        assert (frame["keep"], frame["has_rows"]) == ([("kind", "99999"), ("year", "1950")], False)
+        assert of(office, f"?cause={cause.pk}").context["list"]["filters"][0]["label"] == "原因：BCCの取りちがえ"
 
     def test_a_year_leaves_out_what_was_cancelled_as_its_figures_do_unless_that_is_asked_for(self, two, office):
         early, late = two

@@ -55,8 +55,7 @@ def test_every_number_opens_the_list_of_as_many_records(clerk):
             answer = clerk.get(flow.url(day))
             assert len(answer.context["rows"]) == flow.count == 1
             frame = answer.context["list"]
-            (department,) = (chosen for *_, chosen in frame["selects"][0]["options"] if chosen)
-            assert [department, *(chip["pressed"] for chip in frame["filters"])] == [True, True]
+            assert [chip["pressed"] for chip in frame["filters"]] == [True, True]
 
 
 @pytest.mark.django_db

@@ -97,7 +97,7 @@ def test_names_the_columns_and_the_kinds_of_items(ward):
     registered_activity(ward.department, item_kinds=["health", "other"])
     page = ward.client("担当").get(URL).content.decode()
     columns = ["業務登録番号", "業務の名称", "所管課", "記録の種別", "登録年月日", "状態"]
-    assert re.findall(r'<th scope="col"[^>]*>([^<]*)</th>', page) == columns
+    assert re.findall(r'<th scope="col"[^>]*><a [^>]*>([^<]*)<', page) == columns
     assert "心身健康・その他" in page
 
 
@@ -185,22 +185,19 @@ def test_names_the_dead_in_its_count_since_the_law_parts_them(marked, ward):
         assert ("この件数には、死者に関する情報を含む業務 1件が含まれます。" in page) is said, day
 
 
-def test_narrows_down_to_a_department_that_its_box_offers(ward):
+def test_narrows_down_to_a_department_that_a_link_names(ward):
     other = DepartmentFactory(name="収納課")
     registered_activity(ward.department, name="ここの業務")
     registered_activity(other, name="あちらの業務")
     client = ward.client("監査")
-    (box,) = client.get(URL).context["list"]["selects"]
-    assert {name for _, name, _ in box["options"]} == {ward.department.full_name, other.full_name}
     answer = client.get(URL, {"department": other.pk, "sensitive": ""})
     assert names(answer) == ["あちらの業務"]
-    assert f'<option value="{other.pk}" selected>' in answer.content.decode()
+    assert f"所管課：{other.full_name}" in answer.content.decode()
 
 
 def test_offers_no_department_whose_only_business_is_somebody_elses_draft(ward):
     activity_draft(DepartmentFactory(name="収納課"))
-    (box,) = ward.client("担当").get(URL).context["list"]["selects"]
-    assert box["options"] == []
+    assert "収納課" not in ward.client("担当").get(URL, {"pick": "所管課"}).text
 
 
 def test_narrows_down_to_an_organ(ward):

@@ -34,7 +34,7 @@ from tests.seeds import seed_layouts
 
 pytestmark = pytest.mark.django_db
 MOST = 7
-OVER = {"audit_list": 9, "training_list": 8}  # each box of the list asks what it can offer; may only go down
+OVER = {"audit_list": 9}  # each box of the list asks what it can offer; may only go down
 SHOWN = 2
 HERE = {
     "access_change_list": Role.AUDITOR,

@@ -214,9 +214,18 @@ def options(choices: Iterable[tuple[Any, Any, bool]]) -> SafeString:
 
 
 @register.simple_tag
-def headings(columns: Iterable[Column]) -> SafeString:
-    """`{% headings columns %}`: the <th>s of a list."""
-    return mark_safe("".join(column.heading_cell() for column in columns))  # noqa: S308  a column escapes its texts
+def link_items(links: Iterable[tuple[Any, str]]) -> SafeString:
+    """`{% link_items links %}`: an <li> for each label and URL; without a loop, which costs every list time."""
+    return SafeString("".join(f'<li><a href="{escape(url)}">{escape(str(label))}</a></li>' for label, url in links))
+
+
+@register.simple_tag(takes_context=True)
+def headings(context: Context, columns: Iterable[Column]) -> SafeString:
+    """`{% headings columns %}`: the <th>s of a list, each with the link that sorts by it."""
+    facets = (context.get("list") or {}).get("facets") or {}
+    links = ((column, *facets.get("sorts", {}).get(column.name, ("", ""))) for column in columns)
+    drawn = (column.heading_cell(url, direction if facets.get("order") else None) for column, url, direction in links)
+    return mark_safe("".join(drawn))  # noqa: S308  a column escapes its texts
 
 
 @register.simple_tag

@@ -1,0 +1,34 @@
+"""What the list of incidents can be asked, beside the columns that it shows."""
+
+from django.db.models import BigIntegerField, Case, OuterRef, Subquery, Value, When
+from django.db.models.functions import Coalesce, Replace
+
+from common.fields import StartTransform
+from incidents.models import Incident, IncidentDepartment
+from organization.department_names import full_name_of
+from web.columns import Kind, extra_column, field_columns
+
+# A whole calendar year counts in the 年度 of its name, as in the figures (`fiscal_year.of_span`).
+OCCURRED = Case(
+    When(
+        occurred_on__precision="year",
+        occurred_on__end__endswith="-12-31",
+        then=Replace("occurred_on__start", Value("-01-01"), Value("-04-01"), output_field=StartTransform.output_field),
+    ),
+    default="occurred_on__start",
+    output_field=StartTransform.output_field,
+)
+# One department a case, so that its counts add up: the first of a joint report.
+_SHARES = IncidentDepartment.objects.filter(incident=OuterRef("pk"), is_removed=False, department__isnull=False)
+DEPARTMENT = Coalesce(
+    Subquery(_SHARES.order_by("position", "pk").values("department")[:1]), "department", output_field=BigIntegerField()
+)
+EXTRA = [
+    extra_column("年度", OCCURRED, Kind.YEAR),
+    extra_column("筆頭の所管課", full_name_of(DEPARTMENT), Kind.CHOICE),
+    extra_column("原因の分類", "cause_code__name", Kind.CHOICE, group="内容"),
+    extra_column("相手方", "partner__name", Kind.CHOICE, group="内容"),
+    *field_columns(Incident, "channel", "recipient", "recovery", "secondary_damage", group="内容"),
+    *field_columns(Incident, "has_special_care", "has_my_number", "data_items", group="個人情報"),
+    *field_columns(Incident, "noticed_on", "publication", "published_on", group="対応"),
+]

@@ -1,0 +1,139 @@
+"""Every column of every list sorts both ways, filters, and counts each row once."""
+
+from urllib.parse import urlencode
+
+import pytest
+from django.apps import apps
+from django.test import Client, RequestFactory
+from django.urls import URLPattern, get_resolver, resolve, reverse
+from lxml import html
+
+from administration.master_data.registry import all_masters
+from organization import rules
+from organization.models import Role, User
+from records.kinds import OUTSOURCING
+from tests.wards import add_samples, standing_ward
+from web.facets import panels
+from web.facets.conditions import names_of
+from web.lists import ListView
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("_ward")]
+
+# The lists of one row: its model, and the route's arguments.
+OF_A_ROW = {
+    "view_disposal": ("disposal.Disposal", lambda row: [row.pk]),
+    "similar_incident_list": ("incidents.Incident", lambda row: [row.pk]),
+    "view_spread": ("incidents.Spread", lambda row: [row.incident_id, row.pk]),
+    "supervision": ("records.OutsourcingVersion", lambda row: [OUTSOURCING, row.pk]),
+    "view_survey": ("records.Survey", lambda row: [row.pk]),
+    "survey_row_list": ("records.Survey", lambda row: [row.pk]),
+}
+ROLES = (Role.OFFICE, Role.AUDITOR, Role.ADMIN, Role.CLERK)
+NOT_ASKED = {("look_list", "目的"), ("master_rows", "操作")}  # encrypted; links
+JUNK = ["x", "1", "-1", "9" * 30, "0001", "9999", "R99.99.99", "R4.4.1以降継続", "%", "'\"\\", "𠮷" * 300, "\0"]
+
+
+@pytest.fixture(scope="module")
+def _ward(django_db_setup, django_db_blocker):
+    with standing_ward("nerima", django_db_blocker):
+        yield
+
+
+def routes(patterns):
+    for one in patterns:
+        yield from [one] if isinstance(one, URLPattern) else routes(one.url_patterns)
+
+
+def lists():
+    """The URL of each list, and somebody who may open it."""
+    users = [User.objects.filter(assignments__role=role).earliest("pk") for role in ROLES]
+    for route in routes(get_resolver().url_patterns):
+        view = getattr(route.callback, "view_class", object)
+        if not issubclass(view, ListView) or (hasattr(view, "post") and not route.name.endswith("_list")):
+            continue
+        arguments = [] if route.pattern.converters else [[]]
+        if route.name == "master_rows":
+            arguments = [[code] for code in all_masters()]
+        elif route.name in OF_A_ROW:
+            model, of = OF_A_ROW[route.name]
+            arguments = [of(row) for row in apps.get_model(model).objects.order_by("pk")[:1]]
+        user = next(one for one in users if rules.may(one, route.name))
+        yield from ((reverse(route.name, args=args), user) for args in arguments)
+
+
+def view_at(url, user):
+    match, request = resolve(url), RequestFactory().get(url)
+    request.user, request.resolver_match = user, match
+    view = match.func.view_class(**match.func.view_initkwargs)
+    view.setup(request, **match.kwargs)
+    return view
+
+
+def asking(query, params):
+    """The same list under another query string."""
+    other = type(query)(RequestFactory().get(f"/{params}").GET, query.columns, query.rows, query._view)
+    assert other.errors == {}
+    return other
+
+
+def walk(query, name):
+    facet, total = query.facet(name), len(query.rows)
+    values = query._of(name) if facet.expression is None else dict(query.rows.values_list("pk", facet.expression))
+    places = {} if query._is_stored else {id(row): place for place, row in enumerate(query.rows)}
+    orders = []
+    for sort in (name, f"-{name}"):
+        rows = asking(query, f"?{urlencode({'sort': sort})}").result()
+        keys = rows.values_list("pk", flat=True) if query._is_stored else [places[id(row)] for row in rows]
+        found = [values[key] for key in keys]
+        filled = [one for one in found if one not in (None, "")]
+        assert (len(found), found[: len(filled)]) == (total, filled)
+        orders.append(filled)
+    assert orders[0] == orders[1][::-1]
+    tally = panels._tally(query, name)
+    assert sum(group["count"] for group in [*tally["groups"], *filter(None, [tally["rest"]])]) == total
+    for group in tally["groups"][:1] + tally["groups"][1:][-1:]:
+        rows = asking(query, group["url"]).result()
+        assert (rows.count() if query._is_stored else len(rows)) == group["count"]
+
+
+def walk_all(*, with_empty):
+    walked = 0
+    for url, user in lists():
+        view = view_at(url, user)
+        if not view.get_columns():
+            continue
+        query = view.query
+        left_out = {(view.url_name, one.label) for one in query.columns if one.name not in query.offered}
+        assert left_out <= NOT_ASKED
+        assert len({one.name for one in query.columns}) == len(query.columns), url
+        for name in query.offered if with_empty or len(query.rows) else ():
+            print(url, name)
+            walk(query, name)
+            walked += bool(len(query.rows))
+    return walked
+
+
+@pytest.mark.both_engines
+def test_each_column_sorts_filters_and_adds_up():
+    assert walk_all(with_empty=True) > 150
+
+
+@pytest.mark.sweep
+def test_so_it_does_with_the_samples_and_no_query_breaks_a_page():
+    add_samples()
+    assert walk_all(with_empty=False) > 300
+    for url, user in lists():
+        view, client = view_at(url, user), Client()
+        client.force_login(user)
+        names = [column.name for column in view.query.columns] if view.get_columns() else []
+        page = html.fromstring(client.get(url, {"pick": "1", "columns": names, "tally": names[-1:]}).text)
+        assert len(page.xpath("//form[@id='picker']//legend")) >= len(names) - 1, url
+        if view.exportable:
+            sorted_rows = client.get(url, {"format": "json", "columns": names, "sort": names[-1]}).json()
+            assert (sorted_rows["columns"], sorted_rows["count"]) == (names, len(view.query.rows)), url
+        for at, junk in enumerate(JUNK if names and view.url_name != "master_rows" else ()):
+            keys = [names_of(name)[(at + place) % 5] for place, name in enumerate(names)]
+            keys += [one.name for one in view.filters if one.name != "q"]
+            params = dict.fromkeys([*keys, "sort", "tally", "page", f"f.{junk}"], junk) | {"export": "xlsx"}
+            query = urlencode(params if len(junk) < 100 else dict.fromkeys(keys[:2], junk))
+            assert client.get(f"{url}?{query}").status_code in (200, 400), (url, junk)

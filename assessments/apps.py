@@ -10,12 +10,15 @@ class AssessmentsConfig(AppConfig):
     def ready(self) -> None:
         from assessments.demo import load_assessments
         from assessments.keeping import register_purposes
+        from assessments.models import AssessedWork
         from assessments.search import register_documents
         from assessments.services.activities import works_in_the_way
         from assessments.shares import register_shares
         from records.demo import register_part
+        from registry.count_columns import register_count
         from registry.procedure import effects
 
+        register_count("保護評価の事務", AssessedWork.objects.as_of, "view_assessedwork")
         register_part(load_assessments)
         register_purposes()
         register_documents()

@@ -17,6 +17,29 @@ class FirstDayOfFiscalYear(Func):
         return self.as_sql(compiler, connection, template=f"({template})", **extra)
 
 
+class YearAfter(Func):
+    """The same day a year later; 28 February for a leap day."""
+
+    template = "CAST(%(expressions)s + INTERVAL '1 year' AS date)"
+    output_field = DateField()
+
+    def as_sqlite(self, compiler: Any, connection: Any, **extra: Any) -> Any:
+        """SQLite would go on to 1 March."""
+        template = "DATE(REPLACE(%(expressions)s, '-02-29', '-02-28'), '+1 year')"
+        return self.as_sql(compiler, connection, template=template, **extra)
+
+
+class DayBefore(Func):
+    """The last day of a half-open period."""
+
+    template = "(%(expressions)s - 1)"
+    output_field = DateField()
+
+    def as_sqlite(self, compiler: Any, connection: Any, **extra: Any) -> Any:
+        """SQLite keeps a date as ISO text."""
+        return self.as_sql(compiler, connection, template="DATE(%(expressions)s, '-1 day')", **extra)
+
+
 class CountOf(Subquery):
     """The number of rows of a queryset, as a column of another query."""
 

@@ -20,12 +20,14 @@ from disclosures.views import (
     request_forms,
     terms,
 )
+from disclosures.views.name_searches import FindRequestsView
 from web.menu import in_menu
 
 urlpatterns = [
     *in_menu(
         "request_list",
         path("", log.RequestListView.as_view(), name="request_list"),
+        path("find/", FindRequestsView.as_view(), name="find_requests"),
         path("receive/", receiving.ReceiveRequestView.as_view(), name="receive_request"),
         path("<int:pk>/", case.view_disclosurerequest, name="view_disclosurerequest"),
         path("<int:pk>/again/", receiving.RepeatRequestView.as_view(), name="repeat_request"),

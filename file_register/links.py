@@ -5,12 +5,13 @@ from datetime import date
 from django.db.models import QuerySet
 
 from file_register.kinds import FileStatus
-from file_register.models import PersonalFileVersion
+from file_register.models import FileActivity, PersonalFileVersion
 from registry.links import LinkKind, register_link_count
 
 
 def _in_force(day: date) -> QuerySet:
-    return PersonalFileVersion.objects.as_of(day).filter(status=FileStatus.REGISTERED, activity_links__is_linked=True)
+    versions = PersonalFileVersion.objects.as_of(day).filter(status=FileStatus.REGISTERED)
+    return FileActivity.objects.filter(version__in=versions.values("pk"), is_linked=True)
 
 
 def register_links() -> None:
@@ -20,7 +21,7 @@ def register_links() -> None:
             code="files",
             label="個人情報ファイル",
             rows=_in_force,
-            path="activity_links__activity",
+            path="activity",
             page="personal_file_list",
             query={},
             order=50,

@@ -36,7 +36,7 @@ from registry.models import Activity
 from web.batches import BatchListView, print_as_job
 from web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
 from web.editing import ServiceFormView
-from web.filters import ChipFilter, LinkFilter, SearchFilter, count_each
+from web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
 from web.versions import found_by_old, state_chips, state_text
 from web.word import sheet_word
@@ -94,6 +94,7 @@ class PersonalFileListView(BatchListView):
         ChipFilter("register", choices=listing.REGISTERS.items()),
         ChipFilter("duty", choices=[("1", "要対応")]),
         LinkFilter("activity", queryset=Activity.objects.all(), describe="業務 {}".format),
+        OWN,
     ]
     queryset = PersonalFileVersion.objects.select_related("file", "department__parent")
     ordering = ["department__name", "name", "pk"]

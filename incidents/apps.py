@@ -13,6 +13,7 @@ class IncidentsConfig(AppConfig):
         from incidents.demo_statements import load_statements
         from incidents.disposing import register_incidents
         from incidents.keeping import register_purposes
+        from incidents.models import Incident
         from incidents.resources import register_resource
         from incidents.search import register_documents
         from incidents.shares import register_shares
@@ -20,7 +21,9 @@ class IncidentsConfig(AppConfig):
         from incidents.sheets.yearly_table import register_yearly_table
         from incidents.statement_files import register_statement_files
         from records.demo import register_part
+        from registry.count_columns import register_count
 
+        register_count("事故", Incident.objects.as_of, "view_incident")
         for part in (load_incidents, load_publication, load_statements):
             register_part(part)
         register_documents()

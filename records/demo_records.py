@@ -18,6 +18,7 @@ from history.bulk import create_all_as
 from history.writing import SYSTEM
 from organization.demo import SAMPLE
 from organization.models import Assignment, Department, Role
+from records.data_categories import NUMBER_WORDS, SENSITIVE_WORDS
 from records.kinds import kind_of
 from records.models import (
     Linkage,
@@ -128,6 +129,8 @@ def _shared(life: Life, item: Mapping[str, Any]) -> dict[str, Any]:
         "department_name": _on_sheets(life.values["department"]),
         "responsible": life.values["responsible"],
         "purpose": life.values["purpose"],
+        "sensitive_data": "yes" if version.has_sensitive or SENSITIVE_WORDS.search(version.items) else "no",
+        "number_data": "specific" if NUMBER_WORDS.search(version.items) else "none",
         "partner_name": f"{item['partner']}{crc32(version.name.encode()) % item['partners'] + 1}",
     }
 

@@ -3,13 +3,13 @@
 They follow from whose data it is (an ordinary organ, a clinic, the assembly) and from whether it is 特定個人情報.
 """
 
-import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from django.db.models import TextChoices
 
 from common.regime import Body
+from records.data_categories import NUMBER_WORDS, items_of
 from records.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
 from records.models.grounds import (
     CURRENT_GROUNDS,
@@ -82,7 +82,6 @@ _ENOUGH_ABROAD = {
     ActGround.LAW, ActGround.SPECIAL, NumberGround.PROVISION, AssemblyGround.RULE, MedicalGround.LAW,
     MedicalGround.LIFE, MedicalGround.HEALTH, MedicalGround.COOPERATION, MedicalGround.RESEARCH,
 }  # fmt: skip
-_NUMBER_WORDS = re.compile(r"個人番号(?!カード)|マイナンバー(?!カード)|特定個人情報")
 
 
 def families_of_kind(record: Any) -> list[Family]:
@@ -109,7 +108,7 @@ def families_by_body(record: Any) -> list[Family]:
 
 def open_families(record: Any) -> list[Family]:
     """The families from which `record` must take its grounds."""
-    return [number_family(record)] if record.number_data else families_by_body(record)
+    return [number_family(record)] if record.has_number_data else families_by_body(record)
 
 
 def ticked_families(record: Any) -> list[Family]:
@@ -122,7 +121,7 @@ def ground_problems(record: Any) -> Iterator[str]:
     ticked = [CURRENT_GROUNDS[code] for code in record.grounds if code in CURRENT_GROUNDS]
     if record.number_data == NumberData.EXCHANGE_LOG and kind_of(record) is OUT_OF_PURPOSE:
         yield "情報提供等記録は、目的外に利用できません（番号法第31条第1項）。利用する情報から除いてください。"
-    elif not record.number_data and any(isinstance(ground, NumberGround) for ground in ticked):
+    elif not record.has_number_data and any(isinstance(ground, NumberGround) for ground in ticked):
         yield "番号法の根拠は、特定個人情報を含むときだけ選択できます。「特定個人情報」の欄か、根拠を改めてください。"
     elif ticked:
         families = open_families(record)
@@ -158,4 +157,4 @@ def foreign_article(record: Any) -> str:
 
 def seems_number_data(record: Any) -> bool:
     """Whether its items name the 個人番号 while it does not say that it has 特定個人情報."""
-    return not record.number_data and bool(_NUMBER_WORDS.search(f"{getattr(record, 'items', '')} {record.kinds_other}"))
+    return not record.has_number_data and bool(NUMBER_WORDS.search(items_of(record)))

@@ -5,19 +5,21 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 
-from django.db.models import OuterRef, Subquery
-from django.db.models.functions import Coalesce
+from django.db.models import Case, DateField, OuterRef, Subquery, Value, When
+from django.db.models.functions import Coalesce, Greatest, Least, NullIf
 from django.urls import reverse
 
-from organization.models.departments import NAMED_WITH_SECTION
+from common.expressions import DayBefore, YearAfter
+from organization.department_names import full_name_of
 from records.kinds import OUTSOURCING
 from records.models import OutsourcingVersion, SupervisionEntry
 from records.regimes import is_under_act
 
 INSPECTION = "inspection"
+INSPECTED = {False: "未実施", True: "実施済"}
 
 
 @dataclass(frozen=True)
@@ -42,27 +44,46 @@ class Inspection:
         return f"{reverse('add_supervision', args=[OUTSOURCING, self.record])}?kind={INSPECTION}"
 
 
+def last_inspected_on(day: date) -> Subquery:
+    """Of an outsourcing's version: its last visit by `day`, here or in the former register; NULL for none."""
+    visits = SupervisionEntry.objects.as_of(day).filter(kind=INSPECTION, outsourcing=OuterRef("outsourcing"))
+    never = Value(date.min)  # the engines differ on the greatest of a day and NULL
+    entered = Coalesce(Subquery(visits.order_by("-on").values("on")[:1]), never)
+    imported = Case(When(last_inspected_on__lte=day, then="last_inspected_on"), default=never)
+    return _of_first_version(NullIf(Greatest(entered, imported), never))
+
+
+def inspection_due_on(day: date) -> Coalesce:
+    """A year after the last visit, else after the migration or the start."""
+    over = Subquery(_begun().order_by("-valid_from").values("valid_to")[:1])
+    first_due = Case(
+        When(proposal__migrated_on__isnull=False, then=YearAfter(Greatest("valid_from", "proposal__migrated_on"))),
+        # A contract for one fiscal year is inspected while it runs.
+        default=Least(YearAfter("valid_from"), Coalesce(DayBefore(over), Value(date.max))),
+    )
+    return Coalesce(YearAfter(last_inspected_on(day)), _of_first_version(first_due))
+
+
+def _begun() -> Any:
+    return OutsourcingVersion.objects.filter(valid_from__isnull=False, outsourcing=OuterRef("outsourcing"))
+
+
+def _of_first_version(day: Any) -> Subquery:
+    """Only the first version can be a migrated one."""
+    return Subquery(_begun().order_by("valid_from").values(day=day)[:1], output_field=DateField())
+
+
 def next_inspections(records: Any, day: date) -> list[Inspection]:
     """Of the versions in the queryset `records` that are in force on `day`, the most pressing first; one query."""
     if not is_under_act(day):
         return []
-    same = {"outsourcing": OuterRef("outsourcing")}
-    visits = SupervisionEntry.objects.as_of(day).filter(kind=INSPECTION, **same).order_by("-on")
-    begun = OutsourcingVersion.objects.filter(valid_from__isnull=False, **same)
-    # Only the first version can be a migrated one.
-    first, last = begun.order_by("valid_from")[:1], begun.order_by("-valid_from")[:1]
     rows = records.as_of(day).values(
         *("pk", "subject", "activity_name", "partner_name"),
-        section=_of_owner("name"),
-        parent=_of_owner("parent__name"),
-        parent_kind=_of_owner("parent__kind"),
-        entered=Subquery(visits.values("on")[:1]),
-        imported=Subquery(first.values("last_inspected_on")),
-        moved=Subquery(first.values("proposal__migrated_on")),
-        began=Subquery(first.values("valid_from")),
-        over=Subquery(last.values("valid_to")),
+        owner_name=full_name_of(Coalesce("transferred_to", "proposal__department")),
+        last_on=last_inspected_on(day),
+        due_on=inspection_due_on(day),
     )
-    return sorted((_inspection(row, day) for row in rows.order_by()), key=lambda one: (one.due_on, one.record))
+    return sorted(map(_inspection, rows.order_by()), key=lambda one: (one.due_on, one.record))
 
 
 def overdue_inspections(records: Any, day: date) -> list[Inspection]:
@@ -70,25 +91,6 @@ def overdue_inspections(records: Any, day: date) -> list[Inspection]:
     return [one for one in next_inspections(records, day) if one.due_on < day]
 
 
-def _of_owner(path: str) -> Coalesce:
-    return Coalesce(f"transferred_to__{path}", f"proposal__department__{path}")
-
-
-def _inspection(row: Mapping[str, Any], day: date) -> Inspection:
-    last_on = max((one for one in (row["entered"], row["imported"]) if one and one <= day), default=None)
-    due_on = _year_after(last_on or max(row["began"], row["moved"] or date.min))
-    if row["over"] and not (last_on or row["moved"]):  # a contract for one fiscal year is inspected while it runs
-        due_on = min(due_on, row["over"] - timedelta(days=1))
-    division = row["parent"] if row["parent_kind"] in NAMED_WITH_SECTION else ""
-    return Inspection(
-        record=row["pk"],
-        title=row["subject"] or row["activity_name"],
-        partner=row["partner_name"],
-        department=f"{division} {row['section']}".strip(),
-        last_on=last_on,
-        due_on=due_on,
-    )
-
-
-def _year_after(day: date) -> date:
-    return day.replace(year=day.year + 1, day=28 if (day.month, day.day) == (2, 29) else day.day)
+def _inspection(row: Mapping[str, Any]) -> Inspection:
+    title = row["subject"] or row["activity_name"]
+    return Inspection(row["pk"], title, row["partner_name"], row["owner_name"], row["last_on"], row["due_on"])

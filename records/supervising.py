@@ -9,6 +9,7 @@ from django.db.models import CharField, Max, OuterRef, Q, QuerySet, Subquery, Va
 from django.urls import reverse
 
 from common import fiscal_year
+from common.templatetags.wording import wareki_dense
 from organization import rules
 from organization.models import User
 from records.kinds import KINDS, RecordKind, kind_of
@@ -101,8 +102,10 @@ class WaitingRow:
     url: str
     department: str
     partner: str
-    since: date
-    last_review: date | None
+    since: str
+    last_review: str
+    since_on: date | None = None
+    last_review_on: date | None = None
 
 
 def waiting_row(found: Mapping[str, Any]) -> WaitingRow:
@@ -114,6 +117,8 @@ def waiting_row(found: Mapping[str, Any]) -> WaitingRow:
         url=reverse("supervision", args=[kind, found["pk"]]),
         department=found["department_name"],
         partner=found["partner_name"],
-        since=found["valid_from"],
-        last_review=found["last_review"],
+        since=wareki_dense(found["valid_from"]),
+        last_review=wareki_dense(found["last_review"]) or "なし",
+        since_on=found["valid_from"],
+        last_review_on=found["last_review"],
     )

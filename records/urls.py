@@ -33,6 +33,7 @@ from records.views import (
     survey_sheets,
     surveys,
 )
+from records.views.data_categories import ConfirmDataCategoriesView
 from web.menu import in_menu
 
 # The addresses under which each kind has its list and its records.
@@ -98,6 +99,11 @@ urlpatterns = [
         path("records/<kind:kind>/<int:pk>/correct/", records.CorrectRecordView.as_view(), name="correct_record"),
         path("records/<kind:kind>/migrate/", migration.MigrateRecordView.as_view(), name="migrate_record"),
         path("records/<kind:kind>/<int:pk>/complete/", migration.CompleteRecordView.as_view(), name="complete_record"),
+        path(
+            "records/<kind:kind>/<int:pk>/data-categories/",
+            ConfirmDataCategoriesView.as_view(),
+            name="confirm_data_categories",
+        ),
         path("records/<kind:kind>/<int:pk>/contract/", contracts.RecordContractView.as_view(), name="record_contract"),
         path("records/incomplete/", migration.IncompleteRecordListView.as_view(), name="incomplete_record_list"),
         path("records/<kind:kind>/<int:pk>/end/", record_ends.EndRecordView.as_view(), name="end_record"),

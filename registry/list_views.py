@@ -23,12 +23,13 @@ from organization import rules
 from organization.department_names import full_name_of
 from organization.models import Department
 from registry import presenting, statistics
+from registry.count_columns import GROUP, count_columns
 from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
 from registry.search import VERSIONS
 from registry.sheets import BATCH
 from web.batches import BatchListView
 from web.columns import ASCENDING, Column, Kind, field_columns
-from web.filters import ChipFilter, LinkFilter, SearchFilter, count_each
+from web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
 from web.versions import found_by_old, state_chips, state_text
 
@@ -80,6 +81,7 @@ class ActivityListView(BatchListView):
         ChipFilter("sensitive", choices=[("1", "要注意情報")]),
         ChipFilter("deceased", choices=[("1", "死者に関する情報")]),
         LinkFilter("organ", queryset=Department.objects.all(), describe=lambda organ: f"実施機関：{organ.name}"),
+        OWN,
     ]
     has_as_of = True
     only = [
@@ -158,7 +160,11 @@ class ActivityListView(BatchListView):
                 kind=Kind.TEXT,
             ),
             *_EXTRA,
+            *count_columns(self.user, self.day),
         ]  # fmt: skip
+
+    def get_column_sets(self) -> dict[str, list[str]]:
+        return {f"{GROUP}を表示": ["所管課", *(one.name for one in self.query.columns if one.group == GROUP)]}
 
     def get_count(self, page: ListPage) -> str:
         return f"{self.shown} {page.total:,}件"

@@ -25,8 +25,8 @@ class KeptForm:
 
 
 def sent_fields(request: HttpRequest) -> list[tuple[str, str]]:
-    """The fields of a form, to be sent once more; none of one with a password."""
-    if request.method != "POST" or any("password" in name for name in request.POST):
+    """The fields of a form, to be sent once more; none of one with a password or another `secret_` field."""
+    if request.method != "POST" or any("password" in name or name.startswith("secret_") for name in request.POST):
         return []
     return [(name, value) for name, values in request.POST.lists() for value in values]
 

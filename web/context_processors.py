@@ -11,7 +11,7 @@ from django.utils.functional import SimpleLazyObject
 from organization import rules, saved_lists
 from organization.permissions import PUBLISHED
 from web import menu_counts
-from web.menu import PAGES, Entry, current_page, menu_of
+from web.menu import PAGES, Entry, current_page, menu_of, query_of
 from web.routes import url_of
 
 
@@ -86,13 +86,15 @@ def _shell(request: HttpRequest) -> Shell:
 
 def _navigation(request: HttpRequest, waiting: dict[str, int]) -> tuple[tuple[Section, ...], tuple[Item, ...]]:
     """The menu, and the tabs of its current entry. Only the lists themselves have tabs: a case has its own."""
-    menu = menu_of(frozenset(request.user.roles_today))
+    roles = frozenset(request.user.roles_today)
+    menu = menu_of(roles)
     route = request.resolver_match.url_name or "" if request.resolver_match else ""
     current = current_page(menu, route)
 
     def item(entry: Entry) -> Item:
         pages = entry.pages
         url, count = url_of(PAGES[pages[0]].route or pages[0]), sum(waiting.get(page, 0) for page in pages)
+        url += query_of(pages[0], roles)
         return Item(entry.label, entry.short, url, entry.icon, current in pages, count, " ".join(pages))
 
     beside = next((entry.pages for _, entries in menu for entry in entries if route in entry.pages), ())

@@ -66,6 +66,9 @@ class ParameterFilter(Filter):
         return f"{self.label}：{dict(self.choices).get(value, value)}"
 
 
+OWN = ParameterFilter("own", "所管課", [("1", "自課のみ")])  # a department's menu asks for it (web.menu)
+
+
 @dataclass(frozen=True)
 class YearParameter(ParameterFilter):
     """`?year=`: the fiscal year in which the date `field` lies."""

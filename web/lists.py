@@ -13,7 +13,7 @@ from django.shortcuts import render
 from django.utils.functional import cached_property
 from django.views import generic
 
-from common import exporting
+from common import choosing, exporting
 from common.paging import ListPage, page_of
 from common.views import AsOf, as_of
 from common.wareki import format_date
@@ -97,6 +97,11 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
                 rows = getattr(self, f"filter_{one.name}", one.apply)(rows, self.values[one.name])
         return rows
 
+    def filter_own(self, rows: Any, value: str) -> Any:
+        """For `web.filters.OWN`: what the user's departments own or provide."""
+        departments = self.user.department_ids_today
+        return rows.filter(rows.model.owned_by(departments) | rows.model.provided_by(departments))
+
     def get_rows(self) -> Any:
         """A queryset or a list, filtered and in order."""
         rows = self.filter_queryset(self.get_queryset())
@@ -136,6 +141,10 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     def get_columns(self) -> Sequence[Column]:
         """Of the page and of its files."""
         return self.columns
+
+    def get_column_sets(self) -> dict[str, list[str]]:
+        """By the label of a link, the columns that it shows beside the main one."""
+        return {}
 
     # The query string
 
@@ -198,7 +207,12 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
             return frame
         offer, extra = exporting.offer(self.request, [one.for_export() for one in self.query.shown]), self.query.columns
         more = [(one.name, one.label) for one in extra if one.is_extra]
-        return frame | offer | {"columns": replace(offer["columns"], extra=more)}
+        sets = [
+            (label, panels.url(self.query, [choosing.NAME], [(choosing.NAME, name) for name in names]))
+            for label, names in self.get_column_sets().items()
+            if names
+        ]
+        return frame | offer | {"columns": replace(offer["columns"], extra=more), "column_sets": sets}
 
     def _count_whole(self) -> int | None:
         if not self.query.conditions:

@@ -112,6 +112,7 @@ _RECORDS = Entry(
     "記録票",
     "記録票",
 )
+_WARD_WIDE = ("activity_list", "personal_file_list", *_KINDS)  # lists in which a department sees the others' rows too
 _COUNCIL = ("meeting_list", "followup_list", "precedent_list", "criterion_list", "amendment_list", "member_list")
 _REQUESTS = ("request_list", "referral_list", "request_figures", "check_redaction")
 _CHECKS = ("assessed_work_list", "audit_list", "finding_list", "training_list", "disposal_list")
@@ -172,7 +173,7 @@ def menu_of(roles: frozenset[str]) -> Menu:
     """The entries of these roles, each with the pages that they may open. The permission table never changes."""
     left = {action for action in PAGES if roles & RULES[action].grants.keys()}
     menu = []
-    for title, entries in _OF_A_DEPARTMENT if roles <= {Role.CLERK, Role.HEAD} else _OF_THE_WARD:
+    for title, entries in _OF_A_DEPARTMENT if _is_a_department(roles) else _OF_THE_WARD:
         shown = []
         for entry in entries:
             pages = tuple(action for action in entry.pages if action in left)
@@ -183,6 +184,15 @@ def menu_of(roles: frozenset[str]) -> Menu:
         if shown:
             menu.append((title, shown))
     return menu
+
+
+def query_of(page: str, roles: frozenset[str]) -> str:
+    """What the menu's link to a page asks for: a department begins with its own rows."""
+    return "?own=1" if page in _WARD_WIDE and _is_a_department(roles) else ""
+
+
+def _is_a_department(roles: frozenset[str]) -> bool:
+    return roles <= {Role.CLERK, Role.HEAD}
 
 
 def current_page(menu: Menu, route: str) -> str:

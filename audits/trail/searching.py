@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from audits.models import IndexedChange
 from audits.trail import registers
+from audits.trail.field_labels import changed_field
 from common.exporting import Column
 from common.paging import PER_PAGE, ListPage
 from common.templatetags.ui import moment_text
@@ -31,7 +32,7 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
     """The changes that fit every condition, newest first; `asked` is what ChangeSearchForm gives."""
     rows = IndexedChange.objects.order_by("-sequence")
     exact = {"record": "record", "actor": "actor"}
-    parts = {"who": "actor_name", "department": "actor_department", "field": "fields", "reason": "reason"}
+    parts = {"who": "actor_name", "department": "actor_department", "reason": "reason"}
     conditions: dict[str, Any] = {column: asked[name] for name, column in exact.items() if asked.get(name)}
     conditions |= {f"{column}__contains": asked[name] for name, column in parts.items() if asked.get(name)}
     if asked.get("register"):
@@ -40,6 +41,8 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
         conditions["written_at__gte"] = begin_of(asked["since"])
     if asked.get("until"):
         conditions["written_at__lt"] = begin_of(asked["until"] + timedelta(days=1))
+    if asked.get("field"):
+        rows = rows.filter(changed_field(asked["field"]))
     for word in search_key(asked.get("q") or "").split():
         rows = rows.filter(key__contains=word)
     return rows.filter(**conditions)

@@ -16,6 +16,7 @@ from disclosures.models.choices import (
 from disclosures.models.ends import EndReminder, EndStep, Erasure
 from disclosures.models.handling import Document, Outcome, Referral, RequestCorrection, Withholding
 from disclosures.models.letters import Letter, LetterKind, LetterStatus
+from disclosures.models.name_searches import NameSearch
 from disclosures.models.ordinances import ClosedDay, FeeSchedule
 from disclosures.models.people import Look, RequesterIdentity, SeenProof
 from disclosures.models.policies import TermPolicy
@@ -57,6 +58,7 @@ __all__ = [
     "LetterStatus",
     "Look",
     "Method",
+    "NameSearch",
     "NewWithholding",
     "Outcome",
     "OutcomeKind",

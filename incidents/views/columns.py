@@ -1,5 +1,7 @@
 """What the list of incidents can be asked, beside the columns that it shows."""
 
+from typing import Any
+
 from django.db.models import BigIntegerField, Case, OuterRef, Subquery, Value, When
 from django.db.models.functions import Coalesce, Replace
 
@@ -8,15 +10,16 @@ from incidents.models import Incident, IncidentDepartment
 from organization.department_names import full_name_of
 from web.columns import Kind, extra_column, field_columns
 
+_DAY: Any = StartTransform.output_field
 # A whole calendar year counts in the 年度 of its name, as in the figures (`fiscal_year.of_span`).
 OCCURRED = Case(
     When(
         occurred_on__precision="year",
         occurred_on__end__endswith="-12-31",
-        then=Replace("occurred_on__start", Value("-01-01"), Value("-04-01"), output_field=StartTransform.output_field),
+        then=Replace("occurred_on__start", Value("-01-01"), Value("-04-01"), output_field=_DAY),
     ),
     default="occurred_on__start",
-    output_field=StartTransform.output_field,
+    output_field=_DAY,
 )
 # One department a case, so that its counts add up: the first of a joint report.
 _SHARES = IncidentDepartment.objects.filter(incident=OuterRef("pk"), is_removed=False, department__isnull=False)

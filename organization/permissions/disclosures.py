@@ -116,6 +116,7 @@ DISCLOSURES |= {
 _NOT_CLOSED = _office(OPEN, DECIDED, WITHDRAWN)
 DISCLOSURES |= {
     "request_list": Rule("開示等請求の一覧", _SEE),
+    "find_requests": Rule("氏名による検索", {Role.OFFICE: ward()}, only=READS),
     "look_list": page("閲覧履歴", Role.AUDITOR),
     "repeat_request": Rule("同一請求者の別の請求の受付", _office(), final=finals.KEPT),
     "read_request_subject": Rule(

@@ -332,6 +332,9 @@ RECORDS["record_contract"] = Rule(
     {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE), Role.OFFICE: ward(*_IN_FORCE)},
     reverse="undo_contract",
 )
+RECORDS["confirm_data_categories"] = Rule(
+    "要配慮個人情報・特定個人情報の確認", RECORDS["record_contract"].grants, only=EDITS
+)
 
 # What changes after a step on one record or partner, and the ways back.
 _KEEP_PARTNERS = RECORDS["edit_partner"].grants

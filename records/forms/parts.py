@@ -11,7 +11,6 @@ from records.forms.folding import Fold
 from records.grounds import TO_THE_ASSEMBLY, families_by_body, families_of_kind, number_family
 from records.kinds import is_judged_by_act, kind_of
 from records.models import Criterion, Ground, Outsourcing, OutsourcingVersion, UseForm
-from records.models.grounds import NumberData
 from records.regimes import CRITERIA_CLOSED
 from registry.kinds import ItemKind
 from web.forms import area
@@ -141,7 +140,6 @@ class GroundsForm(forms.ModelForm):
         current = self._current_grounds()
         former = [(f"{format_date(CRITERIA_CLOSED)}より前の根拠（旧条例）", _choices(Ground))]
         self.fields["grounds"].choices = current + former if is_judged_by_act(self.instance) else former + current
-        self.fields["number_data"].choices = [("", "含まない"), *NumberData.choices]
         self.fields["criterion"].queryset = Criterion.objects.filter(scope=kind.criterion_scope)
 
     def _current_grounds(self) -> list[tuple[str, list[tuple[str, str]]]]:

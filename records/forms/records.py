@@ -10,6 +10,8 @@ from common.business_number import validate_business_number
 from common.forms import WardModelForm
 from common.rows import RowsWidget
 from common.validators import reason_text
+from records.data_categories import unprinted
+from records.forms.data_categories import ask_for_categories
 from records.forms.folding import Fold
 from records.kinds import RecordKind, kind_of
 from records.kinds.base import find_activity
@@ -62,6 +64,8 @@ class RecordForm(WardModelForm):
         self.fields["lock"].initial = self.instance.lock
         for field in self.fields.values():
             field.help_text = reworded(str(field.help_text))
+        ask_for_categories(self)
+        self.boxes = self.boxes | dict.fromkeys(unprinted(self.instance), "")
         if asks_reason:
             self.fields["reason"] = forms.CharField(label="正誤の理由", widget=area(3), validators=[reason_text])
             self.fields["evidence"] = evidence_field()

@@ -15,7 +15,7 @@ from records.importing import cells
 from records.importing.record_resource import RecordResource
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.models import UseForm
-from records.models.grounds import NumberData
+from records.models.grounds import NumberData, SensitiveData
 from records.models.parts import SUBCONTRACTS
 from registry.kinds import ItemKind
 
@@ -126,10 +126,21 @@ def _grounds(kind: RecordKind) -> list[Column]:
     ]
 
 
+def _category(name: str, label: str, choices: Any, yes: str, no: str, *also: str) -> Column:
+    words = dict.fromkeys(Answer.YES, yes) | dict.fromkeys(Answer.NO, no) | dict.fromkeys(("未確認", "不明"), "")
+    return Column(
+        name, label, Choice(dict(choices), words), note="例：有、無。空欄は未確認", also=(f"{label}の有無", *also)
+    )
+
+
 def _number_data() -> Column:
-    words = dict.fromkeys(("有", "あり", "含む", "該当", "○"), NumberData.SPECIFIC.value)
-    words |= dict.fromkeys(("無", "なし", "含まない", "非該当", "×"), "")
-    return Column("number_data", "特定個人情報", Choice(dict(NumberData.choices), words), note="例：有、無")
+    yes, no = NumberData.SPECIFIC.value, NumberData.NONE.value
+    return _category("number_data", "特定個人情報", NumberData.choices, yes, no, "個人番号の有無", "マイナンバーの有無")
+
+
+def _sensitive_data() -> Column:
+    yes, no = SensitiveData.values
+    return _category("sensitive_data", "要配慮個人情報", SensitiveData.choices, yes, no, "要配慮", "要配慮の有無")
 
 
 def _plain(kind: RecordKind, *names: str) -> list[Column]:
@@ -187,6 +198,8 @@ OutsourcingResource = _resource(
         note="次回の期限は、この日の1年後です。空欄のときは、移行した日の1年後です。",
         also=("前回実地検査日", "最終実地検査日", "実地検査日", "実地検査年月日", "立入調査日"),
     ),
+    _number_data(),
+    _sensitive_data(),
 )  # fmt: skip
 LinkageResource = _resource(
     "LinkageResource",
@@ -203,6 +216,8 @@ LinkageResource = _resource(
     *_plain(LINKAGE, "linkage_form", "volume", "onward_partners", "flow_steps", "changed_on", "change_council_date"),
     Column("change_consultation_number", "変更の諮問番号", cells.ConsultationNumber()),
     *_ending(LINKAGE),
+    _number_data(),
+    _sensitive_data(),
 )
 OutOfPurposeUseResource = _resource(
     "OutOfPurposeUseResource",
@@ -233,6 +248,7 @@ OutOfPurposeUseResource = _resource(
     *_grounds(OUT_OF_PURPOSE),
     *_ending(OUT_OF_PURPOSE),
     _number_data(),
+    _sensitive_data(),
 )  # fmt: skip
 ProvisionResource = _resource(
     "ProvisionResource",
@@ -252,4 +268,5 @@ ProvisionResource = _resource(
     *_ending(PROVISION),
     _number_data(),
     *_plain(PROVISION, "foreign_country", "foreign_basis", "foreign_information"),
+    _sensitive_data(),
 )  # fmt: skip

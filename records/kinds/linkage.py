@@ -57,6 +57,8 @@ LINKAGE = RecordKind(
         "linkage_form",
         "provided_items",
         "received_items",
+        "sensitive_data",
+        "number_data",
         "volume",
         "flow_steps",
         "ground_documents",

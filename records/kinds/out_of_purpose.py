@@ -97,6 +97,7 @@ OUT_OF_PURPOSE = RecordKind(
         "continues_from",
         "kinds",
         "kinds_other",
+        "sensitive_data",
         "number_data",
         "grounds",
         "ground_law",

@@ -79,6 +79,8 @@ OUTSOURCING = RecordKind(
         "continues_from",
         "continuing_clause",
         "items",
+        "sensitive_data",
+        "number_data",
         "media",
         "volume",
         "flow_steps",

@@ -70,6 +70,7 @@ PROVISION = RecordKind(
         "kinds",
         "kinds_other",
         "volume",
+        "sensitive_data",
         "number_data",
         "grounds",
         "ground_law",

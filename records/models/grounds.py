@@ -95,6 +95,14 @@ class NumberData(models.TextChoices):
 
     SPECIFIC = "specific", "特定個人情報を含む"
     EXCHANGE_LOG = "exchange_log", "情報提供等記録を含む"
+    NONE = "none", "含まない"
+
+
+class SensitiveData(models.TextChoices):
+    """要配慮個人情報 among the data of a record."""
+
+    YES = "yes", "含む"
+    NO = "no", "含まない"
 
 
 class ForeignBasis(models.TextChoices):

@@ -10,7 +10,7 @@ from common.rows import Column, RowsField
 from common.validators import long_text
 from common.volumes import validate_volume
 from records.models.criteria import Criterion
-from records.models.grounds import CURRENT_GROUNDS, Ground, NumberData, UseForm
+from records.models.grounds import CURRENT_GROUNDS, Ground, UseForm
 from records.models.partners import Partner
 from records.states import FINAL
 from registry.kinds import ItemKind
@@ -77,7 +77,6 @@ class WithGrounds(models.Model):
 
     kinds = models.JSONField("記録の種別", default=list, blank=True)
     kinds_other = models.CharField("種別のその他の内容", max_length=100, blank=True)
-    number_data = models.CharField("特定個人情報", max_length=12, choices=NumberData, blank=True)
     grounds = models.JSONField("根拠", default=list, blank=True)
     ground_law = models.CharField("根拠法令等", max_length=200, blank=True)
     ground_reason = models.TextField("相当の理由・特別の理由", blank=True, validators=[long_text])

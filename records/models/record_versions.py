@@ -16,6 +16,7 @@ from common.validators import long_text, reason_text
 from history.versions import VersionModel
 from organization.models import Department
 from organization.scoping import DepartmentScoped
+from records.models.grounds import NumberData, SensitiveData
 from records.states import SETTLED, UNDECIDED, WAITING, Route, Status
 from registry.models import Activity
 
@@ -59,6 +60,9 @@ class RecordVersion(DepartmentScoped, VersionModel):
     consultation_number = models.CharField("諮問番号", max_length=20, blank=True)
     reported_on = models.DateField("審議会への報告日", null=True, blank=True)
     responsible = models.CharField("個人情報保護管理責任者", max_length=100, blank=True)
+    # Both are 未確認 while empty.
+    sensitive_data = models.CharField("要配慮個人情報", max_length=12, choices=SensitiveData, blank=True)
+    number_data = models.CharField("特定個人情報", max_length=12, choices=NumberData, blank=True)
     ground_documents = RowsField("根拠文書", GROUND_DOCUMENTS)
     # 終了: such a version ends the one that it replaces after this day, and is itself never in force.
     ends_on = models.DateField("終了する日", null=True, blank=True)
@@ -104,6 +108,11 @@ class RecordVersion(DepartmentScoped, VersionModel):
         for name, words in self.CODE_LISTS.items():
             if unknown := set(getattr(self, name)) - set(words):
                 raise ValidationError({name: f"様式にない値です：{'、'.join(sorted(map(str, unknown)))}"})
+
+    @property
+    def has_number_data(self) -> bool:
+        """Whether it says that it handles 特定個人情報."""
+        return self.number_data not in ("", NumberData.NONE)
 
     @property
     def is_change(self) -> bool:

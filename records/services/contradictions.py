@@ -12,7 +12,7 @@ from records.grounds import foreign_problems, ground_problems, open_families
 from records.kinds import is_judged_by_act, kind_of
 from records.kinds.base import OTHERS
 from records.models import CriterionScope, Ground, OutOfPurposeUseVersion, RecordVersion
-from records.models.grounds import CURRENT_GROUNDS
+from records.models.grounds import CURRENT_GROUNDS, NumberData
 from records.services.errors import ChangeTooEarly, SamePairInForce
 from records.services.validity import end_problems, require_later, require_none_of, starts_on
 from records.states import UNDECIDED
@@ -111,4 +111,7 @@ def _grounds_are_settled(record: Any) -> bool:
     if record.valid_from is None:
         return False
     stored = type(record).objects.values("grounds", "number_data").get(pk=record.pk)
-    return bool(sorted(stored["grounds"]) == sorted(record.grounds) and stored["number_data"] == record.number_data)
+    is_same = {stored["number_data"], record.number_data} <= {"", NumberData.NONE} or stored[
+        "number_data"
+    ] == record.number_data
+    return bool(sorted(stored["grounds"]) == sorted(record.grounds) and is_same)

@@ -48,7 +48,7 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
         if seems_number_data(record):
             yield "個人番号を含む場合は、「特定個人情報」の欄で選択してください。選択できる根拠が限られます。"
     if record.status == Status.DRAFT or record.is_migrated:
-        if record.status == Status.DRAFT or record.number_data:
+        if record.status == Status.DRAFT or record.has_number_data:
             yield from ground_problems(record)
         yield from foreign_problems(record)
 

@@ -71,7 +71,7 @@ def ground_texts(record: Any, act_grounds: tuple[ActGround, ...], under_act: boo
     """The values of 根拠, 種別 and 形態 that a record version prints."""
     return {
         "act_grounds": [ground.value for ground in _boxes(record, act_grounds)] if under_act else [],
-        "number_data": record.get_number_data_display(),
+        "number_data": record.get_number_data_display() if record.has_number_data else "",
         "kinds": record.kinds,
         "kinds_other": record.kinds_other,
         "grounds": record.grounds,

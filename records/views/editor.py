@@ -18,6 +18,7 @@ from records import buffering, carrying
 from records.commenting import offer_comments
 from records.forms import FORMS, folding
 from records.forms.comments import take_answers
+from records.forms.data_categories import show_suggestions
 from records.forms.records import RecordForm
 from records.kinds import RecordKind, kind_of
 from records.models import RecordVersion
@@ -134,6 +135,7 @@ def _context(
 ) -> dict[str, Any]:
     """What the editor shows; `record` as it stands saved, which the form's checks have not touched."""
     sheet = preview(form, record)
+    show_suggestions(form, record)
     return {
         "kind": kind,
         "record": record,

@@ -12,7 +12,7 @@ from exchange.states import by_number
 from organization import rules
 from records import narrowing
 from records.hits import PROPOSAL
-from records.kinds import KINDS, RecordKind
+from records.kinds import KINDS, OUTSOURCING, RecordKind
 from records.late_filings import MARK, was_filed_late
 from records.models import Proposal
 from records.present_names import with_present_names
@@ -20,10 +20,11 @@ from records.search import VERSIONS
 from records.sheets.registration import BATCHES
 from records.states import Status
 from records.views import record_columns
+from records.views.supervision_columns import supervision_columns
 from search.queries import matches
 from web.batches import BatchListView
 from web.columns import Column, Kind, extra_column, state_column, words_column
-from web.filters import ChipFilter, SearchFilter, SelectFilter
+from web.filters import OWN, ChipFilter, SearchFilter, SelectFilter
 from web.lists import ListView
 from web.routes import link_to
 
@@ -96,6 +97,7 @@ class RecordListView(BatchListView):
         self.filters = [
             SearchFilter(label=f"{kind.short}の番号、名称、内容で検索"),
             SelectFilter("state", "効力", [("", narrowing.IN_FORCE), *narrowing.STATES.items()]),
+            OWN,
         ]
 
     @property
@@ -110,7 +112,9 @@ class RecordListView(BatchListView):
         return narrowing.standing(self.kind, self.values.get("state", ""), self.day).select_related("activity")
 
     def filter_queryset(self, rows: QuerySet) -> QuerySet:
-        rows, self.linked = narrowing.narrowed(rows, self.request.GET, self.day)
+        rows, self.linked = narrowing.narrowed(
+            self.apply_filters(rows, without=("q", "state")), self.request.GET, self.day
+        )
         return rows.filter(VERSIONS[self.kind.code].matches(self.values["q"])) if "q" in self.values else rows
 
     def paginate(self, rows: QuerySet) -> ListPage:
@@ -124,12 +128,17 @@ class RecordListView(BatchListView):
     def get_columns(self) -> list[Column]:
         """With the state, where not all are in force."""
         state = [record_columns.state_on(self.day)] if "state" in self.values else []
-        return [
-            *record_columns.COLUMNS[self.kind.code],
-            *state,
-            record_columns.NOTES,
-            *record_columns.EXTRA[self.kind.code],
-        ]
+        supervision = supervision_columns(self.user, self.day) if self.kind is OUTSOURCING else []
+        usual = [*record_columns.COLUMNS[self.kind.code], *state, record_columns.NOTES]
+        return [*usual, *record_columns.EXTRA[self.kind.code], *supervision]
+
+    def get_column_sets(self) -> dict[str, list[str]]:
+        """The facts that are asked about most, in one click."""
+        categories = ["要配慮個人情報", "特定個人情報"]
+        if self.kind is not OUTSOURCING:
+            return {"要配慮等を表示": [*(one.name for one in record_columns.COLUMNS[self.kind.code]), *categories]}
+        inspection = ["実地検査", "前回の実地検査", "実地検査の期限"]
+        return {"要配慮・実地検査等を表示": ["所管課名", "委託先", *categories, "再委託", *inspection]}
 
     def get_count(self, page: ListPage) -> str:
         return f"{self.shown if 'state' in self.values else '有効'} {page.total:,}件"

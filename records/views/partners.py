@@ -1,22 +1,33 @@
 """相手方の台帳のページ: list, one partner with its records, and its form."""
 
 from copy import copy
+from datetime import date
+from functools import partial
 from typing import Any
 
+from django.db.models import OuterRef, Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
+from common.expressions import CountOf
 from history import changes
 from organization import rules
 from records.forms import PartnerForm
+from records.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
 from records.models import Partner
 from records.presenting import records_of_partner, row_tables
 from records.services import partners, successions
-from web.columns import Column, Kind, words_column
+from web.columns import Column, Kind, extra_column, words_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter
 from web.lists import ListView
+
+
+def _count(kind: RecordKind, day: date) -> CountOf:
+    """A sheet that was written before its partner was registered has only the name."""
+    named = Q(partner=OuterRef("pk")) | Q(partner=None, partner_name=OuterRef("name"))
+    return CountOf(kind.model.objects.as_of(day).filter(named))
 
 
 class PartnerListView(ListView):
@@ -32,6 +43,18 @@ class PartnerListView(ListView):
     filters = [SearchFilter(label="名称または住所で検索", fields=("name", "address", "former_names"))]
     clearable = False
     create = ("create_partner", "相手方を登録")
+
+    def get_columns(self) -> list[Column]:
+        """With the numbers of its records in force today."""
+        kinds = [kind for kind in (OUTSOURCING, LINKAGE, PROVISION) if rules.may(self.user, kind.list_page)]
+        counts = {f"{kind.short}の件数": partial(_count, kind, self.today) for kind in kinds}
+        return [
+            *self.columns,
+            *(extra_column(label, one, Kind.NUMBER, group="記録票") for label, one in counts.items()),
+        ]
+
+    def get_column_sets(self) -> dict[str, list[str]]:
+        return {"記録票の件数を表示": [one.name for one in self.query.columns if one.is_extra]}
 
 
 def view_partner(request: HttpRequest, pk: int) -> HttpResponse:

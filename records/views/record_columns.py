@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import date
 from typing import Any
 
-from django.db.models import CharField, Value
+from django.db.models import Case, CharField, Q, Value, When
 from django.db.models.functions import Coalesce, Concat, Left, NullIf
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
@@ -14,9 +14,11 @@ from common.templatetags.ui import chip, state_chip
 from common.templatetags.wording import wareki_dense
 from organization.department_names import full_name_of
 from records import late_filings
+from records.data_categories import UNCONFIRMED
 from records.hits import state_of
 from records.identifying import subject_of
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+from records.models.grounds import NumberData, SensitiveData
 from records.models.parts import GROUND_CODES
 from records.present_names import renamed_business, renamed_partner
 from web.columns import Column, Kind, extra_column
@@ -114,11 +116,20 @@ _ASKED = {
 }  # fmt: skip
 
 
+_ANSWERS = {True: "あり", False: "なし", None: UNCONFIRMED}
+
+
+def _answer(field: str, no: str) -> Case:
+    return Case(When(Q((field, no)), then=False), When(~Q((field, "")), then=True))
+
+
 def _extra(kind: RecordKind) -> list[Column]:
     columns = [
         extra_column("現在の所管課", full_name_of(OWNER), Kind.CHOICE),
         extra_column("開始年度", "valid_from", Kind.YEAR),
         extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", Kind.DATE),
+        extra_column("要配慮個人情報", _answer("sensitive_data", SensitiveData.NO), choices=_ANSWERS, group="個人情報"),
+        extra_column("特定個人情報", _answer("number_data", NumberData.NONE), choices=_ANSWERS, group="個人情報"),
     ]
     if kind.has_grounds:
         columns.append(Column("根拠", _grounds, kind=Kind.TEXT, is_extra=True, group="内容"))

@@ -42,7 +42,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     marks = request.GET.get("changes") == "1"
     entries = changes.entries([record])
     actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
-    allowed = rules.allowed(request.user, [*actions, *reversals.actions_of(record)], record)
+    allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
     goes_on = record.in_force(today) and record.consent_ends_on is None
     context = {
         "record": record,
@@ -64,6 +64,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "may_end": goes_on and "end_record" in allowed,
         "may_correct": not record.is_end and "correct_record" in allowed,
         "contract_fields": _contract_fields(record) if "record_contract" in allowed else {},
+        "may_confirm": not record.is_end and "confirm_data_categories" in allowed,
         "may_complete": "complete_record" in allowed,
         "missing": missing_labels(record) if record.is_migrated else [],
         "may_supervise": record.valid_from is not None and is_supervised(record) and "supervision" in allowed,

@@ -15,7 +15,7 @@ from history.errors import DomainError
 from history.once import AlreadySent
 from organization import rules
 from records.forms import CorrectSupervisionForm, SupervisionForm
-from records.inspections import next_inspections
+from records.inspections import INSPECTED, next_inspections
 from records.kinds import OUTSOURCING, RecordKind, kind_of
 from records.models import OutsourcingVersion, SupervisionEntry
 from records.services import supervision as services
@@ -118,8 +118,8 @@ class SupervisionListView(ListView):
         Column("種類", "kind"),
         Column("所管課名", "department"),
         Column("相手方", "partner"),
-        Column("効力発生日", "since", "num", export_label="効力の始まった日", kind=Kind.DATE),
-        Column("前回の検証", lambda row: row.last_review or "なし", "num", plain="last_review", kind=Kind.DATE),
+        Column("効力発生日", "since", "num", export_label="効力の始まった日", plain="since_on", kind=Kind.DATE),
+        Column("前回の検証", "last_review", "num", plain="last_review_on", kind=Kind.DATE),
     ]
     has_as_of = True
 
@@ -150,6 +150,7 @@ class InspectionListView(ListView):
             Column("前回の実地検査", "last_on", DATE),
             Column("期限", "due_on", DATE),
             Column("状態", lambda one: "期限超過" if one.due_on < self.day else "期限内", "nowrap"),
+            Column("実地検査", lambda one: INSPECTED[one.last_on is not None], "nowrap"),
         ]
 
     def get_rows(self) -> Any:

@@ -523,6 +523,7 @@ def in_force():
         Page("revise_record", "hoiku-tanto", [LINKAGE, decided.pk]),
         Page("correct_record", "kokai-tanto", [LINKAGE, decided.pk]),
         *supervised(decided),
+        Page("confirm_data_categories", "kokai-tanto", [OUTSOURCING, outsourced.pk]),
         Page("record_contract", "kokai-tanto", [OUTSOURCING, outsourced.pk]),
         Page("undo_contract", "kokai-tanto", [OUTSOURCING, outsourced.pk]),
         Page("answer_ending", "hoiku-tanto", [LINKAGE, decided.pk]),

@@ -31,6 +31,7 @@ def requests():
     return [
         Page("request_list", office),
         Page("request_list", auditor, query="?q=見本"),
+        Page("find_requests", office),
         Page("look_list", auditor),
         Page("request_figures", office, query="?year=2021"),
         Page("receive_request", office),

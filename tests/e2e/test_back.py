@@ -24,7 +24,7 @@ def test_back_brings_what_was_typed_but_nothing_after_signing_out(ward):
     page.goto("/proposals/new/")
     field(page, "件名").fill("書きかけの件名")
     page.get_by_role("link", name="業務登録").first.click()
-    page.wait_for_url("**/activities/")
+    page.wait_for_url("**/activities/?own=1")
     page.evaluate("history.back()")
     expect(field(page, "件名")).to_have_value("書きかけの件名")
     page.goto("/proposals/")

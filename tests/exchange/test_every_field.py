@@ -61,15 +61,16 @@ EXCEPTIONS = {
         "flow_steps", "ground_documents",
     )
     | off_the_sheet("第5号様式 has no box for it; it sets the last day on which the record is in force", "linked_until")
+    | off_the_sheet(ON_THE_PAGE, "sensitive_data", "number_data")
     | off_the_table(DEPARTMENT, "department_name")
     | off_the_table("a link to another record, set on the page (docs/import-records.md)", "over_outsourcing"),
-    "out-of-purpose": off_the_sheet(ON_THE_PAGE, "ground_documents")
+    "out-of-purpose": off_the_sheet(ON_THE_PAGE, "ground_documents", "sensitive_data")
     | off_the_sheet(APPLIED_ON, "applied_on")
     | off_the_sheet("it says who must confirm; the sheet prints providing_department_name", "providing_department")
     | off_the_table(DEPARTMENT, "department_name", "providing_department_name"),
-    "outsourcing": off_the_sheet(ON_THE_PAGE, "flow_steps", "ground_documents")
+    "outsourcing": off_the_sheet(ON_THE_PAGE, "flow_steps", "ground_documents", "sensitive_data", "number_data")
     | off_the_table(DEPARTMENT, "department_name"),
-    "provision": off_the_sheet(ON_THE_PAGE, "volume", "flow_steps", "ground_documents")
+    "provision": off_the_sheet(ON_THE_PAGE, "volume", "flow_steps", "ground_documents", "sensitive_data")
     | off_the_sheet(APPLIED_ON, "applied_on")
     | off_the_table(DEPARTMENT, "department_name"),
     "activity": {},

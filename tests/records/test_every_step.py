@@ -115,7 +115,7 @@ NOT_TRIED_HERE = {
     "request_paper", "cancel_paper_request", "supplement_paper", "submit_papers", "record_contract", "find_procedures",
     "start_registration", "link_activity", "fulfil_conditions", "undo_fulfilment",
     "withdraw_consent", "undo_consent_withdrawal", "undo_provider_answer", "undo_record_removal", "undo_ending_answer",
-    "undo_contract", "undo_completion", "undo_migration", "explain_late_filing",
+    "undo_contract", "undo_completion", "undo_migration", "explain_late_filing", "confirm_data_categories",
 }  # fmt: skip
 
 

@@ -32,14 +32,15 @@ def assert_menu_leads_to_every_list(role, answers):
     """Entries and tabs lead to each list of `role`, which is marked and has its new button. `answers`: by address."""
 
     def opened(url):
-        assert answers[url].status_code == 200, url
-        return html.fromstring(answers[url].text)
+        answer = answers[url.removesuffix("?own=1")]
+        assert answer.status_code == 200, url
+        return html.fromstring(answer.text)
 
     pages = {}
     for entry in opened("/").xpath("//nav[@id='menu']//a/@href"):
         tabs = opened(entry).xpath("//nav[@aria-label='関連する一覧']/a/@href")
         for url in tabs or [entry]:
-            page = pages[url] = opened(url)
+            page = pages[url.removesuffix("?own=1")] = opened(url)
             if url != reverse("admin:index"):
                 assert page.xpath("//nav[@id='menu']//a[@aria-current]/@href") == [entry]
                 assert page.xpath("//nav[@aria-label='関連する一覧']/a[@aria-current]/@href") == ([url] if tabs else [])

@@ -131,6 +131,8 @@ def test_so_it_does_with_the_samples_and_no_query_breaks_a_page():
         if view.exportable:
             sorted_rows = client.get(url, {"format": "json", "columns": names, "sort": names[-1]}).json()
             assert (sorted_rows["columns"], sorted_rows["count"]) == (names, len(view.query.rows)), url
+        for name in names:  # paging nests the expression in a further query
+            assert client.get(url, {"sort": name, names_of(name)[-1]: "0"}).status_code == 200, (url, name)
         for at, junk in enumerate(JUNK if names and view.url_name != "master_rows" else ()):
             keys = [names_of(name)[(at + place) % 5] for place, name in enumerate(names)]
             keys += [one.name for one in view.filters if one.name != "q"]

@@ -113,7 +113,7 @@ def department_in(model: Any, value: str) -> str:
     return "__".join(path) if found is not None and found.related_model is Department else ""
 
 
-def _derived(column: Column, value: str, rows: QuerySet[Any]) -> Facet | None:
+def _derived(column: Column, value: str, rows: Any) -> Facet | None:
     *path, name = value.split(".")
     if name == "full_name" and (department := department_in(rows.model, value)):
         return _typed(column, full_name_of(department), rows, Kind.CHOICE)

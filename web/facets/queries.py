@@ -43,7 +43,8 @@ class ListQuery:
     def _is_offered(self, column: Column) -> bool:
         if column.expression is False:
             return False
-        if not isinstance(self.rows, QuerySet) or not holds_encrypted(self.rows.model) or column.plain:
+        model: Any = getattr(self.rows, "model", None)
+        if model is None or not holds_encrypted(model) or column.plain:
             return True
         return stored_facet(column, self.rows) is not None
 
@@ -128,7 +129,9 @@ class ListQuery:
             key = Concat(Value(","), Cast("pk", CharField()), Value(","))
             first = StrIndex(Value(f"{places},"), key).asc()
         else:
-            first = order.desc(nulls_last=True) if self.is_descending else order.asc(nulls_last=True)
+            # By name: Django mixes up the tables of nested subqueries in an ordering that paging nests once more.
+            rows, named = rows.alias(facet_order=order), F("facet_order")
+            first = named.desc(nulls_last=True) if self.is_descending else named.asc(nulls_last=True)
         return rows.order_by(first, *(rows.query.order_by or rows.model._meta.ordering), "pk")
 
     def counts(self, name: str, *, without_own: bool = False) -> Counter[str]:

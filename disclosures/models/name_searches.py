@@ -1,0 +1,19 @@
+"""The log of look-ups by a requester's name."""
+
+from django.db import models
+
+from history.models import TrackedModel
+
+
+class NameSearch(TrackedModel):
+    """氏名による検索: who searched, and how many requests were found. Not even a digest of the name is kept."""
+
+    user = models.ForeignKey("organization.User", models.PROTECT, related_name="+", verbose_name="検索した職員")
+    found = models.PositiveIntegerField("該当した件数")
+
+    class Meta:
+        verbose_name = "氏名による検索"
+        verbose_name_plural = "氏名による検索"
+
+    def __str__(self) -> str:
+        return f"氏名による検索（{self.found}件）"

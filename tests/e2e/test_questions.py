@@ -1,0 +1,87 @@
+"""Four questions of a council member, each answered from the home in at most four page loads."""
+
+from collections import Counter
+
+import pytest
+from django.utils import timezone
+from playwright.sync_api import expect
+
+from common import fiscal_year
+from file_register.models import PersonalFileVersion, PublicEntry
+from incidents.models import IncidentKind
+from organization.models import Department
+from records.inspections import next_inspections
+from records.kinds import OUTSOURCING
+from records.models import OutsourcingVersion
+from tests.e2e import access
+from tests.e2e.leading import Walk
+from tests.file_register.factories import counted, published, registered_file
+from tests.incidents.factories import reported
+from tests.records.factories import migrated
+
+pytestmark = pytest.mark.sweep
+
+
+def ask(ward, entry, conditions, *, tab="", tally="", **window):
+    """`conditions`: by column, the box to tick, or the field and what is typed into it."""
+    walk = Walk(ward.window("kokai-tanto", **window))
+    page = walk.page
+    walk._press(page.get_by_role("navigation", name="主なメニュー").get_by_role("link", name=entry, exact=True))
+    if tab:
+        walk._press(page.get_by_role("navigation", name="関連する一覧").get_by_role("link", name=tab, exact=True))
+    page.get_by_role("link", name="条件を追加").click()
+    for column, value in conditions.items():
+        page.locator("#picker").get_by_text(column, exact=True).first.click()
+        fields = page.get_by_role("group", name=column, exact=True).last
+        if isinstance(value, str):
+            fields.get_by_role("checkbox", name=value).first.check()
+        else:
+            fields.get_by_label(value[0]).fill(value[1])
+    if tally:
+        page.get_by_label("集計する項目").last.select_option(label=tally)
+    walk._press(page.get_by_role("button", name="条件を適用"))
+    assert walk.loads <= 4
+    return page
+
+
+def test_the_four_questions(ward):
+    today, sections = timezone.localdate(), Department.objects.sections().as_of(timezone.localdate())
+    year, tax = fiscal_year.of(today) - 1, sections.get(name="収納課")
+    school = sections.filter(parent__parent__name="教育委員会").first()
+    for department in (tax, tax, school):
+        reported(department, kind=IncidentKind.objects.get(name="誤送付"), occurred_on=f"{year}/6/1")
+        name = f"見本のファイル{PersonalFileVersion.objects.count()}"
+        published(counted(registered_file(department, name=name, has_sensitive=True), "1,000人"))
+    for number in range(7):
+        values = {"partner_name": "見本データ株式会社", "sensitive_data": "yes" if number < 4 else "no"}
+        migrated(
+            OUTSOURCING, department=(tax, school)[number % 2], subject=f"見本：健診結果の入力委託{number}", **values
+        )
+
+    records = OutsourcingVersion.objects.as_of(today)
+    never = [one for one in next_inspections(records.filter(sensitive_data="yes"), today) if one.last_on is None]
+    page = ask(ward, "記録票", {"要配慮個人情報": "あり", "実地検査": "未実施"}, tally="部")
+    expect(page.locator(".tally footer")).to_contain_text(f"{len(never)}件")
+    page.locator(".cond a").first.click()
+    expect(page.locator("#picker [open] summary")).to_be_focused()
+    assert access.findings_of_a_new_state(page, with_tree=True) == []
+    page.get_by_role("link", name="要配慮・実地検査等を表示").click()
+    page.get_by_role("link", name="実地検査の期限").first.click()
+    expect(page.locator("th[aria-sort=ascending]")).to_have_text("実地検査の期限")
+
+    conditions = {"種別": "誤送付", "年度": fiscal_year.label(year)}
+    page = ask(ward, "事故", conditions, tally="部", java_script_enabled=False)
+    expect(page.locator(".tally li")).to_have_text([f"{tax.parent.name}2件", f"{school.parent.name}1件"])
+
+    page = ask(
+        ward, "個人情報ファイル", {"公表": "個人情報ファイル簿", "要配慮個人情報": "あり", "実施機関": "教育委員会"}
+    )
+    files = PersonalFileVersion.objects.as_of(today).filter(has_sensitive=True).select_related("department")
+    public = files.filter(file__in=PublicEntry.objects.as_of(today).filter(register="act").values("file"))
+    wanted = [one.name for one in public if one.department.lineage[-1].name == "教育委員会"]
+    assert name in wanted
+    assert sorted(page.locator("tbody th").all_inner_texts()) == sorted(wanted)
+
+    many = sorted(name for name, count in Counter(records.values_list("partner__name", flat=True)).items() if count > 5)
+    page = ask(ward, "記録票", {"外部委託の件数": ("以上", "6")}, tab="相手方")
+    assert sorted(page.locator("tbody th").all_inner_texts()) == many != []

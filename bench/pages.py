@@ -69,7 +69,7 @@ def filtered_lines(ward: BenchWard) -> Iterator[Line]:
         ),
         (
             "業務登録", "activity_list", activity,
-            {"f.所管課": activity.department.full_name, "f.目的.has": "保健"},
+            {"f.所管課": activity.department.full_name, "f.業務の目的.has": "保健"},
             {"department": activity.department_id, "purpose__icontains": "保健", "name__icontains": "1"},
         ),
     ]  # fmt: skip
@@ -77,6 +77,7 @@ def filtered_lines(ward: BenchWard) -> Iterator[Line]:
         ours |= {"f.業務の名称.has": "1", "sort": "-業務の名称"}
         plain |= {"valid_to__isnull": True, "o": "-1"}
         listed = _getter(office, f"{reverse(name)}?{urlencode(ours)}")
+        office.get(f"{reverse(name)}?{urlencode(ours)}&format=json")  # 400 where a condition is not understood
         changelist = reverse(f"plain:{row._meta.app_label}_{row._meta.model_name}_changelist")
         floor, title = _getter(django, f"{changelist}?{urlencode(plain)}"), f"{label}の一覧：3つの条件と並べ替え"
         rounds = min(ROUNDS, ward.most_rounds)

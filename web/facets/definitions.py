@@ -167,7 +167,7 @@ def _typed(column: Column, expression: Any, rows: QuerySet[Any], kind: Kind | No
 def _kind_of_field(output: Any, choices: Mapping[Any, Any]) -> Kind | None:
     if isinstance(output, models.BooleanField):
         return Kind.YES_NO
-    if choices:
+    if set(choices) - {None, ""}:  # a label for the empty cell alone makes no choice
         return Kind.CHOICE
     if isinstance(output, models.DateField | type(StartTransform.output_field)):
         return Kind.DATE

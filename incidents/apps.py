@@ -14,6 +14,7 @@ class IncidentsConfig(AppConfig):
         from incidents.demo_statements import load_statements
         from incidents.disposing import register_incidents
         from incidents.keeping import register_purposes
+        from incidents.models import Incident
         from incidents.resources import register_resource
         from incidents.search import register_documents
         from incidents.shares import register_shares
@@ -22,7 +23,9 @@ class IncidentsConfig(AppConfig):
         from incidents.statements.files import register_statement_files
         from incidents.statements.paper_kind import STATEMENTS
         from records.demo import register_part
+        from registry.count_columns import register_count
 
+        register_count("事故", Incident.objects.as_of, "view_incident")
         for part in (load_incidents, load_publication, load_statements):
             register_part(part)
         register_documents()

@@ -104,6 +104,8 @@ class WaitingRow:
     partner: str
     since: str
     last_review: str
+    since_on: date | None = None
+    last_review_on: date | None = None
 
 
 def waiting_row(found: Mapping[str, Any]) -> WaitingRow:
@@ -117,4 +119,6 @@ def waiting_row(found: Mapping[str, Any]) -> WaitingRow:
         partner=found["partner_name"],
         since=wareki_dense(found["valid_from"]),
         last_review=wareki_dense(found["last_review"]) or "なし",
+        since_on=found["valid_from"],
+        last_review_on=found["last_review"],
     )

@@ -1,6 +1,7 @@
 """What is refused when a file comes in or goes out, with a message for people."""
 
 from collections.abc import Iterable
+from typing import Any
 
 from files.kinds import MEGABYTE, FileType
 from history.errors import DomainError
@@ -8,6 +9,10 @@ from history.errors import DomainError
 
 class FileRefused(DomainError):
     """保管できないファイル: base of all refusals of what was uploaded."""
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """It comes out of the process that read the file with its message as it is, whatever `__init__` takes."""
+        return type(self).__new__, (type(self), *self.args), self.__dict__
 
 
 class EmptyFile(FileRefused):

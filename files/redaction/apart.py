@@ -5,9 +5,10 @@ import os
 import resource
 import signal
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Generator, Iterator
 from contextlib import suppress
 from multiprocessing.connection import Connection
+from multiprocessing.process import BaseProcess
 from typing import TypeVar
 
 _MEMORY = 3 * 1024**3  # far more than an honest file needs
@@ -40,19 +41,56 @@ def apart(work: Callable[[Report], Answer], seconds: int, progress: Report | Non
     except EOFError:
         pass
     finally:
-        with suppress(ProcessLookupError):
-            os.killpg(process.pid, signal.SIGKILL)  # with the programs that it started
-        process.kill()
-        process.join()
-        receiver.close()
+        _end(process, receiver)
     raise Ended
 
 
+def streamed(work: Callable[[], Iterator[Answer]], seconds: int, count: int) -> Generator[Answer, None, None]:
+    """What `work` yields in such a process: `count` answers, each within `seconds`. Raises Ended.
+
+    The process waits while an answer is not taken, so they do not pile up. Work for several answers gives way.
+    """
+    forking = multiprocessing.get_context("fork")
+    receiver, sender = forking.Pipe(duplex=False)
+
+    def send_all() -> None:
+        receiver.close()  # so that it ends with its reader
+        _limit(seconds * max(1, count), gives_way=count > 1)
+        for answer in work():
+            sender.send(answer)
+
+    process = forking.Process(target=send_all, daemon=True)
+    process.start()
+    sender.close()
+    try:
+        for _ in range(count):
+            if not receiver.poll(seconds):
+                raise Ended
+            yield receiver.recv()
+    except (EOFError, OSError):
+        raise Ended from None
+    finally:
+        _end(process, receiver)
+
+
+def _end(process: BaseProcess, receiver: Connection) -> None:
+    if process.pid:
+        with suppress(ProcessLookupError):
+            os.killpg(process.pid, signal.SIGKILL)  # with the programs that it started
+    process.kill()
+    process.join()
+    receiver.close()
+
+
 def _answer(work: Callable[[Report], Answer], sender: Connection, seconds: int, gives_way: bool) -> None:
+    _limit(seconds, gives_way)
+    sender.send((True, work(lambda done, total: sender.send((False, (done, total))))))
+
+
+def _limit(seconds: int, gives_way: bool) -> None:
     os.setpgid(0, 0)
     if gives_way:
         os.nice(19)
     # A program that it calls inherits both: left alone, it still comes to an end.
     resource.setrlimit(resource.RLIMIT_AS, (_MEMORY, _MEMORY))
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
-    sender.send((True, work(lambda done, total: sender.send((False, (done, total))))))

@@ -51,6 +51,8 @@ class Painting:
     could not be split into marks; `placeless_images` are those of patterns, soft masks and spare appearances.
     """
 
+    font_class = Font
+
     def __init__(self, pdf: pikepdf.Pdf, fonts: dict[object, Font]) -> None:
         self.pdf, self._fonts = pdf, fonts
         self.marks: list[Mark] = []
@@ -69,16 +71,19 @@ class Painting:
     def of(cls, page: pikepdf.Page, pdf: pikepdf.Pdf, fonts: dict[object, Font]) -> "Painting":
         """Read a page."""
         self = cls(pdf, fonts)
-        self.matrix = _sheet_matrix(page)
+        self.matrix = sheet_matrix(page)
         self._content.resources = page.obj.get("/Resources", Dictionary())
         form = Dictionary(Matrix=list(self.matrix), BBox=list(page.mediabox))
         self._form(form, page)
         self._is_annotation = True
         for annotation in page.obj.get("/Annots", []):
-            # Any other annotation is a finding by itself.
-            if annotation.get("/Subtype") in ("/Widget", "/Link") and not is_hidden(annotation):
+            if self.is_read(annotation):
                 self._annotation(annotation)
         return self
+
+    def is_read(self, annotation: Any) -> bool:
+        """Whether the annotation is split into marks; any other is a finding by itself."""
+        return annotation.get("/Subtype") in ("/Widget", "/Link") and not is_hidden(annotation)
 
     def _annotation(self, annotation: Any) -> None:
         place = transformed(MATRIX_IDENTITY, annotation.get("/Rect", (0, 0, 0, 0)))
@@ -281,7 +286,7 @@ class Painting:
             key = spec.objgen if spec.is_indirect else spec.unparse()
             for glyph in children(spec.get("/CharProcs")) if key not in self._fonts else ():
                 self.is_unclear |= bool(pikepdf.parse_content_stream(glyph, "Tj TJ ' \""))
-            self._state.font = self._fonts[key] = self._fonts.get(key) or Font(spec)
+            self._state.font = self._fonts[key] = self._fonts.get(key) or self.font_class(spec)
 
     def _set_parameters(self, name: Any) -> None:
         parameters = self._resource("/ExtGState", name)
@@ -347,7 +352,7 @@ def _matrix(numbers: Any) -> Matrix:
     return a, b, c, d, e, f
 
 
-def _sheet_matrix(page: pikepdf.Page) -> Matrix:
+def sheet_matrix(page: pikepdf.Page) -> Matrix:
     """From the page's coordinates to the sheet as it is read."""
     unit = max(1.0, float(cast(Any, page.obj.get("/UserUnit", 1))))
     matrix: Matrix = (unit, 0, 0, unit, 0, 0)

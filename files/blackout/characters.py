@@ -1,0 +1,64 @@
+"""What was read of a page, and the form in which texts are compared."""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cache
+from itertools import groupby
+from typing import Any, Literal, NamedTuple
+
+from files.blackout.geometry import Box, around
+
+How = Literal["text", "ocr", "unread"]
+# Old forms of 漢字, and the Chinese ones that the OCR writes.
+_VARIANTS = str.maketrans(
+    "髙﨑嵜邉邊齋齊澤廣濱濵櫻國惠德瀨嶋冨𠮷眞黑步惠榮龍淺晚增泽边滨樱濑岛桥东马长门冈宫县乡丰练户稻绪爱优凉‐‑‒–—―−─○◯",
+    "高崎崎辺辺斎斉沢広浜浜桜国恵徳瀬島富吉真黒歩恵栄竜浅晩増沢辺浜桜瀬島橋東馬長門岡宮県郷豊練戸稲緒愛優涼"
+    "--------〇〇",
+)
+_UNSEEN = re.compile("[\\s\u200b-\u200f\ufe00-\ufe0f\U000e0100-\U000e01ef]")
+
+
+class Character(NamedTuple):
+    """`line` numbers the runs of characters that stand together; one box can cover neighbours of the same run."""
+
+    text: str
+    box: Box
+    line: int
+
+
+@dataclass(frozen=True)
+class PageText:
+    """The characters in reading order, without spaces. An unread page has a `reason`, and may have some characters."""
+
+    characters: Sequence[Character] = ()
+    how: How = "text"
+    reason: str = ""
+
+    def to_json(self) -> dict[str, Any]:
+        """Plain values, for `json.dumps`."""
+        characters = [[one.text, *one.box, one.line] for one in self.characters]
+        return {"characters": characters, "how": self.how, "reason": self.reason}
+
+    @classmethod
+    def from_json(cls, data: dict[str, Any]) -> "PageText":
+        """The reverse of `to_json`."""
+        characters = [Character(text, Box(*sides), line) for text, *sides, line in data["characters"]]
+        return cls(characters, data["how"], data["reason"])
+
+    def boxes(self, places: Iterable[int]) -> list[Box]:
+        """One box for each line of the characters at these places."""
+        lines = groupby((self.characters[at] for at in places), lambda one: one.line)
+        return [around(one.box for one in line) for _, line in lines]
+
+
+@cache
+def folded_character(character: str) -> str:
+    """Without its width and variant; nothing for a space."""
+    return _UNSEEN.sub("", unicodedata.normalize("NFKC", character)).translate(_VARIANTS)
+
+
+def folded(text: str) -> str:
+    """Without widths, variants and spaces."""
+    return unicodedata.normalize("NFC", "".join(map(folded_character, text)))

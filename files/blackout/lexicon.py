@@ -1,0 +1,74 @@
+"""人名・地名の辞書: SudachiPy where it is installed. Without it, no word is known."""
+
+from functools import cache, lru_cache
+from importlib.util import find_spec
+from typing import Any, NamedTuple
+
+SURNAME, GIVEN, PERSON, PLACE = "姓", "名", "人名", "地名"
+NAMES = frozenset({SURNAME, GIVEN, PERSON})
+UNKNOWN = "未知語"
+_AT_ONCE = 10_000  # characters
+
+
+class Word(NamedTuple):
+    """`kind` is one of the constants above, or the part of speech."""
+
+    start: int
+    end: int
+    kind: str
+
+
+def is_installed() -> bool:
+    """Whether SudachiPy and its dictionary are there."""
+    return all(map(find_spec, ("sudachipy", "sudachidict_core")))
+
+
+class Lexicon:
+    """For one thread."""
+
+    def __init__(self) -> None:
+        self._dictionary = _dictionary() if is_installed() else None
+        self._tokenizer = self._dictionary.tokenizer() if self._dictionary is not None else None
+        self.words = lru_cache(maxsize=500)(self._words)
+        self.kinds = cache(self._kinds)
+
+    def __bool__(self) -> bool:
+        return self._dictionary is not None
+
+    def is_name(self, text: str) -> bool:
+        """Whether it can be a surname, a given name, or both in a row."""
+        return bool(self.kinds(text) & NAMES) or bool(self.split(text))
+
+    def split(self, text: str) -> tuple[str, ...]:
+        """Surname and given name, if it can be read so."""
+        cuts = sorted(range(1, len(text)), key=lambda at: abs(at - 2.1))
+        pairs = ((text[:at], text[at:]) for at in cuts)
+        return next((pair for pair in pairs if SURNAME in self.kinds(pair[0]) and GIVEN in self.kinds(pair[1])), ())
+
+    def _words(self, text: str) -> list[Word]:
+        """The words of a text, each in its likeliest sense."""
+        if self._tokenizer is None:
+            return []
+        return [
+            Word(at + one.begin(), at + one.end(), _kind(one))
+            for at in range(0, len(text), _AT_ONCE)
+            for one in self._tokenizer.tokenize(text[at : at + _AT_ONCE])
+        ]
+
+    def _kinds(self, text: str) -> frozenset[str]:
+        """Every sense of one word."""
+        return frozenset(map(_kind, self._dictionary.lookup(text)) if self._dictionary is not None and text else ())
+
+
+@cache
+def _dictionary() -> Any:
+    from sudachipy import Dictionary
+
+    return Dictionary(dict="core")
+
+
+def _kind(morpheme: Any) -> str:
+    part, _, proper, which, *_ = morpheme.part_of_speech()
+    if proper == PERSON:
+        return str(which) if which in NAMES else PERSON
+    return PLACE if proper == PLACE else UNKNOWN if morpheme.is_oov() and part == "名詞" else str(part)

@@ -1,0 +1,161 @@
+"""文字認識 with RapidOCR, on one thread and without a network. Imported inside the limited process only."""
+
+import os
+
+# Before the libraries load. ONNX Runtime would otherwise report its use to its maker.
+os.environ.update(ORT_DISABLE_TELEMETRY="1", OMP_NUM_THREADS="1", OPENBLAS_NUM_THREADS="1")
+
+import unicodedata
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from statistics import median
+from typing import Any
+
+import cv2
+import numpy as np
+import rapidocr
+from PIL import Image
+
+from files.blackout.characters import Character
+from files.blackout.geometry import Box
+
+DPI = 200
+_DETECTION, _MOST_DETECTION = 0.55, 2048  # lines are found in a picture of this scale, and of at most this side
+_SURE, _LEGIBLE = 0.8, 0.5  # of the recogniser's confidence
+_MARGIN = 2.2  # dots around the ink
+
+
+@dataclass(frozen=True)
+class _Line:
+    """A strip of the page, from its `corners` clockwise, and its letters with the x of their middles."""
+
+    corners: Any
+    strip: Any
+    letters: Sequence[tuple[str, float]]
+    confidence: float
+
+
+@cache
+def engine() -> Any:
+    """The models are named by their paths in the package: RapidOCR downloads those that it has to find itself."""
+    models = Path(rapidocr.__file__).parent / "models"
+    cv2.setNumThreads(1)
+    return rapidocr.RapidOCR(
+        params={
+            "Global.log_level": "critical",
+            "Global.use_cls": False,
+            "Global.use_preprocess_img": False,
+            "EngineConfig.onnxruntime.intra_op_num_threads": 1,
+            "EngineConfig.onnxruntime.inter_op_num_threads": 1,
+            "Det.model_path": str(models / "PP-OCRv6_det_small.onnx"),
+            "Det.limit_type": "max",
+            "Det.limit_side_len": _MOST_DETECTION,
+            "Rec.model_path": str(models / "PP-OCRv6_rec_small.onnx"),
+        }
+    )
+
+
+def recognise(picture: Image.Image) -> tuple[list[Character], bool]:
+    """The characters of a grey picture, with boxes in its dots, and whether nearly all its lines were legible."""
+    page = np.asarray(picture)
+    found = _detect(page)
+    # A page that lies on its head shows in its longest lines.
+    trial = sorted(range(len(found)), key=lambda at: -_sides(found[at])[0])[:3]
+    tried = {at: _read(page, found[at]) for at in trial}
+    if tried and (upright := median(one.confidence for one in tried.values())) < 0.95:
+        over = {at: _read(page, np.roll(found[at], 2, axis=0)) for at in trial}
+        if median(one.confidence for one in over.values()) > upright + 0.05:
+            found, tried = [np.roll(corners, 2, axis=0) for corners in found], over
+    lines = [tried.get(at) or _read(page, corners) for at, corners in enumerate(found)]
+    legible = [line for line in lines if line.letters and line.confidence >= _LEGIBLE]
+    characters = [Character(text, box, at) for at, line in enumerate(legible) for text, box in _placed(line)]
+    doubtful = sum(line.strip.shape[1] for line in lines if line.confidence < _SURE)
+    return characters, bool(characters) and doubtful <= 0.15 * sum(line.strip.shape[1] for line in lines)
+
+
+def _detect(page: Any) -> list[Any]:
+    """The corners of each line, beginning where it begins: a tall one is vertical writing."""
+    scale = min(_DETECTION, _MOST_DETECTION / max(page.shape))
+    if min(page.shape) * scale < 32:
+        return []
+    small = cv2.resize(page, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA)
+    boxes = getattr(engine()(small, use_det=True, use_rec=False), "boxes", None)
+    found = [] if boxes is None else [np.asarray(corners, np.float32) / np.float32(scale) for corners in boxes]
+    return [np.roll(one, -1, axis=0) if _sides(one)[1] >= 1.5 * _sides(one)[0] else one for one in found]
+
+
+def _sides(corners: Any) -> tuple[int, int]:
+    length, height = (max(2, round(float(np.linalg.norm(corners[at] - corners[0])))) for at in (1, 3))
+    return length, height
+
+
+def _to_page(corners: Any) -> Any:
+    length, height = _sides(corners)
+    return cv2.getPerspectiveTransform(np.array([[0, 0], [length, 0], [length, height], [0, height]], "f"), corners)
+
+
+def _read(page: Any, corners: Any) -> _Line:
+    flags = cv2.INTER_CUBIC | cv2.WARP_INVERSE_MAP
+    strip = cv2.warpPerspective(page, _to_page(corners), _sides(corners), flags=flags, borderMode=cv2.BORDER_REPLICATE)
+    result = engine()(strip, use_det=False, use_rec=True, return_word_box=True)
+    if not getattr(result, "txts", None) or not result.txts[0].strip():
+        return _Line(corners, strip, [], 0.0)
+    words = result.word_results[0]
+    step = strip.shape[1] / words.line_txt_len
+    middles = [(column + 0.5) * step for word in words.word_cols for column in word]
+    letters = [letter for word in words.words for letter in word]
+    return _Line(corners, strip, list(zip(letters, middles, strict=True)), result.scores[0])
+
+
+def _placed(line: _Line) -> Iterator[tuple[str, Box]]:
+    """The recogniser tells only roughly where a letter is; its box is fitted to the ink."""
+    ink = _ink(line.strip)
+    top, bottom = _band(ink)
+    em, columns, to_page = bottom - top, ink[top:bottom].sum(axis=0), _to_page(line.corners)
+    widths = [em * (1 if unicodedata.east_asian_width(text) in "WFA" else 0.55) for text, _ in line.letters]
+    middles = [middle for _, middle in line.letters]
+    cuts = [0]
+    for at in range(1, len(middles)):
+        share = widths[at - 1] / (widths[at - 1] + widths[at])
+        cuts.append(_cut(columns, middles[at - 1] + share * (middles[at] - middles[at - 1]), 0.25 * em))
+    cuts.append(len(columns))
+    for at, (text, middle) in enumerate(line.letters):
+        start, end = max(cuts[at], round(middle - em)), min(cuts[at + 1], round(middle + em))
+        inked = np.flatnonzero(columns[start:end]) + start
+        left, right = (inked[0], inked[-1] + 1) if len(inked) else (middle, middle)
+        lack = max(0.0, 0.85 * widths[at] - (right - left)) / 2  # a narrow letter leaves no gap
+        left, right = left - lack, right + lack
+        corners = np.array([[[left, top], [right, top], [right, bottom], [left, bottom]]], "f")
+        (points,) = cv2.perspectiveTransform(corners, to_page)
+        yield text, Box(*map(float, (*points.min(axis=0), *points.max(axis=0)))).grown(_MARGIN)
+
+
+def _ink(strip: Any) -> Any:
+    """Without the rules of a table, which run on for longer than any stroke."""
+    _, ink = cv2.threshold(strip, 0, 1, cv2.THRESH_BINARY_INV | cv2.THRESH_OTSU)
+    if ink.mean() > 0.6:  # white on black
+        ink = 1 - ink
+    height = strip.shape[0]
+    level = cv2.morphologyEx(ink, cv2.MORPH_OPEN, np.ones((1, 2 * height + 1), np.uint8))
+    ink[cv2.dilate(level, np.ones((3, 1), np.uint8)) > 0] = 0
+    ink[:, ink.all(axis=0)] = 0
+    return ink
+
+
+def _band(ink: Any) -> tuple[int, int]:
+    """The rows of this line, without specks and the ends of its neighbours."""
+    rows = ink.sum(axis=1)
+    inked = np.flatnonzero(rows > 0.02 * rows.max())
+    if not len(inked):
+        return 0, len(rows)
+    bands = np.split(inked, np.flatnonzero(np.diff(inked) > 2) + 1)
+    kept = [band for band in bands if rows[band].sum() >= 0.12 * rows.sum()] or bands
+    return int(kept[0][0]), int(kept[-1][-1]) + 1
+
+
+def _cut(columns: Any, near: float, reach: float) -> int:
+    """The column with the least ink around there."""
+    places = range(max(0, round(near - reach)), min(len(columns), round(near + reach) + 1))
+    return min(places, key=lambda x: (columns[x], abs(x - near)), default=len(columns))

@@ -1,0 +1,100 @@
+"""Numbers, dates of birth and mail addresses, found by their form in a folded text."""
+
+import re
+from collections.abc import Iterator
+
+Span = tuple[int, int]
+
+KANJI = "一-鿿々〆ヶ\U00020000-\U0003ffff"
+KATAKANA = "ァ-ヺー"
+HIRAGANA = "ぁ-ゖ"
+NUMERAL = "0-9〇一二三四五六七八九十百千"
+_DIGITS = str.maketrans("〇一二三四五六七八九", "0123456789")
+_MISREAD = str.maketrans("OoDQθlI|", "00000111")
+
+_GAP = r"(?: ?[-ー‐・.()] ?| )"
+_PHONE = re.compile(rf"(?<![\d-])(?:\+81{_GAP}?|\(0|0)[1-9]\d{{0,3}}{_GAP}?\d{{1,4}}{_GAP}?\d{{3,4}}(?!\d|-\d)")
+# In vertical writing the OCR takes a dash for 一 or 1, or drops it.
+_KANJI_PHONE = re.compile(r"[〇0O](?:[ ー|丨lI(),、-]{0,3}[〇0O一二三四五六七八九1]){8,12}")
+_LOCAL_PHONE = re.compile(r"(?:電話|TEL|Tel|FAX|Fax|携帯|連絡先|☎)[^\d]{0,5}(\d[\d ()ー-]{5,15}\d)(?![\d年月])")
+_TWELVE = re.compile(
+    r"(?<![\d-])\d{4}(?: ?[-ー] ?| )?\d{4}(?: ?[-ー] ?| )?\d{4}(?!\d|-\d)|(?<![\d-])(?:\d ?){11}\d(?!\d)"
+)
+_MAIL = re.compile(r"[A-Za-z0-9][\w.+-]* ?@ ?[\w-]+(?:[.,] ?[a-z0-9-]+|\.[A-Z]+)+", re.ASCII)
+POSTAL_CODE = re.compile(r"[〒干テT]?(?<![\d-]) ?\d{3} ?[-ー] ?\d{4}(?![\d-])|〒 ?[\d〇一二三四五六七八九ー-]{7,8}")
+ID_LABEL = r"(?:被保険者証?|受給者証?|口座|年金|免許証?|旅券|在留カード|手帳|保険証)の?(?:記号・?)?番号|住民票コード"
+_ID = re.compile(rf"(?:{ID_LABEL})[ :は(第]{{0,3}}([A-Z]{{0,2}}\d[\d -]{{3,}}\d[A-Z]{{0,2}})")
+
+_ERAS = {"明治": 1867, "大正": 1911, "昭和": 1925, "平成": 1988, "令和": 2018}
+_ERA_YEARS = _ERAS | {era[0]: year for era, year in _ERAS.items()} | dict(zip("MTSHR", _ERAS.values(), strict=True))
+_N = rf"[{NUMERAL}](?: ?[{NUMERAL}]){{0,3}}"
+DATE = re.compile(
+    rf"(?:(?P<era>{'|'.join(_ERA_YEARS)})[ .]?(?P<of_era>元|{_N})|(?<![\d-])(?P<year>(?:19|20)\d\d|[一二][九〇][{NUMERAL}]{{2}}))"
+    rf"(?: ?\([^()]{{2,7}}\))? ?(?:年 ?{_N} ?月(?: ?{_N} ?[日曰])?|[./・,-] ?\d\d? ?[./・,-] ?\d\d?(?!\d))"
+)
+_BORN_BEFORE = re.compile(r"(?:生年月日|誕生日|出生日?|生まれは)[^\d。]{0,8}$")
+_BORN_AFTER = re.compile(r"[ )]?(?:に|の)?(?:生(?![活徒産命じ涯計])|出生|誕生)|[ 、(]{1,2}満?\d+[歳才]")
+
+
+def with_digits(text: str) -> str:
+    """Of the same length, with the letters that the OCR puts for digits mended."""
+    between = r"(?<![A-Za-z@._])(?=[\dOoDQθlI|-]*\d[\dOoDQθlI|-]*\d)[\dOoDQθlI|-]+(?![A-Za-z@])"
+    text = re.sub(between, lambda match: match[0].translate(_MISREAD), text)
+    return re.sub(rf"(?<=[{NUMERAL}])[T了](?=[目自])", "丁", text).replace("丁自", "丁目")
+
+
+def in_figures(text: str) -> str:
+    """With 八十一 and 八一 as 81."""
+
+    def figures(match: re.Match[str]) -> str:
+        digits = match[0].translate(_DIGITS)
+        if digits.isdecimal():
+            return digits
+        units = {"千": 1000, "百": 100, "十": 10, "": 1}
+        parts = re.findall(r"(\d*)([千百十]?)", digits)
+        return str(sum(int(count or 1) * units[unit] for count, unit in parts if count or unit))
+
+    return re.sub("[〇一二三四五六七八九十百千]{1,12}", figures, text)
+
+
+def phones(text: str) -> Iterator[Span]:
+    """Of ten or eleven digits; shorter ones after their label."""
+    for match in _PHONE.finditer(text):
+        if len(re.sub(r"\D", "", match[0].replace("+81", "0"))) in (10, 11):
+            yield match.start() + (match[0][0] == "(" and ")" not in match[0]), match.end()
+    yield from (match.span() for match in _KANJI_PHONE.finditer(text) if re.search("[二三四五六七八九]", match[0]))
+    yield from (match.span(1) for match in _LOCAL_PHONE.finditer(text) if not DATE.match(match[1]))
+
+
+def mail_addresses(text: str) -> Iterator[Span]:
+    """Also with the spaces and commas of the OCR."""
+    return (match.span() for match in _MAIL.finditer(text)) if "@" in text else iter(())
+
+
+def my_numbers(text: str, *, is_likely: bool) -> Iterator[Span]:
+    """個人番号 by its check digit. On a scan or a page that names one, any twelve digits without another label."""
+    for match in _TWELVE.finditer(text):
+        *digits, check = map(int, re.sub(r"\D", "", match[0]))
+        rest = sum(digit * (at % 6 + 2) for at, digit in enumerate(reversed(digits))) % 11
+        is_other = re.search(r"(?<!個人)(?<!の)番号[ :]?$", text[: match.start()])
+        if check == (0 if rest < 2 else 11 - rest) or (is_likely and not is_other):
+            yield match.span()
+
+
+def other_numbers(text: str) -> Iterator[Span]:
+    """Those of insurance, accounts and licences, after their label."""
+    return (match.span(1) for match in _ID.finditer(text))
+
+
+def year_of(date: re.Match[str]) -> int:
+    """Of a match of DATE."""
+    figures = re.sub(r"\D", "", in_figures((date["year"] or date["of_era"]).replace("元", "1")))
+    return _ERA_YEARS.get(date["era"], 0) + int(figures or 0)
+
+
+def birth_dates(text: str, latest_year: int) -> Iterator[Span]:
+    """Dates that are called so, and days that lie long before the latest date of the record."""
+    for date in DATE.finditer(text):
+        is_old = year_of(date) < max(1990, latest_year - 12) and not date[0].endswith("月")
+        if is_old or _BORN_BEFORE.search(text[: date.start()][-16:]) or _BORN_AFTER.match(text, date.end()):
+            yield date.span()

@@ -1,0 +1,226 @@
+"""墨塗りの候補: what may be somebody else's personal data. A clerk decides on each, and looks for what is missed."""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+import jaconv
+from django.db import models
+
+from common import progress
+from files.blackout import addresses, fields, names, patterns
+from files.blackout.characters import PageText, folded
+from files.blackout.geometry import Box
+from files.blackout.layout import Layout, Passage
+from files.blackout.lexicon import Lexicon
+
+_SHORT = 14  # characters: a shorter cell may be a value of its own, though it seems to run on
+
+
+class Kind(models.TextChoices):
+    """Where two overlap, the earlier one has the characters."""
+
+    PHONE = "phone", "電話番号"
+    EMAIL = "email", "メールアドレス"
+    MY_NUMBER = "my_number", "個人番号"
+    BIRTH_DATE = "birth_date", "生年月日"
+    ADDRESS = "address", "住所"
+    NUMBER = "number", "記号・番号"
+    NAME = "name", "氏名"
+
+
+class Known(NamedTuple):
+    """What the case knows of each party: names (a space between their halves), addresses, numbers, mail domains."""
+
+    requester: Sequence[str] = ()
+    staff: Sequence[str] = ()
+    third_parties: Sequence[str] = ()
+
+
+class Suggestion(NamedTuple):
+    """`page` is an index into the pages that were given; there is one box for each line."""
+
+    page: int
+    kind: Kind
+    text: str
+    boxes: list[Box]
+
+
+class _Find(NamedTuple):
+    kind: Kind
+    places: tuple[int, ...]
+    text: str  # folded, with its spaces
+
+
+def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
+    """In reading order. A name that is found on one page is looked for on all; requester and staff are left out."""
+    lexicon = Lexicon()
+    parties = _Parties(known, lexicon)
+    years = (patterns.year_of(date) for page in pages for date in patterns.DATE.finditer(_text(page)))
+    latest = max((year for year in years if year < 2100), default=0)
+    found, words = [], parties.wanted.copy()
+    for at, page in enumerate(pages):  # a layout is made twice rather than kept: there may be 500
+        progress.report(at, 2 * len(pages))
+        found.append(list(_finds(Layout(page), latest, lexicon)))
+        for one in _resolved(found[-1], page):
+            if one.kind is Kind.NAME and not parties.is_own(one):
+                words.update(names.parts_of(one.text, lexicon))
+    suggestions = []
+    for at, page in enumerate(pages):
+        progress.report(len(pages) + at, 2 * len(pages))
+        layout = Layout(page)
+        finds = [*found[at], *_repeats(layout, words, lexicon), *parties.details(layout)]
+        for one in _resolved(finds, page, without=parties.places(layout)):
+            if not parties.is_own(one):
+                text = "".join(page.characters[place].text for place in one.places)
+                suggestions.append(Suggestion(at, one.kind, text, page.boxes(one.places)))
+    return suggestions
+
+
+class _Parties:
+    """Tells the requester's and the staff's own words from those of others."""
+
+    def __init__(self, known: Known, lexicon: Lexicon) -> None:
+        def halves(people: Iterable[str]) -> list[tuple[str, ...]]:
+            spaced = (" ".join(map(folded, unicodedata.normalize("NFKC", one).split())) for one in people)
+            return [names.parts_of(one, lexicon) for one in spaced if names.is_name_shaped(one)]
+
+        requester, staff, others = map(halves, known)
+        self.wanted = {word for name in others for word in (*name, "".join(name))}
+        self._whole = {"".join(name) for name in requester + staff if len(name) > 1 or len(name[0]) > 3}
+        # A surname alone means the requester, whose record it is; one of the staff, unless a third party has it too.
+        alone = {word for name in requester for word in name} | ({name[0] for name in staff} - self.wanted)
+        self._names = {jaconv.hira2kata(word) for word in self._whole | alone}
+        self._own = {_plain(one) for one in (*known.requester, *known.staff) if re.search(r"[\d.丁]", folded(one))}
+        self._others = [folded(one) for one in known.third_parties if re.search(r"[\d@]", folded(one))]
+
+    def places(self, layout: Layout) -> set[int]:
+        """Where the whole names stand, unless they are only the beginning of somebody else's."""
+        spellings = {spell(name) for name in self._whole for spell in (jaconv.hira2kata, jaconv.kata2hira, str)}
+        return {
+            place
+            for passage in layout.passages
+            for name in spellings
+            for match in re.finditer(
+                " ?".join(map(re.escape, name)) + "(?![子美郎朗男夫雄一二太介也司代江])", passage.text
+            )
+            for place in passage.at(*match.span())
+        }
+
+    def details(self, layout: Layout) -> Iterator[_Find]:
+        """The addresses and numbers of third parties, as the case has them."""
+        for passage in layout.passages:
+            for detail in self._others:
+                kind = Kind.EMAIL if "@" in detail else Kind.PHONE if detail.isascii() else Kind.ADDRESS
+                matches = re.finditer(" ?".join(map(re.escape, detail)), passage.text)
+                yield from _found(kind, passage, (match.span() for match in matches))
+
+    def is_own(self, find: _Find) -> bool:
+        """Whether it is the requester's, the staff's or the office's."""
+        if find.kind is Kind.NAME:
+            return jaconv.hira2kata(find.text.replace(" ", "")) in self._names
+        text = _plain(find.text)
+        if find.kind is Kind.EMAIL:
+            return any(text == own or text.endswith((f"@{own}", f".{own}")) for own in self._own)
+        is_part = find.kind is Kind.ADDRESS and len(text) > 6 and not text[0].isdecimal()  # without its city
+        return any(text == own or (is_part and own.endswith(text)) for own in self._own)
+
+
+def _plain(text: str) -> str:
+    text = patterns.with_digits(folded(text)).lower()
+    if not re.search("[^-ー〒()\\d〇一二三四五六七八九]", text):
+        return re.sub(r"\D", "", patterns.in_figures(text))
+    return text if text.isascii() else addresses.plain(text)
+
+
+def _text(page: PageText) -> str:
+    return folded("".join(one.text for one in page.characters))
+
+
+def _readings(layout: Layout) -> Iterator[tuple[Passage, bool]]:
+    """Each passage, and the lines of a wrapped one by themselves, as the join is a guess; whether words are whole."""
+    for passage in layout.passages:
+        yield passage, True
+        if len(passage.cells) > 1:
+            yield from ((layout.alone[cell], len(cell.places) < _SHORT) for cell in passage.cells)
+
+
+def _found(kind: Kind, passage: Passage, spans: Iterable[patterns.Span]) -> Iterator[_Find]:
+    return (_Find(kind, passage.at(start, end), passage.text[start:end].strip()) for start, end in spans)
+
+
+def _finds(layout: Layout, latest_year: int, lexicon: Lexicon) -> Iterator[_Find]:
+    is_scan = layout.page.how != "text"
+    has_my_numbers = is_scan or bool(re.search("個人番号|マイナンバー", _text(layout.page)))
+    for passage, is_whole in _readings(layout):
+        text = patterns.with_digits(passage.text) if is_scan else passage.text
+        yield from _found(Kind.PHONE, passage, patterns.phones(text))
+        yield from _found(Kind.EMAIL, passage, patterns.mail_addresses(passage.text))
+        yield from _found(Kind.MY_NUMBER, passage, patterns.my_numbers(text, is_likely=has_my_numbers))
+        yield from _found(Kind.BIRTH_DATE, passage, patterns.birth_dates(text, latest_year))
+        yield from _found(Kind.ADDRESS, passage, addresses.addresses(text, lexicon))
+        yield from _found(Kind.NUMBER, passage, patterns.other_numbers(text))
+        if is_whole:
+            yield from _found(Kind.NAME, passage, names.names(text, lexicon))
+    for kind, passage, start in fields.values(layout):
+        yield from _found(Kind(kind), passage, _value(Kind(kind), passage.text, start))
+
+
+def _value(kind: Kind, text: str, start: int) -> Iterator[patterns.Span]:
+    """What a field holds up to the next label, if it can be of its kind: the OCR may have spoilt its form."""
+    words = list(re.compile(r"[^ ]+").finditer(text, start))
+    end = next((word.start() for word in words if fields.is_label(word[0].partition(":")[0])), len(text))
+    value = text[start:end].rstrip()
+    if kind is Kind.NAME:
+        value = re.sub(r" ?(?:[(<、].*|様|さん|殿| 印)$", "", value)
+        is_fit = names.is_name_shaped(value)
+    else:
+        value = re.sub(r" ?(?:\(\D.*|\(\d+[歳才]\)|生)$", "", value)
+        numerals = len(re.findall(f"[{patterns.NUMERAL}]", value))
+        is_address = numerals > 0 or bool(re.search(".[市区町村].", value))
+        is_fit = is_address if kind is Kind.ADDRESS else numerals >= max(3, len(value) / 4)
+    if is_fit and "。" not in value:
+        yield start, start + len(value)
+
+
+def _repeats(layout: Layout, words: set[str], lexicon: Lexicon) -> Iterator[_Find]:
+    text = _text(layout.page)
+    here = [word for word in sorted(words) if word[0] in text and word[-1] in text]
+    for passage, is_whole in _readings(layout):
+        if is_whole:
+            yield from _found(Kind.NAME, passage, names.repeats(passage.text, here, lexicon))
+
+
+def _resolved(finds: Iterable[_Find], page: PageText, without: Iterable[int] = ()) -> list[_Find]:
+    """Each character once: finds of one kind that overlap become one, and so do the two halves of a name."""
+    taken, resolved, order = set(without), [], list(Kind)
+    groups: dict[tuple[Kind, int], list[_Find]] = {}
+    for find in finds:
+        group = [find]
+        for other in {id(one): one for at in find.places if (one := groups.get((find.kind, at)))}.values():
+            group += other
+        groups.update({(find.kind, at): group for one in group for at in one.places})
+    for group in sorted({id(one): one for one in groups.values()}.values(), key=lambda one: order.index(one[0].kind)):
+        longest = max(group, key=lambda one: len(one.places))
+        places = tuple(sorted({at for one in group for at in one.places} - taken))
+        is_whole = set(places) == set(longest.places)
+        text = longest.text if is_whole else folded("".join(page.characters[at].text for at in places))
+        if is_whole or (len(places) > 1 and any(map(str.isalnum, text))):
+            taken.update(places)
+            resolved.append(_Find(longest.kind, places, text))
+    return _paired(sorted(resolved, key=lambda one: one.places), page)
+
+
+def _paired(finds: Sequence[_Find], page: PageText) -> list[_Find]:
+    paired: list[_Find] = []
+    for find in finds:
+        last, first = paired[-1] if paired else None, find.places[0]
+        is_next = (
+            last and last.places[-1] == first - 1 and page.characters[first - 1].line == page.characters[first].line
+        )
+        if last and is_next and last.kind is find.kind is Kind.NAME and " " not in last.text + find.text:
+            paired[-1] = _Find(Kind.NAME, last.places + find.places, f"{last.text} {find.text}")
+        else:
+            paired.append(find)
+    return paired

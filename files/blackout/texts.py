@@ -1,0 +1,148 @@
+"""Reading the pages of an original, and finding words on them."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+from importlib.util import find_spec
+from types import MappingProxyType
+from typing import TYPE_CHECKING, NamedTuple
+
+import jaconv
+
+from files.blackout import lexicon
+from files.blackout.characters import Character, PageText, folded
+from files.blackout.geometry import Box, unturned
+from files.blackout.layout import Layout, in_reading_order
+from files.blackout.originals import TooSlow, from_source
+
+if TYPE_CHECKING:
+    from files.blackout.sources import Source
+    from files.blackout.text_layer import TextLayer
+
+__all__ = ["Character", "Hit", "PageText", "missing_extras", "occurrences", "read_pages", "text_in"]
+
+_SECONDS = 120  # a page
+_CONTEXT = 15  # characters
+_LOOK = "目視で確認してください。"
+_NO_OCR = f"文字認識を利用できないため、画像の中の文字は読み取っていません。{_LOOK}"
+_NOT_YET = f"画像の中の文字は読み取っていません。{_LOOK}"
+_ILLEGIBLE = f"文字として読み取れない部分があります（手書き、写真、かすれなど）。{_LOOK}"
+_INTRICATE = f"ページの構成が複雑なため、文字を読み取れませんでした。{_LOOK}"
+
+
+class Hit(NamedTuple):
+    """Words on a page, with what stands around them."""
+
+    boxes: list[Box]
+    before: str
+    text: str
+    after: str
+
+
+def has_ocr() -> bool:
+    """Whether RapidOCR is installed."""
+    return all(map(find_spec, ("rapidocr", "onnxruntime", "cv2")))
+
+
+def missing_extras() -> list[str]:
+    """What cannot be read or suggested on this server."""
+    lacks = [
+        (has_ocr(), "文字認識が導入されていないため、スキャンしたページの文字は読み取れず、候補も表示されません。"),
+        (lexicon.is_installed(), "人名・地名の辞書が導入されていないため、文中の氏名や住所の多くは候補になりません。"),
+    ]
+    return [sentence for is_there, sentence in lacks if not is_there]
+
+
+def read_pages(
+    content: bytes, numbers: Iterable[int], *, turns: Mapping[int, int] = MappingProxyType({}), ocr: bool = True
+) -> Iterator[PageText]:
+    """The text of each of these pages; `turns` says by page number how a scan stands upright. Raises FileRefused.
+
+    A page that takes too long is unread, and the others are read all the same.
+    """
+    waiting = list(numbers)
+    while waiting:
+        work = partial(_read, numbers=list(waiting), turns=turns, ocr=ocr)
+        try:
+            for page in from_source(content, work, count=len(waiting), seconds=_SECONDS):
+                del waiting[0]
+                yield page
+        except TooSlow:
+            del waiting[:1]
+            yield PageText((), "unread", _INTRICATE)
+
+
+def occurrences(page: PageText, words: str) -> list[Hit]:
+    """Wherever the words stand, in any width and kind of kana, with or without spaces, also over a line's end."""
+    wanted = _comparable(folded(words))
+    if not wanted:
+        return []
+    layout, hits = Layout(page), {}
+    pattern = re.compile(" ?".join(map(re.escape, wanted)))
+    for passage in [*layout.passages, layout.passage(layout.cells)]:
+        for match in pattern.finditer(_comparable(passage.text)):
+            places = passage.at(*match.span())
+            first, last = places[0], places[-1] + 1
+            before, after = range(max(0, first - _CONTEXT), first), range(last, len(page.characters))[:_CONTEXT]
+            hits[places] = Hit(page.boxes(places), *(_text(page, part) for part in (before, places, after)))
+    return [hits[places] for places in sorted(hits)]
+
+
+def text_in(page: PageText, boxes: Sequence[Box]) -> str:
+    """The characters whose middles the boxes cover."""
+    return "".join(one.text for one in page.characters if any(Box(*box).holds(*one.box.middle) for box in boxes))
+
+
+def _text(page: PageText, places: Iterable[int]) -> str:
+    return "".join(page.characters[place].text for place in places)
+
+
+def _comparable(text: str) -> str:
+    """Of the same length."""
+    return "".join(letter.lower()[0] for letter in jaconv.hira2kata(text))
+
+
+def _read(source: "Source", numbers: Sequence[int], turns: Mapping[int, int], ocr: bool) -> Iterator[PageText]:
+    from files.blackout.sources import PdfSource
+    from files.blackout.text_layer import TextLayer, text_layer
+    from files.redaction.examination import UNREADABLE
+    from files.redaction.glyphs import Font
+
+    fonts: dict[object, Font] = {}
+    for number in numbers:
+        source.size(number)
+        layer = TextLayer()
+        if isinstance(source, PdfSource):
+            with suppress(*UNREADABLE):  # poppler may still draw it, and then it is read as a scan
+                layer = text_layer(source, number, fonts)
+        if layer.is_whole:
+            yield PageText(in_reading_order(layer.shown))
+        elif ocr and has_ocr():
+            yield _recognised(source, number, turns.get(number, 0), layer)
+        else:
+            yield PageText(_together(layer.shown, layer.recognised), "unread", _NO_OCR if ocr else _NOT_YET)
+
+
+def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") -> PageText:
+    """The page's own text, and what the OCR reads beside it. A scanner's text layer is not trusted."""
+    from files.blackout.sources import turn_picture
+    from files.blackout.text_layer import erase
+
+    size = source.size(number)
+    try:
+        from files.blackout import ocr
+
+        (picture,) = source.draw([number], ocr.DPI * min(1.0, 1200 / max(size)), colour=False)
+        dots = picture.width / size.width
+        erase(picture, layer.shown, dots, 255)
+        found, is_legible = ocr.recognise(turn_picture(picture, turn))
+    except (ImportError, FileNotFoundError):  # a library or a model is missing
+        return PageText(_together(layer.shown, layer.recognised), "unread", _NO_OCR)
+    read = [one._replace(box=unturned(one.box.scaled(1 / dots, 1 / dots), size, turn).within(size)) for one in found]
+    characters = _together(layer.shown, read or layer.recognised)
+    return PageText(characters, "ocr") if is_legible else PageText(characters, "unread", _ILLEGIBLE)
+
+
+def _together(shown: Sequence[Character], recognised: Sequence[Character]) -> list[Character]:
+    return in_reading_order([*shown, *(one._replace(line=-1 - one.line) for one in recognised)])

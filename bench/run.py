@@ -7,6 +7,7 @@ from django.test import override_settings
 
 from bench import (
     answers,
+    blackout,
     councils,
     growth,
     imports,
@@ -60,6 +61,8 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield from requests.request_lines(ward)
         yield from reports.report_lines(ward)
         yield from redaction.flatten_lines(ward)
+        yield from blackout.burn_lines(ward)
+        yield from blackout.reading_lines(ward)
         yield from trail.trail_lines(ward)
         yield from pages.list_statement_lines(ward)
         yield from pages.page_statement_lines(few, many)

@@ -32,11 +32,14 @@ class RedactionForm(WardForm):
 class FlattenForm(WardForm):
     """交付用の写しの作成."""
 
-    colour = forms.TypedChoiceField(
+    colour = forms.ChoiceField(
         label="写しの色",
-        choices=[("grey", "グレー"), ("colour", "カラー")],
+        choices=[
+            ("mono", "白黒（容量が小さくなります。薄い印影や鉛筆書きは消えることがあります）"),
+            ("grey", "グレー"),
+            ("colour", "カラー"),
+        ],
         initial="grey",
-        coerce=lambda choice: choice == "colour",
         widget=forms.RadioSelect,
     )
 

@@ -70,11 +70,11 @@ def read_check(folder: PrivateFolder) -> Check:
     return Check(folder.read_json("name"), findings, folder, copy_pages=folder.read_json("pages") or 0)
 
 
-def flatten_copy(folder: PrivateFolder, *, colour: bool, actor: User) -> Job:
+def flatten_copy(folder: PrivateFolder, *, colour: bool, actor: User, mono: bool = False) -> Job:
     """交付用の写しの作成: begins the job. Raises NotPermitted."""
     rules.require_action(actor, "flatten_copy")
     folder.write_json("pages", 0)  # an earlier copy is no longer the one that was looked at
-    return _start(FLATTEN, "交付用の写しの作成", folder, actor, colour=colour)
+    return _start(FLATTEN, "交付用の写しの作成", folder, actor, colour=colour, mono=mono)
 
 
 def download_copy(folder: PrivateFolder, *, actor: User) -> bytes:
@@ -100,7 +100,7 @@ def _work_check(job: Job, progress: Progress, key: str) -> None:
     job.result_url = reverse("view_redaction", args=[key])
 
 
-def _work_flatten(job: Job, progress: Progress, key: str, colour: bool) -> None:
+def _work_flatten(job: Job, progress: Progress, key: str, colour: bool, mono: bool = False) -> None:
     from files.redaction.flattening import flatten
 
     folder = PrivateFolder.of(job.owner, key)
@@ -108,7 +108,9 @@ def _work_flatten(job: Job, progress: Progress, key: str, colour: bool) -> None:
         source, pages = place / "source.pdf", place / "copy"
         source.write_bytes(_required(folder, "original"))
         pages.mkdir()
-        copy = flatten(_ANONYMOUS, source, pages, colour=colour, progress=lambda *at: _step(job, progress, *at))
+        copy = flatten(
+            _ANONYMOUS, source, pages, colour=colour, mono=mono, progress=lambda *at: _step(job, progress, *at)
+        )
         for number, page in enumerate(copy.pages, 1):
             folder.write(f"page-{number}", _preview(page))
         folder.write("copy", copy.pdf.read_bytes())
@@ -129,7 +131,7 @@ def _preview(page: Path) -> bytes:
     out = BytesIO()
     with Image.open(page) as picture:
         picture.draft(None, (picture.width // 2, picture.height // 2))
-        picture.save(out, "JPEG", quality=80)
+        (picture.convert("L").reduce(2) if picture.mode == "1" else picture).save(out, "JPEG", quality=80)
     return out.getvalue()
 
 

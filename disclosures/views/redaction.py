@@ -56,7 +56,8 @@ def flatten_copy(request: Any, key: UUID) -> HttpResponse:
     folder, form = PrivateFolder.of(request.user, key), FlattenForm(request.POST)
     if not form.is_valid():
         return _page(request, redacting.read_check(folder), RedactionForm(), form)
-    job = redacting.flatten_copy(folder, colour=form.cleaned_data["colour"], actor=request.user)
+    tone = form.cleaned_data["colour"]
+    job = redacting.flatten_copy(folder, colour=tone == "colour", mono=tone == "mono", actor=request.user)
     return go_to(request, "view_job", pk=job.pk)
 
 

@@ -12,15 +12,19 @@ _PREFECTURE = re.compile(
     "宮崎|鹿児島|沖縄)県"
 )
 _N = rf"(?:\d+|[{NUMERAL}]{{1,5}})"
-_DASH = r" ?[-ー一の] ?"
+_DASH = r" ?[-ー一の|丨] ?"
 _NUMBERS = re.compile(
-    rf"(?P<worded>{_N} ?(?:丁目|番地|番(?= ?{_N} ?号))(?: ?[東西南北]?の?{_N}(?: ?(?:番地?|号室?)|(?![\d年月日人名回時階])))"
+    rf"(?P<worded>{_N} ?(?:丁目|番地|番(?= ?{_N} ?号))"
+    rf"(?: ?[東西南北]?の?{_N}(?: ?(?:番地?|号室?)|(?![\d年月日人名回時階])))"
     rf"{{0,3}}(?:{_DASH}{_N}(?:号室?)?)*)"
     rf"|(?P<dashed>\d{{1,5}}(?:{_DASH}[A-Z]?\d{{1,4}}){{1,4}}(?:号室?)?(?![\d年月日時人名回%])"
-    rf"|[{NUMERAL}]{{1,4}}(?:[-ーの][{NUMERAL}]{{1,4}}){{1,3}})"
-    r"|(?P<bare>\d{1,5}(?:番\d*|(?![\d,.:/年月日時分人名回件円歳階世か号条%A-Za-z])))"
+    rf"|[{NUMERAL}]{{1,4}}(?:[-ーの|丨 ][{NUMERAL}]{{1,4}}){{1,4}}(?![{NUMERAL}年月日時人名回]))"
+    r"|(?P<bare>\d{1,5}(?:番\d*|(?![\d,.:/年月日時分人名回件円歳階世か号条%A-Za-z]))"
+    rf"|[〇一二三四五六七八九]{{2,5}}(?:番|(?![{KANJI}])))"
 )
-_PLACE_LETTER = re.compile(rf"[{KANJI}{KATAKANA}]|[がのつ][丘台森里内宮島原関谷浜崎木野出杜川沢]|\d+[条線]")
+_PLACE_LETTER = re.compile(
+    rf"[{KANJI}{KATAKANA}]|[がのつ][丘台森里内宮島原関谷浜崎木野出杜川沢]|(?<=[市区])[おご]|\d+[条線]"
+)
 _KANA_TOWN = re.compile(
     rf"(?:(?<=[都道府県郡市区])|(?<![{KANJI}{HIRAGANA}]))(?![はがのにをでとも])[{HIRAGANA}]{{2,5}}[市区町村野台]"
 )
@@ -32,7 +36,7 @@ _HOUSES = (
     "荘|ハイツ|コーポ|マンション|アパート|メゾン|ビル|レジデンス|ハウス|コート|パレス|ヒルズ|タワー|ハイム|テラス|団地|住宅|寮|"
     "ヴィラ|ビラ|カーサ|シャトー|ホームズ|プラザ|ガーデン|館|号棟"
 )
-_WORD = rf"[{KANJI}{KATAKANA}A-Za-z・]"
+_WORD = rf"(?:第\d|[{KANJI}{KATAKANA}A-Za-z・])"
 _ROOM = (
     rf" ?(?:[A-Z]-?)?{_N}(?:号?棟 ?{_N}|-\d{{1,4}})?(?:号室?|階|F|[A-Z](?![A-Za-z]))?(?![\d年月日時人名回円歳]|[-(.]\d)"
 )
@@ -40,7 +44,7 @@ _KANA_WORD = rf"(?:{_WORD}|(?!から|まで|です|[はにをへでと])[{HIRAGA
 _BUILDING = re.compile(
     rf" ?(?!電話|携帯|連絡|TEL|Tel|FAX|昭和|平成|令和|[のが])(?:"
     rf"{_KANA_WORD}{{0,12}}?(?:{_HOUSES})(?:(?: ?{_KANA_WORD}{{1,10}}?)??{_ROOM}(?![{NUMERAL}])|{_WORD}{{0,8}})"
-    rf"|{_WORD}{{2,16}}(?: {_WORD}{{1,10}})?(?= ?\d){_ROOM}|\d{{1,4}}(?:号室?|階))"
+    rf"|{_WORD}{{2,16}}(?:が丘)?(?: {_WORD}{{1,10}})?(?= ?\d){_ROOM}|{_WORD}{{1,20}}号室|\d{{1,4}}(?:号室?|階))"
 )
 _LONE_BUILDING = re.compile(rf"{_WORD}{{0,10}}(?:{_HOUSES}){_WORD}{{0,8}} ?(?:\d{{3,4}}(?:号室?|$)|\d+号室)")
 _LIVES = re.compile(r"在住|[にで](?:住|居住|在住|一人暮|暮ら)|[へに](?:転居|転出|引っ?越)|の(?:実家|自宅)")
@@ -61,7 +65,8 @@ def addresses(text: str, lexicon: Lexicon) -> Iterator[Span]:
             numbers, text[start : numbers.start()].strip(), not named.isdisjoint(range(start, numbers.end()))
         ):
             building = _BUILDING.match(text, numbers.end())
-            end = building.end() if building and not _TOWN.search(building[0][:8]) else numbers.end()
+            is_next_address = building and _TOWN.search(building[0][:8]) and not re.search(_HOUSES, building[0])
+            end = building.end() if building and not is_next_address else numbers.end()
             yield _with_postal_code(text, start), end
     yield from (match.span() for match in _LONE_BUILDING.finditer(text))
     yield from (code.span() for code in POSTAL_CODE.finditer(text) if "〒" in code[0] or code[0] == text)
@@ -79,7 +84,8 @@ def _beginning(text: str, numbers: int, limit: int, named: set[int]) -> int:
     start = numbers
     while start > max(limit, numbers - 40):
         is_inner_space = text[start - 1] == " " and (start == numbers or text[start - 2] in "都道府県郡市区町村")
-        if not (is_inner_space or start - 1 in named or _PLACE_LETTER.match(text, start - 1)):
+        is_in_name = text[start - 1] not in "がのつ" or bool(re.match(rf"[{KANJI}]", text[max(0, start - 2)]))
+        if not (is_inner_space or start - 1 in named or (is_in_name and _PLACE_LETTER.match(text, start - 1))):
             break
         start -= 1
     if prefecture := _PREFECTURE.search(text, start, numbers):

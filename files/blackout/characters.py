@@ -3,13 +3,14 @@
 import re
 import unicodedata
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from itertools import groupby
 from typing import Any, Literal, NamedTuple
 
-from files.blackout.geometry import Box, around
+from files.blackout.geometry import Box, Rule, around
 
+MOST_RULES = 1500  # more are a drawing
 How = Literal["text", "ocr", "unread"]
 # Old forms of 漢字, and the Chinese ones that the OCR writes.
 _VARIANTS = str.maketrans(
@@ -32,20 +33,21 @@ class Character(NamedTuple):
 class PageText:
     """The characters in reading order, without spaces. An unread page has a `reason`, and may have some characters."""
 
-    characters: Sequence[Character] = ()
+    characters: Sequence[Character] = field(default_factory=list)
     how: How = "text"
     reason: str = ""
+    rules: Sequence[Rule] = field(default_factory=list)  # they tell the cells of a narrow table apart
 
     def to_json(self) -> dict[str, Any]:
         """Plain values, for `json.dumps`."""
         characters = [[one.text, *one.box, one.line] for one in self.characters]
-        return {"characters": characters, "how": self.how, "reason": self.reason}
+        return {"characters": characters, "how": self.how, "reason": self.reason, "rules": list(map(list, self.rules))}
 
     @classmethod
     def from_json(cls, data: dict[str, Any]) -> "PageText":
         """The reverse of `to_json`."""
         characters = [Character(text, Box(*sides), line) for text, *sides, line in data["characters"]]
-        return cls(characters, data["how"], data["reason"])
+        return cls(characters, data["how"], data["reason"], [Rule(*ends) for ends in data.get("rules", ())])
 
     def boxes(self, places: Iterable[int]) -> list[Box]:
         """One box for each line of the characters at these places."""

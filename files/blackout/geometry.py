@@ -58,6 +58,25 @@ class Box(NamedTuple):
         return Box(*(round(min(max(side, 0.0), limit), 2) for side, limit in zip(self, limits, strict=True)))
 
 
+class Rule(NamedTuple):
+    """A straight line of a table or a form, from one end to the other."""
+
+    x0: float
+    y0: float
+    x1: float
+    y1: float
+
+    def parts(self, one: tuple[float, float], other: tuple[float, float]) -> bool:
+        """Whether it crosses the way between two points."""
+        return self._has_between(one, other) and Rule(*one, *other)._has_between(self[:2], self[2:])
+
+    def _has_between(self, one: tuple[float, float], other: tuple[float, float]) -> bool:
+        x, y = self.x1 - self.x0, self.y1 - self.y0
+        return (x * (one[1] - self.y0) > y * (one[0] - self.x0)) != (
+            x * (other[1] - self.y0) > y * (other[0] - self.x0)
+        )
+
+
 def around(boxes: Iterable[Box]) -> Box:
     """The smallest box that holds them all."""
     lefts, tops, rights, bottoms = zip(*boxes, strict=True)

@@ -7,12 +7,12 @@ turned pages and skewed scans need no rules of their own.
 import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import groupby, pairwise
 from statistics import median, median_low
 
-from files.blackout.characters import Character, PageText, folded_character
+from files.blackout.characters import PageText, folded_character
 from files.blackout.geometry import Box, Size, around, turned
 
 _APART = 1.6  # em between two cells; a full-width space stays inside one
@@ -27,6 +27,7 @@ class Cell:
 
     places: list[int]
     boxes: list[Box]
+    turn: int  # from the page to the frame
     row: list["Cell"] = field(default_factory=list, repr=False)  # from left to right, with itself
     below: list["Cell"] = field(default_factory=list, repr=False)  # the next row
 
@@ -66,7 +67,7 @@ class Layout:
 
     def __init__(self, page: PageText) -> None:
         self.page = page
-        self.cells = cells_of(page.characters)
+        self.cells = cells_of(page)
 
     @cached_property
     def alone(self) -> dict[Cell, Passage]:
@@ -112,35 +113,55 @@ class Layout:
         usual = median_low(gaps) if len(gaps) > 1 else 0.0
         return [False, *(gap - usual > (0.17 if self.page.how == "text" else 0.33) for gap in gaps)]
 
+    def is_ruled(self, cell: Cell, reach: float) -> bool:
+        """Whether a rule stands within so many em after the cell's end, or with a negative reach before its start."""
+        x, y = self.page.characters[cell.places[-1 if reach > 0 else 0]].box.middle
+        across, down = turned(Box(1, 0, 1, 0), Size(0, 0), -cell.turn).middle
+        end = x + across * reach * cell.em, y + down * reach * cell.em
+        return any(rule.parts((x, y), end) for rule in self.page.rules)
+
     def _continuation(self, cell: Cell) -> Cell | None:
-        """The cell under a line that is as long as its neighbours."""
-        box, em = cell.box, cell.em
-        if self.page.characters[cell.places[-1]].text == "。" or len(cell.places) < 4:
+        """The cell under a line that fills its column."""
+        following, length = _under(cell), len(cell.places)
+        if not following or length < 2 or self.page.characters[cell.places[-1]].text == "。":
             return None
-        near = []
-        for row in cell.rows_below():
-            if row[0].box.middle[1] - box.middle[1] > 3 * _NEXT_LINE * em:
-                break
-            near += [one for one in row if one.box.left < box.right - em and one.box.right > box.left - 2 * em]
-        if not near or near[0].box.middle[1] - box.middle[1] > _NEXT_LINE * em:
+        is_prose = length >= _PROSE
+        if _is_parted(self.page, cell.places[0], following.places[0]):  # but for prose on ruled paper
+            return following if is_prose and len(cell.row) == len(following.row) == 1 else None
+        if self.is_ruled(cell, 2.8):
+            return following
+        is_next_record = len(following.row) >= max(2, len(cell.row))
+        if not is_prose and (length < 4 or is_next_record or abs(following.box.left - cell.box.left) > 3 * cell.em):
             return None
-        following = min(near[:2], key=lambda one: (one.row is not near[0].row, abs(one.box.left - box.left)))
-        is_prose = len(cell.places) >= _PROSE
-        if not is_prose and (
-            len(following.row) >= max(2, len(cell.row)) or abs(following.box.left - box.left) > 3 * em
-        ):
-            return None
-        return following if box.right > following.box.right - 2.5 * em else None
+        return following if cell.box.right > following.box.right - 2.5 * cell.em else None
 
 
-def in_reading_order(characters: Sequence[Character]) -> list[Character]:
+def in_reading_order(page: PageText) -> PageText:
     """Row by row, with one `line` for each cell."""
-    cells = enumerate(cells_of(characters))
-    return [characters[place]._replace(line=line) for line, cell in cells for place in cell.places]
+    cells = enumerate(cells_of(page))
+    return replace(
+        page, characters=[page.characters[at]._replace(line=line) for line, cell in cells for at in cell.places]
+    )
 
 
-def cells_of(characters: Sequence[Character]) -> list[Cell]:
+def _under(cell: Cell) -> Cell | None:
+    box, em = cell.box, cell.em
+    for row in cell.rows_below():
+        if row[0].box.middle[1] - box.middle[1] > _NEXT_LINE * em:
+            break
+        if near := [one for one in row if one.box.left < box.right - em and one.box.right > box.left - em / 2]:
+            return min(near, key=lambda one: abs(one.box.left - box.left))
+    return None
+
+
+def _is_parted(page: PageText, one: int, other: int) -> bool:
+    ends = page.characters[one].box.middle, page.characters[other].box.middle
+    return any(rule.parts(*ends) for rule in page.rules)
+
+
+def cells_of(page: PageText) -> list[Cell]:
     """In reading order; first those that run in the page's main direction."""
+    characters = page.characters
     runs = [list(run) for _, run in groupby(range(len(characters)), lambda place: characters[place].line)]
     turns = [_turn(characters[run[0]].box, characters[run[-1]].box) if len(run) > 1 else None for run in runs]
     weights = Counter(turn for run, turn in zip(runs, turns, strict=True) for _ in run if turn is not None)
@@ -148,8 +169,8 @@ def cells_of(characters: Sequence[Character]) -> list[Cell]:
     by_turn = defaultdict(list)
     for run, turn in zip(runs, turns, strict=True):
         own = order[0] if turn is None else turn
-        by_turn[own].append(Cell(run, [turned(characters[place].box, Size(0, 0), own) for place in run]))
-    return [cell for turn in order for row in _rows(_levelled(by_turn[turn])) for cell in row]
+        by_turn[own].append(Cell(run, [turned(characters[place].box, Size(0, 0), own) for place in run], own))
+    return [cell for turn in order for row in _rows(_levelled(by_turn[turn]), page) for cell in row]
 
 
 def _turn(first: Box, last: Box) -> int:
@@ -168,30 +189,31 @@ def _levelled(runs: list[Cell]) -> list[Cell]:
         x, y = slope * box.middle[1], -slope * box.middle[0]
         return Box(box.left + x, box.top + y, box.right + x, box.bottom + y)
 
-    return [Cell(run.places, list(map(level, run.boxes))) for run in runs]
+    return [Cell(run.places, list(map(level, run.boxes)), run.turn) for run in runs]
 
 
-def _rows(runs: list[Cell]) -> list[list[Cell]]:
+def _rows(runs: list[Cell], page: PageText) -> list[list[Cell]]:
     lines: list[list[Cell]] = []
     for run in sorted(runs, key=lambda run: run.box.middle[1]):
         if lines and run.box.middle[1] - lines[-1][0].box.middle[1] < 0.55 * max(run.em, lines[-1][0].em):
             lines[-1].append(run)
         else:
             lines.append([run])
-    rows = list(map(_cells, lines))
+    rows = [_cells(line, page) for line in lines]
     for row, below in pairwise([*rows, []]):
         for cell in row:
             cell.row, cell.below = row, below
     return rows
 
 
-def _cells(runs: list[Cell]) -> list[Cell]:
-    """The runs of one row, cut and joined by their gaps."""
+def _cells(runs: list[Cell], page: PageText) -> list[Cell]:
+    """The runs of one row, cut and joined by their gaps and the rules in those."""
     cells: list[Cell] = []
     for run in sorted(runs, key=lambda run: run.box.left):
         for place, box in zip(run.places, run.boxes, strict=True):
-            if not cells or not -2 * run.em < box.left - cells[-1].boxes[-1].right < _APART * run.em:
-                cells.append(Cell([], []))
+            gap = (box.left - cells[-1].boxes[-1].right) / run.em if cells else _APART
+            if not -2 < gap < _APART or (gap > 0.15 and _is_parted(page, cells[-1].places[-1], place)):
+                cells.append(Cell([], [], run.turn))
             cells[-1].places.append(place)
             cells[-1].boxes.append(box)
     return cells

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 SURNAME, GIVEN, PERSON, PLACE = "姓", "名", "人名", "地名"
 NAMES = frozenset({SURNAME, GIVEN, PERSON})
-UNKNOWN = "未知語"
+UNKNOWN, ACTION = "未知語", "サ変可能"
 _AT_ONCE = 10_000  # characters
 
 
@@ -71,4 +71,4 @@ def _kind(morpheme: Any) -> str:
     part, _, proper, which, *_ = morpheme.part_of_speech()
     if proper == PERSON:
         return str(which) if which in NAMES else PERSON
-    return PLACE if proper == PLACE else UNKNOWN if morpheme.is_oov() and part == "名詞" else str(part)
+    return str(proper) if proper in (PLACE, ACTION) else UNKNOWN if morpheme.is_oov() and part == "名詞" else str(part)

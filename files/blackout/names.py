@@ -3,12 +3,15 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from files.blackout.lexicon import GIVEN, NAMES, PERSON, PLACE, SURNAME, UNKNOWN, Lexicon, Word
+from files.blackout.lexicon import ACTION, GIVEN, NAMES, PERSON, PLACE, SURNAME, UNKNOWN, Lexicon, Word
 from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA, Span
 
 _K, _A, _H = f"[{KANJI}]", f"[{KATAKANA}]", f"[{HIRAGANA}]"
 _SURNAME = rf"{_K}(?:{_K}|[ツノケ之](?={_K})){{0,4}}"
-_KIN = "[長次二三四][男女]|[義実養継祖叔伯亡][父母兄姉弟妹子女夫]|従[兄姉弟妹]{1,2}|いとこ|息子|配偶者|[父母]親|主人|[夫妻父母兄姉弟妹娘孫甥姪嫁婿]"
+_KIN = (
+    "[長次二三四][男女]|[義実養継祖叔伯亡][父母兄姉弟妹子女夫]|従[兄姉弟妹]{1,2}|いとこ|息子|配偶者|[父母]親|主人|"
+    "[夫妻父母兄姉弟妹娘孫甥姪嫁婿]"
+)
 _ROLES = (
     f"{_KIN}|友人|知人|同僚|上司|部下|隣人|大家|家主|同級生|同居人|交際相手|管理人|後見人|保佐人|代理人|保証人|相続人|世帯主|"
     "担任|担当者?|主治医|医師|弁護士|看護師|保健師|教諭|ケアマネ(?:ジャー|ージャー)?|ヘルパー|"
@@ -16,11 +19,15 @@ _ROLES = (
 )
 _ROLE = re.compile(_ROLES)
 _HONORIFIC = "さん|さま|ちゃん|くん|様(?![式子々態相])|氏(?!名)|君|殿"
-_TITLE = "先生|医師|弁護士|教諭|看護師|保健師|委員|ケアマネ|相談員|主任|主事|[会社店園校所課係部院]長|巡査|夫妻|夫婦|宅|方(?![法面針向式])|家(?![族庭賃])"
+_TITLE = (
+    "先生|医師|弁護士|教諭|看護師|保健師|委員|ケアマネ|相談員|主任|主事|[会社店園校所課係部院]長|巡査|"
+    "夫妻|夫婦|宅|方(?![法面針向式])|家(?![族庭賃])"
+)
 _ADDRESSED = re.compile(rf" ?(?:(?P<honorific>{_HONORIFIC})|{_TITLE})")
 _SUFFIX = re.compile(f"(?:{_HONORIFIC}|{_TITLE}|本人|あて|宛)$")
 _BEFORE_HONORIFIC = re.compile(
-    rf"(?:{_A}{{2,}}(?:[・ =]{_A}+)*|(?:{_SURNAME} ?)?{_A}{{2,}}{_K}?|(?:{_SURNAME} )?{_K}(?:{_K}|[ツノケ](?={_K})){{0,9}}"
+    rf"(?:{_A}{{2,}}(?:[・ =]{_A}+)*|(?:{_SURNAME} ?)?{_A}{{2,}}{_K}?"
+    rf"|(?:{_SURNAME} )?{_K}(?:{_K}|[ツノケ](?={_K})){{0,9}}"
     rf"|[A-Z][A-Za-z]+(?: [A-Z][A-Za-z]+)*)$"
 )
 _KANA_BEFORE_HONORIFIC = re.compile(
@@ -38,9 +45,9 @@ _INSTITUTION = re.compile(
     "幼稚|保健|福祉|地域|地区|支[店所]|銀行|信用|商[店事会]|工[業務]|建設|不動産|運[輸送]|法律|警察|消防|団地|図書|出張|センター|ビル|ハイツ"
 )
 _NO_NAME = re.compile(
-    rf"お?(?:{_ROLES})|お?(?:皆|客|奥|子|嬢|坊|宅|隣|疲れ|互い|同|両|彼|各位?|仕|模|多|異|王|神|貴|諸|赤|利用|ご?家族|ご?本人|ご?両親|旦那|近所|先方|相手)|"
+    rf"お?(?:{_ROLES})|お?(?:皆|客|奥|子|嬢|坊|宅|隣|疲れ|互い|同|両|彼|各位?|仕|模|多|異|貴|諸|赤|利用|ご?家族|ご?本人|ご?両親|旦那|近所|先方|相手)|"
     "みな|たく|お[かとばじねに][あういえ]?|[ばじ][あい]|あか|[そこあど]の|氏名|名前|住所|電話|番号|続柄|関係|生年月日|性別|年齢|備考|[男女]性?|"
-    "見本|不明|なし|同[上左居]|別居|記載|記入|省略|[昭平令][和成]|職員|自署|署名|印|フリガナ|ふりがな|"
+    "民生|児童|教育|一人|見本|不明|なし|同[上左居]|別居|記載|記入|省略|[昭平令][和成]|職員|自署|署名|印|フリガナ|ふりがな|"
     f".*(?:[区市町村]長|[課係局]|会社|[事務相談]所|センター|{_K}屋)"
 )
 # Words after 「母の」 that the dictionary also knows as somebody's name.
@@ -113,7 +120,8 @@ def _by_dictionary(text: str, lexicon: Lexicon) -> Iterator[Span]:
             last, at = words[at], at + 1
         start, end = _whole(text, first, last, lexicon)
         is_addressed = _ADDRESSED.match(text, end)
-        is_plain_word = end - start == 1 or (first is last and _THINGS.fullmatch(text, start, end))
+        is_subject = _stands_alone(text, start, end, lexicon) and re.match("[はがと]|から|より", text[end:])
+        is_plain_word = (end - start == 1 and not is_subject) or _THINGS.fullmatch(text, start, end)
         if is_addressed or not (is_plain_word or _INSTITUTION.match(text, end)):
             yield start, end
 
@@ -141,7 +149,10 @@ def _given_name_end(text: str, at: int, lexicon: Lexicon) -> int:
         if not re.compile(stop).match(text, end) or _NO_NAME.fullmatch(given) or _SUFFIX.search(given):
             continue
         kinds = lexicon.kinds(given)
-        is_unknown = re.fullmatch(rf"{_K}{{1,3}}|{_A}{{2,5}}", given) and (not kinds or len(given) == 1)
+        is_set_off = (
+            start > at and ACTION not in kinds and not re.match(r"[\d:]", text[end:]) and not _THINGS.match(given)
+        )
+        is_unknown = re.fullmatch(rf"{_K}{{1,3}}|{_A}{{2,5}}", given) and (not kinds or len(given) == 1 or is_set_off)
         is_particle = re.match(_KANA_STOP, given) and re.match(_H, given) and start == at and len(given) < 3
         if (GIVEN in kinds and not is_particle and not re.fullmatch(_H, given)) or (
             is_unknown and not _INSTITUTION.match(given)
@@ -176,7 +187,11 @@ def _by_honorific(text: str, lexicon: Lexicon) -> Iterator[Span]:
 def _trimmed(name: str, lexicon: Lexicon) -> str:
     """Without the words that stand before it: 先日山田, 受付 山田."""
     head, _, tail = name.rpartition(" ")
-    if head and re.match(_K, head) and (_NO_NAME.fullmatch(head) or (lexicon and lexicon.kinds(head) == {"名詞"})):
+    if (
+        head
+        and re.match(_K, head)
+        and (_NO_NAME.fullmatch(head) or (lexicon and {"名詞", ACTION} >= lexicon.kinds(head) > set()))
+    ):
         name = tail
     if re.fullmatch(f"{_K}{{4,}}", name) and not lexicon.is_name(name):
         return next((name[at:] for at in range(1, len(name) - 1) if lexicon.is_name(name[at:])), name[-6:])
@@ -216,7 +231,9 @@ def _is_name_after(role: str, name: str, text: str, end: int, lexicon: Lexicon) 
         is_word = any(one.start < end < one.end for one in lexicon.words(text))
         return is_joined and len(name) > 1 and GIVEN in kinds and not is_word
     if not is_joined:
-        return len(name) > 2 and not kinds and bool(lexicon.split(name))
+        return (len(name) > 1 and bool(kinds) and kinds <= NAMES) or (
+            len(name) > 2 and not kinds and bool(lexicon.split(name))
+        )
     if _INSTITUTION.search(name[1:]) and not kinds:
         return False
     is_inflected = any(one.start < end < one.end for one in lexicon.words(text))  # 父の勤め先
@@ -232,7 +249,10 @@ def _by_shape(text: str, lexicon: Lexicon) -> Iterator[Span]:
         surname = _without_role(match[1])
         end = _given_name_end(text, match.end(1), lexicon)
         given = text[match.start(2) : end]
-        is_known = SURNAME in lexicon.kinds(surname) or (not lexicon.kinds(surname) and GIVEN in lexicon.kinds(given))
+        senses = lexicon.kinds(surname)
+        is_known = (SURNAME in senses and (senses <= {*NAMES, PLACE} or GIVEN in lexicon.kinds(given))) or (
+            not senses and GIVEN in lexicon.kinds(given)
+        )
         if given and is_known and 0 < len(surname) < 5 and not _NO_NAME.fullmatch(surname):
             yield match.end(1) - len(surname), end
     for match in _IN_KANA.finditer(text):
@@ -241,5 +261,5 @@ def _by_shape(text: str, lexicon: Lexicon) -> Iterator[Span]:
             yield match.span()
     if len(re.findall(r"\b[a-z]+ [a-z]+\b", text)) < 2:  # no English prose
         yield from (match.span() for match in _IN_LATIN.finditer(text))
-    if 2 < len(text) < 7 and not lexicon.kinds(text) and len(lexicon.words(text)) > 1 and lexicon.split(text):
+    if 2 < len(text) < 15 and not lexicon.kinds(text) and lexicon.split(text):
         yield 0, len(text)

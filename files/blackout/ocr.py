@@ -18,12 +18,13 @@ import numpy as np
 import rapidocr
 from PIL import Image
 
-from files.blackout.characters import Character
-from files.blackout.geometry import Box
+from files.blackout.characters import MOST_RULES, Character
+from files.blackout.geometry import Box, Rule
 
 DPI = 200
 _DETECTION, _MOST_DETECTION = 0.55, 2048  # lines are found in a picture of this scale, and of at most this side
 _SURE, _LEGIBLE = 0.8, 0.5  # of the recogniser's confidence
+_RULE = 51  # dots: longer than the strokes of letters
 _MARGIN = 2.2  # dots around the ink
 
 
@@ -73,6 +74,20 @@ def recognise(picture: Image.Image) -> tuple[list[Character], bool]:
     characters = [Character(text, box, at) for at, line in enumerate(legible) for text, box in _placed(line)]
     doubtful = sum(line.strip.shape[1] for line in lines if line.confidence < _SURE)
     return characters, bool(characters) and doubtful <= 0.15 * sum(line.strip.shape[1] for line in lines)
+
+
+def rules(picture: Image.Image, dots: float) -> list[Rule]:
+    """The long straight lines of a grey picture of so many dots a point; they may be a little skewed."""
+    _, ink = cv2.threshold(np.asarray(picture), 0, 1, cv2.THRESH_BINARY_INV | cv2.THRESH_OTSU)
+    found = []
+    for is_upright in (False, True):
+        thick = cv2.dilate(cv2.transpose(ink) if is_upright else ink, np.ones((2, 1), np.uint8))
+        lines = cv2.morphologyEx(thick, cv2.MORPH_OPEN, np.ones((1, _RULE), np.uint8))
+        for outline in cv2.findContours(lines, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0]:
+            points = outline[:, 0]
+            ends = points[[points[:, 0].argmin(), points[:, 0].argmax()], :: -1 if is_upright else 1]
+            found.append(Rule(*(round(float(side) / dots, 1) for side in ends.ravel())))
+    return found if len(found) <= MOST_RULES else []
 
 
 def _detect(page: Any) -> list[Any]:

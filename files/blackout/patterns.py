@@ -29,7 +29,8 @@ _ERAS = {"明治": 1867, "大正": 1911, "昭和": 1925, "平成": 1988, "令和
 _ERA_YEARS = _ERAS | {era[0]: year for era, year in _ERAS.items()} | dict(zip("MTSHR", _ERAS.values(), strict=True))
 _N = rf"[{NUMERAL}](?: ?[{NUMERAL}]){{0,3}}"
 DATE = re.compile(
-    rf"(?:(?P<era>{'|'.join(_ERA_YEARS)})[ .]?(?P<of_era>元|{_N})|(?<![\d-])(?P<year>(?:19|20)\d\d|[一二][九〇][{NUMERAL}]{{2}}))"
+    rf"(?:(?P<era>{'|'.join(_ERA_YEARS)})[ .]?(?P<of_era>元|{_N})"
+    rf"|(?<![\d-])(?P<year>(?:19|20)\d\d|[一二][九〇][{NUMERAL}]{{2}}))"
     rf"(?: ?\([^()]{{2,7}}\))? ?(?:年 ?{_N} ?月(?: ?{_N} ?[日曰])?|[./・,-] ?\d\d? ?[./・,-] ?\d\d?(?!\d))"
 )
 _BORN_BEFORE = re.compile(r"(?:生年月日|誕生日|出生日?|生まれは)[^\d。]{0,8}$")
@@ -60,7 +61,8 @@ def in_figures(text: str) -> str:
 def phones(text: str) -> Iterator[Span]:
     """Of ten or eleven digits; shorter ones after their label."""
     for match in _PHONE.finditer(text):
-        if len(re.sub(r"\D", "", match[0].replace("+81", "0"))) in (10, 11):
+        digits = re.sub(r"\D", "", match[0].replace("+81", "0"))
+        if len(digits) == 10 or (len(digits) == 11 and digits[2] == "0"):
             yield match.start() + (match[0][0] == "(" and ")" not in match[0]), match.end()
     yield from (match.span() for match in _KANJI_PHONE.finditer(text) if re.search("[二三四五六七八九]", match[0]))
     yield from (match.span(1) for match in _LOCAL_PHONE.finditer(text) if not DATE.match(match[1]))

@@ -8,8 +8,8 @@ from typing import Any
 import pikepdf
 from PIL import Image, ImageChops, ImageFilter
 
-from files.blackout.characters import Character
-from files.blackout.geometry import Box
+from files.blackout.characters import MOST_RULES, Character
+from files.blackout.geometry import Box, Rule
 from files.blackout.sources import PdfSource
 from files.redaction import rasters
 from files.redaction.glyphs import Font, Glyph
@@ -20,7 +20,7 @@ from files.redaction.objects import is_hidden
 _DPI = 100
 _RULE = 7  # dots to each side: a straight edge of 4 mm is no stroke of a letter
 _WRITTEN = 0.06  # of a window's dots are edges, the rules left out
-_MARGIN = 0.3  # points
+_MARGIN, _SHORTEST_RULE = 0.3, 9  # points
 # ASCII, signs, kana and 漢字. A font without a table of its characters gives anything else.
 _SENSIBLE = re.compile("[ -~¥§°±×÷\u2010-\u9fff\uf900-\ufaff\ufe00-\uffef\U00020000-\U0003ffff\U000e0100-\U000e01ef]+")
 _SENSELESS = re.compile("[\x00-\x1f\x7f-\x9f\ue000-\uf8ff\ufffd]")
@@ -33,6 +33,7 @@ class TextLayer:
     shown: Sequence[Character] = ()
     recognised: Sequence[Character] = ()
     is_whole: bool = False  # the page shows no other writing
+    rules: Sequence[Rule] = ()
 
 
 class _InkFont(Font):
@@ -72,7 +73,9 @@ def text_layer(source: PdfSource, number: int, fonts: dict[object, Font]) -> Tex
     characters = list(_characters(shown, source, number))
     is_plain = len(shown) == len(letters) and not _draws_more(painting, page)
     is_whole = is_plain if is_plain or not characters else not _shows_more(source, number, characters)
-    return TextLayer(characters, list(_characters(recognised, source, number)), is_whole)
+    return TextLayer(
+        characters, list(_characters(recognised, source, number)), is_whole, _rules(painting, source.shown(number))
+    )
 
 
 def erase(picture: Image.Image, characters: Iterable[Character], dots: float, colour: int) -> None:
@@ -80,6 +83,22 @@ def erase(picture: Image.Image, characters: Iterable[Character], dots: float, co
     for one in characters:
         left, top, right, bottom = map(round, one.box.scaled(dots, dots).grown(1))
         picture.paste(colour, (left, top, right, bottom))
+
+
+def _rules(painting: Painting, shown: Box) -> list[Rule]:
+    """Thin shapes, and the sides of larger ones."""
+    rules = set()
+    for piece in (one for mark in painting.marks if mark.kind in (Kind.PLAIN, Kind.OUTLINE) for one in mark.pieces):
+        x0, y0, x1, y1 = piece.box.sides
+        box = Box(
+            *(float(round(side)) for side in (x0 - shown.left, shown.bottom - y1, x1 - shown.left, shown.bottom - y0))
+        )
+        x, y = box.middle
+        if box.width > _SHORTEST_RULE:
+            rules |= {Rule(box.left, at, box.right, at) for at in ((y,) if box.height < 4 else (box.top, box.bottom))}
+        if box.height > _SHORTEST_RULE:
+            rules |= {Rule(at, box.top, at, box.bottom) for at in ((x,) if box.width < 4 else (box.left, box.right))}
+    return sorted(rules) if len(rules) <= MOST_RULES else []
 
 
 def _draws_more(painting: Painting, page: pikepdf.Page) -> bool:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from importlib.util import find_spec
 from types import MappingProxyType
@@ -11,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import jaconv
 
 from files.blackout import lexicon
-from files.blackout.characters import Character, PageText, folded
+from files.blackout.characters import Character, How, PageText, folded
 from files.blackout.geometry import Box, unturned
 from files.blackout.layout import Layout, in_reading_order
 from files.blackout.originals import TooSlow, from_source
@@ -70,7 +71,7 @@ def read_pages(
                 yield page
         except TooSlow:
             del waiting[:1]
-            yield PageText((), "unread", _INTRICATE)
+            yield PageText([], "unread", _INTRICATE)
 
 
 def occurrences(page: PageText, words: str) -> list[Hit]:
@@ -117,11 +118,11 @@ def _read(source: "Source", numbers: Sequence[int], turns: Mapping[int, int], oc
             with suppress(*UNREADABLE):  # poppler may still draw it, and then it is read as a scan
                 layer = text_layer(source, number, fonts)
         if layer.is_whole:
-            yield PageText(in_reading_order(layer.shown))
+            yield _page(layer, [], "text")
         elif ocr and has_ocr():
             yield _recognised(source, number, turns.get(number, 0), layer)
         else:
-            yield PageText(_together(layer.shown, layer.recognised), "unread", _NO_OCR if ocr else _NOT_YET)
+            yield _page(layer, layer.recognised, "unread", _NO_OCR if ocr else _NOT_YET)
 
 
 def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") -> PageText:
@@ -138,11 +139,12 @@ def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") ->
         erase(picture, layer.shown, dots, 255)
         found, is_legible = ocr.recognise(turn_picture(picture, turn))
     except (ImportError, FileNotFoundError):  # a library or a model is missing
-        return PageText(_together(layer.shown, layer.recognised), "unread", _NO_OCR)
+        return _page(layer, layer.recognised, "unread", _NO_OCR)
     read = [one._replace(box=unturned(one.box.scaled(1 / dots, 1 / dots), size, turn).within(size)) for one in found]
-    characters = _together(layer.shown, read or layer.recognised)
-    return PageText(characters, "ocr") if is_legible else PageText(characters, "unread", _ILLEGIBLE)
+    layer = replace(layer, rules=ocr.rules(picture, dots))
+    return _page(layer, read, "ocr") if is_legible else _page(layer, read or layer.recognised, "unread", _ILLEGIBLE)
 
 
-def _together(shown: Sequence[Character], recognised: Sequence[Character]) -> list[Character]:
-    return in_reading_order([*shown, *(one._replace(line=-1 - one.line) for one in recognised)])
+def _page(layer: "TextLayer", recognised: Sequence[Character], how: How, reason: str = "") -> PageText:
+    characters = [*layer.shown, *(one._replace(line=-1 - one.line) for one in recognised)]
+    return in_reading_order(PageText(characters, how, reason, list(layer.rules)))

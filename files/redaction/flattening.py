@@ -4,20 +4,20 @@ import subprocess
 import tempfile
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
-from typing import BinaryIO
 
 import pikepdf
-from PIL import Image
 
+from files.blackout.picture_pdf import DPI, as_g4, write_pdf
+from files.blackout.sources import PdfSource
 from files.errors import BrokenFile, FileRefused, TooIntricate
 from files.examining import MAX_PAGES
 from files.redaction import accounting, translucency
 from files.redaction.apart import Ended, Report, apart
 from files.redaction.examination import UNREADABLE, opened
 
-DOTS = 300  # an inch
-PDFTOPPM = ("pdftoppm", "-r", str(DOTS), "-cropbox", "-jpeg", "-jpegopt", "quality=75", "-progress")
+PDFTOPPM = ("pdftoppm", "-r", str(DPI), "-cropbox", "-jpeg", "-jpegopt", "quality=75", "-progress")
 _SECONDS, _SECONDS_A_PAGE = 60, 5
 _LONGEST = 3400  # points: A0
 
@@ -28,7 +28,7 @@ class UnsafeRedaction(FileRefused):
 
 @dataclass(frozen=True)
 class Copy:
-    """The new PDF and the JPEG of each page, in a folder that the caller owns."""
+    """The new PDF and the picture of each page, in a folder that the caller owns."""
 
     pdf: Path
     pages: Sequence[Path]
@@ -40,27 +40,33 @@ def flatten(
     folder: Path,
     *,
     colour: bool = False,
+    mono: bool = False,
     most_pages: int = MAX_PAGES,
     progress: Callable[[int, int], None] | None = None,
 ) -> Copy:
-    """Make the copy of `source` in the empty `folder`, and check it. Raises UnsafeRedaction, and as `examine`."""
+    """Make the copy of `source` in the empty `folder`, and check it. Raises UnsafeRedaction, and as `examine`.
+
+    Its pages are JPEG in grey or in `colour`, or with `mono` black and white in CCITT G4.
+    """
     with opened(name, source, most_pages) as pdf:
         count = len(pdf.pages)
         _refuse(name, "墨塗りの指定が確定していません", "墨塗りを適用して保存", _marked(pdf))
         if any(abs(float(side)) > _LONGEST for page in pdf.pages for side in page.mediabox):
             raise TooIntricate(name)
+        with source.open("rb") as file:
+            sheets = PdfSource(name, pdf, file)
+            sizes = [sheets.size(number) if mono else None for number in range(1, count + 1)]
+    work = partial(_make_mono, source, folder) if mono else partial(_make, source, folder, colour)
     try:
-        see_through = apart(
-            lambda report: _make(source, folder, colour, report), _SECONDS + _SECONDS_A_PAGE * count, progress
-        )
+        see_through = apart(work, _SECONDS + _SECONDS_A_PAGE * count, progress)
     except Ended:
         raise TooIntricate(name) from None
-    pages = sorted(folder.glob("page-*.jpg"))
+    pages = sorted(folder.glob("page-*"))
     if see_through is None or len(pages) != count:
         raise BrokenFile(name)
     _refuse(name, "墨塗りが透けています", "不透明な黒で塗り直", see_through)
-    with (folder / "copy.pdf").open("wb") as file:
-        _write_pdf(file, pages)
+    with (folder / "copy.pdf").open("wb") as out:
+        write_pdf(out, zip(map(Path.read_bytes, pages), sizes, strict=True), count)
     with opened(name, folder / "copy.pdf", most_pages) as copy:
         if len(copy.pages) != count or any(accounting.unaccounted(copy, "")):
             raise BrokenFile(name)
@@ -103,6 +109,21 @@ def _make(source: Path, folder: Path, colour: bool, report: Report) -> list[int]
                 _report_last(Path(log.name), report)
 
 
+def _make_mono(source: Path, folder: Path, report: Report) -> list[int] | None:
+    """As `_make`, with the drawing and the G4 of the copies that are blacked out here."""
+    try:
+        with tempfile.TemporaryDirectory(dir=folder) as scratch:
+            see_through = list(translucency.see_through_pages(source, Path(scratch)))
+        with pikepdf.open(source) as pdf, source.open("rb") as file:
+            pages = PdfSource("", pdf, file)
+            for number, page in enumerate(pages.draw(range(1, pages.count + 1), DPI, colour=False), 1):
+                (folder / f"page-{number:05}.tif").write_bytes(as_g4(page))
+                report(number, pages.count)
+    except (*UNREADABLE, FileRefused):
+        return None
+    return see_through
+
+
 def _report_last(log: Path, report: Report) -> None:
     """pdftoppm says "page last file" of each page, between its warnings."""
     for line in reversed(log.read_text(errors="replace").splitlines()):
@@ -110,33 +131,3 @@ def _report_last(log: Path, report: Report) -> None:
         if done.isdecimal() and total.isdecimal():
             report(int(done), int(total))
             return
-
-
-def _write_pdf(file: BinaryIO, pages: Sequence[Path]) -> None:
-    """Page by page: a PDF library would keep all pictures in memory, and add objects of its own."""
-    offsets: list[int] = []
-
-    def add(dictionary: str, stream: bytes | None = None) -> None:
-        offsets.append(file.tell())
-        length = "" if stream is None else f"/Length {len(stream)}"
-        file.write(f"{len(offsets)} 0 obj\n<<{dictionary}{length}>>\n".encode())
-        file.write((b"" if stream is None else b"stream\n" + stream + b"\nendstream\n") + b"endobj\n")
-
-    file.write(b"%PDF-1.4\n%\xe2\xe3\xcf\xd3\n")
-    add("/Type/Catalog/Pages 2 0 R")
-    add(f"/Type/Pages/Count {len(pages)}/Kids[{' '.join(f'{3 + 3 * place} 0 R' for place in range(len(pages)))}]")
-    for path in pages:
-        with Image.open(path) as picture:
-            (columns, rows), space = picture.size, "DeviceGray" if picture.mode == "L" else "DeviceRGB"
-        width, height, number = f"{columns * 72 / DOTS:.2f}", f"{rows * 72 / DOTS:.2f}", len(offsets) + 1
-        add(
-            f"/Type/Page/Parent 2 0 R/MediaBox[0 0 {width} {height}]/Contents {number + 1} 0 R"
-            f"/Resources<</XObject<</Page {number + 2} 0 R>>>>"
-        )
-        add("", f"q {width} 0 0 {height} 0 0 cm /Page Do Q".encode())
-        image = f"/Type/XObject/Subtype/Image/Width {columns}/Height {rows}/ColorSpace/{space}/BitsPerComponent 8"
-        add(f"{image}/Filter/DCTDecode", path.read_bytes())
-    start, size = file.tell(), len(offsets) + 1
-    entries = "".join(f"{offset:010} 00000 n \n" for offset in offsets)
-    file.write(f"xref\n0 {size}\n0000000000 65535 f \n{entries}".encode())
-    file.write(f"trailer\n<</Size {size}/Root 1 0 R>>\nstartxref\n{start}\n%%EOF\n".encode())

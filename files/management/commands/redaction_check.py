@@ -32,16 +32,18 @@ class Command(ProjectCommand):
         parser.add_argument("file", type=Path, metavar="FILE", help="検査するPDF")
         parser.add_argument("--format", choices=["text", "json"], default="text", help="出力形式（初期値: text）")
         parser.add_argument("--flatten", type=Path, metavar="OUT", help="各ページを画像にした交付用の写しを作成する")
-        parser.add_argument(
+        tone = parser.add_mutually_exclusive_group()
+        tone.add_argument(
             "--colour", action="store_true", dest="in_colour", help="写しをカラーにする（初期値: グレー）"
         )
+        tone.add_argument("--mono", "--g4", action="store_true", help="写しを白黒（CCITT G4）にして容量を小さくする")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Findings in the order of the pages; places in points from the lower left corner in JSON."""
         path: Path = options["file"]
         try:
             if options["flatten"]:
-                self._flatten(path, options["flatten"], options["in_colour"], options["format"])
+                self._flatten(path, options["flatten"], options["in_colour"], options["mono"], options["format"])
                 return
             found = examine(path.name, path.read_bytes())
         except OSError as refusal:
@@ -60,7 +62,7 @@ class Command(ProjectCommand):
         if found:
             raise SystemExit(FOUND)
 
-    def _flatten(self, source: Path, out: Path, in_colour: bool, form: str) -> None:
+    def _flatten(self, source: Path, out: Path, in_colour: bool, mono: bool, form: str) -> None:
         """`out` appears whole and checked, or not at all."""
         from files.redaction.flattening import UnsafeRedaction, flatten
 
@@ -70,7 +72,7 @@ class Command(ProjectCommand):
             )
         with scratch.folder() as folder:
             try:
-                copy = flatten(source.name, source.resolve(strict=True), folder, colour=in_colour)
+                copy = flatten(source.name, source.resolve(strict=True), folder, colour=in_colour, mono=mono)
             except UnsafeRedaction as refusal:
                 raise CommandError(str(refusal), returncode=FOUND) from refusal
             _publish(copy.pdf, out)

@@ -99,5 +99,6 @@ def _burnt(content: bytes, boxes: list[Box]) -> bytes:
 
 
 def _run(function: str, *paths: Path) -> Usage:
-    call = f"from pathlib import Path; from bench import blackout; blackout.{function}(*map(Path, {list(map(str, paths))}))"
+    names = list(map(str, paths))
+    call = f"from pathlib import Path; from bench import blackout; blackout.{function}(*map(Path, {names}))"
     return usage([*MANAGE, "shell", "--no-imports", "--command", call])

@@ -14,9 +14,9 @@ MOST_RULES = 1500  # more are a drawing
 How = Literal["text", "ocr", "unread"]
 # Old forms of 漢字, and the Chinese ones that the OCR writes.
 _VARIANTS = str.maketrans(
-    "髙﨑嵜邉邊齋齊澤廣濱濵櫻國惠德瀨嶋冨𠮷眞黑步惠榮龍淺晚增泽边滨樱濑岛桥东马长门冈宫县乡丰练户稻绪爱优凉‐‑‒–—―−─○◯",
+    "髙﨑嵜邉邊齋齊澤廣濱濵櫻國惠德瀨嶋冨𠮷眞黑步惠榮龍淺晚增泽边滨樱濑岛桥东马长门冈宫县乡丰练户稻绪爱优凉‐‑‒–—―−─○◯·",
     "高崎崎辺辺斎斉沢広浜浜桜国恵徳瀬島富吉真黒歩恵栄竜浅晩増沢辺浜桜瀬島橋東馬長門岡宮県郷豊練戸稲緒愛優涼"
-    "--------〇〇",
+    "--------〇〇・",
 )
 _UNSEEN = re.compile("[\\s\u200b-\u200f\ufe00-\ufe0f\U000e0100-\U000e01ef]")
 

@@ -49,7 +49,9 @@ def _squeezed(layout: Layout, cell: Cell) -> str:
 def _cells_of(layout: Layout, label: Cell) -> Iterator[Cell]:
     at = label.row.index(label)
     beside = label.row[at + 1 : at + 2] or _beside(label)
-    if beside and not is_label(_squeezed(layout, beside[0])):
+    labels = [is_label(_squeezed(layout, one)) for one in label.row]
+    is_heading = at > 0 and labels[at - 1] and sum(labels) > max(2, len(labels) / 2)
+    if beside and not is_heading and not is_label(_squeezed(layout, beside[0])):
         yield beside[0]
     elif len(label.row) > 1 and all(len(_squeezed(layout, one)) < 12 for one in label.row):
         yield from (one for one in _column(layout, label) if not is_label(_squeezed(layout, one)))

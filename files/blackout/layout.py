@@ -128,7 +128,8 @@ class Layout:
         is_prose = length >= _PROSE
         if _is_parted(self.page, cell.places[0], following.places[0]):  # but for prose on ruled paper
             return following if is_prose and len(cell.row) == len(following.row) == 1 else None
-        if self.is_ruled(cell, 2.8):
+        is_word = self.page.characters[following.places[0]].text.isascii()  # which is not broken
+        if self.is_ruled(cell, 2.8 + is_word * min(6, following.box.width / cell.em)):
             return following
         is_next_record = len(following.row) >= max(2, len(cell.row))
         if not is_prose and (length < 4 or is_next_record or abs(following.box.left - cell.box.left) > 3 * cell.em):

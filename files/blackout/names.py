@@ -12,8 +12,9 @@ _KIN = (
     "[長次二三四][男女]|[義実養継祖叔伯亡][父母兄姉弟妹子女夫]|従[兄姉弟妹]{1,2}|いとこ|息子|配偶者|[父母]親|主人|"
     "[夫妻父母兄姉弟妹娘孫甥姪嫁婿]"
 )
+_PRIVATE = f"{_KIN}|友人|知人|同僚|隣人|大家|家主|同級生|同居人|交際相手|管理人"
 _ROLES = (
-    f"{_KIN}|友人|知人|同僚|上司|部下|隣人|大家|家主|同級生|同居人|交際相手|管理人|後見人|保佐人|代理人|保証人|相続人|世帯主|"
+    f"{_PRIVATE}|上司|部下|後見人|保佐人|代理人|保証人|相続人|世帯主|"
     "担任|担当者?|主治医|医師|弁護士|看護師|保健師|教諭|ケアマネ(?:ジャー|ージャー)?|ヘルパー|"
     f"{_K}{{1,2}}(?:委員|者|員)|(?:会|社|店|園|校|所|課|係|部|院|設)長"
 )
@@ -71,6 +72,11 @@ def is_name_shaped(text: str) -> bool:
     """Whether the value of a field can be a name."""
     shape = rf"[{KANJI}{KATAKANA}{HIRAGANA}A-Za-z・=]{{1,14}}"
     return bool(re.fullmatch(rf"{shape}(?: {shape}){{0,3}}", text)) and not _NO_NAME.fullmatch(text.replace(" ", ""))
+
+
+def is_private_person(before: str) -> bool:
+    """Whether the words before a name call its bearer a relative, a friend or a neighbour."""
+    return bool(re.search(f"(?:{_PRIVATE}|隣[室家]?|近所|向かい|階[上下])(?:の|である|[・、(])?$", before))
 
 
 def parts_of(name: str, lexicon: Lexicon) -> tuple[str, ...]:

@@ -137,6 +137,11 @@ def _placed(line: _Line) -> Iterator[tuple[str, Box]]:
         cuts.append(_cut(columns, middles[at - 1] + share * (middles[at] - middles[at - 1]), 0.25 * em))
     cuts.append(len(columns))
     for at, (text, middle) in enumerate(line.letters):
+        if (
+            text in "ー-一、・"
+            and columns[max(0, round(middle - em / 3)) : round(middle + em / 3)].sum() < em * em / 90
+        ):
+            continue  # made up of a space or a speck
         start, end = max(cuts[at], round(middle - em)), min(cuts[at + 1], round(middle + em))
         inked = np.flatnonzero(columns[start:end]) + start
         left, right = (inked[0], inked[-1] + 1) if len(inked) else (middle, middle)

@@ -11,6 +11,7 @@ HIRAGANA = "ぁ-ゖ"
 NUMERAL = "0-9〇一二三四五六七八九十百千"
 _DIGITS = str.maketrans("〇一二三四五六七八九", "0123456789")
 _MISREAD = str.maketrans("OoDQθlI|", "00000111")
+_AS_KANA = str.maketrans("卜力口工夕二八一1|丨", "トカロエタニハーーーー")
 
 _GAP = r"(?: ?[-ー‐・.()] ?| )"
 _PHONE = re.compile(rf"(?<![\d-])(?:\+81{_GAP}?|\(0|0)[1-9]\d{{0,3}}{_GAP}?\d{{1,4}}{_GAP}?\d{{3,4}}(?!\d|-\d)")
@@ -37,10 +38,12 @@ _BORN_BEFORE = re.compile(r"(?:生年月日|誕生日|出生日?|生まれは)[^
 _BORN_AFTER = re.compile(r"[ )]?(?:に|の)?(?:生(?![活徒産命じ涯計])|出生|誕生)|[ 、(]{1,2}満?\d+[歳才]")
 
 
-def with_digits(text: str) -> str:
-    """Of the same length, with the letters that the OCR puts for digits mended."""
+def mended(text: str) -> str:
+    """Of the same length, without the look-alikes that the OCR puts for digits and katakana."""
     between = r"(?<![A-Za-z@._])(?=[\dOoDQθlI|-]*\d[\dOoDQθlI|-]*\d)[\dOoDQθlI|-]+(?![A-Za-z@])"
     text = re.sub(between, lambda match: match[0].translate(_MISREAD), text)
+    among_kana = rf"(?<=[{KATAKANA}])(?:[卜|丨]|[力口工夕二八一1](?=[{KATAKANA}]))|卜(?=[{KATAKANA}])"
+    text = re.sub(among_kana, lambda match: match[0].translate(_AS_KANA), text)
     return re.sub(rf"(?<=[{NUMERAL}])[T了](?=[目自])", "丁", text).replace("丁自", "丁目")
 
 
@@ -65,7 +68,11 @@ def phones(text: str) -> Iterator[Span]:
         if len(digits) == 10 or (len(digits) == 11 and digits[2] == "0"):
             yield match.start() + (match[0][0] == "(" and ")" not in match[0]), match.end()
     yield from (match.span() for match in _KANJI_PHONE.finditer(text) if re.search("[二三四五六七八九]", match[0]))
-    yield from (match.span(1) for match in _LOCAL_PHONE.finditer(text) if not DATE.match(match[1]))
+    yield from (match.span(1) for match in _LOCAL_PHONE.finditer(text) if _is_short_phone(match[1]))
+
+
+def _is_short_phone(text: str) -> bool:
+    return len(re.sub(r"\D", "", text)) <= 10 and not DATE.match(text)
 
 
 def mail_addresses(text: str) -> Iterator[Span]:

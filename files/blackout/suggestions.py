@@ -59,20 +59,21 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
     parties = _Parties(known, lexicon)
     years = (patterns.year_of(date) for page in pages for date in patterns.DATE.finditer(_text(page)))
     latest = max((year for year in years if year < 2100), default=0)
-    found, words = [], parties.wanted.copy()
+    found = []
     for at, page in enumerate(pages):  # a layout is made twice rather than kept: there may be 500
         progress.report(at, 2 * len(pages))
-        found.append(list(_finds(Layout(page), latest, lexicon)))
-        for one in _resolved(found[-1], page):
-            if one.kind is Kind.NAME and not parties.is_own(one):
-                words.update(names.parts_of(one.text, lexicon))
+        layout = Layout(page)
+        found.append(list(_finds(layout, latest, lexicon)))
+        for one in _resolved(found[-1], page, without=parties.places(layout)):
+            if one.kind is Kind.NAME and not parties.is_own(one, page):
+                parties.wanted.update(names.parts_of(one.text, lexicon))
     suggestions = []
     for at, page in enumerate(pages):
         progress.report(len(pages) + at, 2 * len(pages))
         layout = Layout(page)
-        finds = [*found[at], *_repeats(layout, words, lexicon), *parties.details(layout)]
+        finds = [*found[at], *_repeats(layout, parties.wanted, lexicon), *parties.details(layout)]
         for one in _resolved(finds, page, without=parties.places(layout)):
-            if not parties.is_own(one):
+            if not parties.is_own(one, page):
                 text = "".join(page.characters[place].text for place in one.places)
                 suggestions.append(Suggestion(at, one.kind, text, page.boxes(one.places)))
     return suggestions
@@ -89,15 +90,17 @@ class _Parties:
         requester, staff, others = map(halves, known)
         self.wanted = {word for name in others for word in (*name, "".join(name))}
         self._whole = {"".join(name) for name in requester + staff if len(name) > 1 or len(name[0]) > 3}
-        # A surname alone means the requester, whose record it is; one of the staff, unless a third party has it too.
-        alone = {word for name in requester for word in name} | ({name[0] for name in staff} - self.wanted)
-        self._names = {jaconv.hira2kata(word) for word in self._whole | alone}
+        # Half a name means the requester, whose record it is.
+        self._names = {jaconv.hira2kata(word) for word in self._whole.union(*requester)}
+        self._spellings = {spell(name) for name in self._whole for spell in (jaconv.hira2kata, jaconv.kata2hira, str)}
+        self._staff = {name[0] for name in staff}
         self._own = {_plain(one) for one in (*known.requester, *known.staff) if re.search(r"[\d.丁]", folded(one))}
         self._others = [folded(one) for one in known.third_parties if re.search(r"[\d@]", folded(one))]
 
     def places(self, layout: Layout) -> set[int]:
         """Where the whole names stand, unless they are only the beginning of somebody else's."""
-        spellings = {spell(name) for name in self._whole for spell in (jaconv.hira2kata, jaconv.kata2hira, str)}
+        letters = set(_text(layout.page))
+        spellings = [name for name in self._spellings if letters.issuperset(name)]
         return {
             place
             for passage in layout.passages
@@ -116,10 +119,15 @@ class _Parties:
                 matches = re.finditer(" ?".join(map(re.escape, detail)), passage.text)
                 yield from _found(kind, passage, (match.span() for match in matches))
 
-    def is_own(self, find: _Find) -> bool:
+    def is_own(self, find: _Find, page: PageText) -> bool:
         """Whether it is the requester's, the staff's or the office's."""
         if find.kind is Kind.NAME:
-            return jaconv.hira2kata(find.text.replace(" ", "")) in self._names
+            name, first = find.text.replace(" ", ""), find.places[0]
+            if name in self._staff:  # a ward's staff has every common surname: so may a neighbour
+                before = folded("".join(one.text for one in page.characters[max(0, first - 8) : first]))
+                if name not in self.wanted and not names.is_private_person(before):
+                    return True
+            return jaconv.hira2kata(name) in self._names
         text = _plain(find.text)
         if find.kind is Kind.EMAIL:
             return any(text == own or text.endswith((f"@{own}", f".{own}")) for own in self._own)
@@ -128,7 +136,7 @@ class _Parties:
 
 
 def _plain(text: str) -> str:
-    text = patterns.with_digits(folded(text)).lower()
+    text = patterns.mended(folded(text)).lower()
     if not re.search("[^-ー〒()\\d〇一二三四五六七八九]", text):
         return re.sub(r"\D", "", patterns.in_figures(text))
     return text if text.isascii() else addresses.plain(text)
@@ -154,7 +162,7 @@ def _finds(layout: Layout, latest_year: int, lexicon: Lexicon) -> Iterator[_Find
     is_scan = layout.page.how != "text"
     has_my_numbers = is_scan or bool(re.search("個人番号|マイナンバー", _text(layout.page)))
     for passage, is_whole in _readings(layout):
-        text = patterns.with_digits(passage.text) if is_scan else passage.text
+        text = patterns.mended(passage.text) if is_scan else passage.text
         yield from _found(Kind.PHONE, passage, patterns.phones(text))
         yield from _found(Kind.EMAIL, passage, patterns.mail_addresses(passage.text))
         yield from _found(Kind.MY_NUMBER, passage, patterns.my_numbers(text, is_likely=has_my_numbers))
@@ -164,7 +172,8 @@ def _finds(layout: Layout, latest_year: int, lexicon: Lexicon) -> Iterator[_Find
         if is_whole:
             yield from _found(Kind.NAME, passage, names.names(text, lexicon))
     for kind, passage, start in fields.values(layout):
-        yield from _found(Kind(kind), passage, _value(Kind(kind), passage.text, start))
+        text = patterns.mended(passage.text) if is_scan else passage.text
+        yield from _found(Kind(kind), passage, _value(Kind(kind), text, start))
 
 
 def _value(kind: Kind, text: str, start: int) -> Iterator[patterns.Span]:

@@ -8,8 +8,8 @@ from csp.constants import NONE, SELF
 from nerima_privacy import paths
 from nerima_privacy.settings import databases, env
 
-# openpyxl loads NumPy where the extra `suggest` has brought it. A thread and its buffers for each processor would use up
-# the memory that the processes of files.redaction.apart may have.
+# openpyxl loads NumPy where the extra `suggest` has brought it. A thread and its buffers for each processor would use
+# up the memory that the processes of files.redaction.apart may have.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 BASE_DIR = paths.BASE_DIR

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from bench.rows import BenchWard
 
 TO_PDFTOPPM, TO_FEW_PAGES, TO_OCR = 1.5, 1.1, 1.3
-CHECK_TO_PDFTOPPM = 3.0
+CHECK_TO_PDFTOPPM = 1.0
 MOST_MEGABYTES = 5
 SCANS = 3
 BOXES = [Box(80, top, 240, top + 12) for top in range(100, 700, 60)]

@@ -44,7 +44,8 @@ _KANA_WORD = rf"(?:{_WORD}|(?!から|まで|です|[はにをへでと])[{HIRAGA
 _BUILDING = re.compile(
     rf" ?(?!電話|携帯|連絡|TEL|Tel|FAX|昭和|平成|令和|[のが])(?:"
     rf"{_KANA_WORD}{{0,12}}?(?:{_HOUSES})(?:(?: ?{_KANA_WORD}{{1,10}}?)??{_ROOM}(?![{NUMERAL}])|{_WORD}{{0,8}})"
-    rf"|{_WORD}{{2,16}}(?:が丘)?(?: {_WORD}{{1,10}})?(?= ?\d){_ROOM}|{_WORD}{{1,20}}号室|\d{{1,4}}(?:号室?|階))"
+    rf"|{_WORD}{{2,16}}(?:が丘)?(?: {_WORD}{{1,10}})?(?= ?\d){_ROOM}|{_WORD}{{1,20}}(?:号室|〇[一二三四五六七八九])"
+    rf"|\d{{1,4}}(?:号室?|階))"
 )
 _LONE_BUILDING = re.compile(rf"{_WORD}{{0,10}}(?:{_HOUSES}){_WORD}{{0,8}} ?(?:\d{{3,4}}(?:号室?|$)|\d+号室)")
 _LIVES = re.compile(r"在住|[にで](?:住|居住|在住|一人暮|暮ら)|[へに](?:転居|転出|引っ?越)|の(?:実家|自宅)")
@@ -65,8 +66,7 @@ def addresses(text: str, lexicon: Lexicon) -> Iterator[Span]:
             numbers, text[start : numbers.start()].strip(), not named.isdisjoint(range(start, numbers.end()))
         ):
             building = _BUILDING.match(text, numbers.end())
-            is_next_address = building and _TOWN.search(building[0][:8]) and not re.search(_HOUSES, building[0])
-            end = building.end() if building and not is_next_address else numbers.end()
+            end = building.end() if building and not _is_next_field(building[0]) else numbers.end()
             yield _with_postal_code(text, start), end
     yield from (match.span() for match in _LONE_BUILDING.finditer(text))
     yield from (code.span() for code in POSTAL_CODE.finditer(text) if "〒" in code[0] or code[0] == text)
@@ -104,6 +104,12 @@ def _is_address(numbers: re.Match[str], place: str, is_named: bool) -> bool:
         return bool(_TOWN.search(place)) or is_named or bool(re.fullmatch(r"\d\d?-\d\d?-\d\d?(-\d+)?", numbers[0]))
     is_office = re.search("役所|役場|[区市町村]立|[課係所校院館会]$", place)
     return bool(re.search(r".[市区郡].*[町村字].|[県郡].+[市町村].|大字|.市.{2,}$", place)) and not is_office
+
+
+def _is_next_field(words: str) -> bool:
+    """What looks like a building may be the next line of a form or a list."""
+    is_address = _TOWN.search(words[:8]) and not re.search(_HOUSES, words)
+    return bool(is_address or re.search("氏 ?名|住 ?所|電 ?話|生年月日|連絡先|続柄", words))
 
 
 def _with_postal_code(text: str, start: int) -> int:

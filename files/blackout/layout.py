@@ -213,7 +213,7 @@ def _cells(runs: list[Cell], page: PageText) -> list[Cell]:
     for run in sorted(runs, key=lambda run: run.box.left):
         for place, box in zip(run.places, run.boxes, strict=True):
             gap = (box.left - cells[-1].boxes[-1].right) / run.em if cells else _APART
-            if not -2 < gap < _APART or (gap > 0.15 and _is_parted(page, cells[-1].places[-1], place)):
+            if not -2 < gap < _APART or (gap > 0 and _is_parted(page, cells[-1].places[-1], place)):
                 cells.append(Cell([], [], run.turn))
             cells[-1].places.append(place)
             cells[-1].boxes.append(box)

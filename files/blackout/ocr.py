@@ -25,7 +25,7 @@ DPI = 200
 _DETECTION, _MOST_DETECTION = 0.55, 2048  # lines are found in a picture of this scale, and of at most this side
 _SURE, _LEGIBLE = 0.8, 0.5  # of the recogniser's confidence
 _RULE = 51  # dots: longer than the strokes of letters
-_MARGIN = 2.2  # dots around the ink
+_MARGIN = 3  # dots around the ink
 
 
 @dataclass(frozen=True)

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from io import BytesIO
 from itertools import accumulate
+from struct import pack
 from typing import Any, BinaryIO
 
 from PIL import Image
@@ -11,6 +12,7 @@ from PIL.TiffImagePlugin import ROWSPERSTRIP, STRIPBYTECOUNTS, STRIPOFFSETS
 from files.blackout.geometry import Size
 
 DPI = 300
+_PHOTOMETRIC, _WHITE_IS_ZERO, _BLACK_IS_ZERO = pack("=HHI", 262, 3, 1), pack("=H", 0), pack("=H", 1)  # a TIFF's tag
 _INK = 0.66  # of the paper's brightness: what is darker becomes black
 
 
@@ -20,9 +22,11 @@ def as_g4(page: Image.Image) -> bytes:
     darker = enumerate(accumulate(sample.histogram()))
     paper = next(value for value, dots in darker if dots >= 0.9 * sample.width * sample.height)
     limit, out = max(paper, 128) * _INK, BytesIO()
-    mono = page.point([255 * (value > limit) for value in range(256)], "1")
+    mono = page.point([255 * (value <= limit) for value in range(256)], "1")
     mono.save(out, "TIFF", compression="group4", tiffinfo={ROWSPERSTRIP: page.height})
-    return out.getvalue()
+    # G4 has its short codes for paper as 0. Pillow's own way to write that inverts dot by dot in Python.
+    head, _, tail = out.getvalue().rpartition(_PHOTOMETRIC + _BLACK_IS_ZERO)
+    return head + _PHOTOMETRIC + _WHITE_IS_ZERO + tail
 
 
 def as_jpeg(page: Image.Image) -> bytes:
@@ -70,6 +74,6 @@ def _image(content: bytes) -> tuple[tuple[int, int], str, bytes]:
         space = "DeviceGray" if picture.mode == "L" else "DeviceRGB"
         return picture.size, f"/ColorSpace/{space}/BitsPerComponent 8/Filter/DCTDecode", content
     (start,), (length,) = picture.tag_v2[STRIPOFFSETS], picture.tag_v2[STRIPBYTECOUNTS]
-    parameters = f"/DecodeParms<</K -1/Columns {picture.width}/Rows {picture.height}/BlackIs1 true>>"
+    parameters = f"/DecodeParms<</K -1/Columns {picture.width}/Rows {picture.height}>>"
     coding = f"/ColorSpace/DeviceGray/BitsPerComponent 1/Filter/CCITTFaxDecode{parameters}"
     return picture.size, coding, content[start : start + length]

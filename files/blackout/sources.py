@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from io import BytesIO
 from itertools import groupby
 from math import sqrt
-from typing import IO, Any, cast
+from typing import IO, Any, BinaryIO, cast
 
 import pikepdf
 from PIL import ExifTags, Image, ImageFile, ImageOps
@@ -87,6 +87,9 @@ class PdfSource(Source):
     def draw(self, numbers: Sequence[int], dpi: float, *, colour: bool) -> Iterator[Image.Image]:
         """One pdftoppm for each stretch of pages; it ignores /UserUnit, so the resolution makes up for that."""
 
+        if [number for number in numbers if self._trim(self.pages[number - 1])]:
+            self._rewrite()
+
         def stretch(place: tuple[int, int]) -> tuple[int, float]:
             at, number = place
             return number - at, self.resolution(number, dpi) * self._unit(number)
@@ -98,6 +101,18 @@ class PdfSource(Source):
             with subprocess.Popen(command, stdin=self._file, stdout=subprocess.PIPE) as drawing:  # noqa: S603
                 for number in pages:
                     yield self._next(cast(IO[bytes], drawing.stdout), number, dpi, "RGB" if colour else "L")
+
+    def _trim(self, page: pikepdf.Page) -> bool:
+        """Cut a CropBox that reaches beyond the sheet, of which poppler would draw more than other viewers."""
+        media, crop = (transformed((1, 0, 0, 1, 0, 0), box) for box in (page.mediabox, page.cropbox))
+        if is_beyond := crop.width > media.width + 0.1 or crop.height > media.height + 0.1:
+            page.CropBox = list(crop.within(media).sides)
+        return is_beyond
+
+    def _rewrite(self) -> None:
+        self._file = open(os.memfd_create("trimmed"), "w+b")  # noqa: SIM115  # it goes with the process
+        self.pdf.save(cast(BinaryIO, self._file), stream_decode_level=pikepdf.StreamDecodeLevel.none)
+        self._file.flush()
 
     def _next(self, stream: IO[bytes], number: int, dpi: float, mode: str) -> Image.Image:
         _, sides, _ = stream.readline(), stream.readline(), stream.readline()

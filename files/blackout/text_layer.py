@@ -20,7 +20,7 @@ from files.redaction.objects import is_hidden
 _DPI = 100
 _RULE = 7  # dots to each side: a straight edge of 4 mm is no stroke of a letter
 _WRITTEN = 0.06  # of a window's dots are edges, the rules left out
-_MARGIN, _SHORTEST_RULE = 0.3, 9  # points
+_MARGIN, _SHORTEST_RULE = 0.5, 9  # points
 # ASCII, signs, kana and 漢字. A font without a table of its characters gives anything else.
 _SENSIBLE = re.compile("[ -~¥§°±×÷\u2010-\u9fff\uf900-\ufaff\ufe00-\uffef\U00020000-\U0003ffff\U000e0100-\U000e01ef]+")
 _SENSELESS = re.compile("[\x00-\x1f\x7f-\x9f\ue000-\uf8ff\ufffd]")
@@ -43,7 +43,7 @@ class _InkFont(Font):
         glyph = super()._glyph(code)
         if self.is_vertical or "/CharProcs" in self._spec:
             return glyph
-        bottom = -0.24 if set(glyph.text) & set("gjpqyQ@_,;()[]ｇｊｐｑｙ") else -0.12
+        bottom = -0.29 if set(glyph.text) & set("gjpqyQ@_,;()[]ｇｊｐｑｙ") else -0.12
         return glyph._replace(sides=(0.0, bottom, glyph.sides[2], 0.87))
 
 

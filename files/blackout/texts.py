@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 __all__ = ["Character", "Hit", "PageText", "missing_extras", "occurrences", "read_pages", "text_in"]
 
-_SECONDS = 120  # a page
+_SECONDS = 300  # a page
 _CONTEXT = 15  # characters
 _LOOK = "目視で確認してください。"
 _NO_OCR = f"文字認識を利用できないため、画像の中の文字は読み取っていません。{_LOOK}"
@@ -129,6 +129,7 @@ def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") ->
     """The page's own text, and what the OCR reads beside it. A scanner's text layer is not trusted."""
     from files.blackout.sources import turn_picture
     from files.blackout.text_layer import erase
+    from files.redaction.examination import UNREADABLE
 
     size = source.size(number)
     try:
@@ -140,6 +141,8 @@ def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") ->
         found, is_legible = ocr.recognise(turn_picture(picture, turn))
     except (ImportError, FileNotFoundError):  # a library or a model is missing
         return _page(layer, layer.recognised, "unread", _NO_OCR)
+    except UNREADABLE:
+        return _page(layer, layer.recognised, "unread", _INTRICATE)
     read = [one._replace(box=unturned(one.box.scaled(1 / dots, 1 / dots), size, turn).within(size)) for one in found]
     layer = replace(layer, rules=ocr.rules(picture, dots))
     return _page(layer, read, "ocr") if is_legible else _page(layer, read or layer.recognised, "unread", _ILLEGIBLE)

@@ -55,7 +55,7 @@ def streamed(work: Callable[[], Iterator[Answer]], seconds: int, count: int) -> 
 
     def send_all() -> None:
         receiver.close()  # so that it ends with its reader
-        _limit(seconds * max(1, count), gives_way=count > 1)
+        _limit(seconds * max(1, count), niceness=5 if count > 1 else 0)  # at 19, a busy server would starve the OCR
         for answer in work():
             sender.send(answer)
 
@@ -83,14 +83,13 @@ def _end(process: BaseProcess, receiver: Connection) -> None:
 
 
 def _answer(work: Callable[[Report], Answer], sender: Connection, seconds: int, gives_way: bool) -> None:
-    _limit(seconds, gives_way)
+    _limit(seconds, niceness=19 if gives_way else 0)
     sender.send((True, work(lambda done, total: sender.send((False, (done, total))))))
 
 
-def _limit(seconds: int, gives_way: bool) -> None:
+def _limit(seconds: int, niceness: int) -> None:
     os.setpgid(0, 0)
-    if gives_way:
-        os.nice(19)
+    os.nice(niceness)
     # A program that it calls inherits both: left alone, it still comes to an end.
     resource.setrlimit(resource.RLIMIT_AS, (_MEMORY, _MEMORY))
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))

@@ -58,8 +58,9 @@ def finished_job():
     return Job.objects.first()
 
 
-def test_the_copy_is_downloaded_once_each_page_is_confirmed(office, key):
-    office.post(reverse("flatten_copy", args=[key]), {"colour": "grey"})
+@pytest.mark.parametrize("tone", ["grey", "mono"])
+def test_the_copy_is_downloaded_once_each_page_is_confirmed(office, key, tone):
+    office.post(reverse("flatten_copy", args=[key]), {"colour": tone})
     job = finished_job()
     assert (job.state, job.done, job.total) == ("done", 1, 1)
     picture = reverse("copy_page", args=[key, 1])

@@ -43,6 +43,11 @@ def test_the_copy_passes_the_check_holds_no_text_and_looks_like_the_pages(flatte
     assert turned.getchannel("R") == turned.getchannel("G")
     coloured = pictures(flatten(source, "--colour"))[1]
     assert coloured.getchannel("R") != coloured.getchannel("G")
+    mono = flatten(source, "--mono")
+    assert b"/CCITTFaxDecode" in mono
+    assert len(mono) < len(copy) / 10
+    assert [page.size for page in pictures(mono)] == [first.size, turned.size]
+    assert (pictures(mono)[0].getpixel((500, 500)), pictures(mono)[0].getpixel((5, 5))) == ((0, 0, 0), (255, 255, 255))
 
 
 @pytest.mark.parametrize(

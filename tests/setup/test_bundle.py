@@ -24,7 +24,7 @@ PROJECT = """
 name = "ward"
 version = "1"
 requires-python = ">=3.11"
-dependencies = ["greeting"]
+{needs} = ["greeting"]
 [tool.uv]
 no-index = true
 find-links = ["{parts}"]
@@ -44,12 +44,13 @@ def parts(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def project(tmp_path: Path, parts: Path) -> Path:
+def project(tmp_path: Path, parts: Path, extra: list[str]) -> Path:
     """A committed project that needs that part, and a package of the system for its tests."""
     folder = tmp_path / "project"
     shutil.copytree(settings.BASE_DIR / "bin", folder / "bin")
     (folder / "bin/system-packages.txt").write_text("# For the tests alone.\nno-such-package\n")
-    (folder / "pyproject.toml").write_text(PROJECT.format(parts=parts))
+    needs = "optional-dependencies.suggest" if extra else "dependencies"
+    (folder / "pyproject.toml").write_text(PROJECT.format(parts=parts, needs=needs))
     (folder / "requirements.txt").touch()
     git = ["git", "-c", "user.name=ward", "-c", "user.email=ward@example.jp"]
     for call in (["init", "--quiet"], ["add", "."], ["commit", "--quiet", "--message=ward"]):
@@ -59,13 +60,14 @@ def project(tmp_path: Path, parts: Path) -> Path:
     return folder
 
 
-def test_a_host_without_any_network_is_set_up_from_the_archive_alone(project, parts, tmp_path):
+@pytest.mark.parametrize("extra", [[], ["--suggest"]], ids=["plain", "with the extra"])
+def test_a_host_without_any_network_is_set_up_from_the_archive_alone(project, parts, tmp_path, extra):
     def run(*call, folder=tmp_path, **more):
         done = subprocess.run(call, cwd=folder, env=os.environ | more, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stderr
         return done.stdout.strip()
 
-    archive = run(project / "bin/bundle", tmp_path, PIP_NO_INDEX="1", PIP_FIND_LINKS=str(parts))
+    archive = run(project / "bin/bundle", *extra, tmp_path, PIP_NO_INDEX="1", PIP_FIND_LINKS=str(parts))
     shutil.rmtree(parts)
     run("sha256sum", "--check", f"{archive}.sha256")
     run("tar", "-xf", archive)

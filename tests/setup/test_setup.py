@@ -108,12 +108,26 @@ def test_an_environment_with_everything_serves_too(ready):
     assert run(ready, "--serve", "--check").returncode == 0
 
 
+def test_a_server_gets_the_extra_only_when_asked_and_keeps_it_at_its_next_start(ready):
+    (ready / "requirements.txt").write_text("no-such-test-tool==1\n")
+    (ready / "requirements-serve.txt").write_text("no-such-part==1\n")
+    assert "bin/bundle --suggest" in run(ready, "--serve", "--suggest").stderr
+    (ready / "requirements-suggest.txt").write_text(NOTHING_TO_INSTALL)  # what the environment was made from
+    assert run(ready, "--serve", "--suggest", "--check").returncode == 0
+    assert run(ready, "--serve", "--check").returncode == 0
+    (ready / "requirements-serve.txt").write_text(NOTHING_TO_INSTALL)
+    (ready / "requirements-suggest.txt").write_text("no-such-part==1\n")
+    assert run(ready, "--serve", "--check").returncode == 0
+    assert "requirements-suggest.txt" in run(ready, "--serve", "--suggest", "--check").stderr
+
+
 def test_the_pins_for_serving_are_those_of_the_tests_without_their_tools():
-    serving, testing = (
+    serving, suggesting, testing = (
         set(re.findall(r"^([\w-]+)==(\S+)", (settings.BASE_DIR / name).read_text(), re.M))
-        for name in ("requirements-serve.txt", "requirements.txt")
+        for name in ("requirements-serve.txt", "requirements-suggest.txt", "requirements.txt")
     )
-    assert serving < testing
+    assert serving < suggesting < testing
+    assert {"rapidocr", "sudachipy", "sudachidict-core"} <= dict(suggesting - serving).keys()
     assert {"django", "weasyprint"} <= dict(serving).keys()
     assert not {"pytest", "playwright", "mypy", "ruff", "moto"} & dict(serving).keys()
 

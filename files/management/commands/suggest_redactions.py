@@ -1,4 +1,4 @@
-"""墨塗りの候補 for files, without a case (docs/blackout.md)."""
+"""墨塗りの候補 for files, without a case (docs/suggest-redactions.md)."""
 
 import json
 from argparse import ArgumentParser

@@ -1,0 +1,62 @@
+"""Small originals, and pages that are already read."""
+
+import subprocess
+from functools import cache
+from io import BytesIO
+
+import pikepdf
+from PIL import Image
+from weasyprint import HTML
+
+from files.blackout.characters import Character, PageText
+from files.blackout.geometry import Box, Size, turned
+
+WIDTH, HEIGHT = 300, 200  # points
+
+
+@cache
+def pdf(body="<p>隣人の見本　花子さん</p><p>電話は090-0123-4567です。</p>"):
+    style = f'@page {{size: {WIDTH}pt {HEIGHT}pt; margin: 30pt}} body {{font: 11pt "BIZ UDGothic"; margin: 0}}'
+    return HTML(string=f'<html lang="ja"><style>{style}</style>{body}').write_pdf()
+
+
+def changed(content, change):
+    out = BytesIO()
+    with pikepdf.open(BytesIO(content)) as opened:
+        change(opened)
+        opened.save(out)
+    return out.getvalue()
+
+
+def with_entries(content, **entries):
+    def change(opened):
+        for key, value in entries.items():
+            opened.pages[0].obj[f"/{key}"] = value
+
+    return changed(content, change)
+
+
+def drawn(content, dpi=200):
+    """The first page, by poppler alone."""
+    done = subprocess.run(["pdftoppm", "-gray", "-l", "1", "-r", str(dpi), "-"], input=content, capture_output=True)
+    return Image.open(BytesIO(done.stdout))
+
+
+def saved(picture, kind, **options):
+    out = BytesIO()
+    picture.save(out, kind, **options)
+    return out.getvalue()
+
+
+def read(*lines, how="text", turn=0, rules=()):
+    """A page with these lines in a font of 10 points; ASCII is half as wide."""
+    characters = []
+    for row, line in enumerate(lines):
+        x = 20.0
+        for letter in line:
+            width = 5 if letter.isascii() else 10
+            if not letter.isspace():
+                box = Box(x, 20 + 16 * row, x + width, 30 + 16 * row)
+                characters.append(Character(letter, turned(box, Size(900, 900), turn), row))
+            x += width
+    return PageText(characters, how, rules=list(rules))

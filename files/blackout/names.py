@@ -106,7 +106,7 @@ def _stands_alone(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
     if re.fullmatch(f"{_A}+|[A-Za-z]+", word):
         return len(word) > 1 and not re.search(f"{_A}|[A-Za-z]", before[-1:] + text[end : end + 1])
     if len(word) == 1:
-        is_free = not re.search(rf"[{KANJI}\d]$", before) or re.search(f"(?:{_ROLES})$", before)
+        is_free = not re.search(rf"[{KANJI}\d]$", before) or bool(re.search(f"(?:{_ROLES})$", before))
         follows = re.compile(rf"[はがをにとものへ、。() ]|から|より|$|{_HONORIFIC}").match(text, end)
         return bool(is_free and follows) and not text.startswith(("が丘", "の丘"), end)
     return not any(

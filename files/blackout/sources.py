@@ -87,7 +87,7 @@ class PdfSource(Source):
     def draw(self, numbers: Sequence[int], dpi: float, *, colour: bool) -> Iterator[Image.Image]:
         """One pdftoppm for each stretch of pages; it ignores /UserUnit, so the resolution makes up for that."""
 
-        if [number for number in numbers if self._trim(self.pages[number - 1])]:
+        if [number for number in numbers if self._trim(number)]:
             self._rewrite()
 
         def stretch(place: tuple[int, int]) -> tuple[int, float]:
@@ -102,8 +102,10 @@ class PdfSource(Source):
                 for number in pages:
                     yield self._next(cast(IO[bytes], drawing.stdout), number, dpi, "RGB" if colour else "L")
 
-    def _trim(self, page: pikepdf.Page) -> bool:
+    def _trim(self, number: int) -> bool:
         """Cut a CropBox that reaches beyond the sheet, of which poppler would draw more than other viewers."""
+        self.size(number)  # refuses a page that is not there
+        page = self.pages[number - 1]
         media, crop = (transformed((1, 0, 0, 1, 0, 0), box) for box in (page.mediabox, page.cropbox))
         if is_beyond := crop.width > media.width + 0.1 or crop.height > media.height + 0.1:
             page.CropBox = list(crop.within(media).sides)

@@ -1,7 +1,6 @@
 """`manage doctor`, the files of deploy/ for this installation, and the file of variables."""
 
 import json
-import socket
 import subprocess
 import sys
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -18,6 +17,7 @@ from nerima_privacy import cli
 from operations.deployment import system_files, variables
 from operations.deployment.system_files import NGINX, SystemFiles
 from operations.diagnosis import connections, database, machine
+from tests.setup.ports import free_port
 
 FILES = SystemFiles(configured.BASE_DIR, is_installed=False)
 KEY = "age1" + "q" * 58
@@ -47,9 +47,8 @@ def test_each_fault_is_named_with_its_way_out_and_the_other_checks_go_on(setting
     monkeypatch.setattr(system_files, "SYSTEM_CONFIGURATION", tmp_path)
     monkeypatch.setattr(machine.shutil, "which", lambda name: None if name == "age" else name)
     said = StringIO()
-    with socket.socket() as closed, pytest.raises(SystemExit, match="1"):
-        closed.bind(("127.0.0.1", 0))
-        settings.EMAIL_PORT = closed.getsockname()[1]
+    settings.EMAIL_PORT = free_port()
+    with pytest.raises(SystemExit, match="1"):
         call_command("doctor", format="json", stdout=said)
     checks = {one["code"]: (one["state"], "".join(one["messages"])) for one in json.loads(said.getvalue())["checks"]}
     assert {code for code, (state, _) in checks.items() if state == "error"} == {"packages", "operation", "mail"}

@@ -109,11 +109,12 @@ def test_an_environment_with_everything_serves_too(ready):
 
 
 def test_the_pins_for_serving_are_those_of_the_tests_without_their_tools():
-    serving, testing = (
-        set(re.findall(r"^([\w-]+)==(\S+)", (settings.BASE_DIR / name).read_text(), re.M))
-        for name in ("requirements-serve.txt", "requirements.txt")
+    serving, ldap, suggest, testing = (
+        set(re.findall(r"^([\w-]+)==(\S+)", (settings.BASE_DIR / f"requirements{name}.txt").read_text(), re.M))
+        for name in ("-serve", "-ldap", "-suggest", "")
     )
-    assert serving < testing
+    assert serving | ldap | suggest < testing
+    assert {"python-ldap", "rapidocr", "sudachipy"} <= dict((ldap | suggest) - serving).keys()
     assert {"django", "weasyprint"} <= dict(serving).keys()
     assert not {"pytest", "playwright", "mypy", "ruff", "moto"} & dict(serving).keys()
 

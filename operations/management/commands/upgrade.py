@@ -9,6 +9,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError
 from django.utils import timezone
 
+from common import newer
 from history.anchors import Anchor
 from history.errors import DomainError
 from operations import upgrade
@@ -17,6 +18,7 @@ from operations.diagnosis import report
 from operations.diagnosis.machine import is_production
 from operations.stopping import tidy_on_term
 
+ALREADY = "表は既にこの版のものでした。以前の版に戻すには、表を更新する前のバックアップを使います（docs/guide.md）。"
 UNCHANGED = "データは変更していません。"
 
 
@@ -52,10 +54,11 @@ class Command(BaseCommand):
         except (DatabaseError, DomainError, OSError) as refusal:
             raise CommandError(f"更新前のバックアップに失敗しました。{UNCHANGED}{refusal}") from refusal
         self._say(f"更新前のバックアップ：{backup}")
+        way_back = ALREADY if newer.is_migrated() else upgrade.way_back(backup, has_own_key=not recipients)
         try:
             self._upgrade(Anchor.now(now))
         finally:
-            self._say(upgrade.way_back(backup, has_own_key=not recipients))
+            self._say(way_back)
 
     def _check(self, *, may_run: bool) -> None:
         results = list(report.results(one for one in report.BEFORE_UPGRADE if not (may_run and one.code == "stopped")))
@@ -70,7 +73,7 @@ class Command(BaseCommand):
                 work()
             except (CommandError, DatabaseError, DomainError, OSError) as error:
                 raise CommandError(
-                    f"{name}に失敗しました（{error}）。原因を解消して再実行するか、今回のバックアップで戻してください。"
+                    f"{name}に失敗しました（{error}）。原因を解消して再実行するか、最初の実行のバックアップで戻してください。"
                 ) from error
         self._say(f"版 {settings.RELEASE} に更新しました。履歴に異常はありません。サービスを起動してください。")
 

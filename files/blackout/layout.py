@@ -1,0 +1,220 @@
+"""How the characters of a page hang together: cells, rows, and passages that run on over wrapped lines.
+
+Cells are measured in a frame in which their text runs to the right and the next line lies below. So vertical writing,
+turned pages and skewed scans need no rules of their own.
+"""
+
+import unicodedata
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from itertools import groupby, pairwise
+from statistics import median, median_low
+
+from files.blackout.characters import PageText, folded_character
+from files.blackout.geometry import Box, Size, around, turned
+
+_APART = 1.6  # em between two cells; a full-width space stays inside one
+_NEXT_LINE = 2.6  # em from a line to the next, at most
+_PROSE = 18  # characters: a shorter line is a value in a table
+_LONGEST = 8000  # characters of a passage; the dictionary takes no more at once
+
+
+@dataclass(eq=False)
+class Cell:
+    """Characters that stand together on one line: their places in the page's list, and their boxes in the frame."""
+
+    places: list[int]
+    boxes: list[Box]
+    turn: int  # from the page to the frame
+    row: list["Cell"] = field(default_factory=list, repr=False)  # from left to right, with itself
+    below: list["Cell"] = field(default_factory=list, repr=False)  # the next row
+
+    @cached_property
+    def box(self) -> Box:
+        """Around all of it."""
+        return around(self.boxes)
+
+    @cached_property
+    def em(self) -> float:
+        """The size of its characters."""
+        return max(1.0, median(box.height for box in self.boxes))
+
+    def rows_below(self) -> Iterator[list["Cell"]]:
+        """From the next one down."""
+        row = self.below
+        while row:
+            yield row
+            row = row[0].below
+
+
+@dataclass(frozen=True)
+class Passage:
+    """The folded text of one cell or of wrapped ones, with a space at each gap, and the places behind each letter."""
+
+    text: str
+    places: Sequence[tuple[int, ...]]
+    cells: Sequence[Cell]
+
+    def at(self, start: int, end: int) -> tuple[int, ...]:
+        """The places of the characters of `text[start:end]`."""
+        return tuple(dict.fromkeys(place for letter in self.places[start:end] for place in letter))
+
+
+class Layout:
+    """Of one page."""
+
+    def __init__(self, page: PageText) -> None:
+        self.page = page
+        self.cells = cells_of(page)
+
+    @cached_property
+    def alone(self) -> dict[Cell, Passage]:
+        """Each cell by itself."""
+        return {cell: self.passage([cell]) for cell in self.cells}
+
+    @cached_property
+    def passages(self) -> list[Passage]:
+        """Every cell once, joined with those that seem to continue it."""
+        passages, taken = [], set[Cell]()
+        for cell in self.cells:
+            if cell in taken:
+                continue
+            chain, length = [cell], len(cell.places)
+            while length < _LONGEST and (following := self._continuation(chain[-1])) and following not in taken:
+                chain.append(following)
+                length += len(following.places)
+            taken.update(chain)
+            passages.append(self.passage(chain) if len(chain) > 1 else self.alone[cell])
+        return passages
+
+    def passage(self, cells: Sequence[Cell]) -> Passage:
+        """These cells as one text."""
+        letters: list[str] = []
+        places: list[tuple[int, ...]] = []
+        for cell in cells:
+            for place, is_spaced in zip(cell.places, self._spaces(cell), strict=True):
+                if is_spaced:
+                    letters.append(" ")
+                    places.append(())
+                for letter in folded_character(self.page.characters[place].text):
+                    if letters and unicodedata.combining(letter):  # the ﾞ of half-width kana
+                        letters[-1] = unicodedata.normalize("NFC", letters[-1] + letter)[0]
+                        places[-1] += (place,)
+                    else:
+                        letters.append(letter)
+                        places.append((place,))
+        return Passage("".join(letters), places, cells)
+
+    def _spaces(self, cell: Cell) -> list[bool]:
+        """Whether a space stands before each character; letters that are spread evenly have none."""
+        gaps = [(after.left - before.right) / cell.em for before, after in pairwise(cell.boxes)]
+        usual = median_low(gaps) if len(gaps) > 1 else 0.0
+        return [False, *(gap - usual > (0.17 if self.page.how == "text" else 0.33) for gap in gaps)]
+
+    def is_ruled(self, cell: Cell, reach: float) -> bool:
+        """Whether a rule stands within so many em after the cell's end, or with a negative reach before its start."""
+        x, y = self.page.characters[cell.places[-1 if reach > 0 else 0]].box.middle
+        across, down = turned(Box(1, 0, 1, 0), Size(0, 0), -cell.turn).middle
+        end = x + across * reach * cell.em, y + down * reach * cell.em
+        return any(rule.parts((x, y), end) for rule in self.page.rules)
+
+    def _continuation(self, cell: Cell) -> Cell | None:
+        """The cell under a line that fills its column."""
+        following, length = _under(cell), len(cell.places)
+        if not following or length < 2 or self.page.characters[cell.places[-1]].text == "。":
+            return None
+        is_prose = length >= _PROSE
+        if _is_parted(self.page, cell.places[0], following.places[0]):  # but for prose on ruled paper
+            return following if is_prose and len(cell.row) == len(following.row) == 1 else None
+        is_word = self.page.characters[following.places[0]].text.isascii()  # which is not broken
+        if self.is_ruled(cell, 2.8 + is_word * min(6, following.box.width / cell.em)):
+            return following
+        is_next_record = len(following.row) >= max(2, len(cell.row))
+        if not is_prose and (length < 4 or is_next_record or abs(following.box.left - cell.box.left) > 3 * cell.em):
+            return None
+        return following if cell.box.right > following.box.right - 2.5 * cell.em else None
+
+
+def in_reading_order(page: PageText) -> PageText:
+    """Row by row, with one `line` for each cell."""
+    cells = enumerate(cells_of(page))
+    return replace(
+        page, characters=[page.characters[at]._replace(line=line) for line, cell in cells for at in cell.places]
+    )
+
+
+def _under(cell: Cell) -> Cell | None:
+    box, em = cell.box, cell.em
+    for row in cell.rows_below():
+        if row[0].box.middle[1] - box.middle[1] > _NEXT_LINE * em:
+            break
+        if near := [one for one in row if one.box.left < box.right - em and one.box.right > box.left - em / 2]:
+            return min(near, key=lambda one: abs(one.box.left - box.left))
+    return None
+
+
+def _is_parted(page: PageText, one: int, other: int) -> bool:
+    ends = page.characters[one].box.middle, page.characters[other].box.middle
+    return any(rule.parts(*ends) for rule in page.rules)
+
+
+def cells_of(page: PageText) -> list[Cell]:
+    """In reading order; first those that run in the page's main direction."""
+    characters = page.characters
+    runs = [list(run) for _, run in groupby(range(len(characters)), lambda place: characters[place].line)]
+    turns = [_turn(characters[run[0]].box, characters[run[-1]].box) if len(run) > 1 else None for run in runs]
+    weights = Counter(turn for run, turn in zip(runs, turns, strict=True) for _ in run if turn is not None)
+    order = [turn for turn, _ in weights.most_common()] or [0]
+    by_turn = defaultdict(list)
+    for run, turn in zip(runs, turns, strict=True):
+        own = order[0] if turn is None else turn
+        by_turn[own].append(Cell(run, [turned(characters[place].box, Size(0, 0), own) for place in run], own))
+    return [cell for turn in order for row in _rows(_levelled(by_turn[turn]), page) for cell in row]
+
+
+def _turn(first: Box, last: Box) -> int:
+    """The turn after which a run goes to the right."""
+    x, y = (end - start for start, end in zip(first.middle, last.middle, strict=True))
+    return (0 if x >= 0 else 180) if abs(x) >= abs(y) else (270 if y > 0 else 90)
+
+
+def _levelled(runs: list[Cell]) -> list[Cell]:
+    """Without the skew of a scan."""
+    ends = [(run.boxes[0].middle, run.boxes[-1].middle) for run in runs if run.box.width > 5 * run.em]
+    slopes = [(y1 - y0) / (x1 - x0) for (x0, y0), (x1, y1) in ends if x1 > x0]
+    slope = median(slopes) if slopes else 0.0
+
+    def level(box: Box) -> Box:
+        x, y = slope * box.middle[1], -slope * box.middle[0]
+        return Box(box.left + x, box.top + y, box.right + x, box.bottom + y)
+
+    return [Cell(run.places, list(map(level, run.boxes)), run.turn) for run in runs]
+
+
+def _rows(runs: list[Cell], page: PageText) -> list[list[Cell]]:
+    lines: list[list[Cell]] = []
+    for run in sorted(runs, key=lambda run: run.box.middle[1]):
+        if lines and run.box.middle[1] - lines[-1][0].box.middle[1] < 0.55 * max(run.em, lines[-1][0].em):
+            lines[-1].append(run)
+        else:
+            lines.append([run])
+    rows = [_cells(line, page) for line in lines]
+    for row, below in pairwise([*rows, []]):
+        for cell in row:
+            cell.row, cell.below = row, below
+    return rows
+
+
+def _cells(runs: list[Cell], page: PageText) -> list[Cell]:
+    """The runs of one row, cut and joined by their gaps and the rules in those."""
+    cells: list[Cell] = []
+    for run in sorted(runs, key=lambda run: run.box.left):
+        for place, box in zip(run.places, run.boxes, strict=True):
+            gap = (box.left - cells[-1].boxes[-1].right) / run.em if cells else _APART
+            if not -2 < gap < _APART or (gap > 0 and _is_parted(page, cells[-1].places[-1], place)):
+                cells.append(Cell([], [], run.turn))
+            cells[-1].places.append(place)
+            cells[-1].boxes.append(box)
+    return cells

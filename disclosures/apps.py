@@ -17,6 +17,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.disposing import register_requests
         from disclosures.letters.paper_kind import LETTERS
         from disclosures.models import ClosedDay, TermPolicy
+        from disclosures.redaction.jobs import register_redaction
         from disclosures.search import register_documents
         from disclosures.services.deadlines import recount_all, recount_rolling
         from disclosures.services.names import register_guard
@@ -42,6 +43,7 @@ class DisclosuresConfig(AppConfig):
         register_shares()
         register_erasure()
         register_jobs()
+        register_redaction()
         register_requests()
         housekeeping.register(lambda now: remind_request_ends(timezone.localdate(now)), "開示等請求の期限の通知")
         register_letters()

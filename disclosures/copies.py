@@ -24,9 +24,10 @@ class UnfitCopy(DomainError):
 
 @dataclass(frozen=True)
 class FitCopy:
-    """検査に通った写し, by its SHA-256; `fit_copy` makes it."""
+    """検査に通った写し, by its SHA-256; `fit_copy` makes it. `is_approved`: it stands for the copies made here."""
 
     digest: str
+    is_approved: bool = False
 
 
 class CheckedElsewhere(FileRefused):

@@ -5,6 +5,7 @@ from disclosures.admin import excess_warning, lacking_terms
 from disclosures.forms.policies import TermPolicyForm
 from disclosures.models import (
     ClosedDay,
+    CopyPolicy,
     CountingPolicy,
     DayBand,
     FeeSchedule,
@@ -40,6 +41,13 @@ register(
         Group.DISCLOSURES,
         "条例などで定める開示請求の手数料、写しの費用、納付方法および減免です。",
         ["payment", "request_fee", "sheet_cost"],
+    ),
+    Master(
+        "copy-policies",
+        CopyPolicy,
+        Group.DISCLOSURES,
+        "墨塗りした写しを、作成者とは別の職員が確認するかどうかです。登録がないときは、確認が必要です。",
+        [Column("方針", str), "source_note"],
     ),
     Master(
         "requester-kinds",

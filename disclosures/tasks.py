@@ -6,13 +6,14 @@ from functools import cached_property
 from typing import Any
 
 from django.db.models import F, QuerySet
-from django.urls import reverse_lazy
+from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
 from disclosures import related_rows
-from disclosures.models import DisclosureRequest, Referral, RequestStatus
+from disclosures.models import Copy, CopyState, DisclosureRequest, Document, Referral, RequestStatus
 from disclosures.narrowing import KEPT_ENOUGH
 from disclosures.office_days import OfficeDays
+from disclosures.redaction.drafts import Draft
 from disclosures.steps import steps_of
 from disclosures.terms import STATUTORY_MAXIMUM
 from organization import rules
@@ -82,6 +83,27 @@ class RequestsToErase(TaskSource):
 
     def rows(self) -> QuerySet:
         return DisclosureRequest.objects.kept_long_enough(self.day)
+
+
+@register
+class CopiesToCheck(TaskSource):
+    code, title, order = "copies", "確認待ちの写し", 22
+    actions = ("approve_copy",)
+    counted_in, case_field, is_computed = "request_list", "case", True
+    button, assumed_days, related = "確認", 7, ["case__key", "outcome"]
+    queryset = Document.objects.standing().filter(
+        pk__in=Copy.objects.filter(state=CopyState.WAITING).values("document")
+    )
+
+    def read(self, rows: QuerySet) -> list[Document]:
+        """Not a void copy, and not one's own."""
+        return [row for row in super().read(rows) if Draft(row).may_approve(self.user)]
+
+    def key(self, item: Document) -> int:
+        return item.case_id
+
+    def task(self, row: Document) -> Task:
+        return Task(f"{row}の写し", reverse("view_copy", args=[row.pk]), state=("submitted", "確認待ち"))
 
 
 @register

@@ -3,6 +3,7 @@
 from django.urls import path
 
 from disclosures.appeals import views as appeals
+from disclosures.redaction import urls as redaction_urls
 from disclosures.views import (
     afterwards,
     case,
@@ -89,6 +90,8 @@ urlpatterns += in_menu(
     path("referrals/<int:pk>/return/", referring.ReturnReferralView.as_view(), name="return_referral"),
     path("referrals/<int:pk>/remove/", referring.RemoveReferralView.as_view(), name="remove_referral"),
 )
+
+urlpatterns += redaction_urls.urlpatterns
 
 # 対象文書と決定.
 urlpatterns += in_menu(

@@ -14,6 +14,7 @@ from disclosures.forms.parts import day_box, suggest_due, text_box
 from disclosures.forms.redaction import RedactionForm
 from disclosures.models import DisclosureRequest, Method, Outcome, SpecialBasis
 from disclosures.recipients import Recipient, recipients_of
+from disclosures.redaction.forms import PreparedCopyMixin
 from disclosures.services.documents import undecided
 from disclosures.services.executing import EXECUTION_FIELDS
 from files.errors import FileRefused
@@ -75,7 +76,7 @@ class AnswerThirdPartyForm(CaseForm):
     opinion = text_box("意見", required=False)
 
 
-class ExecuteDisclosureForm(RedactionForm, CaseForm):
+class ExecuteDisclosureForm(PreparedCopyMixin, RedactionForm, CaseForm):
     """開示の実施; a copy that leaves as a file is examined before anything is saved, one on paper if it is chosen.
 
     A browser sends no file twice by itself: of a copy found fit `examined` carries the signed digest, so that nobody
@@ -99,8 +100,9 @@ class ExecuteDisclosureForm(RedactionForm, CaseForm):
         "paid_on": "後で登録できます",
     }
 
-    def __init__(self, *args: Any, outcome: Outcome, on: date, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, outcome: Outcome, on: date, actor: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.offer_copies(outcome, actor, on)
         self._salt = f"disclosures.examined-copy.{outcome.pk}"
         self.findings: list[Finding] = []
         self.fields["file"].required = False
@@ -137,7 +139,7 @@ class ExecuteDisclosureForm(RedactionForm, CaseForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        given = self.cleaned_data | {"fee": self.cleaned_data["fee"] or 0}
+        given = self.cleaned_data | {"fee": self.cleaned_data["fee"] or 0} | self.prepared_values()
         values = {name: given[name] for name in EXECUTION_FIELDS}
         return {"values": values, "copy": given["file"], "is_late_excused": given["is_late_excused"]}
 

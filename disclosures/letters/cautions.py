@@ -10,6 +10,7 @@ from disclosures.letters import offer, reasons
 from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import DisclosureRequest, Letter, LetterKind
+from disclosures.redaction import letters as redaction
 from organization.municipality import organ_name
 
 
@@ -17,6 +18,7 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """About a draft, a sentence each."""
     yield from reasons.doubts(letter, words)
     yield from papers.doubts(letter, words)
+    yield from redaction.cautions(letter, words)
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
     if absent := "と".join(label for label, text in _contact().items() if text not in written):
         yield f"問合せ先に、設定されている{absent}がありません。必要なときは、編集するか下書きを再作成してください。"

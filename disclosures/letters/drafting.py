@@ -21,6 +21,7 @@ from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
 from disclosures.outcomes import SHOWING
+from disclosures.redaction.letters import pages_told
 from printing.catalog import Layout
 from printing.errors import BrokenLayout, NoLayout
 from printing.letterhead import SEAL
@@ -121,6 +122,8 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
         words["lead"] = f"{facts['ruled_on']}付けの裁決に基づき、{words['lead']}"
         words["decision"] = papers.drafted_from(letter)
         papers.add_changes(letter, words["sections"])
+    if pages := pages_told(letter):
+        words["marks"] = pages
     if tells_disclosure(letter) and (first := waiting.first_day(letter)):
         for section in words["sections"]:
             if section["key"] == waiting.EXECUTION:

@@ -35,6 +35,7 @@ from disclosures.models import (
 )
 from disclosures.outcomes import words_of
 from disclosures.recipients import untold
+from disclosures.redaction.letters import with_pages
 from disclosures.services.deadlines import deadline_of, policy_of, unextended_deadline_of
 from disclosures.terms import application_deadline
 from organization.models import Assignment, Department, Role
@@ -170,9 +171,10 @@ def _decision(letter: Letter, holders: Holders) -> Facts:
     withheld = list(case.withholdings.standing().filter(document__in=documents).select_related("ground"))
     withheld.sort(key=lambda row: (numbers[row.document_id], row.position, row.pk))
     no_article = TO_FILL if is_outside_the_act(case, letter.organ) else ""
+    paged, by_key = with_pages(letter), {document.pk: document for document in documents}
+    parts = {row.pk: paged(by_key[row.document_id], row.opened("part"), row.ground) for row in withheld}
     rows = [
-        (numbers[row.document_id], row.opened("part"), _article(row) or no_article, row.opened("reason"))
-        for row in withheld
+        (numbers[row.document_id], parts[row.pk], _article(row) or no_article, row.opened("reason")) for row in withheld
     ]
     return {
         "decided_on": format_date(outcome.decided_on),
@@ -218,8 +220,9 @@ def _new_decision(letter: Letter, appeal: Appeal) -> Facts:
     """What the decision after its ruling withholds and why; nothing where it was not entered."""
     no_article = TO_FILL if is_outside_the_act(letter.case, letter.organ) else ""
     numbers = {document: number for number, document in enumerate(documents_of(appeal), 1)}
+    paged = with_pages(letter)
     rows = [
-        (numbers.get(one.document, 1), one.part, one.ground.article if one.ground else no_article, one.reason)
+        (numbers.get(one.document, 1), paged(*one[:3]), one.ground.article if one.ground else no_article, one.reason)
         for one in parts_after(appeal)
     ]
     return {"withheld": _table(rows), "reason": _reason(letter, appeal.new_kind, appeal.opened("new_reason"), rows)}

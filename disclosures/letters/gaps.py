@@ -14,6 +14,7 @@ from disclosures.letters.days import ANNOUNCING, EXECUTE_ON, days_in
 from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, tells_disclosure, terms_told
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind
+from disclosures.redaction import letters as redaction
 from disclosures.services.deadlines import policy_of
 from disclosures.terms import open_day
 from organization.municipality import organ_name, signature
@@ -56,6 +57,7 @@ def gaps_of(letter: Letter, words: Words) -> list[Gap]:
     wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_wrong_offer(letter, words)]
     wrong += [*_no_period(letter, words), *_wrong_execution_day(letter, words)]
     wrong += [Gap(*fault) for fault in papers.faults(letter, words)]
+    wrong += [Gap(*fault) for fault in redaction.quotations(letter, words)]
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
 
 
@@ -133,6 +135,8 @@ def why_outdated(letter: Letter, words: Words) -> str:
         return "下書きの作成後に、情報を保有する実施機関が変わりました。"
     if writers and words.get("decision", "") != papers.drafted_from(letter):
         return "下書きの作成後に、裁決に基づく決定の内容が変わりました。"
+    if writers and redaction.has_wrong_pages(letter, words):
+        return "下書きの作成後に、墨塗りのあるページが変わりました。"
     if writers and words.get("terms", terms_told(letter)) != terms_told(letter):
         return "下書きの作成後に、決定の期限が変わりました。"
     return ""

@@ -170,6 +170,21 @@ class Document(AboutRequest, TrackedModel):
     def __str__(self) -> str:
         return f"{self.case.number}の文書{self.position + 1}"
 
+    def get_absolute_url(self) -> str:
+        """The page of its originals and its copy."""
+        return reverse("view_document", args=[self.pk])
+
+    @classmethod
+    def owned_by(cls, departments: Iterable[int]) -> Q:
+        """Of the department whose answer names it; another that was asked does not see it."""
+        return Q(referral__department__in=departments, referral__is_removed=False)
+
+    @classmethod
+    def addressed_to(cls, departments: Iterable[int]) -> Q:
+        """Those of which the office's staff in one of `departments` has handed in a copy."""
+        copies = cls._meta.get_field("copies").related_model
+        return Q(pk__in=copies.objects.filter(copies.made_in(departments)).values("document"))
+
 
 class Withholding(AboutRequest, TrackedModel):
     """不開示部分: which part of a document is withheld, on which ground, and why."""

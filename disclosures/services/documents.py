@@ -151,6 +151,8 @@ def _write_withheld(document: Document, withheld: Sequence[Held], actor: Actor, 
 
 
 def _drop(document: Document, actor: Actor, action: str) -> None:
+    if document.originals.standing().exists():
+        raise ValidationError(f"「{document.opened('title')}」には原本があります。先に原本を取り消してください。")
     for row in (*document.withholdings.standing(), document):
         row.is_removed = True
         row.save_as(actor, action=action)

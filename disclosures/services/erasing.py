@@ -15,6 +15,7 @@ from common.wareki import format_date
 from disclosures.models import DisclosureRequest, Erasure
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.open_points import refusals
+from disclosures.redaction import storage
 from disclosures.services import names
 from disclosures.services.closing import AlreadyErased, NotFinished
 from disclosures.services.rows import locked
@@ -69,6 +70,7 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
     rows = list(_sealed(case))
     tokens = [token for _, texts in rows for token in texts]
     items = [f"{name}　{count}件" for name, count in Counter(name for name, _ in rows).items()]
+    items += storage.erase(case, action=action, actor=actor)
     if kept := issued.discard_under(case.key, action=action, actor=actor, at=timezone.now()):
         items.append(f"発出した通知書等のPDF　{len(kept)}件")
     items += _forget_traces(case)

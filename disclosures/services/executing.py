@@ -14,6 +14,7 @@ from disclosures.appeals.rules import parties_of, rulings_on
 from disclosures.copies import FitCopy
 from disclosures.letters.days import announced_days
 from disclosures.models import AppealParty, Execution, Method, Outcome
+from disclosures.redaction.handover import hand_over
 from disclosures.services.deadlines import policy_of
 from disclosures.services.entries import enter, write
 from disclosures.services.rows import locked_row, require_day
@@ -63,6 +64,8 @@ def execute_disclosure(
     _check_payment(outcome, values["fee"], values["paid_on"], on)
     given = {**values, "outcome": outcome, "copy_digest": copy.digest if copy else ""}
     row, _is_new = enter(Execution(case=outcome.case), actor, "execute_disclosure", given, {})
+    if copy is not None:
+        hand_over(row, copy, actor)
     return row
 
 

@@ -34,6 +34,7 @@ _NO_TEXT = ("", STAND_IN)
 GENERATED = frozenset(
     {
         "Erasure.digest", "Erasure.items", "Erasure.remains", "Execution.copy_digest", "Letter.layout_code",
+        "Copy.digest",
         "DisposalItem.kind", "DisposalItem.number", "DisposalItem.title", "DisposalItem.remains",
     }
 )  # fmt: skip

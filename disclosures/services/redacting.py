@@ -13,6 +13,7 @@ from django.urls import reverse
 
 from common import scratch
 from disclosures.copies import note_fit
+from disclosures.redaction.handover import note_flattened
 from files.errors import TooIntricate
 from files.private import Expired, PrivateFolder
 from files.redaction import examine
@@ -82,6 +83,7 @@ def download_copy(folder: PrivateFolder, *, actor: User) -> bytes:
     rules.require_action(actor, "view_redaction")
     content = _required(folder, "copy")
     note_fit(content)
+    note_flattened(folder, content, actor)
     return content
 
 

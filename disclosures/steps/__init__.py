@@ -7,6 +7,7 @@ from datetime import date
 from disclosures.appeals import steps as appeals
 from disclosures.models import DisclosureRequest
 from disclosures.office_days import OfficeDays
+from disclosures.redaction import steps as redaction
 from disclosures.steps import afterwards, handling
 from disclosures.steps.progress import Progress
 from web.steps import Step
@@ -25,6 +26,7 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date) -> list
         *handling.third_parties(progress),
         *handling.decision(progress),
         *afterwards.notices(progress),
+        *redaction.copies(progress),
         *afterwards.execution(progress),
         *afterwards.fees(progress),
         *([] if is_ruled else recipients),

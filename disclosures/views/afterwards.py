@@ -39,7 +39,7 @@ class ExecuteDisclosureView(RowFormView):
     """What a copy still hides is shown with its places, and nothing is saved."""
 
     form_class = forms.ExecuteDisclosureForm
-    form_takes = {"outcome": "object", "on": "today"}
+    form_takes = {"outcome": "object", "on": "today", "actor": "user"}
     service = executing.execute_disclosure
     heading = "開示の実施"
     rows = "outcomes"

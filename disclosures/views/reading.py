@@ -4,9 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 
-from disclosures.models import DisclosureRequest, Outcome, Withholding
+from disclosures.kinds import RequestKind
+from disclosures.models import DisclosureRequest, Original, Outcome, Withholding
 from history.casekeys import CaseKeyErased
 
 ERASED = "（消去済）"
@@ -40,11 +41,14 @@ class ShownDocument:
     pages: int | None
     outcome: Outcome | None
     withheld: list[ShownPart]
+    url: str = ""  # of its originals, for who may open them
+    has_originals: bool = False
 
 
 def documents_shown(case: DisclosureRequest, documents: QuerySet, *, reads: bool) -> list[ShownDocument]:
     """対象文書 with their 不開示部分; two statements."""
-    rows = list(documents.select_related("outcome"))
+    attached = Exists(Original.objects.standing().filter(document=OuterRef("pk")))
+    rows = list(documents.select_related("outcome").annotate(has_originals=attached))
     parts: dict[int, list[ShownPart]] = {}
     for one in Withholding.objects.standing().filter(document__in=rows).select_related("ground"):
         one.case = case
@@ -63,4 +67,6 @@ def _document(
     case: DisclosureRequest, row: Any, number: int, withheld: Iterable[ShownPart], *, reads: bool
 ) -> ShownDocument:
     row.case = case
-    return ShownDocument(number, opened(row, "title", reads=reads), row.pages, row.outcome, list(withheld))
+    url = row.get_absolute_url() if reads and case.kind == RequestKind.DISCLOSURE and not case.erased_on else ""
+    title = opened(row, "title", reads=reads)
+    return ShownDocument(number, title, row.pages, row.outcome, list(withheld), url, row.has_originals)

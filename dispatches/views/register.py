@@ -12,7 +12,7 @@ from dispatches.register import marks_of, reused_numbers
 from dispatches.templatetags.dispatches import stage_chips
 from organization import rules
 from web.columns import DATE, Column
-from web.filters import ChipFilter, FiscalYearFilter, SearchFilter, SelectFilter
+from web.filters import ChipFilter, SearchFilter, SelectFilter, YearParameter
 from web.lists import ListView
 
 _WAITING = "waiting"
@@ -40,7 +40,7 @@ class DispatchListView(ListView):
     ]
     filters = [
         SearchFilter(label="件名、文書番号で検索", fields=("title", "number")),
-        FiscalYearFilter("year", "年度", field="paper_day"),
+        YearParameter(field="paper_day"),
         SelectFilter("kind", "種類"),
         SelectFilter("organ", "実施機関", pattern=".{1,130}"),
         ChipFilter("status", choices=[(_WAITING, "決裁の手続中"), *((one, one.label) for one in OUT)]),

@@ -26,6 +26,7 @@ from disclosures.services import closing, corrections, deciding, executing, rece
 from disclosures.services.documents import Found, Held
 from disclosures.services.people import Proof
 from history.writing import SYSTEM
+from home.demo.originals import attach_record
 from home.demo.scenario import Scenario, letter, token
 from organization.demo import SAMPLE
 from registry.demo import MARK
@@ -123,6 +124,8 @@ def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any],
     referring.answer_referral(
         referral, is_held=True, found=[found], opinion="", lock=referral.lock, on=day, actor=SYSTEM
     )
+    if item["stage"] == "answered":
+        attach_record(case.documents.get(), case.identity.opened("name"), day)
     if item["stage"] == "decided":
         day = scenario.ago(1)
         deciding.decide_request(

@@ -17,7 +17,7 @@ from signin.ldap import directory
 
 TIMEOUT = 10  # seconds
 _LOOP = "プロキシが X-Forwarded-Proto を送り、PROXY_SSL_HEADER がその名前になっているか確認してください。"
-_STATUSES = {
+_STATUSES: dict[int, str] = {
     HTTPStatus.MOVED_PERMANENTLY: f"転送が繰り返されます。{_LOOP}",
     HTTPStatus.BAD_REQUEST: "プロキシが Host を渡し、ALLOWED_HOSTS にその名前があるか確認してください。",
 }

@@ -25,10 +25,11 @@ _WAYS_OUT = {
 
 def check_connection() -> Iterator[Finding]:
     """Past the pool, which would only say that it waited in vain."""
+    driver = connection.Database  # type: ignore[attr-defined]
     try:
-        connection.Database.connect(**connection.get_connection_params()).close()
+        driver.connect(**connection.get_connection_params()).close()
         connection.introspection.table_names()
-    except (Error, connection.Database.Error) as error:
+    except (Error, driver.Error) as error:
         usual = "DATABASE_URL と VAR_DIR、データベースの起動（pg_lsclusters）を確認してください。"
         remedy = next((advice for said, advice in _WAYS_OUT.items() if said in str(error)), usual)
         yield Finding(f"データベースに接続できません（{first_line(error)}）。{remedy}")

@@ -38,6 +38,8 @@ from history.sealed import SealedField
 from history.snapshots import snapshot
 from operations.leaving import tables
 
+# By their first bytes: the originals of a request, and the text read from them.
+_NO_PDF = {b"\xff\xd8": "jpg", b"II": "tif", b"MM": "tif", b"{": "json"}
 _BATCH = 500
 
 
@@ -133,7 +135,9 @@ def _add_sealed_papers(archive: ZipFile) -> list[str]:
     papers = KeptPaper.objects.exclude(key=None).exclude(file=None).filter(file__discarded_at=None, key__erased_at=None)
     for paper in papers.select_related("file", "key").order_by("pk").iterator(_BATCH):
         try:
-            archive.writestr(f"papers/{paper.pk}.pdf", issued.content_of(paper), ZIP_STORED)
+            content = issued.content_of(paper)
+            suffix = next((suffix for start, suffix in _NO_PDF.items() if content.startswith(start)), "pdf")
+            archive.writestr(f"papers/{paper.pk}.{suffix}", content, ZIP_STORED)
         except ContentChanged:
             missing.append(paper.file.digest)
     return missing

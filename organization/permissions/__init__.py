@@ -14,6 +14,7 @@ from organization.permissions.notices import NOTICES
 from organization.permissions.organization import ORGANIZATION, REFERENCE
 from organization.permissions.public import PUBLIC_PAGES, PUBLISHED
 from organization.permissions.records import RECORDS
+from organization.permissions.redaction import REDACTION
 from organization.permissions.registry import FILES, REGISTRY
 from organization.permissions.reports import REPORTS
 from organization.permissions.signin import ACCESS_CHANGES, SIGN_IN
@@ -29,7 +30,7 @@ PARTS: dict[str, dict[str, Rule]] = {
     "records": RECORDS | SURVEYS,
     "councils": COUNCILS,
     "incidents": INCIDENTS,
-    "disclosures": DISCLOSURES,
+    "disclosures": DISCLOSURES | REDACTION,
     "dispatches": DISPATCHES,
     "assessments": ASSESSMENTS,
     "disposal": DISPOSALS,

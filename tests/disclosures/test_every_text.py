@@ -10,20 +10,27 @@ from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import connection, models
 from django.urls import reverse
+from django.utils import timezone
 from lxml import html
 
 from disclosures import urls
 from disclosures.models import (
     AppealEvent,
     AppealParty,
+    Copy,
     DisclosureRequest,
     EndReminder,
     Erasure,
     Look,
+    Mark,
     NewWithholding,
+    Original,
+    OriginalPage,
     RecipientNotice,
+    RedactionEdit,
     RequestCorrection,
 )
+from disclosures.redaction import storage
 from disclosures.services import names
 from disclosures.services.erasing import erase_request
 from disclosures.services.extending import extend_request
@@ -77,11 +84,22 @@ def a_full_request():
     row_of(case, AppealEvent, {"note": "反論"}, appeal=found.appeal, kind="rebuttal", happened_on=ON)
     row_of(case, NewWithholding, {"part": "氏名", "reason": "理由"}, appeal=found.appeal)
     letters.drafted(again(case), outcome=found.refused)
+    _blacked_out(again(case))
     row_of(case, Erasure, texts=0, digest="0")
     disposal = Disposal(fiscal_year=2030, department=department, drawn_up_on=ON).save_as(SYSTEM, action="load_demo")
     line = {"kind": "request", "document": case.pk, "title": "開示請求", "finished_on": ON}
     DisposalItem(disposal=disposal, department=department, **line).save_as(SYSTEM, action="load_demo")
     return again(case)
+
+
+def _blacked_out(case):
+    document, user = case.documents.standing().first(), person(Role.OFFICE)
+    file = storage.keep(storage.ORIGINAL, document, b"%PDF", SYSTEM)
+    original = row_of(case, Original, {"name": "a", "digest": "0"}, document=document, file=file, page_count=1)
+    page = row_of(case, OriginalPage, original=original, number=1, width=100, height=100)
+    row_of(case, Mark, {"content": "[[[0, 0, 1, 1]]]"}, page=page, state="suggested")
+    row_of(case, RedactionEdit, {"changes": "[]"}, document=document, made_at=timezone.now())
+    row_of(case, Copy, document=document, version=1, fingerprint=0, file=file, digest="0", sheets=1, maker=user)
 
 
 _rows, case = shared(a_full_request)
@@ -113,7 +131,7 @@ def test_each_column_and_each_reason_is_encrypted_or_refuses_the_name(case):
     assert unchecked == {
         "Erasure.digest", "Erasure.items", "Erasure.remains", "Execution.copy_digest", "Letter.layout_code",
         "DisposalItem.kind", "DisposalItem.number", "DisposalItem.title", "DisposalItem.remains",
-        "DisposalItem.destroyed_files",
+        "DisposalItem.destroyed_files", "Copy.digest",
     }, "only what no form has a field for"  # fmt: skip
 
 
@@ -134,7 +152,8 @@ def addresses(case):
     rows = sorted({pk for model in tables_of_a_request() for pk in model.objects.values_list("pk", flat=True)})
     for route in urls.urlpatterns:
         if hasattr(route.callback, "view_class") and "pk" in (parts := route.pattern.converters):
-            firsts = case.referrals.values_list("pk", flat=True) if "referrals/" in str(route.pattern) else [case.pk]
+            first = str(route.pattern).partition("/")[0]
+            firsts = getattr(case, first).values_list("pk", flat=True) if first.isalpha() else [case.pk]
             rest = [[row] for row in rows] if len(parts) > 1 else [[]]
             yield from (reverse(route.name, args=[first, *more]) for first in firsts for more in rest)
 

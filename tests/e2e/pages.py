@@ -55,6 +55,7 @@ from tests.e2e import (
     dispatch_pages,
     disposal_pages,
     letter_pages,
+    redaction_pages,
     report_pages,
     request_pages,
     sign_in_pages,
@@ -78,6 +79,7 @@ from tests.records.factories import migrated
 from tests.registry.factories import abolished_activity, registered_activity
 
 EXCUSED = {
+    **redaction_pages.EXCUSED,
     "health_live": "a word for machines",
     "health_ready": "a word for machines",
     "metrics": "counts for machines",
@@ -705,6 +707,7 @@ PARTS = [
     request_pages.requests,
     deciding_pages.deciding,
     letter_pages.letters,
+    redaction_pages.redaction,
     assessment_pages.assessments,
     report_pages.reports,
     sign_in_pages.sign_in,

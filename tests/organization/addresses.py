@@ -68,6 +68,7 @@ STANDS_ON = {
     "reports/carried-over/#": "reports.CarriedOverYear",
     "reports/matters/#": "reports.CommissionMatter",
     "requests/#": "disclosures.DisclosureRequest",
+    "requests/documents/#": "disclosures.Document",
     "requests/referrals/#": "disclosures.Referral",
     "supervision/#": "records.SupervisionEntry",
     "surveys/#": "records.Survey",

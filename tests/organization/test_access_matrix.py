@@ -39,6 +39,9 @@ SENT = pages.EXCUSED.keys() - OWN - PUBLIC_PAGES
 ROWS = {
     "approve_access_change": ("organization.AccessChange", "pk"),
     "reject_access_change": ("organization.AccessChange", "pk"),
+    "copy_picture": ("disclosures.Copy", "document", "sheets"),
+    "original_picture": ("disclosures.OriginalPage", "original__document", "pk"),
+    "page_characters": ("disclosures.OriginalPage", "original__document", "pk"),
     "download_file": ("files.StoredFile", "pk"),
     "own_attachment": ("records.PaperAttachment", "pk"),
     "read_notice": ("notices.Notice", "pk"),

@@ -30,7 +30,7 @@ RELEASED_WITHOUT_REASON = {
     "unschedule_proposal",
 }
 # Their services demand it: once the members are convened; sealed, out of the trail; once the table is published.
-REASON_IN_SERVICE = {"remove_agenda_item", "return_referral", "edit_yearly_table"}
+REASON_IN_SERVICE = {"remove_agenda_item", "return_referral", "return_copy", "edit_yearly_table"}
 # Edits that a state follows.
 MOVES_A_STATE = {"edit_documents": "a request is decided once no undecided document is left; remove_outcome opens it"}
 

@@ -8,7 +8,7 @@ from django.db import migrations, models
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("disclosures", "0008_course_of_an_appeal"),
+        ("disclosures", "0009_blacked_out_copies"),
         migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 

@@ -1,0 +1,89 @@
+"""The copies that 開示の実施 takes without an upload, and those that it refuses."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+from django.core.cache import cache
+from django.core.exceptions import ValidationError
+
+from disclosures.copies import FitCopy
+from disclosures.models import Copy, Execution, Outcome
+from disclosures.redaction.drafts import Draft
+from files.private import LIFETIME, Expired, PrivateFolder
+from files.storage import digest_of
+from history.writing import Actor
+from organization.models import User
+
+
+class Offer(NamedTuple):
+    """A copy that the form offers."""
+
+    copy: FitCopy
+    sheets: int
+    label: str
+
+
+def drafts_of(outcome: Outcome) -> list[Draft]:
+    """Of the decision's documents those with originals."""
+    attached = outcome.case.originals.standing().values("document")
+    return [Draft(one) for one in outcome.case.documents.standing().filter(outcome=outcome, pk__in=attached)]
+
+
+def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[Offer]:
+    """The approved copies as one, then the outside PDFs that the user has flattened and confirmed."""
+    if copies := _deliverable(drafts):
+        sheets = sum(copy.sheets for copy in copies)
+        yield Offer(
+            FitCopy(_digest(copies), is_approved=True), sheets, f"承認済みの写し（{len(copies)}文書、{sheets}枚）"
+        )
+    if user is None:
+        return
+    for key in cache.get(_flattened(user), []):
+        with suppress(Expired):
+            folder = PrivateFolder.of(user, key)
+            digest, sheets = folder.read_json("confirmed")
+            yield Offer(FitCopy(digest), sheets, f"「{folder.read_json('name')}」から作成した写し（{sheets}枚）")
+
+
+def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:
+    """Offer a flattened copy to who confirmed its pages, for as long as its folder lasts."""
+    folder.write_json("confirmed", [digest_of(content), folder.read_json("pages")])
+    keys = dict.fromkeys([str(folder.key), *cache.get(_flattened(user), [])])
+    cache.set(_flattened(user), list(keys)[:20], LIFETIME.total_seconds())
+
+
+def hand_over(execution: Execution, given: FitCopy, actor: Actor) -> None:
+    """Tie the approved copies to the execution of a locked request.
+
+    An uploaded file is refused where it is known to show too much: an earlier version, or an original itself.
+    Raises ValidationError.
+    """
+    case = execution.case
+    execution.outcome.case = case
+    drafts = drafts_of(execution.outcome)
+    current = _deliverable(drafts)
+    is_all = bool(current) and given.digest == _digest(current)
+    copies = current if is_all else [copy for copy in current if copy.digest == given.digest]
+    if not copies and (given.is_approved or case.copies.filter(digest=given.digest).exists()):
+        raise ValidationError("この写しは、現在の決定と墨塗りについて承認された写しではないため、交付できません。")
+    withholding = [draft.document for draft in drafts if draft.basis.parts]
+    if any(one.opened("digest") == given.digest for one in case.originals.standing().filter(document__in=withholding)):
+        raise ValidationError("このPDFは、墨塗りの前の原本です。墨塗りした写しを選択してください。")
+    for copy in copies:
+        if copy.execution_id != execution.pk:
+            copy.execution = execution
+            copy.save_as(actor, action="execute_disclosure")
+
+
+def _deliverable(drafts: Sequence[Draft]) -> list[Copy]:
+    return [draft.copy for draft in drafts if draft.copy and not draft.why_not_deliverable()]
+
+
+def _digest(copies: Sequence[Copy]) -> str:
+    """Of several, the digest of their digests."""
+    return copies[0].digest if len(copies) == 1 else digest_of("\n".join(copy.digest for copy in copies).encode())
+
+
+def _flattened(user: User) -> str:
+    return f"flattened-copies:{user.pk}"

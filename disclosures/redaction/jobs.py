@@ -1,0 +1,41 @@
+"""The two jobs. Their arguments, titles and messages hold numbers only."""
+
+from functools import partial
+
+from django.urls import reverse
+
+from disclosures.models import Document
+from disclosures.redaction import storage
+from disclosures.redaction.drafts import BURN, READ
+from disclosures.redaction.services.copies import burn_copy
+from disclosures.redaction.services.suggestions import read_waiting_pages
+from notices import jobs
+from notices.models import Job
+from notices.progress import Progress
+
+
+def register_redaction() -> None:
+    """Called once, while the application starts."""
+    storage.register_purposes()
+    jobs.register(READ, _read, name="原本の読取り", repeatable=True, cancellable=True)
+    jobs.register(BURN, _burn, name="交付用の写しの作成", repeatable=True, cancellable=True)
+
+
+def _read(job: Job, progress: Progress, document: int) -> None:
+    read_waiting_pages(_document(document), partial(_step, job, progress))
+    job.result_url = reverse("view_document", args=[document])
+
+
+def _burn(job: Job, progress: Progress, document: int, fingerprint: str) -> None:
+    burn_copy(_document(document), int(fingerprint), job.owner, partial(_step, job, progress))
+    job.result_url = reverse("view_copy", args=[document])
+
+
+def _document(pk: int) -> Document:
+    document: Document = Document.objects.select_related("case__key", "outcome").get(pk=pk)
+    return document
+
+
+def _step(job: Job, progress: Progress, done: int, total: int) -> None:
+    jobs.go_on(job)
+    progress.step(done, total)

@@ -1,0 +1,79 @@
+"""What the notice of a decision takes from the marks: the pages of each withheld part, never their words.
+
+Pages are named once all of a document's pages are checked. Until then the notice goes without, and waits for nothing.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from itertools import groupby
+from typing import Any
+
+from disclosures.holders import Holders
+from disclosures.models import Document, Ground, Letter, LetterKind
+from disclosures.redaction.drafts import Draft
+from disclosures.redaction.marks import quoted
+from disclosures.redaction.parts import part_key
+
+_QUOTING = ("documents", "withheld", "reason")  # the sections that describe what is withheld
+_SHORTEST_RANGE = 3
+
+
+def page_list(numbers: Iterable[int]) -> str:
+    """「1、3～5、8」."""
+    runs = [[number for _, number in run] for _, run in groupby(enumerate(sorted(numbers)), lambda at: at[1] - at[0])]
+    return "、".join(
+        f"{run[0]}～{run[-1]}" if len(run) >= _SHORTEST_RANGE else "、".join(map(str, run)) for run in runs
+    )
+
+
+def pages_told(letter: Letter) -> list[list[int]]:
+    """`Draft.named_pages` of the letter's finished documents, for its words to keep."""
+    return [row for draft in _drafts(letter) if not draft.unfinished for row in draft.named_pages]
+
+
+def with_pages(letter: Letter) -> Callable[[Document | None, str, Ground | None], str]:
+    """A function that puts 「1、3ページ」 before the wording of a part."""
+    told = pages_told(letter)
+
+    def worded(document: Document | None, part: str, ground: Ground | None) -> str:
+        key = part_key(document, part, ground) if told and document else None
+        numbers = [number for _, other, _, number in told if other == key]
+        return f"{page_list(numbers)}ページ　{part}" if numbers else part
+
+    return worded
+
+
+def has_wrong_pages(letter: Letter, words: Mapping[str, Any]) -> bool:
+    """Whether a draft names other pages than the marks have now."""
+    told: list[list[int]] = words.get("marks", [])
+    documents = {row[0] for row in told}
+    return bool(told) and told != [row for one in _drafts(letter) for row in one.named_pages if row[0] in documents]
+
+
+def quotations(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
+    """The field, heading and problem of each section that gives hidden words away."""
+    if letter.kind != LetterKind.DECISION or not letter.case.originals.exists():
+        return
+    for one in words["sections"]:
+        if one["key"] in _QUOTING and (found := quoted(letter.case, one["text"])):
+            yield f"text_{one['key']}", one["heading"], f"墨塗りした語句（{'、'.join(found)}）が記載されています"
+
+
+def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
+    """Why a draft lacks pages."""
+    told = {row[0] for row in words.get("marks", [])}
+    lacking = [one for one in _drafts(letter) if one.basis.parts and one.document.pk not in told]
+    if any(one.marked and not one.unfinished for one in lacking):
+        yield "墨塗りが完了しました。下書きを再作成すると、開示しない部分にページが記載されます。"
+    elif lacking:
+        yield "墨塗りに未確認のページまたは未処理の候補があるため、開示しない部分にページを記載していません。"
+
+
+def _drafts(letter: Letter) -> list[Draft]:
+    if letter.kind != LetterKind.DECISION or letter.outcome is None:
+        return []
+    attached = set(letter.case.originals.standing().values_list("document", flat=True))
+    if not attached:
+        return []
+    documents = Holders(letter.case).documents_held(letter.outcome, letter.organ, is_overturned=letter.follows_ruling)
+    drafts = [Draft(one) for one in sorted(documents, key=lambda one: one.pk) if one.pk in attached]
+    return [draft for draft in drafts if not draft.basis.obstacle]

@@ -1,0 +1,92 @@
+"""What a mark says, and the keyed digests by which marks are grouped without being decrypted."""
+
+import json
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from django.db.models import Min, QuerySet
+
+from disclosures.models import DisclosureRequest, Document, Mark, MarkState, OriginalPage
+from files.blackout.characters import folded
+from files.blackout.geometry import Box, Size
+from history.casekeys import CaseKey
+
+MM = 72 / 25.4
+_LONGEST_TEXT = 200
+_WORD_LENGTHS = range(2, 61)  # a single character stands everywhere, and a passage nowhere else
+_COVERED = 0.9
+
+
+class Content(NamedTuple):
+    """The boxes on the unturned page, the words under them and their context; `kind` names a suggestion's sort."""
+
+    boxes: Sequence[Box]
+    text: str = ""
+    before: str = ""
+    after: str = ""
+    kind: str = ""
+
+    def columns(self, key: CaseKey) -> dict[str, object]:
+        """The values of a mark that says this."""
+        boxes = [[round(edge, 2) for edge in box] for box in self.boxes]
+        words = folded(self.text)
+        return {
+            "content": key.encrypt(json.dumps([boxes, self.text[:_LONGEST_TEXT], self.before, self.after, self.kind])),
+            "words_key": keyed(key, "words", words) if len(words) in _WORD_LENGTHS else None,
+        }
+
+
+def content_of(mark: Mark, key: CaseKey) -> Content:
+    """Raises CaseKeyErased."""
+    boxes, *texts = json.loads(key.decrypt(mark.content))
+    return Content([Box(*box) for box in boxes], *texts)
+
+
+def keyed(key: CaseKey, *values: object) -> int:
+    """60 bits of a digest against which nobody can try a guess once the key is erased."""
+    return int(key.digest(json.dumps(values).encode())[:15], 16)
+
+
+def size_of(page: OriginalPage) -> Size:
+    """In points, unturned."""
+    return Size(page.width / 100, page.height / 100)
+
+
+def covers(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
+    """Whether next to nothing of `others` is left beside `boxes`."""
+    return all(sum(_shared(box, other) for box in boxes) >= _COVERED * _shared(other, other) for other in others)
+
+
+def pages_of(document: Document) -> QuerySet[OriginalPage]:
+    """In the order of the copy, with those that are left out."""
+    return OriginalPage.objects.filter(original__document=document, original__is_removed=False)
+
+
+def marks_of(document: Document) -> QuerySet[Mark]:
+    """Those on the pages that go into the copy."""
+    return _standing().filter(page__original__document=document)
+
+
+def hidden_words(case: DisclosureRequest) -> list[str]:
+    """The words that are blacked out anywhere in the request, each once."""
+    marks = _standing().filter(case=case, state=MarkState.ACCEPTED).exclude(words_key=None)
+    firsts = marks.order_by().values("words_key").annotate(first=Min("pk")).values("first")
+    return [content_of(mark, case.key).text for mark in Mark.objects.filter(pk__in=firsts)]
+
+
+def quoted(case: DisclosureRequest, text: str) -> list[str]:
+    """The hidden words that `text` gives away. What the requester has written tells them nothing."""
+    written = folded(text)
+    found = [words for words in hidden_words(case) if folded(words) in written]
+    return [words for words in found if folded(words) not in folded(case.opened("subject"))]
+
+
+def _standing() -> QuerySet[Mark]:
+    rows: QuerySet[Mark] = Mark.objects.filter(page__is_excluded=False, page__original__is_removed=False)
+    return rows.exclude(state=MarkState.REMOVED)
+
+
+def _shared(one: Box, other: Box) -> float:
+    width = min(one.right, other.right) - max(one.left, other.left)
+    height = min(one.bottom, other.bottom) - max(one.top, other.top)
+    return max(width, 0) * max(height, 0)

@@ -1,0 +1,223 @@
+"""What the editor and the checker's page show, as plain values. The editor decrypts only the marks near its page."""
+
+import json
+from collections.abc import Sequence
+from functools import cached_property
+from math import ceil
+from typing import Any, NamedTuple
+
+from django.db.models import Count
+
+from disclosures.models import Copy, Mark, MarkState, OriginalPage
+from disclosures.redaction.drafts import Draft, Leaf
+from disclosures.redaction.letters import page_list
+from disclosures.redaction.marks import MM, Content, content_of, marks_of, size_of
+from disclosures.redaction.parts import Part, former_wordings
+from files.blackout.geometry import Box, Size, turned
+
+_THUMBS = 12
+_MOST_HITS = 10  # on other pages; the search shows all
+
+
+class Shown(NamedTuple):
+    """A mark. `boxes` lie on the turned page; `part` is None unless it is black under a part in force."""
+
+    pk: int
+    state: str
+    leaf: Leaf
+    content: Content
+    boxes: Sequence[Box]
+    part: Part | None
+    words_key: int | None
+
+    @property
+    def position(self) -> dict[str, str]:
+        """Of its first box, as the form takes it."""
+        box = self.boxes[0]
+        lengths = {"left": box.left, "top": box.top, "width": box.width, "height": box.height}
+        return {name: f"{max(length, 0) / MM:.1f}" for name, length in lengths.items()}
+
+    @property
+    def place(self) -> str:
+        """The same in words."""
+        return "左から{left}mm・上から{top}mm、{width}×{height}mm".format(**self.position)
+
+    @property
+    def label(self) -> str:
+        """Its words, where it has any."""
+        return self.content.text or self.content.kind or "枠"
+
+
+class Group(NamedTuple):
+    """The suggestions of the same words on the page, and how many there are in the whole document."""
+
+    marks: list[Shown]
+    total: int
+
+    @property
+    def keys(self) -> str:
+        """As a button sends them."""
+        return ",".join(str(one.pk) for one in self.marks)
+
+
+class Thumb(NamedTuple):
+    """A page in outline."""
+
+    leaf: Leaf
+    size: Size
+    boxes: list[Box]
+
+
+class Screen:
+    """The editor on one page. Unless told, that is the first which is not checked, and its first suggestion."""
+
+    def __init__(self, draft: Draft, place: int | None, mark: int | None = None, part: int | None = None) -> None:
+        self.draft, self._mark, self._parts = draft, mark, {one.key: one for one in draft.basis.parts}
+        leaves = draft.leaves
+        first = next((leaf for leaf in draft.included.values() if not leaf.is_checked), leaves[0])
+        self.leaf = leaves[min(max(place, 1), len(leaves)) - 1] if place is not None else first
+        self.part = self._parts.get(part or 0) or next(iter(self._parts.values()), None)
+        self._start = (self.leaf.place - 1) // _THUMBS * _THUMBS
+        self._near = {leaf.pk: leaf for leaf in leaves[self._start : self._start + _THUMBS]}
+        self._pages = OriginalPage.objects.in_bulk(self._near)
+        self.page = self._pages[self.leaf.pk]
+        self.page.case = draft.case
+        self.size = size_of(self.page).turned(self.leaf.turn)
+
+    @cached_property
+    def _near_marks(self) -> list[Shown]:
+        rows = marks_of(self.draft.document).filter(page__in=self._near)
+        found = []
+        for mark in rows.filter(page=self.leaf.pk) | rows.filter(state=MarkState.ACCEPTED):
+            leaf, content = self._near[mark.page_id], content_of(mark, self.draft.case.key)
+            boxes = [turned(box, size_of(self._pages[leaf.pk]), leaf.turn) for box in content.boxes]
+            part = self._parts.get(mark.part_key or 0)
+            found.append(Shown(mark.pk, mark.state, leaf, content, boxes, part, mark.words_key))
+        return found
+
+    @cached_property
+    def marks(self) -> list[Shown]:
+        """Those of the page, from its top."""
+        own = [one for one in self._near_marks if one.leaf == self.leaf]
+        return sorted(own, key=lambda one: (round(one.boxes[0].top / 4), one.boxes[0].left))
+
+    @property
+    def decided(self) -> list[Shown]:
+        """Black ones, then rejected ones."""
+        return sorted((one for one in self.marks if one.state != MarkState.SUGGESTED), key=lambda one: one.state)
+
+    @cached_property
+    def groups(self) -> list[Group]:
+        """What waits for a decision on the page."""
+        by_words: dict[int, list[Shown]] = {}
+        for one in self.marks:
+            if one.state == MarkState.SUGGESTED:
+                by_words.setdefault(one.words_key or -one.pk, []).append(one)
+        same = marks_of(self.draft.document).filter(state=MarkState.SUGGESTED, words_key__in=by_words)
+        totals = dict(same.order_by().values_list("words_key").annotate(Count("pk")))
+        return [Group(marks, totals.get(key, 1)) for key, marks in by_words.items()]
+
+    @cached_property
+    def selected(self) -> Shown | None:
+        """The mark that the keys act on."""
+        first = self.groups[0].marks[0] if self.groups else None
+        return next((one for one in self.marks if one.pk == self._mark), first)
+
+    @cached_property
+    def hits(self) -> list[tuple[int, Leaf, Content]]:
+        """The selected suggestion's words wherever they are suggested, this page first."""
+        group = next((group for group in self.groups if self.selected in group.marks), None)
+        if group is None:
+            return []
+        found = [(one.pk, one.leaf, one.content) for one in group.marks]
+        if group.total > len(found):
+            same = marks_of(self.draft.document).filter(state=MarkState.SUGGESTED, words_key=group.marks[0].words_key)
+            for mark in same.exclude(page=self.leaf.pk).order_by("page", "pk")[:_MOST_HITS]:
+                found.append((mark.pk, self.draft.included[mark.page_id], content_of(mark, self.draft.case.key)))
+        return found
+
+    @property
+    def thumbs(self) -> list[Thumb]:
+        """The dozen pages around this one."""
+        black = [one for one in self._near_marks if one.state == MarkState.ACCEPTED]
+        return [
+            Thumb(
+                leaf,
+                size_of(self._pages[pk]).turned(leaf.turn),
+                [box for one in black if one.leaf == leaf for box in one.boxes],
+            )
+            for pk, leaf in self._near.items()
+        ]
+
+    @cached_property
+    def blocks(self) -> list[Leaf]:
+        """The first page of each dozen, where there are several."""
+        return self.draft.leaves[::_THUMBS] if len(self.draft.leaves) > _THUMBS else []
+
+    @cached_property
+    def parts(self) -> list[tuple[Part, str]]:
+        """Each with its pages."""
+        marked = self.draft.marked
+        return [(one, page_list(leaf.number or 0 for leaf in marked.get(key, ()))) for key, one in self._parts.items()]
+
+    @property
+    def orphans(self) -> list[tuple[int, str, int, str]]:
+        """The key, former wording, count and pages of each part that has left marks behind."""
+        wordings = former_wordings(self.draft.document) if self.draft.orphans else {}
+        return [
+            (key, wordings.get(key, ""), leaves.total(), page_list(leaf.number or 0 for leaf in leaves))
+            for key, leaves in self.draft.orphans.items()
+        ]
+
+    @cached_property
+    def counts(self) -> dict[str, Any]:
+        """Of the whole document."""
+        included = self.draft.included.values()
+        unread = [leaf for leaf in included if leaf.is_unread]
+        return {
+            "pages": len(included),
+            "checked": sum(leaf.is_checked for leaf in included),
+            "suggested": self.draft.tally(MarkState.SUGGESTED).total(),
+            "rejected": self.draft.tally(MarkState.REJECTED).total(),
+            "unread": page_list(leaf.number or 0 for leaf in unread),
+            "first_unread": unread[0].place if unread else None,
+        }
+
+    @property
+    def reading_note(self) -> str:
+        """Why this page could not be read."""
+        return self.page.opened("reading_note")
+
+    @property
+    def pixels(self) -> tuple[int, int]:
+        """The picture's proportions, so that nothing moves when it arrives."""
+        return ceil(self.size.width), ceil(self.size.height)
+
+    @property
+    def next_turn(self) -> int:
+        """A quarter turn to the right."""
+        return (self.leaf.turn + 90) % 360
+
+
+class Proof(NamedTuple):
+    """A page of the copy, with what its checker should look at first."""
+
+    leaf: Leaf
+    rejected: list[Content]
+    visible: list[Content]
+
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether it comes before the others."""
+        return bool(self.rejected or self.visible or self.leaf.is_unread)
+
+
+def proofs_of(draft: Draft, copy: Copy) -> list[Proof]:
+    """All pages of the current copy, the doubtful ones first."""
+    found = {pk: Proof(leaf, [], []) for pk, leaf in draft.included.items()}
+    mark: Mark
+    for mark in marks_of(draft.document).filter(state=MarkState.REJECTED):
+        found[mark.page_id].rejected.append(content_of(mark, draft.case.key))
+    for page, before, text, after in json.loads(copy.opened("visible_words")):
+        found[page].visible.append(Content((), text, before, after))
+    return sorted(found.values(), key=lambda one: not one.is_doubtful)

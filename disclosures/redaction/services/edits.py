@@ -1,0 +1,128 @@
+"""One step in the editor: the rows that it changes, written together with what undoes it."""
+
+import json
+from typing import Any
+
+from django.db import transaction
+from django.utils import timezone
+
+from disclosures.models import Document, Mark, OriginalPage, RedactionEdit, Withholding
+from disclosures.redaction.drafts import Draft
+from disclosures.redaction.marks import pages_of
+from disclosures.redaction.services.access import locked
+from history import bulk
+from history.errors import DomainError
+from history.writing import Actor
+
+_TABLES: dict[str, Any] = {model.__name__: model for model in (Mark, OriginalPage, Withholding)}
+
+
+class Overtaken(DomainError):
+    """The page was changed since it was shown."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "このページは、表示した後に変更されたため、保存していません。最新の内容を確認して、もう一度操作してください。"
+        )
+
+
+class AlreadyDecided(DomainError):
+    """The withheld parts belong to the decision."""
+
+    def __init__(self) -> None:
+        super().__init__("この文書は決定済みのため、不開示部分は変更できません。先に決定を取り消してください。")
+
+
+class Edit:
+    """Locks the request; `save` writes what `set` and `add` were told. For use inside a transaction."""
+
+    def __init__(self, document: Document, actor: Actor, action: str) -> None:
+        self.document, self.actor, self.action = locked(document, actor, action), actor, action
+        self.case, self.draft = self.document.case, Draft(self.document)
+        self._pages: dict[int, OriginalPage] = {}
+        self._changes: list[tuple[Any, dict[str, Any], dict[str, Any]]] = []
+
+    def page(self, pk: int, lock: int | None = None) -> OriginalPage:
+        """Whoever only adds something overwrites nothing, and needs no `lock`. Raises Overtaken."""
+        page = self._pages.get(pk) or pages_of(self.document).filter(pk=pk).first()
+        if page is None or lock not in (None, page.lock):
+            raise Overtaken
+        return self._pages.setdefault(pk, page)
+
+    def set(self, row: Any, **values: Any) -> None:
+        """Change a stored row."""
+        before = {name: getattr(row, name) for name in values}
+        if before != values:
+            vars(row).update(values)
+            self._changes.append((row, before, values))
+
+    def add(self, row: Any, undone: dict[str, Any], **values: Any) -> None:
+        """Insert a row with `values`; an undo gives it the values `undone`."""
+        vars(row).update(values)
+        self._changes.append((row, undone, values))
+
+    def save(self) -> None:
+        """Nothing where nothing has changed."""
+        if not self._changes:
+            return
+        self.write()
+        changes = [[type(row).__name__, row.pk, before, after] for row, before, after in self._changes]
+        entry = RedactionEdit(case=self.case, document=self.document, user_id=self.actor.pk, made_at=timezone.now())
+        entry.changes = self.case.key.encrypt(json.dumps(changes))
+        entry.save_as(self.actor, action=self.action)
+
+    def write(self) -> None:
+        """The rows alone, and the counts by which others notice the change."""
+        rows = [row for row, _, _ in self._changes]
+        marks = [row for row in rows if isinstance(row, Mark)]
+        bulk.save_all_as([one for one in marks if one.pk], self.actor, action=self.action)
+        bulk.create_all_as([one for one in marks if not one.pk], self.actor, action=self.action)
+        pages = {row.pk: row for row in rows if isinstance(row, OriginalPage)}
+        pages = OriginalPage.objects.in_bulk({mark.page_id for mark in marks}) | pages
+        for page in pages.values():
+            page.lock += 1
+        bulk.save_all_as(list(pages.values()), self.actor, action=self.action)
+        if parts := [row for row in rows if isinstance(row, Withholding)]:
+            self._write_parts(parts)
+
+    def _write_parts(self, parts: list[Withholding]) -> None:
+        if self.document.outcome_id is not None:
+            raise AlreadyDecided
+        for part in parts:
+            part.full_clean()
+            part.save_as(self.actor, action=self.action)
+        self.case.lock += 1  # an open form of the documents would write the old parts back
+        self.case.save_as(self.actor, action=self.action)
+
+
+def last_edit(document: Document, actor: Actor) -> RedactionEdit | None:
+    """What this person's undo would take back."""
+    found: RedactionEdit | None = document.edits.filter(user=actor.pk, is_undone=False).defer("changes").last()
+    return found
+
+
+@transaction.atomic
+def undo_redaction(document: Document, *, edit: int, actor: Actor) -> int | None:
+    """元に戻す: one's own last step, unless somebody has changed the same since. Gives a page that it was on.
+
+    Raises Overtaken, AlreadyDecided, DomainError.
+    """
+    undo = Edit(document, actor, "undo_redaction")
+    entry = last_edit(undo.document, actor)
+    if entry is None or entry.pk != edit:
+        raise Overtaken
+    changes = json.loads(undo.case.key.decrypt(entry.changes))
+    rows = {
+        name: model.objects.in_bulk([one[1] for one in changes if one[0] == name]) for name, model in _TABLES.items()
+    }
+    for table, pk, before, after in changes:
+        row = rows[table][pk]
+        if any(getattr(row, name) != value for name, value in after.items()):
+            raise DomainError(
+                "この操作の後に、他の職員が同じ箇所を変更したため、元に戻せません。直接修正してください。"
+            )
+        undo.set(row, **before)
+    undo.write()
+    entry.is_undone = True
+    entry.save_as(actor, action="undo_redaction")
+    return next(iter([*rows["OriginalPage"], *(mark.page_id for mark in rows["Mark"].values())]), None)

@@ -1,0 +1,196 @@
+"""墨塗り: boxes are added, moved, accepted and rejected; pages are turned, left out and checked.
+
+`page` is a page's key, `lock` its count as it was shown, `part` the key of a withheld part. Each service is one step of
+undo, and raises NotPermitted, Overtaken, or a DomainError that says what is wrong.
+"""
+
+from collections.abc import Collection, Sequence
+from itertools import groupby
+from typing import Any
+
+from django.db import transaction
+
+from disclosures.models import Document, Mark, MarkState, OriginalPage
+from disclosures.redaction import storage
+from disclosures.redaction.marks import MM, Content, content_of, covers, marks_of, size_of
+from disclosures.redaction.search import hits_in
+from disclosures.redaction.services.edits import Edit, Overtaken
+from files.blackout.characters import Character
+from files.blackout.geometry import Box, around, unturned
+from files.blackout.texts import text_in
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+
+_MARGIN = 0.5  # points around selected characters
+
+
+@transaction.atomic
+def add_mark(document: Document, *, page: int, box: Box, turn: int, part: int | None, actor: Actor) -> None:
+    """墨塗りの追加: `box` as it was seen under `turn`."""
+    edit = Edit(document, actor, "add_mark")
+    row = edit.page(page)
+    _cover(edit, row, [_boxed(row, box, turn)], part)
+    edit.save()
+
+
+@transaction.atomic
+def mark_whole_page(document: Document, *, page: int, part: int | None, actor: Actor) -> None:
+    """ページ全体の墨塗り."""
+    edit = Edit(document, actor, "mark_whole_page")
+    row = edit.page(page)
+    _cover(edit, row, [Content([Box(0, 0, *size_of(row))], kind="ページ全体")], part)
+    edit.save()
+
+
+@transaction.atomic
+def mark_characters(
+    document: Document, *, page: int, reading: int, first: int, last: int, part: int | None, actor: Actor
+) -> None:
+    """The characters from `first` to `last`, as `characters_of` counted them in the text file `reading`."""
+    edit = Edit(document, actor, "mark_characters")
+    row = edit.page(page)
+    if row.text_file_id != reading:
+        raise Overtaken
+    chosen = characters_of(row)[first : last + 1]
+    if not chosen:
+        raise DomainError("文字が選択されていません。読み取れないページでは、枠で囲んでください。")
+    lines = [[one.box for one in line] for _, line in groupby(chosen, lambda one: one.line)]
+    _cover(
+        edit, row, [Content([around(line).grown(_MARGIN) for line in lines], "".join(one.text for one in chosen))], part
+    )
+    edit.save()
+
+
+def mark_words(document: Document, *, words: str, hits: Collection[str], part: int | None, actor: Actor) -> int:
+    """同じ語句の墨塗り: those of its places that were chosen from their context. Gives how many."""
+    rules.require(actor, "mark_words", document)
+    found = [one for one in hits_in(document, words) if one.code in hits]  # read before the lock is held
+    if len(found) != len(set(hits)):
+        raise Overtaken
+    with transaction.atomic():
+        edit = Edit(document, actor, "mark_words")
+        for page, own in groupby(found, lambda one: one.page):
+            _cover(edit, edit.page(page), [one.content for one in own], part)
+        edit.save()
+    return len(found)
+
+
+@transaction.atomic
+def move_mark(document: Document, *, page: int, lock: int, mark: int, box: Box, actor: Actor) -> None:
+    """墨塗りの位置と大きさの変更."""
+    edit = Edit(document, actor, "move_mark")
+    row = edit.page(page, lock)
+    moved = row.marks.filter(pk=mark, state=MarkState.ACCEPTED).first()
+    if moved is None:
+        raise Overtaken
+    edit.set(moved, **_boxed(row, box, row.turn).columns(edit.case.key))
+    edit.save()
+
+
+@transaction.atomic
+def accept_marks(
+    document: Document,
+    *,
+    page: int,
+    lock: int,
+    marks: Collection[int],
+    former: int | None,
+    part: int | None,
+    actor: Actor,
+) -> None:
+    """採用: `marks`, or all that were left by the `former` part, belong to `part` from now on."""
+    edit = Edit(document, actor, "accept_marks")
+    _require_part(edit, part)
+    for mark in _chosen(edit, page, lock, marks, former):
+        edit.set(mark, state=MarkState.ACCEPTED, part_key=part)
+    edit.save()
+
+
+@transaction.atomic
+def reject_marks(
+    document: Document, *, page: int, lock: int, marks: Collection[int], former: int | None, actor: Actor
+) -> None:
+    """除外, 解除. The checker is shown what was suggested, or hidden under a former part; one's own box just goes."""
+    edit = Edit(document, actor, "reject_marks")
+    for mark in _chosen(edit, page, lock, marks, former):
+        is_own = mark.state == MarkState.ACCEPTED and not mark.is_suggested and mark.part_key not in edit.draft.orphans
+        edit.set(mark, state=MarkState.REMOVED if is_own else MarkState.REJECTED, part_key=None)
+    edit.save()
+
+
+@transaction.atomic
+def edit_original_page(document: Document, *, page: int, lock: int, values: dict[str, Any], actor: Actor) -> None:
+    """ページの回転、対象外、色、確認: `values` of `turn`, `is_excluded`, `tone` and `is_checked`."""
+    edit = Edit(document, actor, "edit_original_page")
+    row = edit.page(page, lock)
+    if values.get("is_checked"):
+        if left := row.marks.filter(state=MarkState.SUGGESTED).count():
+            raise DomainError(f"このページに未処理の候補が{left}か所あります。先に採用または除外してください。")
+        appeal = edit.draft.basis.appeal
+        values = values | {"checked_after_id": appeal.pk if appeal else None}
+    edit.set(row, **values)
+    edit.save()
+
+
+def characters_of(page: OriginalPage) -> list[Character]:
+    """In the order of reading; none of a page that was not read."""
+    return [one for _, text in storage.texts_of([page]) for one in text.characters]
+
+
+def _require_part(edit: Edit, part: int | None) -> None:
+    parts = edit.draft.basis.parts
+    if not parts and edit.document.outcome_id is None:
+        raise DomainError("墨塗りには、不開示部分とその理由が必要です。先に「不開示部分」を追加してください。")
+    if not parts:
+        raise DomainError("この文書の決定には不開示部分がないため、墨塗りはできません。")
+    if part not in {one.key for one in parts}:
+        raise DomainError("選択した不開示部分は、変更または削除されています。不開示部分を選択し直してください。")
+
+
+def _cover(edit: Edit, page: OriginalPage, contents: Sequence[Content], part: int | None) -> None:
+    """Add marks. What was suggested under one is accepted with it, and the same box twice is one mark."""
+    _require_part(edit, part)
+    if page.is_excluded:
+        raise DomainError("対象外のページには、墨塗りはできません。先に「対象に戻す」を押してください。")
+    key = edit.case.key
+    there = [(mark, content_of(mark, key).boxes) for mark in page.marks.exclude(state=MarkState.REMOVED)]
+    for content in contents:
+        under = [(mark, boxes) for mark, boxes in there if covers(content.boxes, boxes)]
+        for mark, _ in under:
+            if mark.state != MarkState.ACCEPTED:
+                edit.set(mark, state=MarkState.ACCEPTED, part_key=part)
+        if not any(mark.part_key == part and _holds(boxes, content.boxes) for mark, boxes in under):
+            values = {"state": MarkState.ACCEPTED, "part_key": part, **content.columns(key)}
+            edit.add(Mark(case=edit.case, page=page), {"state": MarkState.REMOVED}, **values)
+
+
+def _holds(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
+    """Wholly, but for the rounding of stored boxes: what was asked to be black must be black."""
+    return all(
+        any(max(a.left - b.left, a.top - b.top, b.right - a.right, b.bottom - a.bottom) < 0.01 for a in boxes)
+        for b in others
+    )
+
+
+def _chosen(edit: Edit, page: int, lock: int, pks: Collection[int], former: int | None) -> list[Mark]:
+    """Of other pages, which the lock does not guard, only suggestions that nobody has decided meanwhile."""
+    edit.page(page, lock)
+    if former is not None:
+        if former not in edit.draft.orphans:
+            raise Overtaken
+        return list(marks_of(edit.document).filter(state=MarkState.ACCEPTED, part_key=former))
+    if not pks:
+        raise DomainError("対象の箇所にチェックを入れてください。")
+    marks = [*marks_of(edit.document).filter(pk__in=pks)]
+    if len(marks) != len(set(pks)) or any(one.page_id != page and one.state != MarkState.SUGGESTED for one in marks):
+        raise Overtaken
+    return marks
+
+
+def _boxed(page: OriginalPage, box: Box, turn: int) -> Content:
+    width, height = size_of(page).turned(turn)
+    if box.left >= width or box.top >= height or box.right > width + MM or box.bottom > height + MM:
+        raise DomainError(f"枠が、ページ（幅{width / MM:.0f}mm、高さ{height / MM:.0f}mm）からはみ出しています。")
+    boxes = [unturned(Box(box.left, box.top, min(box.right, width), min(box.bottom, height)), size_of(page), turn)]
+    return Content(boxes, "".join(text_in(text, boxes) for _, text in storage.texts_of([page])))

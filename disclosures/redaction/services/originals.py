@@ -1,0 +1,102 @@
+"""原本の添付と取消し, and the start of their reading."""
+
+from math import ceil
+
+from django.db import transaction
+from django.db.models import Q, Sum
+
+from disclosures.models import Document, MarkState, Original, OriginalPage, Reading
+from disclosures.redaction import storage
+from disclosures.redaction.drafts import READ, Draft
+from disclosures.redaction.marks import pages_of
+from disclosures.redaction.services.access import locked
+from disclosures.services.entries import take_back
+from disclosures.services.rows import RowTakenBack
+from files.blackout.geometry import Size
+from files.blackout.originals import page_sizes
+from files.errors import FileRefused
+from files.models import StoredFile
+from files.services import plain_name
+from files.storage import digest_of
+from history import bulk
+from history.errors import DomainError
+from history.writing import Actor
+from notices import jobs
+from notices.models import JobState
+from organization import rules
+from organization.models import User
+
+
+def attach_original(document: Document, *, name: str, content: bytes, actor: Actor) -> Original:
+    """原本の添付. The file is examined before any lock is held; a person's upload is then read as a job.
+
+    Raises NotPermitted, FileRefused.
+    """
+    rules.require(actor, "attach_original", document)
+    name = plain_name(name)
+    return _attach(document, name, content, page_sizes(content, name=name), actor)
+
+
+@transaction.atomic
+def _attach(document: Document, name: str, content: bytes, sizes: list[Size], actor: Actor) -> Original:
+    action = "attach_original"
+    document = locked(document, actor, action)
+    case, digest = document.case, digest_of(content)
+    standing = case.originals.standing()
+    if any(one.opened("digest") == digest for one in standing.filter(document=document)):
+        raise FileRefused(f"「{name}」と同じファイルは、この文書に添付済みです。")
+    there = standing.aggregate(pages=Sum("page_count"))["pages"] or 0
+    if there + len(sizes) > storage.MOST_PAGES:
+        raise FileRefused(
+            f"原本は、1件の請求につき{storage.MOST_PAGES}ページまでです（添付済み{there}ページ、"
+            f"このファイル{len(sizes):,}ページ）。対象外のページを除いてから添付してください。"
+        )
+    original = Original(case=case, document=document, page_count=len(sizes))
+    original.seal(name=name, digest=digest)
+    original.file = storage.keep(storage.ORIGINAL, document, content, actor)
+    original.full_clean()
+    original.save_as(actor, action=action)
+    pages = [
+        OriginalPage(case=case, original=original, number=number, width=ceil(width * 100), height=ceil(height * 100))
+        for number, (width, height) in enumerate(sizes, 1)
+    ]
+    bulk.create_all_as(pages, actor, action=action)
+    if isinstance(actor, User):
+        _start_reading(document, actor)
+    return original
+
+
+@transaction.atomic
+def remove_original(document: Document, *, original: int, reason: str, actor: Actor) -> Original:
+    """原本の取消し. Its content is destroyed at once: it may be somebody else's record. Raises DomainError."""
+    action = "remove_original"
+    document = locked(document, actor, action)
+    row: Original | None = document.originals.standing().filter(pk=original).first()
+    if row is None:
+        raise RowTakenBack
+    is_in_work = row.pages.filter(Q(is_checked=True) | Q(marks__state=MarkState.ACCEPTED)).exists()
+    if is_in_work and not rules.may(actor, "edit_redaction"):
+        raise DomainError("この原本は、墨塗りの作業中です。取消しは、請求の担当者に依頼してください。")
+    take_back(row, actor, action, reason)
+    texts = OriginalPage.history.filter(original=row.pk).values("text_file")  # of earlier readings too
+    storage.discard(StoredFile.objects.filter(Q(pk=row.file_id) | Q(pk__in=texts)), action="discard_file", actor=actor)
+    return row
+
+
+@transaction.atomic
+def read_originals(document: Document, *, page: int | None, actor: User) -> None:
+    """文字の再読取り of `page` as it is turned now, and of all pages that were not read."""
+    document = locked(document, actor, "read_originals")
+    pages = list(pages_of(document).filter(Q(pk=page) | Q(reading=Reading.UNREAD)))
+    for row in pages:
+        row.reading = Reading.WAITING
+    bulk.save_all_as(pages, actor, action="read_originals")
+    _start_reading(document, actor)
+
+
+def _start_reading(document: Document, actor: User) -> None:
+    """A job that still waits will find the new pages too."""
+    last = Draft(document).job(READ)
+    if last is None or last.state != JobState.WAITING:
+        title = f"原本の読取り（{document.case.number}）"
+        jobs.start(READ, title=title, owner=actor, arguments={"document": document.pk})

@@ -1,0 +1,118 @@
+"""The job that draws and reads a document's new pages, and suggests what to black out. It decides nothing."""
+
+from collections.abc import Callable, Sequence
+
+from django.db import transaction
+
+from common import municipality
+from common.batches import batched
+from disclosures.models import (
+    AppealParty,
+    DisclosureRequest,
+    Document,
+    Mark,
+    MarkState,
+    OriginalPage,
+    Reading,
+    ThirdParty,
+)
+from disclosures.redaction import storage
+from disclosures.redaction.marks import Content, content_of, covers, pages_of
+from disclosures.redaction.services.access import reloaded
+from files import issued
+from files.blackout.suggestions import Known, Suggestion, suggest
+from files.blackout.texts import PageText, read_pages
+from files.errors import FileRefused
+from history import bulk
+from history.writing import SYSTEM
+from organization.models import User
+
+_ACTION = "read_originals"
+_CONTEXT = 12  # characters
+_BATCH = 10  # pages that are saved together, and whose texts share a file
+
+
+def read_waiting_pages(document: Document, report: Callable[[int, int], None]) -> None:
+    """Batch by batch, so that the clerk can begin and a stopped job goes on where it was."""
+    known = _known(document.case)
+    waiting = list(pages_of(document).filter(reading=Reading.WAITING).select_related("original__file"))
+    done = 0
+    report(done, len(waiting))
+    for original in dict.fromkeys(page.original for page in waiting):
+        content = issued.unsealed(original.file)
+        for batch in batched([page for page in waiting if page.original == original], _BATCH):
+            texts = _read(document, content, batch)
+            _keep(document, dict(zip((page.pk for page in batch), texts, strict=True)), suggest(texts, known))
+            report(done := done + len(batch), len(waiting))
+    read = list(storage.texts_of(pages_of(document)))
+    if len({page.text_file_id for page, _ in read}) > 1:  # a name that one batch has found, in all the others
+        found = suggest([text for _, text in read], known)
+        with transaction.atomic():
+            _suggest(reloaded(document.pk), {page.pk: text for page, text in read}, found)
+
+
+def _read(document: Document, content: bytes, pages: Sequence[OriginalPage]) -> list[PageText]:
+    numbers = [page.number for page in pages]
+    turns = dict(OriginalPage.objects.filter(pk__in=[page.pk for page in pages]).values_list("number", "turn"))
+    try:
+        storage.draw(pages[0].original.file, content, numbers, document.case.key)
+        return list(read_pages(content, numbers, turns=turns))
+    except FileRefused as refusal:
+        if len(pages) == 1:
+            return [PageText((), "unread", str(refusal))]
+        return [text for page in pages for text in _read(document, content, [page])]
+
+
+@transaction.atomic
+def _keep(document: Document, texts: dict[int, PageText], found: Sequence[Suggestion]) -> None:
+    document = reloaded(document.pk)
+    pages = list(pages_of(document).filter(pk__in=texts))
+    if not pages:  # the original was removed meanwhile
+        return
+    stored = storage.keep_texts(document, texts, SYSTEM)
+    for page in pages:
+        text, page.case = texts[page.pk], document.case
+        page.reading, page.text_file = text.how, stored
+        page.seal(reading_note=text.reason)
+    bulk.save_all_as(pages, SYSTEM, action=_ACTION)
+    _suggest(document, texts, found)
+
+
+def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Suggestion]) -> None:
+    """Only where no mark says the same yet, so that nobody decides a place twice."""
+    case, order = document.case, list(texts)
+    pages = pages_of(document).in_bulk(order)
+    there: dict[int, list[Content]] = {pk: [] for pk in pages}
+    for mark in Mark.objects.filter(page__in=pages).exclude(state=MarkState.REMOVED):
+        if mark.is_suggested or mark.words_key:
+            there[mark.page_id].append(content_of(mark, case.key))
+    marks = []
+    for one in found:
+        pk = order[one.page]
+        if pk in pages and not any(covers(other.boxes, one.boxes) for other in there[pk]):
+            columns = _with_context(texts[pk], one).columns(case.key)
+            marks.append(Mark(case=case, page=pages[pk], state=MarkState.SUGGESTED, is_suggested=True, **columns))
+    bulk.create_all_as(marks, SYSTEM, action=_ACTION)
+    changed = list(dict.fromkeys(mark.page for mark in marks))
+    for page in changed:
+        page.lock += 1
+    bulk.save_all_as(changed, SYSTEM, action=_ACTION)
+
+
+def _with_context(text: PageText, one: Suggestion) -> Content:
+    letters = [character.text for character in text.characters]
+    own = [at for at, letter in enumerate(text.characters) if any(box.holds(*letter.box.middle) for box in one.boxes)]
+    before, after = (letters[: own[0]][-_CONTEXT:], letters[own[-1] + 1 :][:_CONTEXT]) if own else ([], [])
+    return Content(one.boxes, one.text, "".join(before), "".join(after), str(one.kind.label))
+
+
+def _known(case: DisclosureRequest) -> Known:
+    """The people of the request, and the municipality's own."""
+    identity, ours = case.identity, municipality.current()
+    own = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address")
+    others: list[ThirdParty | AppealParty] = [*case.third_parties.standing(), *case.appeal_parties.standing()]
+    return Known(
+        requester=tuple(filter(None, map(identity.opened, own))),
+        staff=tuple(filter(None, [*User.objects.values_list("name", flat=True), ours.address, ours.telephone])),
+        third_parties=tuple(filter(None, (one.opened(name) for one in others for name in ("name", "address")))),
+    )

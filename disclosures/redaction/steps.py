@@ -1,0 +1,40 @@
+"""The step 写しの作成. It leads only between the notice and the execution; a decision never waits for it."""
+
+from collections.abc import Iterator
+
+from django.urls import reverse
+
+from disclosures.kinds import RequestKind
+from disclosures.models import CopyState
+from disclosures.redaction.drafts import Draft
+from disclosures.steps.progress import Progress
+from web.steps import Button, Link, Step
+
+_TITLE = "写しの作成"
+
+
+def copies(progress: Progress) -> Iterator[Step]:
+    """One step for all documents."""
+    case, documents = progress.case, progress.rows("documents")
+    if "edit_redaction" not in progress.may or case.kind != RequestKind.DISCLOSURE or not documents:
+        return
+    awaited = {one.outcome.pk for one in progress.awaited}
+    attached = set(case.originals.standing().values_list("document", flat=True))
+    named = {document: f"文書{number}" for number, document in enumerate(documents, 1)}
+    drafts = [Draft(one) for one in documents if one.pk in attached]
+    drafts = [one for one in drafts if not one.basis.obstacle]
+    bare = [one for one in documents if one.pk not in attached and one.outcome_id in (None, *awaited)]
+    links = [Link(f"{named[one.document]}（{one.state[1]}）", one.url) for one in drafts]
+    links += [Link(f"{named[one]}（原本なし）", reverse("view_document", args=[one.pk])) for one in bare]
+    left = [one for one in drafts if one.copy is None or one.copy.state != CopyState.APPROVED]
+    if left:
+        due = [one for one in left if one.document.outcome_id in awaited]
+        first = (due or left)[0]
+        button = Button("写しを確認" if first.pending else "墨塗りを編集", first.url)
+        yield Step(_TITLE, optional=not due, links=links, button=button)
+    elif drafts:
+        yield Step(_TITLE, done=True, links=links)
+    elif bare:
+        note = "原本を添付すると、この画面で墨塗りができます。紙で作成するときは不要です。"
+        button = Button("原本を添付", links[0].url)
+        yield Step(_TITLE, optional=True, note=note, links=links[1:], button=button)

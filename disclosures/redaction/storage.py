@@ -1,0 +1,110 @@
+"""Originals, the text read from them and copies as stored files, all under the request's key.
+
+Page pictures are a cache beside them: encrypted as well, without a row, so that no backup or export holds them.
+"""
+
+import json
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from functools import partial
+from io import BytesIO
+from itertools import groupby
+
+from django.core.files.base import ContentFile
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from disclosures.models import DisclosureRequest, Document, OriginalPage
+from files import issued, purposes, sealing, services
+from files.blackout import originals
+from files.blackout.texts import PageText
+from files.kinds import FileType
+from files.models import StoredFile
+from files.storage import store
+from history.casekeys import CaseKey
+from history.writing import Actor
+
+MOST_BYTES, MOST_PAGES = originals.MAX_BYTES, 500
+ORIGINAL, TEXT, COPY = "request-original", "request-text", "request-copy"
+_LABELS = {ORIGINAL: "原本のファイル", TEXT: "原本から読み取った文字", COPY: "交付用の写しのPDF"}
+_DPI = 130
+
+
+def register_purposes() -> None:
+    """Nobody gets one by the number of its file: the document's pages ask the permission and note the look."""
+    for code, label in _LABELS.items():
+        kinds = frozenset({FileType.PDF})
+        purposes.register(purposes.Purpose(code, f"{label}（暗号化）", kinds, MOST_BYTES, lambda user, stored: False))
+
+
+def keep(purpose: str, document: Document, content: bytes, actor: Actor) -> StoredFile:
+    """The stored file is named after the document's number, never after the upload."""
+    stored = issued.keep_sealed(purpose, document, content, key=document.case.key, purpose=purpose, actor=actor)
+    assert stored is not None  # noqa: S101
+    return stored
+
+
+def keep_texts(document: Document, texts: dict[int, PageText], actor: Actor) -> StoredFile:
+    """The texts of a few pages, by the key of each page."""
+    return keep(TEXT, document, json.dumps({pk: text.to_json() for pk, text in texts.items()}).encode(), actor)
+
+
+def texts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, PageText]]:
+    """Those of `pages` that were read, each with its text."""
+    for stored, group in groupby((page for page in pages if page.text_file_id), lambda page: page.text_file_id):
+        texts = json.loads(issued.unsealed(StoredFile.objects.get(pk=stored)))
+        for page in group:
+            yield page, PageText.from_json(texts[str(page.pk)])
+
+
+def picture(stored: StoredFile, number: int, key: CaseKey, turn: int = 0) -> bytes:
+    """The PNG of one page of an original or a copy; the file itself is opened only where it was not drawn yet."""
+    if not store().exists(_place(stored, number)):
+        draw(stored, issued.unsealed(stored), [number], key)
+    with store().open(_place(stored, number)) as file:
+        png = sealing.unseal(file.read(), key, stored.name)
+    return _turned(png, turn) if turn else png
+
+
+def draw(stored: StoredFile, content: bytes, numbers: Iterable[int], key: CaseKey) -> None:
+    """Draw those of the pages that the cache lacks."""
+    if lacking := [number for number in numbers if not store().exists(_place(stored, number))]:
+        for number, png in zip(lacking, originals.pictures(content, lacking, dpi=_DPI), strict=True):
+            store().save(_place(stored, number), ContentFile(sealing.seal(png, key)))
+
+
+def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor) -> Sequence[StoredFile]:
+    """The files and their pictures go with the caller's transaction."""
+    gone = services.discard(files.filter(discarded_at=None), action=action, actor=actor, at=timezone.now())
+    for stored in gone:
+        transaction.on_commit(partial(_forget_pictures, stored), robust=True)
+    return gone
+
+
+def erase(case: DisclosureRequest, *, action: str, actor: Actor) -> list[str]:
+    """Discard all of a request whose key is about to be destroyed; a line of the certificate for each kind."""
+    files = issued.files_under(case.key).filter(purpose__in=_LABELS)
+    kinds = [stored.purpose for stored in discard(files, action=action, actor=actor)]
+    return [f"{label}　{kinds.count(code)}件" for code, label in _LABELS.items() if code in kinds]
+
+
+def _place(stored: StoredFile, number: int | str) -> str:
+    """By the digest of the encrypted file: after a restore, no other upload can meet these pictures."""
+    return f"pages/{stored.digest}/{number}"
+
+
+def _forget_pictures(stored: StoredFile) -> None:
+    with suppress(FileNotFoundError):
+        for name in store().listdir(_place(stored, ""))[1]:
+            store().delete(_place(stored, name))
+        store().delete(_place(stored, "").rstrip("/"))
+
+
+def _turned(png: bytes, turn: int) -> bytes:
+    from PIL import Image
+
+    out = BytesIO()
+    with Image.open(BytesIO(png)) as drawn:
+        drawn.rotate(-turn, expand=True).save(out, "PNG", compress_level=1)
+    return out.getvalue()

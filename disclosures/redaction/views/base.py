@@ -1,0 +1,52 @@
+"""The document of a page, and the way to it."""
+
+from typing import Any
+
+from django.http import HttpRequest
+from django.urls import reverse
+
+from disclosures.models import Document
+from disclosures.views.answering import RequestFormView, find_open
+from history.casekeys import CaseKeyErased
+from organization import rules
+
+
+def find_document(request: Any, action: str, pk: int) -> Document:
+    """Http404 out of sight, NotPermitted where `action` is not theirs on it, CaseKeyErased."""
+    rows = Document.objects.standing().select_related("case__key", "outcome", "referral")
+    document: Document = find_open(request, rows, action, pk)
+    if document.case.erased_on is not None:
+        raise CaseKeyErased
+    return document
+
+
+def way_to(request: Any, document: Document) -> list[str]:
+    """The breadcrumbs above a document: the office comes from the request, a department from its referral."""
+    case, referral = document.case, document.referral
+    if rules.may(request.user, "view_request_outcome"):
+        return ["開示等請求", reverse("request_list"), case.number, case.get_absolute_url()]
+    if referral is not None and rules.may_on(request.user, "view_referral", referral):
+        return ["開示等請求の照会", reverse("referral_list"), case.number, referral.get_absolute_url()]
+    return []
+
+
+def page_context(request: HttpRequest, document: Document) -> dict[str, Any]:
+    """What all pages of a document show."""
+    way = way_to(request, document)
+    title, url = document.opened("title"), document.get_absolute_url()
+    return {"document": document, "title": title, "way": way, "way_below": [*way, "原本と写し", url]}
+
+
+def number_in(text: str | None) -> int | None:
+    """A parameter as a number; None for anything else."""
+    return int(text) if text and text.isdecimal() and len(text) < 20 else None
+
+
+class DocumentFormView(RequestFormView):
+    """A form about a document."""
+
+    def get_object(self) -> Any:
+        return find_document(self.request, self.url_name, self.kwargs["pk"])
+
+    def get_breadcrumbs(self) -> list[str]:
+        return [*way_to(self.request, self.object), "原本と写し", self.object.get_absolute_url()]

@@ -1,0 +1,104 @@
+"""写しの確認: the finished pages beside the originals, their approval, and the PDF."""
+
+from typing import Any
+
+from django.http import Http404, HttpResponse
+from django.urls import reverse
+from django.views.decorators.http import require_GET
+
+from common.views import answer_form, download
+from disclosures.models import Document
+from disclosures.redaction import storage
+from disclosures.redaction.drafts import BURN, Draft
+from disclosures.redaction.forms import ApproveCopyForm, ReturnCopyForm
+from disclosures.redaction.letters import page_list
+from disclosures.redaction.screens import proofs_of
+from disclosures.redaction.services import copies as services
+from disclosures.redaction.services.access import note_opening
+from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
+from disclosures.views.guarding import confidential
+from organization import rules
+
+_ACTIONS = ["edit_redaction", "approve_copy", "return_copy", "download_approved_copy"]
+
+
+@confidential
+@require_GET
+def view_copy(request: Any, pk: int) -> HttpResponse:
+    """The current copy, or why there is none."""
+    return _page(request, find_document(request, "view_copy", pk))
+
+
+def _page(request: Any, document: Document, refused: Any = None) -> HttpResponse:
+    draft, may = Draft(document), rules.allowed(request.user, _ACTIONS, document)
+    context = page_context(request, document) | {"draft": draft, "may": may, "job": draft.job(BURN), "form": refused}
+    if copy := draft.pending:
+        note_opening(document, "原本の閲覧", actor=request.user, action="view_copy", is_daily=True)
+        is_same = refused is not None and refused.data.get("digest") == copy.digest
+        context |= {
+            "copy": copy,
+            "proofs": proofs_of(draft, copy),
+            "parts": [
+                (one, page_list(leaf.number or 0 for leaf in draft.marked[one.key])) for one in draft.basis.parts
+            ],
+            "excluded": [leaf for leaf in draft.leaves if not leaf.number],
+            "approves": "approve_copy" in may and draft.may_approve(request.user),
+            "ticked": refused.data.getlist("pages") if is_same else [],
+            "why_not": draft.why_not_deliverable(),
+            "differs_from_letter": bool(draft.told_pages) and draft.told_pages != draft.named_pages,
+        }
+    return answer_form(request, "disclosures/redaction/copy.html", context, invalid=refused is not None)
+
+
+class CopyFormView(DocumentFormView):
+    def get_back_url(self) -> str:
+        return reverse("view_copy", args=[self.object.pk])
+
+
+class ApproveCopyView(CopyFormView):
+    form_class = ApproveCopyForm
+    http_method_names = ["post"]  # the form is on the page of the copy
+    success_message = "写しを承認しました。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"count": len(Draft(self.object).included)}
+
+    def perform(self, form: Any) -> Any:
+        return services.approve_copy(self.object, digest=form.cleaned_data["digest"], actor=self.user)
+
+    def form_invalid(self, form: Any) -> HttpResponse:
+        rules.require(self.user, "view_copy", self.object)
+        return _page(self.request, self.object, form)
+
+
+class ReturnCopyView(CopyFormView):
+    form_class = ReturnCopyForm
+    service = services.return_copy
+    heading = "写しの差戻し"
+    submit_label = "差戻し"
+    success_message = "写しを差し戻しました。"
+
+    def get_initial(self) -> dict[str, Any]:
+        copy = Draft(self.object).pending
+        return {"digest": copy and copy.digest}
+
+
+@confidential
+@require_GET
+def copy_picture(request: Any, pk: int, number: int) -> HttpResponse:
+    """One page, drawn from the very PDF that is approved. `?version=` keeps a later one from taking its place."""
+    document = find_document(request, "copy_picture", pk)
+    copy = Draft(document).pending
+    if copy is None or not 1 <= number <= copy.sheets or request.GET.get("version") not in (None, str(copy.version)):
+        raise Http404
+    note_opening(document, "原本の閲覧", actor=request.user, action="copy_picture", is_daily=True)
+    return HttpResponse(storage.picture(copy.file, number, document.case.key), content_type="image/png")
+
+
+@confidential
+@require_GET
+def download_approved_copy(request: Any, pk: int) -> HttpResponse:
+    """No draft can be downloaded."""
+    document = find_document(request, "download_approved_copy", pk)
+    content = services.download_approved_copy(document, actor=request.user)
+    return download(content, f"{document}の写し.pdf", "application/pdf")

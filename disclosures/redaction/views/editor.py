@@ -1,0 +1,171 @@
+"""墨塗り: one page of a document with its marks. Each change is a form of its own, which leads back to the editor."""
+
+from typing import Any
+
+from django.http import HttpResponse, JsonResponse
+from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.http import require_GET
+
+from common.views import go_to
+from disclosures.models import Document, RequestStatus, Tone
+from disclosures.office_days import OfficeDays
+from disclosures.redaction import forms
+from disclosures.redaction.drafts import BURN, READ, Draft
+from disclosures.redaction.marks import pages_of, size_of
+from disclosures.redaction.screens import Screen
+from disclosures.redaction.services import copies, edits, marks, originals
+from disclosures.redaction.services.access import note_opening
+from disclosures.redaction.views.base import DocumentFormView, find_document, number_in, page_context
+from disclosures.views.guarding import confidential
+from files.blackout.geometry import turned
+from files.blackout.texts import missing_extras
+from organization import rules
+
+
+def editor_url(document: Document, place: int | None = None, part: int | None = None) -> str:
+    """Numbers only: a URL holds no word of the record."""
+    query = {name: value for name, value in (("page", place), ("part", part)) if value}
+    return reverse("edit_redaction", args=[document.pk], query=query)
+
+
+@confidential
+@require_GET
+def edit_redaction(request: Any, pk: int) -> HttpResponse:
+    """`?page=` is a page's place, `?mark=` the selected mark, `?part=` the part that new marks get."""
+    draft = Draft(find_document(request, "edit_redaction", pk))
+    if not draft.leaves:
+        return go_to(request, draft.document)
+    return _editor(request, Screen(draft, *(number_in(request.GET.get(name)) for name in ("page", "mark", "part"))))
+
+
+def _editor(request: Any, screen: Screen, refused: Any = None) -> HttpResponse:
+    draft, selected, today = screen.draft, screen.selected, timezone.localdate()
+    document, case = draft.document, draft.case
+    note_opening(document, "原本の閲覧", actor=request.user, action="edit_redaction", is_daily=True)
+    is_typed = isinstance(refused, forms.BoxForm)
+    is_movable = selected is not None and selected.part is not None and len(selected.boxes) == 1
+    burning, is_open = draft.job(BURN), case.status == RequestStatus.OPEN
+    context = {
+        "screen": screen,
+        "draft": draft,
+        "here": editor_url(document),
+        "days_left": OfficeDays().countdown(case.due_on, today) if is_open and case.due_on else None,
+        "last_edit": edits.last_edit(document, request.user),
+        "reading": draft.job(READ),
+        "burning": burning if burning and burning.is_unfinished else None,
+        "why_not": copies.why_not_submittable(draft),
+        "missing_extras": missing_extras(),
+        "tones": Tone.choices,
+        "is_movable": is_movable,
+        "box_form": refused
+        if is_typed
+        else forms.BoxForm(initial=selected.position if selected and is_movable else {}),
+        "refusals": list(dict.fromkeys(one for some in refused.errors.values() for one in some)) if refused else [],
+    }
+    context |= page_context(request, document)
+    return render(request, "disclosures/redaction/editor.html", context, status=422 if refused else 200)
+
+
+@confidential
+@require_GET
+def page_characters(request: Any, pk: int, row: int) -> HttpResponse:
+    """For the script that selects characters: [text, left, top, right, bottom, line] on the turned page."""
+    document = find_document(request, "page_characters", pk)
+    page = get_object_or_404(pages_of(document), pk=row)
+    note_opening(document, "原本の閲覧", actor=request.user, action="page_characters", is_daily=True)
+    found = [[one.text, *turned(one.box, size_of(page), page.turn), one.line] for one in marks.characters_of(page)]
+    return JsonResponse({"characters": found})
+
+
+class EditorStepView(DocumentFormView):
+    """A change from the editor, which also shows a refusal."""
+
+    http_method_names = ["post"]
+    success_message = ""
+
+    def _sent(self, name: str) -> int | None:
+        return number_in(self.request.POST.get(name))
+
+    def _place(self, draft: Draft, page: int | None) -> int | None:
+        return next((leaf.place for leaf in draft.leaves if leaf.pk == (page or self._sent("page"))), None)
+
+    def next_place(self, draft: Draft, result: Any) -> int | None:
+        """The page that is shown afterwards."""
+        return self._place(draft, result)
+
+    def get_next_url(self, result: Any) -> str:
+        return editor_url(self.object, self.next_place(Draft(self.object), result), self._sent("part"))
+
+    def form_invalid(self, form: Any) -> HttpResponse:
+        rules.require(self.user, "edit_redaction", self.object)
+        draft = Draft(self.object)
+        if not draft.leaves:
+            return go_to(self.request, self.object)
+        screen = Screen(draft, self._place(draft, None), self._sent("mark"), self._sent("part"))
+        return _editor(self.request, screen, form)
+
+
+class AddMarkView(EditorStepView):
+    form_class = forms.AddMarkForm
+    service = marks.add_mark
+
+
+class MarkWholePageView(EditorStepView):
+    form_class = forms.WholePageForm
+    service = marks.mark_whole_page
+
+
+class MarkCharactersView(EditorStepView):
+    form_class = forms.CharactersForm
+    service = marks.mark_characters
+
+
+class MoveMarkView(EditorStepView):
+    form_class = forms.MoveMarkForm
+    service = marks.move_mark
+
+    def get_next_url(self, result: Any) -> str:
+        """The mark stays selected, to be moved again."""
+        return f"{super().get_next_url(result)}&mark={self._sent('mark')}"
+
+
+class AcceptMarksView(EditorStepView):
+    form_class = forms.AcceptMarksForm
+    service = marks.accept_marks
+
+
+class RejectMarksView(EditorStepView):
+    form_class = forms.RejectMarksForm
+    service = marks.reject_marks
+
+
+class EditOriginalPageView(EditorStepView):
+    form_class = forms.PageChangeForm
+    service = marks.edit_original_page
+
+    def next_place(self, draft: Draft, result: Any) -> int | None:
+        """After a check the next page that has none."""
+        here = self._place(draft, None) or 0
+        left = [leaf.place for leaf in draft.included.values() if not leaf.is_checked]
+        if self.request.POST["change"] != "check" or not left:
+            return here
+        return next((place for place in left if place > here), left[0])
+
+
+class UndoRedactionView(EditorStepView):
+    form_class = forms.UndoForm
+    service = edits.undo_redaction
+
+
+class ReadOriginalsView(EditorStepView):
+    form_class = forms.ReadForm
+    service = originals.read_originals
+
+
+class SubmitCopyView(EditorStepView):
+    service = copies.submit_copy
+
+    def get_next_url(self, result: Any) -> str:
+        return reverse("view_copy", args=[self.object.pk])

@@ -1,0 +1,87 @@
+"""原本と写し: a document's files, for the office and for the department that holds it."""
+
+from typing import Any
+
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, render
+from django.views.decorators.http import require_GET
+
+from common.views import download
+from disclosures.forms.parts import RemovalForm
+from disclosures.redaction import storage
+from disclosures.redaction.drafts import READ, Draft
+from disclosures.redaction.forms import OriginalForm
+from disclosures.redaction.marks import pages_of
+from disclosures.redaction.services import originals as services
+from disclosures.redaction.services.access import note_opening
+from disclosures.redaction.views.base import DocumentFormView, find_document, number_in, page_context
+from disclosures.views.guarding import confidential
+from files import issued
+from files.blackout.geometry import TURNS
+from files.errors import FileRefused
+from organization import rules
+
+_ACTIONS = ["attach_original", "remove_original", "edit_redaction", "view_copy"]
+
+
+@confidential
+@require_GET
+def view_document(request: Any, pk: int) -> HttpResponse:
+    """The files, and the form for one more."""
+    document = find_document(request, "view_document", pk)
+    draft = Draft(document)
+    originals = document.case.originals.standing().filter(document=document)
+    context = {
+        "draft": draft,
+        "may": rules.allowed(request.user, _ACTIONS, document),
+        "originals": [(row, row.opened("name")) for row in originals],
+        "reading": draft.job(READ),
+        "form": OriginalForm(),
+    }
+    return render(request, "disclosures/redaction/document.html", page_context(request, document) | context)
+
+
+class AttachOriginalView(DocumentFormView):
+    form_class = OriginalForm
+    service = services.attach_original
+    heading = "原本の添付"
+    submit_label = "添付"
+    success_message = "原本を添付しました（{result.page_count}ページ）。"
+    error_fields = {FileRefused: "file"}
+
+
+class RemoveOriginalView(DocumentFormView):
+    form_class = RemovalForm
+    heading = "原本の取消し"
+    submit_label = "取消しを確定"
+    is_destructive = True
+
+    def get_explanation(self) -> str:
+        row = get_object_or_404(self.object.originals.standing(), pk=self.kwargs["row"])
+        return f"「{row.opened('name')}」（{row.page_count}ページ）を取り消します。"
+
+    def perform(self, form: Any) -> Any:
+        return services.remove_original(self.object, original=self.kwargs["row"], actor=self.user, **form.arguments())
+
+
+@confidential
+@require_GET
+def download_original(request: Any, pk: int, row: int) -> HttpResponse:
+    """The file as it was uploaded. It is only handed over: nobody has looked for scripts in it."""
+    document = find_document(request, "download_original", pk)
+    original = get_object_or_404(document.originals.standing(), pk=row)
+    content = issued.unsealed(original.file)
+    note_opening(document, "原本のダウンロード", actor=request.user, action="download_original")
+    return download(content, original.opened("name"), "application/octet-stream")
+
+
+@confidential
+@require_GET
+def original_picture(request: Any, pk: int, row: int) -> HttpResponse:
+    """One page, under the turn that the marks on the screen were drawn for."""
+    document = find_document(request, "original_picture", pk)
+    page = get_object_or_404(pages_of(document).select_related("original__file"), pk=row)
+    note_opening(document, "原本の閲覧", actor=request.user, action="original_picture", is_daily=True)
+    turn = number_in(request.GET.get("turn"))
+    png = storage.picture(page.original.file, page.number, document.case.key, turn if turn in TURNS else page.turn)
+    return HttpResponse(png, content_type="image/png")

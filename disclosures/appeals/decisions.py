@@ -168,17 +168,37 @@ def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
     showed, shows = (earlier.new_kind if earlier else appeal.outcome.kind) in SHOWING, appeal.new_kind in SHOWING
     documents = documents_of(appeal)
     titles = {one.pk: one.opened("title") for one in documents}
-    old, new = (
-        [f"{titles[one.document.pk]}：{one.part}" if one.document else one.part for one in parts]
-        for parts in (parts_before(appeal), parts_after(appeal))
-    )
     if showed == shows:
-        differences = [one for one in old if one not in new], [one for one in new if one not in old]
-        return differences if shows else ([], [])
+        if not shows:
+            return [], []
+        before, after = (_by_words(parts, titles) for parts in (parts_before(appeal), parts_after(appeal)))
+        # A third party can only win that more is withheld, the requester only that less is.
+        if appeal.is_by_third_party:
+            withheld, shown = _differences(after, before)
+            return shown, withheld
+        return _differences(before, after)
     if showed:
         return [], list(titles.values())
     partly = {one.document for one in parts_after(appeal)}
     return [titles[one.pk] + ("（開示しない部分を除く。）" if one in partly else "") for one in documents], []
+
+
+def _by_words(parts: list[Part], titles: dict[int, str]) -> dict[str, Part]:
+    return {f"{titles[one.document.pk]}：{one.part}" if one.document else one.part: one for one in parts}
+
+
+def _differences(wide: dict[str, Part], narrow: dict[str, Part]) -> tuple[list[str], list[str]]:
+    """What only each of the two withholds. A row that was reworded under its ground is the rest of the wider one."""
+    added = {words: one for words, one in narrow.items() if words not in wide}
+    dropped, rests = [], set()
+    for words, one in wide.items():
+        if words not in narrow:
+            rest = {
+                key: new.part for key, new in added.items() if (new.document, new.ground) == (one.document, one.ground)
+            }
+            dropped.append(f"{words}（{'、'.join(rest.values())}を除く。）" if rest else words)
+            rests |= rest.keys()
+    return dropped, [words for words in added if words not in rests]
 
 
 def _rulings(outcome: Outcome) -> list[Appeal]:

@@ -9,7 +9,7 @@ from django.urls import reverse
 from lxml import html
 
 from common.wareki import format_date
-from disclosures.appeals.decisions import Part, in_force
+from disclosures.appeals.decisions import Part, changes, in_force
 from disclosures.appeals.figures import results_after_appeal
 from disclosures.appeals.papers import doubts
 from disclosures.appeals.proceedings import lateness, omissions, term_end
@@ -260,6 +260,8 @@ def test_the_new_decision_starts_from_the_old_parts_and_shows_what_is_newly_disc
     redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON + DAY, withheld=parts, **BY)
     with pytest.raises(letters.Outdated):
         issued(letter)
+    narrowed = [f"相談票：{part}（同席者の姓を除く。）" for part in ("同席者の氏名", "所見の欄")]
+    assert changes(again(case).appeals.get()) == (narrowed, [])
     assert "同席者の姓" in page(issued(letters.redraft_letter(letter, actor=SYSTEM)))
     with refused(appeals.OutOfTurn, match="発出済み"):
         redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON + DAY, withheld=parts, **BY)

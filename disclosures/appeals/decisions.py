@@ -190,7 +190,8 @@ def _by_words(parts: list[Part], titles: dict[int, str]) -> dict[str, Part]:
 def _differences(wide: dict[str, Part], narrow: dict[str, Part]) -> tuple[list[str], list[str]]:
     """What only each of the two withholds. A row that was reworded under its ground is the rest of the wider one."""
     added = {words: one for words, one in narrow.items() if words not in wide}
-    dropped, rests = [], set()
+    dropped: list[str] = []
+    rests: set[str] = set()
     for words, one in wide.items():
         if words not in narrow:
             rest = {

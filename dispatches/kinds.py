@@ -98,6 +98,10 @@ class PaperKind:
         """A sentence where this user, or whom this typed text names, must not approve it."""
         return ""
 
+    def case_began_on(self, row: Any) -> date:
+        """No approval of it can be older."""
+        return date.min
+
     def may_go_first(self, row: Any) -> bool:
         """Whether it may be approved after its issue."""
         return False

@@ -98,6 +98,8 @@ class Chart:
             self.above[level] = name
             if name and not (units and key_of(units[-1][1]) == key_of(name)):
                 units.append((level, name))
+        if units and units[-1][0] in (BUREAU, DIVISION) and units[-1][1].endswith(SECTION):
+            units[-1] = (SECTION, units[-1][1])  # 会計課 belongs to no 部, and is written in that column or across both
         return units
 
     def _with_organ(self, record: Record, units: list[tuple[str, str]]) -> list[tuple[str, str]]:

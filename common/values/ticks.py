@@ -15,6 +15,8 @@ _OVERTYPED = re.compile(f"[{UNTICKED}](?:[✓✔]|[レﾚ](?![ァ-ヶーｦ-ﾟ]
 _IN_BRACKETS = re.compile(r"(?<![^\s、])[（(\[［【](?:([○〇◯レxX✓✔])|\s+)[)）\]］】](?=\s*\w)")
 _ONE_FORM = str.maketrans(dict.fromkeys(TICKED, "■") | dict.fromkeys(UNTICKED, "□") | {"\ufe0f": "", "\ufe0e": ""})
 _BEHIND = re.compile("([^■□]+)([■□])")
+_IN_FRONT = re.compile(r"(?<![^\s：:（(、】])[■□](?=[^\s■□])")
+_CAPTION = re.compile("([^■□]*[：:】])?(.*)")
 _PIECE = re.compile(
     r"[■□]|[（(〔［\[](?=[^■□（(〔［\[）)〕］\]]*[■□])|[（(〔［\[][^■□（()）]*[）)〕］\]]|[）)〕］\]]|\n[^\S\n]*|."
 )
@@ -60,10 +62,24 @@ def marked(text: str) -> str:
     ):
         text = re.sub(r"(?<!\S)[●◉○]", lambda found: "□" if found[0] == "○" else "■", text)  # option buttons
     text = _OVERTYPED.sub("■", text).translate(_ONE_FORM)
-    if text[0] not in "■□" and text[-1] in "■□":
-        return " ".join(box + words.strip() for words, box in _BEHIND.findall(text))
+    text = _boxes_first(text) if _are_behind(text) else "\n".join(map(_line_with_boxes_first, text.split("\n")))
     text = re.sub(r"([■□])\s*\n\s*(?=[^■□\s])", r"\1", text)  # a box and its words in two cells
     return text if "■" in text or "□" in text else ""
+
+
+def _are_behind(text: str) -> bool:
+    text = text.strip()
+    return bool(text) and text[0] not in "■□" and text[-1] in "■□" and not _IN_FRONT.search(text)
+
+
+def _boxes_first(text: str) -> str:
+    return " ".join(box + words.strip() for words, box in _BEHIND.findall(text))
+
+
+def _line_with_boxes_first(line: str) -> str:
+    """The lines of one cell may have their boxes on different sides. A caption stays in front."""
+    caption, rest = _CAPTION.match(line).groups("")  # type: ignore[union-attr]
+    return caption + _boxes_first(rest) if _are_behind(rest) else line
 
 
 def read_ticks(text: str) -> Read[list[str]] | None:
@@ -98,7 +114,7 @@ def without_unticked(text: str) -> str:
     if "□" not in boxes or ("■" not in boxes and not (boxes[0] == "□" and boxes.count("□") > boxes.count("\n") + 1)):
         return text
     left = re.sub(r"□(?=[^■□\n（(]*[（(][^）)]*■)", "■", boxes)  # as Box.is_chosen
-    left = re.sub(r"□[^■□\n（()）]*?(?:[（(][^■）)]*[)）]|(?=[■□\n（()）]|\s+[^\s■□]+[:：]|\Z))", "", left)
+    left = re.sub(r"□[^■□\n（()）]*?(?:[（(][^■）)]*[)）]|(?=[■□\n（()）]|\s*【|\s+[^\s■□]+[:：]|\Z))", "", left)
     left = re.sub(r"(?:[^\S\n]|[、,・])*■\s*", "、", re.sub(r"[（(]\s*[)）]", "", left))
-    left = re.sub(r"(?m)(^|[（(：:、])、|(?:[^\S\n]|、)+(?=$|[）)])", r"\1", left)
+    left = re.sub(r"(?m)(^|[（(：:、】])、|(?:[^\S\n]|、)+(?=$|[）)【])", r"\1", left)
     return re.sub(r"\n+", "\n", left).strip()

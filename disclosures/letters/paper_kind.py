@@ -51,6 +51,9 @@ class Letters(PaperKind):
     def cautions(self, row: Any) -> Iterable[str]:
         return cautions.warnings_of(row, services.words_of(row))
 
+    def case_began_on(self, row: Any) -> date:
+        return row.case.received_on
+
     def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
         services.follow_sending(row, before, dispatch.counts_from, on, actor)
 

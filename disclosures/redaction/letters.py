@@ -13,7 +13,7 @@ from disclosures.redaction.drafts import Draft
 from disclosures.redaction.marks import quoted
 from disclosures.redaction.parts import part_key
 
-_QUOTING = ("documents", "withheld", "reason")  # the sections that describe what is withheld
+_QUOTING = ("documents", "withheld", "reason", "purpose")  # the sections in which the office describes the records
 _SHORTEST_RANGE = 3
 
 
@@ -59,7 +59,11 @@ def quotations(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, 
 
 
 def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
-    """Why a draft lacks pages."""
+    """Hidden words where they may be the requester's or the law's own, and why a draft lacks pages."""
+    if letter.kind == LetterKind.DECISION and letter.case.originals.exists():
+        for one in words["sections"]:
+            if one["key"] not in _QUOTING and (found := quoted(letter.case, one["text"])):
+                yield f"「{one['heading']}」に、墨塗りした語句（{'、'.join(found)}）があります。確認してください。"
     told = {row[0] for row in words.get("marks", [])}
     lacking = [one for one in _drafts(letter) if one.basis.parts and one.document.pk not in told]
     if any(one.marked and not one.unfinished for one in lacking):

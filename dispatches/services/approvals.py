@@ -268,6 +268,8 @@ def mark_recorded(dispatch: Dispatch, row: Any, day: date | None, approver: str,
         faults["approved_on"] = "決裁を受けた日を入力してください。決裁の前には、発出できません。"
     elif day > on:
         faults["approved_on"] = f"決裁日は、本日（{format_date(on)}）までの日にしてください。"
+    elif day < (first := kind.case_began_on(row)):
+        faults["approved_on"] = f"決裁日は、受付日（{format_date(first)}）以後の日にしてください。"
     drafters = User.objects.filter(pk__in={actor.pk, *kind.drafters(row)} - {None}).values_list("name", flat=True)
     if not letters(approver):
         faults["approver"] = "決裁者の職名を入力してください。"

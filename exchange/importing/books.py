@@ -113,6 +113,7 @@ class _Proposer:
         rows, headings = layout.rows, self.headings
         start, _, across = find_header(rows, headings, self.options.header_row)
         is_table = across > 1 and across >= len(filled(rows[start]))  # a row of nothing but headings
+        is_table = is_table and not headings.required.isdisjoint(map(headings.label_of, rows[start].cells))
         down = set() if is_table or self.options.header_row else single_forms.labels_down(rows, headings)
         goes_on = bool(down and self.form) and across < 2 and down.isdisjoint(self.form)
         is_turned = goes_on or (len(down) > max(across, 1) and not down.isdisjoint(headings.required))

@@ -55,6 +55,11 @@ def items_in(text: str) -> list[str]:
     return list(dict.fromkeys(filter(None, (re.sub("(?:等|など)$", "", part) for part in parts))))
 
 
+def names_my_number(text: str) -> bool:
+    """Whether a list of items has 個人番号, by either name."""
+    return bool(_MY_NUMBER.search(text))
+
+
 def counts_of(figures: Iterable[Any]) -> dict[str, int]:
     """The known figures, summed by unit."""
     counts: dict[str, int] = {}
@@ -89,7 +94,8 @@ def notice_gap(notices: Sequence[Coverage], now: Coverage, laws: Collection[Law]
     """Who has not been told of all the present items under all of `laws`."""
     complete = [notice for notice in notices if not _unnamed(notice, now, laws)]
     if not complete:
-        return Gap(_unnamed(notices[-1], now, laws))
+        more = _in_words(growth(notices[-1].counts, now.counts))
+        return Gap("、".join(filter(None, [_unnamed(notices[-1], now, laws), more and f"増加した{more}"])))
     told: dict[str, int] = {}
     for notice in complete:
         reached = dict(notice.counts)

@@ -12,6 +12,7 @@ from typing import Any
 from common.leaks import DATA_NAMES, Law
 from common.wareki import BLANK, format_date
 from incidents import citing, printed_rows
+from incidents.duties.coverage import names_my_number
 from incidents.models import (
     Audience,
     CauseCertainty,
@@ -241,7 +242,8 @@ def _contact(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 
 def _data_items(facts: Facts, spec: Spec, wording: Wording) -> str:
-    return facts.incident.data_items
+    items = facts.incident.data_items
+    return f"{items}、個人番号" if items and facts.incident.has_my_number and not names_my_number(items) else items
 
 
 def _persons(facts: Facts, spec: Spec, wording: Wording) -> str:

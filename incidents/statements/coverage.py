@@ -9,7 +9,7 @@ from common.leaks import NOTICE_ARTICLES
 from history.sealed import STAND_IN
 from incidents import citing, figures
 from incidents.duties import found_heads
-from incidents.duties.coverage import Coverage, counts_of, coverage_of, items_in
+from incidents.duties.coverage import Coverage, counts_of, coverage_of, items_in, names_my_number
 from incidents.duties.facts import persons_of
 from incidents.models import Counted, Statement, StatementKind, StatementSection
 
@@ -31,6 +31,8 @@ def named_by(statement: Statement, behind: Sequence[StatementSection], recipient
     if not all(names("data_items", item) for item in named.items):
         items = [*items_in(stale["data_items"].drafted), *(item for item in named.items if names("data_items", item))]
         named = replace(named, items=list(dict.fromkeys(items)), has_my_number=None)
+    if "data_items" in stale and named.has_my_number and not names_my_number(stale["data_items"].text):
+        named = replace(named, has_my_number=None)
     if not named.items:  # 「調査中」 covers none of those that are found later
         written = statement.sections.filter(key="data_items", is_removed=False).first()
         typed_items = items_in(written.text) if written else []

@@ -12,6 +12,8 @@ from common.formfields import WholeDateField
 from common.validators import long_text, reason_text
 from common.values.dates import Side
 from common.wareki import format_date
+from dispatches import kinds
+from dispatches.services.rows import of_draft
 from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
 from incidents.duties.facts import persons_of
@@ -326,6 +328,8 @@ class IssueForm(CaseForm):
         if not is_report:
             counted = persons_of(statement.incident.quantities.filter(is_removed=False))
             left = duties_of(statement.incident, timezone.localdate()).notice.gap.persons
+            if replaced := of_draft(kinds.get(Statement.PAPER_KIND), statement).replaces:
+                left = replaced.options.get("persons") or left  # a correction goes to those who had the paper
             self.fields["persons"] = forms.IntegerField(
                 label="通知した人数",
                 required=False,

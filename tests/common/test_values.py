@@ -131,6 +131,18 @@ def test_bullets_and_blanks_are_no_ticks(text):
 
 
 @pytest.mark.parametrize(
+    ("text", "free"),
+    [
+        ("☑氏名 ☐病歴 ☐犯罪歴\n収入☑ 資産☐", "氏名\n収入"),
+        ("基本（☑氏名 ☑住所 ☐本籍）\n☐要配慮（☐病歴 ☐犯罪歴）\n経済：資産☐　口座☑", "基本（氏名、住所）\n経済：口座"),
+        ("【基本】■氏名 □本籍 【心身】□病歴 ■障害", "【基本】氏名【心身】障害"),
+    ],
+)
+def test_each_line_has_its_boxes_on_its_own_side_and_keeps_its_caption(text, free):
+    assert ticks.without_unticked(text) == free
+
+
+@pytest.mark.parametrize(
     ("text", "name", "address", "unused"),
     [
         ("見本印刷株式会社\n東京都見本市本町1-1", "見本印刷株式会社", "東京都見本市本町1-1", ""),

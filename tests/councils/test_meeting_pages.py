@@ -260,11 +260,11 @@ def test_the_list_of_meetings_asks_the_same_however_long_it_is(secretary, django
     term = TermFactory()
     for number in range(3):
         meeting_of(term, number=number + 1)
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(5):
         secretary.get(reverse("meeting_list"))
     for number in range(3, 9):
         meeting_of(term, number=number + 1)
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(5):
         assert len(secretary.get(reverse("meeting_list")).context["rows"]) == 9
 
 

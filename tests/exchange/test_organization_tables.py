@@ -249,3 +249,10 @@ def test_a_merged_cell_of_a_chart_holds_all_its_rows():
     resource, checked = importing.check(registers.get("departments"), table, today=TODAY)
     read = [resource.values_of(draft) for draft in checked.drafts]
     assert [(row["名称"], row["上位の組織"]) for row in read[1:]] == [(f"{one}課", "見本部") for one in "甲乙丙"]
+
+
+def test_a_section_without_a_division_stays_a_section():
+    DepartmentFactory(kind="organ", name="区長", parent=None)
+    table = importing.read(*book([["部", "課"], ["見本部", "甲課"], ["会計課", None]], merges=["A3:B3"]))
+    resource, checked = importing.check(registers.get("departments"), table, today=TODAY)
+    assert [resource.values_of(draft)["段階"] for draft in checked.drafts] == ["部", "課", "課"]

@@ -218,3 +218,18 @@ def test_a_press_release_that_was_drafted_without_those_sections_goes_out_as_it_
     layout.wording["sections"] = sections
     layout.save_as(SYSTEM, action="load_demo")
     assert "apology" not in texts(issued(release))
+
+
+@pytest.mark.parametrize(
+    ("typed", "words"), [("氏名、住所", "追加された項目（個人番号）"), ("氏名、住所、マイナンバー", "")]
+)
+def test_a_notice_covers_the_my_number_only_where_it_names_it(typed, words):
+    notice = complete(drafted(leak(), NOTICE))
+    incident = changed(notice.incident, "300名分", has_my_number=True)
+    issued(reworded(Statement.objects.get(pk=notice.pk), data_items=typed), facts_checked=True)
+    assert duties(incident).notice.gap.words == words
+
+
+def test_a_count_that_grows_with_an_item_is_named_too():
+    gap = notice_gap([Coverage({"名分": 300}, ["氏名"])], Coverage({"名分": 500}, ["氏名", "口座"]), [])
+    assert gap.words == "追加された項目（口座）、増加した200名分"

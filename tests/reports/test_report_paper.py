@@ -33,7 +33,7 @@ DIFFERENCES = [
     ("(40名分)。同上", "(40名分)同上", "row 22 alone ends with a full stop after its bracket"),
 ]
 URL = "/reports/"
-MOST_ON_THE_PAGE, MOST_IN_THE_DATA = 38, 20
+MOST_ON_THE_PAGE, MOST_IN_THE_DATA = 39, 20
 LINK = re.compile(r'<a href="([^"]+)">([0-9,]+)</a>')
 
 

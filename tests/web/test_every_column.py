@@ -29,7 +29,12 @@ OF_A_ROW = {
     "survey_row_list": ("records.Survey", lambda row: [row.pk]),
 }
 ROLES = (Role.OFFICE, Role.AUDITOR, Role.ADMIN, Role.CLERK)
-NOT_ASKED = {("look_list", "目的"), ("master_rows", "操作")}  # encrypted; links
+NOT_ASKED = {
+    ("look_list", "目的"),  # encrypted
+    ("dispatch_list", "文書番号"),  # encrypted for a 本人通知
+    ("dispatch_list", "備考"),  # quotes those numbers
+    ("master_rows", "操作"),  # links
+}
 JUNK = ["x", "1", "-1", "9" * 30, "0001", "9999", "R99.99.99", "R4.4.1以降継続", "%", "'\"\\", "𠮷" * 300, "\0"]
 
 

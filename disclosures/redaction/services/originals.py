@@ -74,6 +74,10 @@ def remove_original(document: Document, *, original: int, reason: str, actor: Ac
     row: Original | None = document.originals.standing().filter(pk=original).first()
     if row is None:
         raise RowTakenBack
+    if document.case.copies.filter(document=document, execution__in=document.case.executions.standing()).exists():
+        raise DomainError(
+            "この文書の写しは交付済みのため、原本を取り消せません。実施の記録が誤りであれば、先に取り消してください。"
+        )
     is_in_work = row.pages.filter(Q(is_checked=True) | Q(marks__state=MarkState.ACCEPTED)).exists()
     if is_in_work and not rules.may(actor, "edit_redaction"):
         raise DomainError("この原本は、墨塗りの作業中です。取消しは、請求の担当者に依頼してください。")

@@ -140,6 +140,7 @@ def test_an_approval_made_elsewhere_is_recorded(desk):
     choose(Mode.RECORDED)
     day = desk.letter.paper_day
     for wrong in ({}, {"approved_on": day}, {"approved_on": TODAY + timedelta(1), "approver": "課長"},
+                  {"approved_on": desk.letter.case.received_on - timedelta(1), "approver": "課長"},
                   {"approved_on": day + timedelta(1), "approver": "課長"}):  # fmt: skip
         with refused(ValidationError):
             issue(desk.letter, **wrong)

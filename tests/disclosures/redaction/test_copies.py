@@ -21,6 +21,7 @@ from disclosures.models import Copy, CopyPolicy, Execution, FeeSchedule, Mark, R
 from disclosures.redaction.marks import MM, marks_of
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.edits import last_edit, undo_redaction
+from disclosures.redaction.services.originals import remove_original
 from disclosures.services.documents import Found, Held
 from disclosures.services.erasing import erase_request
 from disclosures.services.letters import words_of
@@ -231,6 +232,8 @@ class TestSubmitted:
         press(office, page, "保存", method="online", file="")
         row = Execution.objects.get()
         assert (row.copy_digest, row.sheets, row.fee, row.copies.get()) == (copy.digest, 3, 30, copy)
+        with refused(DomainError, match="交付済み"):
+            remove_original(self.document, original=self.document.originals.get().pk, reason="誤り", actor=self.maker)
 
     def test_a_flattened_outside_pdf_is_recorded_without_a_second_upload(self):
         outcome, office = disclosed(self.document), browser(self.maker)

@@ -11,7 +11,9 @@ class DispatchesConfig(AppConfig):
         from django.db.models.signals import post_migrate
 
         from dispatches.services import upgrade
+        from dispatches.shares import register_shares
         from history import actions
 
         actions.register(upgrade.ACTION, "発出簿への登載")
+        register_shares()
         post_migrate.connect(upgrade.after_migrate, sender=self)

@@ -254,6 +254,8 @@ class PreparedCopyMixin(forms.Form):
         self.optional_notes = getattr(self, "optional_notes", {}) | {"file": "上の写しを使用しないとき"}
         if approved := next((one for one in self.offers.values() if one.copy.is_approved), None):
             self.fields["prepared"].initial, self.fields["sheets"].initial = approved.copy.digest, approved.sheets
+            if others := outcome.documents.standing().count() - len(self.drafts):
+                self.fields["sheets"].help_text = f"原本を添付していない{others}文書の枚数と費用は、加算してください。"
             if (schedule := schedule_on(on)) and (fee := schedule.sheet_cost * approved.sheets):
                 self.fields["fee"].help_text = f"紙の写しは、{approved.sheets}枚で{fee:,}円です。"
                 self.fields["fee"].initial = None if outcome.case.wished_method in _WITHOUT_PAPER else fee

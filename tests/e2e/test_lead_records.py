@@ -45,7 +45,7 @@ def test_a_clerk_files_an_outsourcing_and_a_linkage_in_seven_pages(ward):
     ward.picture(page, "found-procedures")
     walk.next("案件を作成")
 
-    expect(page.locator("#editor-form .in:visible")).to_have_count(10)
+    expect(page.locator("#editor-form .in:visible")).to_have_count(12)
     fill(page, OUTSOURCING)
     expect(page.locator(".secs [aria-current]")).to_contain_text("入力済み")
     ward.picture(page, "record-editor")

@@ -119,6 +119,7 @@ def test_a_stale_edit_shows_both_versions_and_loses_neither(ward):
     assert LinkageVersion.objects.get(pk=record.pk).purpose == "担当の書いた目的"
 
     assert send(head, "保存") == 303
+    expect(row).to_have_count(0)
     ward.settle()
     assert LinkageVersion.objects.get(pk=record.pk).purpose == "課長の書いた目的"
     head.goto(f"/proposals/{record.proposal_id}/history/")

@@ -27,6 +27,7 @@ from common.persons import PersonsTextError, parse
         ("1,000人未満", 0, 999),
         ("500〜1,000人未満", 500, 999),
         ("不明", None, None),
+        ("1.5万人", 15_000, 15_000),
     ],
 )
 def test_reads_what_people_write(text, lowest, highest):
@@ -43,7 +44,7 @@ def test_reads_what_people_write(text, lowest, highest):
         ("0人未満", "0人未満という人数はありません。"),
         ("3,000,000,000人", "大きすぎます"),
         ("-5", "人数として読めません"),
-        ("1.5万人", "人数として読めません"),
+        ("1.5人", "人数として読めません"),
     ],
 )
 def test_refuses_the_rest_in_japanese(text, message):

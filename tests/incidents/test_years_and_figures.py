@@ -74,8 +74,9 @@ def test_two_departments_of_one_name_are_counted_apart_and_each_count_leads_to_i
     assert {label: number for label, (number, _) in found.items()} == {"こども部 学務課": 2, "教育部 学務課": 1}
     for number, url in found.values():
         assert len(office.get(url).context["rows"]) == number
-    (chip,) = office.get(found["教育部 学務課"][1]).context["list"]["filters"]
-    assert chip["label"] == "所管：教育部 学務課"
+    chips = office.get(found["教育部 学務課"][1]).context["list"]["filters"]
+    assert {chip["label"].partition("：")[0] for chip in chips} == {"所管", "年度"}
+    assert "所管：教育部 学務課" in [chip["label"] for chip in chips]
 
 
 @pytest.mark.parametrize(

@@ -253,6 +253,7 @@ def test_a_merged_cell_of_a_chart_holds_all_its_rows():
 
 def test_a_section_without_a_division_stays_a_section():
     DepartmentFactory(kind="organ", name="区長", parent=None)
-    table = importing.read(*book([["部", "課"], ["見本部", "甲課"], ["会計課", None]], merges=["A3:B3"]))
+    rows = [["実施機関", "部", "課"], ["区長", "見本部", "甲課"], ["区長", "会計課", None]]
+    table = importing.read(*book(rows, merges=["B3:C3"]))
     resource, checked = importing.check(registers.get("departments"), table, today=TODAY)
     assert [resource.values_of(draft)["段階"] for draft in checked.drafts] == ["部", "課", "課"]

@@ -75,8 +75,7 @@ def test_two_departments_of_one_name_are_counted_apart_and_each_count_leads_to_i
     for number, url in found.values():
         assert len(office.get(url).context["rows"]) == number
     chips = office.get(found["教育部 学務課"][1]).context["list"]["filters"]
-    assert {chip["label"].partition("：")[0] for chip in chips} == {"所管", "年度"}
-    assert "所管：教育部 学務課" in [chip["label"] for chip in chips]
+    assert {chip["label"] for chip in chips} == {"所管：教育部 学務課", "令和6年度に発生"}
 
 
 @pytest.mark.parametrize(

@@ -78,7 +78,9 @@ def check_mail() -> Iterator[Finding]:
 
 def check_directory() -> Iterator[Finding]:
     """Connect with the application's own account."""
-    if settings.LDAP_SERVER and not directory.setting_faults():
+    if faults := directory.setting_faults():
+        yield from map(Finding, faults)
+    elif settings.LDAP_SERVER:
         try:
             directory.find("doctor")
         except directory.Unavailable as error:

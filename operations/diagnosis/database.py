@@ -11,7 +11,7 @@ from common import newer
 from history import keys
 from notices.life import signs
 from operations.diagnosis.findings import Finding, first_line, warning
-from operations.diagnosis.machine import is_production
+from operations.diagnosis.machine import check_recipient, is_production
 from operations.health import problems
 from operations.health.parts import parts
 
@@ -78,8 +78,12 @@ def check_roles(*, will_migrate: bool = False) -> Iterator[Finding]:
 
 def check_keys() -> Iterator[Finding]:
     """Whether they are those of this database."""
-    yield from map(Finding, keys.problems())
-    yield from map(warning, keys.warnings())
+    try:
+        yield from map(Finding, keys.problems())
+        yield from map(warning, keys.warnings())
+    except ValueError:
+        names = "、".join(map(str, settings.KEY_FILES.values())) or "HISTORY_KEY、CASE_KEYS"
+        yield Finding(f"鍵の形式でない値があります（{names}）。控えと照合し、元の値に戻してください。")
 
 
 def check_stopped() -> Iterator[Finding]:
@@ -93,5 +97,7 @@ def check_operation() -> Iterator[Finding]:
     yield from (Finding(f"{part.name}：{part.fault}") for part in parts() if part.fault)
     found = problems.problems(timezone.now())
     yield from (Finding(f"{one.fact}{one.remedy}") for one in found if one.code != "worker")  # `parts` has it
-    if is_production() and not settings.BACKUP_KEY.startswith("age1"):
+    if settings.BACKUP_KEY:
+        yield from check_recipient(settings.BACKUP_KEY)
+    elif is_production():
         yield warning("毎晩のバックアップには、BACKUP_KEY に age の公開鍵（age1…）を設定してください。")

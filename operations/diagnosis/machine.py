@@ -11,6 +11,8 @@ from django.db import connection
 
 from common.system_packages import PROGRAMS, install_hint, summary
 from files import checks as redaction
+from operations.backups import databases
+from operations.backups.errors import ToolFailed
 from operations.deployment import system_files
 from operations.diagnosis.findings import Finding, warning
 from printing import checks as printing
@@ -42,6 +44,15 @@ def check_packages() -> Iterator[Finding]:
         yield Finding(f"バックアップに必要な {'、'.join(missing)} がありません。{hint}")
     if is_postgresql and not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
         yield warning(f"バックアップの試験的な復元（--rehearse）ができません。{install_hint(['postgresql'])}")
+
+
+def check_recipient(key: str) -> Iterator[Finding]:
+    """Whether age takes the public key of the backups; `check_packages` names a missing age."""
+    try:
+        if shutil.which("age"):
+            databases.run(["age", "--armor", f"--recipient={key}", os.devnull])
+    except ToolFailed:
+        yield Finding(f"バックアップの公開鍵（{key}）に誤りがあります。age-keygen -y 秘密鍵 の表示と照合してください。")
 
 
 def check_system_files() -> Iterator[Finding]:

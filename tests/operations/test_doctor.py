@@ -83,6 +83,15 @@ def test_the_proxys_answer_tells_which_header_is_missing(status, named, settings
         assert named in messages(connections.check_proxy())
 
 
+def test_a_mistyped_backup_key_and_half_a_directory_are_named(settings):
+    right = subprocess.check_output(
+        ["age-keygen", "-y", settings.BASE_DIR / "tests/upgrade/key.txt"], text=True
+    ).strip()
+    assert [bool(messages(machine.check_recipient(key))) for key in (right, KEY)] == [False, True]
+    settings.LDAP_SERVER = ["ldaps://127.0.0.1"]
+    assert "LDAP_BASE_DN" in messages(connections.check_directory())
+
+
 def test_an_installed_file_is_outdated_by_what_it_lacks_and_not_by_what_the_site_sets(tmp_path):
     (tmp_path / "nginx/conf.d").mkdir(parents=True)
     (tmp_path / "systemd/system").mkdir(parents=True)

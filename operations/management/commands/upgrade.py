@@ -15,7 +15,7 @@ from history.errors import DomainError
 from operations import upgrade
 from operations.backups import archives
 from operations.diagnosis import report
-from operations.diagnosis.machine import is_production
+from operations.diagnosis.machine import check_recipient, is_production
 from operations.stopping import tidy_on_term
 
 ALREADY = "表は既にこの版のものでした。以前の版に戻すには、表を更新する前のバックアップを使います（docs/guide.md）。"
@@ -43,6 +43,8 @@ class Command(BaseCommand):
             raise CommandError("バックアップの公開鍵（age1…）を、BACKUP_KEY か --to で指定してください。", returncode=2)
         if folder and not folder.is_dir():
             raise CommandError(f"フォルダー {folder} がありません。先に作成してください。", returncode=2)
+        if wrong := [finding.message for key in recipients for finding in check_recipient(key)]:
+            raise CommandError(f"{wrong[0]}{UNCHANGED}")
         self._check(may_run=options["check"])
         if options["check"]:
             self._say(f"版 {settings.RELEASE} に更新できます。{UNCHANGED}")

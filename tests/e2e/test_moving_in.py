@@ -192,6 +192,9 @@ def set_up(city, page):
     for box in page.locator("[name=activity_fields]").all():
         box.check()
     save_reference(page, {"根拠": "施行条例（見本）"})
+    first_step(page, "決裁の方法を選択")
+    page.locator("[name=mode]").select_option("none")
+    save_reference(page, {})
     first_step(page, "実施機関の長を登録")
     page.get_by_label("実施機関").first.select_option("市長")
     save_reference(page, {"職名": "市長", "氏名": "見本 太郎"})
@@ -238,7 +241,7 @@ def bring_in_the_registers(city, page):
     upload(page, city_files.members())
     confirm(page, 3)
     page.goto("/first-steps/")
-    expect(page.get_by_text("11のうち11が完了")).to_be_visible()
+    expect(page.get_by_text("12のうち12が完了")).to_be_visible()
 
 
 def carry_a_proposal(city, clerk, head, office):

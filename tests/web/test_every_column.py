@@ -132,7 +132,8 @@ def test_so_it_does_with_the_samples_and_no_query_breaks_a_page():
         client.force_login(user)
         names = [column.name for column in view.query.columns] if view.get_columns() else []
         page = html.fromstring(client.get(url, {"pick": "1", "columns": names, "tally": names[-1:]}).text)
-        assert len(page.xpath("//form[@id='picker']//legend")) >= len(names) - 1, url
+        asked = [name for name in names if (resolve(url).url_name, name) not in NOT_ASKED]
+        assert len(page.xpath("//form[@id='picker']//legend")) >= len(asked) - 1, url
         if view.exportable:
             sorted_rows = client.get(url, {"format": "json", "columns": names, "sort": names[-1]}).json()
             assert (sorted_rows["columns"], sorted_rows["count"]) == (names, len(view.query.rows)), url

@@ -8,7 +8,7 @@ from django.utils import timezone
 from playwright.sync_api import expect
 
 from common.wareki import format_date
-from incidents.models import Incident
+from incidents.models import Incident, Statement
 from tests.e2e.filing import field, heading
 
 TITLE = "講座の受講者あての一斉メールの誤送信"
@@ -94,7 +94,7 @@ def fill_gaps(page, words):
         if not text.strip() or "調査中" in text or "（記入してください）" in text:
             box.fill(words)
     for number in page.locator("input[name=number]").all():
-        number.fill("見本第1号")
+        number.fill(f"見本第{Statement.objects.count()}号")  # one that is used twice is questioned
     page.get_by_role("button", name="保存").click()
     expect(page.locator(".chip", has_text="下書き").first).to_be_visible()
 

@@ -67,7 +67,7 @@ def to_partial_date(value: Any, as_printed: bool = False) -> PartialDate:
 
 
 class PartialDateFormField(forms.Field):
-    """部分日付の入力らん: one text box; cleans to a PartialDate that keeps what was typed, blanks included.
+    """部分日付の入力欄: one text box; cleans to a PartialDate that keeps what was typed, blanks included.
 
     「12/24」 is the nearest such day on its `side` of today, which the label says unless it is given.
     """

@@ -95,7 +95,7 @@ class WrongPaperDay(DomainError):
 
 
 class OtherLayout(DomainError):
-    """様式のちがう日付: the layout of that day has other sections."""
+    """様式の異なる日付: the layout of that day has other sections."""
 
     def __init__(self, day: date) -> None:
         super().__init__(

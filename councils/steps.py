@@ -22,7 +22,7 @@ from councils.services.meetings import can_open_on
 from councils.services.minutes import PAPER_KIND as MINUTES_KIND
 from councils.services.minutes import needs_reason, publication_refusal
 from dispatches.models import Dispatch, Mode, Status, approval_mode
-from dispatches.steps import UNDER_WAY, paper_step
+from dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
 from notices.models import JobState
 from organization import rules
 from organization.models import User
@@ -106,7 +106,11 @@ class MeetingSteps:
         if self.has_opened or meeting.held_on < self.today:
             return Step(title, unneeded=True, note="このシステムからは発出していません。")
         note = "日時、場所および議題を委員に通知します。"
-        return Step(title, note=note, button=self._button("convene_meeting", "開催通知を作成"))
+        step = Step(title, note=note, button=self._button("convene_meeting", "開催通知を作成"))
+        is_complete = meeting.place and (meeting.starts_at or meeting.is_written)  # else its page says what is missing
+        if is_complete and awaits_request(convening.PAPER_KIND, meeting):
+            return request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼")
+        return step
 
     def _under_way(self, title: str, dispatch: Dispatch, paper: str, action: str, verb: str = "発出") -> Step:
         url = dispatch.paper_kind.issue_url(dispatch)

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
-from disclosures.appeals.rules import NOT_CLOSED_SINCE, corrects, not_carried_out, unserved
+from disclosures.appeals.rules import NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
 from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
     Appeal,
@@ -34,6 +34,7 @@ _CUT_SHORT = Outcome.objects.standing().filter(
 )
 _ENDED_EARLY = _WITHDRAWN | (~Q(status=RequestStatus.OPEN) & Q(Exists(_CUT_SHORT)))
 _NEVER = Q(pk__in=[])
+_REVOKING = Appeal.objects.standing().filter(outcome=OuterRef("pk"), is_by_third_party=True, ruling__in=UPHOLDING)
 _LISTED = RecipientNotice.objects.standing().filter(case=OuterRef("case"))
 
 
@@ -65,7 +66,8 @@ POINTS: Sequence[OpenPoint] = (
     OpenPoint("document", "文書の決定", "未決定の文書があります", Document, Q(outcome=None), _WITHDRAWN),
     OpenPoint(
         "notice", "決定の通知", "通知していない決定があります",
-        Outcome, Q(notified_on=None) & ~Q(kind=OutcomeKind.WITHDRAWN), Q(authority_lost_on__isnull=False),
+        Outcome, Q(notified_on=None) & ~Q(kind=OutcomeKind.WITHDRAWN) & ~Q(Exists(_REVOKING)),
+        Q(authority_lost_on__isnull=False),
     ),
     OpenPoint("fee", "費用", "未受領の費用があります", Execution, Q(fee__gt=0, paid_on=None)),
     OpenPoint(

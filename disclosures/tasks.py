@@ -5,12 +5,22 @@ from datetime import date
 from functools import cached_property
 from typing import Any
 
-from django.db.models import F, QuerySet
+from django.db.models import F, Q, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
 from disclosures import related_rows
-from disclosures.models import Copy, CopyState, DisclosureRequest, Document, Referral, RequestStatus
+from disclosures.appeals.rules import not_carried_out, unserved
+from disclosures.models import (
+    Appeal,
+    AppealParty,
+    Copy,
+    CopyState,
+    DisclosureRequest,
+    Document,
+    Referral,
+    RequestStatus,
+)
 from disclosures.narrowing import KEPT_ENOUGH
 from disclosures.office_days import OfficeDays
 from disclosures.redaction.drafts import Draft
@@ -71,6 +81,21 @@ class RequestsToDecide(OnOfficeDays):
         asked = sorted({one.department.full_name for one in related_rows.standing(row, "referrals")})
         title = f"{row}（{STATUTORY_MAXIMUM}）" if row.is_statutory_maximum else str(row)
         return self.entry(row, title=title, departments=asked)
+
+
+@register
+class AppealsUnderWay(TaskSource):
+    """Of a request that is still open, the appeal is among its own steps."""
+
+    code, title, order = "appeals", "処理中の審査請求", 23
+    actions, counted_in, button = ("rule_appeal",), "request_list", "対応"
+    name, detail = "{row}の審査請求", "審理、裁決または裁決後の通知が残っています。"
+
+    def rows(self) -> QuerySet:
+        waiting = Appeal.objects.standing().filter(Q(ruled_on=None) | not_carried_out()).values("case")
+        owed = AppealParty.objects.standing().filter(unserved()).values("case")
+        decided = DisclosureRequest.objects.filter(erased_on=None).exclude(status=RequestStatus.OPEN)
+        return decided.filter(Q(pk__in=waiting) | Q(pk__in=owed))
 
 
 @register

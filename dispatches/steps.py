@@ -1,13 +1,31 @@
 """What a step of a case shows while its paper is between draft and sending."""
 
 from dataclasses import replace
+from typing import Any
 
 from django.urls import reverse
 
-from dispatches.models import Approval, Status
+from dispatches import kinds
+from dispatches.models import Approval, Mode, Status, approval_mode
+from dispatches.services.rows import of_draft
 from web.steps import Button, Link, Step
 
 UNDER_WAY = (Approval.REQUESTED, Approval.RETURNED, Approval.APPROVED, Status.ISSUED)
+SUBMIT = "submit_for_approval"  # the name of the button 決裁依頼
+AS_OFFERED = "as_offered"  # its value away from the page of issue: the paper as that page would open
+
+
+def awaits_request(kind: str, row: Any) -> bool:
+    """Whether a draft's approval is given here and was never asked for. A returned paper is read again first."""
+    return approval_mode() == Mode.IN_APPLICATION and not of_draft(kinds.get(kind), row).approval
+
+
+def request_step(step: Step, issue_url: str, label: str = "決裁依頼", **fields: object) -> Step:
+    """`step` with a button that asks for the approval at once: the page of issue is opened once, after it."""
+    if step.button is None:
+        return step
+    button = Button(label, issue_url, post=True, fields={SUBMIT: AS_OFFERED, **fields}, only_asks=True)
+    return replace(step, button=button, links=[Link("決裁依頼の前に内容を確認", issue_url), *step.links])
 
 
 def paper_step(

@@ -10,13 +10,14 @@ from django.urls import reverse
 from common import fiscal_year
 from common.municipality import localize
 from common.wareki import format_date
+from dispatches.steps import awaits_request, request_step
 from incidents.services.yearly_tables import obstacles
 from reports.checks import Check, mismatches, unknown_figures
 from reports.facts import Facts
 from reports.models import AnnualReport, ReportedRegister
 from reports.moving_forms import DeclareRegistersForm
 from reports.provenance import register_of
-from reports.services.annual import awaits_table, is_over_by
+from reports.services.annual import PAPER_KIND, awaits_table, is_over_by
 from reports.services.moving_in import Completions
 from web.steps import Button, Link, Step
 
@@ -112,7 +113,15 @@ class Preparation:
             fields={"next": following},
         )
         note = f"{cases:,}件を本日付けで公表します。" if cases else "該当する事案がないことを、本日付けで公表します。"
-        return Step(_TABLE, note=note, links=links, button=button)
+        step = Step(_TABLE, note=note, links=links, button=button)
+        if self._awaits_request():
+            return request_step(step, following, "一覧を公表して運用状況の決裁依頼", publish_table=1)
+        return step
+
+    def _awaits_request(self) -> bool:
+        """A mismatch needs its reason, which is typed on the page of issue."""
+        is_fit = self.has_layout and "issue_annual_report" in self.may and not mismatches(self.checks)
+        return is_fit and awaits_request(PAPER_KIND, self.report)
 
     def _sums(self) -> Step:
         if faults := mismatches(self.checks):
@@ -131,4 +140,5 @@ class Preparation:
         if "issue_annual_report" not in self.may:
             return Step(_ISSUE, note=localize("情報公開課が発行します。"))
         button = Button("内容を確認して発行", reverse("issue_annual_report", args=[self.facts.year]))
-        return Step(_ISSUE, note="発行後は、数値と本文を変更できません。", button=button)
+        step = Step(_ISSUE, note="発行後は、数値と本文を変更できません。", button=button)
+        return request_step(step, button.url) if self._awaits_request() else step

@@ -17,12 +17,16 @@ class Link:
 
 @dataclass(frozen=True)
 class Button:
-    """What takes a step: a link, or with `post` a one-click form with hidden `fields`."""
+    """What takes a step: a link, or with `post` a one-click form with hidden `fields`.
+
+    only_asks  it asks somebody's leave for the step of its URL, and does not take it
+    """
 
     label: str
     url: str
     post: bool = False
     fields: Mapping[str, object] = field(default_factory=dict)
+    only_asks: bool = False
 
 
 @dataclass(frozen=True)

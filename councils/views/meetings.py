@@ -49,7 +49,8 @@ from councils.views.steps import (
     MeetingFormView,
     find_meeting,
 )
-from dispatches.views.mixins import SUBMIT, IssueMixin
+from dispatches.steps import SUBMIT
+from dispatches.views.mixins import IssueMixin
 from history.errors import DomainError
 from organization import rules
 from organization.municipality import renewed_signature, signature

@@ -21,6 +21,7 @@ from councils.services import minutes as services
 from councils.services import minutes_editing
 from councils.services.utterances import move_utterance
 from councils.sheets.minutes import CODE
+from dispatches.views.mixins import ask_approval
 from organization import rules
 from organization.models import User
 from web.refusals import refusals_as_message, refusals_in
@@ -108,6 +109,8 @@ def _go_on(request: HttpRequest, minutes: Minutes, page: Page, has_doubts: bool)
                 return reverse("settle_minutes", args=[minutes.pk])
             services.settle_minutes(minutes, actor=_user(request))
             messages.success(request, "会議要録を確定しました。")
+            if key == "submit":
+                ask_approval(request, services.PAPER_KIND, minutes)
         elif not request.POST.get("transcript", "").strip():
             messages.success(request, "保存しました。")
     return here

@@ -88,6 +88,16 @@ def in_force(outcome: Outcome, on: date = date.max) -> Decision:
     return last
 
 
+def is_revoked(outcome: Outcome) -> bool:
+    """Whether a third party has won against it: its own notice would promise what is no longer disclosed."""
+    return any(appeal.is_by_third_party for appeal in _rulings(outcome))
+
+
+def first_told_on(outcome: Outcome) -> date | None:
+    """When the requester learnt of it, or, where it was revoked before that, of what took its place."""
+    return outcome.notified_on or (in_force(outcome).told_on if is_revoked(outcome) else None)
+
+
 def decision_after(appeal: Appeal) -> Decision:
     """What follows the ruling of an appeal that overturned a decision."""
     return _after(cast(Outcome, appeal.outcome), appeal, date.max)

@@ -184,6 +184,11 @@ class Draft:
         return self.copy if self.copy and self.copy.state != CopyState.RETURNED else None
 
     @property
+    def handed(self) -> list[Copy]:
+        """The versions that left the office."""
+        return list(self.document.copies.filter(execution__is_removed=False).select_related("execution"))
+
+    @property
     def state(self) -> tuple[str, str]:
         """The code of its look, and its words."""
         if self.copy is None:

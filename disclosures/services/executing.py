@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.decisions import in_force
+from disclosures.appeals.decisions import first_told_on, in_force
 from disclosures.appeals.notices import Wait, wait_of
 from disclosures.appeals.rules import parties_of, rulings_on
 from disclosures.copies import FitCopy
@@ -114,10 +114,10 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
         )
     if not decision.discloses:
         raise NotExecutable("開示しない決定には、実施はありません。")
-    if outcome.notified_on is None:
+    if (told_on := first_told_on(outcome)) is None:
         raise NotExecutable("決定を通知した日が未登録です。通知の後に実施してください。")
     require_day(outcome.case, "実施した日", executed_on, on)
-    if executed_on < outcome.notified_on:
+    if executed_on < told_on:
         raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
     _check_objectors(outcome, executed_on)
     for party, wait in _overruled(outcome):

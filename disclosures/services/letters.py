@@ -15,7 +15,7 @@ from django.db.models import QuerySet
 
 from common import municipality
 from common.wareki import format_date
-from disclosures.appeals.decisions import in_force
+from disclosures.appeals.decisions import is_revoked
 from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
 from disclosures.appeals.services.course import consult_appeal
 from disclosures.appeals.services.parties import notify_party
@@ -377,7 +377,7 @@ def _check_day(letter: Letter) -> None:
         _require_after_decision(letter)
     elif letter.follows_ruling:
         _require_after_ruling(letter, is_correction=is_correction)
-    elif letter.kind == LetterKind.DECISION and letter.outcome.notified_on and _is_revoked(letter.outcome):
+    elif letter.kind == LetterKind.DECISION and is_revoked(letter.outcome):
         raise ValidationError("この決定は、裁決により取り消され、または変更されています。下書きは取りやめてください。")
     elif is_correction:
         return
@@ -506,11 +506,6 @@ def _require_day_of_first(letter: Letter) -> None:
     if first is not None and first.paper_day != letter.paper_day:
         told = format_date(first.paper_day)
         raise ValidationError(f"この決定は、{told}付けで発出済みです。再度発出するときは、同じ日付にしてください。")
-
-
-def _is_revoked(outcome: Outcome) -> bool:
-    appeal = in_force(outcome).appeal
-    return appeal is not None and appeal.is_by_third_party
 
 
 def _require_after_ruling(letter: Letter, *, is_correction: bool) -> None:

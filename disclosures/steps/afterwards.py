@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from disclosures.appeals.decisions import in_force
+from disclosures.appeals.decisions import first_told_on, in_force, is_revoked
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind
@@ -43,7 +43,8 @@ def _notices_of(progress: Progress, outcome: Outcome, *, is_one_of_several: bool
     title = f"{title}（{words_of(outcome)}）" if is_one_of_several else title
     links = progress.links("通知日のみ登録", "notify_outcome", outcome.pk)
     for subject in progress.subjects(LetterKind.DECISION, outcome=outcome, appeal=None):
-        yield progress.letter_step(title, subject, told_on=outcome.notified_on, links=links)
+        if outcome.notified_on or not is_revoked(outcome):
+            yield progress.letter_step(title, subject, told_on=outcome.notified_on, links=links)
     for subject in progress.subjects(LetterKind.THIRD_PARTY_TOLD, outcome=outcome):
         if (party := subject.third_party) is not None:
             yield progress.letter_step(
@@ -65,7 +66,7 @@ def execution(progress: Progress) -> Iterator[Step]:
     shown = [row for row in shown if in_force(row).discloses]
     if awaited and not progress.is_closed:
         yield _execute(progress, title, awaited)
-    elif (progress.is_open and not shown) or (not progress.is_closed and any(not row.notified_on for row in shown)):
+    elif (progress.is_open and not shown) or (not progress.is_closed and not all(map(first_told_on, shown))):
         yield Step(title, note="開示の決定を通知した後に実施します。")
     elif last := case.executions.standing().last():
         yield Step(title, done=True, note=f"{day_text(last.executed_on)}　{last.get_method_display()}")

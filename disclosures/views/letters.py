@@ -30,7 +30,8 @@ from disclosures.steps.progress import TO_EDITOR, TO_ISSUE
 from disclosures.views.answering import RequestFormView, admit, find_request
 from disclosures.views.guarding import ConfidentialMixin, confidential
 from dispatches.models import Mode, approval_mode
-from dispatches.views.mixins import SUBMIT, IssueMixin, SubmitMixin
+from dispatches.steps import SUBMIT
+from dispatches.views.mixins import IssueMixin, SubmitMixin
 from organization import rules
 from organization.municipality import organ_name
 from printing import glyphs, output, pdf

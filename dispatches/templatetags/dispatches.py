@@ -11,6 +11,7 @@ from dispatches import kinds
 from dispatches.models import Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing
+from dispatches.steps import awaits_request
 from organization import rules
 
 register = template.Library()
@@ -70,6 +71,12 @@ def number_warning(context: Any, code: str, row: Any) -> dict[str, Any]:
 def needs_approval() -> bool:
     """`{% needs_approval as asked %}`: whether the setting asks for any."""
     return approval_mode() != Mode.NONE
+
+
+@register.simple_tag
+def awaits_approval_request(code: str, row: Any) -> bool:
+    """`{% awaits_approval_request "minutes" minutes as is_next %}`: whether 決裁依頼 is the draft's next step."""
+    return awaits_request(code, row)
 
 
 @register.filter

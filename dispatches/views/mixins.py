@@ -1,11 +1,13 @@
 """What the papers' own pages of issue and editors mix in."""
 
+from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
 from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
+from django.utils import timezone
 from django.utils.functional import cached_property
 
 from common.views import go_to
@@ -16,11 +18,20 @@ from dispatches.models import Dispatch, Mode, approval_mode
 from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing, submit_paper
 from dispatches.services.issues import NO_PARTICULARS
+from dispatches.steps import AS_OFFERED, SUBMIT
 from web.editing import ServiceFormView
 from web.refusals import refusals_as_message, refusals_in
 
-SUBMIT = "submit_for_approval"  # the name of the button 決裁依頼
 _SUBMITTED = "決裁を依頼しました。決裁されると、お知らせが届きます。"
+
+
+def ask_approval(request: Any, kind: str, row: Any, options: Options | None = None) -> bool:
+    """決裁依頼, whose result or refusal the next page shows; whether it was made."""
+    with refusals_as_message(request):
+        submit_paper(kind, row, options=options, on=timezone.localdate(), actor=request.user)
+        messages.success(request, _SUBMITTED)
+        return True
+    return False
 
 
 class IssueMixin(ServiceFormView):
@@ -70,15 +81,21 @@ class IssueMixin(ServiceFormView):
         return "決裁の前に発出する場合は、空欄にして後で記録します。" if self.standing.may_go_first else ""
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if request.POST.get(SUBMIT) == AS_OFFERED:
+            is_asked = ask_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
+            return go_to(request, self.get_back_url() if is_asked else request.path)
         form = self.get_form()
         if not form.is_valid():
             return self.form_invalid(form)
         self.particulars = take_particulars(form.cleaned_data)
         if self.printed_fields:
-            given = {name: form.cleaned_data[name] for name in self.printed_fields if name in form.fields}
-            self.typed_options = {name: str(one) if isinstance(one, date) else one for name, one in given.items()}
+            self.typed_options = self._printed(form.cleaned_data)
             del self.standing
         return self.form_valid(form)
+
+    def _printed(self, values: Mapping[str, Any]) -> Options:
+        given = {name: values[name] for name in self.printed_fields if name in values}
+        return {name: str(one) if isinstance(one, date) else one for name, one in given.items()}
 
     def form_valid(self, form: Any) -> HttpResponse:
         data = self.request.POST
@@ -121,9 +138,7 @@ class SubmitMixin(ServiceFormView):
     def succeed(self, result: Any) -> HttpResponse:
         response = super().succeed(result)
         if SUBMIT in self.request.POST:
-            with refusals_as_message(self.request):
-                submit_paper(self.paper_kind, result, on=self.today, actor=self.user)
-                messages.success(self.request, _SUBMITTED)
+            ask_approval(self.request, self.paper_kind, result)
         return response
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:

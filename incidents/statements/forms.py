@@ -12,12 +12,8 @@ from common.formfields import WholeDateField
 from common.validators import long_text, reason_text
 from common.values.dates import Side
 from common.wareki import format_date
-from dispatches import kinds
-from dispatches.services.rows import of_draft
 from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
-from incidents.duties.facts import persons_of
-from incidents.duties.standing import duties_of
 from incidents.forms.tellings import MOST_PERSONS
 from incidents.models import (
     LEAK_REPORTS,
@@ -35,6 +31,7 @@ from incidents.statements.composition import PENDING
 from incidents.statements.form_items import UNKNOWN_YET
 from incidents.statements.joint_releases import candidates
 from incidents.statements.paper_kind import RECIPIENTS
+from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
 from organization.models import User
 from printing.letterhead import NO_SEAL, SEALS
@@ -326,16 +323,12 @@ class IssueForm(CaseForm):
             help_text="送付を登録したときに、送付日の日付で記録します。",
         )
         if not is_report:
-            counted = persons_of(statement.incident.quantities.filter(is_removed=False))
-            left = duties_of(statement.incident, timezone.localdate()).notice.gap.persons
-            if replaced := of_draft(kinds.get(Statement.PAPER_KIND), statement).replaces:
-                left = replaced.options.get("persons") or left  # a correction goes to those who had the paper
             self.fields["persons"] = forms.IntegerField(
                 label="通知した人数",
                 required=False,
                 min_value=1,
                 max_value=MOST_PERSONS,
-                initial=(left or counted.least) if counted and counted.least == counted.most else None,
+                initial=notice_recipients(statement),
                 help_text="この文書を送る人数です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
             )
 

@@ -14,6 +14,7 @@ from incidents.models import LEAK_REPORTS, Audience, Incident, IncidentStatus, M
 from incidents.sheets.statements import code_of
 from incidents.statements import form_items, services
 from incidents.statements.checks import behind_the_facts
+from incidents.statements.recipients import notice_recipients
 from organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": "個人情報保護委員会", "means": Means.FORM}
@@ -49,6 +50,8 @@ class Statements(PaperKind):
     def cautions(self, row: Any) -> Iterator[str]:
         if behind := behind_the_facts(row):
             yield f"下書きの作成後に、事案の内容が変わった項目があります：{'、'.join(map(str, behind))}"
+        if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)):
+            yield f"この通知の対象は{count:,}人です。実際に送付した人数は、発出のときに記録します。"
 
     def may_go_first(self, row: Any) -> bool:
         return bool(row.kind == StatementKind.PROMPT)

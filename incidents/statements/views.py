@@ -11,7 +11,8 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
-from dispatches.views.mixins import SUBMIT, IssueMixin, SubmitMixin
+from dispatches.steps import SUBMIT
+from dispatches.views.mixins import IssueMixin, SubmitMixin
 from history.casekeys import CaseKeyErased
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
 from incidents.sheets.statements import code_of

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
@@ -12,8 +13,10 @@ from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
+from common.views import go_to
 from dispatches.views.mixins import IssueMixin
 from incidents.models import IncidentKind
+from incidents.services.yearly_tables import publish_yearly_table
 from organization import rules
 from printing import catalog, output
 from printing.answering import answer_pdf
@@ -33,6 +36,7 @@ from reports.steps import ACTIONS, Preparation
 from reports.texts import shown_text
 from reports.years import choose_year
 from web.editing import ServiceFormView
+from web.refusals import refusals_as_message
 from web.word import word_response
 
 _TABLE_6 = "incidents"  # `?table=`
@@ -167,6 +171,15 @@ class IssueAnnualReportView(IssueMixin, ReportFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {"issued_on": self.today, "lock": self.object.lock}
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "publish_table" not in request.POST:
+            return super().post(request, *args, **kwargs)
+        with refusals_as_message(request):
+            table = publish_yearly_table(self.kwargs["year"], on=self.today, actor=self.user)
+            messages.success(request, f"{table}を公表しました。")
+            return super().post(request, *args, **kwargs)
+        return go_to(request, self.get_back_url())
 
     @cached_property
     def preparation(self) -> Preparation:

@@ -36,7 +36,9 @@ from tests.disclosures.pages import tab
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, correction, decided, documented, executed, heard, name_withheld, notified
 from tests.disclosures.test_law_requests import page, ruled
+from tests.dispatches.desk import groups
 from tests.incidents.pages import signed_in
+from tests.organization.factories import person
 from tests.wards import shared
 from tests.writes import refused
 
@@ -194,6 +196,25 @@ def test_an_upheld_inaction_is_declared_and_binds_the_decision(case, day, findin
     assert [gap.label for gap in gaps_of(letter, letters.words_of(letter))] == ["主文"]
     with refused(ValidationError, match="全部に応じる"):
         decided(case, OutcomeKind.ABSENT, reason="理由", decided_on=day, on=day)
+
+
+def test_a_disclosure_that_is_revoked_before_its_notice_is_told_by_the_new_decision_alone(case):
+    third = heard(case, name="不服法人")
+    outcome = decided(documented(again(case), Found("相談票")))
+    tell_third_party(third, told_on=ON, **BY)
+    letter = drafted(case, paper_day=ON, outcome=outcome)
+    ruled(filed(outcome, appellant=Person(third)), Ruling.UPHELD, ON)
+    with pytest.raises(ValidationError, match="裁決により取り消され"):
+        issued(letter)
+    assert "通知していない決定があります" not in refusals(case)
+    assert "認容の裁決に基づく決定を通知していません" in refusals(case)
+
+
+def test_an_appeal_against_a_decided_request_is_a_task(case):
+    clerk, outcome = person(Role.OFFICE), notified(case, kind=OutcomeKind.ABSENT, reason="作成していないため。")
+    assert "appeals" not in groups(clerk)
+    filed(outcome)
+    assert [one.url for one in groups(clerk)["appeals"].rows] == [case.get_absolute_url()]
 
 
 @DAYS

@@ -1,6 +1,6 @@
 """What differs among the kinds of papers."""
 
-from datetime import timedelta
+from datetime import time, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -21,6 +21,7 @@ from dispatches.services.approvals import (
 from dispatches.services.issues import Particulars
 from files.services import content_of
 from history.writing import SYSTEM
+from incidents.duties.facts import persons_of
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind
 from organization.models import Role
@@ -46,6 +47,7 @@ from tests.wards import shared
 from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
+AS_OFFERED = {"submit_for_approval": "as_offered"}
 BY = {"on": TODAY, "actor": SYSTEM}
 
 
@@ -145,13 +147,29 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
     assert fold(f"{dispatch.citation}の通知に代わる") in fold(text_of(content_of(second.file)))
 
 
+def test_a_convocation_that_is_submitted_from_its_step_is_approved_as_its_page_opens(desk):
+    meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(20), place="会議室", starts_at=time(10))
+    secretary, url = browser(person(Role.SECRETARIAT, desk.department)), reverse("convene_meeting", args=[meeting.pk])
+    assert 'value="as_offered"' in secretary.get(meeting.get_absolute_url()).text
+    assert secretary.post(url, AS_OFFERED)["Location"] == meeting.get_absolute_url()
+    approve_dispatch(Dispatch.objects.get(), on=TODAY, actor=desk.head)
+    assert secretary.post(url, boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}).status_code == 303
+    assert Dispatch.objects.get().status == "sent"
+
+
+def test_the_approver_of_a_notice_reads_to_how_many_it_goes(desk):
+    notice = complete(drafted(desk.prompt.incident, StatementKind.NOTICE))
+    page = browser(desk.head).get(reverse("approve_dispatch", args=[submitted(notice, desk).pk]))
+    assert f"この通知の対象は{persons_of(notice.incident.quantities.all()).least:,}人です" in page.text
+
+
 def test_minutes_are_published_after_their_approval(desk):
     minutes, clerk = settled(sitting()), browser(desk.clerk)
     with refused(NotApproved):
         publish_minutes(minutes, actor=SYSTEM)
     url = reverse("confirm_publication", args=[minutes.pk])
     assert url in clerk.get(minutes.get_absolute_url()).text
-    assert clerk.post(url, {"submit_for_approval": "1"}).status_code == 303
+    assert clerk.post(url, AS_OFFERED)["Location"] == minutes.get_absolute_url()
     approve_dispatch(Dispatch.objects.get(), on=TODAY, actor=desk.head)
     assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
     assert clerk.post(url).status_code == 303

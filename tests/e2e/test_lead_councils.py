@@ -1,6 +1,5 @@
 """The secretariat takes a meeting from its registration to the published minutes, by primary buttons alone."""
 
-import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -9,11 +8,11 @@ from councils.models import Meeting
 from files.services import content_of
 from history.writing import SYSTEM
 from records.kinds import LINKAGE, OUTSOURCING
+from tests.dispatches.desk import choose
+from tests.e2e.approving import ADDED, WITH_APPROVAL, approve
 from tests.e2e.leading import Walk
 from tests.printing.papers import pages_of
 from tests.records.factories import accepted_under_the_act, draft
-
-pytestmark = pytest.mark.main_flow
 
 LINK, WINDOW = "収納業務に係る電子計算組織の結合について", "窓口業務に係る外部委託について"
 TRANSCRIPT = f"""（会長）ただいまから審議会を開会します。
@@ -24,7 +23,10 @@ TRANSCRIPT = f"""（会長）ただいまから審議会を開会します。
 （会長）本日の審議会はこれで終了いたします。"""
 
 
-def test_from_the_registration_to_the_published_minutes(ward):
+@WITH_APPROVAL
+def test_from_the_registration_to_the_published_minutes(ward, is_asked):
+    if is_asked:
+        choose()
     proposals = [accepted_under_the_act(draft(kind)) for kind in (LINKAGE, OUTSOURCING)]
     for proposal, title in zip(proposals, (LINK, WINDOW), strict=True):
         proposal.title = title
@@ -42,7 +44,8 @@ def test_from_the_registration_to_the_published_minutes(ward):
         page.get_by_label(f"選択：{title}").check()
     walk.next("次第に追加")
     ward.picture(page, "council-agenda")
-    walk.next("開催通知を作成")
+    walk.next("開催通知の決裁依頼" if is_asked else "開催通知を作成")
+    heads = approve(ward, walk) if is_asked else 0
     expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(WINDOW)
     walk.next("この内容で発出")
     walk.next("資料一式を作成")
@@ -61,9 +64,10 @@ def test_from_the_registration_to_the_published_minutes(ward):
     walk.next("保存")
     ward.picture(page, "council-minutes")
     walk.next("確認依頼")
-    walk.next("確定")
+    walk.next("確定して公開の決裁依頼" if is_asked else "確定")
+    heads += approve(ward, walk) if is_asked else 0
     walk.next("公開")
-    assert walk.loads <= 14
+    assert walk.loads + heads <= 14 + 2 * ADDED * is_asked
     assert warnings == []
 
     ward.settle()

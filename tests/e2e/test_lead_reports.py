@@ -1,18 +1,20 @@
 """The office issues the yearly report from its home page by primary buttons alone."""
 
-import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
 from common import fiscal_year
 from incidents.models import YearlyTable
 from reports.models import AnnualReport
+from tests.dispatches.desk import choose
+from tests.e2e.approving import ADDED, WITH_APPROVAL, approve
 from tests.e2e.leading import Walk
 
-pytestmark = pytest.mark.main_flow
 
-
-def test_the_yearly_report_is_issued_in_four_pages(ward):
+@WITH_APPROVAL
+def test_the_yearly_report_is_issued_in_four_pages(ward, is_asked):
+    if is_asked:
+        choose()
     today = timezone.localdate()
     year = fiscal_year.of(today) - 1
     assert YearlyTable.objects.of_year(year).issued_on is None
@@ -20,10 +22,11 @@ def test_the_yearly_report_is_issued_in_four_pages(ward):
     walk = Walk(page)
     walk.start("運用状況を作成")
     ward.picture(page, "report-steps")
-    walk.next("事務処理ミス一覧を公表")
+    walk.next("一覧を公表して運用状況の決裁依頼" if is_asked else "事務処理ミス一覧を公表")
+    heads = approve(ward, walk) if is_asked else 0
     expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(fiscal_year.label(year))
     walk.next("発行")
     expect(page.get_by_text("発行済", exact=True)).to_be_visible()
-    assert walk.loads <= 4
+    assert walk.loads + heads <= 4 + ADDED * is_asked
     ward.settle()
     assert AnnualReport.objects.of_year(year).issued_on == YearlyTable.objects.of_year(year).issued_on == today

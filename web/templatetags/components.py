@@ -111,7 +111,7 @@ def _why_final(action: str) -> str:
 
 def _final_words(button: Button | None) -> str:
     """Of a step's one-click button; a link leaves it to the page that it opens."""
-    if button is None or not button.post:
+    if button is None or not button.post or button.only_asks:
         return ""
     try:
         match = resolve("/" + urlsplit(button.url).path.removeprefix(get_script_prefix()))

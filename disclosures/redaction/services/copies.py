@@ -126,6 +126,17 @@ def download_approved_copy(document: Document, *, actor: User) -> bytes:
     return content
 
 
+def download_handed_copy(document: Document, *, version: int | None, actor: User) -> bytes:
+    """The office's record of what it handed out, whatever was marked or ruled since. Raises DomainError."""
+    rules.require(actor, "download_approved_copy", document)
+    copy = next((one for one in Draft(document).handed if one.version == version), None)
+    if copy is None:
+        raise DomainError("この版の写しは、交付されていません。「原本と写し」のページから選択してください。")
+    content = issued.unsealed(copy.file)
+    note_opening(document, "交付済みの写しの控えのダウンロード", actor=actor, action="download_approved_copy")
+    return content
+
+
 def _shown(draft: Draft, digest: str) -> Copy:
     if draft.pending is None or draft.pending.digest != digest:
         raise Changed

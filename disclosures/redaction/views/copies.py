@@ -6,6 +6,7 @@ from django.http import Http404, HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
+from common.text import row_number
 from common.views import answer_form, download
 from disclosures.models import Document
 from disclosures.redaction import storage
@@ -100,5 +101,8 @@ def copy_picture(request: Any, pk: int, number: int) -> HttpResponse:
 def download_approved_copy(request: Any, pk: int) -> HttpResponse:
     """No draft can be downloaded."""
     document = find_document(request, "download_approved_copy", pk)
+    if "handed" in request.GET:
+        content = services.download_handed_copy(document, version=row_number(request.GET["handed"]), actor=request.user)
+        return download(content, f"{document}の交付済みの写し（控え）.pdf", "application/pdf")
     content = services.download_approved_copy(document, actor=request.user)
     return download(content, f"{document}の写し.pdf", "application/pdf")

@@ -21,7 +21,7 @@ from files.blackout.geometry import TURNS
 from files.errors import FileRefused
 from organization import rules
 
-_ACTIONS = ["attach_original", "remove_original", "edit_redaction", "view_copy"]
+_ACTIONS = ["attach_original", "remove_original", "edit_redaction", "view_copy", "download_approved_copy"]
 
 
 @confidential

@@ -232,6 +232,10 @@ class TestSubmitted:
         press(office, page, "保存", method="online", file="")
         row = Execution.objects.get()
         assert (row.copy_digest, row.sheets, row.fee, row.copies.get()) == (copy.digest, 3, 30, copy)
+        a_box(self.document, 3)
+        handed = f"{url('download_approved_copy', self.document)}?handed="
+        assert f"{handed}1" in office.get(url("view_document", self.document)).text
+        assert (digest_of(office.get(f"{handed}1").content), office.get(f"{handed}2").status_code) == (copy.digest, 409)
         with refused(DomainError, match="交付済み"):
             remove_original(self.document, original=self.document.originals.get().pk, reason="誤り", actor=self.maker)
 

@@ -1,5 +1,6 @@
 """列: one column of a register's table, the same for export and import."""
 
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -21,9 +22,11 @@ class Column(Field):
     also      other headings that offices give it
     exported  false for a column that only other offices' files have
     counterpart  the heading of the holding side's column, which takes the second of two columns that mean this one
+    hint      patterns of a vague heading and of each value under it, which together mean this column
     """
 
     widget: Text
+    hint: tuple[re.Pattern[str], re.Pattern[str]] | None = None
 
     def __init__(
         self,

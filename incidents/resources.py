@@ -1,5 +1,6 @@
 """事故の表: the log as the yearly table prints it, in from a file and out again (docs/import-incidents.md)."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from copy import copy
@@ -35,6 +36,7 @@ from incidents.services.publishing import is_published
 from incidents.staff_names import NameFound, NamesStaff, persons, staff_names
 from incidents.table_book import CAUSE, DEPARTMENTS, KIND, NUMBER, read_table
 from incidents.table_cells import (
+    COUNT_WITH_UNIT,
     CauseCell,
     CauseCodeCell,
     DepartmentsCell,
@@ -126,6 +128,7 @@ class IncidentResource(RegisterResource):
         "quantities", "件数・人数", "単位を付けます。例：8世帯11名分、件数不明",
         "人数・件数", "件数（人数）", "人数（件数）", "件数等", "数量", "規模", "対象数", "影響のあった数",
     )  # fmt: skip
+    quantities.hint = (re.compile("対象|影響|被害|該当|漏えい|漏洩|流出"), re.compile(COUNT_WITH_UNIT))
     data_items = Column(
         "data_items", "個人情報の項目", note="例：氏名、住所、口座番号", exported=False,
         also=("漏えいした情報", "漏えいした個人情報", "漏えいした項目", "漏えい項目", "漏えい情報", "漏洩した情報",

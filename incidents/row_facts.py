@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Collection, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from common import fiscal_year
@@ -18,7 +19,8 @@ from incidents.told import Told
 TOLD, OCCURRED, NOTICED, YEAR, ACTOR = "内容", "発生日", "発覚日", "年度", "発生元"
 # Each heading with the unit of a bare number under it.
 COUNTS = {"件数・人数": "", "件数": "件", "世帯数": "世帯", "人数": PERSONS}
-HEADINGS = (TOLD, OCCURRED, NOTICED, YEAR, ACTOR, *COUNTS)
+ITEMS = "個人情報の項目"
+HEADINGS = (TOLD, OCCURRED, NOTICED, YEAR, ACTOR, ITEMS, *COUNTS)
 _NOUGHT = re.compile(r"[0０]\s*[^\W\d]{0,3}")
 _POINT_NOUGHT = re.compile(r"(?<=\d)\.00?\Z")  # 2.0, as programs export a whole number
 _SUBJECT = re.compile(r"(?P<actor>.{3,10}?)(?:の?(?:職員|従業員|社員|担当者))?(?:が|において)")
@@ -45,8 +47,10 @@ def read(cells: Mapping[str, str]) -> RowFacts:
     """The facts of a row; `cells` has those of HEADINGS that the file has."""
     row = RowFacts()
     year = _year(row, cells.get(YEAR, ""))
-    row.noticed_on = _noticed(row, cells.get(NOTICED, ""), year)
+    row.noticed_on = _noticed(row, _spelt_out(cells.get(NOTICED, ""), cells.get(OCCURRED, ""), year), year)
     counts = _counts(row, cells)
+    if not counts and (beside_items := told.counted_apart(cells.get(ITEMS, ""))[1]):
+        counts = {TOLD: beside_items}
     try:
         found = told.read(cells[TOLD], needs_date=not is_list(cells), year=year, any_unit=not counts)
     except ValueError as refusal:
@@ -81,6 +85,16 @@ def _date(row: RowFacts, heading: str, cell: str, year: int | None) -> PartialDa
     elif told.lacks_era(cell):
         row.remarks.append(Remark(heading, f"元号のない「{cell}」を、{occurrence.display(day)}と読みました。"))
     return day
+
+
+def _spelt_out(cell: str, earlier: str, year: int | None) -> str:
+    """「同年7月2日」, 「同月5日」 and 「同日」 refer to the day of the row's earlier column."""
+    with suppress(ValueError):
+        if cell.startswith("同") and (day := told.day_in(earlier, year)).start:
+            start = day.start
+            known = {"同年": f"{start.year}年", "同月": f"{start.year}年{start.month}月", "同日": earlier}
+            return known[cell[:2]] + cell[2:] * (cell[:2] != "同日") if cell[:2] in known else cell
+    return cell
 
 
 def _noticed(row: RowFacts, cell: str, year: int | None) -> PartialDate:

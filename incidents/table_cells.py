@@ -22,6 +22,7 @@ from incidents.table_book import DEPARTMENTS, LONGEST_NUMBER, TableRow, label_of
 from incidents.told import Told, written
 
 _COUNT_IN_TEXT = re.compile(r"\d[\d,，]*(?:名分?|人分?|件|世帯|通)")
+COUNT_WITH_UNIT = rf"(?:約|最大|延べ)?(?:{_COUNT_IN_TEXT.pattern}[\s・（()）]*)+(?:以上|程度)?|不明|調査中"
 
 
 class TableCell(Text):
@@ -136,7 +137,9 @@ class ToldCell(TableCell):
         facts, known = self.row_of(draft, TOLD).facts, draft.state.get("told")
         found = facts.told
         if found is not None and not found.figures:
-            found = replace(found, figures=known.figures if known else _uncounted(found, draft))
+            found = replace(
+                found, figures=known.figures if known else _uncounted([found.summary, *row.values()], draft)
+            )
         if found is None or known is None:
             return found
         if not facts.names_actor:
@@ -208,10 +211,10 @@ def unknown_value(what: str, name: str, choices: Sequence[str]) -> UnknownValueE
     return UnknownValueError(f"「{name[:40]}」という{what}はありません。{advice}", choices)
 
 
-def _uncounted(told: Told, draft: Any) -> list[figures.Figure]:
+def _uncounted(cells: Sequence[Any], draft: Any) -> list[figures.Figure]:
     """A number in a sentence may count something else, so it is asked about and not taken."""
     words = "件数・人数がないため、「件数不明」とします。"
-    if found := _COUNT_IN_TEXT.search(told.summary):
+    if found := _COUNT_IN_TEXT.search("\n".join(map(plain, cells))):
         advice = f"文中の「{found[0]}」を対象の数とするときは、内容の最後に（{found[0]}）と入力してください。"
         draft.questions.append(Question(TOLD, words + advice, topic=words))
     draft.remarks.append(Remark(TOLD, words))

@@ -86,6 +86,11 @@ def lacks_era(words: str) -> bool:
     return _ERALESS.match(unicodedata.normalize("NFKC", words)) is not None
 
 
+def counted_apart(text: str) -> tuple[str, list[Figure]]:
+    """「氏名、住所（3人）」 as its words and its figures."""
+    return _counted(text, any_unit=False)
+
+
 def _dated(text: str, needs_date: bool, year: int | None) -> tuple[PartialDate, str]:
     """The date in the first brackets, and the text behind them."""
     dated = _DATED.fullmatch(text)

@@ -122,7 +122,12 @@ class ActivityResource(VersionedResource):
     )
     collection_note = _field("collection_note")
     media = _field("media", also=("記録形態", "保存媒体"))
-    has_sensitive = _field("has_sensitive", Answer("あり", "なし"), note="あり、なし、または空欄")
+    has_sensitive = _field(
+        "has_sensitive",
+        Answer("あり", "なし"),
+        note="あり、なし、または空欄",
+        also=("要配慮個人情報", "センシティブ情報"),
+    )
     has_deceased = _field("has_deceased", Answer("あり", "なし"), note="あり、なし、または空欄")
     started_on = _field(
         "started_on",

@@ -12,7 +12,7 @@ from exchange.departments import DepartmentName
 from exchange.importing import single_forms
 from exchange.importing.entries import Block, EntryReader, OpenCells
 from exchange.importing.headers import find_header
-from exchange.importing.headings import ASIDE, CHOSEN, GUESSED, SYNONYM, Headings
+from exchange.importing.headings import ALIKE, ASIDE, CHOSEN, GUESSED, SYNONYM, Headings
 from exchange.importing.layouts import Layout, filled, summary
 from exchange.importing.operations import Kind, Operation, Range
 from exchange.importing.proposals import Table, TableProposer, department_in
@@ -30,7 +30,9 @@ WHICH_SIDE = (
 )
 _PUBLIC_FRAME = {"識別子", "アドレス"}  # docs/open-data.md
 _EXAMPLE_SHEET = re.compile("記入例|記載例|入力例|作成例")
-_TITLE = re.compile(r"[^:：、。]{0,40}(?:[簿票表届書帳]|一覧|様式|関係|現在)(?:[（(][^:：、。]{0,20}[)）])?|[-\s\d/]+")
+_TITLE = re.compile(
+    r"[^:：、。]{0,40}(?:[簿票表届書帳]|一覧|様式(?:第?\d+号?)?|号様式|関係|現在)(?:[（(][^:：、。]{0,20}[)）])?|[-\s\d/]+"
+)
 
 
 @dataclass
@@ -229,6 +231,10 @@ def _add_surroundings(block: Block, headings: Headings, options: Options, *, has
     for source in (source for source in block.sources if lacking and source.is_undecided):
         if (label := headings.label_by_values([one.cells.get(source.heading, "") for one in block.records])) in lacking:
             source.target, source.verdict, lacking = label, SYNONYM, lacking - {label}
+    for source in (source for source in block.sources if source.is_undecided):
+        filled = [text for one in block.records if (text := one.cells.get(source.heading, "").strip())]
+        if (label := headings.label_by_both(source.heading, filled)) and label not in said:
+            source.target, source.verdict, said = label, ALIKE, said | {label}
     department = next((label for label in lacking if isinstance(headings.columns[label].widget, DepartmentName)), "")
     name = block.layout.sheet.name or block.layout.book.name
     for heading, texts in ((BAND, block.bands), (SHEET_NAME, [name] * len(block.records))):

@@ -142,6 +142,8 @@ class EntryReader:
         elif self.is_headless and not self.columns:
             self.blocks.append(Block(area.layout, "なし"))
         columns = self._columns_of(row, cells, continued)
+        if area.is_form:
+            columns = columns | {at: columns[at - 1] for at in cells if self._is_under_heading(row, at, heads)}
         if not (cells := [at for at in cells if at in columns]):
             return
         if self.carries and self._is_group(row, cells):
@@ -186,6 +188,13 @@ class EntryReader:
                 self.blocks[-1].sources.append(self.columns[at])
                 self.headings.match(self.blocks[-1].sources)
         return self.columns | inherited if inherited else self.columns
+
+    def _is_under_heading(self, row: SheetRow, at: int, heads: int) -> bool:
+        """In a 単票, a heading with nothing beside it has its value beneath, also within another item."""
+        if not (at and heads >> (at - 1) & 1 and at - 1 in self.columns):
+            return False
+        above, own = self.area.rows[at - 1], self.area.rows[at]
+        return filled(above)[-1:] == filled(own)[:1] == [row.number - 1]
 
     def _leave_open(self, row: SheetRow, cells: list[int]) -> None:
         area = self.area

@@ -8,21 +8,25 @@ from functools import cache, lru_cache
 
 from common.text import name_key
 from exchange.columns import Column
+from exchange.importing.synonyms import gist
 from exchange.rows import ASIDE, SUGGESTED, Source
 
 CHOSEN, EXACT, SYNONYM, GUESSED, SERIAL = "chosen", "exact", "synonym", "guessed", "serial"
+ALIKE = "alike"  # a heading of the register in other words
 # verdict → its words, look and icon as a chip
 VERDICTS = {
     CHOSEN: ("指定", "ok", "check"),
     EXACT: ("一致", "ok", "check"),
     SYNONYM: ("一致", "ok", "check"),
+    ALIKE: ("類似", "ok", "check"),
     SUGGESTED: ("推定", "warn", "alert"),
     GUESSED: ("推定", "warn", "alert"),
     SERIAL: ("連番", "", ""),
     ASIDE: ("対応なし", "", ""),
 }
-_RANKS = [CHOSEN, EXACT, SYNONYM, GUESSED]
+_RANKS = [CHOSEN, EXACT, SYNONYM, ALIKE, GUESSED]
 LONGEST = 120  # characters; what is longer is a value
+_LONGEST_ALIKE = 30
 _SPELLINGS = {"及ビ": "オヨビ", "又ハ": "マタハ", "政令": "令", "年月日": "日", "取リ扱ウ": "取扱", "取扱イ": "取扱"}
 _ORNAMENTS = re.compile(
     r"^\(?\d{1,2}(?:[).](?=\D)|(?=[^\d年月日号.]))|^[【\[・■●◆○*※]|※.*|\((?:必須|任意|注\d*|\*\d*)\)|[】\]、,・:*.ノ]"
@@ -30,7 +34,7 @@ _ORNAMENTS = re.compile(
 _BRACKETS = re.compile(r"\([^()]*\)$")
 _SCALE = re.compile(r"\((?:単位)?[百千万][^()]?\)$")
 _SERIALS = {"no", "番号", "連番", "通番", "項番", "通シ番号", "整理番号", "順番", "#", "項"}
-_HOLDS, _USES = re.compile("保有|提供|させる|収集"), re.compile("利用|申請|依頼")
+_HOLDS, _USES = re.compile("保有|提供(?!先|を受)|させる|収集"), re.compile("利用|申請|依頼|提供先|を受")
 _SENSITIVE = re.compile("要配慮|要注意|センシティブ|機微|病歴|障害|信条|犯罪|人種|社会的身分|診療|健康診断")
 
 
@@ -62,6 +66,10 @@ class Headings:
         self.ignored = {column.label for column in columns if column.readonly}
         self.known = {heading_key(word): (one.label, SYNONYM) for one in columns for word in one.also}
         self.known |= {heading_key(label): (label, EXACT) for label in self.columns}
+        labels = defaultdict(set)
+        for key, (label, _) in self.known.items():
+            labels[gist(key)].add(label)
+        self.alike = {key: same.pop() for key, same in labels.items() if len(same) == 1 and len(key) > 1}
         self._nearest = cache(self._find_nearest)  # a header may stand again on each printed page
         self.chosen = {name_key(heading): label for heading, label in chosen.items()}
 
@@ -85,15 +93,26 @@ class Headings:
         alone += keys[::-1]
         if _SCALE.search(keys[-1]):
             return "", ASIDE  # its figures would be read a thousand times too small
-        for key in (*together, *alone, *(_BRACKETS.sub("", key) for key in alone)):
+        tried = dict.fromkeys((*together, *alone, *(_BRACKETS.sub("", key) for key in alone)))
+        for key in tried:
             if key in self.known:
                 return self.known[key]
-        return "", SERIAL if keys[-1] in _SERIALS else ASIDE
+        if keys[-1] in _SERIALS:
+            return "", SERIAL
+        label = next(filter(None, (self.alike.get(gist(key)) for key in tried if len(key) < _LONGEST_ALIKE)), "")
+        return label, ALIKE if label else ASIDE
 
     def label_by_values(self, texts: Sequence[str]) -> str:
         """The register's heading for a column without one, where its values leave no doubt, as years do."""
         telling = [(label, one.widget.pattern) for label, one in self.columns.items() if one.widget.pattern]
         return next((label for label, pattern in telling if texts and all(map(pattern.fullmatch, texts))), "")
+
+    def label_by_both(self, heading: str, texts: Sequence[str]) -> str:
+        """The register's heading for one that says too little by itself, as 「対象」 does, where all values agree."""
+        for label, column in self.columns.items():
+            if column.hint and column.hint[0].search(heading) and texts and all(map(column.hint[1].fullmatch, texts)):
+                return label
+        return ""
 
     def score(self, headings: Iterable[Sequence[str]]) -> int:
         """How many of the register's columns they name."""

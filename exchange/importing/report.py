@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from exchange.drafts import Draft
 from exchange.importing.books import OUTSIDE, Understood, is_open
-from exchange.importing.headings import SERIAL, SYNONYM, is_scaled, looks_sensitive
+from exchange.importing.headings import ALIKE, SERIAL, SYNONYM, is_scaled, looks_sensitive
 from exchange.options import LeftOut, Options
 from exchange.questions import Question
 from exchange.rows import Omitted, Source
@@ -31,7 +31,7 @@ def notes(found: Understood, options: Options) -> list[Note]:
     told += [
         Note(source.target, f"列「{heading}」は「{source.target}」として読みました。")
         for heading, source in found.sources.items()
-        if source.verdict == SYNONYM
+        if source.verdict in (SYNONYM, ALIKE)
     ]
     told += [Note(heading, _left_aside(found.sources[heading])) for heading in found.left_aside]
     told += [
@@ -57,7 +57,9 @@ def column_questions(found: Understood, options: Options) -> list[Question]:
         if is_open(source) and found.examples[heading] and heading != OUTSIDE
     ]
     if OUTSIDE in found.sources and is_open(found.sources[OUTSIDE]):
-        asked.append(Question(OUTSIDE, f"{OUTSIDE}「{found.examples[OUTSIDE][0]}」は取り込みません。"))
+        lines = dict.fromkeys(line for one in found.records for line in one.cells.get(OUTSIDE, "").splitlines())
+        quoted = "".join(f"「{' '.join(line.split())[:80]}」" for line in list(lines)[:10])
+        asked.append(Question(OUTSIDE, f"{OUTSIDE}{quoted}は取り込みません。"))
     return [question for question in asked if not options.accepts(question)]
 
 

@@ -16,6 +16,7 @@ from exchange.options import LeftOut, Options
 
 _ITEM_NUMBER = re.compile(r"[（(]?[\d０-９①-⑳]{1,2}[)）.．]?")
 _PART_OF_A_VALUE = re.compile(r".*[\d０-９□☐■☑☒].*|.|から|まで|令和|平成|昭和|.*[局部課室係所]", re.DOTALL)
+_UNIT = re.compile(r"[（(]?単位\s*[:：]?\s*[件人名、・]+[)）]?")  # not 千人, which changes the figures
 _TITLE = 30  # characters
 Cells = list[tuple[int, str]]
 
@@ -76,7 +77,9 @@ def propose_margins(area: Area, headings: Headings, options: Options) -> None:
         elif cells and cells[0][0] != first and not _ITEM_NUMBER.fullmatch(cells[0][1]):
             area.layout.propose(Kind.LEAVE, Range(row.number, first, row.number, first), LeftOut.SERIAL)
         elif not area.is_form and len(cells) == 1 and not is_joined(row) and not headings.label_of(cells[0][1]):
-            is_outside = cells[0][0] == 0 or row is area.rows[0] or NOTE.match(cells[0][1])
+            is_outside = (
+                cells[0][0] == 0 or row is area.rows[0] or _UNIT.fullmatch(cells[0][1]) or NOTE.match(cells[0][1])
+            )
             if is_outside:
                 area.layout.propose(Kind.LEAVE, Range(row.number, 0, row.number))
 

@@ -169,7 +169,7 @@ def test_minutes_are_published_after_their_approval(desk):
         publish_minutes(minutes, actor=SYSTEM)
     url = reverse("confirm_publication", args=[minutes.pk])
     assert url in clerk.get(minutes.get_absolute_url()).text
-    assert clerk.post(url, AS_OFFERED)["Location"] == minutes.get_absolute_url()
+    assert clerk.post(url, AS_OFFERED)["Location"] == reverse("meeting_minutes", args=[minutes.meeting_id])
     approve_dispatch(Dispatch.objects.get(), on=TODAY, actor=desk.head)
     assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
     assert clerk.post(url).status_code == 303

@@ -154,13 +154,13 @@ def test_the_standard_form_in_word_is_one_entry():
 
 
 def test_a_near_heading_is_only_suggested_and_a_sensitive_one_is_warned_of():
-    file = text([*HEAD, "業務の目的等", "病歴の有無"], [*ROWS[0], "受付", "有"])
+    file = text([*HEAD, "業務の目的欄", "病歴の有無"], [*ROWS[0], "受付", "有"])
     found = understood(file)
-    assert found.left_aside == ["業務の目的等", "病歴の有無"]
+    assert found.left_aside == ["業務の目的欄", "病歴の有無"]
     near, sensitive = (note.message for note in report.notes(found, Options()))
     assert "「業務の目的」のことであれば" in near
     assert "要配慮個人情報" in sensitive
-    assert cells(file, columns={"業務の目的等": "業務の目的"})[0]["業務の目的"] == "受付"
+    assert cells(file, columns={"業務の目的欄": "業務の目的"})[0]["業務の目的"] == "受付"
 
 
 def test_a_sheets_name_can_be_its_department():

@@ -225,3 +225,12 @@ def test_a_row_that_names_staff_does_not_correct_a_published_case(run):
     assert "練馬 花子" in answer["errors"][0]["message"]
     answer, code = run([(*row[:3], "職員の確認不足", row[4])])
     assert (code, answer["changed"]) == (0, 1)
+
+
+def test_a_count_beside_the_items_and_a_day_of_the_same_year(run):
+    DepartmentFactory(name="学務課")
+    header = "発生日,判明日時,種別,内容,原因,所管,漏えいした情報（人数）"
+    answer, code = run(f"{header}\n令和6年6月上旬,同年7月2日,誤送付,通知を送付,確認不足,学務課,氏名、住所（3人）")
+    assert (code, answer["errors"]) == (0, [])
+    case = Incident.objects.get()
+    assert (str(case.noticed_on.start), totals(case.quantities.all())) == ("2024-07-02", {"名分": 3})

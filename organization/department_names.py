@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.db.models import CharField, Func
+from django.db.models.lookups import In
 
 from organization.models import Department, DepartmentKind
 from organization.models.departments import NAMED_WITH_SECTION
@@ -36,5 +37,21 @@ def _select(name: str, department: Any, levels: int = _LEVELS) -> Func:
     """Written out, because a Subquery cannot be correlated by another subquery's result, only by a field."""
     table = Department._meta.db_table
     joins = (f"LEFT JOIN {table} d{level} ON d{level}.id = d{level - 1}.parent_id" for level in range(1, levels))
-    template = f"(SELECT {name} FROM {table} d0 {' '.join(joins)} WHERE d0.id = %(expressions)s)"  # noqa: S608
-    return Func(department, template=template, output_field=CharField())
+    return _Name(department, name=name, tables=f"{table} d0 {' '.join(joins)}", output_field=CharField())
+
+
+class _Name(Func):
+    template = "(SELECT %(name)s FROM %(tables)s WHERE d0.id = %(expressions)s)"
+
+    def get_lookup(self, lookup: str) -> Any:
+        return _AmongNames if lookup == "in" else super().get_lookup(lookup)
+
+
+class _AmongNames(In):
+    """Finds the departments once. Asked for each row, the name misleads PostgreSQL into plans that take seconds."""
+
+    def as_sql(self, compiler: Any, connection: Any) -> Any:
+        department, params = compiler.compile(self.lhs.get_source_expressions()[0])
+        names, values = self.process_rhs(compiler, connection)
+        named = "SELECT d0.id FROM {tables} WHERE {name} IN ".format(**self.lhs.extra)
+        return f"{department} IN ({named}{names})", (*params, *values)

@@ -16,13 +16,13 @@ from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 
 HERE = Path(__file__).parent
-NEWEST = "1f4fe232"
 PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
 KEPT_PAPERS = "1f4fe232-papers-sqlite.tar.gz.age"
-ALWAYS = {KEPT_PAPERS, f"{NEWEST}-postgresql.tar.gz.age"}
 RELEASES = [
     pytest.param(
-        path, id=path.name, marks=[pytest.mark.only_on(engine), *([] if path.name in ALWAYS else [pytest.mark.sweep])]
+        path,
+        id=path.name,
+        marks=[pytest.mark.only_on(engine), *([] if path.name == KEPT_PAPERS else [pytest.mark.sweep])],
     )
     for engine in ("sqlite", "postgresql")
     for path in sorted(HERE.glob(f"*-{engine}.tar.gz.age"))

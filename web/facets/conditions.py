@@ -54,7 +54,9 @@ class Condition:
         found = self._among(name)
         for word in self.words:
             narrow = unicodedata.normalize("NFKC", word)
-            found &= reduce(or_, (Q((f"{name}__icontains", one)) for one in {word, narrow, narrow.translate(_WIDE)}))
+            # PostgreSQL would turn each long text into capitals, also for a word that has none.
+            lookup = "contains" if narrow.upper() == narrow.lower() else "icontains"
+            found &= reduce(or_, (Q((f"{name}__{lookup}", one)) for one in {word, narrow, narrow.translate(_WIDE)}))
         for lookup, limit in (("gte", self.lowest), ("lte", self.highest)):
             if limit is not None:
                 found &= Q((f"{name}__{lookup}", limit))

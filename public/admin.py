@@ -31,6 +31,8 @@ class PublicPolicyForm(forms.ModelForm):
             "licence_url",
             "contact",
             "request_url",
+            "request_hours",
+            "postal_guide",
             "notice",
         ]
 

@@ -11,7 +11,7 @@ register(
         "public-policies",
         PublicPolicy,
         Group.PUBLICATION,
-        "公表する項目、オープンデータの利用条件、問合せ先です。",
+        "公表する項目、オープンデータの利用条件、問合せ先、開示等請求の受付時間と郵送の案内です。",
         ["basis", "keeps_names", "licence"],
         form=PublicPolicyForm,
     ),

@@ -59,6 +59,20 @@ class PublicPolicy(TrackedModel):
     licence_url = models.URLField("利用条件のURL", blank=True)
     contact = models.CharField("公表ページの問合せ先", max_length=200, blank=True)
     request_url = models.URLField("開示請求等の案内のURL", blank=True)
+    request_hours = models.CharField(
+        "開示等請求の受付時間",
+        max_length=200,
+        blank=True,
+        default="",
+        help_text="「請求の手続」に表示します。例：平日の午前8時30分から午後5時まで",
+    )
+    postal_guide = models.TextField(
+        "郵送による請求の案内",
+        max_length=1000,
+        blank=True,
+        default="",
+        help_text="「請求の手続」に表示します。送付先と、写しの送料などを入力します。空欄の場合は、窓口が送付先です。",
+    )
     notice = models.TextField("公表ページに表示する注記", blank=True)
 
     objects = PublicPolicyQuerySet.as_manager()

@@ -93,6 +93,7 @@ def _show_entry(request: HttpRequest, page: Page, known: Setting, status: int = 
         "current": page.register,
         "canonical": request.build_absolute_uri(page.ref.url),
         "register_url": reverse("public_register", args=[page.register]),
+        "request_query": "" if page.ref.kind == incidents.KIND else f"?{page.ref.kind}={page.ref.key}",
         "json_url": reverse("public_entry_json", args=where),
         "pdf_url": reverse("public_entry_pdf", args=where) if page.ref.kind in papers.PRINTED else "",
     }

@@ -21,6 +21,14 @@ class PersonFields(forms.Form):
     phone = forms.CharField(label="電話番号", required=False)
     principal_name = forms.CharField(label="本人の氏名", required=False)
     principal_address = forms.CharField(label="本人の住所または居所", required=False)
+    # No date field: that would put the date into the URL of its echo, and into a message.
+    birth_date = forms.CharField(
+        label="本人の生年月日",
+        required=False,
+        max_length=40,
+        help_text="照会先の課に、氏名とともに表示されます。例：S55.4.1、1980/4/1",
+        widget=forms.TextInput(attrs={"autocomplete": "off"}),
+    )
 
 
 class EditRequesterForm(PersonFields, CaseForm):
@@ -43,7 +51,8 @@ class EditRequesterForm(PersonFields, CaseForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = self.cleaned_data
-        return {"person": {name: given[name] for name in PERSON}, "lock": given["lock"], "same_as": given["same_as"]}
+        person = {name: given[name] for name in PERSON if name != "birth_date" or name in self.data}
+        return {"person": person, "lock": given["lock"], "same_as": given["same_as"]}
 
 
 class LookForm(CaseForm):

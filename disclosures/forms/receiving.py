@@ -44,7 +44,7 @@ class RequestForm(ConditionalForm):
     SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = (
         ("訂正または利用停止の請求のとき", ("disclosed_on", "disclosure", "information")),
         ("開示の実施の希望があるとき", ("wished_method", "wished_on")),
-        ("移送を受けた事案・情報提供等記録のとき", ("transferred_from", "transferred_on", "is_exchange_record")),
+        ("移送を受けた請求・情報提供等記録のとき", ("transferred_from", "transferred_on", "is_exchange_record")),
     )
 
     received_on = day_box("請求のあった日")
@@ -163,7 +163,7 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = (
         "received_on", "intake", "kind", "requester_kind", "name", "kana", "address", "postcode", "phone",
-        "is_resident", "subject", "proofs",
+        "birth_date", "is_resident", "subject", "proofs",
     )  # fmt: skip
 
     def __init__(self, *args: Any, same_as: DisclosureRequest | None = None, **kwargs: Any) -> None:

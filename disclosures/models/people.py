@@ -24,6 +24,8 @@ class RequesterIdentity(AboutRequest, TrackedModel):
     # Of whom a representative speaks.
     principal_name = SealedField("本人の氏名", blank=True)
     principal_address = SealedField("本人の住所または居所", blank=True, longest=400)
+    # Of the person whose data is asked for, so never of a representative.
+    birth_date = SealedField("本人の生年月日", blank=True, default="")
 
     class Meta:
         verbose_name = "請求者の氏名・住所"

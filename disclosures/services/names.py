@@ -39,7 +39,7 @@ GENERATED = frozenset(
     }
 )  # fmt: skip
 _NAMED = (
-    "「{label}」に、請求者や第三者の氏名（姓や名だけの場合を含む）、住所、電話番号は入力しないでください。"
+    "「{label}」に、請求者や第三者の氏名（姓や名だけの場合を含む）、住所、電話番号、生年月日は入力しないでください。"
     "この欄の内容は、履歴に記録され、他の職員にも表示されます。「請求者」「第三者」などと言い換えてください。"
     "姓や名と同じ語を別の意味で使う場合は、「○○区」「○○地域」のように語を続けるか、別の語にしてください。"
 )
@@ -164,7 +164,7 @@ def pattern_of(case: DisclosureRequest, level: Parts = Parts.WORDS) -> re.Patter
 
 
 def _people(case: DisclosureRequest) -> Iterator[dict[str, str]]:
-    columns = (*spellings.NAMES, *spellings.ADDRESSES)
+    columns = (*spellings.NAMES, *spellings.ADDRESSES, "birth_date")
     first, *others = (
         model.history.filter(case=case.pk)
         .order_by()

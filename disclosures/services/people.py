@@ -9,7 +9,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from common.regime import Regime
-from disclosures import related_rows
+from disclosures import birth_dates, related_rows
 from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
 from disclosures.models.reference import Authority, authority_of
 from disclosures.services import names
@@ -18,7 +18,7 @@ from history.errors import DomainError
 from history.writing import Actor
 from organization.models import User
 
-PERSON = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address")
+PERSON = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address", "birth_date")
 _AUTHORITY_PAPERS = {
     Authority.MANDATE: "委任による代理権（委任状など）",
     Authority.STATUTORY: "法定代理人の資格（戸籍謄本など）",
@@ -86,14 +86,14 @@ def edit_requester(
 
 
 def read_data_subject(case: DisclosureRequest, *, purpose: str, actor: Actor, action: str) -> dict[str, str]:
-    """Name, reading and address of the person whose data is asked for; never of a representative. A logged look.
+    """Name, reading, address and birth date of the person whose data is asked for; never of a representative.
 
-    The caller has locked the request and checked `action`.
+    A logged look. The caller has locked the request and checked `action`.
     """
     person = _read(case, purpose, actor, action)
     if case.requester_kind.is_representative:
-        return {"name": person["principal_name"], "kana": "", "address": person["principal_address"]}
-    return {name: person[name] for name in ("name", "kana", "address")}
+        person |= {"name": person["principal_name"], "kana": "", "address": person["principal_address"]}
+    return {name: person[name] for name in ("name", "kana", "address", "birth_date")}
 
 
 def note_look(case: DisclosureRequest, *, purpose: str, actor: Actor) -> None:
@@ -147,11 +147,13 @@ def _other_authority(case: DisclosureRequest, kinds: Sequence[ProofKind]) -> lis
 
 
 def write_person(case: DisclosureRequest, person: Mapping[str, str], actor: Actor, action: str) -> None:
-    """PERSON of the request, in clear by name, encrypted. Raises ValidationError."""
+    """Encrypt PERSON, given in clear by name; a birth date that is left out stays. Raises ValidationError."""
     identity = RequesterIdentity.objects.filter(case=case).first() or RequesterIdentity(case=case)
     identity.case = case
     before = {name: getattr(identity, name) for name in PERSON}
-    identity.seal(**{name: person.get(name, "") for name in PERSON})
+    identity.seal(**{name: person.get(name, "") for name in PERSON if name != "birth_date"})
+    if "birth_date" in person:
+        identity.seal(birth_date=birth_dates.normalized(person["birth_date"], case.received_on))
     if case.requester_kind.is_representative and not identity.principal_name:
         raise ValidationError({"principal_name": "代理人の請求には、本人の氏名が必要です。"})
     if identity.pk and before == {name: getattr(identity, name) for name in PERSON}:

@@ -6,6 +6,7 @@ from enum import IntEnum
 from itertools import permutations
 
 from common.text import search_key
+from disclosures import birth_dates
 from disclosures.letters.naming import house_of, key_of
 
 NAMES, ADDRESSES = ("name", "kana", "principal_name"), ("address", "principal_address", "phone")
@@ -54,8 +55,9 @@ def whole_keys(person: Mapping[str, str]) -> Iterator[tuple[str, str]]:
 
 
 def patterns(person: Mapping[str, str], level: Parts) -> Iterator[str]:
-    """The whole keys, a telephone number without its area code, and the parts of a name."""
+    """The whole keys, a birth date, a telephone number without its area code, and the parts of a name."""
     yield from (key for _, key in whole_keys(person))
+    yield from (rf"(?<!\d){key_of(day)}(?!\d)" for day in birth_dates.spellings(person.get("birth_date", "")))
     numbers = re.findall(rf"\d{{{_LOCAL_NUMBER},}}", _in_figures(person.get("phone", "")))
     yield from (number[-_LOCAL_NUMBER:] for number in numbers)
     for parts in _names(person):

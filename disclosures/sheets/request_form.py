@@ -29,6 +29,7 @@ _PART_LABELS = {
     "note": "注記", "organ": "実施機関の名称", "information": "保有個人情報", "allegation": "請求の趣旨",
     "notice": "通知書の文書番号と日付", "reply_by": "提出期限", "reply_to": "提出先", "agent_name": "代理人の氏名",
     "agent_address": "代理人の住所", "matters": "委任する事項", "opposes": "開示についての意見", "harm": "支障の内容",
+    "birth_date": "本人の生年月日",
 }  # fmt: skip
 PURPOSE = "請求書の印刷"
 
@@ -53,6 +54,7 @@ def values(case: DisclosureRequest) -> Mapping[str, Any]:
         "name": _lines(person["kana"], person["name"]),
         "address": _lines(post, person["address"]),
         "phone": person["phone"],
+        "birth_date": person["birth_date"],
         "requester_kind": case.requester_kind.name,
         "principal": _lines(person["principal_name"], person["principal_address"]),
         "subject": case.opened("subject"),
@@ -86,7 +88,8 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: Any 
         "to": wording["to"].replace("{ward}", ward).replace("{organ}", values.get("organ") or f"{ward}の実施機関"),
         "dated": values.get("received_on") or wording["date"],
         "lead": wording["lead"].replace("{ward}", ward),
-        "rows": [row(key) for key in wording["rows"]],
+        # The birth date is optional: a received request without one has no such row.
+        "rows": [row(key) for key in wording["rows"] if key != "birth_date" or values.get(key) != ""],
         "note": wording.get("note", ""),
         "is_long": "note" in wording and len(layout["title"]) > _SPREAD_TITLE,
         "office_heading": wording["office_heading"],

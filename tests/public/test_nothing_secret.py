@@ -77,7 +77,7 @@ class Scene:
         return DepartmentFactory(parent=DivisionFactory(parent=organ, **names[1]), **names[2])
 
     def _policies(self):
-        fill = self.marks.fill(PublicPolicy, "licence", "contact", "notice")
+        fill = self.marks.fill(PublicPolicy, "licence", "contact", "notice", "request_hours", "postal_guide")
         fill |= {"licence_url": "https://example.jp/", "request_url": ""}
         fields = ["name", "purpose", "department"]
         self.policy = PublicPolicy(activity_fields=fields, publishes_reports=True, **fill)

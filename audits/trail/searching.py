@@ -2,8 +2,10 @@
 
 from collections.abc import Mapping
 from datetime import date, datetime, time, timedelta
+from functools import partial
 from typing import Any
 
+from django.core.paginator import Paginator
 from django.db.models import Count, Max, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
@@ -49,23 +51,36 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
 
 
 def page_of(request: HttpRequest, rows: QuerySet[IndexedChange]) -> ListPage:
-    """The page before or after a change (`?older=`, `?newer=`), found by the key however far back it lies."""
+    """The page before or after a change (`?older=`, `?newer=`), found by the key however far back it lies.
+
+    The pages that are counted also have numbers (`?page=`).
+    """
     older, newer = (_number(request, name) for name in ("older", "newer"))
+    total = rows.order_by()[: COUNTED + 1].count()
+    pages = Paginator(range(min(total, COUNTED)), PER_PAGE)
+    number = pages.get_page(request.GET.get("page")).number if older is None and newer is None else 0
     if newer is not None:
         some = list(rows.filter(sequence__gt=newer).reverse()[: PER_PAGE + 1])
         more_new, more_old = len(some) > PER_PAGE, True
         some = some[:PER_PAGE][::-1]
     else:
-        some = list((rows.filter(sequence__lt=older) if older is not None else rows)[: PER_PAGE + 1])
-        more_new, more_old = older is not None, len(some) > PER_PAGE
+        behind = rows[(number - 1) * PER_PAGE :] if number else rows.filter(sequence__lt=older)
+        some = list(behind[: PER_PAGE + 1])
+        more_new, more_old = number != 1, len(some) > PER_PAGE
         some = some[:PER_PAGE]
-    total = rows.order_by()[: COUNTED + 1].count()
+    url = partial(url_with, request.GET, older="", newer="", page="")
+    ahead = url(page=number + 1) if 0 < number < pages.num_pages else some and url(older=some[-1].sequence)
+    back = url(page=number - 1) if number else some and url(newer=some[0].sequence)
     return ListPage(
         rows=some,
         total=total,
         words="新しい順",
-        previous=url_with(request.GET, older="", newer=some[0].sequence) if some and more_new else "",
-        next=url_with(request.GET, newer="", older=some[-1].sequence) if some and more_old else "",
+        previous=back if back and more_new else "",
+        next=ahead if ahead and more_old else "",
+        numbers=[
+            (str(one), url(page=one) if isinstance(one, int) else "", one == number)
+            for one in pages.get_elided_page_range(number or 1, on_each_side=2, on_ends=1)
+        ],
     )
 
 

@@ -1,6 +1,7 @@
 """変更履歴のページ: search, one record through time, what is unusual, evidence to take away."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
@@ -16,6 +17,7 @@ from audits.models import IndexedChange, WatchPolicy
 from audits.trail import display, evidence, indexing, registers, searching, unusual
 from audits.trail.evidence import Evidence
 from audits.trail.recorded import Recorded
+from audits.views.change_columns import COLUMNS
 from common import exporting
 from common.formfields import WholeDateField
 from common.paging import ListPage
@@ -32,23 +34,45 @@ class ChangeListView(ListView):
     title = "変更履歴"
     caption = "変更履歴。新しい順。"
     exportable = False  # its files have other columns than its page
+    columns = COLUMNS
     form: Any = None
     refusal = ""
 
+    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
+        super().setup(request, *args, **kwargs)
+        self.form = self.form or ChangeSearchForm(request.GET)
+
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        self.form, self.left = self.form or ChangeSearchForm(request.GET), indexing.catch_up()
-        if exporting.asked(request) and not self.refusal:
-            if (rows := _few(self.get_rows(), searching.MOST_IN_A_FILE)) is not None:
+        self.left, is_json = indexing.catch_up(), exporting.asks_json(request)
+        if (is_json or exporting.asked(request)) and not self.refusal and not self.errors:
+            if (rows := _few(self.listed, searching.MOST_IN_A_FILE)) is not None:
                 export = exporting.of(self.title, searching.COLUMNS, rows, self.today)
+                export = replace(export, conditions=self.get_conditions)
                 return exporting.answer(request, export, IndexedChange.objects.none())
             self.refusal = _too_many(searching.MOST_IN_A_FILE)
-        return super().get(request)
+        return exporting.json_refusal(self.errors or [self.refusal]) if is_json else super().get(request)
+
+    @property
+    def errors(self) -> list[str]:
+        """What of the query string is not understood; no file is made then."""
+        return [*(one for found in self.form.errors.values() for one in found), *self.query.errors.values()]
 
     def get_rows(self) -> Any:
-        return _found(self.form)
+        return searching.found(self.form.cleaned_data) if self.form.is_valid() else IndexedChange.objects.none()
+
+    def asked_for(self) -> list[tuple[str, str]]:
+        """The conditions of the form and of the columns."""
+        return [
+            *self.form.conditions(),
+            *(("条件", one.describe(in_full=True)) for one in self.query.conditions.values()),
+        ]
+
+    def get_conditions(self) -> list[tuple[str, str]]:
+        return [*super().get_conditions()[:2], *(self.asked_for() or [("条件", "なし")])]
 
     def paginate(self, rows: Any) -> ListPage:
-        return searching.page_of(self.request, rows)
+        """In any order but its own it is counted and paged like other lists."""
+        return super().paginate(rows) if self.query.sorted_by else searching.page_of(self.request, rows)
 
     def get_frame(self, page: ListPage) -> dict[str, Any]:
         own = {"count": searching.count_in_words(page.total), "exports": exporting.menu(self.request)}
@@ -61,7 +85,7 @@ class ChangeListView(ListView):
         actor = self.form.is_valid() and self.form.cleaned_data["actor"]
         return {
             "form": self.form, "left": self.left, "refusal": self.refusal, "query": self.request.GET.urlencode(),
-            "activity": searching.activity_of(self.get_rows()) if actor else [],
+            "activity": searching.activity_of(self.listed) if actor else [],
             "person": page.rows[0].actor_name if actor and page.rows else "",
         }  # fmt: skip
 
@@ -70,17 +94,14 @@ class ChangeListView(ListView):
 def change_evidence(request: HttpRequest) -> HttpResponse:
     """検索の結果の証拠ファイル, with what stood before each of the changes."""
     indexing.catch_up()
-    form = ChangeSearchForm(request.GET)
-    rows = _few(_found(form), evidence.MOST)
-    if rows is None:
-        return ChangeListView.as_view(form=form, refusal=_too_many(evidence.MOST))(request)
+    view = ChangeListView()
+    view.setup(request)
+    rows = _few(view.listed, evidence.MOST)
+    if rows is None or view.errors:
+        return ChangeListView.as_view(refusal="" if view.errors else _too_many(evidence.MOST))(request)
     links = list(Link.objects.filter(sequence__in=[row.sequence for row in rows]).order_by("sequence"))
     every = list({link.sequence: link for link in [*links, *indexing.earlier(links)]}.values())
-    return _answer_evidence(request, "検索結果", form.conditions(), links, every, check(every))
-
-
-def _found(form: ChangeSearchForm) -> QuerySet[IndexedChange]:
-    return searching.found(form.cleaned_data) if form.is_valid() else IndexedChange.objects.none()
+    return _answer_evidence(request, "検索結果", view.asked_for(), links, every, check(every))
 
 
 def _few(rows: QuerySet[IndexedChange], most: int) -> list[IndexedChange] | None:

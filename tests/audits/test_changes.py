@@ -84,6 +84,27 @@ def test_pages_follow_the_trail_back_and_forth_in_the_same_statements(auditor):
     second = auditor.get(f"{LIST}{first.next}").context["list"]["pager"]
     assert [row.sequence for row in second.rows[:1]] == [first.rows[-1].sequence - 1]
     assert auditor.get(f"{LIST}{second.previous}").context["rows"] == first.rows
+    behind = auditor.get(LIST, {"older": first.rows[-1].sequence}).context["list"]["pager"]
+    assert (behind.rows, [label for label, _, is_current in second.numbers if is_current]) == (second.rows, ["2"])
+    assert auditor.get(f"{LIST}{behind.previous}").context["rows"] == first.rows
+
+
+def test_the_columns_sort_filter_and_count_for_the_page_and_its_files(auditor):
+    for name in ("b課", "c課", "a課"):
+        rename(DepartmentFactory(name=f"旧{name}"), name, reason="改称")
+    asked = {"reason": "改称", "f.台帳": "organization", "sort": "-対象", "tally": "操作者"}
+    page = auditor.get(LIST, asked)
+    subjects = [row.subject for row in page.context["rows"]]
+    assert ([one[-2:] for one in subjects], page.context["list"]["facets"]["tally"]["total"]) == (
+        ["c課", "b課", "a課"],
+        3,
+    )
+    found = auditor.get(LIST, asked | {"format": "json"}).json()
+    assert [row["対象"] for row in found["rows"]] == subjects
+    assert [one["text"] for one in found["conditions"][2:]] == ["改称", "台帳：組織・利用者"]
+    assert auditor.get(LIST, {"since": "いつか", "format": "json"}).status_code == 400
+    evidence = auditor.get(reverse("change_evidence"), {"f.日時.from": "いつか"})
+    assert "適用していません" in evidence.text
 
 
 def test_the_file_of_a_search_starts_no_formula(auditor):

@@ -11,7 +11,7 @@ from web.facets.definitions import DAYS, EMPTY, FILLED, Facet
 from web.facets.queries import PICK, SORT, TALLY, ListQuery
 
 APPLY = "apply"
-_PASSING = ("page", "export", "items", PICK, APPLY)
+_PASSING = ("page", "older", "newer", "export", "items", PICK, APPLY)
 _MOST_GROUPS, _MOST_OPTIONS = 50, 300
 _RANGES = {Kind.DATE: ("から", "まで"), Kind.NUMBER: ("以上", "以下")}
 

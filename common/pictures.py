@@ -8,6 +8,7 @@ from django.utils.text import Truncator
 
 from common import charts
 from common.exporting import Column
+from common.released import figure_as_released
 
 UNKNOWN = "不明"
 _LABEL = 19  # characters, as many as a phone shows
@@ -84,7 +85,7 @@ class Row(NamedTuple):
 
 
 COLUMNS = [
-    Column("図", lambda row: row.picture.heading),
+    Column("図", lambda row: figure_as_released(row.picture.heading)),
     Column("時点・対象", lambda row: row.picture.what),
     Column("区分", lambda row: row.label),
     Column("数えるもの", lambda row: row.column),

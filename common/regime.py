@@ -50,6 +50,7 @@ class Rules:
     bodies: frozenset[Body] = frozenset(Body)
     chapter5: bool = False
     outside_citation: str = ""
+    sensitive_data: str = "要配慮個人情報"  # what the data that needs special care is called
 
 
 # Domain §3.3, §3.8 and §8-1.
@@ -61,6 +62,7 @@ TABLE = (
         managed_data="管理個人情報",
         consults_by_kind=True,  # 練馬区個人情報保護条例第13条、第17条
         use_provision="練馬区個人情報保護条例施行規則第8条",
+        sensitive_data="要注意情報",  # released
     ),
     Rules(
         regime=Regime.ACT,

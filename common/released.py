@@ -110,6 +110,7 @@ _PHRASES = (  # released
     ("何があったかが書かれていません", "事故の内容がありません"),
     ("はじめに発生した年月を【】", "先頭に発生した年月を【】"),
     ("自課を選べるのは", "自課を選択できるのは"),
+    ("画面で補記・訂正された記録票", "画面で追加入力・訂正された記録票"),
     # Last, after the longer phrases that hold them. Django's own 「正しく選択してください」 is neither.
     ("を選んでください", "を選択してください"),
     ("から選んでください", "から選択してください"),
@@ -121,6 +122,11 @@ def as_released(message: str) -> str:
     for released, shown in _PHRASES:
         message = message.replace(shown, released)
     return message
+
+
+def figure_as_released(label: str) -> str:
+    """The name of a figure or a chart of the annual report in files, which call an incident 事務処理ミス."""
+    return label.replace("事故", "事務処理ミス")  # released
 
 
 def as_shown(message: str) -> str:

@@ -105,7 +105,7 @@ class Dispatch(DepartmentScoped, SealableRow):
 
     kind = models.CharField("種類", max_length=20)
     row = models.PositiveBigIntegerField("書類の番号")
-    case = models.PositiveBigIntegerField("事案の番号", null=True, blank=True)
+    case = models.PositiveBigIntegerField("対象の番号", null=True, blank=True)
     title = models.CharField("件名", max_length=300)
     status = models.CharField("状態", max_length=10, choices=Status, default=Status.DRAFT)
     organ = models.CharField("実施機関", max_length=130)

@@ -1,4 +1,4 @@
-"""影響一覧のうち、個人情報ファイルとその提供先; and a file as a subject."""
+"""関連記録一覧のうち、個人情報ファイルとその提供先; and a file as a subject."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date

@@ -48,9 +48,7 @@ def _cases(year: int) -> Iterator[Figure]:
     url = f"{reverse('request_list')}?figure={Counted(year, REQUESTS).key}"
     yield Figure("開示等請求", asked.get(year, 0), "件", _beside("前年度", asked.get(year - 1)), url)
     now, before = (Incident.objects.in_fiscal_year(one).count() for one in (year, year - 1))
-    yield Figure(
-        "事務処理ミス", now, "件", _beside("前年度", before or None), f"{reverse('incident_list')}?year={year}"
-    )
+    yield Figure("事故", now, "件", _beside("前年度", before or None), f"{reverse('incident_list')}?year={year}")
 
 
 def _beside(when: str, number: int | None) -> str:

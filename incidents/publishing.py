@@ -67,7 +67,7 @@ def suggestion(incident: Incident, policy: PublicationPolicy | None, duties: Dut
     if heads:
         return Suggestion(Publication.AT_ONCE, f"{_articles(heads)}に該当する事故は、直ちに公表します。")
     if heads := unjudged(incident, policy, duties):
-        return Suggestion(None, f"事案の内容では{_articles(heads)}に該当します。先に報告義務を判定してください。")
+        return Suggestion(None, f"事故の内容では{_articles(heads)}に該当します。先に報告義務を判定してください。")
     return Suggestion(
         Publication.BATCH, f"直ちに公表する号に該当しない事故は、{policy.batch_months}か月ごとにまとめて公表します。"
     )

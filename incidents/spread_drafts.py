@@ -13,9 +13,9 @@ def draft(incident: Incident) -> tuple[str, str]:
     """件名 and 本文, to be read and completed by the office before they go out."""
     kind = incident.kind.name
     cause = incident.cause_code.name if incident.cause_code else TO_WRITE
-    channel = [f"経路：{incident.get_channel_display()}"] if incident.channel else []
+    channel = [f"発生経路：{incident.get_channel_display()}"] if incident.channel else []
     lines = [
-        "個人情報に係るつぎの事務処理ミスがありました。同様の事態がないかを確認し、回答してください。",
+        "個人情報に係るつぎの事故がありました。同様の事態がないかを確認し、回答してください。",
         "",
         f"種別：{kind}",
         *channel,

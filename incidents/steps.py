@@ -130,7 +130,7 @@ class Progress:
         duties, title = self.duties, "報告義務の判定"
         links = [Link("判定の内容", tab_url(self.incident, "duties"))]
         if duties.is_before_the_law and not duties.strays:
-            return Step(title, unneeded=True, note="報告義務の施行前の事案です。", links=links)
+            return Step(title, unneeded=True, note="報告義務の施行前の事故です。", links=links)
         if not duties.answerable:
             button = self._button("発覚日を入力", "edit_incident")
             return Step(title, unneeded=self._is_closed, note=duties.knowing.words, button=button)
@@ -149,14 +149,14 @@ class Progress:
         if not needs_review and known == suggested:
             links += self._links("判定を変更", "answer_duties")
             return replace(step, note=note, links=links, button=self._confirm(known))
-        left = f"確認が必要な号が{len(suggested) - len(known)}件あります。"
-        note = (f"{note}。" if likely else "") + ("判定後に事案の内容が変わりました。" if needs_review else left)
+        left = _undecided([head for head in suggested if head not in known])
+        note = (f"{note}。" if likely else "") + ("判定後に事故の内容が変わりました。" if needs_review else left)
         judge = self._button("報告義務を判定", "answer_duties")
         if needs_review:
             return replace(step, note=note, button=judge)
         lacks_facts = bool(lacking.for_duties(self.incident, duties))
         ask = self._ask("未確認の項目を入力", lacking.DUTIES) if lacks_facts else judge
-        by_head = self._links("号ごとに判定", "answer_duties")
+        by_head = self._links("要件ごとに判定", "answer_duties")
         if DutyReply.YES in known.values() and (confirm := self._confirm(known)):
             links += [Link(ask.label, ask.url)] if ask and lacks_facts else []
             return replace(step, note=note, links=[*links, *by_head], button=confirm)
@@ -259,7 +259,7 @@ class Progress:
         """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""
         if self.incident.tellings.as_of(self.duties.day).filter(audience=Audience.PERSONS).exists():
             return Step(title, done=True, note="本人への連絡を記録しています。")
-        note = "各号に該当しない場合も、事案の内容等に応じて本人に連絡します。連絡するかどうかを判断してください。"
+        note = "各号に該当しない場合も、事故の内容等に応じて本人に連絡します。連絡するかどうかを判断してください。"
         return replace(self._to_send(title, note, StatementKind.NOTICE), optional=True)
 
     def _papers(self, status: str, kinds: Collection[str], law: str) -> list[Statement]:
@@ -342,6 +342,12 @@ class Progress:
             return Step(title, note=note, button=ask)
         button = self._button("対応を終了", "close_incident", post=True)
         return Step(title, note="" if button else self._waiting, button=button)
+
+
+def _undecided(heads: Sequence[Head]) -> str:
+    """In the words of the first of `heads`, which a clerk can check without knowing the rule."""
+    words = list(dict.fromkeys(f"「{head.words}」" for head in heads))
+    return f"報告が必要となる要件のうち、{''.join(words[:2])}{'など' * (len(words) > 2)}に該当するかが未確認です。"
 
 
 def _applying(heads: Sequence[Head]) -> str:

@@ -1,6 +1,7 @@
 """業務登録簿: the registered businesses, with the items that the ward has decided to publish."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date
 from itertools import groupby, pairwise
 from typing import Any
@@ -98,7 +99,10 @@ def entry(version: ActivityVersion, setting: Setting, organ: str = "") -> Entry:
     """One row of `versions`; the department only where it is public."""
     values = texts(version, setting)
     ref = Ref(KIND, version.activity.token, values["name"])
-    return Entry(ref, fields(setting), values, organ, values.get("department", ""))
+    shown = [
+        replace(one, page_label=version.sensitive_label) if one.key == "sensitive" else one for one in fields(setting)
+    ]
+    return Entry(ref, tuple(shown), values, organ, values.get("department", ""))
 
 
 def places(rows: QuerySet, setting: Setting) -> dict[int, tuple[str, str]]:

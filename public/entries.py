@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.urls import reverse
 
+from common import regime
 from public.fields import PublicField
 
 
@@ -78,6 +79,11 @@ class Event:
     ref: Ref
     register: str
     items: tuple[str, ...] = ()
+
+    @property
+    def shown_items(self) -> list[str]:
+        """In the terms of its day; files keep the released labels."""
+        return [regime.on(self.day).sensitive_data if one == "要注意情報" else one for one in self.items]  # released
 
 
 @dataclass(frozen=True)

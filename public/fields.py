@@ -60,7 +60,7 @@ ACTIVITY_FIELDS = (
     PublicField("collection", "収集の方法"),
     PublicField("forms", "収集に用いる帳票"),
     PublicField("media", "記録の媒体"),
-    PublicField("sensitive", "要注意情報"),
+    PublicField("sensitive", "要注意情報", page_label="要配慮個人情報"),  # released
     PublicField("deceased", "死者に関する情報"),
     PublicField("started_on", "業務の開始年月日"),
     PublicField("registered_on", "登録年月日"),
@@ -83,7 +83,7 @@ REPORT_KEYS = (
     "year", "label", "at_end", "ward", "review_body", "texts", "figures", "appeals", "tables", "remark", "reviews",
     "incidents", "note", "carried_over", "carried_over_source", "provisional",
 )  # fmt: skip
-ACTIVITY_CHOICES = [(field.key, field.label) for field in ACTIVITY_FIELDS]
+ACTIVITY_CHOICES = [(field.key, field.page_label or field.label) for field in ACTIVITY_FIELDS]
 
 
 def labels(fields: Iterable[PublicField]) -> dict[str, str]:

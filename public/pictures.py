@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from common import fiscal_year
 from common.pictures import COLUMNS, Cell, Line, Picture, rows
+from common.released import figure_as_released
 from common.tables.writing import csv_bytes
 from common.wareki import format_date
 from public.annual import find_report, issued_reports, told
@@ -74,13 +75,13 @@ def _incidents(said: Mapping[str, Any]) -> Iterator[Picture]:
     """表6 by 種別 and by 原因, in its own words."""
     if said["incidents"] is None:
         total = said.get("carried_over", {}).get("incidents")
-        yield total_picture("incidents", "事務処理ミス", said["label"], total, CARRIED_OVER)
+        yield total_picture("incidents", "事故", said["label"], total, CARRIED_OVER)
         return
     for key, heading in {"kind": "種別", "cause": "原因"}.items():
         found = Counter(row[key] for row in said["incidents"]["rows"])
         lines = [Line(words, [Cell(number)]) for words, number in found.most_common()]
-        remark = "" if lines else "この年度の事務処理ミスはありません。"
-        yield Picture(key, f"事務処理ミスの{heading}", said["label"], ["件数"], lines, remark)
+        remark = "" if lines else "この年度の事故はありません。"
+        yield Picture(key, f"事故の{heading}", said["label"], ["件数"], lines, remark)
 
 
 @for_everybody
@@ -131,7 +132,7 @@ def report_json(request: HttpRequest, year: int) -> HttpResponse:
         "pictures": [
             {
                 "code": picture.code,
-                "label": picture.heading,
+                "label": figure_as_released(picture.heading),
                 "about": picture.what,
                 "columns": list(picture.columns),
                 "rows": [

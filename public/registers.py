@@ -165,9 +165,7 @@ REGISTERS = {
         Register(
             code=incidents.KIND,
             label=incidents.LABEL,
-            about=localize_lazy(
-                "個人情報に係る事務処理ミスのうち、区が公表したものです。個人や学校の名称は掲載していません。"
-            ),
+            about=localize_lazy("個人情報に係る事故のうち、区が公表したものです。個人や学校の名称は掲載していません。"),
             citation="",
             kind=incidents.KIND,
             found_as=incidents.FOUND_AS,

@@ -1,4 +1,4 @@
-"""事務処理ミスの年度別一覧: those that the ward has issued, as they were issued."""
+"""事故の年度別一覧: those that the ward has issued, as they were issued."""
 
 from typing import Any
 

@@ -5,8 +5,10 @@ A suggestion is never stored. The words only hint at the categories of 法第2�
 
 import re
 import unicodedata
+from datetime import date
 from typing import Any
 
+from common import regime
 from records.kinds import kind_of
 from registry.kinds import ItemKind
 from registry.models import ActivityVersion
@@ -41,7 +43,7 @@ def suggestions(record: Any) -> dict[str, str]:
     if ItemKind.HEALTH in getattr(record, "kinds", ()):
         found["sensitive_data"].append(f"記録の種別に「{ItemKind.HEALTH.short}」")
     if activity and activity["has_sensitive"]:
-        found["sensitive_data"].append("業務に要注意情報")
+        found["sensitive_data"].append(f"業務に{regime.on(activity['registered_on'] or date.max).sensitive_data}")
     return {
         name: f"判定（参考）：含む（{'、'.join(reasons)}があります）。" for name, reasons in found.items() if reasons
     }
@@ -51,4 +53,4 @@ def _activity_of(record: Any) -> Any:
     """Whose data it is: of a use for another purpose, the providing activity."""
     key = getattr(record, "providing_activity_id", record.activity_id)
     versions = ActivityVersion.objects.filter(activity=key, valid_from__isnull=False).order_by("-valid_from")
-    return versions.values("items", "has_sensitive").first() if key else None
+    return versions.values("items", "has_sensitive", "registered_on").first() if key else None

@@ -65,7 +65,7 @@ def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date) -
         ("理由", reason),
         ("根拠", list(_grounds(records)) or ["（記録票に根拠の記載はありません）"]),
         ("記録票", list(_sheets(records)) or ["（なし）"]),
-        ("審議会への経路", list(_routes(records, proposal, day)) or [EMPTY]),
+        ("手続区分", list(_routes(records, proposal, day)) or [EMPTY]),
     ]
     if papers := [str(paper) for paper in proposal.papers.in_use()]:
         parts.append(("添付する資料", [f"・{title}" for title in papers]))

@@ -1,4 +1,4 @@
-"""影響一覧のうち、四つの記録票; and the partner of a record as a subject."""
+"""関連記録一覧のうち、四つの記録票; and the partner of a record as a subject."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -31,7 +31,7 @@ from registry.impact import (
 
 PROVIDED = Group(
     "uses-providing",
-    "目的外利用（させる側）",
+    "目的外利用（提供側）",
     "他の業務が、この情報を目的外に利用しています。",
     frozenset({"activity", "department", "file"}),
     20,
@@ -39,7 +39,7 @@ PROVIDED = Group(
 USED = Group(
     "uses-using",
     "この{label}が利用している他の業務の情報",
-    "他の業務の情報を、目的外に利用しています（目的外利用をする側）。",
+    "他の業務の情報を、目的外に利用しています（利用側）。",
     frozenset({"activity", "department"}),
     91,
     is_use=False,

@@ -1,4 +1,4 @@
-"""The yearly on-site inspection (実地検査) of each outsourcing, entered as a supervision entry of the kind 立入調査.
+"""The yearly on-site inspection (実地検査) of each outsourcing, entered as a supervision entry of that kind.
 
 「少なくとも年1回以上、原則として実地検査により確認する」 (個人情報保護委員会 Q&A 行政機関等編 3-1-4).
 """

@@ -5,7 +5,7 @@ from registry.links import LinkKind, register_link_count
 
 # `?side=` of the list of uses: which side of the use the business is on.
 SIDES = {"using": "activity", "providing": "providing_activity"}
-_LABELS = {"using": "目的外利用（する側）", "providing": "目的外利用（させる側）"}
+_LABELS = {"using": "目的外利用（利用側）", "providing": "目的外利用（提供側）"}
 
 
 def register_links() -> None:

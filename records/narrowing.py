@@ -20,7 +20,7 @@ from registry.models import Activity
 STATES = {"ended": "終了済", "all": "すべて"}
 IN_FORCE = "有効"
 
-_SIDE_WORDS = {"using": "（する側）", "providing": "（させる側）"}
+_SIDE_WORDS = {"using": "（利用側）", "providing": "（提供側）"}
 _DEPARTMENTS = {"provider": "提供する課", "holder": "所管課"}
 
 

@@ -20,7 +20,7 @@ class Status(models.TextChoices):
 
 
 class Route(models.TextChoices):
-    """審議会への経路."""
+    """手続区分."""
 
     CONSULTATION = "consultation", "諮問"
     REPORT = "report", "報告"

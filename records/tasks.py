@@ -146,7 +146,7 @@ class IncompleteRecords(Proposals):
     code, title, order = "incomplete_records", "未記入の項目がある記録票（移行）", 130
     actions, roles = ("complete_record",), [Role.CLERK, Role.HEAD]
     list_url = reverse_lazy("incomplete_record_list")
-    due, day_label, button, assumed_days = "", "", "補記", 365
+    due, day_label, button, assumed_days = "", "", "追加入力", 365
 
     def probe(self) -> QuerySet:
         return Proposal.objects.filter(status=Status.MIGRATED, department__in=self.user.department_ids_today)

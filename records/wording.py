@@ -6,8 +6,8 @@ from common import municipality
 from common.business_number import with_example
 from printing.rewording import MODEL_WARD
 
-# Articles of the model ward's former ordinance and rules: 「（規則第11条）」, and the number in 「旧条例第17条」.
-_ARTICLES = re.compile(r"（(?:条例|規則)第\d+条）|(?<=旧条例)第\d+条")
+# Articles of the model ward's former ordinance: the number in 「旧条例第17条」.
+_ARTICLES = re.compile(r"(?<=旧条例)第\d+条")
 _EXAMPLE = re.compile(r"(?<=例：)\d{4}-\d\d")
 
 

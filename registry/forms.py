@@ -64,7 +64,7 @@ class ActivityForm(WardModelForm):
     collected_from = forms.MultipleChoiceField(
         label="収集の方法", choices=Collection.choices, widget=forms.CheckboxSelectMultiple, required=False
     )
-    has_sensitive = _yes_no("要注意情報", "思想信条など、取扱いに特に注意を要する情報を含むかどうか")
+    has_sensitive = _yes_no("要配慮個人情報", "病歴、犯罪の経歴など、法第2条第3項の情報を含むかどうか")
     has_deceased = _yes_no("死者に関する情報", "令和5年4月1日から、死者に関する情報は法の個人情報に含まれません。")
 
     class Meta:
@@ -81,7 +81,7 @@ class ActivityForm(WardModelForm):
         help_texts = {
             "number_as_printed": NUMBER_HELP,
             "name": "例：児童生徒指導上の課題対応に関する業務",
-            "purpose": "個人情報を取り扱う目的を入力します。（条例第10条）",
+            "purpose": "個人情報を取り扱う目的を入力します。",
             "persons": "例：1,234人、約1,200人、900〜1,100人、1,000人以上、不明",
             "subjects": localize_lazy("誰の情報を取り扱うかを入力します。例：区立中学校に在籍する生徒およびその保護者"),
             "items": "種別ごとの具体的な項目。例：氏名、住所、生年月日",

@@ -1,4 +1,4 @@
-"""影響一覧: who uses the data of a business, a file, a department or a partner on a day.
+"""関連記録一覧: who uses the data of a business, a file, a department or a partner on a day.
 
 The applications above register what they know (`Source`) and what can be asked about (`SubjectKind`) while they start,
 as for `registry.links`. What they answer are rows in force on the day; a row that the person may not see is
@@ -133,7 +133,7 @@ class Section:
 
 @dataclass(frozen=True)
 class Report:
-    """影響一覧 of one subject on a day: every kind that can concern it, also those without a line."""
+    """関連記録一覧 of one subject on a day: every kind that can concern it, also those without a line."""
 
     subject: Subject
     day: date
@@ -177,7 +177,7 @@ def subject(user: User, kind: str, pk: int, day: date) -> Subject:
 
 
 def report(user: User, asked: Subject, day: date) -> Report:
-    """影響一覧 for `user`; one statement for each source, however many lines there are, and what its names need."""
+    """関連記録一覧 for `user`; one statement for each source, however many lines there are, and what its names need."""
     found: dict[str, tuple[list[Entry], list[Entry]]] = {}
     groups: list[Group] = []
     for source in _SOURCES.values():

@@ -1,4 +1,4 @@
-"""影響一覧の見せかた: the notice before a change or an abolition, and the list on paper."""
+"""関連記録一覧の見せかた: the notice before a change or an abolition, and the list on paper."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -14,7 +14,7 @@ from printing import output, pdf
 from registry import impact
 from registry.impact import Report, Subject
 
-TITLE = "影響一覧"
+TITLE = "関連記録一覧"
 # How many lines of a kind the notice names; the rest stands in the list.
 FIRST = 3
 
@@ -46,7 +46,7 @@ def notice_for(user: User, subject: Subject, day: date) -> SafeString:
 
 
 def print_report(report: Report, allow_missing: bool = False) -> bytes:
-    """影響一覧 as PDF. Raises MissingGlyphs when a character has no shape in the font, unless `allow_missing`."""
+    """関連記録一覧 as PDF. Raises MissingGlyphs when a character has no shape in the font, unless `allow_missing`."""
     fragment = render_to_string("registry/_sheet_impact.html", {"report": report, "title": TITLE})
     return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=f"{TITLE} {report.subject.title}")
 

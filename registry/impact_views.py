@@ -1,4 +1,4 @@
-"""影響一覧のページ: the list on the screen and on paper."""
+"""関連記録一覧のページ: the list on the screen and on paper."""
 
 from datetime import date
 from functools import partial
@@ -16,7 +16,7 @@ from web.menu import in_menu
 
 
 def view_impact(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
-    """影響一覧: who uses the data of the subject on the day asked for."""
+    """関連記録一覧: who uses the data of the subject on the day asked for."""
     asked = as_of(request)
     subject = impact.subject(request.user, kind, pk, asked.day)
     report = impact.report(request.user, subject, asked.day)
@@ -24,7 +24,7 @@ def view_impact(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
 
 
 def print_impact(request: HttpRequest, kind: str, pk: int, day: str) -> HttpResponse:
-    """影響一覧の印刷: characters without a shape are asked about first."""
+    """関連記録一覧の印刷: characters without a shape are asked about first."""
     on = _day(day)
     report = impact.report(request.user, impact.subject(request.user, kind, pk, on), on)
     return answer_pdf(

@@ -15,7 +15,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
-from common import fiscal_year
+from common import fiscal_year, regime
 from common.paging import ListPage, page_of
 from history.memo import Memo
 from history.versions import in_force_on
@@ -78,7 +78,7 @@ class ActivityListView(BatchListView):
         ChipFilter("movement", pattern="|".join(statistics.MOVEMENTS)),  # with the year: a figure of 登録状況
         ChipFilter("year", pattern="[0-9]{4}"),
         ChipFilter("state"),
-        ChipFilter("sensitive", choices=[("1", "要注意情報")]),
+        ChipFilter("sensitive"),
         ChipFilter("deceased", choices=[("1", "死者に関する情報")]),
         LinkFilter("organ", queryset=Department.objects.all(), describe=lambda organ: f"実施機関：{organ.name}"),
         OWN,
@@ -140,6 +140,9 @@ class ActivityListView(BatchListView):
 
     def state_choices(self) -> list[tuple[str, str]]:
         return [one for one in _STATES.items() if one[0] != _USUAL_STATE and "movement" not in self.request.GET]
+
+    def sensitive_choices(self) -> list[tuple[str, str]]:
+        return [("1", regime.on(self.day).sensitive_data)]
 
     def get_columns(self) -> list[Column]:
         state = partial(presenting.state_of, day=self.day)

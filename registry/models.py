@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
+from common import regime
 from common.business_number import LONGEST, BusinessNumberError, parse, validate_business_number
 from common.fields import PartialDateField
 from common.persons import validate_persons
@@ -137,7 +138,7 @@ class ActivityVersion(DepartmentScoped, VersionModel):
     collected_from = models.JSONField("収集の方法", default=list, blank=True)
     collection_note = models.CharField("収集の方法の補足", max_length=200, blank=True)
     media = models.CharField("記録の媒体", max_length=200, blank=True)
-    has_sensitive = models.BooleanField("要注意情報", null=True, blank=True)
+    has_sensitive = models.BooleanField("要配慮個人情報", null=True, blank=True)
     # Outside 個人情報 since 2023-04-01 (common.regime): kept apart, warned of, and named wherever it is counted.
     has_deceased = models.BooleanField("死者に関する情報", null=True, blank=True)
     started_on = PartialDateField("業務の開始年月日", blank=True)
@@ -251,6 +252,11 @@ class ActivityVersion(DepartmentScoped, VersionModel):
         """帳票 in their order, without those taken out; from a prefetch of `collecting_forms` where there is one."""
         forms = self.read_forms if hasattr(self, "read_forms") else self.collecting_forms.all()
         return [form for form in forms if not form.is_removed]
+
+    @property
+    def sensitive_label(self) -> str:
+        """What `has_sensitive` was asked as: the former ordinance's term is not the Act's."""
+        return regime.on(self.registered_on or date.max).sensitive_data
 
     @property
     def item_kind_labels(self) -> list[str]:

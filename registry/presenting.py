@@ -62,7 +62,7 @@ def contents(version: ActivityVersion) -> list[Line]:
         Line("収集の方法", f"{collected}（{note}）" if collected and note else collected or note),
         Line("収集に用いる帳票", "\n".join(form.line for form in version.forms_in_use)),
         Line("記録の媒体", version.media),
-        Line("要注意情報", _YES_NO[version.has_sensitive]),
+        Line(version.sensitive_label, _YES_NO[version.has_sensitive]),
         Line("死者に関する情報", _YES_NO[version.has_deceased]),
         Line("業務の開始年月日", version.started_on.told()),
     ]
@@ -71,7 +71,7 @@ def contents(version: ActivityVersion) -> list[Line]:
 def differences(before: ActivityVersion, after: ActivityVersion) -> list[Difference]:
     """What a change changes; the days that the registration itself sets are left out."""
     pairs = zip(contents(before), contents(after), strict=True)
-    return [Difference(old.label, old.text, new.text) for old, new in pairs if old.text != new.text]
+    return [Difference(new.label, old.text, new.text) for old, new in pairs if old.text != new.text]
 
 
 def shown(name: str, value: Any) -> str:

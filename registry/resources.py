@@ -122,7 +122,9 @@ class ActivityResource(VersionedResource):
     )
     collection_note = _field("collection_note")
     media = _field("media", also=("記録形態", "保存媒体"))
-    has_sensitive = _field("has_sensitive", Answer("あり", "なし"), note="あり、なし、または空欄")
+    has_sensitive = _field(  # released
+        "has_sensitive", Answer("あり", "なし"), released="要注意情報", note="あり、なし、または空欄"
+    )
     has_deceased = _field("has_deceased", Answer("あり", "なし"), note="あり、なし、または空欄")
     started_on = _field(
         "started_on",

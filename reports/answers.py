@@ -31,7 +31,7 @@ _LABELS = {  # released
     "年度末に効力のある利用": "年度末の利用件数",
     "年度末に効力のある提供": "年度末の提供件数",
     "年度末に効力のあるもの": "年度末の委託件数",
-    "年度に発生した事務処理ミス": "事務処理ミスの発生件数",
+    "年度に発生した事務処理ミス": "事故の発生件数",
     "年度に行った研修": "研修の実施回数",
     "年度に行った監査": "監査の実施課数",
     "年度末に取り扱っている事務": "年度末の取扱事務数",
@@ -74,7 +74,7 @@ def enforcement(facts: Facts, links: Mapping[str, str]) -> list[Answer]:
         _in_force(uses, "年度末に効力のある利用", OUT_OF_PURPOSE, ReportedRegister.USES, facts),
         _in_force(uses, "年度末に効力のある提供", PROVISION, ReportedRegister.PROVISIONS, facts),
         total("委託", "年度末に効力のあるもの", "outsourcings"),
-        total(leaks, "年度に発生した事務処理ミス", "incidents"),
+        total(leaks, "年度に発生した事務処理ミス", "incidents"),  # released
         _reported(leaks, Law.ACT, facts, links),
         *_care(facts.year),
     ]

@@ -54,7 +54,7 @@ def _between(facts: Facts) -> Iterator[Check]:
     for check in rules.checks(facts.requests) if facts.requests else ():
         yield Check(check.rule, check.holds)
     for check in incident_table.checks(facts.table):
-        yield Check("公表した事務処理ミス一覧は、現在の記録と同じである", check["holds"])
+        yield Check("公表した事故の年度別一覧は、現在の記録と同じである", check["holds"])
 
 
 def _unlikely(facts: Facts) -> Iterator[Check]:
@@ -74,7 +74,7 @@ def unknown_figures(facts: Facts, values: Mapping[str, Any]) -> list[str]:
     """What the report calls 不明."""
     names = [name for name, (code, _) in FIGURES.items() if values["figures"].get(code, 0) is None]
     names += ["第三者点検"] if facts.provenance.number("reviews") is None else []
-    names += ["事務処理ミス"] if facts.provenance.number("incidents") is None else []
+    names += ["事故"] if facts.provenance.number("incidents") is None else []
     return names
 
 

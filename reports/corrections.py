@@ -67,7 +67,7 @@ def _reviews(tables: list[Mapping[str, Any]] | None, carried: int | None) -> Ite
 def _incidents(told: Mapping[str, Any] | None, carried: int | None) -> Iterator[tuple[str, str]]:
     """A case is known by its words: its number follows from the others. Equal words are told apart by their order."""
     if told is None:
-        yield "事務処理ミス", figure_words(carried, "件", CARRIED_OVER)
+        yield "事務処理ミス", figure_words(carried, "件", CARRIED_OVER)  # released: errata store this place
         return
     seen: dict[str, int] = {}
     for row in told["rows"]:

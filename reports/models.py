@@ -125,7 +125,7 @@ class CarriedOverYear(CountedSaves, TrackedModel):
     provision_persons = _figure("外部提供の延べ人数")
     linkages = _figure("電算結合の件数")
     reviews = _figure("第三者点検の件数")
-    incidents = _figure("事務処理ミスの件数")
+    incidents = _figure("事故の件数")
     leak_reports = _figure("漏えい等報告の件数")
     source = models.CharField(
         "出典", max_length=200, blank=True, help_text="資料の名称など。運用状況の注に掲載します。"
@@ -160,7 +160,7 @@ class ReportedRegister(models.TextChoices):
     PROVISIONS = "provisions", "外部提供"
     LINKAGES = "linkages", "電算結合"
     REVIEWS = "reviews", "第三者点検"
-    INCIDENTS = "incidents", "事務処理ミス"
+    INCIDENTS = "incidents", "事故"
 
 
 class RegisterCompletion(TrackedModel):

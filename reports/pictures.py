@@ -160,18 +160,18 @@ def _band(days: int | None) -> str:
 
 
 def _incidents(divisions: Sequence[counts.Division], provenance: Provenance, year: int) -> list[Picture]:
-    """事務処理ミス by 種別 and by 原因."""
+    """事故 by 種別 and by 原因."""
     label, total = fiscal_year.label(year), provenance.number("incidents")
     if provenance.differs("incidents"):
-        return [total_picture("incidents", "事務処理ミス", label, total, CARRIED_OVER)]
+        return [total_picture("incidents", "事故", label, total, CARRIED_OVER)]
     if total:
         what = marked(label, PROVISIONAL if "incidents" in provenance.provisional else "")
         return [_of_division(division, what) for division in divisions]
-    words = _UNKNOWN if total is None else "この年度の事務処理ミスはありません。"
-    return [Picture("incidents", "事務処理ミス", marked(label, provenance.mark("incidents")), [], [], words)]
+    words = _UNKNOWN if total is None else "この年度の事故はありません。"
+    return [Picture("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], words)]
 
 
 def _of_division(division: counts.Division, label: str) -> Picture:
     url = reverse("incident_list")
     lines = [Line(tally.label, [Cell(tally.cases, f"{url}?{urlencode(tally.asked)}")]) for tally in division.tallies]
-    return Picture(division.key, f"事務処理ミスの{division.heading}", label, ["件数"], lines)
+    return Picture(division.key, f"事故の{division.heading}", label, ["件数"], lines)

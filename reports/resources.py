@@ -57,8 +57,8 @@ class Year(Count):
         return fiscal_year.label(value) if value else ""
 
 
-def _figure(code: str, *also: str, note: str = "") -> Column:
-    return model_column(CarriedOverYear, code, Count(), also=also, note=note)
+def _figure(code: str, *also: str, note: str = "", released: str = "") -> Column:
+    return model_column(CarriedOverYear, code, Count(), released, also=also, note=note)
 
 
 class CarriedOverResource(RegisterResource):
@@ -95,7 +95,9 @@ class CarriedOverResource(RegisterResource):
     provision_persons = _figure("provision_persons", "外部提供延べ人数")
     linkages = _figure("linkages", "結合件数", "電算結合", "電算結合件数", "オンライン結合", note="年度末の数")
     reviews = _figure("reviews", "第三者点検", "第三者点検件数")
-    incidents = _figure("incidents", "事務処理ミス", "事務処理ミス件数", "事故件数")
+    incidents = _figure(  # released
+        "incidents", "事務処理ミス", "事務処理ミス件数", "事故件数", released="事務処理ミスの件数"
+    )
     leak_reports = _figure("leak_reports", "漏えい等報告", "漏えい等報告件数", note="令和5年度以降の報告に載ります")
     source = model_column(CarriedOverYear, "source")
 

@@ -22,7 +22,7 @@ from web.steps import Button, Link, Step
 
 ACTIONS = ("edit_annual_report", "issue_annual_report", "declare_registers", "publish_yearly_table")
 _OBSTACLES_SHOWN = 3
-_YEAR, _TABLE, _ISSUE = "年度の集計", "事務処理ミス一覧の公表", "発行"
+_YEAR, _TABLE, _ISSUE = "年度の集計", "事故の年度別一覧の公表", "発行"
 
 
 @dataclass(frozen=True)
@@ -79,7 +79,7 @@ class Preparation:
 
     def _gaps(self) -> Step | None:
         persons, notes = self.facts.persons, []
-        if unknown := [name for name in unknown_figures(self.facts, self.sheet) if name != "事務処理ミス"]:
+        if unknown := [name for name in unknown_figures(self.facts, self.sheet) if name != "事故"]:
             notes.append(f"登録がない数は「不明」と記載します：{'、'.join(unknown)}。")
         if persons.sheets and not persons.is_complete:
             notes.append(f"状況調査票が未提出の課があります（{persons.sheets - persons.submitted:,}課）。")
@@ -94,7 +94,7 @@ class Preparation:
         if published_on:
             return Step(_TABLE, done=True, note=f"{format_date(published_on)}に公表", links=links)
         if self.report.issued_on or not awaits_table(self.facts):
-            return Step(_TABLE, unneeded=True, note="移行前の年度で、掲載する事案がありません。")
+            return Step(_TABLE, unneeded=True, note="移行前の年度で、掲載する事故がありません。")
         if not self.is_over:
             return Step(_TABLE, note="年度の終了後に公表できます。", links=links)
         if "publish_yearly_table" not in self.may:
@@ -106,12 +106,12 @@ class Preparation:
             return Step(_TABLE, note=note, links=[*(Link(one.words, one.url) for one in shown if one.url), *links])
         following = reverse("issue_annual_report", args=[year]) if self.has_layout else self.report.get_absolute_url()
         button = Button(
-            "事務処理ミス一覧を公表",
+            "事故の年度別一覧を公表",
             reverse("publish_yearly_table", args=[year]),
             post=True,
             fields={"next": following},
         )
-        note = f"{cases:,}件を本日付けで公表します。" if cases else "該当する事案がないことを、本日付けで公表します。"
+        note = f"{cases:,}件を本日付けで公表します。" if cases else "該当する事故がないことを、本日付けで公表します。"
         return Step(_TABLE, note=note, links=links, button=button)
 
     def _sums(self) -> Step:
@@ -126,7 +126,7 @@ class Preparation:
         if not self.is_ready:
             return Step(
                 _ISSUE,
-                note="事務処理ミス一覧の公表後に発行できます。" if self.is_over else "年度の終了後に発行できます。",
+                note="事故の年度別一覧の公表後に発行できます。" if self.is_over else "年度の終了後に発行できます。",
             )
         if "issue_annual_report" not in self.may:
             return Step(_ISSUE, note=localize("情報公開課が発行します。"))

@@ -27,7 +27,7 @@ FIGURES = {
     "out_of_purpose_persons": ("目的外利用の延べ人数", "人"),
     "provision_persons": ("外部提供の延べ人数", "人"),
     "linkages": ("電算結合の件数", "件"),
-    "incidents": ("事務処理ミスの件数", "件"),
+    "incidents": ("事故の件数", "件"),
 }
 PICTURES = ("requests", "incidents", "activities", "outsourcings")
 

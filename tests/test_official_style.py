@@ -59,7 +59,7 @@ FORMER_NAMES = {
     "気付いた日": "発覚日",
     "起こした者": "発生元",
     "わたった先": "漏えい先",
-    "事実を直|事実から作": "事案を編集、下書き作成",
+    "事実を直|事実から作": "事故を編集、下書き作成",
     "そろっているか|するべきこと|直すまで": "準備状況、要対応、要修正",
     "宿題": "要対応事項",
     "年度の表(?![1-9示])": "年度別一覧",
@@ -72,7 +72,27 @@ FORMER_NAMES = {
     "選(?!ぶときには、やはり)[んばびぶべ]": "選択する",  # but for a member's words, quoted from the minutes
     "資料からは分かりません": "no remark about sources",
 }
-FAULTS = re.compile("|".join([*KANA_FOR_KANJI, *FORMER_NAMES]))
+# One name for each thing. What a pattern spares is the wording of the law or of the ward's own papers.
+SECOND_NAMES = {
+    "立入(調査|検査)": "実地検査",
+    "(?<!移送を受けた)(?<!当該)(?<!漏えい等)事案(?![のを]移送)": "事故、請求",
+    "(?<!個人情報に係る)事務処理ミス": "事故",
+    "要注意情報": "要配慮個人情報; regime.Rules.sensitive_data under the former ordinance",
+    "(?<!通信|発生)(?<!送信の|指示の)(?<!それぞれの)経路(?!・頻度|\\|)": "手続区分、発生経路",
+    "影響一覧": "関連記録一覧",
+    "補記": "追加入力",
+    "させる側|（する側）": "提供側、利用側",
+    "確認が必要な号|号ごと": "the words of the 要件",
+    "（条例第\\d+条）|（規則第(8|11)条）": "no article of the former ordinance",
+    "は仮）": "no form number",
+}
+# Headings that an import accepts, and the headings of outgoing papers that others have worded.
+OTHERS_WORDS = {
+    "incidents/resources.py": "事案",
+    "incidents/statements/composition.py": "事案",
+    "fixtures/layouts/letters.json": "事案",
+}
+FAULTS = re.compile("|".join([*KANA_FOR_KANJI, *FORMER_NAMES, *SECOND_NAMES]))
 # A button is a noun or a short verb.
 BUTTON = re.compile(
     r"""submit_label = "([^"]*)"|"""
@@ -111,6 +131,7 @@ def faults(name, text):
         for number, shown in shown_lines(name, text)
         if JAPANESE.search(shown)
         for match in FAULTS.finditer(shown)
+        if match[0] != OTHERS_WORDS.get(name)
     ]
     for match in BUTTON.finditer(text):
         if CHILDS_BUTTON.search(label := match[match.lastindex].strip()):
@@ -135,6 +156,7 @@ def test_everything_that_users_read_is_in_the_official_style():
         ("a.py", 'A = "きょうの期限の暦"\nB = "きょうだいの一括処理の状況"', 2),
         ("a.py", 'HEADINGS = [  # released\n    "起こした者",\n]\nLABEL = "起こした者"', 1),
         ("a.py", 'Column("発生元", "actor", export_label="起こした者")', 0),
+        ("a.py", 'A = "立入調査の事案、経路の補記"\nB = "事案の移送、通信経路、個人情報に係る事務処理ミス"', 4),
         ("a.py", 'A = "課を選んでください"\nB = "課を選択してください"', 1),
         ("a.py", 'class View:\n    submit_label = "経緯を直す"', 1),
         ("a.html", '{% panel "new" "新しいこと" %}{# 書きかけ #}', 1),

@@ -52,7 +52,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
     kind = forms.ChoiceField(label="決定", widget=AskingRadios, choices=[])
     phrase = forms.ChoiceField(label="理由の文例", required=False, choices=[])
     reason = text_box(
-        "理由", required=False, help_text="この事案の事実を入力します。文例に続けて通知書に記載されます。"
+        "理由", required=False, help_text="この請求の具体的な事実を入力します。文例に続けて通知書に記載されます。"
     )
     decided_on = day_box("決定した日")
     leaves_rest = forms.BooleanField(label="残りの部分は後日決定する", required=False)

@@ -52,7 +52,7 @@ class DocumentsForm(CaseForm):
         words = "「文書の行」には、上の対象文書の行番号を入力します（文書が1件のときは省略可）。"
         if self.has_assembly:
             words += "議会の文書は、条文を選択せず、理由のみを入力します。"
-        return f"{words}文例を選択したときは、「理由」にこの事案の事実を入力します。" if self.phrases else words
+        return f"{words}文例を選択したときは、「理由」にこの請求の具体的な事実を入力します。" if self.phrases else words
 
     @staticmethod
     def rows_of(documents: Iterable[Document]) -> dict[str, Any]:

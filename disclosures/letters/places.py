@@ -28,7 +28,7 @@ PLACES = {
     "subject": Place("請求の内容", "相談の記録（見本）"),
     "article": Place("請求の種類ごとの根拠条文"),
     "request_article": Place("利用停止請求の根拠条文"),
-    "transferred_from": Place("移送元（移送を受けた事案のとき）"),
+    "transferred_from": Place("移送元（移送を受けた請求のとき）"),
     "transferred_on": Place("移送を受けた日"),
     "ward": Place("自治体の名称"),
     "hall": Place("庁舎の名称"),

@@ -34,7 +34,9 @@ _STATUTE = (
 )
 _STATUTE_WORD = re.compile("|".join(sorted(_STATUTE.split(), key=len, reverse=True)))
 _OTHER_WORD = re.compile(r"[一-龥々ァ-ヶーA-Za-z0-9]{2,}")
-_ASK_FOR_FACTS = "条文や結論の繰り返しになっています。どの情報が、なぜ該当するのか、この事案の事実を記載してください。"
+_ASK_FOR_FACTS = (
+    "条文や結論の繰り返しになっています。どの情報が、なぜ該当するのか、この請求の具体的な事実を記載してください。"
+)
 
 
 def worded(phrase: str, facts: str, article: str = "") -> list[str]:

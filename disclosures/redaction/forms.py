@@ -87,7 +87,7 @@ class PartForm(StepForm):
 
     part = text_box("開示しない部分", 2, help_text="例：開示請求者以外の個人の氏名。墨塗りする語句は入力しません。")
     ground = forms.ChoiceField(label="条文・文例")
-    reason = text_box("理由", required=False, help_text="文例を選択したときは、この事案の事実を入力します。")
+    reason = text_box("理由", required=False, help_text="文例を選択したときは、この請求の具体的な事実を入力します。")
     optional_notes = {"reason": "文例を選択しないときは必須"}
 
     def __init__(self, *args: Any, document: Document, **kwargs: Any) -> None:

@@ -85,7 +85,7 @@ def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> S
         if is_so:
             return Suggestion(DutyReply.YES, f"{feared[1]}があります。")
         return Suggestion(DutyReply.NO, f"{feared[1]}はありません。")
-    return Suggestion(DutyReply.UNKNOWN, "事案の内容だけでは判定できません。")
+    return Suggestion(DutyReply.UNKNOWN, "事故の内容だけでは判定できません。")
 
 
 def fact_for(head: Head, incident: Incident) -> str:

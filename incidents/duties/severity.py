@@ -37,7 +37,7 @@ def severity_of(incident: Incident, quantities: Iterable[Quantity], replies: Map
     if incident.is_serious or (incident.is_serious is False and is_current):
         return Severity(incident.is_serious, incident.serious_reason, found.ground if found else "")
     if found is not None and incident.is_serious is False:
-        return replace(found, why=f"{found.why}「該当しない」と判定した後に、事案の内容が変わりました。")
+        return replace(found, why=f"{found.why}「該当しない」と判定した後に、事故の内容が変わりました。")
     return found
 
 

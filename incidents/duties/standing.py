@@ -113,7 +113,7 @@ class Duties:
 
     @property
     def is_before_the_law(self) -> bool:
-        """施行前の事案: neither law asked anything of a case known then."""
+        """施行前の事故: neither law asked anything of a case known then."""
         return self.knowing.latest is not None and self.knowing.latest < _FIRST_LAW
 
     @property
@@ -197,7 +197,7 @@ class Duties:
             found.append(f"対象外で「該当」となっている号の判定（{articles}）")
         if overtaken := [question for question in self.questions if question.is_overtaken]:
             articles = "、".join(question.head.article for question in overtaken)
-            found.append(f"事案の変更に伴う再判定（{articles}）")
+            found.append(f"事故の変更に伴う再判定（{articles}）")
         if self.unsettled:
             articles = "、".join(question.head.article for question in self.unsettled)
             found.append(f"報告義務の判定（{articles}）")

@@ -14,7 +14,7 @@ from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
 from web.forms import CaseForm, area
 
-_STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事案または判定を修正してください。"
+_STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事故または判定を修正してください。"
 
 
 class Part(NamedTuple):

@@ -95,7 +95,7 @@ class IncidentForm(CaseForm):
     """事故: what a department knows in the first minutes, and behind it what is found out later."""
 
     SECTIONS = (
-        ("経路と回収", ("channel", "recipient", "recovery", "secondary_damage", "secondary_damage_note")),
+        ("発生経路と回収", ("channel", "recipient", "recovery", "secondary_damage", "secondary_damage_note")),
         (
             "個人情報",
             (
@@ -132,7 +132,7 @@ class IncidentForm(CaseForm):
     )
     quantities = _figures("件数・人数", "対象の数と単位。例：2名分、約100件、8世帯11名分、延べ120名分、2箱、件数不明")
     handled = _figures("取扱数", "件数・人数と異なる場合。例：提出されたリーフレット276件")
-    channel = choice("経路", Channel)
+    channel = choice("発生経路", Channel)
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
     secondary_damage = choice("二次被害", SecondaryDamage)

@@ -110,7 +110,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
     published_on = PartialDateField("公表日", blank=True)
     # When something that everybody reads of the case was last put right.
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
-    channel = models.CharField("経路", max_length=16, choices=Channel, blank=True)
+    channel = models.CharField("発生経路", max_length=16, choices=Channel, blank=True)
     recipient = models.CharField("漏えい先", max_length=20, choices=Recipient, blank=True)
     # In the words of the yearly table, without its month, （委託事業者） and （2名分）: those are facts of their own.
     summary = models.TextField("内容", validators=[long_text])

@@ -98,7 +98,7 @@ class NotJudged(DomainError):
     def __init__(self, incidents: Collection[Incident]) -> None:
         super().__init__(
             f"報告義務を判定していない事故があります（{'、'.join(map(str, incidents))}）。"
-            "事案の内容では、直ちに公表する号に該当します。先に報告義務を判定してください。"
+            "事故の内容では、直ちに公表する号に該当します。先に報告義務を判定してください。"
         )
 
 

@@ -28,7 +28,7 @@ def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -
     }
     if steps := "、".join(label for label, is_taken in taken.items() if is_taken):
         raise NotUndoable(
-            f"受付後の対応（{steps}）があるため、受付は取り消せません。誤りは、事案の編集で訂正してください。"
+            f"受付後の対応（{steps}）があるため、受付は取り消せません。誤りは、事故の編集で訂正してください。"
         )
     incident.status = IncidentStatus.REPORTED
     incident.full_clean()

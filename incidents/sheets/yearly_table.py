@@ -234,7 +234,7 @@ def register_yearly_table() -> None:
     register(
         Sheet(
             code=CODE,
-            title="事務処理ミスの年度別一覧",
+            title="事故の年度別一覧",
             template=TEMPLATE,
             queryset=YearlyTable.objects.order_by("fiscal_year").all,
             values=values,

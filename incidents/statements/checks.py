@@ -78,12 +78,12 @@ class WrongIssueDay(DomainError):
 
 
 class FactsChanged(DomainError):
-    """事案の内容と異なる項目: the facts were changed after the sheet was drafted from them."""
+    """事故の内容と異なる項目: the facts were changed after the sheet was drafted from them."""
 
     def __init__(self, sections: Sequence[StatementSection]) -> None:
         super().__init__(
-            f"下書きの作成後に、事案の内容が変わった項目があります：{'、'.join(map(str, sections))}。"
-            "本文を確認して「事案の変更を確認した」にチェックを入れるか、再作成してください。"
+            f"下書きの作成後に、事故の内容が変わった項目があります：{'、'.join(map(str, sections))}。"
+            "本文を確認して「事故の変更を確認した」にチェックを入れるか、再作成してください。"
         )
 
 

@@ -68,7 +68,7 @@ class DraftStatementForm(CaseForm):
     paper_day = WholeDateField(
         label="書類の日付",
         widget=forms.TextInput(attrs=ECHO),
-        help_text="この日の様式で、この日までの事案の内容から作成します。",
+        help_text="この日の様式で、この日までの事故の内容から作成します。",
     )
     others = forms.ModelMultipleChoiceField(
         label="併せて発表する事故",
@@ -241,7 +241,7 @@ class CompleteStatementForm(CaseForm):
         name = section.heading or UNHEADED.get(section.key, "本文")
         hint = _HELP.get(section.key) or _HINTS.get(Style(section.style), "")
         if is_fact:
-            hint = f"{_FACT_HELP.get(section.key, '')}事案にも登録されます。"
+            hint = f"{_FACT_HELP.get(section.key, '')}事故にも登録されます。"
         if is_fact and section.key == "secondary_damage":
             self.fields["secondary_damage"] = forms.ChoiceField(
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect
@@ -303,7 +303,7 @@ class IssueForm(CaseForm):
         required=False,
         help_text="印刷できない文字があると表示された場合に選択します。",
     )
-    facts_checked = forms.BooleanField(label="事案の変更を確認した", required=False)
+    facts_checked = forms.BooleanField(label="事故の変更を確認した", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, statement: Statement, behind: Sequence[StatementSection], **kwargs: Any) -> None:
@@ -311,7 +311,7 @@ class IssueForm(CaseForm):
         super().__init__(*args, **kwargs)
         if behind:
             changed = "、".join(map(str, behind))
-            self.fields["facts_checked"].help_text = f"下書きの作成後に、事案の内容が変わった項目があります：{changed}"
+            self.fields["facts_checked"].help_text = f"下書きの作成後に、事故の内容が変わった項目があります：{changed}"
         else:
             del self.fields["facts_checked"]
         if statement.kind in RECIPIENTS:

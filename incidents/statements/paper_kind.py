@@ -48,7 +48,7 @@ class Statements(PaperKind):
 
     def cautions(self, row: Any) -> Iterator[str]:
         if behind := behind_the_facts(row):
-            yield f"下書きの作成後に、事案の内容が変わった項目があります：{'、'.join(map(str, behind))}"
+            yield f"下書きの作成後に、事故の内容が変わった項目があります：{'、'.join(map(str, behind))}"
 
     def may_go_first(self, row: Any) -> bool:
         return bool(row.kind == StatementKind.PROMPT)

@@ -88,7 +88,7 @@ class SectionRefused(DomainError):
     """作れない節: what the facts give does not fit into a section."""
 
     def __init__(self, section: StatementSection, refusal: ValidationError) -> None:
-        super().__init__(f"「{section}」を事案の内容から作成できません。{''.join(refusal.messages)}")
+        super().__init__(f"「{section}」を事故の内容から作成できません。{''.join(refusal.messages)}")
 
 
 @transaction.atomic
@@ -201,7 +201,7 @@ def edit_statement(
 
 @transaction.atomic
 def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statement:
-    """事案の内容から再作成: the text of one section anew; what was typed there stays in the history.
+    """事故の内容から再作成: the text of one section anew; what was typed there stays in the history.
 
     Raises NoLongerDraft, NoSuchSection, SectionRefused.
     """

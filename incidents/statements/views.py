@@ -72,7 +72,7 @@ class DraftStatementView(IncidentFormView):
         return {name: self.request.GET.get(name, "") for name in ("kind", "law")}
 
     def get_success_message(self, result: Any) -> str:
-        return "事案の内容から下書きを作成しました。"
+        return "事故の内容から下書きを作成しました。"
 
     def get_next_url(self, result: Any) -> Any:
         return _next_page(result) if _is_from_steps(self.request) else result
@@ -190,7 +190,7 @@ class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
 
 class RedraftSectionView(StatementView, ActionView):
     service = services.redraft_section
-    success_message = "項目を事案の内容から再作成しました。変更前の文は履歴に残ります。"
+    success_message = "項目を事故の内容から再作成しました。変更前の文は履歴に残ります。"
 
     def perform(self) -> Any:
         return self.call_service(key=self.request.POST.get("key", ""))

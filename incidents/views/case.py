@@ -45,7 +45,7 @@ _ACTIONS = [
 ]  # fmt: skip
 _TABS = {
     "steps": "対応状況",
-    "facts": "事案の詳細",
+    "facts": "事故の詳細",
     "duties": "報告義務・公表",
     "timeline": "経緯",
     "statements": "書類",
@@ -123,7 +123,7 @@ class ReportIncidentView(IncidentFormView):
 class EditIncidentView(IncidentFormView):
     form_class = EditIncidentForm
     service = services.edit_incident
-    heading = "事案の編集"
+    heading = "事故の編集"
 
     @cached_property
     def asked(self) -> list[str]:
@@ -176,7 +176,7 @@ class UndoAcceptanceView(IncidentFormView):
     form_class = ReasonForm
     service = reversals.undo_incident_acceptance
     heading = "受付の取消し"
-    explanation = "受付待ちに戻り、所管課が事案を編集できるようになります。受付番号は変わりません。"
+    explanation = "受付待ちに戻り、所管課が事故を編集できるようになります。受付番号は変わりません。"
     submit_label = "受付待ちに戻す"
 
 

@@ -34,7 +34,7 @@ class AnswerDutiesView(IncidentFormView):
 
     def get_success_message(self, result: Incident) -> str:
         left = len(duties_of(result, self.today).unsettled)
-        return "報告義務の判定を保存しました。" + (f"未選択または確認中の号が{left}件残っています。" if left else "")
+        return "報告義務の判定を保存しました。" + (f"未選択または確認中の要件が{left}件残っています。" if left else "")
 
 
 class ExemptNoticeView(IncidentFormView):

@@ -33,7 +33,7 @@ INCIDENTS: dict[str, Rule] = {
     ),
     "occurrence_echo": page("発生日の読み取り", *DEPARTMENT, Role.OFFICE),
     "edit_incident": Rule(
-        "事案の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}, only=EDITS
+        "事故の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}, only=EDITS
     ),
     "edit_timeline": Rule("経緯の編集", _OWN_OR_OFFICE, only=EDITS),
     "edit_event": Rule("経緯の行の編集", _OWN_OR_OFFICE, only=EDITS),

@@ -171,7 +171,7 @@ RECORDS = {
     "schedule_proposal": Rule("付議", _council(ACCEPTED), reverse="unschedule_proposal"),
     "unschedule_proposal": Rule("付議の取りやめ", _council(SCHEDULED), reverse="schedule_proposal"),
     "report_instead": Rule(
-        "諮問から報告への変更", _council(*WAITING), final="諮問できる会議がないため、元の経路には戻せません。"
+        "諮問から報告への変更", _council(*WAITING), final="諮問できる会議がないため、元の手続区分には戻せません。"
     ),
     "decide_proposal": Rule("審議会の決定の記入", _council(*WAITING), reverse="undo_decision"),
     "report_proposal": Rule("審議会への報告の記入", _council(*WAITING), reverse="undo_decision"),
@@ -246,7 +246,7 @@ RECORDS |= {
     ),
     "incomplete_record_list": page("未記入の項目がある記録票の一覧", Role.CLERK, Role.HEAD, Role.OFFICE),
     "complete_record": Rule(
-        "移行した記録票の補記",
+        "移行した記録票の追加入力",
         {Role.CLERK: own(MIGRATED), Role.HEAD: own(MIGRATED), Role.OFFICE: ward(MIGRATED)},
         reverse="undo_completion",
     ),
@@ -370,7 +370,10 @@ RECORDS |= {
         "委託の契約内容の取消し", RECORDS["record_contract"].grants, needs_reason=True, reverse="record_contract"
     ),
     "undo_completion": Rule(
-        "移行した記録票の補記の取消し", RECORDS["complete_record"].grants, needs_reason=True, reverse="complete_record"
+        "移行した記録票の追加入力の取消し",
+        RECORDS["complete_record"].grants,
+        needs_reason=True,
+        reverse="complete_record",
     ),
     "undo_migration": Rule(
         "記録票の移行の取消し", {Role.OFFICE: ward(MIGRATED)}, needs_reason=True, reverse="migrate_record"

@@ -50,8 +50,8 @@ REGISTRY = {
         reverse="attach_activity_scan",
     ),
     "registration_status": page("登録状況", only=READS),
-    "view_impact": page("影響一覧", only=READS),
-    "print_impact": page("影響一覧の印刷", only=READS),
+    "view_impact": page("関連記録一覧", only=READS),
+    "print_impact": page("関連記録一覧の印刷", only=READS),
     "create_activity": Rule(
         "業務登録の起案",
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()},

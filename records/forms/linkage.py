@@ -56,8 +56,8 @@ class LinkageForm(RecordForm):
         }
         help_texts = PARTNER_HELP | {
             "activity_number": "例：0701-01",
-            "linked_on": "例：R4.6、令和4年6月1日、令和6年1月初旬。日が未定の場合は月まで入力します。（規則第11条）",
-            "purpose": "結合の目的を、資料の「1 概要」と同じ表現で入力します。（条例第17条）",
+            "linked_on": "例：R4.6、令和4年6月1日、令和6年1月初旬。日が未定の場合は月まで入力します。",
+            "purpose": "結合の目的を、資料の「1 概要」と同じ表現で入力します。",
             "responsible": "職名のみ入力します。",
             "provided_items": "区が相手方に提供する保有個人情報の項目",
             "received_items": "区が相手方から提供を受ける個人情報の項目",

@@ -111,7 +111,7 @@ class AcceptForm(WithoutFieldsForm):
             if len(offered) == 1:
                 continue  # nothing to choose
             self.fields[self._name(record)] = forms.ChoiceField(
-                label=f"{record._meta.verbose_name}「{record}」の経路",
+                label=f"{record._meta.verbose_name}「{record}」の手続区分",
                 choices=[(route.value, f"{_ROUTE_WORDS[route]} {reason}") for route, reason in offered.items()],
                 initial=next(iter(offered)),
                 widget=forms.RadioSelect(attrs={"class": "boxes-v"}),

@@ -208,7 +208,7 @@ class RecordResource(RegisterResource):
             kept, why = changed, f"{_BY_PROCEDURE}登録されている内容のままにします。"
         else:
             kept = [name for name in changed if record.pk in self.edited and not is_empty(draft.state[name])]
-            why = f"画面で補記・訂正された記録票のため、反映しません。改めるときは{ID}を記入してください。"
+            why = f"画面で追加入力・訂正された記録票のため、反映しません。改めるときは{ID}を記入してください。"
         for name in kept:
             del draft.values[name]
             draft.remarks.append(Remark(self._label(name), why))

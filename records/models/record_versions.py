@@ -43,7 +43,7 @@ class RecordVersion(DepartmentScoped, VersionModel):
     position = models.PositiveSmallIntegerField("案件内の順序", default=0)
     # A copy of the proposal's state, kept in step by records.services.states: constraints and lists need it here.
     status = models.CharField("状態", max_length=16, choices=Status, default=Status.DRAFT)
-    route = models.CharField("審議会への経路", max_length=16, choices=Route, default=Route.CONSULTATION)
+    route = models.CharField("手続区分", max_length=16, choices=Route, default=Route.CONSULTATION)
     activity = models.ForeignKey(
         Activity, models.PROTECT, null=True, blank=True, related_name="%(class)ss", verbose_name="業務"
     )

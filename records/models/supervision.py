@@ -35,7 +35,7 @@ SUPERVISION_KINDS = {
         SupervisionKind("manager", "業務責任者", "氏名、職名、常駐の有無"),
         SupervisionKind("pledge", "誓約書", "誓約者、保管場所", counts="人数"),
         SupervisionKind("log_check", "ログ点検", "点検した範囲と結果", by_whom="点検者"),
-        SupervisionKind("inspection", "立入調査", "調査した場所と結果", by_whom="調査者"),
+        SupervisionKind("inspection", "実地検査", "検査した場所と結果", by_whom="検査者"),
         SupervisionKind("staff_change", "従事者の交代", "交代の理由と引継ぎ", counts="人数"),
         SupervisionKind("complaint", "苦情", "内容と対応", counts="件数"),
         SupervisionKind("review", "年次検証", "検証の結果", by_whom="検証者"),

@@ -121,7 +121,7 @@ def correct_record(
     kind_of(record).derive(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most
     if was_offered and route not in offered_routes(record, record.proposal.form_date):
-        raise RouteDoesNotFit("正誤では、審議会への経路が変わる根拠に訂正できません。変更の案件を作成してください。")
+        raise RouteDoesNotFit("正誤では、手続区分が変わる根拠に訂正できません。変更の案件を作成してください。")
     changed = require_slip(record, before, evidence)
     if record.is_migrated:
         require_essentials(record)

@@ -1,4 +1,4 @@
-"""Completion (補記): a department fills in what a migrated record came without."""
+"""Completion (追加入力): a department fills in what a migrated record came without."""
 
 from collections.abc import Mapping
 from datetime import date

@@ -43,7 +43,7 @@ class ProviderNotAsked(DomainError):
 
 
 class RouteDoesNotFit(DomainError):
-    """経路と根拠の不一致."""
+    """手続区分と根拠の不一致."""
 
 
 class NothingToUndo(DomainError):

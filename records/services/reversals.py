@@ -96,7 +96,7 @@ def undo_contract(record: Any, *, reason: str, actor: Actor, names: Collection[s
 
 @transaction.atomic
 def undo_completion(record: Any, *, reason: str, actor: Actor, names: Collection[str] | None = None) -> Any:
-    """補記の取消し: as `undo_contract`. Also raises NotReversible, ValidationError."""
+    """追加入力の取消し: as `undo_contract`. Also raises NotReversible, ValidationError."""
     return _empty(record, "undo_completion", names, reason, actor)
 
 

@@ -1,4 +1,4 @@
-"""審議会への経路: which routes a record may take, the suggested one first, with reasons (domain §1.10–11, §3.8).
+"""手続区分: which routes a record may take, the suggested one first, with reasons (domain §1.10–11, §3.8).
 
 The office decides at the acceptance; nothing here writes.
 """

@@ -226,4 +226,4 @@ def _require_fitting(record: RecordVersion, route: Route, form_date: date) -> No
     offered = offered_routes(record, form_date)
     if route not in offered:
         reasons = "".join(offered.values())
-        raise RouteDoesNotFit(f"{record}：経路を「{Route(route).label}」にはできません。{reasons}")
+        raise RouteDoesNotFit(f"{record}：手続区分を「{Route(route).label}」にはできません。{reasons}")

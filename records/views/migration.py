@@ -29,7 +29,7 @@ class MigrateRecordView(ServiceFormView):
     service = migrating.migrate_record
     explanation = (
         "これまでの台帳にある記録票を、承認の手続を経ずに当時の日付で登録します。"
-        "空欄のままの項目は、後から所管課が補記できます。"
+        "空欄のままの項目は、後から所管課が追加入力できます。"
     )
     submit_label = "登録"
     success_message = "記録票を登録しました（移行）。"
@@ -54,12 +54,12 @@ class MigrateRecordView(ServiceFormView):
 
 class CompleteRecordView(RecordFormView):
     service = completing.complete_record
-    heading = "移行した記録票の補記"
+    heading = "移行した記録票の追加入力"
     explanation = (
         "移行の際に空欄だった項目です。分かる項目から保存できます。"
         "保存した項目を改める場合は、正誤または変更の案件によります。"
     )
-    success_message = "記録票に補記しました。"
+    success_message = "記録票に追加入力しました。"
 
     def get_form_class(self) -> Any:
         return form_for(CompleteRecordForm, self.kwargs["kind"])

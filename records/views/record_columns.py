@@ -64,7 +64,7 @@ _PERIOD = Column(
     "期間", _period, "num",
     expression=Concat("period_from__start", "continues_from__start", output_field=StartTransform.output_field),
 )  # fmt: skip
-_ROUTE = Column("経路", _route, expression="route")
+_ROUTE = Column("手続区分", _route, expression="route", export_label="経路")
 COLUMNS = {
     LINKAGE.code: [
         _business("業務の名称", link_to(LINKAGE.view_page)),
@@ -93,7 +93,7 @@ COLUMNS = {
         _printed_department("所管課名"),
         Column("委託先", "partner_name"),
         _PERIOD,
-        Column("経路", _route_and_number, "nowrap", expression="route"),
+        Column("手続区分", _route_and_number, "nowrap", expression="route", export_label="経路"),
     ],
     PROVISION.code: [
         _business("提供する業務", link_to(PROVISION.view_page)),

@@ -130,8 +130,8 @@ class UndoContractView(UndoView):
 
 class UndoCompletionView(UndoContractView):
     service = reversals.undo_completion
-    submit_label = "補記の取消し"
-    explanation = "補記した項目を、空欄に戻します。正しい内容は、改めて補記できます。"
+    submit_label = "追加入力の取消し"
+    explanation = "追加入力した項目を、空欄に戻します。正しい内容は、改めて追加入力できます。"
     undo = "undo_completion"
 
 

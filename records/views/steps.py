@@ -98,7 +98,7 @@ PROPOSAL_STEPS = [
     ),
     StepPage(
         "accept_proposal", settling.accept_proposal, AcceptForm, "受理",
-        "審議会への経路を確認して受理します。報告する記録票は、適用日から効力が生じます。", "受理しました。",
+        "手続区分を確認して受理します。報告する記録票は、適用日から効力が生じます。", "受理しました。",
     ),
     StepPage(
         "decide_proposal", settling.decide_proposal, DecideForm, "決定を登録",

@@ -26,6 +26,10 @@ from web.editing import ServiceFormView
 from web.lists import ListView
 
 
+def _released_kind(entry: SupervisionEntry) -> str:
+    return "立入調査" if entry.kind == "inspection" else entry.get_kind_display()  # released
+
+
 class SupervisionView(ListView):
     """監督の記録 of one outsourcing or linkage, by the day asked for."""
 
@@ -34,7 +38,7 @@ class SupervisionView(ListView):
     caption = "{day}までの監督の記録。新しい順。"
     columns = [
         Column("実施日", "on", DATE, export_label="日"),
-        Column("種類", "get_kind_display", "nowrap"),
+        Column("種類", "get_kind_display", "nowrap", export_value=_released_kind),
         Column("人数・件数", "amount", NUMBER, expression="count"),
         Column("実施者", "by_whom", export_label="実施した人"),
         Column("内容・結果", "text", "sub-row", html=lambda entry: linebreaksbr(entry.text)),

@@ -39,7 +39,7 @@ class TableNotIssued(DomainError):
     """公表していない表6: its words are looked at when it is issued, and only then go out with the report."""
 
     def __init__(self) -> None:
-        super().__init__("事務処理ミス一覧が公表されていません。先に「発行の手順」で公表してください。")
+        super().__init__("事故の年度別一覧が公表されていません。先に「発行の手順」で公表してください。")
 
 
 class DoesNotAddUp(DomainError):

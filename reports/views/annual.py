@@ -12,6 +12,7 @@ from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
+from common.released import figure_as_released
 from dispatches.views.mixins import IssueMixin
 from incidents.models import IncidentKind
 from organization import rules
@@ -98,7 +99,7 @@ def _menu(request: HttpRequest) -> list[dict[str, Any]]:
     """書き出す: the figures, and 表6 with its words."""
     (figures,) = exporting.menu(request)
     table = [(words, f"{url}&table={_TABLE_6}") for words, url in figures["links"]]
-    return [figures | {"label": "件数の集計"}, {"label": "事務処理ミス一覧", "links": table}]
+    return [figures | {"label": "件数の集計"}, {"label": "事故の年度別一覧", "links": table}]
 
 
 def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, year: int) -> Export:
@@ -215,6 +216,7 @@ def _trends_export(found: list[trends.Line], years: list[int]) -> Export:
         cells = [trends.marked_figures(found, place, mark) for place in range(len(years))]
         if any(cells):
             rows.append([f"{mark}の項目", "", *cells])
+    rows = [list(map(figure_as_released, row)) for row in rows]
     columns = ["項目", "単位", *map(fiscal_year.label, years)]
     return Export("運用状況の推移", columns, rows, fiscal_year.last_day(years[-1]))
 

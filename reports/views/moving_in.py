@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from common import fiscal_year
 from common.paging import ListPage
+from common.released import figure_as_released
 from common.year_input import requested_year
 from exchange import registers
 from exchange.services import may_import
@@ -39,7 +40,10 @@ class CarriedOverListView(ListView):
 
         return [
             Column("年度", lambda row: fiscal_year.label(row.fiscal_year), "nowrap", link=link, order=F("fiscal_year")),
-            *(Column(label, code, NUMBER) for code, label in CARRIED_FIGURES.items()),
+            *(
+                Column(label, code, NUMBER, export_label=figure_as_released(label))
+                for code, label in CARRIED_FIGURES.items()
+            ),
             Column("出典", "source"),
         ]
 

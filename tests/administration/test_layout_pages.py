@@ -18,6 +18,7 @@ from printing.models import SheetLayout
 from printing.seeds import OWN_LETTER, read_seeds
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.factories import received
+from tests.incidents.pages import signed_in
 from tests.organization.factories import person
 from tests.records.factories import accepted_under_the_act, draft, the_record
 from tests.seeds import seed_layouts
@@ -235,10 +236,12 @@ def test_a_notice_that_is_sent_anew_has_the_wording_of_then(office):
     assert "改めた本文" in sheet_html("convocation", convene_meeting(meeting, actor=SYSTEM))
 
 
-def test_staff_are_told_of_a_default_until_the_office_adopts_it(office, django_assert_max_num_queries):
+def test_the_office_alone_is_told_of_a_default_until_it_adopts_it(office, django_assert_max_num_queries):
     record = the_record(draft())
     assert DEFAULT in office.get(record.get_absolute_url()).text
     assert DEFAULT not in sheet_html("linkage-record", record)
+    clerk = signed_in(Role.CLERK, record.proposal.department).get(record.get_absolute_url())
+    assert (clerk.status_code, DEFAULT in clerk.text) == (200, False)
     office.post(reverse("adopt_layout", args=["linkage-record"]))
     assert DEFAULT not in office.get(record.get_absolute_url()).text
     office.post(reverse("adopt_all_layouts"))

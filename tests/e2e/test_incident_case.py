@@ -46,7 +46,7 @@ def take_over(page):
     page.goto("/incidents/")
     page.get_by_role("link", name=TITLE, exact=True).click()
     page.get_by_role("button", name="受付").click()
-    page.get_by_role("link", name="事案を編集").click()
+    page.get_by_role("link", name="事故を編集").click()
     wait_for_the_form(page)
     for folded in page.locator("main details:not([open]) > summary").all()[
         ::-1
@@ -62,7 +62,7 @@ def take_over(page):
 
 def answer(page, persons):
     """The questions, each as the facts suggest it, and the two that need a judgement."""
-    page.get_by_role("link", name="号ごとに判定").click()
+    page.get_by_role("link", name="要件ごとに判定").click()
     expect(page.get_by_role("button", name="この判定で確定")).to_be_visible()
     for question in page.get_by_role("group").all():
         if "判定（参考）：確認中" in question.inner_text():

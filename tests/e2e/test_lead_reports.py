@@ -20,7 +20,7 @@ def test_the_yearly_report_is_issued_in_four_pages(ward):
     walk = Walk(page)
     walk.start("運用状況を作成")
     ward.picture(page, "report-steps")
-    walk.next("事務処理ミス一覧を公表")
+    walk.next("事故の年度別一覧を公表")
     expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(fiscal_year.label(year))
     walk.next("発行")
     expect(page.get_by_text("発行済", exact=True)).to_be_visible()

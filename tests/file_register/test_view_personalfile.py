@@ -66,9 +66,10 @@ def test_says_why_with_the_article_and_what_is_to_be_done(ward):
     page = ward.client("担当").get(url(version)).content.decode()
     assert "本人の数が1,000人以上" in page
     assert "法第75条第1項、法第74条第2項第9号、令第20条第2項" in page
-    assert "公表が必要です" in page
+    assert "公表が必要です" not in page  # only the office can publish
+    assert "公表が必要です" in ward.client("情報公開課").get(url(version)).content.decode()
     published(version)
-    assert "公表が必要です" not in ward.client("担当").get(url(version)).content.decode()
+    assert "公表が必要です" not in ward.client("情報公開課").get(url(version)).content.decode()
 
 
 def test_compares_a_change_with_what_it_replaces(ward):

@@ -33,7 +33,7 @@ def test_the_year_counts_what_is_in_force_and_what_occurred_and_each_figure_open
     figures = {one.label: one for one in office.get(reverse("year_so_far")).context["figures"]}
     assert (figures["業務の登録"].number, figures["業務の登録"].note) == (1, "前年度末 1件")
     assert (figures["開示等請求"].number, figures["開示等請求"].note) == (0, "前年度 記録なし")
-    assert figures["事務処理ミス"].number == 1
+    assert figures["事故"].number == 1
     assert {office.get(one.url).status_code for one in figures.values()} == {200}
 
 

@@ -260,7 +260,7 @@ def test_the_page_shows_the_clocks_as_they_stood_on_a_day(office):
 def test_a_case_before_the_law_shows_its_days_for_reference_only(office):
     incident = known("R3.11.30")
     page = office.get(tab_url(incident, "duties")).content.decode()
-    assert "参考（施行前の事案）" in page
+    assert "参考（施行前の事故）" in page
     assert "令和4年1月4日（火）まで" in page
     assert url(incident) not in page
     assert duties_of(incident, DAY).open_points == []

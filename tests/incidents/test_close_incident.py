@@ -125,7 +125,7 @@ def test_a_case_whose_figures_left_an_answer_is_closed_when_it_was_answered_anew
     incident = answered(ready(figures="100名分"), DAY)
     incident = reopen_incident(close_incident(incident, on=LATER, actor=SYSTEM), reason="追加の判明", actor=SYSTEM)
     incident = edited(incident, "5,000名分")
-    assert refusal(incident).endswith("事案の変更に伴う再判定（規則第43条第4号）")
+    assert refusal(incident).endswith("事故の変更に伴う再判定（規則第43条第4号）")
     assert "再判定" in refusal(answered(Incident.objects.get(pk=incident.pk), LATER))  # the same words again
     given = {"rule43-4": (DutyReply.NO, "未開封のまま、すべて戻ったため")}
     incident = Incident.objects.get(pk=incident.pk)
@@ -136,7 +136,7 @@ def test_a_case_whose_figures_left_an_answer_is_closed_when_it_was_answered_anew
 
 def test_an_answer_that_the_facts_no_longer_bear_out_is_looked_at_again():
     incident = edited(answered(ready(figures="36名分"), DAY), "約100名分")
-    assert "事案の変更に伴う再判定（規則第43条第4号）" in refusal(incident)
+    assert "事故の変更に伴う再判定（規則第43条第4号）" in refusal(incident)
 
 
 def test_only_the_office_closes_and_only_what_it_has_accepted(incident):

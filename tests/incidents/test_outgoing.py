@@ -212,7 +212,7 @@ def test_a_draft_of_the_earlier_layout_gains_the_new_sections_when_it_is_edited(
 def test_a_paper_dated_before_the_act_keeps_its_wording():
     incident = answered(known("R5.3.1", has_my_number=True), KNOWN, mynumber_4="yes")
     said = printed(drafted(incident, PROMPT, "mynumber", day=date(2023, 3, 31)))
-    assert (fold("（様式は仮）") in said, "報告種別" in said, "公印" in said) == (True, False, False)
+    assert ("仮" in said, "報告種別" in said, "公印" in said) == (False, False, False)
 
 
 def test_each_item_of_a_report_is_offered_for_copying(office):

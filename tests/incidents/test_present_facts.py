@@ -149,7 +149,7 @@ def test_a_draft_behind_the_facts_says_so_and_covers_only_what_it_names(office, 
     final = complete(drafted(leak(), FINAL, "act"))
     changed(final.incident, "8,000名分")
     for name in ("complete_statement", "issue_statement"):
-        assert "事案の内容が変わりました" in office.get(page(name, final)).text
+        assert "事故の内容が変わりました" in office.get(page(name, final)).text
     issued(reworded(final, persons=typed), facts_checked=True)
     assert [one.words for one in duties(final.incident).follow_ups] == left
 

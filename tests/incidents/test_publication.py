@@ -253,7 +253,7 @@ def test_a_case_that_applies_by_its_facts_is_neither_proposed_for_the_batch_nor_
     assert Incident.objects.get(pk=incident.pk).published_on.is_blank
     other = accept_incident(reported(figures="101名分", occurred_on="R6.5.1"), actor=SYSTEM)
     page = office.get(tab_url(other, "duties")).content.decode()
-    assert ("事案の内容では規則第43条第4号" in page, "まとめて公表します" in page) == (True, False)
+    assert ("事故の内容では規則第43条第4号" in page, "まとめて公表します" in page) == (True, False)
     url = reverse("decide_publication", args=[other.pk])
     given = boxes(office, url)
     assert given["publication"] == ""

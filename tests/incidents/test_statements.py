@@ -331,7 +331,7 @@ def test_the_page_of_a_draft_sent_again_for_another_paper_does_not_lose_it(incid
 def test_a_course_of_events_too_long_for_a_section_is_named(incident):
     for _event in range(8):
         event(incident, "令和6年5月10日", "長" * 1500)
-    with pytest.raises(services.SectionRefused, match=r"経緯.*を事案の内容から作成できません"):
+    with pytest.raises(services.SectionRefused, match=r"経緯.*を事故の内容から作成できません"):
         drafted(incident)
     assert not Statement.objects.exists()
 
@@ -485,10 +485,10 @@ class TestAFinalReport:
         address = page("issue_statement", final)
         given = {"issued_on": "R6.5.10", "lock": final.lock}
         answer = office.post(address, given)
-        assert (answer.status_code, "事案の変更を確認した" in answer.content.decode()) == (422, True)
+        assert (answer.status_code, "事故の変更を確認した" in answer.content.decode()) == (422, True)
         assert office.post(address, given | {"facts_checked": "on"}).status_code == 303
         fresh = drafted(final.incident)
-        assert "事案の変更を確認した" not in office.get(page("issue_statement", fresh)).text
+        assert "事故の変更を確認した" not in office.get(page("issue_statement", fresh)).text
 
 
 class TestAPromptReport:

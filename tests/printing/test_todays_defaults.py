@@ -15,6 +15,10 @@ ACT = date(2023, 4, 1)
 WRONG = "仮|個人情報保護条例|条例第\\d|条関係|同条例|自己情報|新宿"
 
 
+def test_no_default_of_any_period_is_called_provisional():
+    assert [seed["code"] for seed in read_seeds() if "仮" in seed["form_label"]] == []
+
+
 @pytest.mark.parametrize(
     ("ours", "foreign"),
     [(Municipality("練馬区"), "札幌"), (Municipality("札幌市", "市"), "練馬|豊玉|(?<![{地])区(?! ?[分別画])")],

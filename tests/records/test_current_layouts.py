@@ -39,7 +39,7 @@ def test_only_a_consultation_has_a_bracket_under_the_act(kind):
     notified, consulted = (accepted_under_the_act(draft(kind), one) for one in (Route.NOTIFICATION, Route.CONSULTATION))
     printed = [sheet_fragment(the_record(one)) for one in (draft(kind), notified, consulted, accepted(kind))]
     assert [sheet.count("諮問第") for sheet in printed] == [0, 0, 1, 2 if kind is LINKAGE else 1]
-    assert ["様式" in sheet for sheet in printed] == [False, False, False, True]
+    assert ["様式" in sheet for sheet in printed] == [False, False, False, kind is LINKAGE]
 
 
 @pytest.mark.usefixtures("layouts")

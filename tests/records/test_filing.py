@@ -120,7 +120,7 @@ def test_the_text_has_title_reason_grounds_records_and_route(layouts):
         "１　理由", "　照会を早めるため。", "　郵送をやめる。", "２　根拠", "　・審議会事項", "３　記録票",
         "　(1) 目的外利用記録票　児童生徒指導上の課題対応に関する業務",
         "　(2) 電算結合記録票　特別区民税・都民税に関する業務", "　　　相手方：株式会社NTTデータ",
-        "４　審議会への経路", "５　添付する資料", f"　・{paper}",
+        "４　手続区分", "５　添付する資料", f"　・{paper}",
     ):  # fmt: skip
         assert line in text.splitlines(), line
     assert "(1) 諮問（見込み）　根拠が「審議会事項」のため、審議会に諮問します。" in text

@@ -40,13 +40,13 @@ def figures(activity: Activity, day: date) -> dict[str, int]:
 
 def test_counts_each_side_of_a_use_and_the_linkages_that_are_in_force_on_the_day(businesses):
     using, providing = businesses
-    assert figures(using, IN_FORCE) == {"目的外利用（する側）": 1}
-    assert figures(providing, IN_FORCE) == {"目的外利用（させる側）": 1}
+    assert figures(using, IN_FORCE) == {"目的外利用（利用側）": 1}
+    assert figures(providing, IN_FORCE) == {"目的外利用（提供側）": 1}
     assert figures(using, date(2022, 6, 30)) == {"電算結合": 1}
     assert figures(providing, AFTER) == {}
 
 
-@pytest.mark.parametrize(("side", "label"), [(0, "目的外利用（する側）"), (1, "目的外利用（させる側）")])
+@pytest.mark.parametrize(("side", "label"), [(0, "目的外利用（利用側）"), (1, "目的外利用（提供側）")])
 def test_the_figure_opens_the_list_with_just_these_and_the_filter_can_be_taken_off(side, label, businesses, client):
     client.force_login(person(Role.CLERK))
     counted = links.counts([businesses[side].pk], IN_FORCE)[businesses[side].pk]

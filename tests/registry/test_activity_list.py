@@ -126,7 +126,7 @@ def test_counts_each_state_in_the_filter_that_leads_to_it(ward):
     filters = client.get(URL, {"q": "指導"}).context["list"]["filters"]
     assert [chip["label"] for chip in filters] == [
         "効力発生前 0件", "提出済 0件", "下書き 1件", "廃止 0件", "取下げ 0件",
-        "要注意情報 0件", "死者に関する情報 0件",
+        "要配慮個人情報 0件", "死者に関する情報 0件",
     ]  # fmt: skip
     assert len(names(client.get(URL + filters[2]["url"]))) == 1
 
@@ -170,7 +170,7 @@ def test_narrows_down_to_marked_businesses_by_a_filter_with_its_figure(marked, w
     labels = {chip["label"]: chip["url"] for chip in client.get(URL).context["list"]["filters"]}
     for mark, expected in [("sensitive", ["要注意の業務"]), ("deceased", ["死者の業務"])]:
         with rolled_back(mark):
-            words = {"sensitive": "要注意情報 1件", "deceased": "死者に関する情報 1件"}[mark]
+            words = {"sensitive": "要配慮個人情報 1件", "deceased": "死者に関する情報 1件"}[mark]
             answer = client.get(URL + labels[words])
             assert names(answer) == expected
             assert answer.context["list"]["count"] == "有効 1件"

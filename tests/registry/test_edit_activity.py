@@ -75,7 +75,7 @@ def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(ward):
     assert [(line.label, line.before, line.after) for line in answer.context["differences"]] == [
         ("業務の目的", "課長の目的", "わたしの目的"),
         ("記録項目の種別", "戸籍等事項、生活状況", "心身健康"),
-        ("要注意情報", "なし", "あり"),
+        ("要配慮個人情報", "なし", "あり"),
     ]
     assert answer.context["form"]["purpose"].value() == "わたしの目的"
     version.refresh_from_db()

@@ -1,4 +1,4 @@
-"""影響一覧: who uses the data of a business, a file, a department or a partner on a day; on the screen and on paper."""
+"""関連記録一覧: who uses the data of a business, a file, a department or a partner on a day, also on paper."""
 
 from datetime import date
 
@@ -229,8 +229,8 @@ def test_paper_has_the_heading_the_day_the_subject_and_every_line(ward, sign_in)
     assert (answer.status_code, answer["Content-Type"]) == (200, "application/pdf")
     text = "".join(text_of(answer.content).split())
     for words in (
-        "影響一覧", "個人情報ファイル指導要録ファイル", "令和5年4月1日（土）", "ファイルを利用する業務（2件）",
-        "1303-02指導に関する業務", "東京都教育委員会", "株式会社NTTデータ", "目的外利用（させる側）（0件）",
+        "関連記録一覧", "個人情報ファイル指導要録ファイル", "令和5年4月1日（土）", "ファイルを利用する業務（2件）",
+        "1303-02指導に関する業務", "東京都教育委員会", "株式会社NTTデータ", "目的外利用（提供側）（0件）",
     ):  # fmt: skip
         assert words in text, words
 

@@ -104,6 +104,7 @@ def test_carried_over_figures_replace_the_counts_and_details_that_do_not_add_up_
 
     assert ["", "移行値", "委託の業務数", "件", "617"] in rows("annual_report")
     assert {row[0]: row[-1] for row in rows("annual_report_trends")}["未確定の項目"] == "開示等請求の請求者数"
+    assert "事務処理ミスの件数" in [row[0] for row in rows("annual_report_trends")]  # as released
     assert ["委託", "年度末に効力のあるもの", "617件（移行値）"] in rows("commission_answers")
     assert ["開示等請求", "令和6年度（移行値）", "合計", "件数", "335"] in rows("annual_report_pictures")
     assert "開示等請求の件数（移行値 335、台帳 1）" in office.get("/reports/?year=2024").content.decode()
@@ -119,6 +120,7 @@ def test_a_year_from_before_the_move_is_issued_and_published_with_its_marks(clie
     assert "事務処理ミスは、28件（移行値）である。" in page
     data = client.get(reverse("public_report_json", args=[2015])).json()
     assert data["carried_over"] == {"activities": 480, "incidents": 28}
+    assert [one["label"] for one in data["pictures"] if one["code"] == "incidents"] == ["事務処理ミス"]  # as released
     assert data["pictures"][0]["about"] == "平成28年3月末現在（移行値：業務の登録数）"
 
 

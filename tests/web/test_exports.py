@@ -53,7 +53,7 @@ OFFICE_ONLY = {
 # Columns with links to take a step, and the boxes that choose a row: nothing to read.
 STEPS = {"操作", ""}
 STATEMENTS = 7
-RELEASED = {"効力発生日": "効力の始まった日"}
+RELEASED = {"効力発生日": "効力の始まった日", "手続区分": "経路"}
 
 pytestmark = pytest.mark.django_db
 
@@ -172,7 +172,7 @@ def test_the_file_keeps_the_filters_of_the_address(ward):
         url = f"{reverse(name)}?{query}"
         page = shown(officer, url)
         assert 1 < len(page) < len(shown(officer, reverse(name)))
-        assert exported(officer, url, "csv-utf8") == page
+        assert exported(officer, url, "csv-utf8") == as_released(page)
 
 
 def test_page_and_file_show_the_columns_of_the_address_and_always_what_a_row_is(ward):

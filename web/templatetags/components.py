@@ -18,6 +18,7 @@ from django.utils.safestring import SafeString, mark_safe
 from common.municipality import localize
 from common.templatetags import ui
 from organization import rules
+from organization.models import Role
 from web.columns import Column
 from web.steps import Button, Step, current
 
@@ -62,6 +63,18 @@ def link_button(action: str, *rest: Any, icon: str = "", css: str = "btn-n", abo
     return format_html(
         '<a class="btn {}" href="{}">{}</a>', css, _url(action, rest[:-1]), _label(rest[-1], icon, about)
     )
+
+
+@register.simple_block_tag(takes_context=True)
+def notice_for(context: Context, content: SafeString, action: str, row: Any = None) -> str:
+    """`{% notice_for "edit_statement" row %}…{% endnotice_for %}`: hidden from a department that cannot act on it.
+
+    Auditors and the other ward-wide roles still read it.
+    """
+    user = context["user"]
+    if not content.strip() or user.roles_today - {Role.CLERK, Role.HEAD}:
+        return content
+    return content if (rules.may(user, action) if row is None else rules.may_on(user, action, row)) else ""
 
 
 def _permitted_url(context: Context, action: str, arguments: Sequence[Any]) -> str:

@@ -14,9 +14,8 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def default_layouts(context: Context, today: date) -> str:
-    """`{% default_layouts today %}`: a line that names the page's layouts which the office has not adopted."""
+    """`{% default_layouts today %}`: names the page's layouts that are not adopted, for whoever may adopt them."""
     layouts = in_use.shown_defaults(today)
-    if not layouts:
+    if not layouts or not rules.may(context["user"], "edit_layout"):
         return ""
-    may_edit = rules.may(context["user"], "edit_layout")
-    return render_to_string("web/_default_layouts.html", {"layouts": layouts, "may_edit": may_edit})
+    return render_to_string("web/_default_layouts.html", {"layouts": layouts})

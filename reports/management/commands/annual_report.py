@@ -36,7 +36,7 @@ class Command(ProjectCommand):
             "--format",
             choices=["json", "csv", "pdf"],
             default="json",
-            help="出力形式（初期値: json）。csv は事務処理ミスの表だけです",
+            help="出力形式（初期値: json）。csv は事故の表だけです",
         )
         parser.add_argument("--out", metavar="FILE", help="出力先のファイル（初期値: 標準出力）")
         parser.add_argument("--allow-missing", action="store_true", help="外字・未対応文字を〓で印刷する（pdf）")

@@ -53,5 +53,5 @@ class _AmongNames(In):
     def as_sql(self, compiler: Any, connection: Any) -> Any:
         department, params = compiler.compile(self.lhs.get_source_expressions()[0])
         names, values = self.process_rhs(compiler, connection)
-        named = "SELECT d0.id FROM {tables} WHERE {name} IN ".format(**self.lhs.extra)
+        named = "SELECT d0.id FROM {tables} WHERE {name} IN ".format(**self.lhs.extra)  # noqa: S608
         return f"{department} IN ({named}{names})", (*params, *values)

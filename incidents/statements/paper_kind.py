@@ -49,7 +49,7 @@ class Statements(PaperKind):
 
     def cautions(self, row: Any) -> Iterator[str]:
         if behind := behind_the_facts(row):
-            yield f"下書きの作成後に、事案の内容が変わった項目があります：{'、'.join(map(str, behind))}"
+            yield f"下書きの作成後に、事故の内容が変わった項目があります：{'、'.join(map(str, behind))}"
         if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)):
             yield f"この通知の対象は{count:,}人です。実際に送付した人数は、発出のときに記録します。"
 

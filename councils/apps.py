@@ -19,6 +19,7 @@ class CouncilsConfig(AppConfig):
         from councils.mentions import register_mentions
         from councils.packet import register_packet
         from councils.paper_kinds import Convocations, PublishedMinutes
+        from councils.schedule import planned_meetings
         from councils.services.bodies import follow_renaming
         from councils.services.proposal_sync import connect_signals
         from councils.shares import register_shares
@@ -30,6 +31,7 @@ class CouncilsConfig(AppConfig):
         from councils.upgrading import after_migrate
         from dispatches import kinds
         from organization.renaming import ward_renamed
+        from records.deadlines import register_schedule
         from records.demo import register_part
         from records.services.routes import register_meetings
 
@@ -48,6 +50,7 @@ class CouncilsConfig(AppConfig):
         register_mentions()
         register_part(load_council)
         register_meetings(is_asked_under_the_act)
+        register_schedule(planned_meetings)
         register_shares()
         register_work()
         post_migrate.connect(after_migrate, sender=self)

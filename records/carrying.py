@@ -40,6 +40,13 @@ def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, An
     for name, group in (("activity_name", _OF_THE_BUSINESS), ("partner_name", _OF_THE_PARTNER)):
         if getattr(record, name, "") in ("", getattr(source, name, "")):
             fields |= group
+    for name, other in (
+        ("period_from", "continues_from"),
+        ("period_to", "continues_from"),
+        ("continues_from", "period_from"),
+    ):
+        if getattr(record, other, None):  # a sheet has only one of the two lines of a period
+            del fields[name]
     values = {}
     for name in kind_of(record).editable:
         if name in fields and is_empty(getattr(record, name)):

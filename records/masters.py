@@ -1,7 +1,7 @@
 """The masters of proposals, records and the yearly survey."""
 
 from administration.master_data.registry import Group, Master, register
-from records.models import Criterion, ReminderDay, RetentionPeriod, SurveyPolicy
+from records.models import Criterion, LeadTime, ReminderDay, RetentionPeriod, SurveyPolicy
 
 register(
     Master(
@@ -12,6 +12,13 @@ register(
         ["wording", "scope", "article", "number"],
         search=("wording",),
         filters=["scope"],
+    ),
+    Master(
+        "lead-times",
+        LeadTime,
+        Group.REGISTERS,
+        "案件を開始日の何日前までに提出するかの定めです。「必要な手続を調べる」の提出期限に使用します。",
+        ["days", "kind", "basis"],
     ),
     Master(
         "reminder-days",

@@ -9,11 +9,13 @@ from urllib.parse import urlencode
 from django.urls import reverse
 
 from common import protection
+from common.municipality import localize
+from common.wareki import BLANK, PartialDate
 from file_register import publication
 from file_register.models import FilePolicy
 from organization.models import Department, User
 from records import procedure_entries
-from records.kinds import RecordKind
+from records.kinds import LINKAGE, OUTSOURCING, RecordKind
 from records.models import Proposal, RecordVersion
 from records.procedure_entries import Entry
 from records.registrations import Unlinked, start_url
@@ -57,6 +59,10 @@ class Plan:
     makes_file: bool = False
     uses_numbers: bool = False
     persons: Persons = UNKNOWN
+    # None: not known, or not answered.
+    uses_cloud: bool | None = False
+    connects: bool | None = False
+    start: PartialDate = BLANK
 
     @property
     def title(self) -> str:
@@ -104,6 +110,19 @@ def _prefilled(one: Procedure, department_id: int, name: str, activity: Activity
         "assessment": {"name": name, "activity": registered},
     }[one.code]
     return replace(one, url=f"{one.url}?{urlencode(known | {'department': department_id})}")
+
+
+def open_sheets(plan: Plan) -> list[tuple[str, str]]:
+    """The 記録票 that may be needed too, because a question was left open; each with what to find out."""
+    questions = [
+        (
+            OUTSOURCING,
+            plan.uses_cloud,
+            "クラウドサービスに個人情報を保存する場合は必要です。事業者に確認してください。",
+        ),
+        (LINKAGE, plan.connects, localize("回線でデータを送受信する場合は必要です。情報政策課に確認してください。")),
+    ]
+    return [(kind.label, words) for kind, answer, words in questions if answer is None and kind not in plan.kinds]
 
 
 def further_procedures(plan: Plan, day: date) -> list[Procedure]:

@@ -51,7 +51,11 @@ REGISTERS = {
     "files": Register("添付ファイル・発出書類", ("files",)),
     "settings": Register(
         "様式・設定",
-        ("printing", "public", *_records("checklist", "criterion", "precedent", "protectivemeasure", "reminderday")),
+        (
+            "printing",
+            "public",
+            *_records("checklist", "criterion", "leadtime", "precedent", "protectivemeasure", "reminderday"),
+        ),
     ),
 }
 _KEY_OF = {member: key for key, register in REGISTERS.items() for member in register.members}

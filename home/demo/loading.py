@@ -20,9 +20,11 @@ from history.writing import SYSTEM, request_id
 from home.demo import assessments, audits, council, incidents, proposals, registers, reports, requests, surveys
 from home.demo.scenario import Scenario
 from notices.models import Notice
+from organization.demo import SAMPLE
 from organization.models import Ward
 from organization.services import save_ward
 from records.demo import load_ward
+from records.models import LeadTime
 
 
 def load_demo(ward: str, *, in_background: bool = False) -> None:
@@ -49,6 +51,7 @@ def load_samples(ward: str, today: date) -> None:
     scenario = scenario_of(ward, today)
     with request_id(uuid.uuid4().hex):
         _give_address(scenario)
+        LeadTime(days=14, basis=SAMPLE).save_as(SYSTEM, action="load_demo")
         proposals.settle_old_proposals(scenario)
         requests.finish_old_requests(scenario)
         registers.load_records(scenario)

@@ -6,15 +6,17 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 
+from common.fields import PartialDateFormField
 from common.forms import WardForm
-from common.municipality import localize_lazy
+from common.municipality import localize, localize_lazy
 from organization import rules
 from organization.models import Department, User
 from records.forms.proposals import TokenForm
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.models import ProvisionVersion
 from records.procedures import PERSONS, UNKNOWN, Plan
 from registry.models import ActivityVersion
+from web.forms import ECHO
 
 INTENTIONS = {
     OUTSOURCING.code: "個人情報を扱う業務を事業者に委託する",
@@ -59,6 +61,19 @@ def _yes_or_no(label: str, help_text: str = "") -> forms.TypedChoiceField:
     )
 
 
+def _yes_no_or_unknown(label: Any, help_text: str) -> forms.TypedChoiceField:
+    """Cleans to None for 不明, and when it is left out."""
+    return forms.TypedChoiceField(
+        label=label,
+        choices=[("yes", "はい"), ("no", "いいえ"), ("unknown", "不明")],
+        coerce={"yes": True, "no": False}.get,
+        empty_value=None,
+        required=False,
+        widget=forms.RadioSelect,
+        help_text=help_text,
+    )
+
+
 class QuestionsForm(WardForm):
     """What a department plans to do."""
 
@@ -67,6 +82,14 @@ class QuestionsForm(WardForm):
         choices=INTENTIONS.items(),
         required=False,
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
+    )
+    uses_cloud = _yes_no_or_unknown(
+        "2　クラウドサービスに個人情報を保存しますか",
+        "Webの申込フォーム、アプリ、オンラインストレージなど、事業者のサーバーで動くサービスです。",
+    )
+    connects = _yes_no_or_unknown(
+        localize_lazy("3　区のシステムや端末と外部との間で、個人情報を回線で送受信しますか"),
+        "インターネット、LGWAN、専用回線のいずれも含みます。",
     )
     partner_name = forms.CharField(
         label="相手方の名称",
@@ -79,21 +102,33 @@ class QuestionsForm(WardForm):
         label="個人情報を保有している業務", queryset=None, required=False, empty_label="記録票で入力する"
     )
     activity = OwnActivityField(
-        label="2　どの業務で行いますか", queryset=None, error_messages={"required": "業務を選択してください。"}
+        label="4　どの業務で行いますか", queryset=None, error_messages={"required": "業務を選択してください。"}
     )
     activity_name = forms.CharField(label="新しい業務の名称", required=False, max_length=200)
     department: Any = forms.ModelChoiceField(label="所管課", queryset=None, required=False, empty_label=None)
-    makes_file = _yes_or_no("3　個人を検索できる名簿やデータベースを新たに作成しますか", "紙の台帳も含みます。")
-    uses_numbers = _yes_or_no("4　個人番号（マイナンバー）を取り扱いますか")
+    makes_file = _yes_or_no("5　個人を検索できる名簿やデータベースを新たに作成しますか", "紙の台帳も含みます。")
+    uses_numbers = _yes_or_no("6　個人番号（マイナンバー）を取り扱いますか")
     persons = forms.ChoiceField(
-        label="5　対象となる人は何人の見込みですか",
+        label="7　対象となる人は何人の見込みですか",
         choices=[(code, band.label) for code, band in PERSONS.items()],
         required=False,
         widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
     )
+    start = PartialDateFormField(
+        label="8　開始予定日",
+        required=False,
+        widget=forms.TextInput(attrs=ECHO),
+        help_text="例：R9.4.1、令和9年4月。日が未定の場合は月まで入力します。",
+    )
 
     needed = frozenset({"activity_name", "department"})
-    optional_notes = {"kind": "複数選択可", "persons": "3か4が「はい」の場合"}
+    optional_notes = {
+        "kind": "複数選択可",
+        "uses_cloud": "",
+        "connects": "",
+        "persons": "5か6が「はい」の場合",
+        "start": "提出期限の計算に使用します",
+    }
 
     def __init__(self, *args: Any, actor: User, day: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -130,6 +165,10 @@ class QuestionsForm(WardForm):
             self.add_error(
                 "partner_name", "外部提供の相手方は「未定」にできません。名称を入力するか、空欄にしてください。"
             )
+        if LINKAGE.code in kinds and given.get("connects") is False:
+            self.add_error(
+                "connects", f"1で「{INTENTIONS[LINKAGE.code]}」を選択しています。どちらかの回答を修正してください。"
+            )
         if (given.get("makes_file") or given.get("uses_numbers")) and given.get("persons") == "":
             self.add_error("persons", "人数の見込みを選択してください。分からない場合は「未定」を選択します。")
         return given
@@ -137,17 +176,32 @@ class QuestionsForm(WardForm):
     def plan(self) -> Plan:
         """The valid answers."""
         given = self.cleaned_data
-        activity, codes = given["activity"], given["kind"]
+        implied = {OUTSOURCING.code: given["uses_cloud"], LINKAGE.code: given["connects"]}
+        activity, codes = given["activity"], {*given["kind"], *(code for code, is_so in implied.items() if is_so)}
         return Plan(
             department=activity.department if activity else given.get("department") or self.departments[0],
             kinds=[KINDS[code] for code in INTENTIONS if code in codes],
             activity=activity,
             activity_name=activity.name if activity else given["activity_name"],
-            partner_name=given["partner_name"] if set(codes) - {OUT_OF_PURPOSE.code} else "",
+            partner_name=given["partner_name"] if codes - {OUT_OF_PURPOSE.code} else "",
             providing_activity=given["providing_activity"] if OUT_OF_PURPOSE.code in codes else None,
             makes_file=given["makes_file"],
             uses_numbers=given["uses_numbers"],
             persons=PERSONS.get(given["persons"], UNKNOWN),
+            uses_cloud=given["uses_cloud"],
+            connects=given["connects"],
+            start=given["start"],
+        )
+
+    def reason_for(self, kind: RecordKind) -> str:
+        """Which of the valid answers calls for a sheet of `kind`."""
+        if kind.code in self.cleaned_data["kind"]:
+            return f"{INTENTIONS[kind.code]}ため"
+        if kind is LINKAGE:
+            return "外部と個人情報を回線で送受信するため"
+        return localize(
+            "クラウドサービスの事業者に個人情報を預けるため。"
+            "事業者が個人情報を取り扱わない契約の場合は、要否を情報公開課に確認してください。"
         )
 
 

@@ -9,6 +9,7 @@ from records.models.criteria import Criterion, CriterionScope, Precedent
 from records.models.endings import EndingAnswer, PeriodEnd, ReminderDay
 from records.models.grounds import ActGround, Ground, UseForm
 from records.models.inquiries import EntryKind, Inquiry, InquiryEntry, InquiryState, Party
+from records.models.lead_times import LeadTime
 from records.models.linkages import Linkage, LinkageVersion
 from records.models.out_of_purpose import Confirmation, OutOfPurposeUse, OutOfPurposeUseVersion
 from records.models.outsourcings import Outsourcing, OutsourcingVersion, Renewal
@@ -49,6 +50,7 @@ __all__ = [
     "Inquiry",
     "InquiryEntry",
     "InquiryState",
+    "LeadTime",
     "Linkage",
     "LinkageVersion",
     "MeasureKind",

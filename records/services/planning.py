@@ -75,6 +75,10 @@ def _of_kind(kind: RecordKind, values: dict[str, Any]) -> dict[str, Any]:
 
 def _known(plan: Plan) -> dict[str, Any]:
     values: dict[str, Any] = {"activity_name": plan.activity_name, "partner_name": plan.partner_name}
+    if plan.start:
+        values |= {"linked_on": plan.start, "continues_from" if plan.start.is_open else "period_from": plan.start}
+    if plan.uses_cloud:
+        values["media"] = "クラウドサービス"  # the checks then ask what stays there, and about recovery
     if (partner := partner_named(plan.partner_name)) is not None:
         values |= {"partner_name": partner.name, "partner_address": partner.address}
     if (provider := plan.providing_activity) is not None:

@@ -11,10 +11,11 @@ from django.views.decorators.http import require_http_methods
 
 from common.views import answer_form, go_to
 from organization.models import User
-from records.forms.procedures import INTENTIONS, QuestionsForm, StartProposalForm
+from records.deadlines import submission_deadline
+from records.forms.procedures import QuestionsForm, StartProposalForm
 from records.kinds import kind_of
 from records.models import Partner
-from records.procedures import Plan, further_procedures
+from records.procedures import further_procedures, open_sheets
 from records.services import planning
 from web.refusals import refusals_in
 
@@ -30,14 +31,15 @@ def find_procedures(request: HttpRequest) -> HttpResponse:
     if ANSWERED in request.GET or request.method == "POST":
         form = QuestionsForm(request.GET, **options)
         if form.is_valid():
-            return _result(request, form.plan())
+            return _result(request, form)
     else:
         form = QuestionsForm(initial=request.GET.dict() | {"kind": request.GET.getlist("kind")}, **options)
     context = {"form": form, "partners": Partner.objects.values_list("name", flat=True), "token": uuid4()}
     return answer_form(request, "records/find_procedures.html", context, invalid=form.is_bound)
 
 
-def _result(request: HttpRequest, plan: Plan) -> HttpResponse:
+def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
+    plan = questions.plan()
     data = request.POST if request.method == "POST" else None
     initial: dict[str, Any] = {"title": plan.title}
     with suppress(ValueError):
@@ -59,7 +61,9 @@ def _result(request: HttpRequest, plan: Plan) -> HttpResponse:
         "plan": plan,
         "drafts": planning.similar_drafts(plan),
         "form": form,
-        "sheets": [(kind.label, INTENTIONS[kind.code]) for kind in plan.kinds],
+        "sheets": [(kind.label, questions.reason_for(kind)) for kind in plan.kinds],
+        "open_sheets": open_sheets(plan),
+        "deadline": submission_deadline(plan.kinds, plan.start, timezone.localdate()) if plan.kinds else None,
         "procedures": procedures,
         "first_needed": None if plan.kinds else next((one for one in procedures if one.is_needed), None),
         "answers": answers.urlencode(),

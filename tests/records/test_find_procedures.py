@@ -1,6 +1,7 @@
 """必要な手続を調べる: from a few answers to one proposal, and to the other registers' procedures."""
 
 import uuid
+from datetime import date
 from urllib.parse import urlencode
 
 import pytest
@@ -8,13 +9,18 @@ from django.urls import reverse
 from django.utils import timezone
 
 from assessments.models import WorkDepartment
+from common.fields import typed_date
+from councils.services.meetings import cancel_meeting
 from file_register.models import FileActivity
 from history.writing import SYSTEM
 from organization.models import Role
-from records.models import Partner, Proposal
+from records.deadlines import submission_deadline
+from records.kinds import LINKAGE, OUTSOURCING
+from records.models import LeadTime, Partner, Proposal
 from records.procedures import PERSONS, Plan, further_procedures
 from records.services.partners import create_partner
 from tests.assessments.factories import work
+from tests.councils.factories import TermFactory, internal_meeting, meeting_of
 from tests.file_register.factories import file_draft
 from tests.organization.factories import person
 from tests.records.factories import section
@@ -121,6 +127,8 @@ def test_answers_that_lead_nowhere_are_refused_by_name_and_write_nothing(client,
         ({"uses_numbers": "yes"}, "人数の見込みを選択してください。"),
         ({"kind": "provision", "partner_name": "未定"}, "「未定」にできません"),
         ({"kind": "out-of-purpose", "activity": own, "providing_activity": own}, "同じ業務の中での利用"),
+        ({"connects": "no"}, "どちらかの回答を修正してください。"),
+        ({"start": "R9.2.30"}, "という日はありません"),
         ({"kind": []}, "案件は作成しません"),
     ]:
         answer = client.post(result(**NEW | {"kind": "linkage"} | answers), START)
@@ -138,3 +146,43 @@ def test_a_file_and_an_assessment_are_needed_from_a_thousand_persons(department)
         assert [one.is_needed for one in verdicts(persons, **both)] == [is_needed, is_needed]
     assert [one.is_needed for one in verdicts("300000")] == [False, False]
     assert "全項目評価" in verdicts("300000", **both)[1].reason
+
+
+def test_a_cloud_service_and_a_connection_call_for_their_sheets_which_get_the_start(client, department):
+    unsure = client.get(result(**NEW, uses_cloud="unknown", connects="no"))
+    assert [label for label, _ in unsure.context["open_sheets"]] == ["外部委託記録票"]
+    assert "記録票は不要です" not in unsure.text
+    url = result(**NEW, uses_cloud="yes", connects="yes", start="R29.4", partner_name="見本クラウド")
+    assert "提出期限を計算できません" in client.get(url).text
+    LeadTime(days=30, basis="見本の要綱").save_as(SYSTEM, action="edit_reference")
+    assert "<strong>令和29年3月1日（金）</strong>" in client.get(url).text
+    client.post(url, START)
+    outsourcing, linkage = Proposal.objects.get().records()
+    assert outsourcing.period_from.start == linkage.linked_on.start == date(2047, 4, 1)
+    assert (outsourcing.media, linkage.partner_name) == ("クラウドサービス", "見本クラウド")
+
+
+def test_the_day_to_submit_comes_from_the_lead_times_and_the_meetings_or_is_not_given():
+    today = date(2026, 12, 1)
+
+    def deadline(start="R9.4.1", kind=OUTSOURCING):
+        found = submission_deadline([kind], typed_date(start), today)
+        return found.day, found.is_missed, "".join(found.reasons)
+
+    assert deadline("")[:2] == deadline()[:2] == deadline("R8.12")[:2] == (None, False)
+    assert deadline("R8.11")[:2] == (None, True)
+    meeting_of(TermFactory(), date(2027, 2, 1), papers_due_on=date(2027, 1, 15))
+    day, _, reasons = deadline()
+    assert (day, "資料の提出期限は令和9年1月15日" in reasons) == (None, True)  # a council is only told
+
+    for values in ({"days": 11}, {"days": 30, "kind": "linkage"}, {"days": 90, "valid_to": today}):
+        LeadTime(basis="見本の要綱", **values).save_as(SYSTEM, action="edit_reference")
+    assert (deadline()[0], deadline(kind=LINKAGE)[0]) == (date(2027, 3, 19), date(2027, 3, 2))  # 3/21 is a Sunday
+    assert deadline("R8.12.4")[:2] == (date(2026, 11, 20), True)
+
+    term = TermFactory(body=internal_meeting())
+    assert "開始前の会議は登録されていません" in deadline()[2]
+    meetings = [meeting_of(term, date(2027, month, 10), papers_due_on=date(2027, month, 1)) for month in (2, 3, 4)]
+    assert deadline()[0] == date(2027, 3, 1)
+    cancel_meeting(meetings[1], reason="議題がないため", actor=SYSTEM)
+    assert deadline()[0] == date(2027, 2, 1)

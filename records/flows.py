@@ -16,6 +16,7 @@ from django.urls import reverse
 from common.wareki import format_date
 from history.memo import Memo
 from organization.models import Department, DepartmentKind
+from records.checks.words import NO_ITEMS
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
 from records.search import VERSIONS
 from registry.models import ActivityVersion
@@ -106,7 +107,7 @@ def _of_kind(kind: RecordKind, day: date, text: str, departments: Mapping[int, D
         for row in rows.exclude(provider=None).values("provider", "holder").annotate(count=Count("pk")):
             yield Flow(kind, departments[row["provider"]], departments[row["holder"]], row["count"])
         return
-    ways = [Count("pk", filter=~Q(**{name: ""})) for name in ("provided_items", "received_items")]
+    ways = [Count("pk", filter=~Q(**{f"{name}__in": NO_ITEMS})) for name in ("provided_items", "received_items")]
     counts = dict(zip(("given", "taken"), ways, strict=True)) if kind is LINKAGE else {}
     for row in rows.values("holder", "other").annotate(count=Count("pk"), **counts):
         goes, comes = bool(row.get("given", True)), bool(row.get("taken"))

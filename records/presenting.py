@@ -221,11 +221,9 @@ def trail_subjects(proposal: Proposal) -> dict[Model, str]:
 
 
 def _paper_subjects(proposal: Proposal) -> dict[Model, str]:
-    """The papers with their sections, attachments and checklists; one query for a file without papers."""
+    """The papers with their sections, attachments and checklists; two queries for a file without papers."""
     papers = list(proposal.papers.prefetch_related("sections", "checklists__answers"))
-    if not papers:
-        return {}
-    headings = headings_of(paper.layout_code for paper in papers)
+    headings = headings_of(paper.layout_code for paper in papers) if papers else {}
     found: dict[Model, str] = {}
     for paper in papers:
         words = f"{'削除した' if paper.is_removed else ''}資料「{paper}」"

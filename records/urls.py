@@ -6,6 +6,7 @@ from records.converters import RecordKindConverter
 from records.kinds import KINDS, RecordKind
 from records.views import (
     checks,
+    clauses,
     comments,
     contracts,
     criteria,
@@ -91,6 +92,10 @@ urlpatterns = [
         path("records/<kind:kind>/<int:pk>/edit/", editor.edit_record, name="edit_record"),
         path("records/<kind:kind>/<int:pk>/autosave/", editor.autosave_record, name="autosave_record"),
         path("records/<kind:kind>/<int:pk>/discard/", editor.discard_buffer, name="discard_buffer"),
+        path("records/<kind:kind>/<int:pk>/clauses/", clauses.AttachClausesView.as_view(), name="attach_clauses"),
+        path(
+            "records/<kind:kind>/<int:pk>/clauses/remove/", clauses.RemoveClausesView.as_view(), name="remove_clauses"
+        ),
         path("records/<kind:kind>/<int:pk>/sheet.pdf", records.print_record, name="print_record"),
         path("records/<kind:kind>/print/", lists.RecordListView.as_view(), name="print_records"),
         path("records/<kind:kind>/<int:pk>/remove/", editor.remove_record, name="remove_record"),

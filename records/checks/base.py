@@ -3,10 +3,14 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from enum import Enum
+from typing import NamedTuple
 
 from common.municipality import localize
 from records.checks.reading import Facet, Reading
+from records.models import RecordVersion
 from records.wording import is_model_ward
+
+UNWRITTEN = "未記載の事項"
 
 
 class Level(Enum):
@@ -25,6 +29,14 @@ class Passage:
     quoted: bool = True
 
 
+class Spot(NamedTuple):
+    """A sheet that a finding is about, what is said of it, and its field where the rule's facets do not tell that."""
+
+    record: RecordVersion
+    words: str = ""
+    field: str = ""
+
+
 @dataclass(frozen=True)
 class Finding:
     """見つかったこと: which parts are not told, sentences about single sheets, and what the message names."""
@@ -32,6 +44,10 @@ class Finding:
     parts: tuple[str, ...] = ()
     lines: tuple[str, ...] = ()
     fill: Mapping[str, str] = field(default_factory=dict)
+    # Without any, it is about every sheet of the rule's kinds.
+    spots: tuple[Spot, ...] = ()
+    # What an editor says in place of the rule's message.
+    hint: str = ""
 
 
 @dataclass(frozen=True)
@@ -50,10 +66,14 @@ class Rule:
     about: tuple[Facet, ...] = ()
     level: Level = Level.WARNING
     # What the parts of a finding are.
-    parts_label: str = "未記載の事項"
+    parts_label: str = UNWRITTEN
+    # Whether it costs queries of its own.
+    reads_register: bool = False
 
     def asks(self, reading: Reading) -> bool:
-        """Whether the file has anything that the rule is about."""
+        """Whether the file has anything that the rule is about. Nothing can be written on the sheet of a 終了."""
+        if self.level is Level.WARNING and reading.only_ends:
+            return False
         return not self.kinds or bool(self.kinds & reading.kinds)
 
     @property

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from records.checks.items import Item, Mark, missing, read_items
+from records.checks.items import Item, Mark, missing, read_items, received_items
 from records.checks.reading import PaperReading, Reading
 from records.kinds import kind_of
 from records.models import RecordVersion
@@ -30,6 +30,7 @@ class Comparison:
 
     title: str
     rows: list[ItemRow]
+    records: list[RecordVersion]
 
     @property
     def noticed(self) -> list[ItemRow]:
@@ -54,7 +55,7 @@ def comparisons(reading: Reading) -> list[Comparison]:
         papers, records = reading.papers_on(kind), reading.of_kinds([kind])
         for title, in_papers, in_records in _sides(papers, records):
             if in_papers or in_records:
-                found.append(Comparison(title, _rows(in_papers, in_records)))
+                found.append(Comparison(title, _rows(in_papers, in_records), records))
     return found
 
 
@@ -69,11 +70,12 @@ def _sides(papers: list[PaperReading], records: list[RecordVersion]) -> Iterator
     for typed, record in distinct.items() or [(("", "", ""), None)]:
         several = f"（{record}）" if len(distinct) > 1 else ""
         sent, _, either = (_items(text) for text in typed)
+        received = received_items(*typed[:2])
         if directed:
             yield (f"提供する項目{several}", _of(lists, "sent"), (sent + either) if record else None)
-            yield (f"提供を受ける項目{several}", _of(lists, "received"), _received(typed) if record else None)
+            yield (f"提供を受ける項目{several}", _of(lists, "received"), received if record else None)
         else:
-            everything = sent + _received(typed) + either
+            everything = sent + received + either
             yield (f"情報項目{several}", _of(lists, "all"), everything if record else None)
 
 
@@ -84,12 +86,6 @@ def _typed(record: RecordVersion) -> tuple[str, str, str]:
 
 def _items(text: str) -> list[Item]:
     return read_items(text).all
-
-
-def _received(typed: tuple[str, str, str]) -> list[Item]:
-    """「送信する項目と同じ。」 means the list beside it."""
-    sent, received, _ = typed
-    return read_items(f"送信する項目\n{sent}\n受信する項目\n{received}").received if received else []
 
 
 def _of(lists: list, name: str) -> list[Item] | None:

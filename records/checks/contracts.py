@@ -2,7 +2,7 @@
 
 from records.checks.base import Finding, Passage, Rule, of_parts
 from records.checks.questions import BOTH, MINUTES, ONLY_OUTSOURCING
-from records.checks.reading import Facet, Reading, folded, sentences, told
+from records.checks.reading import Facet, Reading, folded, sentences, together, told
 from records.checks.words import is_public_body
 from records.kinds import OUTSOURCING
 
@@ -29,6 +29,7 @@ _DUTY = r"できる規定|出来る規定|義務規定|(?:法律|法令)上の�
 _REVIEWED = r"検証|(?:事故|苦情|漏えい)(?:等)?(?:は|の発生は)?(?:な|あ)[いっりし]|ログ(?:の)?点検(?:の)?結果"
 _OPEN = r"未定|未確定|検討中|調整中|協議中|決まり次第|確定(?:して|されて)いな"
 _AND_THEN = r"報告"
+_SETTLED = r"確定(?:[しすの後]|次第)|決定(?:[しの後]|する)|決まり|選定(?:[しの後]|する)"
 
 
 def _scope(reading: Reading) -> Finding | None:
@@ -38,12 +39,17 @@ def _scope(reading: Reading) -> Finding | None:
     term = term or any(record.period_from and record.period_to for record in records)
     outsourced = OUTSOURCING.code in reading.kinds
     baselines = "\n".join(one.paper.baseline_name for one in reading.papers)
+    # What came in by 届出 or 移行 has no 諮問番号 that could be cited.
+    earlier = [record.replaces for record in reading.records if record.is_change]
+    was_consulted = any(one.consultation_number for one in earlier) if earlier else reading.is_change
+    scope = "今回の手続の範囲と承認済みの範囲（審議会の日付・諮問番号）を分け、"
     return of_parts(
         {
-            "承認済みの範囲": not reading.is_change or told(_APPROVED, f"{reading.text}\n{baselines}"),
+            "承認済みの範囲": not was_consulted or told(_APPROVED, f"{reading.text}\n{baselines}"),
             "契約方法": not outsourced or method or told(_METHOD, reading.text),
             "契約の期間": not outsourced or term or told(_TERM, reading.text),
-        }
+        },
+        {"範囲": scope if was_consulted else ""},
     )
 
 
@@ -76,7 +82,7 @@ def _partner(reading: Reading) -> Finding | None:
             "再委託の可否": any(record.subcontracts for record in outsourced) or told(_SUBCONTRACT, text),
             "終了後の守秘義務": told(_SECRECY, text),
             "返還・廃棄": given_back or told(_GIVEN_BACK, text),
-            "特記事項": signed or told(_SPECIAL, f"{text}\n{reading.attached}"),
+            "特記事項": signed or bool(reading.clauses_id) or told(_SPECIAL, f"{text}\n{reading.attached}"),
         }
     )
 
@@ -94,12 +100,15 @@ def _ground(reading: Reading) -> Finding | None:
         {
             "義務・できる規定の別": bool(forces - {"", None}) or told(_DUTY, reading.text),
             "前回承認分の検証": not reading.is_change or told(_REVIEWED, reading.text),
-        }
+        },
+        {"検証": "と、前回承認分の検証結果（事故・苦情・ログ点検・従事者の交代）" if reading.is_change else ""},
     )
 
 
 def _undecided(reading: Reading) -> Finding | None:
     """A sentence that leaves something open and does not say that the council hears of it."""
+    if together(reading.text, _SETTLED, _AND_THEN):
+        return None
     places = tuple(dict.fromkeys(label for label, text in reading.labelled if _leaves_open(text)))
     return Finding(fill={"箇所": "、".join(places)}, parts=places) if places else None
 
@@ -111,13 +120,12 @@ def _leaves_open(text: str) -> bool:
 RULES = (
     Rule(
         "K8", "今回の範囲と契約",
-        "今回の手続の範囲と承認済みの範囲（審議会の日付・諮問番号）を分け、"
-        "契約方法と期間（単年度／複数年）を記入してください。",
+        "{範囲}契約方法と期間（単年度／複数年）を記入してください。",
         (
             Passage("つまり契約は一つなんですよね。", MINUTES),
             Passage("これは単年度契約ですよね。継続契約ですか。", MINUTES),
         ),
-        _scope, ONLY_OUTSOURCING, fill_in=(Facet.SCOPE, Facet.CONTRACT),
+        _scope, ONLY_OUTSOURCING, fill_in=(Facet.SCOPE,),
         about=(Facet.SCOPE, Facet.PERIOD, Facet.CONTRACT),
     ),
     Rule(
@@ -137,13 +145,12 @@ RULES = (
             Passage("民間事業者を選ぶときには、やはりプライバシーマークの取得事業者とか", MINUTES),
             Passage("代わってしまうとその後のことについては、罰則を含む厳しい規定があるとはいっても", MINUTES),
         ),
-        _partner, BOTH, fill_in=(Facet.MEASURES, Facet.CONTRACT, Facet.ATTACHED),
+        _partner, BOTH, fill_in=(Facet.MEASURES,),
         about=(Facet.PARTNER, Facet.CONTRACT, Facet.MEASURES, Facet.ATTACHED),
     ),
     Rule(
         "K11", "根拠と前回の検証",
-        "根拠は「義務」ですか「できる規定」ですか。区が行う理由と、前回承認分の検証結果"
-        "（事故・苦情・ログ点検・従事者の交代）を記入してください。",
+        "根拠は「義務」ですか「できる規定」ですか。区が行う理由{検証}を記入してください。",
         (
             Passage("委託で取り扱わせることが出来るという「出来る規定」なんですよね。", MINUTES),
             Passage("事務を委託したことについての検証なりはどうだったのか", MINUTES),
@@ -154,7 +161,7 @@ RULES = (
         "K12", "未確定の事項",
         "未確定の事項（{箇所}）があります。確定の時期と、審議会への追加報告の要否を記入してください。",
         (Passage("この装置の働きの詳細が分かるにつれて、やはりセキュリティの見直しを行いながら", MINUTES),),
-        _undecided, fill_in=(Facet.PARTNER, Facet.SCOPE), about=(Facet.SCOPE, Facet.PARTNER, Facet.MEASURES),
+        _undecided, fill_in=(Facet.SCOPE,), about=(Facet.SCOPE, Facet.PARTNER, Facet.MEASURES),
         parts_label="箇所",
     ),
 )  # fmt: skip

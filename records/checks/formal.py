@@ -4,20 +4,21 @@ What keeps a file back stands in records.services (completeness, contradictions,
 is only gathered, so that a clerk sees it before the step refuses.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
 from common.wareki import format_date
 from history.errors import DomainError
-from records.checks.base import Finding, Level, Passage, Rule
+from records.checks.base import Finding, Level, Passage, Rule, Spot
 from records.checks.comparing import comparisons
+from records.checks.fields import field_of_problem, start_field
 from records.checks.reading import Facet, Reading, folded
 from records.checks.words import is_public_body
-from records.kinds import kind_of, sheet_name
+from records.kinds import LINKAGE, kind_of, sheet_name
 from records.late_filings import MARK, late_filing
 from records.models import ActGround, Ground, OutOfPurposeUseVersion, RecordVersion
 from records.models.parts import WithPeriod
-from records.services.completeness import missing_labels
+from records.services.completeness import missing_fields, missing_labels
 from records.services.contradictions import contradictions
 from records.services.criteria import require_open
 from records.services.remarks import remarks
@@ -32,13 +33,15 @@ def _missing(reading: Reading) -> Finding | None:
     if not reading.records:
         return Finding(lines=("記録票が1枚もありません。",))
     labels = [(record, missing_labels(record)) for record in reading.records]
-    return _of_lines(f"{sheet_name(record)}：{'、'.join(missing)}" for record, missing in labels if missing)
+    lines = (f"{sheet_name(record)}：{'、'.join(missing)}" for record, missing in labels if missing)
+    return _of_lines(lines, (Spot(record, field=name) for record in reading.records for name in missing_fields(record)))
 
 
 def _contradictory(reading: Reading) -> Finding | None:
     """Only of whole sheets: of half a sheet the dates would be asked that are not there yet."""
     whole = [record for record in reading.records if not missing_labels(record)]
-    return _of_lines(f"{sheet_name(record)}：{problem}" for record in whole for problem in contradictions(record))
+    spots = (Spot(one, words, field_of_problem(one, words)) for one in whole for words in contradictions(one))
+    return _of_spots(spots, sheet_name)
 
 
 def _one_period(reading: Reading) -> Finding | None:
@@ -47,19 +50,22 @@ def _one_period(reading: Reading) -> Finding | None:
         for record in reading.records
         if isinstance(record, WithPeriod) and record.continues_from and (record.period_from or record.period_to)
     ]
-    return _of_lines(map(str, both))
+    return _of_spots(Spot(record, field="continues_from") for record in both)
 
 
 def _criteria_open(reading: Reading) -> Finding | None:
     try:
         require_open(reading.records)
     except DomainError as refusal:
-        return Finding(lines=(str(refusal),))
+        citing = [one for one in reading.records if Ground.PREAPPROVED in getattr(one, "grounds", ())]
+        return _of_lines([str(refusal)], (Spot(record, str(refusal), "grounds") for record in citing))
     return None
 
 
 def _remarked(reading: Reading) -> Finding | None:
-    return _of_lines(f"{record}：{remark}" for record in reading.records for remark in remarks(record))
+    return _of_spots(
+        Spot(one, words, field_of_problem(one, words)) for one in reading.records for words in remarks(one)
+    )
 
 
 def _registered(reading: Reading) -> Finding | None:
@@ -70,7 +76,7 @@ def _registered(reading: Reading) -> Finding | None:
     versions = ActivityVersion.objects.filter(activity__in=activities, valid_from__isnull=False)
     for version in versions.select_related("department"):
         registered.setdefault(version.activity_id, []).append(version)
-    return _of_lines(f"{side.record}：{line}" for side in sides for line in _of_activity(side, registered))
+    return _of_spots(Spot(side.record, line, side.field) for side in sides for line in _of_activity(side, registered))
 
 
 @dataclass(frozen=True)
@@ -83,6 +89,11 @@ class _Business:
     number: str
     name: str
     is_own: bool = True
+
+    @property
+    def field(self) -> str:
+        """That of its number."""
+        return "activity_number" if self.is_own else "providing_number"
 
     @property
     def department_id(self) -> int:
@@ -126,24 +137,24 @@ def _basis_fits(reading: Reading) -> Finding | None:
         and (name := getattr(record, "partner_name", "").strip())
         and not is_public_body(name)
     ]
-    return _of_lines(f"{record}：相手方「{record.partner_name}」" for record in unfit)
+    return _of_spots(Spot(record, f"相手方「{record.partner_name}」", "grounds") for record in unfit)
 
 
 def _criterion_wording(reading: Reading) -> Finding | None:
     """The paper that applies a criterion cites the 類型 of the sheet in the words of the criterion."""
     cited = [one for one in reading.records if kind_of(one).has_grounds and Ground.PREAPPROVED in one.grounds]
     texts = ["".join(folded(one.text).split()) for one in reading.papers if one.kind and "類型" in one.text]
-    return _of_lines(line for record in cited if record.criterion for line in _of_criterion(record, texts))
+    return _of_spots(
+        Spot(one, line, "grounds") for one in cited if texts and one.criterion for line in _of_criterion(one, texts)
+    )
 
 
 def _of_criterion(record: RecordVersion, texts: list[str]) -> Iterator[str]:
-    if not texts:
-        return
     if not any(f"類型{record.criterion_type}" in text for text in texts):
-        yield f"{record}：資料が、記録票の類型{record.criterion_type}を記載していません。"
+        yield f"資料が、記録票の類型{record.criterion_type}を記載していません。"
     wording = "".join(folded(record.criterion.wording).split())
     if not any(wording in text for text in texts):
-        yield f"{record}：資料にある類型{record.criterion_type}の文言が、承認基準の文言と異なります。"
+        yield f"資料にある類型{record.criterion_type}の文言が、承認基準の文言と異なります。"
 
 
 def _responsible(reading: Reading) -> Finding | None:
@@ -153,7 +164,7 @@ def _responsible(reading: Reading) -> Finding | None:
         for record in reading.records
         if title and (own := _squeezed(record.responsible)) and not (own.endswith(title) or title.endswith(own))
     ]
-    return _of_lines(f"{record}：「{record.responsible}」（所管課は「{title}」）" for record in others)
+    return _of_spots(Spot(one, f"「{one.responsible}」（所管課は「{title}」）", "responsible") for one in others)
 
 
 def _squeezed(text: str) -> str:
@@ -161,29 +172,50 @@ def _squeezed(text: str) -> str:
 
 
 def _items_agree(reading: Reading) -> Finding | None:
-    return _of_lines(line for one in comparisons(reading) for line in one.lines)
+    found = [(one, line) for one in comparisons(reading) for line in one.lines]
+    spots = (
+        Spot(
+            record,
+            line,
+            "received_items" if one.title.startswith("提供を受ける") and kind_of(record) is LINKAGE else "",
+        )
+        for one, line in found
+        for record in one.records
+    )
+    return _of_lines((line for _, line in found), spots)
 
 
 def _partner_agrees(reading: Reading) -> Finding | None:
     """The name in the paper's first line under 結合先・委託先 is the sheet's."""
-    lines = []
+    spots = []
     for paper in reading.papers_on():
         name = paper.sections.get("partner", "").split("\n")[0].strip()
         for record in reading.of_kinds([paper.kind]):
             on_sheet = getattr(record, "partner_name", "").strip()
             if name and on_sheet and _squeezed(name) != _squeezed(on_sheet):
-                lines.append(f"{record}：資料は「{name}」、記録票は「{on_sheet}」")
-    return _of_lines(lines)
+                spots.append(Spot(record, f"資料は「{name}」、記録票は「{on_sheet}」"))
+    return _of_spots(spots)
 
 
 def _filed_late(reading: Reading) -> Finding | None:
     late = late_filing(reading.proposal, reading.records)
-    return late and Finding(lines=tuple(late.lines), fill={"事情": late.words, "理由": late.reason})
+    return late and Finding(
+        lines=tuple(late.lines),
+        fill={"事情": late.words, "理由": late.reason},
+        spots=tuple(Spot(record, field=start_field(record)) for record in late.records),
+        hint=f"{late.words}誤りがなければ、案件のページで理由を入力します。",
+    )
 
 
-def _of_lines(lines: object) -> Finding | None:
-    found = tuple(dict.fromkeys(lines))  # type: ignore[call-overload]
-    return Finding(lines=found) if found else None
+def _of_spots(spots: Iterable[Spot], name: Callable[[RecordVersion], str] = str) -> Finding | None:
+    """A line for each, led by the name of its sheet."""
+    found = list(spots)
+    return _of_lines(("：".join(filter(None, (name(one.record), one.words))) for one in found), found)
+
+
+def _of_lines(lines: Iterable[str], spots: Iterable[Spot]) -> Finding | None:
+    found = tuple(dict.fromkeys(lines))
+    return Finding(lines=found, spots=tuple(spots)) if found else None
 
 
 def _because(words: str, source: str) -> tuple[Passage, ...]:
@@ -199,6 +231,7 @@ RULES = (
     Rule(
         "F2", "記載の矛盾", "記載内容に矛盾があります。",
         _because("期間、業務、根拠は、互いに整合している必要があります。", SHEET), _contradictory, level=_STOP,
+        reads_register=True,
     ),
     Rule(
         "F3", "期間の重複入力", "期間と「以降継続」はどちらか一方のみ入力してください。",
@@ -213,12 +246,12 @@ RULES = (
     Rule(
         "F5", "記録票の注意", "記録票に注意事項があります。",
         _because("根拠文書の日付、未定の相手方など、審議の際に質問される事項です。", SHEET),
-        _remarked, about=(Facet.PERIOD, Facet.PARTNER, Facet.GROUNDS),
+        _remarked, about=(Facet.PERIOD, Facet.PARTNER, Facet.GROUNDS), reads_register=True,
     ),
     Rule(
         "F6", "業務登録", "業務登録を確認してください。",
         (Passage("個人情報を取り扱う業務について、条例に定める手続を行っている", "個人情報保護に関する監査　項目ア"),),
-        _registered, about=(Facet.PERIOD,),
+        _registered, about=(Facet.PERIOD,), reads_register=True,
     ),
     Rule(
         "F7", "根拠と相手方", "根拠「ほかの行政機関等に提供」は、相手方が行政機関等の場合に限られます。",
@@ -228,7 +261,7 @@ RULES = (
     Rule(
         "F8", "承認基準の文言", "資料の類型を、承認基準と記録票に合わせてください。",
         (Passage("今回の目的外利用は、目的外利用に関する審議会事前一括承認基準の類型1を適用する。", PAPERS),),
-        _criterion_wording, about=(Facet.GROUNDS,),
+        _criterion_wording, fill_in=(Facet.GROUNDS,), about=(Facet.GROUNDS,),
     ),
     Rule(
         "F9", "個人情報保護管理責任者", "責任者の職名が、所管課の課長と異なります。",

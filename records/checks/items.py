@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 
 from printing.prose.reading import Kind, read, words
-from records.checks.words import FREE_TEXT, SENSITIVE, THIRD_PERSONS
+from records.checks.words import FREE_TEXT, SENSITIVE, THIRD_PERSONS, is_no_item
 
 # 「送信する項目と同じ。」, 「送信する項目に同じ」: the list of the other direction once more.
 _SAME = re.compile(r"^(?:送信|提供)する(?:項目|管理個人情報|個人情報)[とに](?:同じ|同様)")
@@ -90,6 +90,11 @@ def read_items(text: str) -> ItemLists:
     return found
 
 
+def received_items(provided: str, received: str) -> list[Item]:
+    """What a linkage receives; 「送信する項目と同じ。」 means the list beside it."""
+    return read_items(f"送信する項目\n{provided}\n受信する項目\n{received}").received if received else []
+
+
 def split_items(text: str) -> list[Item]:
     """The items of a line: 「、」 and line ends part them, but not inside brackets."""
     return [item for part in _parts(_folded(text), text) if (item := _item(part))]
@@ -130,7 +135,7 @@ def _item(part: str) -> Item | None:
     folded = _folded(text)
     plain = _without_brackets(folded) or folded.strip("()")
     atoms = frozenset(filter(None, (_key(atom) for atom in _WITHIN.split(plain))))
-    return Item(text, atoms) if atoms else None
+    return Item(text, atoms) if atoms and not is_no_item(plain) else None
 
 
 def _key(atom: str) -> str:

@@ -1,6 +1,7 @@
 """点検の読取りの元: the rows of a file's papers, put together for the rules."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -8,10 +9,13 @@ from django.db.models import F
 from django.utils import timezone
 
 from printing.models import SheetLayout
+from records import clauses
 from records.checks.reading import PaperReading, Reading
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.models import Checklist, Paper, Proposal, Side
 from records.papers.composing import heading_of
+from records.papers.extracting import attachments, measures
+from records.papers.layouts import Wording, sections_of
 
 # Which kind of record a paper is about, by the family of its layout; a cover and an overview are about the whole file.
 _KINDS = {"paper-linkage": LINKAGE, "paper-outsourcing": OUTSOURCING, "paper-criterion": OUT_OF_PURPOSE}
@@ -28,7 +32,19 @@ def read_file(proposal: Proposal) -> Reading:
     layouts = list(SheetLayout.objects.filter(code__in=codes).order_by(F("valid_from").asc(nulls_first=True)))
     day = proposal.form_date or timezone.localdate()
     read = [_read_paper(paper, _Wordings(layouts, paper.made_on or day)) for paper in papers]
-    return Reading(proposal, proposal.records(), read)
+    return Reading(proposal, proposal.records(), read, clauses.attached_to(proposal))
+
+
+def with_typed_paper(reading: Reading, paper: Paper, wording: Wording, texts: Mapping[str, str]) -> Reading:
+    """`reading` as it would be once `texts` were saved in the sections of `paper`."""
+    found = [one for part in sections_of(wording, "measures") for one in measures(part, texts[part["key"]])]
+    named = [one.name for part in sections_of(wording, "attachments") for one in attachments(texts[part["key"]])]
+    of_partner = [one.wording for one in found if one.side == Side.PARTNER]
+    papers = [
+        replace(one, sections=dict(texts), partner_measures=of_partner, attached=named) if one.paper == paper else one
+        for one in reading.papers
+    ]
+    return replace(reading, papers=papers)
 
 
 class _Wordings:
@@ -52,7 +68,7 @@ def _holds(layout: SheetLayout, day: date) -> bool:
 
 
 def _read_paper(paper: Paper, wordings: _Wordings) -> PaperReading:
-    measures = [measure for measure in paper.measures.all() if not measure.is_removed]
+    standing = [measure for measure in paper.measures.all() if not measure.is_removed]
     attached = [row.attachment for row in paper.attachments.all() if not row.is_removed]
     return PaperReading(
         paper=paper,
@@ -62,7 +78,7 @@ def _read_paper(paper: Paper, wordings: _Wordings) -> PaperReading:
             one["key"]: (heading_of(one, paper.heading_choices) or "本文").replace("\n", "")
             for one in wordings.sections(paper.layout_code)
         },
-        partner_measures=[measure.wording for measure in measures if measure.side == Side.PARTNER],
+        partner_measures=[measure.wording for measure in standing if measure.side == Side.PARTNER],
         attached=[attachment.name for attachment in attached],
         # A partner's policy is about everything that the partner does; it promises nothing for this file.
         own_attachments="\n".join(one.text for one in attached if not one.is_third_party),

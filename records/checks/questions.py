@@ -1,9 +1,10 @@
 """審議会の問い K1–K7: what council members asked about data and machines, as checks before 付議 (decision 0010)."""
 
-from records.checks.base import Finding, Passage, Rule, of_parts
-from records.checks.items import Item, read_items
-from records.checks.reading import Facet, Reading, folded, sentences, together, told
+from records.checks.base import Finding, Passage, Rule, Spot, of_parts
+from records.checks.items import Item, read_items, received_items
+from records.checks.reading import Facet, Reading, folded, sentences, text_of, together, told
 from records.kinds import LINKAGE, OUTSOURCING
+from records.models import RecordVersion
 
 MINUTES = "審議会 会議要録（平成25年1月17日）"
 BOTH = frozenset({LINKAGE.code, OUTSOURCING.code})
@@ -33,6 +34,7 @@ _NO_ROUTE = ("items", "current", "attachments")
 _BOUNDARY = r"責任分界|分界点|責任の(?:所在|範囲|分岐)"
 _PERSONS = r"\d[\d,]{0,14}(?:千|万|億)?\s{0,3}(?:件|人|名|世帯|通)"
 _STAFF = r"従事者|職員|人員|要員|スタッフ"  # a number of these is not that of the persons concerned
+_RESTRICTED = r"(?:閲覧|参照|取扱|取り扱|アクセス)[^。\n]{0,40}(?:限定|限[るり]|制限)|(?:のみ|だけ)が"
 
 
 def _contact(reading: Reading) -> Finding | None:
@@ -74,7 +76,7 @@ def _receives(reading: Reading) -> bool:
     """Whether anything comes back, by the papers and the sheets."""
     if any(paper.items.received for paper in reading.papers_on(LINKAGE.code)):
         return True
-    return any(record.received_items.strip() for record in reading.of_kinds(ONLY_LINKAGE))
+    return any(received_items(one.provided_items, one.received_items) for one in reading.of_kinds(ONLY_LINKAGE))
 
 
 def _without_items(reading: Reading) -> str:
@@ -87,11 +89,23 @@ def _without_items(reading: Reading) -> str:
 
 
 def _volume(reading: Reading) -> Finding | None:
-    counted = (sentence for sentence in sentences(_papers_own_words(reading)) if not told(_STAFF, sentence))
-    if any(told(_PERSONS, sentence) for sentence in counted):
+    if _counts_persons(_papers_own_words(reading)):
         return None
-    without = [record for record in reading.records if not getattr(record, "volume", "").strip()]
-    return Finding(lines=tuple(map(str, without))) if without or not reading.records else None
+    without = [record for record in reading.records if not record.is_end and not _has_volume(record)]
+    if reading.records and not without:
+        return None
+    return Finding(lines=tuple(map(str, without)), spots=tuple(map(Spot, without)))
+
+
+def _has_volume(record: RecordVersion) -> bool:
+    """A 目的外利用 has no field for it, and says it with its purpose."""
+    if hasattr(record, "volume"):
+        return bool(record.volume.strip())
+    return _counts_persons(folded(text_of(record, Facet.SCOPE)))
+
+
+def _counts_persons(text: str) -> bool:
+    return any(told(_PERSONS, sentence) and not told(_STAFF, sentence) for sentence in sentences(text))
 
 
 def _papers_own_words(reading: Reading) -> str:
@@ -120,19 +134,26 @@ def _has_own_system(reading: Reading) -> bool:
 
 def _sensitive(reading: Reading) -> Finding | None:
     """Items without a word of their own in the measures, and free text of which nobody says what is written."""
-    measures = reading.facet(Facet.MEASURES)
+    # A linkage has no field for measures but its 形態; elsewhere a sentence counts that restricts who sees the item.
+    told_of = [reading.facet(Facet.MEASURES), *(folded(one.linkage_form) for one in reading.of_kinds(ONLY_LINKAGE))]
+    measures = "\n".join([*told_of, *(one for one in sentences(reading.text) if told(_RESTRICTED, one))])
     named = [item for item in all_items(reading) if _needs_a_word(item, measures)]
     names = "、".join(dict.fromkeys(_shown(item) for item in named))
-    return Finding(fill={"項目": names}, parts=tuple(_shown(item) for item in named)) if named else None
+    atoms = {item.atoms for item in named}
+    spots = tuple(Spot(one) for one in reading.records if atoms & {item.atoms for item in _items_of(one)})
+    return Finding(fill={"項目": names}, parts=tuple(_shown(item) for item in named), spots=spots) if named else None
 
 
 def all_items(reading: Reading) -> list[Item]:
     """Every item that papers and sheets name, each once by its words."""
-    lists = [paper.items for paper in reading.papers]
-    for record in reading.records:
-        names = ("provided_items", "received_items", "items")
-        lists += [read_items(getattr(record, name, "") or "") for name in names]
-    return list({item.atoms: item for one in lists for item in one.all}.values())
+    items = [item for paper in reading.papers for item in paper.items.all]
+    items += [item for record in reading.records for item in _items_of(record)]
+    return list({item.atoms: item for item in items}.values())
+
+
+def _items_of(record: RecordVersion) -> list[Item]:
+    names = ("provided_items", "received_items", "items")
+    return [item for name in names for item in read_items(getattr(record, name, "") or "").all]
 
 
 def _needs_a_word(item: Item, measures: str) -> bool:

@@ -64,6 +64,19 @@ _FIELDS = {
     Facet.GROUNDS: ("ground_documents", "ground_reason", "ground_law"),
     Facet.ATTACHED: (),
 }
+# Where a sheet takes a word on a facet: the first that it has. The rules read each of these.
+_WRITTEN_IN = {
+    Facet.ITEMS: ("items", "provided_items", "kinds"),
+    Facet.MEASURES: ("protection", "demanded_measures", "linkage_form", "purpose"),
+    Facet.PARTNER: ("partner_name",),
+    Facet.SCOPE: ("work", "purpose"),
+    Facet.FORM: ("linkage_form",),
+    Facet.PERIOD: ("contract_from",),
+    Facet.VOLUME: ("volume", "purpose"),
+    Facet.CONTRACT: ("contract_method",),
+    Facet.GROUNDS: ("ground_documents",),
+    Facet.ATTACHED: (),
+}
 # 現行処理 tells of today, not of what is asked for; 添付資料 only names.
 _APART = frozenset({"current", "attachments"})
 
@@ -108,6 +121,13 @@ class Reading:
     proposal: Proposal
     records: Sequence[RecordVersion]
     papers: Sequence[PaperReading]
+    # The key of the 特記事項 that are attached to the proposal itself.
+    clauses_id: int | None = None
+
+    @cached_property
+    def only_ends(self) -> bool:
+        """Whether it does nothing but end records."""
+        return bool(self.records) and not self.papers and all(record.is_end for record in self.records)
 
     @cached_property
     def kinds(self) -> frozenset[str]:
@@ -193,7 +213,7 @@ def section_key(paper: PaperReading, facet: Facet) -> str:
 
 def field_name(record: RecordVersion, facet: Facet) -> str:
     """The field of a sheet where a word on `facet` belongs; empty when it has none."""
-    return next((name for name in _FIELDS[facet] if name in kind_of(record).editable), "")
+    return next((name for name in _WRITTEN_IN[facet] if name in kind_of(record).editable), "")
 
 
 def text_of(record: RecordVersion, *facets: Facet) -> str:

@@ -84,11 +84,21 @@ class Checks:
 
 def check_file(proposal: Proposal) -> Checks:
     """Every rule that is about this file; an answer that was taken back counts as none."""
-    reading = read_file(proposal)
-    rows = CheckAnswer.objects.filter(proposal=proposal.pk).select_related("answered_by")
+    return check_reading(read_file(proposal))
+
+
+def check_reading(reading: Reading) -> Checks:
+    """`check_file` of a reading, which may hold what is typed and not saved."""
+    rows = CheckAnswer.objects.filter(proposal=reading.proposal.pk).select_related("answered_by")
     answers = {answer.rule: answer for answer in rows}
     asking = [rule for rule in RULES.values() if rule.asks(reading) or rule.code in answers]
     return Checks(reading, [_checked(rule, reading, answers.get(rule.code)) for rule in asking])
+
+
+def check_texts(reading: Reading) -> Checks:
+    """Those rules that need no query, of a file that has no answers."""
+    asking = [rule for rule in RULES.values() if rule.asks(reading) and not rule.reads_register]
+    return Checks(reading, [_checked(rule, reading, None) for rule in asking])
 
 
 def _checked(rule: Rule, reading: Reading, row: CheckAnswer | None) -> Checked:

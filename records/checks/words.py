@@ -35,12 +35,24 @@ THIRD_PERSONS = (
     "知人",
 )
 
+# A list that says only this names no item; the short spellings are also looked for by the database.
+NO_ITEMS = ("", "なし", "なし。", "無し", "無", "特になし", "該当なし", "（なし）", "ありません", "-", "－", "―", "ー")
+_NO_ITEM = re.compile(
+    r"(?:該当|.{0,16}(?:項目|情報|もの|提供|送信|受信|受領))?[はをが:]?(?:特に)?"
+    r"(?:なし|無し|ナシ|無|ない|無い|ありません|しない|しません|受けない|受けません)|[-‐―—−ー─/]+"
+)
+
 # 公の機関: a partner that nobody selects and that signs no 誓約書 (資料1: 法務省). Told by the end of its name.
 _PUBLIC_BODY = re.compile(
     r"(?:省|庁|法務局|労働局|税務署|裁判所|警察署|保健所|都|道|府|[^\s]県|区|市|町|村|教育委員会|公安委員会|広域連合)$"
     r"|(?:^|[都道府県区市町村])議会(?:事務局)?$"  # no 行政機関等, yet a recipient under 法第69条第2項第3号
 )
 _COMPANY = re.compile(r"会社|法人|組合|協会|協議会|機構|財団|事業者")
+
+
+def is_no_item(text: str) -> bool:
+    """Whether a folded entry of a list only says that there is none: 「なし」, 「受領する情報はない」, a dash."""
+    return _NO_ITEM.fullmatch("".join(text.split()).rstrip("。.")) is not None
 
 
 def is_public_body(name: str) -> bool:

@@ -29,6 +29,7 @@ class LinkageForm(RecordForm):
         "changed_on": "変更の場合のみ",
         "linked_until": "終期を定める場合のみ",
     }
+    with_examples = ("purpose", "linkage_form")
     folds = (
         BUSINESS,
         Fold("結合の末日・変更年月日", ("linked_until", "continuing_clause", "changed_on")),
@@ -60,5 +61,6 @@ class LinkageForm(RecordForm):
             "purpose": "結合の目的を、資料の「1 概要」と同じ表現で入力します。（条例第17条）",
             "responsible": "職名のみ入力します。",
             "provided_items": "区が相手方に提供する保有個人情報の項目",
-            "received_items": "区が相手方から提供を受ける個人情報の項目",
+            "received_items": "区が相手方から提供を受ける個人情報の項目。ない場合は「なし」と入力します。",
+            "linkage_form": "回線、送受信の頻度、相手方での取扱いと保護措置を入力します。様式には印刷されません。",
         }

@@ -70,6 +70,7 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
             | GROUND_HELP
             | {
                 "activity_number": "例：1309-14",
+                "purpose": "何のために、誰の情報を利用するかを入力します。",
                 "providing_number": "例：1303-02",
                 "providing_department": "提出すると、この課に確認を求めます。",
                 "ground_documents": PARTNER_HELP["ground_documents"],

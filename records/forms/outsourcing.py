@@ -27,6 +27,7 @@ class OutsourcingForm(PeriodForm, RecordForm):
     )
     needed = frozenset(OUTSOURCING.required)
     optional_notes = PERIOD_NOTES | {"activity_number": NUMBER_NOTE}
+    with_examples = ("purpose", "work", "protection")
     folds = (
         BUSINESS,
         Fold("再委託・その先の提供先がある場合", ("onward_partners", "subcontracts")),
@@ -55,6 +56,13 @@ class OutsourcingForm(PeriodForm, RecordForm):
             | PARTNER_HELP
             | {
                 "activity_number": "業務の番号です。外部委託に別の番号はありません。例：0102-01",
+                "purpose": "職員が行わずに委託する理由と、見込まれる効果を入力します。"
+                "例：短期間に大量の通知を発送するため、専用の設備を持つ事業者に委託する。",
+                "work": "委託先が行う作業を、個人情報の受取りから返還までの順に入力します。"
+                "例：(1)宛名データの受領　(2)通知の印刷・封入　(3)データの返還",
+                "items": "委託先が取り扱う項目を「、」で区切って入力します。例：氏名、住所、生年月日",
+                "protection": "契約で委託先に義務付ける措置と、区が履行を確認する方法を入力します。"
+                "例：従事者は誓約書を提出する。再委託は認めない。データは契約終了時に消去する。",
                 "subcontracts": "再委託先ごとに、再委託する業務と承諾日を入力します。",
                 "contract_method": "例：公募型プロポーザル、指名競争入札",
                 "clauses_signed_on": "「個人情報の保護および管理に関する特記事項」を契約書に添付した日",

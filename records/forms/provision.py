@@ -47,6 +47,7 @@ class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
             "foreign_information": "本人の同意による場合",
         }
     )
+    with_examples = ("purpose", "demanded_measures")
     folds = (
         BUSINESS,
         Fold("その先の提供先がある場合", ("onward_partners",)),
@@ -74,6 +75,7 @@ class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
             | GROUND_HELP
             | {
                 "partner_name": "",
+                "purpose": "提供先が何のために利用するかと、提供が必要な理由を入力します。",
                 "activity_number": "例：1309-14",
                 "demanded_measures": "提供先に求める措置（法第70条）",
                 "foreign_country": "国または地域の名称",

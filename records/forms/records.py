@@ -56,6 +56,8 @@ class RecordForm(WardModelForm):
     asked_as: dict[str, str] = {}
     # What the editor folds away.
     folds: tuple[Fold, ...] = ()
+    # The fields for which the editor offers the wording of similar records.
+    with_examples: tuple[str, ...] = ("purpose",)
 
     def __init__(
         self, *args: Any, siblings: Mapping[int, RecordVersion] | None = None, asks_reason: bool = False, **kwargs: Any

@@ -16,7 +16,7 @@ WRITING = (
     *("create_proposal", "edit_proposal", "add_record", "edit_record", "remove_record", "revise_record"),
     *("end_record", "end_activity_records", "edit_end", "copy_proposal", "undo_record_removal"),
     *("create_paper", "edit_paper", "remove_paper", "edit_attachment", "edit_checklist"),
-    *("answer_check", "take_back_answer"),
+    *("answer_check", "take_back_answer", "attach_clauses", "remove_clauses"),
 )
 
 

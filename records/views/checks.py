@@ -87,7 +87,7 @@ def _card(one: Checked, reading: Any, open_now: set[str], typed: dict[str, Answe
         answer = one.answer
         initial = {"reason": answer.reason if answer else "", "lock": one.lock}
         form = typed.get(code) or _form(code, initial=initial)
-    return CheckCard(one, places(one.rule, reading, may_edit="edit_proposal" in open_now), form)
+    return CheckCard(one, places(one, reading, may_edit="edit_proposal" in open_now), form)
 
 
 def _form(code: str, **given: Any) -> AnswerCheckForm:

@@ -15,6 +15,7 @@ from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
 from records import buffering, carrying
+from records.aids import Aids, first_aids, record_aids, takes_clauses, with_aid_facts
 from records.commenting import offer_comments
 from records.forms import FORMS, folding
 from records.forms.comments import take_answers
@@ -31,6 +32,7 @@ from records.services.completeness import missing_fields, missing_labels
 from records.services.contradictions import contradictions
 from records.services.remarks import remarks, successor_grounds
 from records.stale import refuse
+from records.views.aids import ALONE, WHOLE, answer_aid_button, asked, is_aid_button, render_aids
 from records.views.base import chosen_url, records_of
 from records.views.closing import answer_closed
 
@@ -40,12 +42,15 @@ CLOSED = "この記録票は、現在編集できません。入力した内容�
 def edit_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """記録票の編集: 保存 writes the record and forgets what was buffered; a stale edit shows both versions."""
     try:
-        record = rules.find(records_of(kind), request.user, "edit_record", pk=pk)
+        rows = records_of(kind) if request.method == "POST" else with_aid_facts(records_of(kind))
+        record = rules.find(rows, request.user, "edit_record", pk=pk)
         if record.is_end:
             return go_to(request, "edit_end", kind=kind, pk=pk)
         return _save_record(request, kind, record) if request.method == "POST" else _show_editor(request, kind, record)
     except rules.NotPermitted as refusal:
         if request.method != "POST":
+            if asked(request) == ALONE:  # handed on since the editor was opened; the next autosave says so
+                return HttpResponse(status=204)
             raise
         return _closed(request, kind, pk, refusal)
 
@@ -60,7 +65,10 @@ def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
     for name, value in carried.items():
         setattr(record, name, value)  # previewed, like a buffer, until the user saves it
     offer_comments(form, record)
-    context = _context(kind, record, form, siblings, buffer, [])
+    if asked(request) == ALONE:
+        return render_aids(request, record_aids(request.user, form, record), record.proposal)
+    aids = record_aids(request.user, form, record) if asked(request) == WHOLE else first_aids(form, record, siblings)
+    context = _context(kind, record, form, siblings, buffer, [], aids)
     if source:
         context |= {"source": kind_of(source).label, "carried": [kind.label_of(name) for name in carried]}
     return render(request, "records/edit_record.html", context)
@@ -70,6 +78,8 @@ def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
     siblings = record.proposal.records()
     form = FORMS[kind.code](request.POST, instance=record, siblings=_beside(record, siblings))
     offer_comments(form, record)
+    if is_aid_button(request):
+        return answer_aid_button(request, record, form, form.input_names)
     stale: list[Difference] = []
     if form.is_valid():
         answers, given = take_answers(form), form.cleaned_data
@@ -90,7 +100,8 @@ def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
         else:
             buffering.forget(request.user, record)
             return _go_on(request, saved)
-    context = _context(kind, records_of(kind).get(pk=record.pk), form, siblings, None, stale)
+    record = with_aid_facts(records_of(kind)).get(pk=record.pk)
+    context = _context(kind, record, form, siblings, None, stale, record_aids(request.user, form, record))
     return answer_form(request, "records/edit_record.html", context, invalid=True)
 
 
@@ -132,6 +143,7 @@ def _context(
     siblings: list[RecordVersion],
     buffer: Any,
     stale: list[Difference],
+    aids: Aids,
 ) -> dict[str, Any]:
     """What the editor shows; `record` as it stands saved, which the form's checks have not touched."""
     sheet = preview(form, record)
@@ -151,6 +163,8 @@ def _context(
         ],
         "buffer": buffer,
         "differences": stale,
+        "aids": aids,
+        "takes_clauses": takes_clauses(record),
         **_sheet_context(form, record, sheet),
     }
 

@@ -20,6 +20,7 @@ from printing import output, sheets
 from printing.answering import answer_pdf
 from printing.models import SheetLayout
 from records import buffering
+from records.aids import Aids, paper_aids
 from records.commenting import offer_comments
 from records.errata import Erratum, paper_errata
 from records.forms import CorrectPaperForm, CreatePaperForm, PaperForm
@@ -36,6 +37,7 @@ from records.services.comments import answering_comments
 from records.services.paper_errata import correct_paper as correct
 from records.services.policies import takes_policies
 from records.states import SETTLED
+from records.views.aids import ALONE, WHOLE, answer_aid_button, asked, is_aid_button, render_aids
 from records.views.base import ProposalFormView, chosen_url
 from records.views.closing import answer_closed
 from web.editing import ActionView, ServiceFormView
@@ -118,6 +120,8 @@ def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:
         paper = rules.find(_papers(), request.user, "edit_paper", pk=pk)
     except rules.NotPermitted as refusal:
         if request.method != "POST":
+            if asked(request) == ALONE:  # handed on since the editor was opened; the next autosave says so
+                return HttpResponse(status=204)
             raise
         return _closed(request, pk, refusal)
     return _save_paper(request, paper) if request.method == "POST" else _show_editor(request, paper)
@@ -128,7 +132,10 @@ def _show_editor(request: HttpRequest, paper: Paper) -> HttpResponse:
     layout = _layout(paper)
     form = paper_form(paper, layout, buffering.as_form_data(buffer) if buffer else None)
     offer_comments(form, paper)
-    context = _context(paper, layout, form) | {"buffer": buffer, "differences": []}
+    if asked(request) == ALONE:
+        return render_aids(request, paper_aids(form, paper), paper.proposal)
+    aids = paper_aids(form, paper) if asked(request) == WHOLE else Aids(form)
+    context = _context(paper, layout, form) | {"buffer": buffer, "differences": [], "aids": aids}
     return render(request, "records/edit_paper.html", context)
 
 
@@ -136,6 +143,8 @@ def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
     layout = _layout(paper)
     form = paper_form(paper, layout, request.POST)
     offer_comments(form, paper)
+    if is_aid_button(request):
+        return answer_aid_button(request, paper, form, form.fields)
     stale: list[Difference] = []
     if form.is_valid():
         answers = take_answers(form)
@@ -150,7 +159,7 @@ def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
             buffering.forget(request.user, paper)
             messages.success(request, "資料を保存しました。")
             return go_to(request, chosen_url(request, paper.proposal) or reverse("edit_paper", args=[paper.pk]))
-    context = _context(paper, layout, form) | {"buffer": None, "differences": stale}
+    context = _context(paper, layout, form) | {"buffer": None, "differences": stale, "aids": paper_aids(form, paper)}
     return answer_form(request, "records/edit_paper.html", context, invalid=True)
 
 

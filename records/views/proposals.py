@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from history import changes
 from organization import rules
-from records import buffering, mentions, procedures
+from records import buffering, clauses, mentions, procedures
 from records.forms import AddRecordsForm, CopyProposalForm, CreateProposalForm, EditProposalForm
 from records.inquiring import of_file
 from records.kinds import kind_of
@@ -35,7 +35,9 @@ EARLIER = 5
 def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     """案件: its state, its sheets, and what may be done next."""
     today = timezone.localdate()
-    rows = with_marks(PROPOSALS.with_kinds().annotate(self_approver=self_approver()), today)
+    rows = with_marks(
+        PROPOSALS.with_kinds().annotate(self_approver=self_approver(), clauses_id=clauses.attached("pk")), today
+    )
     proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
     records = proposal.records()
     rights = open_actions(request.user, proposal, records)

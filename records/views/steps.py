@@ -19,6 +19,7 @@ from history.errors import DomainError
 from organization import rules
 from organization.models import User
 from records import buffering
+from records.checks.places import by_place
 from records.checks.running import Checks, check_file
 from records.commenting import as_reason, take_typed_reason
 from records.comparing import Compared, compared, mended
@@ -224,6 +225,7 @@ def _take_step(request: HttpRequest, page: StepPage, row: Any, proposal: Proposa
         context["late"], context["self_approver"] = late, self_approver_of(proposal)
         context["approves_own"] = page.action == "approve_proposal" and was_requested_by(proposal, request.user)
         context["checks"] = checks = check_file(proposal)
+        context["places"] = by_place(checks) if page.action in HANDING_ON else []
         if page.refuses and request.GET.get("copy") == "checks":
             form.initial["reason"] = "\n".join(filter(None, [initial["reason"], _open_warnings(checks)]))
         if not page.refuses:

@@ -8,6 +8,7 @@ import "./guard.js";
 import "./retry.js";
 import "./dates.js";
 import "./autosave.js";
+import "./aids.js";
 import "./buffer.js";
 import "./paper.js";
 import "./pick.js";

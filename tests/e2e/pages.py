@@ -209,6 +209,7 @@ EXCUSED = {
     "repeat_request": "answers a POST with the form of receive_request: tests/disclosures/test_receive_page.py",
     "edit_requester": "answers a POST; its form stands on the page of a look: tests/disclosures/test_requester_page.py",
     "identify_person": "answers a POST with the page of the referral: tests/disclosures/test_identify_person.py",
+    "remove_clauses": "answers a POST and leads to the editor",
     "print_erasure": "a PDF",
     "draw_up_disposal": "answers a POST and leads to the list",
     "refresh_disposal": "answers a POST and leads to the list",
@@ -407,6 +408,7 @@ def drafts():
         *[Page(name, "shuno-tanto", [draft.proposal_id]) for name in of_the_file],
         Page("submit_proposal", "shuno-kacho", [draft.proposal_id]),
         Page("edit_record", "shuno-tanto", [LINKAGE, draft.pk]),
+        Page("attach_clauses", "shuno-tanto", [LINKAGE, draft.pk]),
         Page("edit_record", "shien-tanto", [OUT_OF_PURPOSE, use_draft().pk]),
         *[Page("edit_record", "shuno-tanto", [kind, sheet_draft(kind).pk]) for kind in (OUTSOURCING, PROVISION)],
     ]

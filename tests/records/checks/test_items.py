@@ -117,3 +117,18 @@ def test_an_item_bears_its_marks(item, marks):
 def test_a_bracket_says_what_is_written_into_free_text():
     told, untold = split_items("日誌（連絡帳記載内容）、備考")
     assert (told.is_explained, untold.is_explained) == (True, False)
+
+
+def test_a_word_for_none_is_no_item():
+    for text in [
+        "なし",
+        "無し。",
+        "特になし",
+        "（該当なし）",
+        "なし（送信のみ）",
+        "受領する情報はありません",
+        "―",
+        "・ナシ",
+    ]:
+        assert read_items(text).all == [], text
+    assert texts(split_items("口座の有無、みなし世帯、なし、無職")) == ["口座の有無", "みなし世帯", "無職"]

@@ -12,7 +12,7 @@ from records.services import papers
 from records.services.papers import PaperEntry
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
-from tests.records.factories import OUTSOURCING_VALUES, change_of, decided, draft, edited, the_record
+from tests.records.factories import OUTSOURCING_VALUES, change_of, decided, draft, edited, migrated, the_record
 from tests.records.paper_factories import layout, paper_draft, paper_with_layouts
 from tests.wards import shared
 
@@ -118,6 +118,7 @@ def test_a_question_is_a_warning_with_words_of_the_minutes(code):
 
 def test_the_messages_are_those_of_the_list():
     named = {"項目": "{項目}", "箇所": "{箇所}", "受信": "受信項目があるのに受信方法がありません。"}
+    named |= {"範囲": "{範囲}", "検証": "{検証}"}
     assert {code: RULES[code].message.format(**named) for code in TELLING} == MESSAGES
 
 
@@ -132,14 +133,12 @@ MESSAGES = {
     "K6": "データが失われた場合の復旧方法、見込み時間、代替手段を記入してください。",
     "K7": "配慮を要する項目（{項目}）があります。閲覧者の限定など、他の項目と異なる取扱いを記入してください。"
     "自由記載欄は記載内容も示してください。",
-    "K8": "今回の手続の範囲と承認済みの範囲（審議会の日付・諮問番号）を分け、"
-    "契約方法と期間（単年度／複数年）を記入してください。",
+    "K8": "{範囲}契約方法と期間（単年度／複数年）を記入してください。",
     "K9": "執務場所、職員と従事者の人数の変化、業務責任者（常駐の有無）、指示の経路、"
     "苦情・繁忙期の体制を記入してください。",
     "K10": "選定条件（プライバシーマーク等）、誓約書、再委託の可否、契約終了後・受託者交代後の守秘義務と"
     "返還・廃棄を記入し、特記事項を添付してください。",
-    "K11": "根拠は「義務」ですか「できる規定」ですか。区が行う理由と、前回承認分の検証結果"
-    "（事故・苦情・ログ点検・従事者の交代）を記入してください。",
+    "K11": "根拠は「義務」ですか「できる規定」ですか。区が行う理由{検証}を記入してください。",
     "K12": "未確定の事項（{箇所}）があります。確定の時期と、審議会への追加報告の要否を記入してください。",
 }
 
@@ -211,7 +210,16 @@ def test_a_change_is_asked_what_was_approved_and_how_it_went():
     asked = found(proposal)
     assert "承認済みの範囲" in asked["K8"].finding.parts
     assert "前回承認分の検証" in asked["K11"].finding.parts
-    assert "前回承認分の検証" not in found(draft(OUTSOURCING))["K11"].finding.parts
+    assert "承認済みの範囲（審議会の日付・諮問番号）を分け、契約方法" in asked["K8"].words
+    assert "理由と、前回承認分の検証結果（事故・苦情・ログ点検・従事者の交代）を記入" in asked["K11"].words
+    new = found(draft(OUTSOURCING))
+    assert "前回承認分の検証" not in new["K11"].finding.parts
+    assert "承認" not in new["K8"].words + new["K11"].words
+
+
+def test_a_change_of_what_no_council_was_asked_about_cites_no_consultation():
+    proposal = change_of(the_record(migrated(OUTSOURCING)), **OUTSOURCING_VALUES)
+    assert "承認済みの範囲" not in found(proposal)["K8"].finding.parts
 
 
 def test_a_use_within_the_ward_is_asked_for_persons_alone():

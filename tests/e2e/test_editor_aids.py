@@ -1,0 +1,28 @@
+"""A clerk takes an example and follows a check, with scripts and without."""
+
+import pytest
+from playwright.sync_api import expect
+
+from records.kinds import OUTSOURCING
+from tests.e2e.drafts import sheet_draft
+from tests.e2e.filing import field, fill
+
+pytestmark = pytest.mark.sweep
+
+
+@pytest.mark.parametrize("scripts", [True, False])
+def test_an_example_is_added_and_a_check_goes_when_it_is_written(ward, scripts):
+    page = ward.window("shuno-tanto", java_script_enabled=scripts)
+    page.goto(f"/records/outsourcing/{sheet_draft(OUTSOURCING).pk}/edit/")
+    expect(page.locator("#notes_volume")).to_contain_text("人数または件数")
+    fill(page, {"委託理由": "書きかけの理由。", "件数・人数": "約300件"})
+    examples = page.locator("#examples_purpose")
+    if not scripts:
+        examples.get_by_role("button", name="文例を表示").click()
+    expect(page.locator("#notes_volume")).to_be_hidden()
+    examples.locator("summary").click()
+    text = examples.locator("blockquote").first.text_content()
+    examples.get_by_role("button", name="この文を追加").first.click()
+    expect(field(page, "委託理由")).to_have_value(f"書きかけの理由。\n{text}")
+    page.locator("#aids-index").get_by_role("link", name="契約方法").click()
+    expect(field(page, "契約方法")).to_be_focused()

@@ -1,0 +1,173 @@
+"""The editors say beside each field what to write there, and offer what similar records say."""
+
+import re
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from organization.models import Role
+from records.checks.places import notes
+from records.checks.running import check_file
+from records.forms import FORMS
+from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
+from records.models import Attachment, EditBuffer
+from records.services import checks, steps
+from tests.files.conftest import pdf
+from tests.organization.factories import person
+from tests.records.factories import (
+    OUTSOURCING_VALUES,
+    accepted,
+    decided,
+    draft,
+    edited,
+    submitted,
+    the_record,
+)
+from tests.records.paper_factories import TEXTS, paper_draft
+from tests.wards import shared
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+TYPED = OUTSOURCING_VALUES | {"lock": 1}
+MEASURES = (
+    "従事者は病歴を閲覧する。操作ログを毎月、業務実績と突合する。データは30日で消去する。4時間以内に復旧し、紙で代替する。"
+    "プライバシーマークを条件とし、誓約書を求める。再委託は認めない。終了後も守秘義務を負い、返還する。特記事項を付す。"
+)
+
+_rows, record = shared(lambda: the_record(draft(OUTSOURCING)))
+
+
+@pytest.fixture
+def clerk(record, client):
+    user = person(Role.CLERK, record.proposal.department)
+    client.force_login(user)
+    return user
+
+
+def address(name, record):
+    return reverse(name, args=[kind_of(record), record.pk])
+
+
+def after(client, url, data=None):
+    """The page that a POST leads to."""
+    return client.get(client.post(url, data)["Location"])
+
+
+def beside(page, name):
+    """What stands in the place of a field's notes."""
+    return re.search(rf'id="notes_{name}" data-aid>\s*(<ul.*?</ul>)?', page.text, re.S)[1] or ""
+
+
+def test_the_checks_stand_at_their_fields_and_follow_what_is_typed(client, clerk, record):
+    editor = address("edit_record", record)
+    page = client.get(editor)
+    assert "誓約書" in beside(page, "protection")
+    assert "執務場所" in beside(page, "work")
+    assert "契約方法を記入" in beside(page, "contract_method")
+    assert 'href="#id_volume"' in page.text
+    typed = {"protection": MEASURES, "activity_number": "13-", "contract_from": "R5.4.1", "period_to": "あした？"}
+    client.post(address("autosave_record", record), TYPED | typed)
+    checks.answer_check(record.proposal, rule="K9", reason="郵送のみのため", lock=0, actor=clerk)
+    for query in ("alone", "whole"):
+        page = client.get(editor, {"aids": query})
+        assert (beside(page, "protection"), beside(page, "work")) == ("", "")
+        assert "業務登録が選択されていません" in beside(page, "activity_number")
+    steps.request_approval(record.proposal, actor=clerk)
+    assert client.get(editor, {"aids": "alone"}).status_code == 204
+
+
+def test_a_paper_has_them_too(client, clerk, record):
+    paper = paper_draft(draft(department=record.proposal.department))
+    editor = reverse("edit_paper", args=[paper.pk])
+    assert "保存期間と消去" in beside(client.get(editor, {"aids": "alone"}), "text_protection")
+    typed = {f"text_{key}": text for key, text in TEXTS.items()}
+    typed["text_protection"] += "\n(2) 30日で消去する。"
+    page = after(client, editor, typed | {"lock": paper.lock, "aids": ""})
+    assert "保存期間と消去" not in beside(page, "text_protection")
+    assert "人数または件数" in beside(page, "text_outline")
+
+
+@pytest.mark.parametrize(
+    ("kind", "values"),
+    [
+        (OUTSOURCING, {"items": "病歴", "media": "クラウド", "partner_name": "未定", "responsible": "別の課長"}),
+        (LINKAGE, {"provided_items": "病歴"}),
+        (PROVISION, {"items": "病歴"}),
+        (OUT_OF_PURPOSE, {}),
+    ],
+    ids=["outsourcing", "linkage", "provision", "use"],
+)
+def test_every_question_is_settled_in_the_field_that_it_names_without_a_paper(kind, values):
+    record = the_record(draft(kind, **values))
+    prose = (
+        f"{MEASURES}対象は約300人。専用回線で毎日送受信し、終端を責任分界点とする。執務室に従事者5名と業務責任者を置く。"
+        "指示の経路は一つとし、苦情と繁忙期に備える。委託先は2月に確定し、審議会に報告する。"
+    )
+    document = {"issued_by": "", "number": "", "dated": "", "subject": "通知", "article": "", "force": "duty"}
+    answers = {
+        "volume": "約300人",
+        "contract_method": "入札",
+        "contract_from": "R4.4.1",
+        "ground_documents": [document],
+    }
+    found = check_file(record.proposal)
+    named = {one.rule.code: {note.field for note in notes(one, found.reading)} for one in found.found}
+    assert all(fields and fields <= {*FORMS[kind.code](instance=record).fields, "clauses"} for fields in named.values())
+    fields = set().union(*(fields for code, fields in named.items() if code.startswith("K"))) - {"clauses"}
+    ends = {"contract_to": "R5.3.31"} if kind is OUTSOURCING else {}
+    edited(record, **{name: answers.get(name, prose) for name in fields}, **ends)
+    assert [one.rule.code for one in check_file(record.proposal).found if one.rule.code.startswith("K")] == []
+
+
+def test_nothing_received_asks_for_no_way_of_receiving():
+    (route,) = [one for one in check_file(draft(received_items="なし")).found if one.rule.code == "K4"]
+    assert "受信の方法" not in route.finding.parts
+
+
+def test_the_request_for_approval_links_to_the_fields(client, clerk, record):
+    page = client.get(reverse("request_approval", args=[record.proposal_id]))
+    links = {place.url: [one.rule.code for one in results] for place, results in page.context["places"]}
+    assert links[f"{address('edit_record', record)}#id_protection"] == ["K1", "K2", "K10"]
+    assert all(f'href="{url}"' in page.text for url in links)
+
+
+def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, clerk, record):
+    editor, url = address("edit_record", record), address("attach_clauses", record)
+    assert client.post(editor, TYPED | {"protection": "契約で定める。", "then": url})["Location"] == url
+    assert "特記事項を添付してください" in beside(client.get(editor), "clauses")
+    assert client.post(url, {"upload": SimpleUploadedFile("a.pdf", b"no PDF")}).status_code == 422
+    assert not Attachment.objects.exists()
+    for _ in range(2):
+        page = after(client, url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())})
+    attachment = Attachment.objects.get()
+    assert beside(page, "clauses") == beside(client.get(editor, {"aids": "alone"}), "clauses") == ""
+    for name in ("view_proposal", "request_approval"):
+        assert attachment.get_absolute_url() in client.get(reverse(name, args=[record.proposal_id])).text
+    assert "特記事項の添付" in client.get(reverse("proposal_history", args=[record.proposal_id])).text
+    assert beside(after(client, address("remove_clauses", record)), "clauses")
+    steps.request_approval(record.proposal, actor=clerk)
+    assert client.post(url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())}).status_code == 403
+
+
+def test_examples_come_from_similar_accepted_records_that_the_user_may_see(client, clerk, record):
+    def outsourcing(state, purpose, **values):
+        return the_record(state(OUTSOURCING, purpose=purpose, **values))
+
+    near = outsourcing(decided, "近い<理由>", protection="練馬区個人情報保護条例第13条による。")
+    outsourcing(decided, "やや近い理由", subject="自動車の運行委託", activity_name="車両管理に関する業務")
+    outsourcing(decided, "遠い理由", subject="給食の調理委託", activity_name="学校給食に関する業務")
+    outsourcing(submitted, "未受理の理由", department=record.proposal.department)
+    hidden = outsourcing(accepted, "他課の審議前の理由")
+    editor = address("edit_record", record)
+    page = after(client, editor, TYPED | {"purpose": "書きかけ", "aids": "purpose"})
+    offered = {name: [one.text for one in found] for name, found in page.context["aids"].examples.items()}
+    assert offered == {"purpose": ["近い<理由>", "やや近い理由"], "work": [], "protection": []}
+    assert "近い&lt;理由&gt;" in page.text
+
+    answer = client.post(editor, TYPED | {"purpose": "書きかけ", "example": f"purpose:{near.pk}"})
+    assert answer["Location"] == f"{editor}?aids=whole#id_purpose"
+    assert EditBuffer.objects.get().data["purpose"] == ["書きかけ\n近い<理由>"]
+    for example in (f"purpose:{hidden.pk}", "purpose:x", f"contract_number:{near.pk}", ":"):
+        page = after(client, editor, TYPED | {"purpose": "書きかけ", "example": example})
+        assert page.context["form"]["purpose"].value() == "書きかけ"
+    assert the_record(record.proposal).purpose == OUTSOURCING_VALUES["purpose"]

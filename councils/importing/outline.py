@@ -210,7 +210,8 @@ class _Outline:
         if role == Role.OFFICIALS and self.section in (Role.ITEM, Role.UTTERANCE):
             return bool(heading.rest) and not line.text.startswith(("（", "(")) and not is_prose(heading.rest)
         if role == Role.LEFT_OUT and self.section in PEOPLE:
-            return not attendees.has_label(line.text) or "電話" in line.text
+            is_in_charge = re.fullmatch(r"[^、，,長]*[課室係]", heading.rest.strip())  # a department, and nobody of it
+            return not attendees.has_label(line.text) or "電話" in line.text or bool(is_in_charge)
         return role not in self.seen or role not in (Role.PLACE, Role.OBSERVERS)
 
     def _open(self, at: int, line: Line, heading: Heading) -> None:

@@ -53,6 +53,7 @@ class Understood:
     labels: list[str] = field(default_factory=list)
     sources: dict[str, Source] = field(default_factory=dict)
     examples: dict[str, list[str]] = field(default_factory=dict)
+    paragraphs: list[str] = field(default_factory=list)  # outside a 単票's table, as a question quotes them
     omitted: list[Omitted] = field(default_factory=list)
     sheets: list[str] = field(default_factory=list)
     headers: list[str] = field(default_factory=list)
@@ -201,6 +202,7 @@ def _asides(found: Understood, layout: Layout, blocks: list[Block], headings: He
             found.omitted += [Omitted(place, why, f"{aside.kind}「{text}」")] * (aside.kind != AsideKind.RUBY)
         elif aside.kind in (AsideKind.PARAGRAPH, AsideKind.TEXT_BOX) and len(records) == 1:
             paragraphs.append(aside.text)
+            found.paragraphs.append(text)
         else:
             _ask_about(found, layout, aside, place, text)
     if paragraphs:

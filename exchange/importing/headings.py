@@ -69,7 +69,7 @@ class Headings:
         labels = defaultdict(set)
         for key, (label, _) in self.known.items():
             labels[gist(key)].add(label)
-        self.alike = {key: same.pop() for key, same in labels.items() if len(same) == 1 and len(key) > 1}
+        self.alike = {key: same.pop() for key, same in labels.items() if len(same) == 1 and key}
         self._nearest = cache(self._find_nearest)  # a header may stand again on each printed page
         self.chosen = {name_key(heading): label for heading, label in chosen.items()}
 

@@ -57,8 +57,7 @@ def column_questions(found: Understood, options: Options) -> list[Question]:
         if is_open(source) and found.examples[heading] and heading != OUTSIDE
     ]
     if OUTSIDE in found.sources and is_open(found.sources[OUTSIDE]):
-        lines = dict.fromkeys(line for one in found.records for line in one.cells.get(OUTSIDE, "").splitlines())
-        quoted = "".join(f"「{' '.join(line.split())[:80]}」" for line in list(lines)[:10])
+        quoted = "".join(f"「{text}」" for text in list(dict.fromkeys(found.paragraphs))[:10])
         asked.append(Question(OUTSIDE, f"{OUTSIDE}{quoted}は取り込みません。"))
     return [question for question in asked if not options.accepts(question)]
 

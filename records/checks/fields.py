@@ -18,7 +18,7 @@ _SUBJECTS = (
     ("個人番号を含む|情報提供等記録", "number_data"),
     ("根拠|類型", "grounds"),
     ("適用日", "applied_on"),
-    ("提供側|提供する課|提供課", "providing_department"),
+    ("させる|提供する課|提供課", "providing_department"),
     ("期間の末日", "period_to"),
     ("期間の末日", "linked_until"),
     ("廃止", "activity_number"),

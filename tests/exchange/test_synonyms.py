@@ -1,9 +1,14 @@
 """Headings in other municipalities' words; no database is needed."""
 
+import io
+
+import docx
 import pytest
 
 from exchange import registers
+from exchange.importing import report
 from exchange.importing.headings import Headings
+from exchange.options import Options
 from tests.exchange.test_reading import NAME, book, cells, text, understood
 
 
@@ -22,6 +27,9 @@ from tests.exchange.test_reading import NAME, book, cells, text, understood
         ("registry", "事業の名称", "業務の名称"),
         ("registry", "事務担当部署", "所管課"),
         ("registry", "要配慮個人情報の有無", "要注意情報"),
+        ("out_of_purpose_uses", "保有課の事務の名称", "目的外利用させる業務の名称"),
+        ("out_of_purpose_uses", "利用する事務の名称", "目的外利用する業務の名称"),
+        ("departments", "課等名", "課"),
         ("yearly_figures", "個人情報取扱事務登録件数", "業務の登録数"),
     ],
 )
@@ -47,3 +55,16 @@ def test_a_heading_within_an_item_of_a_form_has_its_value_beneath():
 def test_a_vague_heading_is_told_by_its_values(value, aside):
     file = text(["種別", "内容", "原因", "所管", "対象"], ["誤送付", "送付", "確認不足", "収納課", value], joint="\t")
     assert list(understood(file, code="incidents").left_aside) == aside
+
+
+def test_each_paragraph_outside_a_form_is_quoted():
+    document = docx.Document()
+    document.add_paragraph("様式第1号（第3条関係）")
+    table = document.add_table(2, 2)
+    for row, texts in zip(table.rows, (("事務の名称", "見本助成"), ("所管課", "収納課")), strict=True):
+        row.cells[0].text, row.cells[1].text = texts
+    for words in ("助成は、年に1回とする。", "病歴も記録する。"):
+        document.add_paragraph(words)
+    document.save(out := io.BytesIO())
+    [question] = report.column_questions(understood(("a.docx", out.getvalue())), Options())
+    assert question.message == "表の外の文「助成は、年に1回とする。」「病歴も記録する。」は取り込みません。"

@@ -99,8 +99,12 @@ class Headings:
                 return self.known[key]
         if keys[-1] in _SERIALS:
             return "", SERIAL
-        label = next(filter(None, (self.alike.get(gist(key)) for key in tried if len(key) < _LONGEST_ALIKE)), "")
+        label = next(filter(None, (self._find_alike(key) for key in tried if len(key) < _LONGEST_ALIKE)), "")
         return label, ALIKE if label else ASIDE
+
+    def _find_alike(self, key: str) -> str:
+        named = self.known.get(key.removesuffix("名称").removesuffix("名"))
+        return named[0] if named else self.alike.get(gist(key), "")
 
     def label_by_values(self, texts: Sequence[str]) -> str:
         """The register's heading for a column without one, where its values leave no doubt, as years do."""

@@ -55,7 +55,7 @@ def last_inspected_on(day: date) -> Subquery:
 
 def inspection_due_on(day: date) -> Coalesce:
     """A year after the last visit, else after the migration or the start."""
-    over = Subquery(_begun().order_by("-valid_from").values("valid_to")[:1])
+    over = Subquery(_begun().order_by("-valid_from", "-pk").values("valid_to")[:1])
     first_due = Case(
         When(proposal__migrated_on__isnull=False, then=YearAfter(Greatest("valid_from", "proposal__migrated_on"))),
         # A contract for one fiscal year is inspected while it runs.
@@ -70,7 +70,7 @@ def _begun() -> Any:
 
 def _of_first_version(day: Any) -> Subquery:
     """Only the first version can be a migrated one."""
-    return Subquery(_begun().order_by("valid_from").values(day=day)[:1], output_field=DateField())
+    return Subquery(_begun().order_by("valid_from", "pk").values(day=day)[:1], output_field=DateField())
 
 
 def next_inspections(records: Any, day: date) -> list[Inspection]:

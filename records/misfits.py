@@ -75,7 +75,7 @@ class RecordRule(Rule):
 
 def _not_over(day: date) -> Q:
     """In force on `day` or later."""
-    return Q(valid_from__isnull=False) & (Q(valid_to=None) | Q(valid_to__gt=day))
+    return Q(valid_from__isnull=False, is_superseded=False) & (Q(valid_to=None) | Q(valid_to__gt=day))
 
 
 def _is_inherited(misfit: Misfit) -> bool:
@@ -173,7 +173,7 @@ class MissingCertificates(RecordRule):
         # What had long been over when the Act began is not raked up.
         since = min(CRITERIA_CLOSED or day, day - timedelta(days=365))
         over: QuerySet = self.model.objects.filter(
-            valid_to__gt=since, valid_to__lte=day, return_certificate_on__start=""
+            valid_to__gt=since, valid_to__lte=day, return_certificate_on__start="", is_superseded=False
         )
         return over.filter(~Exists(self._next().filter(same)))
 
@@ -198,7 +198,10 @@ class MissingCertificates(RecordRule):
             yield misfit
 
     def _next(self) -> QuerySet:
-        return self.followers().filter(valid_from__isnull=False)
+        """The version that is in force after a row; a superseded one in between is skipped."""
+        follows = Q(replaces=OuterRef("pk")) | Q(replaces__is_superseded=True, valid_from=OuterRef("valid_to"))
+        versions: QuerySet = self.model.objects.filter(outsourcing=OuterRef("outsourcing"), is_superseded=False)
+        return versions.filter(follows, valid_from__isnull=False).order_by()
 
 
 register(MissingCertificates, OUTSOURCING)

@@ -31,7 +31,7 @@ def standing(kind: RecordKind, state: str, day: date) -> QuerySet:
     """
     if state not in STATES:
         return kind.model.objects.as_of(day)
-    begun = kind.model.objects.filter(valid_from__lte=day)
+    begun = kind.model.objects.filter(valid_from__lte=day, is_superseded=False)
     same = {kind.identity: OuterRef(kind.identity)}
     last = begun.filter(~Exists(begun.filter(**same, valid_from__gt=OuterRef("valid_from"))))
     return last.filter(valid_to__lte=day) if state == "ended" else last

@@ -206,7 +206,7 @@ def earlier_versions(record: RecordVersion) -> QuerySet:
     """All versions of the same record that were in force, newest first."""
     kind = kind_of(record)
     same = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
-    return same.filter(valid_from__isnull=False).order_by("-valid_from", "-pk")
+    return same.filter(valid_from__isnull=False, is_superseded=False).order_by("-valid_from", "-pk")
 
 
 def trail_subjects(proposal: Proposal) -> dict[Model, str]:

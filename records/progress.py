@@ -18,6 +18,7 @@ from records.presenting import Card
 from records.services import contracts
 from records.services.authorship import edited_since_return, is_own_work
 from records.services.completeness import missing_fields
+from records.services.revisions import UNTOUCHED, is_untouched
 from records.services.settling import awaiting_provider, open_records
 from records.services.steps import is_revisable
 from records.states import FINAL, RESULTS, Route, Status
@@ -71,7 +72,7 @@ def after_saving(user: User, record: RecordVersion) -> str:
     records = proposal.records()
     commented = {comment.record for comment in _open_comments(proposal)}
     later = records[records.index(record) + 1 :]
-    unfinished = [one for one in later if one in commented or missing_fields(one)]
+    unfinished = [one for one in later if one in commented or missing_fields(one) or is_untouched(one)]
     if unfinished := unfinished or [one for one in records if missing_fields(one)]:
         return editor_url(unfinished[0])
     actions = open_actions(user, proposal, records)
@@ -143,7 +144,7 @@ class Progress:
             yield Step("記録票の入力", done=True, note=f"{len(self.cards)}枚")
         elif len(self.cards) <= _MOST_SHEETS:
             yield from (self._sheet(card, f"{card.kind.label}の入力") for card in self.cards)
-        elif unfinished := [card for card in self.cards if card.missing or card.record in self.unsaved]:
+        elif unfinished := [card for card in self.cards if not self._sheet(card, "").done]:
             yield self._sheet(unfinished[0], f"記録票の入力（{len(self.cards)}枚中、残り{len(unfinished)}枚）")
         else:
             yield Step("記録票の入力", done=True, note=f"{len(self.cards)}枚")
@@ -154,6 +155,8 @@ class Progress:
             note = f"{name}に未保存の入力があります。"
         elif card.missing:
             note = f"{name}の未入力：{'、'.join(card.missing)}"
+        elif is_untouched(card.record):
+            note = f"{name}は、{UNTOUCHED}"
         else:
             return Step(title, done=True, note=name)
         return Step(title, note=note, button=Button("記録票を入力", editor_url(card.record)) if self.may_edit else None)

@@ -16,9 +16,11 @@ from records.models import (
     InquiryState,
     OutOfPurposeUseVersion,
     Proposal,
+    RenewalBatch,
     SheetStatus,
     SurveySheet,
 )
+from records.models.renewals import OPEN
 from records.services import activity_transfers as transfers
 from records.states import SETTLED, UNDECIDED, Status
 
@@ -73,6 +75,7 @@ def register_shares() -> None:
         _share("department", "回答中の状況調査票", _open_surveys, "view_surveysheet", needs_successor=True),
         _share("department", "提出した状況調査票", _answered_surveys, "view_surveysheet"),
     )
+    reassignment.register(RenewalBatch, _share("department", "手続中の年度更新", _open_renewals, "view_renewalbatch"))
     reassignment.register_open_work(OpenWork("下書きの案件", _drafts, "view_proposal", str))
     reassignment.register_open_work(OpenWork("一時保存中の入力", _buffers, "", str))
 
@@ -117,6 +120,10 @@ def _open_surveys(departments: Collection[int], on: date) -> QuerySet:
 def _answered_surveys(departments: Collection[int], on: date) -> QuerySet:
     sheets = SurveySheet.objects.filter(department__in=departments).exclude(status=SheetStatus.DRAFT)
     return sheets.select_related("survey", "department__parent").order_by("pk")
+
+
+def _open_renewals(departments: Collection[int], on: date) -> QuerySet:
+    return RenewalBatch.objects.filter(department__in=departments, status__in=OPEN).order_by("pk")
 
 
 def _drafts(people: Collection[int], departments: Collection[int]) -> QuerySet:

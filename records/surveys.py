@@ -96,7 +96,7 @@ def due_records(year: int) -> list[Due]:
 def _meanwhile(year: int) -> Q:
     """In force on some day of the fiscal year."""
     first, after = fiscal_year.first_day(year), fiscal_year.last_day(year) + timedelta(days=1)
-    return Q(valid_from__lt=after) & (Q(valid_to__isnull=True) | Q(valid_to__gt=first))
+    return Q(valid_from__lt=after, is_superseded=False) & (Q(valid_to__isnull=True) | Q(valid_to__gt=first))
 
 
 def _due(versions: list[SurveyedVersion]) -> Due:

@@ -4,6 +4,7 @@ Proposals to be accepted count down to a meeting, so `councils.tasks` declares t
 """
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
@@ -14,12 +15,14 @@ from django.utils.text import Truncator
 
 from common.wareki import format_date
 from organization import rules
-from organization.models import Role
-from records import models
+from organization.models import Department, Role
+from organization.models.departments import heir_for
+from records import models, yearly_contracts
 from records.inquiring import questions
 from records.inspections import Inspection, next_inspections
-from records.kinds import KINDS, RecordKind
+from records.kinds import KINDS, OUTSOURCING, RecordKind
 from records.models import Confirmation, Inquiry, Proposal, SheetStatus, Survey, SurveySheet, SurveyStatus
+from records.models.renewals import BatchStatus, table_url
 from records.registrations import awaits_department
 from records.services.completing import incomplete_proposals
 from records.services.endings import ending, reminder_days
@@ -180,6 +183,12 @@ class Endings(TaskSource):
     def rows(self) -> QuerySet:
         return ending(self.kind, self.day, self._within())
 
+    def own_rows(self) -> QuerySet:
+        """A department answers for its yearly contracts in one table, which is one task."""
+        rows = super().own_rows()
+        is_renewed = self.kind is OUTSOURCING and self.counted_in
+        return rows.exclude(yearly_contracts.runs_out_for_renewal(self.day)) if is_renewed else rows
+
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(rows.defer("purpose", *self.kind.long_texts))
 
@@ -210,6 +219,61 @@ class WatchedEndings(Endings):
 for _kind in KINDS.values():
     register(Endings, kind=_kind, counted_in=_kind.list_page)
     register(WatchedEndings, kind=_kind)
+
+
+@dataclass(frozen=True)
+class DueContracts:
+    """Those of one department, the earliest first, and the batch in which it marks them."""
+
+    department: Department
+    contracts: list[yearly_contracts.Contract]
+    batch: models.RenewalBatch | None
+
+    @property
+    def last_day(self) -> date:
+        return self.contracts[0].last_day
+
+    def get_absolute_url(self) -> str:
+        return table_url(self.department)
+
+
+@register
+class ContractsToRenew(TaskSource):
+    """One task for each department, however many contracts it has."""
+
+    code, title, order = "renewals", "期間が満了する契約", 149
+    actions, counted_in = ("renew_contracts",), "outsourcing_list"
+    name, due, day_label, button = "年度更新（{row.department.name}）", "last_day", "期限", "入力"
+    is_computed, calendar = True, Calendar("renewals", "契約の年度更新", 139)
+
+    def rows(self) -> QuerySet:
+        return yearly_contracts.candidates(self.day)
+
+    def read(self, rows: QuerySet) -> list[DueContracts]:
+        heirs: dict[Department, Department] = {}
+        found: dict[Department, list[yearly_contracts.Contract]] = {}
+        for contract in yearly_contracts.due(rows.defer("purpose", *OUTSOURCING.long_texts), self.day):
+            if (owner := contract.record.owner) not in heirs:
+                heirs[owner] = heir_for(self.user, owner, self.day)
+            found.setdefault(heirs[owner], []).append(contract)
+        items = [DueContracts(one, its, yearly_contracts.open_batch(one, self.day)) for one, its in found.items()]
+        return [item for item in items if not item.batch or item.batch.status == BatchStatus.DRAFT]
+
+    def key(self, item: DueContracts) -> int:
+        return item.contracts[0].record.pk
+
+    def task(self, row: DueContracts) -> Task:
+        state = row.batch.shown_state if row.batch else ("waiting", "未入力")
+        detail = f"外部委託{len(row.contracts)}件　{format_date(row.last_day)}まで"
+        return self.line(row, detail=detail, state=state)
+
+
+@register
+class RenewalsToApprove(TaskSource):
+    code, title, order = "renewals_to_approve", "承認待ちの年度更新", 64
+    actions, counted_in = ("approve_renewal",), "outsourcing_list"
+    detail, button, related, can_return = "{row.department.full_name}", "確認", ["department__parent"], True
+    queryset = models.RenewalBatch.objects.filter(status=BatchStatus.AWAITING_HEAD)
 
 
 @register

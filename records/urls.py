@@ -25,6 +25,7 @@ from records.views import (
     record_ends,
     records,
     registrations,
+    renewals,
     reversals,
     steps,
     successions,
@@ -157,6 +158,15 @@ urlpatterns = [
         _undo("contract", reversals.UndoContractView, "undo_contract"),
         _undo("complete", reversals.UndoCompletionView, "undo_completion"),
         _undo("migrate", reversals.UndoMigrationView, "undo_migration"),
+    ),
+    *in_menu(
+        "outsourcing_list",
+        path("renewals/", renewals.RenewContractsView.as_view(), name="renew_contracts"),
+        path("renewals/<int:pk>/", renewals.view_renewalbatch, name="view_renewalbatch"),
+        path("renewals/<int:pk>/approve/", renewals.ApproveRenewalView.as_view(), name="approve_renewal"),
+        path("renewals/<int:pk>/return/", renewals.ReturnRenewalView.as_view(), name="return_renewal"),
+        path("renewals/<int:pk>/withdraw/", renewals.WithdrawRenewalView.as_view(), name="withdraw_renewal"),
+        path("renewals/<int:pk>/undo/", renewals.UndoRenewalView.as_view(), name="undo_renewal"),
     ),
     path("flows/", flows.FlowMapView.as_view(), name="flow_map"),
     *in_menu(

@@ -107,7 +107,7 @@ class Versioned:
             identity = self._identity_of(row)
             if not self.has_decided(row):
                 drafts[row.pk] = self._shown(row, day)
-            elif identity not in chosen or precedence(row, day) > precedence(chosen[identity], day):
+            elif identity not in chosen or precedence(row, day) >= precedence(chosen[identity], day):
                 chosen[identity] = row
         return {pk: self._shown(row, day) for pk, row in chosen.items()}, drafts
 

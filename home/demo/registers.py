@@ -19,9 +19,10 @@ from home.demo.scenario import ACTION, Scenario, letter, token
 from organization.demo import SAMPLE
 from records.businesses import Business
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
-from records.models import ActGround, Confirmation
+from records.models import ActGround, Confirmation, Renewal
 from records.partner_names import PartnerBook
 from records.services import migrating
+from records.yearly_contracts import AHEAD
 from registry.demo import ALL_FIELDS_NOTE, MARK
 from registry.models import ActivityVersion
 
@@ -32,6 +33,7 @@ FIRST_YEAR = 2022
 ACT_BEGINS = date(2023, 4, 1)
 ENDING = {17: 40, 9: 65, 26: 80}  # place in the register: days until the period ends
 LATE_INSPECTIONS = {7: 370}  # place in the register: days since the last inspection
+YEARLY = 4  # so many contracts of 収納課 are about to run out
 
 Values = dict[str, Any]
 
@@ -68,7 +70,9 @@ def _mixed(scenario: Scenario, patterns: Sequence[Values]) -> Iterator[tuple[str
 
 
 def _outsourcings(scenario: Scenario) -> Iterator[Values]:
+    contracts = _yearly_contracts(scenario)
     for place, (theme, pattern, activity) in enumerate(_mixed(scenario, scenario.data["outsourcings"])):
+        is_yearly = activity.department.name == "収納課" and place not in ENDING
         start = fiscal_year.first_day(FIRST_YEAR) if place in LATE_INSPECTIONS else _start(scenario, place)
         inspected_on = scenario.today - timedelta(days=LATE_INSPECTIONS.get(place, 5 + place * 37 % 290))
         yield _shared(activity, start) | {
@@ -80,6 +84,21 @@ def _outsourcings(scenario: Scenario) -> Iterator[Values]:
             "items": activity.items,
             "protection": PROTECTION,
             "last_inspected_on": inspected_on if inspected_on >= start else None,
+            **(next(contracts, {}) if is_yearly else {}),
+        }
+
+
+def _yearly_contracts(scenario: Scenario) -> Iterator[Values]:
+    """They end with the fiscal year where that is near, else with the next month."""
+    after = fiscal_year.first_day(scenario.year + 1)
+    if after > scenario.today + AHEAD:
+        after = (scenario.today.replace(day=1) + timedelta(days=62)).replace(day=1)
+    for number in range(1, YEARLY + 1):
+        yield {
+            "contract_renewal": Renewal.YEARLY,
+            "contract_number": f"{MARK}契約第{number}号",
+            "contract_from": PartialDate.of(after.replace(year=after.year - 1)),
+            "contract_to": PartialDate.of(after - timedelta(days=1)),
         }
 
 

@@ -16,6 +16,7 @@ from organization.permissions.public import PUBLIC_PAGES, PUBLISHED
 from organization.permissions.records import RECORDS
 from organization.permissions.redaction import REDACTION
 from organization.permissions.registry import FILES, REGISTRY
+from organization.permissions.renewals import RENEWALS
 from organization.permissions.reports import REPORTS
 from organization.permissions.signin import ACCESS_CHANGES, SIGN_IN
 from organization.permissions.surveys import SURVEYS
@@ -27,7 +28,7 @@ PARTS: dict[str, dict[str, Rule]] = {
     "home": PAGES,
     "registry": REGISTRY,
     "file_register": FILES,
-    "records": RECORDS | SURVEYS,
+    "records": RECORDS | SURVEYS | RENEWALS,
     "councils": COUNCILS,
     "incidents": INCIDENTS,
     "disclosures": DISCLOSURES | REDACTION,

@@ -18,6 +18,7 @@ class Fold(NamedTuple):
     is_prefilled: bool = False
 
 
+POINTED = "data-pointed"  # the attribute of a field that the user came to change
 BUSINESS = Fold(
     "業務・所管課・責任者", ("activity_number", "department_name", "activity_name", "responsible"), is_prefilled=True
 )
@@ -38,7 +39,7 @@ def sections(
         is_comment = isinstance(field.field, AnswerField)
         name = field.field.comment.field if isinstance(field.field, AnswerField) else field.name
         fold, has_value = fold_of.get(name), not is_empty(field.value())
-        is_wanted = is_comment or bool(field.errors) or name in urgent
+        is_wanted = is_comment or bool(field.errors) or name in urgent or POINTED in field.field.widget.attrs
         if name in later and not (is_wanted or has_value):
             continue
         groups.setdefault(fold or name, []).append(field)

@@ -27,6 +27,7 @@ from records.models.partners import Partner
 from records.models.proposals import Proposal
 from records.models.provisions import Provision, ProvisionVersion
 from records.models.record_versions import RecordVersion
+from records.models.renewals import RenewalBatch, RenewalLine
 from records.models.retention import RetentionPeriod
 from records.models.supervision import SUPERVISION_KINDS, SupervisionEntry
 from records.models.surveys import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet, SurveyStatus
@@ -70,6 +71,8 @@ __all__ = [
     "RecordVersion",
     "ReminderDay",
     "Renewal",
+    "RenewalBatch",
+    "RenewalLine",
     "RetentionPeriod",
     "ReviewComment",
     "SheetStatus",

@@ -7,7 +7,7 @@ from operator import and_
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.urls import reverse
 
 from common.fields import PartialDateField
@@ -67,6 +67,9 @@ class RecordVersion(DepartmentScoped, VersionModel):
     # 終了: such a version ends the one that it replaces after this day, and is itself never in force.
     ends_on = models.DateField("終了する日", null=True, blank=True)
     end_reason = models.TextField("終了の理由", blank=True, validators=[reason_text])
+
+    # A 変更 took its place from its very first day: `valid_to` is `valid_from`, and it is in force on no day.
+    is_superseded = models.BooleanField("効力発生前の変更", default=False, editable=False)
 
     class Meta(VersionModel.Meta):
         abstract = True
@@ -162,8 +165,13 @@ def version_constraints(identity: str, never_in_force: Q | None = None) -> list[
     `never_in_force`: the settled versions that may be without a first day, beside the ends.
     """
     has_start = ~Q(status__in=SETTLED) | Q(valid_from__isnull=False) | Q(ends_on__isnull=False)
+    has_days = Q(valid_to__gt=F("valid_from"), is_superseded=False) | Q(valid_to=F("valid_from"), is_superseded=True)
     return [
-        *VersionModel.Meta.constraints,
+        models.CheckConstraint(
+            name="%(class)s_period_is_not_empty",
+            condition=Q(valid_to__isnull=True) | Q(has_days, valid_from__isnull=False),
+            violation_error_message="失効日は、効力発生日より後の日にしてください。",
+        ),
         models.UniqueConstraint(
             name="%(class)s_one_undecided",
             fields=[identity],
@@ -179,6 +187,7 @@ def version_constraints(identity: str, never_in_force: Q | None = None) -> list[
         models.UniqueConstraint(
             name="%(class)s_one_start",
             fields=[identity, "valid_from"],
+            condition=Q(is_superseded=False),
             violation_error_message="この記録には、効力発生日が同じ版が既にあります。",
         ),
         models.CheckConstraint(

@@ -1,5 +1,6 @@
 """変更と正誤: what may still happen to a record after it took effect."""
 
+from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -20,18 +21,27 @@ from records.services.errata import carry_into_change, columns_of, fill_in, requ
 from records.services.errors import AlreadyChanged, ChangeUnderWay, Ended, NotInForceYet, RouteDoesNotFit
 from records.services.locks import lock_record
 from records.services.migrating import require_essentials
+from records.services.revisions import set_start
 from records.services.routes import offered_routes
-from records.services.validity import put_into_force
+from records.services.validity import put_into_force, require_later
 from records.states import UNDECIDED
 
 
 @transaction.atomic
 def revise_record(
-    record: RecordVersion, *, title: str, reason: str, token: UUID, actor: Actor, source_note: str = ""
+    record: RecordVersion,
+    *,
+    title: str,
+    reason: str,
+    token: UUID,
+    actor: Actor,
+    source_note: str = "",
+    starts_on: date | None = None,
 ) -> Proposal:
     """記録の変更の起案: a new file with a version that starts as a copy; the old one stays in force until then.
 
-    The same `token` again gives the first file back. Raises ChangeUnderWay, AlreadyChanged, Ended.
+    The same `token` again gives the first file back. `starts_on`: the day from which the change holds.
+    Raises ChangeUnderWay, AlreadyChanged, Ended, ChangeTooEarly.
     """
     record = lock_record(record)
     rules.require(actor, "revise_record", record)
@@ -39,16 +49,35 @@ def revise_record(
     if existing is not None:
         return existing
     require_latest(record)
+    if starts_on is not None:
+        require_later(starts_on, record)
     department = heir_for(actor, record.owner, timezone.localdate())
     proposal = create_proposal(title=title, department=department, token=token, actor=actor, source_note=source_note)
-    add_change(record, proposal, position=1, actor=actor, action="revise_record", reason=reason)
+    add_change(record, proposal, position=1, actor=actor, action="revise_record", reason=reason, starts_on=starts_on)
     return proposal
 
 
 def add_change(
-    record: RecordVersion, proposal: Proposal, *, position: int, actor: Actor, action: str, reason: str
+    record: RecordVersion,
+    proposal: Proposal,
+    *,
+    position: int,
+    actor: Actor,
+    action: str,
+    reason: str,
+    starts_on: date | None = None,
 ) -> RecordVersion:
     """The version of a 変更 in `proposal`, as a copy of `record`; part of a step that has asked the table."""
+    draft = copy_for_change(record, proposal, position=position)
+    if starts_on is not None:
+        set_start(draft, starts_on)
+    kind_of(record).derive(draft)
+    draft.full_clean()
+    return draft.save_as(actor, action=action, reason=reason)
+
+
+def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int) -> RecordVersion:
+    """That version, unsaved."""
     kind = kind_of(record)
     department = proposal.department
     draft = kind.model(
@@ -68,9 +97,7 @@ def add_change(
     if department != record.proposal.department:
         # The old sheet keeps the name that it was printed with; the new one is the successor's (decision 0004).
         draft.department_name, draft.responsible = department.full_name, department.head_title
-    kind.derive(draft)
-    draft.full_clean()
-    return draft.save_as(actor, action=action, reason=reason)
+    return draft
 
 
 def require_latest(record: RecordVersion, *, revived: RecordVersion | None = None) -> None:

@@ -14,6 +14,7 @@ from records.kinds.base import OTHERS
 from records.models import CriterionScope, Ground, OutOfPurposeUseVersion, RecordVersion
 from records.models.grounds import CURRENT_GROUNDS, NumberData
 from records.services.errors import ChangeTooEarly, SamePairInForce
+from records.services.revisions import UNTOUCHED, is_untouched
 from records.services.validity import end_problems, require_later, require_none_of, starts_on
 from records.states import UNDECIDED
 from registry.models import ActivityVersion
@@ -40,6 +41,8 @@ def _of_the_period(record: RecordVersion) -> Iterator[str]:
     try:
         if record.replaces is not None:
             require_later(first, record.replaces)
+            if record.valid_from is None and first == record.replaces.valid_from and is_untouched(record):
+                yield UNTOUCHED
         if pair is not None:
             require_none_of(pair, record, first, end)
     except (ChangeTooEarly, SamePairInForce) as refusal:

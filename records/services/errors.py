@@ -111,10 +111,10 @@ class AlreadyChanged(DomainError):
 class ChangeTooEarly(DomainError):
     """変更日の誤り: the versions of a record must start one after the other."""
 
-    def __init__(self, change: date, previous: date) -> None:
+    def __init__(self, change: date, previous: date, *, or_same: bool = False) -> None:
         super().__init__(
             f"変更の開始日（{format_date(change)}、期間の初日または「以降継続」の初日）は、変更前の効力発生日"
-            f"（{format_date(previous)}）より後の日にしてください。"
+            f"（{format_date(previous)}）{'以後' if or_same else 'より後'}の日にしてください。"
         )
 
 

@@ -132,15 +132,22 @@ def _add_ends(
 ) -> None:
     if absent := [str(record) for record in records if record.valid_from is None or record.is_end]:
         raise NotInForce(absent)
-    words = actions.reason_or_label(action, reason)
     for position, record in enumerate(records, start=1):
-        require_latest(record)
-        end = _copy(record)
-        end.proposal, end.position, end.replaces = proposal, position, record
-        end.ends_on, end.end_reason = ends_on, words
-        _require_fitting(end)
-        end.full_clean()
-        end.save_as(actor, action=action, reason=reason)
+        add_end(record, proposal, position, ends_on, reason, actor, action)
+
+
+def add_end(
+    record: RecordVersion, proposal: Proposal, position: int, ends_on: date, reason: str, actor: Actor, action: str
+) -> RecordVersion:
+    """The end of `record` in the draft `proposal`; part of a step that has asked the table."""
+    words = actions.reason_or_label(action, reason)
+    require_latest(record)
+    end = _copy(record)
+    end.proposal, end.position, end.replaces = proposal, position, record
+    end.ends_on, end.end_reason = ends_on, words
+    _require_fitting(end)
+    end.full_clean()
+    return end.save_as(actor, action=action, reason=reason)
 
 
 def _copy(record: RecordVersion) -> RecordVersion:

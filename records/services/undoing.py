@@ -121,7 +121,7 @@ def _undo_acceptance(proposal: Proposal, reason: str, actor: Actor, action: str)
         raise CannotUndo("審議会の結果が登録された記録票があります。先に「結果の取消し」を行ってください。")
     for record in records:
         record.status, record.route = Status.SUBMITTED, suggested_route(record, proposal.form_date)
-        _end_force(record, actor, action, reason)
+        end_force(record, actor, action, reason)
     proposal.status, proposal.paper_due_on, proposal.paper_request = Status.SUBMITTED, None, ""
     _save(proposal, actor, action, reason)
     _resume_review(proposal, "accept_proposal", actor, action, reason)
@@ -141,13 +141,13 @@ def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) ->
     for name in bracket_of(record):
         setattr(record, name, getattr(earlier, name))
     if was == Status.DECIDED:
-        _end_force(record, actor, "undo_decision", reason)
+        end_force(record, actor, "undo_decision", reason)
     else:
         _require_revivable(record)
         _save(record, actor, "undo_decision", reason)
 
 
-def _end_force(record: RecordVersion, actor: Actor, action: str, reason: str) -> None:
+def end_force(record: RecordVersion, actor: Actor, action: str, reason: str) -> None:
     """The version before goes on, unless something has followed this one or taken the place of that one."""
     if later := record.replaced_by.exclude(status__in=_GONE).select_related("proposal").first():
         raise HasSuccessor(record, later.proposal)

@@ -2,7 +2,7 @@
 
 The versions of one record that took effect follow each other; each ends on the first of: its own last day on paper, the
 day on which the next one starts, the last day of a withdrawn consent. Within the procedure only this module writes the
-two dates.
+two dates. A version that has not begun may be superseded by one with the same first day.
 """
 
 from datetime import date, timedelta
@@ -38,8 +38,9 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
         _end_what_it_replaces(record, actor=actor, action=action, reason=reason)
         return
     start, own_end = period_on_paper(record)
-    following = record.replaced_by.filter(valid_from__isnull=False).first()
-    if following is not None and following.valid_from <= start:
+    following = record.replaced_by.filter(valid_from__isnull=False).first() if record.pk else None
+    stays_superseded = record.is_superseded and start == record.valid_from
+    if following is not None and following.valid_from <= start and not stays_superseded:
         raise ChangeTooEarly(following.valid_from, start)
     if is_barred(record):
         take_back_force(record, actor=actor, action=action, reason=reason)
@@ -49,14 +50,18 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     if record.activity_id is not None:
         Activity.objects.select_for_update().filter(pk=record.activity_id).first()
     require_only_one(record, start, own_end)
-    if record.replaces is not None:
-        require_later(start, record.replaces)
-        end = earlier(period_on_paper(record.replaces)[1], start)
-        _end_on(record.replaces, end, actor=actor, action=action, reason=reason)
+    if (replaced := record.replaces) is not None:
+        require_later(start, replaced)
+        end = earlier(period_on_paper(replaced)[1], start)
+        if not replaced.is_superseded:
+            _end_on(replaced, end, actor=actor, action=action, reason=reason)
     cut_short = following.valid_from if following else ended_on(record)
     record.valid_from, record.valid_to = start, earlier(own_end, cut_short)
+    record.is_superseded = following is not None and cut_short == start
     record.full_clean()
     record.save_as(actor, action=action, reason=reason)
+    if replaced is not None and replaced.is_superseded:  # a corrected start gives the first day back, once it is free
+        _end_on(replaced, end, actor=actor, action=action, reason=reason)
 
 
 def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
@@ -90,7 +95,7 @@ def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason:
     The caller has seen to it that nothing follows the record.
     """
     was_in_force, replaced = record.valid_from is not None, record.replaces
-    record.valid_from = record.valid_to = None
+    record.valid_from, record.valid_to, record.is_superseded = None, None, False
     record.full_clean()
     record.save_as(actor, action=action, reason=reason)
     if replaced is not None and (was_in_force or record.is_end):
@@ -115,7 +120,7 @@ def end_with_consent(record: RecordVersion, *, actor: Actor, action: str, reason
 
 def ended_on(record: RecordVersion) -> date | None:
     """First day no longer in force because a 終了 took effect; None when there is none."""
-    end = record.replaced_by.filter(end_in_effect()).first()
+    end = record.replaced_by.filter(end_in_effect()).first() if record.pk else None
     return end.ends_on + timedelta(days=1) if end is not None else None
 
 
@@ -179,7 +184,7 @@ def require_none_of(pair: Q, record: RecordVersion, start: date, end: date | Non
     """`require_only_one` for a caller who has the record's `same_pair` already."""
     kind = kind_of(record)
     same_record = {kind.identity: getattr(record, f"{kind.identity}_id")}
-    meanwhile = Q(valid_from__isnull=False) & (Q(valid_to__isnull=True) | Q(valid_to__gt=start))
+    meanwhile = Q(valid_from__isnull=False, is_superseded=False) & (Q(valid_to__isnull=True) | Q(valid_to__gt=start))
     if end is not None:
         meanwhile &= Q(valid_from__lt=end)
     others = kind.model.objects.filter(pair, meanwhile).exclude(**same_record).order_by("valid_from")
@@ -198,9 +203,15 @@ def require_none_of(pair: Q, record: RecordVersion, start: date, end: date | Non
 
 
 def require_later(start: date, previous: RecordVersion) -> None:
-    """Raise ChangeTooEarly unless a change that starts on `start` comes after the start of what it replaces."""
-    if previous.valid_from is not None and start <= previous.valid_from:
-        raise ChangeTooEarly(start, previous.valid_from)
+    """Raise ChangeTooEarly unless a change that starts on `start` comes after the start of what it replaces.
+
+    What has not begun yet may also be changed from its first day.
+    """
+    if previous.valid_from is None or start > previous.valid_from:
+        return
+    is_unused = previous.is_superseded or previous.valid_from > timezone.localdate()
+    if start < previous.valid_from or not is_unused:
+        raise ChangeTooEarly(start, previous.valid_from, or_same=is_unused)
 
 
 def earlier(one: date | None, other: date | None) -> date | None:
@@ -212,6 +223,6 @@ def _end_on(record: RecordVersion, day: date | None, *, actor: Actor, action: st
     day = earlier(day, record.consent_until)
     if record.valid_from is None or record.valid_to == day:
         return
-    record.valid_to = day
+    record.valid_to, record.is_superseded = day, day == record.valid_from
     record.full_clean()
     record.save_as(actor, action=action, reason=reason)

@@ -20,6 +20,7 @@ from records.forms import FORMS, folding
 from records.forms.comments import take_answers
 from records.forms.data_categories import show_suggestions
 from records.forms.records import RecordForm
+from records.forms.revisions import point_at
 from records.kinds import RecordKind, kind_of
 from records.models import RecordVersion
 from records.presenting import sheet_fragment
@@ -30,6 +31,7 @@ from records.services.comments import answering_comments
 from records.services.completeness import missing_fields, missing_labels
 from records.services.contradictions import contradictions
 from records.services.remarks import remarks, successor_grounds
+from records.services.revisions import UNTOUCHED, is_untouched
 from records.stale import refuse
 from records.views.base import chosen_url, records_of
 from records.views.closing import answer_closed
@@ -60,6 +62,7 @@ def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
     for name, value in carried.items():
         setattr(record, name, value)  # previewed, like a buffer, until the user saves it
     offer_comments(form, record)
+    point_at(form, request.GET.getlist("field"))
     context = _context(kind, record, form, siblings, buffer, [])
     if source:
         context |= {"source": kind_of(source).label, "carried": [kind.label_of(name) for name in carried]}
@@ -109,7 +112,7 @@ def _go_on(request: HttpRequest, record: RecordVersion) -> HttpResponse:
 def _problems(record: RecordVersion) -> str:
     if missing := missing_labels(record):
         return f"次へ進むには、つぎの項目を入力してください：{'、'.join(missing)}"
-    return "".join(contradictions(record))
+    return UNTOUCHED if is_untouched(record) else "".join(contradictions(record))
 
 
 def _beside(record: RecordVersion, records: list[RecordVersion]) -> dict[int, RecordVersion]:
@@ -146,8 +149,9 @@ def _context(
             form, form.folds, later=form.later_fields, urgent=[form.field_of(name) for name in sheet.missing]
         ),
         "siblings": [
-            (one, kind_of(one), sheet.missing or form.errors if one == record else missing_fields(one), one == record)
+            (one, kind_of(one), missing or is_untouched(one), one == record)
             for one in siblings
+            for missing in [sheet.missing or form.errors if one == record else missing_fields(one)]
         ],
         "buffer": buffer,
         "differences": stale,

@@ -4,7 +4,9 @@ from typing import Any
 
 from common.countdown import Countdown
 from organization import rules
+from records import yearly_contracts
 from records.forms import EndingForm
+from records.kinds import OUTSOURCING
 from records.presenting import facts
 from records.services import endings
 from records.views.base import RecordFormView
@@ -24,6 +26,8 @@ class AnswerEndingView(RecordFormView):
         return {
             "facts": facts(record),
             "days_left": Countdown.to(record.last_day, self.today) if in_force and record.last_day else None,
+            "is_due": self.kwargs["kind"] is OUTSOURCING
+            and yearly_contracts.due(yearly_contracts.candidates(self.today).filter(pk=record.pk), self.today),
             "answer": endings.answer_of(record),
             "may_revise": in_force and rules.may_on(self.user, "revise_record", record),
         }

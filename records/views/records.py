@@ -8,6 +8,8 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.http import urlencode
 
 from history import changes
 from history.conflicts import Difference
@@ -16,16 +18,19 @@ from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
 from records.errata import errata
-from records.forms import FORMS, ReviseForm
+from records.forms import FORMS
+from records.forms.revisions import BeginChangeForm
 from records.impact import partner_slug
 from records.kinds import RecordKind
 from records.late_filings import late_filing
 from records.models import RecordVersion
 from records.present_names import name_changes, with_present_names
 from records.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
+from records.progress import editor_url
 from records.services import amending, contracts
 from records.services.completing import missing_labels
 from records.services.conditions import conditions_on
+from records.services.errors import ChangeTooEarly
 from records.services.remarks import remarks
 from records.services.supervision import is_supervised
 from records.stale import refuse
@@ -43,7 +48,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     entries = changes.entries([record])
     actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
-    goes_on = record.in_force(today) and record.consent_ends_on is None
+    goes_on = record.in_force(max(today, record.valid_from or today)) and record.consent_ends_on is None
     context = {
         "record": record,
         "kind": kind,
@@ -102,15 +107,36 @@ def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespons
 
 
 class ReviseRecordView(RecordFormView):
-    form_class = ReviseForm
+    form_class = BeginChangeForm
+    form_takes = {"editor": "editor"}
+    error_fields = {ChangeTooEarly: "starts_on"}
     service = amending.revise_record
     submit_label = "変更の案件を作成"
     template_name = "records/revise_record.html"
     success_message = "変更の案件を作成しました。"
-    opens_result = True
+
+    @cached_property
+    def editor(self) -> Any:
+        return FORMS[self.kwargs["kind"].code](instance=copy(self.object))
 
     def get_initial(self) -> dict[str, Any]:
-        return {"title": f"{self.object.proposal.title}（変更）"}
+        """A record that has not begun is changed from its first day."""
+        record = self.object
+        title = getattr(record, "subject", "") or record.proposal.title  # a 年度更新 is one proposal for many
+        is_coming = record.valid_from is not None and record.valid_from > self.today
+        return {"title": f"{title[:196]}（変更）", "starts_on": record.valid_from if is_coming else None}
+
+    def perform(self, form: Any) -> Any:
+        self.answers = form.cleaned_data
+        return super().perform(form)
+
+    def get_next_url(self, result: Any) -> Any:
+        """The editor, at the first field that changes; the proposal where neither question was answered."""
+        names, records = self.answers["changes"], result.records()
+        if not (records and (names or self.answers["starts_on"])):
+            return result
+        place = f"?{urlencode({'field': names}, doseq=True)}#{self.editor[names[0]].focus_id}" if names else ""
+        return editor_url(records[0]) + place
 
 
 class CorrectRecordView(RecordFormView):

@@ -6,13 +6,13 @@ from tests.e2e import keyboard
 
 
 class Walk:
-    """Opens the home page, which is the first load. A redirect is one load; a download or a fragment is none."""
+    """Opens `start`, which is the first load. A redirect is one load; a download or a fragment is none."""
 
-    def __init__(self, page):
+    def __init__(self, page, start="/"):
         self.page = page
         self.visited = []
         page.on("domcontentloaded", lambda: self.visited.append(page.url))
-        page.goto("/")
+        page.goto(start)
 
     @property
     def loads(self):

@@ -48,10 +48,12 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
 
     clerk.goto(before.get_absolute_url())
     clerk.get_by_role("link", name="変更の案件を作成").click()
-    fill(clerk, {"件名": TITLE, "理由": REASON})
+    clerk.get_by_label("委託内容", exact=True).check()
+    fill(clerk, {"変更する日": "R7.3.1", "件名": TITLE, "理由": REASON})
     clerk.get_by_role("button", name="変更の案件を作成").click()
     expect(heading(clerk)).to_have_text(TITLE)
-    clerk.get_by_role("link", name="編集", exact=True).first.click()
+    expect(field(clerk, "委託内容")).to_be_focused()
+    expect(field(clerk, "以降継続の初日")).to_have_value("令和7年3月1日")
 
     expect(clerk.locator(".sheet .change-note")).to_contain_text(
         "令和4年4月1日から効力のある記録票の内容からの変更箇所"

@@ -65,6 +65,7 @@ STANDS_ON = {
     "records/out-of-purpose/#": "records.OutOfPurposeUseVersion",
     "records/outsourcing/#": "records.OutsourcingVersion",
     "records/provision/#": "records.ProvisionVersion",
+    "renewals/#": "records.RenewalBatch",
     "reports/carried-over/#": "reports.CarriedOverYear",
     "reports/matters/#": "reports.CommissionMatter",
     "requests/#": "disclosures.DisclosureRequest",

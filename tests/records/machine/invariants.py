@@ -43,7 +43,7 @@ def no_two_records_say_the_same_at_one_time(ward, rows):
         return type(one), one.activity_id, getattr(one, "partner_name", None) or one.providing_activity_id
 
     inherited = {identity(one) for one in rows.records if one.is_migrated}
-    filed = [one for one in rows.records if one.valid_from and identity(one) not in inherited]
+    filed = [one for one in rows.records if one.valid_from != one.valid_to and identity(one) not in inherited]
     for key, same in grouped(sorted(filed, key=lambda one: one.valid_from), pair).items():
         assert None in key or all((one.valid_to or date.max) <= other.valid_from for one, other in pairwise(same)), key
 

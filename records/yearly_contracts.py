@@ -1,0 +1,142 @@
+"""The contracts that a department has to renew (年度更新), and when each of them runs out."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+
+from common import fiscal_year
+from organization.models import Department
+from organization.models.departments import with_predecessors
+from records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Renewal, RenewalBatch, RenewalLine
+from records.models.renewals import OPEN, RenewalChoice
+from records.services.completing import missing_labels
+from records.states import Status
+
+AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
+_YEAR, _DAY = timedelta(days=365), timedelta(days=1)
+
+
+@dataclass(frozen=True)
+class Contract:
+    """The latest version of an outsourcing, with the last day of its present contract."""
+
+    record: OutsourcingVersion
+    last_day: date
+
+    @property
+    def title(self) -> str:
+        """A migrated record may have no subject."""
+        return self.record.subject or str(self.record)
+
+    @property
+    def is_assumed(self) -> bool:
+        """Whether the sheet names no such day, and it is the end of the fiscal year."""
+        return self.last_day not in (self.record.contract_to.end, self.record.last_day)
+
+    @property
+    def missing(self) -> list[str]:
+        """What a migrated sheet still lacks; its next version would lack it too."""
+        return missing_labels(self.record)
+
+    @property
+    def next_period(self) -> tuple[date, date]:
+        """The first and the last day of the following year."""
+        first = self.last_day + _DAY
+        return first, date(first.year + 1, first.month, 1) + (first.day - 2) * _DAY
+
+
+def candidates(day: date) -> QuerySet[OutsourcingVersion]:
+    """What `due` chooses from: not over for a year, and neither followed, being changed nor said to end."""
+    since, until = day - _YEAR, day + AHEAD
+    may_end = (
+        Q(contract_renewal=Renewal.YEARLY)
+        | Q(valid_to__lte=until + _DAY)
+        | Q(contract_to__end__gte=since.isoformat(), contract_to__end__lte=until.isoformat())
+    )
+    # What was over when it was migrated is asked of nobody.
+    lasted = Q(valid_to__gt=since) & (Q(proposal__migrated_on=None) | Q(proposal__migrated_on__lt=F("valid_to")))
+    followers = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"))
+    answers = PeriodEnd.objects.filter(outsourcingversion=OuterRef("pk"), until=OuterRef("valid_to"))
+    return OutsourcingVersion.objects.filter(
+        may_end,
+        Q(valid_to=None) | lasted,
+        ~Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])),
+        ~Exists(answers.filter(answer=EndingAnswer.ENDS)),
+        valid_from__isnull=False,
+    ).exclude(contract_renewal=Renewal.NONE)
+
+
+def runs_out_for_renewal(day: date) -> Q:
+    """Outsourcings whose own period ends soon, and which say that they are renewed."""
+    return Q(contract_renewal__in=[Renewal.YEARLY, Renewal.AUTOMATIC], valid_to__lte=day + AHEAD + _DAY)
+
+
+def due(rows: QuerySet[OutsourcingVersion], day: date) -> list[Contract]:
+    """Of the `candidates` in `rows`, those that run out soon or have done so, the earliest first; one query."""
+    records = rows.select_related("proposal__department__parent", "transferred_to__parent")
+    found = [Contract(record, last) for record in records if (last := _last_day(record, day))]
+    return sorted(found, key=lambda one: (one.last_day, one.record.activity_number, one.record.pk))
+
+
+def _last_day(record: Any, day: date) -> date | None:
+    """None while it is far, and where nothing says that the contract is a yearly one."""
+    named = None if record.contract_renewal == Renewal.AUTOMATIC else record.contract_to.end
+    if named is not None and named < max(record.valid_from, day - _YEAR):
+        named = None  # of an earlier contract: nobody kept the sheet up to date
+    if named is None and record.contract_renewal == Renewal.YEARLY:
+        named = _end_of_year(record, day)
+    last: date | None = min(filter(None, (named, record.last_day)), default=None)
+    if last is None or last > day + AHEAD:
+        return None
+    return last if record.contract_renewal or _ends_a_year(last) else None
+
+
+def _end_of_year(record: Any, day: date) -> date | None:
+    last = fiscal_year.last_day(fiscal_year.of(day + AHEAD + _DAY) - 1)
+    goes_by_years = record.last_day is None or _ends_a_year(record.last_day)
+    return last if goes_by_years and last >= max(record.valid_from, record.proposal.migrated_on or date.min) else None
+
+
+def _ends_a_year(day: date) -> bool:
+    return day == fiscal_year.last_day(fiscal_year.of(day))
+
+
+def contracts_of(department: Department, day: date) -> list[Contract]:
+    """Those of a department, and of the ones whose work it took over."""
+    owned = OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day))
+    return due(candidates(day).filter(owned), day)
+
+
+def open_batch(department: Department, day: date) -> RenewalBatch | None:
+    """The batch that it works on. After a merger there may be two: the earlier comes first."""
+    departments = with_predecessors([department.pk], day=day)
+    return RenewalBatch.objects.filter(department__in=departments, status__in=OPEN).order_by("pk").first()
+
+
+def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:
+    """The lines with a choice, in the order of the table."""
+    lines = batch.lines.exclude(choice=RenewalChoice.NONE).select_related(
+        "proposal", "record__proposal__department__parent", "record__transferred_to__parent"
+    )
+    return list(lines.order_by("last_day", "record__activity_number", "record"))
+
+
+def note_exclusions(lines: Iterable[RenewalLine], department: Department, day: date) -> None:
+    """Set, without saving, why each line can no longer be approved for `department`; empty where it can."""
+    last_days = {one.record.pk: one.last_day for one in contracts_of(department, day)}
+    own = with_predecessors([department.pk], day=day)
+    for line in lines:
+        if line.record.owner.pk not in own:
+            line.exclusion = "他の課に移管されています。"
+        elif line.record_id not in last_days:
+            line.exclusion = "別の手続で、変更、終了または訂正が行われています。"
+        else:
+            line.exclusion = "" if last_days[line.record_id] == line.last_day else "契約期間の末日が変わっています。"
+
+
+def version_of(batch: RenewalBatch, lines: Collection[RenewalLine]) -> str:
+    """What the head has seen: the batch as it was saved, and which of its lines are left out."""
+    return "-".join(map(str, [batch.lock, *(line.pk for line in lines if line.exclusion)]))

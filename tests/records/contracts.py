@@ -1,0 +1,42 @@
+"""Yearly contracts, and a department's answers about them."""
+
+from datetime import timedelta
+
+from django.utils import timezone
+
+from common.wareki import PartialDate
+from records.kinds import OUTSOURCING
+from records.services import renewals
+from records.yearly_contracts import contracts_of, open_batch
+from tests.records.factories import migrated, the_record
+
+TODAY = timezone.localdate()
+LAST = TODAY + timedelta(days=60)
+NEXT = LAST + timedelta(days=1)
+
+
+def contract(department, subject, last=LAST, **values):
+    """An outsourcing without an end, whose yearly contract runs until `last`."""
+    given = {
+        "subject": subject,
+        "partner_name": "見本事務サービス株式会社",
+        "contract_renewal": "yearly",
+        "contract_number": "旧第1号",
+    }
+    given["contract_to"] = PartialDate.of(last) if last else ""
+    return the_record(migrated(OUTSOURCING, department=department, **given | values))
+
+
+def marked(department, actor, choices=None):
+    """The draft in which every contract is renewed as the table proposes, but for `choices` by record."""
+    marks = {}
+    for one in contracts_of(department, TODAY):
+        choice = (choices or {}).get(one.record, "renew")
+        marks[one.record.pk] = renewals.Mark(choice, f"新第{one.record.pk}号", *one.next_period, "見本の理由")
+    batch = open_batch(department, TODAY)
+    return renewals.renew_contracts(department, marks=marks, lock=batch.lock if batch else 0, actor=actor)
+
+
+def requested(department, clerk, choices=None):
+    """The same, waiting for the head."""
+    return renewals.request_renewal(marked(department, clerk, choices), actor=clerk)

@@ -1,0 +1,95 @@
+"""変更 asks what changes and from when; a record that has not begun can be changed, also from its first day."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from common.wareki import PartialDate, format_date
+from history.writing import SYSTEM
+from organization.models import Role
+from records import narrowing
+from records.kinds import LINKAGE, OUTSOURCING, PROVISION
+from records.misfits import MissingCertificates
+from records.services import amending, undoing
+from records.services.contradictions import contradictions
+from records.services.errors import ChangeTooEarly
+from records.states import Route, Status
+from tests.organization.factories import person
+from tests.records.factories import accepted_under_the_act, change_of, edited, proposal_in, the_record, token
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import nothing_written, refused, rolled_back
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
+TODAY = timezone.localdate()
+SOON, LATER = TODAY + timedelta(days=30), TODAY + timedelta(days=90)
+_rows, layouts = shared(lambda: seed_layouts(SYSTEM))
+
+
+def begin(client, kind, record, **typed):
+    client.force_login(person(Role.CLERK, record.proposal.department))
+    typed = {"title": "変更", "reason": "理由", "token": token()} | typed
+    return client.post(reverse("revise_record", args=[kind, record.pk]), typed)
+
+
+def coming(**values):
+    return the_record(proposal_in(Status.NOTIFIED, OUTSOURCING, continues_from=PartialDate.of(SOON), **values))
+
+
+@pytest.mark.parametrize(("kind", "name"), [(LINKAGE, "flow_steps"), (OUTSOURCING, "media"), (PROVISION, "items")])
+def test_the_editor_opens_at_what_changes_with_the_day_filled_in(client, kind, name):
+    record = the_record(proposal_in(Status.NOTIFIED, kind))
+    with rolled_back():
+        early = begin(client, kind, record, starts_on="R3.4.1")
+        assert "より後の日" in early.context["form"].errors["starts_on"][0]
+    url = begin(client, kind, record, changes=[name], starts_on=format_date(SOON))["Location"]
+    draft = record.replaced_by.get()
+    assert kind.period(draft) == (SOON, None)  # a last day that was over is asked for again
+    (place,) = html.fromstring(client.get(url).text).xpath("//*[@id=$id]", id=url.partition("#")[2])
+    assert place.xpath("ancestor::details[not(@open)]") == []
+
+
+def test_an_untouched_copy_is_not_done(client):
+    record = coming()
+    assert begin(client, OUTSOURCING, record, starts_on=format_date(LATER)).status_code == 303
+    draft = record.replaced_by.get()
+
+    def first_step():
+        return client.get(draft.proposal.get_absolute_url()).context["steps"][0]
+
+    assert (first_step().done, "変更前と同じ内容" in first_step().note) == (False, True)
+    draft = edited(draft, continues_from=PartialDate.of(SOON))
+    assert "変更前と同じ内容" in "".join(contradictions(draft))
+    edited(draft, work="別の業務")
+    assert first_step().done
+
+
+@pytest.mark.both_engines
+def test_a_change_from_the_first_day_supersedes_a_record_that_has_not_begun(client):
+    first = the_record(proposal_in(Status.NOTIFIED, OUTSOURCING))
+    record = the_record(
+        accepted_under_the_act(change_of(first, continues_from=PartialDate.of(SOON)), Route.NOTIFICATION)
+    )
+    clerk = person(Role.CLERK, record.proposal.department)
+    client.force_login(clerk)
+    with nothing_written():
+        assert reverse("revise_record", args=[OUTSOURCING, record.pk]) in client.get(record.get_absolute_url()).text
+    with refused(ChangeTooEarly, "以後の日"):
+        amending.revise_record(record, title="変更", reason="理由", token=token(), actor=clerk, starts_on=TODAY)
+
+    proposal = accepted_under_the_act(change_of(record, partner_name="見本商事"), Route.NOTIFICATION)
+    change = the_record(proposal)
+    assert list(narrowing.standing(OUTSOURCING, "all", SOON)) == list(OUTSOURCING.model.objects.as_of(SOON)) == [change]
+    assert "効力発生前に変更" in client.get(record.get_absolute_url()).text
+    assert list(MissingCertificates(OUTSOURCING).rows(LATER)) == [first]
+
+    with rolled_back():
+        later = {"values": {"continues_from": PartialDate.of(LATER)}, "reason": "誤記", "evidence": "契約書"}
+        amending.correct_record(change, lock=change.lock, actor=person(Role.OFFICE), **later)
+        assert list(OUTSOURCING.model.objects.as_of(SOON)) == [record]
+    undoing.undo_acceptance(proposal, reason="誤り", actor=SYSTEM)
+    record.refresh_from_db()
+    assert (record.valid_from, record.valid_to, record.is_superseded) == (SOON, None, False)

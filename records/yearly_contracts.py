@@ -12,7 +12,6 @@ from organization.models import Department
 from organization.models.departments import with_predecessors
 from records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Renewal, RenewalBatch, RenewalLine
 from records.models.renewals import OPEN, RenewalChoice
-from records.services.completing import missing_labels
 from records.states import Status
 
 AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
@@ -35,11 +34,6 @@ class Contract:
     def is_assumed(self) -> bool:
         """Whether the sheet names no such day, and it is the end of the fiscal year."""
         return self.last_day not in (self.record.contract_to.end, self.record.last_day)
-
-    @property
-    def missing(self) -> list[str]:
-        """What a migrated sheet still lacks; its next version would lack it too."""
-        return missing_labels(self.record)
 
     @property
     def next_period(self) -> tuple[date, date]:

@@ -14,6 +14,7 @@ from common.validators import reason_text
 from common.wareki import format_date
 from records.models import RenewalBatch, RenewalLine
 from records.models.renewals import RenewalChoice
+from records.services.completing import missing_fields
 from records.services.renewals import Mark, field_key
 from records.yearly_contracts import Contract
 from web.forms import area
@@ -84,9 +85,11 @@ class RenewalForm(WardForm):
             )
         return self.cleaned_data
 
-    def rows(self) -> list[tuple[Contract, list[BoundField]]]:
-        """Each contract with its fields."""
-        return [(one, [self[key] for key in _keys([one.record.pk])]) for one in self.contracts]
+    def rows(self) -> list[tuple[Contract, list[str], list[BoundField]]]:
+        """Each contract, what its migrated sheet lacks (the next one would too), and its fields."""
+        return [
+            (one, missing_fields(one.record), [self[key] for key in _keys([one.record.pk])]) for one in self.contracts
+        ]
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

@@ -27,6 +27,7 @@ from records.kinds import KINDS
 from records.models import Proposal, Survey, SurveyStatus
 from records.papers.sheets import PAPER
 from records.states import UNDECIDED
+from records.yearly_contracts import contracts_of
 from registry.demo import MARK
 from reports.annual import annual_report
 from reports.corrections import corrections
@@ -97,6 +98,7 @@ def check_open_cases(today):
     assert {one.status for one in Incident.objects.unfinished()} == {IncidentStatus.REPORTED, IncidentStatus.OPEN}
     referral = Referral.objects.get(answered_on=None)
     assert (referral.department.name, today <= referral.due_on < referral.case.due_on) == ("収納課", True)
+    assert sum(bool(one.record.contract_renewal) for one in contracts_of(referral.department, today)) == 4
     meeting = Meeting.objects.get(held_on__gt=today)
     assert (meeting.term.holds(today), meeting.attendances.seated().count()) == (True, 12)
     assert {seat.member.surname[:2] for seat in Appointment.objects.as_of(today)} == {"見本"}
